@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import {
   AwaitsApproval,
   type Campaign,
+  type CampaignMember,
   type CampaignSummary,
   type NewCampaign,
   type Waves,
@@ -10,7 +11,7 @@ import {
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
-import { idOf } from '../find.ts';
+import { fullName, idOf } from '../find.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
@@ -38,6 +39,11 @@ const progressOf = ({ kind, state, progress: { members } }: Campaign): string =>
     .flatMap(([word, count]) => (count > 0 ? [`${count} ${word.replace('-', ' ')}`] : []))
     .join(', ')}.`;
 
+const refusalText = ({ clusterName, arbiterName, customerName, finding }: CampaignMember): string => {
+  const target = fullName({ name: clusterName ?? arbiterName ?? 'A deleted cluster', customerName });
+  return `${target} was not changed:\n${findingsText(finding ? [finding] : [])}`;
+};
+
 const follow = async ({ umpire, terminal }: Session, started: Campaign, { detach }: JobFlags): Promise<ExitCode> => {
   let [campaign, said] = [started, ''];
   process.once('SIGINT', () => {
@@ -51,9 +57,11 @@ const follow = async ({ umpire, terminal }: Session, started: Campaign, { detach
     await pause(SECOND_MS);
     campaign = await umpire.campaigns.get(campaign);
   }
-  const why = campaign.stoppedBecause ? `\n${findingsText([campaign.stoppedBecause])}` : '';
-  terminal.done(`${progressOf(campaign)}${why}`, campaign);
-  return EXITS[campaign.state];
+  const { state, stoppedBecause } = campaign;
+  const refused = state === 'running' ? [] : await collect(umpire.campaigns.allMembers(campaign, { state: 'refused' }));
+  const reasons = [...(stoppedBecause ? [findingsText([stoppedBecause])] : []), ...refused.map(refusalText)];
+  terminal.done([progressOf(campaign), ...reasons].join('\n'), campaign);
+  return state === 'done' && refused.length > 0 ? EXIT.no : EXITS[state];
 };
 
 const requestOf = async (
@@ -90,9 +98,7 @@ const start = async (
   const request = await requestOf(session, kind, clusters, flags);
   const plan = (await umpire.campaigns.create({ ...request, dryRun: true })) as Waves;
   const waves = plan.waves
-    .map(
-      (wave, at) => `${at === 0 ? 'Canaries' : `Wave ${at + 1}`}: ${wave.clusters.map(({ name }) => name).join(', ')}`,
-    )
+    .map((wave, at) => `${at === 0 ? 'Canaries' : `Wave ${at + 1}`}: ${wave.clusters.map(fullName).join(', ')}`)
     .join('\n');
   if (flags.plan) return (terminal.done(waves, plan), EXIT.yes);
   terminal.say(waves);

@@ -26,7 +26,7 @@ const columnsFor = ({ terminal }: Session): Columns<ClusterWithVote> => {
 
 const headline = (troubled: number, { clusters: { onboarded } }: FleetSummary): string => {
   if (onboarded === 0)
-    return 'No cluster has its vote yet. Start with: umpire onboard --customer NAME --arbiter HOST root@NODE';
+    return 'No cluster has its vote yet. Start with: umpire onboard --customer NAME --arbiter HOST root@NODE\nOr, if it is behind a router: umpire invite --customer NAME';
   if (troubled === 0) return onboarded === 1 ? 'The cluster is ok.' : `All ${counted(onboarded, 'cluster')} are ok.`;
   return `${troubled.toLocaleString('en')} of ${counted(onboarded, 'cluster')} ${troubled === 1 ? 'needs' : 'need'} attention`;
 };

@@ -38,7 +38,7 @@ const deleteTunnel = async (session: Session, name: string, { customer }: { cust
   await session.confirm(`Delete the tunnel of ${nameOf(tunnel)}? It will need a new invitation to call in again.`);
   await session.umpire.tunnels.delete(tunnel);
   session.terminal.done(
-    `Deleted. To end its calls, run this on ${tunnel.hostname}: sh /etc/umpire-tunnel/remove`,
+    `Deleted. Its calls continue, and Umpire's key stays on it. Run this on ${tunnel.hostname}, and do what it says: sh /etc/umpire-tunnel/remove`,
     tunnel,
   );
 };

@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
+import { CustomersStore } from '../../customers/customers.store.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
@@ -15,12 +16,14 @@ import type { InvitedHost } from '../../platform/tunnel/tunnel-server.ts';
 import type { SshCredential } from '../hosts/ssh-credential.entity.ts';
 import { SshCredentials } from '../hosts/ssh-credentials.ts';
 import { enrolmentScript } from './enrolment-texts.ts';
-import { flawOfKey, flawOfLine, parseReport, type HostReport } from './rules/enrolment.ts';
+import { flawOfKey, flawOfLine, parseReport, spendsLine, type HostReport } from './rules/enrolment.ts';
 import { TunnelKeys } from './tunnel-keys.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 
 const WAIT_MS = 20_000;
 const AS_SERVICE = { scope: EVERYTHING, actor: THE_SERVICE };
+
+const STILL_UNUSED = 'It had called in before, so this line is still unused. Run it on a node that has not.';
 
 const refusal = (text: string): Answer => ({ ok: false, text });
 const WITHDRAWN = refusal('This invitation no longer exists.');
@@ -33,6 +36,7 @@ export class EnrolHosts {
     private readonly store: TunnelsStore,
     private readonly keys: TunnelKeys,
     private readonly credentials: SshCredentials,
+    private readonly customers: CustomersStore,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -83,10 +87,15 @@ export class EnrolHosts {
     const values = { invitationId, hostname, address, sshPort, credentialId, enrolledAt: now };
     if (enrolled) await this.store.update(tx, id, { ...values, version: enrolled.version + 1 });
     else await this.store.insert(tx, { ...values, id, customerId, fingerprint, wasUsed: false, version: 1 });
-    // A second line that was pasted into the same node stays valid for the node that it was meant for.
-    if (enrolled?.invitationId !== invitationId) await this.store.spendLine(tx, line.tokenHash, id);
+    const isSpent = line.tunnelId !== null || spendsLine(line, enrolled);
+    if (isSpent) await this.store.spendLine(tx, line.tokenHash, id);
     const data = { tunnelId: id, invitationId, name: hostname, fingerprint, remoteAddress };
     await this.audit.record(tx, THE_SERVICE, customerId, { kind: 'tunnel.enrolled', data });
-    return { ok: true, text: `${id}\n${publicKey}` };
+    const customer = await this.customers.find(tx, EVERYTHING, customerId);
+    const notes = [
+      `${hostname} has called in for the customer "${customer?.name}".`,
+      ...(isSpent ? [] : [STILL_UNUSED]),
+    ];
+    return { ok: true, text: [id, publicKey, ...notes].join('\n') };
   }
 }

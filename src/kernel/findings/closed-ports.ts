@@ -73,5 +73,12 @@ const whyClosed = ({ reason, detail }: ClosedPort): string => {
   return reason === 'umpire-firewall' ? `the connection timed out. ${detail}` : CONNECT_FAILURES[reason];
 };
 
-export const portClosed = (subject: string, closed: ClosedPort): string =>
-  `${subject} cannot reach TCP port ${closed.port} of the arbiter (${closed.address}): ${whyClosed(closed)}`;
+const mayBeOutboundRule = ({ reason, port }: ClosedPort): boolean =>
+  port !== 443 && (reason === 'timed-out' || reason === 'no-route' || reason === 'refused');
+
+export const portClosed = (subject: string, closed: ClosedPort): string => {
+  const hint = mayBeOutboundRule(closed)
+    ? ' For a site that may only go out on port 443, see `umpire redirect --help`.'
+    : '';
+  return `${subject} cannot reach TCP port ${closed.port} of the arbiter (${closed.address}): ${whyClosed(closed)}${hint}`;
+};

@@ -22,7 +22,7 @@ export const REDIRECTS = {
   redirect_port_taken: {
     script: quoteScript,
     message: (subject: string, { address, port, program }: { address: string; port: number; program: string }) =>
-      `On "${subject}", the program "${program}" already has port ${port} of ${address}. If that is Umpire's tunnel server or a web server, bind it to another address than the vote address, or use another arbiter.`,
+      `On "${subject}", the program "${program}" already has port ${port} of ${address}. If Umpire runs on that host, that is its tunnel server. Give the host a second address and bind the program to it (for Umpire, with UMPIRE_TUNNEL_LISTEN), or use another arbiter.`,
     remedy:
       'One port of one address cannot serve both the vote and another program, such as the tunnel server. Bind that program to a second address of the host, or use another arbiter.',
     see: SEE,

@@ -117,8 +117,10 @@ const phase = z.enum(ROLLOVER_PHASES);
 const memberPhase = z.enum(MEMBER_PHASES);
 export const memberQuery = pageQuery.extend({ state: memberState.optional(), phase: memberPhase.optional() });
 
+const clusterInWave = withNames({ clusterId: uuid, name: z.string(), customerId: uuid });
+
 export const wavesSchema = resource('Waves', {
-  waves: z.array(z.object({ wave: z.int(), clusters: z.array(z.object({ clusterId: uuid, name: z.string() })) })),
+  waves: z.array(z.object({ wave: z.int(), clusters: z.array(clusterInWave) })),
   outline,
 });
 
@@ -228,7 +230,7 @@ export const presentMember = ({ campaignId: _, options: __, ...member }: Campaig
 export const presentWaves = (turns: readonly Turn[]) => ({
   waves: [...Map.groupBy(turns, ({ wave }) => wave)].map(([wave, ofOne]) => ({
     wave,
-    clusters: ofOne.map(({ target: { id: clusterId, name } }) => ({ clusterId, name })),
+    clusters: ofOne.map(({ target: { id: clusterId, name, customerId } }) => ({ clusterId, name, customerId })),
   })),
   outline: outlineOfWaves(turns),
 });

@@ -24,6 +24,7 @@ export const parseReport = (command: string): HostReport | null => {
 };
 
 interface Line {
+  readonly invitationId: string;
   readonly customerId: string;
   readonly tunnelId: string | null;
   readonly expiresAt: Instant;
@@ -33,6 +34,9 @@ interface Enrolled {
   readonly id: string;
   readonly customerId: string;
   readonly hostname: string;
+  readonly invitationId: string | null;
+  /** Whether a registered node uses its tunnel, or did. */
+  readonly wasUsed: boolean;
 }
 
 /**
@@ -53,9 +57,15 @@ export const flawOfKey = (line: Line, enrolled: Enrolled | null, report: HostRep
   const hasEnrolled = line.tunnelId === enrolled.id || report.formerTunnelId === enrolled.id;
   if (isSameCustomer && hasEnrolled && report.hostname === enrolled.hostname) return null;
   return [
-    `A host with the same SSH host key has called in before${isSameCustomer ? `: ${enrolled.hostname}` : ''}.`,
+    isSameCustomer
+      ? `A host with the same SSH host key has called in before: ${enrolled.hostname}.`
+      : `A host with the same SSH host key has called in for another customer. Is ${report.hostname} the node that you meant? Nothing was changed.`,
     'If this host is a clone, give it keys of its own, then run the line again:',
     '  rm /etc/ssh/ssh_host_* && ssh-keygen -A && systemctl restart sshd',
     'If it is the same host, its old tunnel must be deleted first, with "umpire tunnels delete".',
   ].join('\n');
 };
+
+/** While a cluster calls in, a second line is easily pasted into the same node. It stays valid for the node that it was meant for. */
+export const spendsLine = (line: Line, enrolled: Enrolled | null): boolean =>
+  enrolled === null || (enrolled.wasUsed && enrolled.invitationId !== line.invitationId);

@@ -133,7 +133,7 @@ work=$(mktemp -d) || exit
 trap 'rm -rf "$work"' EXIT
 write_client "$work" "$token" || exit
 
-# The answer has two lines: the id of the tunnel, and Umpire's public key.
+# The answer has the id of the tunnel, Umpire's public key, and then lines for the person at the node.
 answer=$(ask enrol "$(uname -n)" "$(main_address)" "${sshd_at##*:}" "$(cat "$etc/id" 2>/dev/null || echo none)") || exit
 mkdir -p "$etc" && printf '%s\n' "$answer" | sed -n 1p >"$etc/id" || exit
 authorize "$(printf '%s\n' "$answer" | sed -n 2p)"
@@ -144,7 +144,5 @@ authorize "$(printf '%s\n' "$answer" | sed -n 2p)"
 
 echo "Waiting for the tunnel to $server ..."
 ask wait >/dev/null || fail "See why with: journalctl -u $unit"
-cat <<TEXT
-$(uname -n) has called in. Umpire at $server can now log in to it as root.
-To stop that: systemctl disable --now $unit
-TEXT
+printf '%s\n' "$answer" | sed 1,2d
+echo "Umpire at $server can now log in to it as root. To stop that: systemctl disable --now $unit"

@@ -106,8 +106,12 @@ onEachDatabase('nodes that call in', (start) => {
     expect(await second.paste(lines[1]!)).toMatchObject({ exitCode: 0 });
     app.clock.advance(HOUR_MS);
     expect(await first.paste(lines[2]!)).toEqual({ exitCode: 1, output: expect.stringContaining('has expired') });
-    expect(await first.paste((await invite(customerId)).lines[0]!)).toMatchObject({ exitCode: 0 });
+    const later = (await invite(customerId)).lines[0]!;
+    const output = expect.stringMatching(/for the customer "Borealis"\.\n.*this line is still unused/);
+    expect(await first.paste(later)).toEqual({ exitCode: 0, output });
     expect(await tunnelsOf(customerId)).toMatchObject([{ hostname: 'pve-2' }, { id: tunnel.id }]);
+    await using third = await CallingNode.start('pve-3');
+    expect(await third.paste(later)).toMatchObject({ exitCode: 0 });
   });
 
   it('refuses a clone, an unknown token, another server, and a node where root cannot log in', async () => {
@@ -118,7 +122,7 @@ onEachDatabase('nodes that call in', (start) => {
     const refusal = (text: string) => ({ exitCode: expect.toSatisfy(Boolean), output: expect.stringContaining(text) });
     expect(await clone.paste(line)).toEqual(refusal('same SSH host key has called in before: pve-1.'));
     const foreign = await invite(await app.customer('Foreign'));
-    expect(await original.paste(foreign.lines[0]!)).toEqual(refusal('same SSH host key has called in before.'));
+    expect(await original.paste(foreign.lines[0]!)).toEqual(refusal('has called in for another customer'));
     expect(await clone.paste(line.replace('User ', 'User 0'))).toEqual(refusal('Permission denied'));
     const otherKey = original.read('etc/ssh/ssh_host_ed25519_key.pub').split(' ')[1]!;
     expect(await clone.paste(line.replace(/AAAAC3[^"]+/, otherKey))).toEqual(refusal('verification failed'));

@@ -14,7 +14,9 @@ import { EVERYTHING } from '../../../../src/kernel/scope.ts';
 import { notFound, Refusal, refused } from '../../../../src/kernel/refusal.ts';
 import { Renewal } from '../../../../src/renewal/renewal.entity.ts';
 import { VoteTransition } from '../../../../src/votes/vote.entity.ts';
+import { User } from '../../../cli/user.ts';
 import { anyError } from '../../../unit/any-finding.ts';
+import { ADMIN_TOKEN } from '../../app.ts';
 import { eventually } from '../../changes/jobs-app.ts';
 import { startCampaignApp, type CampaignApp } from './campaign-app.ts';
 
@@ -180,6 +182,14 @@ describe('a campaign', () => {
       finding: { code: 'node_offline' },
       jobId: null,
     });
+  });
+
+  it('makes the umpire command fail with the reason if a cluster was refused', async () => {
+    app.refuse.set(idOf(0), refused([anyError('node_offline', 'c0', 'A node is away.')]));
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    const { exitCode, out, err } = await user.run('campaign', 'rotate', idOf(0), '--reason', 'a test', '--yes');
+    expect(exitCode).toBe(1);
+    expect(out + err).toMatch(/Canaries: \S+ \(.+\)[^]*1 refused\.\n\S+ \(.+\) was not changed:\n.*A node is away/);
   });
 
   it('postpones a busy target, reports why and logs its turn once; drops a deleted target', async () => {
