@@ -3055,7 +3055,16 @@ export type Waves = {
         wave: number;
         clusters: Array<{
             clusterId: string;
+            /**
+             * null if it no longer exists, or the token may not see it.
+             */
+            clusterName: string | null;
             name: string;
+            customerId: string;
+            /**
+             * null if it no longer exists, or the token may not see it.
+             */
+            customerName: string | null;
         }>;
     }>;
     /**

@@ -189,7 +189,7 @@ describe('a campaign', () => {
     using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
     const { exitCode, out, err } = await user.run('campaign', 'rotate', idOf(0), '--reason', 'a test', '--yes');
     expect(exitCode).toBe(1);
-    expect(out + err).toMatch(/Canaries: \S+ \(.+\)[^]*1 refused\.\n\S+ \(.+\) was not changed:\n.*A node is away/);
+    expect(err + out).toMatch(/Canaries: \S+ \(.+\)[^]*1 refused\.\n\S+ \(.+\) was not changed:\n.*A node is away/);
   });
 
   it('postpones a busy target, reports why and logs its turn once; drops a deleted target', async () => {
