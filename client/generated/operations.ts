@@ -529,6 +529,9 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.OnboardingsListData['query'], options?: CallOptions) =>
       connection.all<T.OnboardingPage['items'][number]>('/v1/onboardings', { ...options, query }),
+    /** See what an onboarding would choose. Takes the same request as `onboardings.create`. With `clusterId`, it reads the hosts and makes the plan. Needs the scope `operate`. */
+    preview: (body: T.NewOnboarding = {}, options?: CallOptions) =>
+      connection.json<T.OnboardingPreview>('POST', '/v1/onboardings/preview', { ...options, body }),
   },
   refusedSubjects: {
     /** Block a user of the identity provider. Takes effect at once, even if the user's token is still valid. Needs the scope `admin`. */

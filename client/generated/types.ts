@@ -2771,6 +2771,17 @@ export type Onboarding = {
     name: string | null;
     nodes: Array<OnboardingNode>;
     /**
+     * The `nodes` that you gave.
+     */
+    namedNodes: Array<{
+        address: string;
+        sshPort: number;
+        /**
+         * Its jump host or tunnel; null if it is reached directly, or has not called in.
+         */
+        via: string | null;
+    }>;
+    /**
      * How many invited nodes have not run their line yet.
      */
     missingNodes: number;
@@ -2798,7 +2809,7 @@ export type Onboarding = {
         publicKey: string;
     } | null;
     /**
-     * Why it cannot go on.
+     * Why it cannot go on, and the warnings of the discovery.
      */
     findings: Array<Finding>;
     /**
@@ -2822,6 +2833,49 @@ export type OnboardingNode = {
      * Its jump host or tunnel; null if it is reached directly, or has not called in.
      */
     via: string | null;
+    /**
+     * Its host key, from the discovery until the cluster is registered. null if nobody vouches for one.
+     */
+    fingerprint: string | null;
+    /**
+     * Whether `fingerprint` is confirmed.
+     */
+    confirmed: boolean;
+};
+
+export type OnboardingPreview = {
+    /**
+     * null if the customer would be added.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    /**
+     * null if you have to name one.
+     */
+    arbiterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    /**
+     * The cluster that is registered with the first node, if there is one.
+     */
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    /**
+     * Of the plan: `reconcile` takes over a quorum device that the cluster already has.
+     */
+    jobKind: 'onboard' | 'reconcile' | null;
+    /**
+     * Only if you gave `clusterId`.
+     */
+    plan: Plan | null;
 };
 
 export type OnboardingPage = {
@@ -2865,6 +2919,14 @@ export type OnboardingInput = {
      * With false, a missing qnetd is not started, and the plan is refused for it.
      */
     startQnetd?: boolean;
+    /**
+     * Stops at the stage `ready` when the nodes are known, or when the cluster is registered.
+     */
+    stopAfter?: 'discovery' | 'registration';
+    /**
+     * Registers the cluster even if a node does not answer. It gets no vote until that node is confirmed.
+     */
+    acceptUnreachedNodes?: boolean;
 };
 
 export type FurtherLines = {

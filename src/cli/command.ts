@@ -58,6 +58,7 @@ export const problemOf = (thrown: unknown): Partial<Problem> => {
     type: `urn:umpire:problem:${code}`,
     code,
     detail: thrown instanceof Error ? thrown.message : String(thrown),
+    findings: thrown instanceof Stop ? thrown.findings : undefined,
   };
 };
 

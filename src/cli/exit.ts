@@ -1,3 +1,5 @@
+import type { Finding } from '../../client/umpire.ts';
+
 /** Scripts rely on these. `check` and `audit verify` have codes of their own. */
 export const EXIT = { yes: 0, no: 1, usage: 2, unknown: 3, person: 4 } as const;
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
@@ -9,6 +11,7 @@ export class Stop extends Error {
     /** For `--json`, like the code of a problem. */
     readonly code: string,
     message: string,
+    readonly findings?: Finding[],
   ) {
     super(message);
   }

@@ -4,7 +4,8 @@ import { CustomersStore } from '../customers/customers.store.ts';
 import { Customers } from '../customers/customers.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClusterReferences } from '../inventory/clusters/cluster-references.ts';
-import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { isSamePlace, type Place } from '../inventory/hosts/rules/place.ts';
 import { SshCredentials } from '../inventory/hosts/ssh-credentials.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { error } from '../kernel/finding.ts';
@@ -51,22 +52,33 @@ export class ChooseDefaults {
     return (await this.newCustomers.register(caller, { name, externalRefs: [], requiresApproval: false })).id;
   }
 
-  /** The named one, or else that of the customer's other clusters, or else the only one. A customer's token sees no others. */
-  async arbiterId({ scope }: Caller, customerId: string | null, named: string | undefined): Promise<string> {
+  /** The cluster that has a node at one of these places. Customers often use the same private addresses, so only their own count. */
+  async clusterAt({ scope }: Caller, customerId: string, places: readonly Place[]): Promise<ClusterWithNodes | null> {
+    const isNamed = (node: Place): boolean => places.some((place) => isSamePlace(place, node));
+    const clusters = places.length > 0 ? await this.clusters.ofCustomer(this.database.read, scope, customerId) : [];
+    return clusters.find(({ nodes }) => nodes.some(isNamed)) ?? null;
+  }
+
+  /** @throws a refusal unless exactly one arbiter fits */
+  async arbiterId(caller: Caller, customerId: string | null, named: string | undefined): Promise<string> {
+    const [only, another] = await this.arbiterIds(caller, customerId, named);
+    if (only !== undefined && another === undefined) return only;
+    const hasChoice = only !== undefined || caller.scope.kind === 'customer';
+    throw invalid(error('onboarding_unclear', 'arbiterId', { reason: hasChoice ? 'arbiters' : 'no-arbiter' }));
+  }
+
+  /** The named one, or else those of the customer's other clusters, or else all. A customer's token sees no others. */
+  async arbiterIds({ scope }: Caller, customerId: string | null, named: string | undefined): Promise<string[]> {
     const { read } = this.database;
     if (named !== undefined) {
       const arbiter = await this.arbiters.find(read, EVERYTHING, named);
-      if (arbiter?.standbyFor === null) return named;
+      if (arbiter?.standbyFor === null) return [named];
       throw invalid(error('reference_not_found', 'arbiterId', { what: 'arbiter' }));
     }
     const clusters = customerId === null ? [] : await this.clusters.ofCustomer(read, scope, customerId);
-    const used = [...new Set(clusters.map(({ arbiterId }) => arbiterId))];
+    if (clusters.length > 0) return [...new Set(clusters.map(({ arbiterId }) => arbiterId))];
     const all = scope.kind === 'all' ? await this.arbiters.all(read) : [];
-    const active = all.filter(({ standbyFor }) => standbyFor === null).map(({ id }) => id);
-    const [only, another] = used.length > 0 ? used : active;
-    if (only !== undefined && another === undefined) return only;
-    const hasChoice = only !== undefined || scope.kind === 'customer';
-    throw invalid(error('onboarding_unclear', 'arbiterId', { reason: hasChoice ? 'arbiters' : 'no-arbiter' }));
+    return all.filter(({ standbyFor }) => standbyFor === null).map(({ id }) => id);
   }
 
   async credentialId(caller: Caller, customerId: string, { credentialId, user }: NewOnboarding): Promise<string> {

@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
 import { instanceOptions } from '../changes/instance-of-job.ts';
-import { presentPlan } from '../changes/jobs.schema.ts';
 import { RequestJob } from '../changes/request-job.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
@@ -11,7 +10,9 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import { findingsOfConflict } from './findings-of-conflict.ts';
 import type { Onboarding, Progress } from './onboarding.entity.ts';
+import type { OnboardingInput } from './onboardings.schema.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
+import { PlanVote } from './plan-vote.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
 import { RegisterCluster } from './register-cluster.ts';
 import { isOver, stageAfter } from './rules/stage.ts';
@@ -29,27 +30,36 @@ export class ContinueOnboarding {
     private readonly onboardings: OnboardingsStore,
     private readonly read: ReadOnboarding,
     private readonly registration: RegisterCluster,
+    private readonly planVote: PlanVote,
     private readonly clusters: ClustersStore,
     private readonly arbiters: ArbitersStore,
     private readonly requestJob: RequestJob,
   ) {}
 
   /** Registers the cluster, starts its qnetd or makes the plan. It changes no cluster. */
-  async run(asker: Caller, id: string, startQnetd: boolean): Promise<void> {
+  async run(asker: Caller, id: string, input: OnboardingInput): Promise<void> {
+    const { startQnetd = true, stopAfter } = input;
     const state = await this.read.withId(asker.scope, id);
     const { onboarding, stage, cluster, job } = state;
     if (isOver(stage) || stage === 'preparing' || stage === 'running' || job?.state === 'frozen') return;
+    if (stopAfter && onboarding.clusterId !== null) return;
     if (job) {
       await this.store(onboarding, { jobId: randomUUIDv7(), progress: READY });
-      return this.run(asker, id, startQnetd);
+      return this.run(asker, id, input);
     }
     const caller = callerFor(asker, onboarding);
     if (onboarding.clusterId === null) {
-      const outcome = await this.registration.run(caller, state);
-      if (!('clusterId' in outcome)) return this.store(onboarding, { progress: outcome });
-      const { arbiterId } = await this.clusters.demand(this.database.read, caller.scope, outcome.clusterId);
-      await this.store(onboarding, { ...outcome, arbiterId, progress: READY });
-      return this.run(asker, id, startQnetd);
+      const outcome = await this.registration.run(caller, state, input);
+      if (!('clusterId' in outcome)) {
+        await this.store(onboarding, { progress: outcome });
+        // If another call has brought new input meanwhile, that outcome was not stored.
+        const { version } = await this.onboardings.require(this.database.read, asker.scope, id);
+        return version === onboarding.version ? undefined : this.run(asker, id, input);
+      }
+      const { clusterId, findings } = outcome;
+      const { arbiterId } = await this.clusters.demand(this.database.read, caller.scope, clusterId);
+      await this.store(onboarding, { clusterId, arbiterId, progress: { ...READY, findings } });
+      return this.run(asker, id, input);
     }
     if (!cluster) return;
     // A customer's qnetd is the provider's to start. The plan says so.
@@ -92,17 +102,8 @@ export class ContinueOnboarding {
     }
   }
 
-  /** A device that the cluster already has is taken over. */
   private async plan(caller: Caller, { given }: Onboarding, cluster: ClusterWithNodes): Promise<Progress> {
-    const planOf = async (kind: 'onboard' | 'reconcile') => {
-      const request = { kind, clusterId: cluster.id, options: given.options, dryRun: true };
-      const requested = await this.requestJob.run(caller, request);
-      return requested.kind === 'plan' ? { kind, plan: presentPlan(requested.plan) } : null;
-    };
-    const first = await planOf('onboard');
-    const hasDevice = first?.plan.findings.some(({ code }) => code === 'device_already_there');
-    const planned = hasDevice ? await planOf('reconcile') : first;
-    // Another call has started the job meanwhile.
+    const planned = await this.planVote.run(caller, cluster.id, given.options);
     if (!planned) return READY;
     const { allowed, findings } = planned.plan;
     if (allowed) return { stage: 'plan', findings: [], planned };

@@ -22,6 +22,14 @@ export interface Given {
 
 export interface FoundNode extends Required<Place> {
   readonly name: string | null;
+  /** Of its host key; null if it does not answer, or nobody vouches for it. */
+  readonly fingerprint: string | null;
+  readonly confirmed: boolean;
+}
+
+export interface Planned {
+  readonly kind: 'onboard' | 'reconcile';
+  readonly plan: ReturnType<typeof presentPlan>;
 }
 
 /** What the last attempt to continue has found. */
@@ -32,7 +40,7 @@ export interface Progress {
   readonly found?: { readonly name: string; readonly nodes: readonly FoundNode[] };
   /** The tunnels that were connected. */
   readonly tunnelIds?: readonly string[];
-  readonly planned?: { readonly kind: 'onboard' | 'reconcile'; readonly plan: ReturnType<typeof presentPlan> };
+  readonly planned?: Planned;
 }
 
 /** The way of one cluster from an address or an invitation to its vote. */

@@ -19,12 +19,14 @@ import {
   onboardingQuery,
   onboardingSchema,
   presentOnboarding,
+  previewSchema,
   type FurtherLines,
   type NewOnboarding,
   type OnboardingInput,
 } from './onboardings.schema.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
 import { Onboardings } from './onboardings.ts';
+import { PreviewOnboarding } from './preview-onboarding.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
 
 @Controller('v1/onboardings')
@@ -35,6 +37,7 @@ export class OnboardingsController {
     private readonly onboardings: Onboardings,
     private readonly read: ReadOnboarding,
     private readonly next: ContinueOnboarding,
+    private readonly previews: PreviewOnboarding,
   ) {}
 
   @Post()
@@ -53,6 +56,18 @@ export class OnboardingsController {
     const { id, lines } = await this.onboardings.create(caller, body);
     response.setHeader('Location', `/v1/onboardings/${id}`);
     return withEtag(response, await this.present(caller, id, lines));
+  }
+
+  @Post('preview')
+  @Operation(
+    'onboardings.preview',
+    'See what an onboarding would choose',
+    'Takes the same request as `onboardings.create`. With `clusterId`, it reads the hosts and makes the plan.',
+  )
+  @Requires('operate')
+  @Answers(200, 'The choices. Nothing was changed or stored.', previewSchema)
+  preview(@TheCaller() caller: Caller, @Body({ schema: newOnboarding }) body: NewOnboarding) {
+    return this.previews.run(caller, body);
   }
 
   @Get()
@@ -95,7 +110,7 @@ export class OnboardingsController {
     @Body({ schema: onboardingInput }) body: OnboardingInput | undefined,
   ) {
     await this.onboardings.addInput(caller, id, body ?? {});
-    await this.next.run(caller, id, body?.startQnetd ?? true);
+    await this.next.run(caller, id, body ?? {});
     return this.present(caller, id);
   }
 

@@ -11,6 +11,9 @@ import { InvitedNodes } from './invited-nodes.ts';
 import { OnboardingsController } from './onboardings.controller.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
 import { Onboardings } from './onboardings.ts';
+import { PlanVote } from './plan-vote.ts';
+import { PreviewOnboarding } from './preview-onboarding.ts';
+import { PruneOnboardings } from './prune-onboardings.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
 import { RegisterCluster } from './register-cluster.ts';
 
@@ -24,7 +27,10 @@ import { RegisterCluster } from './register-cluster.ts';
     ChooseDefaults,
     InvitedNodes,
     RegisterCluster,
+    PlanVote,
     ContinueOnboarding,
+    PreviewOnboarding,
+    PruneOnboardings,
   ],
 })
 export class OnboardingsModule {}

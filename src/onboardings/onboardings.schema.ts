@@ -65,6 +65,12 @@ export const onboardingInput = z
     arbiterId: uuid.describe('Replaces the arbiter, until the cluster is registered.'),
     options: options.describe('Replaces the options of the job.'),
     startQnetd: z.boolean().describe('With false, a missing qnetd is not started, and the plan is refused for it.'),
+    stopAfter: z
+      .enum(['discovery', 'registration'])
+      .describe('Stops at the stage `ready` when the nodes are known, or when the cluster is registered.'),
+    acceptUnreachedNodes: z
+      .boolean()
+      .describe('Registers the cluster even if a node does not answer. It gets no vote until that node is confirmed.'),
   })
   .partial()
   .optional()
@@ -94,6 +100,25 @@ const stage = z
     ].join(' '),
   );
 
+const place = {
+  address: z.string(),
+  sshPort: z.int(),
+  via: uuid.nullable().describe('Its jump host or tunnel; null if it is reached directly, or has not called in.'),
+};
+
+const jobKind = z
+  .enum(['onboard', 'reconcile'])
+  .nullable()
+  .describe('Of the plan: `reconcile` takes over a quorum device that the cluster already has.');
+
+export const previewSchema = resource('OnboardingPreview', {
+  customerId: uuid.nullable().describe('null if the customer would be added.'),
+  arbiterId: uuid.nullable().describe('null if you have to name one.'),
+  clusterId: uuid.nullable().describe('The cluster that is registered with the first node, if there is one.'),
+  jobKind,
+  plan: planSchema.nullable().describe('Only if you gave `clusterId`.'),
+});
+
 export const onboardingSchema = resource('Onboarding', {
   id: uuid,
   customerId: uuid,
@@ -105,11 +130,15 @@ export const onboardingSchema = resource('Onboarding', {
   nodes: z.array(
     resource('OnboardingNode', {
       name: z.string().nullable(),
-      address: z.string(),
-      sshPort: z.int(),
-      via: uuid.nullable().describe('Its jump host or tunnel; null if it is reached directly, or has not called in.'),
+      ...place,
+      fingerprint: z
+        .string()
+        .nullable()
+        .describe('Its host key, from the discovery until the cluster is registered. null if nobody vouches for one.'),
+      confirmed: z.boolean().describe('Whether `fingerprint` is confirmed.'),
     }),
   ),
+  namedNodes: z.array(z.object(place)).describe('The `nodes` that you gave.'),
   missingNodes: z.int().describe('How many invited nodes have not run their line yet.'),
   unusedLines: z.int().describe('How many of its lines can still be used.'),
   lines: z
@@ -123,11 +152,8 @@ export const onboardingSchema = resource('Onboarding', {
     .object({ user: z.string(), publicKey: z.string() })
     .nullable()
     .describe('The key that the nodes need in `authorized_keys` of this user. null if a line adds it.'),
-  findings: z.array(findingSchema).describe('Why it cannot go on.'),
-  jobKind: z
-    .enum(['onboard', 'reconcile'])
-    .nullable()
-    .describe('Of the plan: `reconcile` takes over a quorum device that the cluster already has.'),
+  findings: z.array(findingSchema).describe('Why it cannot go on, and the warnings of the discovery.'),
+  jobKind,
   plan: planSchema.nullable(),
   jobId: jobSchema.shape.id.nullable().describe('The job that runs, or that has just ended.'),
   version: z.int(),
@@ -150,7 +176,8 @@ export const presentOnboarding = (state: OnboardingState, lines: readonly string
     stage: state.stage,
     invited: given.invitationIds.length > 0,
     name: cluster?.name ?? progress.found?.name ?? null,
-    nodes: shown,
+    nodes: shown.map((node) => ({ fingerprint: null, confirmed: false, ...node })),
+    namedNodes: given.nodes,
     missingNodes,
     unusedLines,
     lines,

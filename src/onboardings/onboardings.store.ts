@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
+import { LessThan } from 'typeorm';
 import { notFound } from '../kernel/refusal.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
+import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { pageInScope, type Filter } from '../platform/database/filters.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
@@ -46,6 +48,10 @@ export class OnboardingsStore {
   createdIn(session: Session, scope: Scope, customerId: string): Promise<Onboarding[]> {
     const where = { customerId, byCustomer: false, ...visibleIn(scope) };
     return session.manager.find(Onboarding, { where, order: { id: 'DESC' } });
+  }
+
+  createdBefore(session: Session, time: Instant): Promise<Onboarding[]> {
+    return session.manager.findBy(Onboarding, { createdAt: LessThan(time) });
   }
 
   insert(tx: Transaction, onboarding: Onboarding): Promise<void> {

@@ -16,6 +16,7 @@ import type { Given, Onboarding } from './onboarding.entity.ts';
 import type { FurtherLines, NewOnboarding, OnboardingInput } from './onboardings.schema.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
+import { placesOf } from './rules/places.ts';
 import { isOver } from './rules/stage.ts';
 
 /** With the lines for its nodes, which are not stored. */
@@ -28,10 +29,6 @@ type Subject = Pick<Onboarding, 'customerId' | 'arbiterId' | 'clusterId'>;
 
 /** Repeated calls must not let the list grow without end. */
 const MAX_HOST_KEYS = 200;
-
-/** As in a discovery, the jump host of the first node also serves the others. */
-const placesOf = (nodes: NewOnboarding['nodes'] = []): Given['nodes'] =>
-  nodes.map(({ address, sshPort, via = nodes[0]?.via ?? null }) => ({ address, sshPort, via }));
 
 /** The entries of onboardings. Nothing here contacts a host. */
 @Injectable()
@@ -145,13 +142,17 @@ export class Onboardings implements OnModuleInit {
   }
 
   private async findUnfinished(
-    { scope }: Caller,
-    { customerId, clusterId }: Subject,
-    [first]: readonly Place[],
+    caller: Caller,
+    { customerId, clusterId: namedId }: Subject,
+    places: readonly Place[],
   ): Promise<Onboarding | null> {
+    const [first] = places;
+    const clusterId = namedId ?? (await this.defaults.clusterAt(caller, customerId, places.slice(0, 1)))?.id;
     const isSame = ({ given: { nodes }, ...other }: Onboarding): boolean =>
-      first ? nodes.some((node) => isSamePlace(node, first)) : clusterId !== null && other.clusterId === clusterId;
-    for (const onboarding of (await this.store.createdIn(this.database.read, scope, customerId)).filter(isSame))
+      other.clusterId === null
+        ? first !== undefined && nodes.some((node) => isSamePlace(node, first))
+        : other.clusterId === clusterId;
+    for (const onboarding of (await this.store.createdIn(this.database.read, caller.scope, customerId)).filter(isSame))
       if (!isOver((await this.read.of(onboarding)).stage)) return onboarding;
     return null;
   }

@@ -1,19 +1,28 @@
 import { Injectable } from '@nestjs/common';
+import { CustomersStore } from '../customers/customers.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { Clusters } from '../inventory/clusters/clusters.ts';
 import { DiscoverCluster, type ClusterDraft } from '../inventory/clusters/discover-cluster.ts';
 import { DuplicatesStore } from '../inventory/clusters/duplicates.store.ts';
 import type { NodeDraft } from '../inventory/clusters/nodes.ts';
-import { isSamePlace, type Place } from '../inventory/hosts/rules/place.ts';
+import type { Place } from '../inventory/hosts/rules/place.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { hasError, type Finding } from '../kernel/finding.ts';
+import { error, hasError, type Finding } from '../kernel/finding.ts';
 import { Database } from '../platform/database/database.ts';
+import { ChooseDefaults } from './choose-defaults.ts';
 import { findingsOfConflict } from './findings-of-conflict.ts';
 import type { Progress } from './onboarding.entity.ts';
+import type { OnboardingInput } from './onboardings.schema.ts';
 import type { OnboardingState } from './read-onboarding.ts';
 import { stageAfter } from './rules/stage.ts';
 
-type Outcome = { readonly clusterId: string } | Progress;
+type Outcome = { readonly clusterId: string; readonly findings: readonly Finding[] } | Progress;
+
+interface Twin {
+  readonly clusterId: string;
+  readonly customerId: string;
+  readonly finding: Finding;
+}
 
 /** From the nodes that were named or have called in to a cluster on record. It changes no host. */
 @Injectable()
@@ -24,10 +33,12 @@ export class RegisterCluster {
     private readonly clusters: Clusters,
     private readonly store: ClustersStore,
     private readonly duplicates: DuplicatesStore,
+    private readonly customers: CustomersStore,
+    private readonly defaults: ChooseDefaults,
   ) {}
 
   /** @returns the cluster, or what has to happen first */
-  async run(caller: Caller, state: OnboardingState): Promise<Outcome> {
+  async run(caller: Caller, state: OnboardingState, input: OnboardingInput): Promise<Outcome> {
     const { onboarding, calledIn } = state;
     const { customerId, arbiterId, given } = onboarding;
     const isInvited = given.invitationIds.length > 0;
@@ -56,11 +67,16 @@ export class RegisterCluster {
       const found = foundIn(draft);
       const byAnotherNode = await this.findOnRecord(caller, customerId, draft.nodes);
       if (byAnotherNode) return byAnotherNode;
-      const twins = await this.twinsOf(caller, draft);
-      const findings = [...draft.findings, ...twins];
-      if (hasError(findings) || draft.nodes.some(({ hostKey }) => hostKey.status !== 'confirmed'))
+      const twin = await this.twinOf(caller, draft);
+      // The user has named a node by a second address. New tunnels, however, would lead to no node on record.
+      if (twin?.customerId === customerId && !isInvited) return { clusterId: twin.clusterId, findings: [] };
+      const findings = [...draft.findings, ...(twin ? [twin.finding] : [])];
+      const isAccepted = ({ hostKey: { status, fingerprint } }: NodeDraft): boolean =>
+        status === 'confirmed' || (fingerprint === null && input.acceptUnreachedNodes === true);
+      if (hasError(findings) || !draft.nodes.every(isAccepted))
         return { stage: stageAfter(findings, found.nodes, false), findings, found, tunnelIds };
-      return { clusterId: (await this.clusters.store(caller, { customerId, arbiterId }, draft)).id };
+      if (input.stopAfter === 'discovery') return { stage: 'ready', findings, found, tunnelIds };
+      return { clusterId: (await this.clusters.store(caller, { customerId, arbiterId }, draft)).id, findings };
     } catch (thrown) {
       const findings = findingsOfConflict(thrown);
       // Another call may have been faster.
@@ -68,22 +84,33 @@ export class RegisterCluster {
     }
   }
 
-  /** Customers often use the same private addresses, so only the customer's own clusters count. */
-  private async findOnRecord({ scope }: Caller, customerId: string, places: readonly Place[]): Promise<Outcome | null> {
-    const clusters = await this.store.ofCustomer(this.database.read, scope, customerId);
-    const cluster = clusters.find(({ nodes }) => nodes.some((node) => places.some((one) => isSamePlace(one, node))));
-    return cluster ? { clusterId: cluster.id } : null;
+  private async findOnRecord(caller: Caller, customerId: string, places: readonly Place[]): Promise<Outcome | null> {
+    const cluster = await this.defaults.clusterAt(caller, customerId, places);
+    return cluster && { clusterId: cluster.id, findings: [] };
   }
 
-  /** The same cluster must not be on record twice, with another route or another customer. */
-  private async twinsOf({ scope }: Caller, { name, nodes }: ClusterDraft): Promise<Finding[]> {
+  /** The same cluster must not be on record twice, with other addresses or another customer. */
+  private async twinOf({ scope }: Caller, { name, nodes }: ClusterDraft): Promise<Twin | null> {
+    const { read } = this.database;
     const keys = nodes.map(({ hostKey }) => hostKey);
-    const warnings = await this.duplicates.ofHosts(this.database.read, scope, keys, name);
-    return warnings.filter(({ params }) => 'clusterId' in params).map((finding) => ({ ...finding, severity: 'error' }));
+    const [warning] = await this.duplicates.ofHosts(read, scope, keys, name);
+    const clusterId = warning?.params['clusterId'];
+    if (!warning || typeof clusterId !== 'string') return null;
+    const { customerId, name: clusterName } = await this.store.demand(read, scope, clusterId);
+    const customerName = (await this.customers.find(read, scope, customerId))?.name ?? '';
+    const params = { reason: 'registered', clusterId, detail: { clusterName, customerName } } as const;
+    return { clusterId, customerId, finding: error('node_in_two_clusters', warning.subject, params) };
   }
 }
 
 const foundIn = (draft: ClusterDraft): NonNullable<Progress['found']> => ({
   name: draft.name,
-  nodes: draft.nodes.map(({ name, address, sshPort, via }) => ({ name, address, sshPort, via })),
+  nodes: draft.nodes.map(({ name, address, sshPort, via, hostKey: { fingerprint, status } }) => ({
+    name,
+    address,
+    sshPort,
+    via,
+    fingerprint,
+    confirmed: status === 'confirmed',
+  })),
 });

@@ -87,14 +87,14 @@ describe.skipIf(labObstacle() !== null)('The first steps with customers behind r
     await expectVote('shop');
   });
 
-  it('the page finds a cluster behind its jump host', async () => {
+  it('the page recognises a cluster by its address behind its jump host', async () => {
     const nodes = nodesOf('bank');
     await admin.open('/onboard');
     await admin.fill(/^Customer/, 'Bank');
     await admin.fill('Address of any one node', nodes[0].address);
     await admin.page.getByLabel('Jump host').selectOption({ index: 1 });
     await admin.click('Next: compare the host keys');
-    await admin.fill('Paste what it printed', printedKeysOf(nodes));
-    await admin.heading('These are the right hosts');
+    await admin.page.waitForURL(/\/clusters\/[\da-f-]{36}$/);
+    await admin.heading('office');
   });
 });

@@ -34,6 +34,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'sites-cuts': { clusters: ['acme:2:nat', 'bank:2:bastion'], arbiter: 'fresh' },
   sites: { clusters: ['acme:2:pve:nat', 'bank:2:bastion'], arbiter: 'fresh' },
   'sites-invite': { clusters: ['acme:2:pve:nat', 'shop:2:443'], arbiter: 'fresh' },
+  'site-forms': { clusters: ['bank:2:bastion', 'shop:3:nat', 'acme:3:nat'], arbiter: 'fresh' },
   'what-if': { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh' },
   failover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true },
   'split-brain-promotion': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },

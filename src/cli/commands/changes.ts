@@ -3,9 +3,9 @@ import type { NewJob, NewRevocation } from '../../../client/umpire.ts';
 import { action, several } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { find, findCluster, findNode, fullName, idOf, subjectOf } from '../find.ts';
-import { fingerprintsInFile } from '../hosts/fingerprints.ts';
 import { runJob, withJobFlags, type JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
+import { addReconcile } from './reconcile.ts';
 
 /* The commands that are one job each. */
 
@@ -17,31 +17,6 @@ const REASONS = [
   'privilegeWithdrawn',
   'unspecified',
 ];
-
-interface ReconcileFlags extends JobFlags {
-  readonly dead?: string[];
-  readonly address?: string[];
-  readonly hostKeys?: string;
-  readonly nodesWillChange?: boolean;
-  readonly acceptOddNodeRisk?: boolean;
-  readonly adjustSbd?: boolean;
-  readonly oldHostIsOff?: boolean;
-}
-
-const reconcile = async (session: Session, name: string, { dead, address, hostKeys, ...flags }: ReconcileFlags) => {
-  const cluster = await find(session, name, 'cluster');
-  const { nodesWillChange, acceptOddNodeRisk, adjustSbd, oldHostIsOff } = flags;
-  const options = {
-    deadNodes: dead,
-    addresses: address,
-    hostKeys: hostKeys ? fingerprintsInFile(hostKeys) : undefined,
-    nodesWillChange,
-    acceptOddNodeRisk,
-    adjustSbd,
-    oldHostIsOff,
-  };
-  return runJob(session, fullName(cluster), { kind: 'reconcile', clusterId: cluster.id, options }, flags);
-};
 
 interface OffboardFlags extends JobFlags {
   readonly absent?: string[];
@@ -135,15 +110,7 @@ export const addChanges = (program: Command): void => {
     withJobFlags(program.command(usage).description(description));
   const ofInstance = (command: Command): Command =>
     command.option('--customer <name>', 'whose qnetd is meant; required unless the arbiter has a shared one');
-  job('reconcile <cluster>', 'catch up with a cluster that has changed, or take over its device')
-    .option('--dead <nodes>', 'nodes that are switched off for good', several)
-    .option('--address <addresses>', 'SSH addresses of nodes that Umpire cannot guess', several)
-    .option('--host-keys <file>', 'the fingerprints of new or reinstalled nodes')
-    .option('--nodes-will-change', 'prepare the device for a node that is about to join or leave')
-    .option('--accept-odd-node-risk', 'you have read the warnings about an odd number of nodes')
-    .option('--adjust-sbd', "raise sbd's timeouts if they are too short for a device")
-    .option('--old-host-is-off', 'the former host of the arbiter is off, and stays off')
-    .action(action(reconcile));
+  addReconcile(program);
   job('offboard <cluster>', "take a cluster's vote away")
     .option('--absent <nodes>', 'nodes that are known to be dead', several)
     .option('--remove-packages', 'also purge the packages that onboarding installed')

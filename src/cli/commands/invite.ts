@@ -1,4 +1,4 @@
-import { InvalidArgumentError, type Command } from 'commander';
+import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { Onboarding } from '../../../client/umpire.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
@@ -6,19 +6,16 @@ import { idOf } from '../find.ts';
 import { Trust } from '../hosts/trust.ts';
 import { awaitJob } from '../jobs/run-job.ts';
 import { awaitCalls, showLines } from '../onboarding/await-calls.ts';
-import type { OnboardFlags } from '../onboarding/give-votes.ts';
+import { inviteNode, type LineFlags } from '../onboarding/invite-node.ts';
 import { Records } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import { giveVote, withOnboardFlags } from './onboard.ts';
 
-interface InviteFlags extends OnboardFlags {
+interface InviteFlags extends LineFlags {
   readonly customer?: string;
+  readonly cluster?: string;
   readonly arbiter?: string;
-  readonly nodes?: number;
-  readonly proxy?: string;
   readonly new?: boolean;
-  /** false with `--no-wait`. */
-  readonly wait: boolean;
 }
 
 const aCount = (text: string): number => {
@@ -52,6 +49,8 @@ const begin = async (session: Session, flags: InviteFlags): Promise<Onboarding> 
 
 const invite = async (session: Session, flags: InviteFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
+  const { customer, cluster } = flags;
+  if (cluster !== undefined) return inviteNode(session, customer ? `${customer}/${cluster}` : cluster, flags);
   const begun = await begin(session, flags);
   showLines(session, begun);
   if (!flags.wait) {
@@ -76,8 +75,15 @@ export const addInvite = (program: Command): void => {
       'Prints one line for the root shell of each node. The nodes then call in, and their cluster gets its vote. If it is interrupted, run it again.',
     )
     .option('--customer <name>', 'the owner; added if it is new')
+    .addOption(
+      new Option('--cluster <name>', 'invite a node that has joined this cluster, and reconcile it').conflicts([
+        'arbiter',
+        'new',
+        'firewall',
+      ]),
+    )
     .option('--arbiter <name>', "by default that of the customer's other clusters, or the only one")
-    .option('--nodes <count>', 'how many lines to print at first; by default 2', aCount)
+    .option('--nodes <count>', 'how many lines to print at first; by default 2, or 1 with --cluster', aCount)
     .option('--proxy <url>', 'the HTTP proxy that the nodes have to call through')
     .option('--new', 'invite another cluster, instead of continuing with an unfinished one')
     .option('--no-wait', 'only print the lines')

@@ -38,7 +38,7 @@ export const withTrustFlags = (command: Command): Command =>
 export const withClusterFlags = (command: Command): Command =>
   withTrustFlags(command)
     .option('--customer <name>', 'the owner; added if it is new')
-    .option('--arbiter <host>', 'its name, or [user@]address if it is new; not needed if there is only one')
+    .option('--arbiter <host>', "its name, or [user@]address if it is new; by default the customer's, or the only one")
     .option('--via <jump-host>', 'reach the nodes through it: its name, or [user@]address if it is new')
     .option('--credential <name>', "Umpire's SSH credential for the nodes, if there are several");
 

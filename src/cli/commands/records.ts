@@ -9,8 +9,8 @@ import { hostLabel } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import { aFewAtOnce } from '../onboarding/a-few-at-once.ts';
 import { enrol } from '../onboarding/enrol.ts';
+import { NewRecords } from '../onboarding/new-records.ts';
 import { Records, referenceIn, referencesOf } from '../onboarding/records.ts';
-import { Registrar } from '../onboarding/register.ts';
 import type { Session } from '../session.ts';
 import { addJumpHosts, through } from './jump-hosts.ts';
 import { loginOf, wantedAt, withClusterFlags, withTrustFlags, type ClusterFlags } from './onboard.ts';
@@ -40,15 +40,15 @@ const addArbiter = async (
   const host = await trust.scan(login);
   if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
   if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${host.user}@${hostLabel(host)}?`);
-  const registrar = new Registrar(session, records, trust);
-  const arbiter = await registrar
+  const newRecords = new NewRecords(session, records, trust);
+  const arbiter = await newRecords
     .arbiter(host, {
       name: flags.name ?? flags.voteAddress,
       voteAddress: flags.voteAddress,
       isolation: flags.shared ? 'shared' : undefined,
       standbyFor,
     })
-    .finally(() => trust.takeBack((one) => registrar.isInUse(one)));
+    .finally(() => trust.takeBack((one) => newRecords.isInUse(one)));
   await trust.openAll();
   session.terminal.done(`Added the arbiter ${arbiter.name}.`, arbiter);
 };

@@ -53,3 +53,7 @@ export const hostLabel = ({ address, sshPort }: Login): string =>
 
 /** Tells hosts apart: the same address is another host behind another route. */
 export const placeOf = (login: Login): string => `${login.via ?? ''} ${hostLabel(login)}`;
+
+/** As the API takes them. */
+export const placesOf = (logins: readonly Login[]): Pick<Login, 'address' | 'sshPort' | 'via'>[] =>
+  logins.map(({ address, sshPort, via }) => ({ address, sshPort, via }));

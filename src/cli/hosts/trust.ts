@@ -14,6 +14,8 @@ export interface TrustFlags extends SshFlags {
   readonly hostKeys?: string;
 }
 
+type Key = Pick<Credential, 'publicKey'>;
+
 const whatSshSaid = (outcome: KeyOutcome | undefined, login: string): string =>
   outcome?.state === 'failed' && outcome.said !== ''
     ? `Your own ssh to ${login} said:\n${indented(outcome.said)}\n`
@@ -23,9 +25,9 @@ const whatSshSaid = (outcome: KeyOutcome | undefined, login: string): string =>
 export class Trust {
   private readonly trusted: Set<string>;
   /** Hosts that the user's own keys do not open, each with the key that it lacks. */
-  private readonly closed = new Map<PinnedHost, Credential>();
+  private readonly closed = new Map<PinnedHost, Key>();
   /** Hosts that got a key from this command, and those that had it already. */
-  private readonly keys = { added: new Map<PinnedHost, Credential>(), present: new Map<PinnedHost, Credential>() };
+  private readonly keys = { added: new Map<PinnedHost, Key>(), present: new Map<PinnedHost, Key>() };
   private readonly outcomes = new Map<PinnedHost, KeyOutcome>();
   private asking: Promise<unknown> = Promise.resolve();
 
@@ -95,7 +97,7 @@ export class Trust {
   }
 
   /** Adds the service's key to a trusted host, if the user's own keys open it. The service may have access anyway. */
-  async letIn(host: PinnedHost, credential: Credential): Promise<void> {
+  async letIn(host: PinnedHost, credential: Key): Promise<void> {
     if (this.has(host) && !(await this.addKey(host, credential, false))) this.closed.set(host, credential);
   }
 
@@ -150,7 +152,7 @@ export class Trust {
     await this.open([...this.closed]);
   }
 
-  private async open(hosts: readonly (readonly [PinnedHost, Credential])[]): Promise<boolean> {
+  private async open(hosts: readonly (readonly [PinnedHost, Key])[]): Promise<boolean> {
     const { terminal } = this.session;
     let isAnyOpen = false;
     for (const [host, credential] of hosts) {
@@ -168,7 +170,7 @@ export class Trust {
   }
 
   /** @returns whether the key is there now */
-  private async addKey(host: PinnedHost, credential: Credential, mayAsk: boolean): Promise<boolean> {
+  private async addKey(host: PinnedHost, credential: Key, mayAsk: boolean): Promise<boolean> {
     const outcome = await addKey(host, credential.publicKey, this.manner(mayAsk));
     this.outcomes.set(host, outcome);
     if (outcome.state === 'added' || outcome.state === 'present') this.keys[outcome.state].set(host, credential);

@@ -9,7 +9,7 @@ const EVERY_MS = 1_000;
 const AGAIN = 'Run the same command again to continue.';
 
 /** The lines go to standard output, unless that is for JSON. */
-export const showLines = ({ terminal }: Session, { lines }: Onboarding): void => {
+export const showLines = ({ terminal }: Session, { lines }: Pick<Onboarding, 'lines'>): void => {
   if (lines.length === 0) return;
   terminal.say(
     `Run one line as root on each node that has not called in. Each works once, within an hour, and gives Umpire root access to that node.\n`,

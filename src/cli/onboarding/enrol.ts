@@ -7,9 +7,10 @@ import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
 import { counted } from '../terminal/text.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
+import { AdmitNodes, type Discovered } from './admit-nodes.ts';
 import { isNew, JumpHosts } from './jump-hosts.ts';
+import { NewRecords } from './new-records.ts';
 import { Records } from './records.ts';
-import { Registrar } from './register.ts';
 import { isRecorded, Survey, type Surveyed, type Wanted } from './survey.ts';
 
 export interface Enrolled {
@@ -49,7 +50,8 @@ export const enrol = async (
 ): Promise<Enrolled> => {
   const { terminal } = session;
   const records = await Records.of(session.umpire);
-  const [survey, registrar] = [new Survey(session, records, trust), new Registrar(session, records, trust)];
+  const [survey, newRecords] = [new Survey(session, records, trust), new NewRecords(session, records, trust)];
+  const admit = new AdmitNodes(session, records, newRecords, trust);
   const failures: ExitCode[] = [];
   /** In a list, one cluster that fails does not hold up the others. */
   const each = async <From extends { wanted: Wanted }, To>(all: readonly From[], work: (one: From) => Promise<To>) => {
@@ -74,7 +76,7 @@ export const enrol = async (
   );
   await jumpHosts.confirm(routed.map(({ jumpHost }) => jumpHost).filter(isNew));
   const surveyed = await each(routed, async ({ wanted: one, jumpHost: named }) => {
-    const jumpHost = isNew(named) ? await registrar.jumpHost(named, one, survey.customerOf(one)) : named;
+    const jumpHost = isNew(named) ? await newRecords.jumpHost(named, one, survey.customerOf(one)) : named;
     return survey.of(jumpHost ? await jumpHosts.behind(jumpHost, one, isPlan) : one);
   });
   const [known, unknown] = [
@@ -96,19 +98,27 @@ export const enrol = async (
   if (!(await trust.confirm(hosts))) await session.confirm('Continue?');
 
   try {
-    const discovered = await each(unknown, (one) => registrar.discover(one));
+    const discovered = await each(unknown, (one) => admit.discover(one));
     await trust.confirm(discovered.flatMap(({ peers }) => peers)).catch((thrown: unknown) => {
       throw thrown instanceof Stop
         ? new Stop(thrown.exitCode, thrown.code, `${thrown.message} No cluster was registered.`)
         : thrown;
     });
-    const registered = await each(discovered, (one) => registrar.register(one));
+    // Several rows can describe the same cluster. The later ones must find it on record.
+    const isFirst = (one: Discovered, at: number): boolean =>
+      !discovered.slice(0, at).some((other) => isSameCluster(one, other));
+    const rounds = [discovered.filter(isFirst), discovered.filter((one, at) => !isFirst(one, at))];
+    const registered = (await aFewAtOnce(rounds, (round) => each(round, (one) => admit.register(one)), 1)).flat();
     const clusters = distinct([...known, ...registered.map(({ wanted: _, ...cluster }) => cluster)]);
     return { clusters, mayPrepare: willOnboard, exitCode: worstOf(failures) };
   } finally {
-    await trust.takeBack((host) => registrar.isInUse(host));
+    await trust.takeBack((host) => newRecords.isInUse(host));
   }
 };
+
+const isSameCluster = ({ onboarding: one }: Discovered, { onboarding: other }: Discovered): boolean =>
+  one.name === other.name &&
+  one.nodes.some(({ fingerprint }) => fingerprint && other.nodes.some((node) => node.fingerprint === fingerprint));
 
 const distinct = (clusters: readonly Cluster[]): Cluster[] => [
   ...new Map(clusters.map((one) => [one.id, one])).values(),

@@ -1,6 +1,15 @@
-import type { Arbiter, Cluster, Instance, Job, NewJob, Onboarding, Plan } from '../../../client/umpire.ts';
+import type {
+  Arbiter,
+  Cluster,
+  Instance,
+  Job,
+  NewJob,
+  NewOnboarding,
+  Onboarding,
+  Plan,
+} from '../../../client/umpire.ts';
 import { exitCodeOf, failureText } from '../command.ts';
-import { EXIT, Stop, worstOf, type ExitCode } from '../exit.ts';
+import { EXIT, Stop, worstOf, yesIf, type ExitCode } from '../exit.ts';
 import { fullName, pathOf, quoted } from '../find.ts';
 import type { Trust } from '../hosts/trust.ts';
 import { effectOf, planDetails, planSummary } from '../jobs/plan-text.ts';
@@ -61,21 +70,17 @@ export class GiveVotes {
 
   async to(all: readonly Cluster[], mayPrepare: boolean): Promise<Outcome> {
     const { session, flags } = this;
-    const voters = await this.votersOf(all);
-    const ready = flags.plan ? voters : await this.prepare(voters, mayPrepare);
+    if (flags.plan) return this.preview(all);
+    const ready = await this.prepare(await this.votersOf(all), mayPrepare);
     const planned = await aFewAtOnce(
       ready.flatMap(({ clusters }) => clusters),
       (cluster) => this.plan(cluster),
     );
-    const [only] = planned;
-    if (flags.plan && only && planned.length === 1 && session.terminal.format !== 'json')
-      return { exitCode: showPlan(session, fullName(only.cluster), only.plan), results: [only.plan] };
     for (const { cluster, plan } of planned) session.terminal.say(planSummary(fullName(cluster), plan));
     const allowed = planned.filter(({ plan }) => plan.allowed);
     const refused = planned.filter(({ plan }) => !plan.allowed).map(({ plan }) => plan);
     if (refused.length > 0) this.failures.push(EXIT.no);
-    if (flags.plan || allowed.length === 0)
-      return { exitCode: worstOf(this.failures), results: planned.map(({ plan }) => plan) };
+    if (allowed.length === 0) return { exitCode: worstOf(this.failures), results: planned.map(({ plan }) => plan) };
 
     const toClose = flags.firewall ? this.withoutFirewall(ready) : [];
     if (toClose.length > 0)
@@ -94,6 +99,21 @@ export class GiveVotes {
       (voter) => this.close(voter),
     );
     return { exitCode: worstOf(this.failures), results: [...jobs, ...refused] };
+  }
+
+  /** Begins no onboarding. */
+  private async preview(clusters: readonly Cluster[]): Promise<Outcome> {
+    const { session } = this;
+    const planned = await aFewAtOnce(clusters, async (cluster) => {
+      const preview = await session.umpire.onboardings.preview(this.requestFor(cluster));
+      return { name: fullName(cluster), plan: await this.planIn(preview, cluster) };
+    });
+    const results = planned.map(({ plan }) => plan);
+    const [only] = planned;
+    if (only && planned.length === 1 && session.terminal.format !== 'json')
+      return { exitCode: showPlan(session, only.name, only.plan), results };
+    for (const { name, plan } of planned) session.terminal.say(planSummary(name, plan));
+    return { exitCode: yesIf(results.every(({ allowed }) => allowed)), results };
   }
 
   private async votersOf(clusters: readonly Cluster[]): Promise<Voter[]> {
@@ -138,28 +158,30 @@ export class GiveVotes {
 
   private async startQnetd({ arbiter, clusters }: Voter): Promise<Job> {
     const { umpire } = this.session;
-    const begun = await this.begin(clusters[0] as Cluster);
+    const begun = await umpire.onboardings.create(this.requestFor(clusters[0] as Cluster));
     const { jobId, findings } = await this.access.to([arbiter], () => umpire.onboardings.continue(begun, {}));
     if (jobId === null) throw new Stop(EXIT.no, 'refused', findingsText(findings) || 'Run the same command again.');
     return umpire.jobs.get(jobId);
   }
 
-  /** Or finds the one that an earlier run has begun. */
-  private begin({ id: clusterId }: Cluster): Promise<Onboarding> {
+  private requestFor({ id: clusterId }: Cluster): NewOnboarding {
     const { acceptOddNodeRisk, adjustSbd, option } = this.flags;
-    return this.session.umpire.onboardings.create({ clusterId, options: { acceptOddNodeRisk, adjustSbd, ...option } });
+    return { clusterId, options: { acceptOddNodeRisk, adjustSbd, ...option } };
   }
 
   private async plan(cluster: Cluster): Promise<Planned> {
+    const { onboardings } = this.session.umpire;
+    const begun = await onboardings.create(this.requestFor(cluster));
+    const onboarding = await this.access.to(cluster.nodes, () => onboardings.continue(begun, { startQnetd: false }));
+    return { cluster, onboarding, plan: await this.planIn(onboarding, cluster) };
+  }
+
+  private async planIn({ jobKind, plan }: Pick<Onboarding, 'jobKind' | 'plan'>, cluster: Cluster): Promise<Plan> {
     const { umpire, terminal } = this.session;
-    const begun = await this.begin(cluster);
-    const ask = () => umpire.onboardings.continue(begun, { startQnetd: false });
-    const onboarding = await (this.flags.plan ? ask() : this.access.to(cluster.nodes, ask));
-    if (onboarding.jobKind === 'reconcile')
+    if (jobKind === 'reconcile')
       terminal.say(`${fullName(cluster)} already has a quorum device, which Umpire would take over.`);
     // There is no plan while a job of an earlier run is in the way. The refusal of another one says what to do about it.
-    const plan = onboarding.plan ?? (await umpire.jobs.plan({ kind: 'onboard', clusterId: cluster.id }));
-    return { cluster, onboarding, plan };
+    return plan ?? umpire.jobs.plan({ kind: 'onboard', clusterId: cluster.id });
   }
 
   /** The instances whose ports are to be closed, as `--firewall` asks. A shared one is left alone, because that affects other customers. */

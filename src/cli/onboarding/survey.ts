@@ -3,7 +3,7 @@ import { closestTo } from '../../kernel/closest.ts';
 import { folded } from '../../kernel/folded.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { fullName } from '../find.ts';
-import { hostLabel, placeOf, type Login } from '../hosts/login.ts';
+import { hostLabel, placesOf, type Login } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
 import type { Trust } from '../hosts/trust.ts';
@@ -26,7 +26,7 @@ export interface Wanted {
   readonly hostKeys?: readonly string[];
 }
 
-/** The same, compared with the records and the hosts. Nothing is changed yet. */
+/** The same, with what the service would choose for it and the host keys that it sees. Nothing is changed yet. */
 export interface Surveyed {
   readonly wanted: Wanted;
   /** undefined if it is new. */
@@ -38,6 +38,9 @@ export interface Surveyed {
 }
 
 export const isRecorded = (arbiter: Arbiter | PinnedHost): arbiter is Arbiter => 'id' in arbiter;
+
+export const hasOtherName = ({ name }: Wanted, found: string): boolean =>
+  name !== undefined && nameKey(name) !== nameKey(found);
 
 const unreachable = (host: Login): Stop =>
   new Stop(
@@ -58,11 +61,19 @@ export class Survey {
   async of(wanted: Wanted): Promise<Surveyed> {
     this.trust.add(wanted.hostKeys ?? []);
     const customer = this.customerOf(wanted);
-    const registered = await this.registered(wanted, customer);
-    if (registered)
-      return { wanted, customer, registered, hosts: [], arbiter: await this.arbiterOf(registered.arbiterId) };
-    const arbiter = await this.arbiterOf(wanted.arbiter);
-    return { wanted, customer, registered, arbiter, hosts: await this.hostsOf(wanted, customer) };
+    const { onboardings, clusters } = this.session.umpire;
+    const whose = customer ? { customerId: customer.id } : { customer: wanted.customer };
+    const { clusterId, arbiterId } = await onboardings.preview({ ...whose, nodes: placesOf(wanted.nodes) });
+    if (clusterId === null) {
+      const arbiter = await this.arbiterOf(wanted.arbiter ?? arbiterId);
+      return { wanted, customer, registered: undefined, arbiter, hosts: await this.hostsOf(wanted, customer) };
+    }
+    const registered = await clusters.get(clusterId);
+    if (hasOtherName(wanted, registered.name))
+      throw wrongUsage(
+        `${wanted.nodes[0]?.address ?? ''} is on record as a node of ${fullName(registered)}, not of "${wanted.name ?? ''}".`,
+      );
+    return { wanted, customer, registered, hosts: [], arbiter: await this.arbiterOf(arbiterId) };
   }
 
   /** A customer on record whose name is so like a new one that it may be meant. */
@@ -92,24 +103,12 @@ export class Survey {
     return byName;
   }
 
-  /** Customers often use the same private addresses, so only the customer's own clusters count. */
-  private async registered({ nodes, name }: Wanted, customer: Customer | undefined): Promise<Cluster | undefined> {
-    const [first] = nodes;
-    if (!customer || !first) return undefined;
-    const { address } = first;
-    const { items } = await this.session.umpire.clusters.list({ customerId: customer.id, q: address, limit: 500 });
-    const cluster = items.find((one) => one.nodes.some((node) => placeOf(node) === placeOf(first)));
-    if (cluster && name !== undefined && nameKey(name) !== nameKey(cluster.name))
-      throw wrongUsage(`${address} is on record as a node of ${fullName(cluster)}, not of "${name}".`);
-    return cluster;
-  }
-
-  private async arbiterOf(text: string | undefined): Promise<Arbiter | PinnedHost> {
+  private async arbiterOf(text: string | null): Promise<Arbiter | PinnedHost> {
     const active = this.records.arbiters.filter(({ standbyFor }) => standbyFor === null);
-    const known = text === undefined ? (active.length === 1 ? active[0] : undefined) : this.records.arbiter(text);
+    const known = text === null ? undefined : this.records.arbiter(text);
     if (known) return known;
     const choices = active.length > 0 ? `There are ${active.map(({ name }) => name).join(', ')}.` : 'Give its address.';
-    if (text === undefined) throw wrongUsage(`Say with --arbiter which host casts the vote. ${choices}`);
+    if (text === null) throw wrongUsage(`Say with --arbiter which host casts the vote. ${choices}`);
     const login = configuredLoginIn(text);
     if (!login) throw wrongUsage(`No arbiter is called "${text}". ${choices}`);
     const user = login.user ?? this.records.credentialFor(null, undefined)?.user;

@@ -83,12 +83,12 @@ export const CHANGED_CLUSTER = {
   },
   node_not_found: {
     message: (subject: string) =>
-      `${subject} is a member of the cluster, but the service could not log in to it. If it has an SSH address that is neither on record nor in corosync.conf, repeat the request with that address in "addresses".`,
+      `${subject} is a member of the cluster, but the service could not log in to it. If it has an SSH address that is neither on record nor in corosync.conf, repeat the request with that address in "addresses", or with --address.`,
     remedy: LOGIN_FAILED,
   },
   cluster_not_found: {
     message: (subject: string) =>
-      `No node of "${subject}" could tell what the cluster looks like. If all its SSH addresses have changed, repeat the request with one of them in "addresses".`,
+      `No node of "${subject}" could tell what the cluster looks like. If all its SSH addresses have changed, repeat the request with one of them in "addresses", or with --address.`,
     remedy: LOGIN_FAILED,
   },
   credential_not_own: {

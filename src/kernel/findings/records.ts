@@ -5,6 +5,7 @@ import { quoteScript } from './sentences.ts';
 /** `has-vote` has no cluster if the caller may not know whose it is. */
 type OtherCluster =
   | { reason: 'same-host-key'; clusterId: string }
+  | { reason: 'registered'; clusterId: string; detail: { clusterName: string; customerName: string } }
   | { reason: 'has-vote'; clusterId?: string; detail?: { clusterName: string; customerName: string } };
 
 export type Undiscovered =
@@ -15,7 +16,7 @@ export type Undiscovered =
 /** The way to name a node, for each request that looks for nodes. */
 const HOW_TO_NAME = {
   onboard: 'give `umpire onboard` the addresses of all nodes',
-  reconcile: 'repeat the request with it in "addresses"',
+  reconcile: 'repeat the request with it in "addresses", or with --address',
 };
 
 export interface Unvouched {
@@ -69,7 +70,8 @@ export const RECORDS = {
   node_not_called_in: {
     message: (subject: string, _params: { nodeId: number }) =>
       `Umpire knows no tunnel of ${subject}. A tunnel leads to one node, so each needs its own.`,
-    remedy: 'Run a line of an invitation on that node too. If it has a tunnel already, name that tunnel as its route.',
+    remedy:
+      'Run a line of an invitation on that node too. For a registered cluster, `umpire invite --cluster NAME` prints one. If it has a tunnel already, name that tunnel as its route.',
   },
   not_a_member: {
     message: (subject: string, { cluster, member }: { cluster: string; member: string }) =>
@@ -97,6 +99,8 @@ export const RECORDS = {
             return `${subject} has the same SSH host key as a node of another cluster, so it is probably a clone. Give it a host key of its own.`;
           if (other.reason === 'same-host-key')
             return `${subject} has the same SSH host key as a node of cluster ${other.clusterId}. If it is the same machine, keep only one entry. If it is a clone, give it a host key of its own.`;
+          if (other.reason === 'registered')
+            return `${subject} is a node of ${other.detail.clusterName}, which belongs to "${other.detail.customerName}".`;
           const whose = other.detail ? `${other.detail.clusterName} (${other.detail.customerName})` : 'another cluster';
           return `${subject} is a node of ${whose}, which already has its vote. Leave that host as it is. If it is listed here by mistake, correct or delete this record. If it has really moved, off-board or reconcile the other cluster first.`;
         },

@@ -304,6 +304,10 @@ const REST: Readonly<Record<string, Row>> = {
       { customerId: own.customerId, credentialId, ...NEW_NODE },
     ],
   }),
+  'post /v1/onboardings/preview': operate('/v1/onboardings/preview', {
+    body: ({ customerId }) => ({ customerId, ...NEW_NODE }),
+    naming: (_own, { clusterId, customerId }) => [{ clusterId }, { customerId, ...NEW_NODE }],
+  }),
   'get /v1/onboardings': read('/v1/onboardings'),
   'get /v1/onboardings/{id}': read(onboarding('')),
   'post /v1/onboardings/{id}/continue': operate(onboarding('/continue')),

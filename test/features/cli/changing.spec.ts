@@ -44,6 +44,7 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
       0,
       expect.stringMatching(/→ ■■│◆, survives 1 loss[^]*Write the new corosync.conf[^]*\n\+ +model: net/),
     ]);
+    expect((await app.admin.get('/v1/onboardings')).body.items).toEqual([]);
     expect(await user.run('onboard', DUO)).toMatchObject({ exitCode: 2, err: expect.stringContaining('--yes') });
     const asking = user.type('onboard', DUO.slice(0, 2));
     await asking.answer(/\(The customer\)[^]*\[y\/N, d shows/, 'd');

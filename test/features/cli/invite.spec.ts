@@ -3,16 +3,28 @@ import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { User, type Running } from '../../cli/user.ts';
 import { ADMIN_TOKEN } from '../app.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
-import { CLUSTER_NAME } from '../fake-cluster.ts';
-import { runLine, startUnregistered } from '../onboardings/onboardings-app.ts';
+import { addressOf, CLUSTER_NAME } from '../fake-cluster.ts';
+import { keyOfNode, runLine, startUnregistered } from '../onboardings/onboardings-app.ts';
 import { shown } from '../records/requests.ts';
 
 const INVITE = ['invite', '--customer', 'ACME GmbH'];
 
+let app: JobsApp;
+afterEach(() => app.close());
+const aUser = (): User => new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+
+it('umpire add cluster registers a node that is off, and refuses the cluster to another customer', async () => {
+  app = await startUnregistered();
+  using user = aUser();
+  app.ssh.shown.delete(addressOf(2));
+  const flags = ['--no-ssh', '--yes', '--host-keys', user.file('keys', keyOfNode(1))];
+  const add = (customer: string) => user.run('add', 'cluster', addressOf(1), '--customer', customer, ...flags);
+  expect(await add('ACME')).toMatchObject({ exitCode: 0, out: expect.stringContaining('is registered') });
+  expect(await add('Other')).toMatchObject({ exitCode: 1, err: expect.stringContaining('which belongs to "ACME"') });
+  expect((await shown(app.admin, '/v1/clusters')).items).toMatchObject([{ nodes: [{}, { address: addressOf(2) }] }]);
+});
+
 describe('umpire invite', () => {
-  let app: JobsApp;
-  afterEach(() => app.close());
-  const aUser = (): User => new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
   const linesOf = async (running: Running, count: number): Promise<string[]> => {
     const lines = (): string[] => running.out.match(/^.*User \w+.*\n/gm) ?? [];
     await running.says(new RegExp(String.raw`(User \w+[^]*){${count}}\n`));

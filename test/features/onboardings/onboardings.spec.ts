@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { TunnelAccess } from '../../../src/inventory/tunnels/tunnel-access.ts';
-import { HOUR_MS } from '../../../src/kernel/time.ts';
+import { DAY_MS, HOUR_MS } from '../../../src/kernel/time.ts';
+import { PruneOnboardings } from '../../../src/onboardings/prune-onboardings.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { report } from '../../unit/corosync/facts/frames.ts';
 import { startApp } from '../app.ts';
@@ -201,4 +202,41 @@ it('refuses a cluster that is another customer’s, ends with its cluster, and g
   expect((await get(first)).stage).toBe('removed');
   await remove(app.admin, `/v1/customers/${first.customerId}`).expect(204);
   expect((await shown(app.admin, PATH)).items).toMatchObject([{ id: second.id }]);
+});
+
+it('stops after the discovery or the registration, and registers a node that is off only on request', async () => {
+  app = await startUnregistered();
+  const { create, next } = requestsOf(app.admin);
+  const begun = await create(CONFIRMED);
+  expect(await next(begun, { stopAfter: 'discovery' })).toMatchObject({
+    stage: 'ready',
+    clusterId: null,
+    nodes: [1, 2].map((node) => ({ fingerprint: keyOfNode(node), confirmed: true })),
+  });
+  app.ssh.shown.delete(SECOND);
+  const refused = await next(begun);
+  expect([refused.stage, refused.clusterId, codesIn(refused)]).toEqual(['blocked', null, ['node_not_reached']]);
+  expect(await next(begun, { stopAfter: 'registration', acceptUnreachedNodes: true })).toMatchObject({
+    stage: 'ready',
+    clusterId: expect.any(String),
+    plan: null,
+  });
+});
+
+it('has a preview that stores nothing, and is deleted after 30 days', async () => {
+  app = await startUnregistered();
+  const preview = async (body: object) => (await app.admin.post(`${PATH}/preview`).send(body).expect(200)).body;
+  expect(await preview(BY_ADDRESS)).toMatchObject({ customerId: null, arbiterId: app.arbiterId, clusterId: null });
+  expect([await customerNames(), (await shown(app.admin, PATH)).items]).toEqual([['The customer'], []]);
+  const { create, next } = requestsOf(app.admin);
+  const { clusterId, plan } = await next(await create(CONFIRMED));
+  expect(await preview({ ...BY_ADDRESS, nodes: [{ address: SECOND }] })).toMatchObject({ clusterId, plan: null });
+  expect(await preview({ clusterId })).toMatchObject({ jobKind: 'onboard', plan: { outline: plan?.outline } });
+
+  const countAfter = async (days: number): Promise<number> => {
+    app.clock.advance(days * DAY_MS);
+    await app.umpire.app.get(PruneOnboardings).run();
+    return (await shown(app.admin, PATH)).items.length;
+  };
+  expect([await countAfter(29), await countAfter(2)]).toEqual([1, 0]);
 });

@@ -36,6 +36,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'failover/refuse-old-hosts.ts': INTERVAL,
   'failover/test-arbiters.ts': COMPARED,
   'inventory/tunnels/sweep-tunnels.ts': STORED,
+  'onboardings/prune-onboardings.ts': INTERVAL,
   'platform/clock/repeat.ts': INTERVAL,
   'platform/database/checkpoints.ts': INTERVAL,
   'platform/http/event-stream.ts': INTERVAL,

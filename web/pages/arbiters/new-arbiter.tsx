@@ -9,7 +9,7 @@ import { umpire, type Arbiter } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { printedKeysIn, verdictOn } from '../onboarding/fingerprints.ts';
 import { hostIn } from '../onboarding/host-in.ts';
-import { ComparedHosts, credentialFor, PasteKeys, type ComparedHost } from '../onboarding/host-keys.tsx';
+import { arbiterCredential, ComparedHosts, PasteKeys, type ComparedHost } from '../onboarding/host-keys.tsx';
 import { voteAddressField } from './vote-address-field.ts';
 
 type ArbiterValues = Pick<Arbiter, 'address' | 'sshPort' | 'isolation'> & {
@@ -21,7 +21,7 @@ type ArbiterValues = Pick<Arbiter, 'address' | 'sshPort' | 'isolation'> & {
 const ISOLATIONS = { 'per-customer': t('one for each customer'), shared: t('one for all customers') };
 
 export const NewArbiterForm = ({ title, onAdded }: { title: string; onAdded: (arbiter: Arbiter) => void }) => {
-  const { value: credential, error } = useLive(() => credentialFor(null), []);
+  const { value: credential, error } = useLive(arbiterCredential, []);
   const [text, setText] = useState('');
   const [refused, setRefused] = useState<ComparedHost | null>(null);
   if (!may('admin') || !isMsp()) return <Heading title={t('An administrator has to add an arbiter first')} />;

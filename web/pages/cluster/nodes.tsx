@@ -3,6 +3,7 @@ import { ask, askToDelete } from '../../parts/form.tsx';
 import { hostFields } from '../../parts/host-forms.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Table } from '../../parts/table.tsx';
+import { useLive } from '../../service/live.ts';
 import { may } from '../../service/session.ts';
 import { umpire, type Cluster, type HostChange, type NewNode, type Node } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
@@ -32,6 +33,17 @@ const changeRoute = async (cluster: Cluster, node: Node): Promise<void> => {
   });
 };
 
+const Address = ({ node: { address, sshPort, via }, customerId }: { node: Node; customerId: string }) => {
+  const { value } = useLive(async () => (via ? umpire.jumpHosts.list({ customerId }) : null), [via]);
+  const jumpHost = value?.items.find(({ id }) => id === via);
+  return (
+    <>
+      {sshPort === 22 ? address : `[${address}]:${sshPort}`}{' '}
+      {value && <span class="soft">{jumpHost ? t('through {name}', { name: jumpHost.name }) : t('calls in')}</span>}
+    </>
+  );
+};
+
 export const Nodes = ({ cluster }: { cluster: Cluster }) => (
   <Section
     title={t('Nodes')}
@@ -45,7 +57,7 @@ export const Nodes = ({ cluster }: { cluster: Cluster }) => (
       items={cluster.nodes}
       columns={[
         [t('Name'), ({ name }) => name],
-        [t('Address'), ({ address, sshPort }) => (sshPort === 22 ? address : `[${address}]:${sshPort}`)],
+        [t('Address'), (node) => <Address node={node} customerId={cluster.customerId} />],
         [t('SSH key'), ({ credentialName }) => credentialName, 'wide'],
         may('operate') && [
           t('Actions'),

@@ -9,9 +9,8 @@ import type { Verdict } from './fingerprints.ts';
 
 let creating: Promise<Credential> | undefined;
 
-/** For an arbiter, root comes before other users, and the first key is created here. */
-export const credentialFor = async (customerId: string | null): Promise<Credential> => {
-  if (customerId !== null) return umpire.credentials.defaultFor({ customerId });
+/** Root comes before other users, and the first key is created here. */
+export const arbiterCredential = async (): Promise<Credential> => {
   const { items } = await firstOf(Infinity, umpire.credentials.list);
   const shared = items.filter((one) => one.customerId === null).toReversed();
   const best = shared.find(({ user }) => user === 'root') ?? shared[0];
@@ -24,15 +23,14 @@ export const credentialFor = async (customerId: string | null): Promise<Credenti
 
 export const PRINT_FINGERPRINTS = 'for key in /etc/ssh/ssh_host_*_key.pub; do ssh-keygen -lf "$key"; done';
 
+type Key = Pick<Credential, 'publicKey'>;
+
 /** Without the key's comment, which is somebody's text. */
-const commandFor = ({ publicKey }: Credential): string =>
-  [
-    `mkdir -p -m 700 ~/.ssh && printf '\\n%s\\n' ${quoted(`${publicKey.split(' ', 2).join(' ')} umpire`)} >> ~/.ssh/authorized_keys`,
-    PRINT_FINGERPRINTS,
-  ].join('\n');
+export const commandToAdd = ({ publicKey }: Key): string =>
+  `mkdir -p -m 700 ~/.ssh && printf '\\n%s\\n' ${quoted(`${publicKey.split(' ', 2).join(' ')} umpire`)} >> ~/.ssh/authorized_keys`;
 
 interface PasteProps {
-  readonly credential: Credential;
+  readonly credential: Key;
   readonly label: string;
   readonly text: string;
   readonly onInput: (text: string) => void;
@@ -43,7 +41,7 @@ export const PasteKeys = ({ credential, label, text, onInput }: PasteProps) => (
   <>
     <div>
       <strong class="label">{label}</strong>
-      <Copyable text={commandFor(credential)} />
+      <Copyable text={`${commandToAdd(credential)}\n${PRINT_FINGERPRINTS}`} />
       <small>{t('It lets Umpire log in, and prints the host’s fingerprints.')}</small>
     </div>
     <label>

@@ -149,19 +149,8 @@ const WatchStep = ({ clusterId, jobId }: { clusterId: string; jobId: string }) =
 
 /** Each step has its own address, so that it can be left and taken up again. */
 export const OnboardPage = () => {
-  const { customerId, arbiterId, address: host, sshPort, via, clusterId, jobId, step } = query();
+  const { id, clusterId, jobId } = query();
   if (!may('operate')) return <Heading title={t('There is no such page')} />;
   if (clusterId) return jobId ? <WatchStep clusterId={clusterId} jobId={jobId} /> : <PlanStep clusterId={clusterId} />;
-  if (customerId && arbiterId && host && step !== 'where')
-    return (
-      <HostsStep
-        customerId={customerId}
-        arbiterId={arbiterId}
-        address={host}
-        sshPort={Number(sshPort ?? 22)}
-        via={via}
-        way={<Way at={1} />}
-      />
-    );
-  return <WhereStep way={<Way at={0} />} />;
+  return id ? <HostsStep key={id} id={id} way={<Way at={1} />} /> : <WhereStep way={<Way at={0} />} />;
 };

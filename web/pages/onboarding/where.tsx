@@ -47,14 +47,6 @@ export const customerNameField = (): Field => ({
   hint: may('admin') ? t('A new name creates the customer.') : undefined,
 });
 
-const customerCalled = async (name: string): Promise<string> => {
-  const [known, namesake] = (await umpire.search.find({ q: name, type: 'customer' })).items.filter(
-    ({ match }) => match === 'exact',
-  );
-  if (namesake) throw new Error(t('Several have this name. Rename one of them.'));
-  return (known ?? (await umpire.customers.create({ name }))).id;
-};
-
 export const WhereStep = ({ way }: { way: ComponentChildren }) => {
   const { value: arbiters, error } = useLive(readArbiters, []);
   const entered = query();
@@ -63,16 +55,11 @@ export const WhereStep = ({ way }: { way: ComponentChildren }) => {
   if (!arbiters) return <Waiting error={error} />;
   if (Object.keys(arbiters).length === 0)
     return <NewArbiterForm onAdded={readAgain} title={t('Start with an arbiter')} />;
-  const next = async ({ customer = '', arbiterId, address: host, sshPort, via }: Where): Promise<void> =>
-    go(
-      link('/onboard', {
-        customerId: givenId ?? (await customerCalled(customer)),
-        arbiterId,
-        address: hostIn(host),
-        sshPort: String(sshPort),
-        via,
-      }),
-    );
+  const next = async ({ customer, arbiterId, address, sshPort, via }: Where): Promise<void> => {
+    const nodes = [{ address: hostIn(address), sshPort, via }];
+    const { id } = await umpire.onboardings.create({ customer, customerId: givenId, arbiterId, nodes });
+    go(link('/onboard', { id }));
+  };
   return (
     <>
       <Heading title={t('Where is the cluster?')} lead={t('Umpire changes nothing until you have read the plan.')}>

@@ -1,22 +1,42 @@
+import type { ComponentChildren } from 'preact';
 import { Action } from '../../parts/action.tsx';
+import { Copyable } from '../../parts/command.tsx';
 import type { Field } from '../../parts/field.tsx';
 import { ask, askToDelete } from '../../parts/form.tsx';
 import { hostFields } from '../../parts/host-forms.tsx';
 import { Section } from '../../parts/section.tsx';
 import { List } from '../../parts/table.tsx';
-import { isMsp, may } from '../../service/session.ts';
-import { umpire, type JumpHost, type JumpHostChange, type NewJumpHost } from '../../service/umpire.ts';
+import { isMsp, may, me } from '../../service/session.ts';
+import { umpire, type Credential, type JumpHost, type JumpHostChange, type NewJumpHost } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
+import { arbiterCredential, commandToAdd } from '../onboarding/host-keys.tsx';
 
 const fieldsOf = (jumpHost?: JumpHost): Field[] => [
   { name: 'name', label: t('Name'), value: jumpHost?.name },
-  ...hostFields(jumpHost).map((field) =>
-    field.type === 'credential' && !jumpHost ? { ...field, isOptional: false } : field,
-  ),
+  ...hostFields(jumpHost),
 ];
 
+type Entered = Omit<NewJumpHost, 'credentialId'> & { credentialId?: string };
+
+const credentialOf = ({ credentialId, customerId }: Entered): Promise<Credential> => {
+  if (credentialId) return umpire.credentials.get(credentialId);
+  const owner = me.value?.customerId ?? customerId;
+  return owner ? umpire.credentials.defaultFor({ customerId: owner }) : arbiterCredential();
+};
+
+const add = async (entered: Entered): Promise<ComponentChildren> => {
+  const credential = await credentialOf(entered);
+  const { name } = await umpire.jumpHosts.create({ ...entered, credentialId: credential.id });
+  return (
+    <div>
+      <strong class="label">{t('Run this on {hosts}, as {user}', { hosts: name, user: credential.user })}</strong>
+      <Copyable text={commandToAdd(credential)} />
+    </div>
+  );
+};
+
 const addJumpHost = (): void =>
-  ask<NewJumpHost>(t('New jump host'), {
+  ask<Entered>(t('New jump host'), {
     fields: [
       ...fieldsOf(),
       isMsp() && {
@@ -27,7 +47,7 @@ const addJumpHost = (): void =>
         isOptional: true,
       },
     ],
-    submit: (jumpHost) => umpire.jumpHosts.create(jumpHost),
+    submit: add,
   });
 
 const editJumpHost = (jumpHost: JumpHost): void =>
