@@ -2795,6 +2795,7 @@ export type Onboarding = {
     lines: Array<string>;
     unconfirmedKeys: Array<{
         address: string;
+        sshPort: number;
         fingerprint: string;
     }>;
     /**

@@ -146,7 +146,7 @@ export const onboardingSchema = resource('Onboarding', {
     .describe(
       'One for the root shell of each node. Only in the answers of `onboardings.create` and `onboardings.invite`.',
     ),
-  unconfirmedKeys: z.array(z.object({ address: z.string(), fingerprint: z.string() })),
+  unconfirmedKeys: z.array(z.object({ address: z.string(), sshPort: z.int(), fingerprint: z.string() })),
   nodesWithoutKey: z.array(z.string()).describe('The addresses of the nodes that refuse `login`.'),
   login: z
     .object({ user: z.string(), publicKey: z.string() })

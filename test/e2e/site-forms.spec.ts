@@ -115,6 +115,7 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
     await inspect('forwarded-ports');
     await admin.click('Add this node');
     await admin.sees('Run the command there too');
+    expect(await admin.page.locator('.hosts .label').innerText()).toBe(`[${router}]:${forwardedPort(1)}`);
     await inspect('forwarded-ports-second');
     await admin.fill('Paste what it printed', first + (await runShown(shop.last.host)));
     await onboardFound(shop.hosts);

@@ -50,3 +50,7 @@ export const nameOf = (who: Actor | Party | null): string =>
 /** As one word of a POSIX shell command. */
 export const quoted = (text: string): string =>
   /^[\p{L}\d_@%+=:,./-]+$/u.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+
+/** As OpenSSH writes it. */
+export const hostLabel = ({ address, sshPort }: { address: string; sshPort: number }): string =>
+  sshPort === 22 ? address : `[${address}]:${sshPort}`;

@@ -32,7 +32,10 @@ const HEADINGS: readonly (readonly [Field, string])[] = [
     'arbiter',
     `(?:arbiter|arbitre|qnetd|qdevice|witness|temoin|schiedsrichter)(?:host|server|name|ip|address|adresse)?`,
   ],
-  ['via', `(?:ssh)?(?:(?:jump|sprung)(?:host|server|box)|proxyjump|bastion(?:host)?|(?:serveur|hote)derebond)`],
+  [
+    'via',
+    `via|(?:ssh)?(?:(?:jump|sprung)(?:host|server|box)|proxyjump|bastion(?:host)?|(?:serveur|hote)derebond)(?:name|ip|address|adresse)?`,
+  ],
   ['user', `(?:ssh)?(?:user|username|login|benutzer|benutzername|utilisateur|identifiant)(?:ssh)?`],
   ['port', `(?:ssh)?port(?:ssh)?`],
   ['credential', `(?:ssh)?credential`],

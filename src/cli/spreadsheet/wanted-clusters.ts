@@ -21,6 +21,7 @@ export interface Defaults {
 const SEVERAL: readonly Field[] = ['address', 'hostKey'];
 /** What people write into a cell that has no value. */
 const NOTHING = /^([-–—?]*|n\/?a|null|none|k\.? ?a\.?)$/i;
+const NO_JUMP_HOST = /^(dire[ck]t|no|nein|non)$/i;
 const FOOTER = /^(total|sum|summe|gesamt|gesamtergebnis|anzahl|stand|count|nombre|exported|exportiert|exporté)\b/i;
 const MOST_PROBLEMS = 20;
 
@@ -82,13 +83,14 @@ const wantedIn = ({ line, cells }: Row, { columns }: Sheet, defaults: Defaults):
   if (nodes.length === 0) throw wrongUsage('It has no address of a node.');
   const unreadable = all('hostKey').find((cell) => fingerprintsIn(cell).length === 0);
   if (unreadable !== undefined) throw wrongUsage(`"${unreadable}" is not a SHA256 fingerprint.`);
+  const via = one('via') ?? defaults.via;
   return {
     where: `line ${line}`,
     customer,
     reference: reference === undefined ? undefined : referenceOf(reference, defaults),
     arbiter: one('arbiter') ?? defaults.arbiter,
     credential: one('credential') ?? defaults.credential,
-    via: one('via') ?? defaults.via,
+    via: NO_JUMP_HOST.test(via ?? '') ? undefined : via,
     name: one('name'),
     nodes,
     hostKeys: all('hostKey').flatMap(fingerprintsIn),

@@ -168,7 +168,7 @@ const tryHosts = async (
 const notLoggedIn = ({ address, port, fingerprint }: HostKey): Finding => {
   if (fingerprint === null) return error('ssh_unreachable', address, { port, reason: 'first-contact' });
   const message = `The SSH host key of ${address} is not confirmed. Compare ${fingerprint} on the host, then repeat this with it in the file of --host-keys.`;
-  return error('host_key_unconfirmed', address, { fingerprint, detail: message });
+  return error('host_key_unconfirmed', address, { fingerprint, port, detail: message });
 };
 
 const notAMember = (host: HostKey, member: HostKey, { name }: ListedCluster): Finding =>

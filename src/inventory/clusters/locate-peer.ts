@@ -71,7 +71,7 @@ const noAddress = ({ nodeId }: ListedNode, member: string): Finding =>
 const notReached = ({ nodeId }: ListedNode, { address }: HostKey): Finding =>
   warning('node_not_reached', address, { nodeId });
 
-const toConfirm = ({ nodeId }: ListedNode, { address, fingerprint }: HostKey): Finding => {
+const toConfirm = ({ nodeId }: ListedNode, { address, port, fingerprint }: HostKey): Finding => {
   const message = `Compare ${fingerprint ?? ''} on node ${nodeId} (${address}). Then give it to --host-keys or, once the cluster is registered, to "umpire keys confirm".`;
-  return warning('host_key_unconfirmed', address, { fingerprint: fingerprint ?? '', detail: message });
+  return warning('host_key_unconfirmed', address, { fingerprint: fingerprint ?? '', port, detail: message });
 };

@@ -38,7 +38,8 @@ const NEGOTIATED: Readonly<Record<string, string>> = {
 export const SSH = {
   host_key_unconfirmed: {
     // Each way of reaching a host has its own way to confirm the key, and says so itself.
-    message: (_subject: string, { detail }: Detail & { fingerprint?: string; hostKeyId?: string }) => detail,
+    message: (_subject: string, { detail }: Detail & { fingerprint?: string; port?: number; hostKeyId?: string }) =>
+      detail,
     refusal: ({ address }: { address: string }) => `The SSH host key of ${address} is not confirmed.`,
     remedy:
       'Read the fingerprint on the host itself (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`), and give it to `umpire keys confirm --from -`. For a host that is not registered yet, give it to `--host-keys`.',

@@ -38,9 +38,17 @@ export const stageOf = ({ stored, cluster, job, hasNewCalls }: StageFacts): Stag
 
 export const isOver = (stage: Stage): boolean => stage === 'done' || stage === 'removed';
 
-export const unconfirmedKeysIn = (findings: readonly Finding[]): { address: string; fingerprint: string }[] =>
-  findings.flatMap(({ code, subject: address, params: { fingerprint } }) =>
-    code === 'host_key_unconfirmed' && typeof fingerprint === 'string' ? [{ address, fingerprint }] : [],
+interface PresentedKey {
+  readonly address: string;
+  readonly sshPort: number;
+  readonly fingerprint: string;
+}
+
+export const unconfirmedKeysIn = (findings: readonly Finding[]): PresentedKey[] =>
+  findings.flatMap(({ code, subject: address, params: { fingerprint, port = 22 } }) =>
+    code === 'host_key_unconfirmed' && typeof fingerprint === 'string'
+      ? [{ address, sshPort: Number(port), fingerprint }]
+      : [],
   );
 
 /** Of these nodes, the addresses of those that refuse the service's key. */

@@ -45,7 +45,7 @@ const ENCODINGS: ((text: string) => Buffer)[] = [
 ];
 
 describe('a list of clusters', () => {
-  it.each(['Jump host', 'Bastion', 'Sprungserver', 'Serveur de rebond'])(
+  it.each(['Jump host', 'Via', 'Jump host IP', 'Bastion', 'Sprungserver', 'Serveur de rebond'])(
     'may have one address at several customers, behind the jump hosts in "%s"',
     (heading) => {
       const rows = [`Customer,Address,${heading}`, 'A,192.168.1.11,root@a.example:2222', 'B,192.168.1.11,bastion'];
@@ -54,6 +54,12 @@ describe('a list of clusters', () => {
       expect(() => read('Customer,Address\nA,192.168.1.11\nB,192.168.1.11')).toThrow(/belongs to/);
     },
   );
+
+  it('may say that a row has no jump host, whatever the default is', () => {
+    const sheet = readSheet(Buffer.from('Customer,Address,Via\nA,192.0.2.11,Direct\nB,192.0.2.21,'));
+    const wanted = wantedClusters(sheet, { refSystem: 'psa', via: 'bastion' });
+    expect(wanted.map(({ via }) => via)).toEqual([undefined, 'bastion']);
+  });
 
   it('is read the same however it was saved', () => {
     const ways = fc.record({

@@ -6,6 +6,7 @@ import { Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { may } from '../../service/session.ts';
 import { umpire, type Cluster, type HostChange, type NewNode, type Node } from '../../service/umpire.ts';
+import { hostLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
 const addNode = (cluster: Cluster): void =>
@@ -33,12 +34,13 @@ const changeRoute = async (cluster: Cluster, node: Node): Promise<void> => {
   });
 };
 
-const Address = ({ node: { address, sshPort, via }, customerId }: { node: Node; customerId: string }) => {
+const Address = ({ node, customerId }: { node: Node; customerId: string }) => {
+  const { via } = node;
   const { value } = useLive(async () => (via ? umpire.jumpHosts.list({ customerId }) : null), [via]);
   const jumpHost = value?.items.find(({ id }) => id === via);
   return (
     <>
-      {sshPort === 22 ? address : `[${address}]:${sshPort}`}{' '}
+      {hostLabel(node)}{' '}
       {value && <span class="soft">{jumpHost ? t('through {name}', { name: jumpHost.name }) : t('calls in')}</span>}
     </>
   );

@@ -8,6 +8,7 @@ import { Heading } from '../../parts/heading.tsx';
 import { readAgain } from '../../service/changes.ts';
 import { useLive } from '../../service/live.ts';
 import { umpire, type Onboarding } from '../../service/umpire.ts';
+import { hostLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 import { printedKeysIn, verdictOn, type PrintedKey } from './fingerprints.ts';
 import { hostIn } from './host-in.ts';
@@ -23,8 +24,6 @@ const usePasted = (key: string): [string, (text: string) => void] => {
   useEffect(() => sessionStorage.setItem(key, text), [text]);
   return [text, setText];
 };
-
-const labelOf = ({ address, sshPort }: Place): string => (sshPort === 22 ? address : `[${address}]:${sshPort}`);
 
 /** Confirms each key that the service asks about and the user has pasted. The first node's key makes it ask about the others. */
 const discover = async (id: string, pasted: readonly PrintedKey[], hostKeys: string[] = []): Promise<Onboarding> => {
@@ -69,15 +68,17 @@ const NameNode = ({ onboarding: { id, namedNodes } }: { onboarding: Onboarding }
 /** Leaves out the nodes that nobody vouches for: their addresses may lead to another customer. */
 const hostsIn = ({ name, nodes, unconfirmedKeys }: Onboarding, pasted: readonly PrintedKey[]): ComparedHost[] => {
   if (name === null)
-    return unconfirmedKeys.map(({ address, fingerprint }) => ({
-      name: address,
+    return unconfirmedKeys.map(({ fingerprint, ...place }) => ({
+      name: hostLabel(place),
       presented: fingerprint,
-      verdict: verdictOn(fingerprint, nodes.length === 1 ? null : address, pasted),
+      verdict: verdictOn(fingerprint, nodes.length === 1 ? null : place.address, pasted),
     }));
   return nodes.flatMap(({ fingerprint, confirmed, ...node }): ComparedHost[] => {
     if (fingerprint === null) return [];
     const verdict = confirmed ? { is: 'matches' as const } : verdictOn(fingerprint, node.name ?? '', pasted);
-    return [{ name: node.name ? `${node.name} (${labelOf(node)})` : labelOf(node), presented: fingerprint, verdict }];
+    return [
+      { name: node.name ? `${node.name} (${hostLabel(node)})` : hostLabel(node), presented: fingerprint, verdict },
+    ];
   });
 };
 
@@ -99,7 +100,7 @@ export const HostsStep = ({ id, way }: { id: string; way: ComponentChildren }) =
   if (!onboarding?.login || onboarding.clusterId !== null) return <Waiting error={error} />;
   const { name, stage, login, namedNodes, findings } = onboarding;
   const hosts = hostsIn(onboarding, pasted);
-  const runOn = name === null ? namedNodes.map(labelOf) : hosts.map((host) => host.name);
+  const runOn = name === null ? namedNodes.map(hostLabel) : hosts.map((host) => host.name);
   const allMatch = stage === 'ready' && name !== null;
   return (
     <>

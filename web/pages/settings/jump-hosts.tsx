@@ -8,6 +8,7 @@ import { Section } from '../../parts/section.tsx';
 import { List } from '../../parts/table.tsx';
 import { isMsp, may, me } from '../../service/session.ts';
 import { umpire, type Credential, type JumpHost, type JumpHostChange, type NewJumpHost } from '../../service/umpire.ts';
+import { hostLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 import { arbiterCredential, commandToAdd } from '../onboarding/host-keys.tsx';
 
@@ -70,7 +71,7 @@ export const JumpHosts = () => (
       empty={t('A jump host is an SSH server through which Umpire reaches hosts in another network.')}
       columns={[
         [t('Name'), ({ name }) => name],
-        [t('Address'), ({ address }) => address, 'wide'],
+        [t('Address'), hostLabel, 'wide'],
         [t('Customer'), ({ customerName }) => customerName ?? t('Arbiters'), 'wide'],
         may('admin') && [
           t('Actions'),

@@ -16,6 +16,7 @@ import {
   type HostKey,
   type NewCredential,
 } from '../../service/umpire.ts';
+import { hostLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 import { printedKeysIn, verdictOn } from '../onboarding/fingerprints.ts';
 import { ComparedHosts, PRINT_FINGERPRINTS } from '../onboarding/host-keys.tsx';
@@ -133,7 +134,7 @@ export const HostKeys = () => (
       step={20}
       columns={[
         [t('State'), ({ status, changedTo }) => <State is={changedTo ? 'differs' : status} />],
-        [t('Address'), (key) => key.address],
+        [t('Address'), ({ address, port }) => hostLabel({ address, sshPort: port })],
         [t('Fingerprint of the host key'), ({ fingerprint }) => <code>{fingerprint}</code>, 'wide'],
         may('operate') && [
           t('Actions'),
