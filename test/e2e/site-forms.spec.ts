@@ -1,5 +1,6 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Cluster } from '../../client/umpire.ts';
 import { launchBrowser, LOOKS, Visitor } from '../browser/browser.ts';
 import { User, type Ran } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
@@ -39,7 +40,7 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
     expect.soft([...(await admin.inspect(name, LOOKS.slice(0, 2))), ...admin.faults]).toEqual([]);
   const passed = ({ exitCode, out, err }: Ran): string => {
     expect(exitCode, out + err).toBe(0);
-    return out + err;
+    return err + out;
   };
   /** Runs the command that the page shows. @returns what the hosts print */
   const runShown = async (...hosts: LabHost[]): Promise<string> => {
@@ -56,8 +57,8 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
       expect(await node.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${VOTE_ADDRESS}`);
   };
   const openCluster = async (customer: string): Promise<void> => {
-    const { clusterId } = await user.json<{ clusterId: string }>('vote', `${customer}/office`);
-    await admin.open(`/clusters/${clusterId}`);
+    const { items } = await service.client.get<{ items: Cluster[] }>('/v1/clusters');
+    await admin.open(`/clusters/${items.find(({ customerName }) => customerName === customer)?.id ?? ''}`);
   };
 
   it('the page adds an arbiter with a vote address', async () => {
