@@ -95,6 +95,6 @@ describe.skipIf(labObstacle() !== null)('The first steps with customers behind r
     await admin.page.getByLabel('Jump host').selectOption({ index: 1 });
     await admin.click('Next: compare the host keys');
     await admin.page.waitForURL(/\/clusters\/[\da-f-]{36}$/);
-    await admin.heading('office');
+    await admin.sees('bank-1');
   });
 });

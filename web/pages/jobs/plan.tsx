@@ -140,10 +140,12 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, above, on
             </Section>
           )}
           {bare.kind === 'offboard' && (
-            <label class="check section">
-              <input type="checkbox" checked={removesKey} onChange={() => setRemovesKey(!removesKey)} />
-              <span>{t('At the end, remove Umpire’s SSH key and any tunnel from the nodes')}</span>
-            </label>
+            <div class="sheet section">
+              <label class="check">
+                <input type="checkbox" checked={removesKey} onChange={() => setRemovesKey(!removesKey)} />
+                <span>{t('At the end, remove Umpire’s SSH key and any tunnel from the nodes')}</span>
+              </label>
+            </div>
           )}
           <Steps steps={plan?.steps ?? []} nodes={nodes} />
           {isCurrent && plan?.allowed && steps > 0 ? (
