@@ -95,6 +95,15 @@ describeWorld('Customers behind routers', { env }, (world) => {
     });
   });
 
+  it('are told that only their tunnels are gone while the arbiter sees them', THOROUGH, async () => {
+    const { acme } = customers;
+    await acme.site.cutManagement('reset');
+    const diagnosis = { key: `site:${acme.customerId}`, cause: 'only_tunnel_absent' };
+    await expect.poll(() => acme.vote(), PATIENTLY).toMatchObject({ state: 'unknown', diagnosis });
+    await world().lab.heal();
+    await allAreOk();
+  });
+
   it('are reached again after kill -9 of Umpire, and keep their votes meanwhile (invariant 30)', async () => {
     await keepingVotes(async () => {
       await world().service.restart();
