@@ -12,6 +12,7 @@ import { Database } from '../platform/database/database.ts';
 
 /** A node that has run its line. */
 export interface InvitedNode {
+  readonly hostname: string;
   readonly address: string;
   readonly sshPort: number;
   /** Its tunnel. */
@@ -50,7 +51,8 @@ export class InvitedNodes {
     const all = tunnels.flat();
     const withStates = all.length > 0 ? await this.tunnels.withStates(all) : [];
     return {
-      enrolled: withStates.map(({ id: via, address, sshPort, fingerprint, credentialId, state }) => ({
+      enrolled: withStates.map(({ id: via, hostname, address, sshPort, fingerprint, credentialId, state }) => ({
+        hostname,
         address,
         sshPort,
         via,

@@ -11,6 +11,7 @@ import { error, hasError, type Finding } from '../kernel/finding.ts';
 import { Database } from '../platform/database/database.ts';
 import { ChooseDefaults } from './choose-defaults.ts';
 import { findingsOfConflict } from './findings-of-conflict.ts';
+import type { InvitedNode } from './invited-nodes.ts';
 import type { Progress } from './onboarding.entity.ts';
 import type { OnboardingInput } from './onboardings.schema.ts';
 import type { OnboardingState } from './read-onboarding.ts';
@@ -78,7 +79,7 @@ export class RegisterCluster {
       if (input.stopAfter === 'discovery') return { stage: 'ready', findings, found, tunnelIds };
       return { clusterId: (await this.clusters.store(caller, { customerId, arbiterId }, draft)).id, findings };
     } catch (thrown) {
-      const findings = findingsOfConflict(thrown);
+      const findings = findingsOfConflict(thrown).map((finding) => namingInvited(finding, calledIn));
       // Another call may have been faster.
       return (await recorded()) ?? { stage: stageAfter(findings, places, false), findings, tunnelIds };
     }
@@ -102,6 +103,14 @@ export class RegisterCluster {
     return { clusterId, customerId, finding: error('node_in_two_clusters', warning.subject, params) };
   }
 }
+
+/** Nobody has typed the address of an invited host, and many customers use the same one. */
+const namingInvited = (finding: Finding, calledIn: readonly InvitedNode[]): Finding => {
+  const { code, subject, params } = finding;
+  if (code !== 'not_a_member' || calledIn.length === 0) return finding;
+  const invited = calledIn.map(({ hostname }) => hostname);
+  return error(code, subject, { cluster: String(params['cluster']), member: String(params['member']), invited });
+};
 
 const foundIn = (draft: ClusterDraft): NonNullable<Progress['found']> => ({
   name: draft.name,

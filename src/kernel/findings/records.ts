@@ -74,9 +74,12 @@ export const RECORDS = {
       'Run a line of an invitation on that node too. For a registered cluster, `umpire invite --cluster NAME` prints one. If it has a tunnel already, name that tunnel as its route.',
   },
   not_a_member: {
-    message: (subject: string, { cluster, member }: { cluster: string; member: string }) =>
-      `${subject} is not a node of the cluster "${cluster}" that runs on ${member}. It may belong to another customer. Correct the address.`,
-    remedy: 'Correct the address. The host runs in another cluster, even if its files are the same.',
+    message: (subject: string, params: { cluster: string; member: string; invited?: readonly string[] }) =>
+      params.invited
+        ? `The hosts that have called in (${params.invited.join(', ')}) are not nodes of one cluster. A line was probably run on the wrong host. Delete its tunnel with \`umpire tunnels delete NAME\`.`
+        : `${subject} is not a node of the cluster "${params.cluster}" that runs on ${params.member}. It may belong to another customer. Correct the address.`,
+    remedy:
+      'Correct the address, or delete the tunnel of the wrong host. It runs in another cluster, even if its files are the same.',
   },
   node_not_reached: {
     message: (subject: string, { nodeId }: { nodeId: number }) =>

@@ -1,5 +1,8 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { DiscoverCluster } from '../../../src/inventory/clusters/discover-cluster.ts';
 import { TunnelAccess } from '../../../src/inventory/tunnels/tunnel-access.ts';
+import { error } from '../../../src/kernel/finding.ts';
+import { refused } from '../../../src/kernel/refusal.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/kernel/time.ts';
 import { PruneOnboardings } from '../../../src/onboardings/prune-onboardings.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
@@ -106,6 +109,23 @@ it('waits for a node that has enrolled, but whose tunnel has not connected yet',
   app.ssh.shown.set(SECOND, keyOfNode(2));
   expect((await get(begun)).stage).toBe('ready');
   expect((await next(begun)).stage).toBe('plan');
+});
+
+it('names the hosts if a line was run on a node of another cluster, and goes on once its tunnel is deleted', async () => {
+  app = await startUnregistered();
+  const { create, next } = requestsOf(app.admin);
+  const begun = await create({ customer: 'ACME GmbH', invitation: {} });
+  await runLine(app, begun.lines[0]!, 1);
+  await runLine(app, begun.lines[1]!, 2);
+  const stranger = error('not_a_member', SECOND, { cluster: CLUSTER_NAME, member: FIRST });
+  vi.spyOn(app.umpire.app.get(DiscoverCluster), 'run').mockRejectedValueOnce(refused([stranger]));
+  const { findings } = await next(begun);
+  expect(findings).toMatchObject([{ message: expect.stringMatching(/\(node-\d, node-\d\).*umpire tunnels delete/) }]);
+
+  const { items } = await shown(app.admin, '/v1/tunnels');
+  const wrong = items.find(({ hostname }: { hostname: string }) => hostname === 'node-2');
+  await app.admin.delete(`/v1/tunnels/${wrong.id}`).set('If-Match', '*').expect(204);
+  expect(await next(begun)).toMatchObject({ stage: 'calling-in', missingNodes: 1 });
 });
 
 it('starts no other plan than the approved one (invariant 36), and plans again after a job has failed', async () => {
