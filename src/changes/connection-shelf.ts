@@ -11,8 +11,8 @@ const WAIT_MS = 10_000;
 export interface JobConnections {
   readonly hosts: HostConnections<string>;
   observe(observer: CommandObserver): void;
-  /** From now on, a login waits for a tunnel that was just lost. A short gap must not undo a job, but a plan answers at once. */
-  waitForTunnels(): void;
+  /** From now on, a login waits for a route that has just broken. A short gap must not undo a job, but a plan answers at once. */
+  waitForRoutes(): void;
   /** Makes one more host reachable by its id. */
   add(host: HostRef): void;
 }
@@ -38,7 +38,7 @@ export class ConnectionShelf implements OnApplicationShutdown {
         (record) => current(record),
         () => isPatient,
       ),
-      waitForTunnels: () => (isPatient = true),
+      waitForRoutes: () => (isPatient = true),
       observe: (next) => (current = next),
       add: (host) => void known.push(host),
     };

@@ -46,7 +46,7 @@ export class JobSessions {
     const observe = this.transcriber.live(journal.job.id, () => journal.currentStep);
     const connections = this.shelf.take(journal.job.id) ?? this.shelf.open(hosts, observe);
     connections.observe(observe);
-    connections.waitForTunnels();
+    connections.waitForRoutes();
     const interruption = new Interruption({ lost: keeper.signal, freeze: this.freezes.guard(), stop });
     const { signal } = interruption;
     // Closing a connection also ends what runs on the host (`scriptInput`), or a login that is still in progress.

@@ -54,8 +54,8 @@ const runSuite = async (suite: string, number: number, isAlone: boolean): Promis
   const begun = performance.now();
   const lab = await Lab.up({ name, ...(release ? onRelease(world, release) : world), progress: spokenProgress() });
   try {
-    const nodes = world.clusters.flatMap((cluster) => lab.cluster(cluster.replace(/:.*/, '')).nodes);
-    if (world.extraPackage) await unpackOn(nodes, world.extraPackage);
+    for (const [name, hosts] of Object.entries(world.extraPackages ?? {}))
+      await unpackOn(hosts.map((host) => lab.host(host)), name);
     const cli = new URL('../lab/cli.ts', import.meta.url).pathname;
     const vitest = new URL('../../node_modules/vitest/vitest.mjs', import.meta.url).pathname;
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];

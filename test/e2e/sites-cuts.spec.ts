@@ -11,10 +11,16 @@ import { configsAt, describeWorld, stepsOf } from './world.ts';
 const TIMELY_MAIN = new URL('./timely-service.ts', import.meta.url).pathname;
 const env = { ...TUNNELS_ON, UMPIRE_NODES_EVERY_SECONDS: '5' };
 const THOROUGH = { tags: 'thorough', timeout: 1_800_000 };
-const SHORT_CUT_MS = 1_000;
+/** Longer than the pause before a step is tried again. */
+const SHORT_CUT_MS = 3_000;
+/** Longer than a node needs to give up its tunnel. */
+const SILENCE_MS = 35_000;
 const JOB_MS = 400_000;
 
 type Request = readonly [kind: string, options?: Record<string, unknown>];
+
+/** Breaks the route, and resolves when it may come back. */
+type Outage = (jobId: string) => Promise<unknown>;
 
 const pauses = new StepPauses();
 
@@ -40,12 +46,11 @@ describeWorld('A route that breaks during a job', { env, main: TIMELY_MAIN, list
     /**
      * Runs a job, and cuts the route as soon as the next of these steps has begun, for as long as the job goes on.
      * @param steps loses those at which the route was cut
-     * @param outage resolves when the route may come back
      */
     const runWithCuts = async (
       request: Request,
       steps: string[],
-      outage: (jobId: string) => Promise<unknown>,
+      outage: Outage,
     ): Promise<JobView> => {
       const { client, service } = world();
       pauses.set(service, steps[0] ?? null);
@@ -53,8 +58,6 @@ describeWorld('A route that breaks during a job', { env, main: TIMELY_MAIN, list
       while (await reachesPause(id)) {
         steps.shift();
         pauses.set(service, steps[0] ?? null);
-        await customer.site.resetManagement();
-        await customer.site.cutManagement('reset');
         await outage(id);
         await customer.site.restoreManagement();
       }
@@ -67,14 +70,18 @@ describeWorld('A route that breaks during a job', { env, main: TIMELY_MAIN, list
       return client.job(id);
     };
 
-    /** Repeats a job until the route was cut at each of these steps, and leaves the cluster as it found it. */
+    /**
+     * Repeats a job until the route was cut at each of these steps, and leaves the cluster as it found it.
+     * @returns how each run has ended
+     */
     const cutAt = async (
       steps: string[],
       request: Request,
       reverse: Request,
-      outage: (jobId: string) => Promise<unknown>,
-    ): Promise<void> => {
+      outage: Outage,
+    ): Promise<string[]> => {
       const { lab } = world();
+      const endings: string[] = [];
       const configs = await configsAt(lab, name);
       while (steps.length > 0) {
         const before = [...steps];
@@ -84,6 +91,7 @@ describeWorld('A route that breaks during a job', { env, main: TIMELY_MAIN, list
         console.log(`${name}, ${job.kind}, cut at ${cuts.join(', ')}: ${job.state} ${job.finding?.code ?? ''}`);
         expect(cuts, stepsOf(job)).not.toEqual([]);
         expect(['done', 'undone'], stepsOf(job)).toContain(job.state);
+        endings.push(job.state);
         if (job.state === 'done') {
           await customer.untilOk();
           await customer.run(...reverse);
@@ -91,14 +99,20 @@ describeWorld('A route that breaks during a job', { env, main: TIMELY_MAIN, list
         expect(await configsAt(lab, name), stepsOf(job)).toEqual(configs);
         expect(await hasNoTimers(customer.nodes), stepsOf(job)).toBe(true);
       }
+      return endings;
     };
 
     const stepNames = async (request: Request): Promise<string[]> => {
       await customer.untilAllowed(...request);
       return [...new Set((await start(request, true)).steps.map((step) => step.name))];
     };
-    const briefly = (): Promise<void> => pause(SHORT_CUT_MS);
-    const untilJobEnds = (jobId: string): Promise<JobView> => world().client.jobEnd(jobId, { timeoutMs: JOB_MS });
+    const reset = async (): Promise<void> => {
+      await customer.site.resetManagement();
+      await customer.site.cutManagement('reset');
+    };
+    const briefly: Outage = () => reset().then(() => pause(SHORT_CUT_MS));
+    const untilJobEnds: Outage = (jobId) => reset().then(() => world().client.jobEnd(jobId, { timeoutMs: JOB_MS }));
+    const silently: Outage = () => customer.site.cutManagement('drop').then(() => pause(SILENCE_MS));
     const [onboard, offboard]: [Request, Request] = [['onboard'], ['offboard']];
     const [move, moveBack]: [Request, Request] = [
       ['move', { to: 'shared' }],
@@ -110,8 +124,12 @@ describeWorld('A route that breaks during a job', { env, main: TIMELY_MAIN, list
       await customer.register();
     });
 
-    it('ends an onboarding as done or undone, whichever step is cut (invariants 1, 9, 15, 33)', THOROUGH, async () => {
-      await cutAt(await stepNames(onboard), onboard, offboard, briefly);
+    it('finishes an onboarding, whichever step is cut (invariants 1, 9, 15, 33)', THOROUGH, async () => {
+      expect(await cutAt(await stepNames(onboard), onboard, offboard, briefly)).toEqual(['done']);
+    });
+
+    it('ends an onboarding as done or undone if all packets vanish (invariants 1, 9, 14, 15)', THOROUGH, async () => {
+      await cutAt(['reload'], onboard, offboard, silently);
     });
 
     it(

@@ -5,9 +5,12 @@ export interface WorldPlan {
   readonly clusters: readonly string[];
   readonly arbiter: ArbiterKind;
   readonly spareArbiter?: boolean;
-  /** A Debian package that the nodes get on top of their layers. */
-  readonly extraPackage?: string;
+  /** Debian packages, each with the hosts that get it on top of their layers. */
+  readonly extraPackages?: Readonly<Record<string, readonly string[]>>;
 }
+
+/** ufw, and what it needs beyond the lab's own packages. */
+const UFW = ['ufw', 'iptables', 'libip4tc2', 'libip6tc2', 'libxtables12', 'libnetfilter-conntrack3', 'libnfnetlink0'];
 
 const tenClusters = (letter: string): string[] => Array.from({ length: 10 }, (_, index) => `${letter}${index + 1}:2`);
 
@@ -30,11 +33,20 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
     spareArbiter: true,
   },
   'power-cuts': { clusters: ['pve:2:pve', 'duo:2'], arbiter: 'fresh' },
-  'advice-sbd': { clusters: ['life:2:sbd'], arbiter: 'fresh', extraPackage: 'pacemaker-cli-utils' },
+  'advice-sbd': { clusters: ['life:2:sbd'], arbiter: 'fresh', extraPackages: { 'pacemaker-cli-utils': ['life-1', 'life-2'] } },
   'sites-cuts': { clusters: ['acme:2:nat', 'bank:2:bastion'], arbiter: 'fresh' },
   sites: { clusters: ['acme:2:pve:nat', 'bank:2:bastion'], arbiter: 'fresh' },
   'sites-invite': { clusters: ['acme:2:pve:nat', 'shop:2:443'], arbiter: 'fresh' },
   'site-forms': { clusters: ['bank:2:bastion', 'shop:3:nat', 'acme:3:nat'], arbiter: 'fresh' },
+  'sites-access': {
+    clusters: ['corp:2:proxy', 'bank:2:bastion'],
+    arbiter: 'bare',
+    spareArbiter: true,
+    extraPackages: {
+      'tinyproxy-bin': ['corp-jump'],
+      ...Object.fromEntries(UFW.map((name) => [name, ['arbiter', 'bank-jump']])),
+    },
+  },
   'what-if': { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh' },
   failover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true },
   'split-brain-promotion': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
@@ -64,7 +76,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   years: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh' },
   'hand-over': { clusters: ['duo:2', 'other:2'], arbiter: 'stock' },
   move: { clusters: ['duo:2', 'trio:3', 'pve:2:pve'], arbiter: 'fresh' },
-  watchdogs: { clusters: ['duo:2:sbd'], arbiter: 'fresh', extraPackage: 'pacemaker-cli-utils' },
+  watchdogs: { clusters: ['duo:2:sbd'], arbiter: 'fresh', extraPackages: { 'pacemaker-cli-utils': ['duo-1', 'duo-2'] } },
   undo: { clusters: ['duo:2', 'trio:3', 'pve:2:pve', 'raw:2:bare'], arbiter: 'fresh' },
   'debian-13': { clusters: ['old:2', 'new:2:pve:trixie'], arbiter: 'fresh:trixie' },
   'regained-trust': { clusters: ['duo:2'], arbiter: 'fresh:trixie' },

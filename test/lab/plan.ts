@@ -14,8 +14,11 @@ export interface ClusterSpec {
   site?: SiteKind;
 }
 
-/** A network behind a router that lets nothing in. `443` lets only that port out; `bastion` forwards one port to a jump host. */
-const SITE_KINDS = ['nat', '443', 'bastion'] as const;
+/**
+ * A network behind a router that lets nothing in. `443` lets only that port out; `bastion` forwards one port to a jump host; `proxy`
+ * lets the nodes out only to the arbiter's qnetd ports, and has a further host that may go anywhere.
+ */
+const SITE_KINDS = ['nat', '443', 'bastion', 'proxy'] as const;
 export type SiteKind = (typeof SITE_KINDS)[number];
 
 /** Debian releases that a host can run besides the machine's own; each has a root file system made for it once (`releases.ts`). */
@@ -137,10 +140,10 @@ export function hostsOf(cluster: PlannedCluster): PlannedHost[] {
 
 export const bastionName = (site: string): string => `${site}-jump`;
 
-/** The nodes of a cluster, and its bastion if it has one. A bastion has the arbiter's packages, which saves making a layer. */
+/** The nodes of a cluster, and its bastion or proxy host if it has one. That has the arbiter's packages, which saves making a layer. */
 export function hostsWithBastion(cluster: PlannedCluster): PlannedHost[] {
   const bastion = { name: bastionName(cluster.name), address: BASTION_ADDRESS, site: cluster.name };
-  return cluster.site === 'bastion' ? [...hostsOf(cluster), bastion] : hostsOf(cluster);
+  return cluster.site === 'bastion' || cluster.site === 'proxy' ? [...hostsOf(cluster), bastion] : hostsOf(cluster);
 }
 
 export function arbiterHost(): PlannedHost {

@@ -1,8 +1,8 @@
 import { command } from './command.ts';
 import type { Network } from './network.ts';
 import { CONTROLLER } from './network.ts';
-import type { PlannedCluster } from './plan.ts';
-import { BASTION_ADDRESS, CONTROLLER_ADDRESS, SITE_NETWORK } from './plan.ts';
+import type { PlannedCluster, SiteKind } from './plan.ts';
+import { ARBITER_ADDRESS, BASTION_ADDRESS, CONTROLLER_ADDRESS, SITE_NETWORK } from './plan.ts';
 
 /** The port of a router's outside address that leads to the bastion's sshd. */
 export const BASTION_PORT = 2222;
@@ -10,7 +10,15 @@ export const BASTION_PORT = 2222;
 /** A broken line drops packets silently; a firewall may answer with a reset instead. */
 const VERDICTS = { drop: 'drop', reset: 'meta l4proto tcp reject with tcp reset' };
 
-const routerRules = ({ site }: PlannedCluster): string => `
+/** What the router lets out. */
+const WAYS_OUT: Record<SiteKind, readonly string[]> = {
+  nat: [''],
+  bastion: [''],
+  443: ['tcp dport 443'],
+  proxy: [`ip saddr ${BASTION_ADDRESS}`, `ip daddr ${ARBITER_ADDRESS} tcp dport 5403-5909`],
+};
+
+const routerRules = ({ site = 'nat' }: PlannedCluster): string => `
 table ip site {
   chain inbound {
     type nat hook prerouting priority -100;
@@ -25,7 +33,7 @@ table ip site {
     ip daddr ${CONTROLLER_ADDRESS} jump management
     ct state established,related accept
     ct status dnat accept
-    iifname lan0 ${site === '443' ? 'tcp dport 443' : ''} accept
+    ${WAYS_OUT[site].map((way) => `iifname lan0 ${way} accept`).join('; ')}
   }
 }
 `;

@@ -8,6 +8,7 @@ import { Secret } from '../../platform/crypto/secret.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { HostConnections } from '../../platform/ssh/host-connections.ts';
+import { RouteOutages } from '../../platform/ssh/route-outages.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import { SSH, type Ssh, type SshTarget } from '../../platform/ssh/ssh.ts';
 import type { CommandObserver, CommandRecord } from '../../platform/ssh/transcript.ts';
@@ -46,6 +47,8 @@ const CONNECT_MS = 10_000;
 /** Opens connections to registered hosts. Each needs a confirmed host key and a credential. */
 @Injectable()
 export class ReachHosts {
+  private readonly outages = new RouteOutages();
+
   constructor(
     private readonly database: Database,
     private readonly hosts: HostsStore,
@@ -56,7 +59,7 @@ export class ReachHosts {
 
   /**
    * Connections to these hosts by their ids. Each is opened on first use and then shared.
-   * @param isPatient asked at each login: whether to wait for a host whose tunnel was just lost
+   * @param isPatient asked at each login: whether to wait for a host whose route has just broken
    */
   connections(
     hosts: readonly HostRef[],
@@ -71,10 +74,10 @@ export class ReachHosts {
         : await this.hosts.findHostKey(this.database.read, EVERYTHING, host.hostKeyId);
       const { target, login } = await this.target(host, host.confirmedKey ?? requireConfirmed(host, recorded));
       const observer = onCommand && ((record: CommandRecord) => onCommand({ ...record, login }));
-      const patient = isPatient?.() ? target.route?.patient : undefined;
-      const options = { deadlineMs: CONNECT_MS + (patient?.waitMs ?? 0), signal, onCommand: observer };
+      const options = { deadlineMs: CONNECT_MS, signal, onCommand: observer };
+      const waiting = { isPatient: isPatient?.() ?? false, signal };
       try {
-        const connection = await this.ssh.connect(patient ? { ...target, route: patient.route } : target, options);
+        const connection = await this.outages.logIn(target, waiting, () => this.ssh.connect(target, options));
         if (recorded?.changedTo) await this.storeChange(host, recorded, null);
         return connection;
       } catch (thrown) {

@@ -16,6 +16,8 @@ const BEHIND_IT = new Set(['ssh_connection_refused', 'ssh_unreachable']);
 /** All streams through one jump host share one login, which is opened on first use and closed once it is idle. */
 export class JumpRoute implements Route {
   readonly id: string;
+  /** `ufw limit` counts failed connections too, and rejects the sixth in 30 s. */
+  readonly retryMs = 8_000;
   private connections: HostConnections<string> | null = null;
   /** The streams that are open or being opened. */
   private users = 0;

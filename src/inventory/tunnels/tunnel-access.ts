@@ -10,9 +10,7 @@ import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import type { LiveTunnels } from '../../platform/tunnel/live-tunnels.ts';
 import { TunnelClient } from '../../platform/tunnel/tunnel-client.ts';
 import {
-  PATIENCE_MS,
   TunnelFailure,
-  type OpenOptions,
   type TunnelHub,
   type TunnelState,
 } from '../../platform/tunnel/tunnel-hub.ts';
@@ -22,6 +20,8 @@ import type { Place } from '../hosts/rules/place.ts';
 import { EnrolHosts } from './enrol-hosts.ts';
 import { TunnelKeys } from './tunnel-keys.ts';
 import { TunnelsStore } from './tunnels.store.ts';
+
+const RETRY_MS = 1_000;
 
 /** This process's access to the tunnels: it runs the tunnel server, or connects to the process that does. */
 @Injectable()
@@ -61,12 +61,8 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
   async find(id: string): Promise<OwnedRoute | null> {
     const tunnel = await this.store.find(this.database.read, EVERYTHING, id);
     if (!tunnel) return null;
-    const route = (isPatient: boolean): Route => ({
-      id,
-      open: (address, _port, signal) => this.open(id, address, { isPatient, signal }),
-    });
-    const patient = { route: route(true), waitMs: PATIENCE_MS };
-    return { customerId: tunnel.customerId, hostKey: tunnel.fingerprint, route: { ...route(false), patient } };
+    const route: Route = { id, retryMs: RETRY_MS, open: (address, _port, signal) => this.open(id, address, signal) };
+    return { customerId: tunnel.customerId, hostKey: tunnel.fingerprint, route };
   }
 
   async placeOf(customerId: string, hostKey: string): Promise<Required<Place> | null> {
@@ -75,9 +71,9 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
     return { address: tunnel.address, sshPort: tunnel.sshPort, via: tunnel.id };
   }
 
-  private async open(id: string, address: HostAddress, options: OpenOptions): Promise<Duplex> {
+  private async open(id: string, address: HostAddress, signal: AbortSignal): Promise<Duplex> {
     if (!this.hub) throw new SshFailure('tunnel_server_unreachable', address);
-    return this.hub.open(id, options).catch((thrown: unknown) => {
+    return this.hub.open(id, signal).catch((thrown: unknown) => {
       throw thrown instanceof TunnelFailure ? new SshFailure(thrown.code, address) : thrown;
     });
   }

@@ -12,8 +12,8 @@ export interface Route {
    * @throws SshFailure
    */
   open(address: HostAddress, port: number, signal: AbortSignal): Promise<Duplex>;
-  /** For jobs: the same route, which waits up to `waitMs` for a host that has just lost it. */
-  readonly patient?: { readonly route: Route; readonly waitMs: number };
+  /** The pause between the logins of a job that waits for this route to come back. Without it, no job waits. */
+  readonly retryMs?: number;
   /** Asked when `open` has not returned by the caller's deadline. @returns null unless the route itself is what does not answer */
   timedOut?(address: HostAddress): SshFailure | null;
 }

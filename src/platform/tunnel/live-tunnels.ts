@@ -1,10 +1,13 @@
 import { EventEmitter, once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import type { Opened } from '../ssh/channel-stream.ts';
-import { failureIn, PATIENCE_MS, type OpenOptions, type TunnelState } from './tunnel-hub.ts';
+import { failureIn, type TunnelState } from './tunnel-hub.ts';
 
 /** On a bad line, a node replaces its own tunnel at most every 30 s. Two hosts do it every few seconds. */
 const CONTESTED = { replacements: 5, withinMs: 120_000 };
+
+/** A node that answers keepalives but no request for a stream must not hold its caller for ever. */
+const OPEN_MS = 45_000;
 
 /** The connection of a node. */
 export interface LiveTunnel {
@@ -14,7 +17,6 @@ export interface LiveTunnel {
 
 interface Entry {
   tunnel: LiveTunnel | null;
-  lostAt: number;
   replacedAt: readonly number[];
 }
 
@@ -22,20 +24,19 @@ interface Entry {
 export class LiveTunnels {
   private readonly entries = new Map<string, Entry>();
   private readonly arrivals = new EventEmitter().setMaxListeners(0);
-  private readonly startedAt = performance.now();
 
   /** A node's new tunnel replaces its old one at once. */
   add(id: string, tunnel: LiveTunnel): void {
     const before = this.entries.get(id);
     const replacedAt = [...(before?.replacedAt ?? []), ...(before?.tunnel ? [performance.now()] : [])];
-    this.entries.set(id, { tunnel, lostAt: 0, replacedAt: replacedAt.slice(-CONTESTED.replacements) });
+    this.entries.set(id, { tunnel, replacedAt: replacedAt.slice(-CONTESTED.replacements) });
     before?.tunnel?.close();
     this.arrivals.emit(id);
   }
 
   lose(id: string, tunnel: LiveTunnel): void {
     const entry = this.entries.get(id);
-    if (entry?.tunnel === tunnel) this.entries.set(id, { ...entry, tunnel: null, lostAt: performance.now() });
+    if (entry?.tunnel === tunnel) this.entries.set(id, { ...entry, tunnel: null });
   }
 
   /** Closes a tunnel that was deleted. */
@@ -61,10 +62,9 @@ export class LiveTunnels {
   }
 
   /** @throws TunnelFailure */
-  async open(id: string, { isPatient, signal }: OpenOptions): Promise<Duplex> {
-    const limited = AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]);
+  async open(id: string, signal: AbortSignal): Promise<Duplex> {
+    const limited = AbortSignal.any([signal, AbortSignal.timeout(OPEN_MS)]);
     while (!limited.aborted) {
-      if (isPatient) await this.arrival(id, AbortSignal.any([limited, AbortSignal.timeout(this.patienceLeft(id))]));
       const state = this.stateOf(id);
       const tunnel = this.entries.get(id)?.tunnel;
       if (state !== 'connected' || !tunnel) throw failureIn(state);
@@ -76,11 +76,5 @@ export class LiveTunnels {
       this.lose(id, tunnel);
     }
     throw failureIn('absent');
-  }
-
-  /** A node that has been away for long would otherwise delay each step of a job. */
-  private patienceLeft(id: string): number {
-    const lostAt = this.entries.get(id)?.lostAt ?? this.startedAt;
-    return Math.max(0, Math.ceil(lostAt + PATIENCE_MS - performance.now()));
   }
 }

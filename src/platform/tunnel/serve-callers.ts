@@ -2,7 +2,6 @@ import type { Socket } from 'node:net';
 import type { Connection } from 'ssh2';
 import { channelStream, isUsable, openChannel } from '../ssh/channel-stream.ts';
 import type { LiveTunnel, LiveTunnels } from './live-tunnels.ts';
-import { PORTS } from './tunnel-hub.ts';
 
 /* What each kind of caller may do. ssh2 refuses every request that has no listener here. */
 
@@ -67,8 +66,8 @@ export const serveProcess = ({ client, establish }: Call, live: LiveTunnels): vo
       start().end(states.join(' '));
     }),
   );
-  client.on('tcpip', (accept, reject, { destIP: id, destPort }) => {
-    live.open(id, { isPatient: destPort === PORTS.patient, signal: closed.signal }).then(
+  client.on('tcpip', (accept, reject, { destIP: id }) => {
+    live.open(id, closed.signal).then(
       (toNode) => {
         if (closed.signal.aborted) return void toNode.destroy();
         const toProcess = channelStream(accept());

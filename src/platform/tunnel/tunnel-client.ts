@@ -1,6 +1,5 @@
 import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client as Ssh2Client } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
 import type { SshKeyPair } from '../crypto/ssh-keys.ts';
@@ -8,17 +7,13 @@ import { handshake } from '../ssh/handshake.ts';
 import { openChannel } from '../ssh/channel-stream.ts';
 import {
   failureIn,
-  PATIENCE_MS,
-  PORTS,
   PROCESS_USER,
   TunnelFailure,
-  type OpenOptions,
   type TunnelHub,
   type TunnelState,
 } from './tunnel-hub.ts';
 
 const ANSWER_MS = 5_000;
-const RETRY_MS = 1_000;
 /** They must fit into one packet. */
 const IDS_AT_ONCE = 200;
 
@@ -43,18 +38,13 @@ export class TunnelClient implements TunnelHub {
     return states;
   }
 
-  async open(id: string, { isPatient, signal }: OpenOptions): Promise<Duplex> {
-    // The server's own patience ends first, so that its reason is the one that is reported.
-    const limited = AbortSignal.any([signal, this.closing.signal, AbortSignal.timeout(PATIENCE_MS + ANSWER_MS)]);
-    const port = isPatient ? PORTS.patient : PORTS.atOnce;
-    while (!limited.aborted) {
-      const client = await this.connect();
-      const opened = client && (await openChannel((answer) => client.forwardOut('', 0, id, port, answer), limited));
-      if (opened === 'refused') throw failureIn((await this.states([id]))[0] ?? 'absent');
-      if (opened && opened !== 'lost') return opened;
-      if (!isPatient) break;
-      await sleep(RETRY_MS, undefined, { signal: limited }).catch(() => undefined);
-    }
+  /** The host of the forwarded connection is the tunnel's id, and its port means nothing. */
+  async open(id: string, signal: AbortSignal): Promise<Duplex> {
+    const limited = AbortSignal.any([signal, this.closing.signal]);
+    const client = await this.connect();
+    const opened = client && (await openChannel((answer) => client.forwardOut('', 0, id, 1, answer), limited));
+    if (opened === 'refused') throw failureIn((await this.states([id]))[0] ?? 'absent');
+    if (opened && opened !== 'lost') return opened;
     throw new TunnelFailure('tunnel_server_unreachable');
   }
 

@@ -1,16 +1,7 @@
 import type { Duplex } from 'node:stream';
 
-/** How long a patient caller waits for a node whose tunnel was lost. A node notices a silent loss after 30 s, and calls within 10 s. */
-export const PATIENCE_MS = 45_000;
-
 /** `contested`: two hosts with the same key keep replacing each other. */
 export type TunnelState = 'connected' | 'absent' | 'contested';
-
-export interface OpenOptions {
-  /** Waits up to `PATIENCE_MS` if the tunnel was lost only just now. */
-  readonly isPatient: boolean;
-  readonly signal: AbortSignal;
-}
 
 /** The tunnels of all nodes, whether the tunnel server runs in this process or in another. */
 export interface TunnelHub {
@@ -20,7 +11,7 @@ export interface TunnelHub {
    * Opens a stream to the sshd of the tunnel's node.
    * @throws TunnelFailure
    */
-  open(id: string, options: OpenOptions): Promise<Duplex>;
+  open(id: string, signal: AbortSignal): Promise<Duplex>;
   close(): Promise<void>;
 }
 
@@ -41,6 +32,3 @@ export const failureIn = (state: TunnelState): TunnelFailure =>
 /** The user names of nodes and of Umpire's own processes. Any other name is the token of an invitation. */
 export const NODE_USER = 'node';
 export const PROCESS_USER = 'umpire';
-
-/** Between Umpire's processes, the host of a forwarded connection is a tunnel's id, and its port is one of these. */
-export const PORTS = { atOnce: 1, patient: 2 } as const;

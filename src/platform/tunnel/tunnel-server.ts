@@ -8,7 +8,7 @@ import { Admission, ADMISSION_LIMITS, type AdmissionLimits } from './admission.t
 import { claimOf, type Claim } from './authenticate.ts';
 import { LiveTunnels } from './live-tunnels.ts';
 import { serveInvited, serveNode, serveProcess, type Answer, type Call } from './serve-callers.ts';
-import { NODE_USER, PROCESS_USER, type OpenOptions, type TunnelHub, type TunnelState } from './tunnel-hub.ts';
+import { NODE_USER, PROCESS_USER, type TunnelHub, type TunnelState } from './tunnel-hub.ts';
 
 const MAX_ATTEMPTS = 6;
 /** A caller that asks and never reads the answers. Honest streams hold at most 2 MiB each. */
@@ -72,8 +72,8 @@ export class TunnelServer implements TunnelHub {
     return Promise.resolve(ids.map((id) => this.live.stateOf(id)));
   }
 
-  open(id: string, options: OpenOptions): Promise<Duplex> {
-    return this.live.open(id, options);
+  open(id: string, signal: AbortSignal): Promise<Duplex> {
+    return this.live.open(id, signal);
   }
 
   async close(): Promise<void> {

@@ -1,0 +1,111 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { User, type Ran, type Running } from '../cli/user.ts';
+import type { LabHost } from '../lab/host.ts';
+import { Lab, labObstacle } from '../lab/lab.ts';
+import { CONTROLLER_ADDRESS } from '../lab/plan.ts';
+import { BASTION_PORT, packetsSentDirectly } from '../lab/site.ts';
+import { printedKeysOf, untilVoted } from './arbiter-life.ts';
+import { TUNNELS_ON } from './site-access.ts';
+import { STRICTNESS } from './world.ts';
+
+const PATIENTLY = { timeout: 180_000, interval: 2_000 };
+const PROXY_PORT = 3128;
+
+/** The packages are only unpacked, so this begins with what their installation does. */
+const limitSshWithUfw = (host: LabHost): Promise<unknown> =>
+  host.run(`set -e
+    for tool in iptables iptables-restore ip6tables ip6tables-restore; do ln -sf xtables-nft-multi /usr/sbin/$tool; done
+    cp /usr/share/ufw/iptables/*.rules /usr/share/ufw/ufw.conf /etc/ufw/
+    sed -i 's/^IPV6=.*/IPV6=no/; s/^IPT_SYSCTL=.*/IPT_SYSCTL=/' /etc/default/ufw
+    sed -i 's/^LOGLEVEL=.*/LOGLEVEL=off/' /etc/ufw/ufw.conf
+    ufw limit 22/tcp && ufw allow 5403:5909/tcp && ufw --force enable`);
+
+const startProxy = async (host: LabHost): Promise<void> => {
+  await host.writeFile('/etc/tinyproxy.conf', `Port ${PROXY_PORT}\nConnectPort 443\nBasicAuth corp lab-only\n`);
+  await host.run(`systemd-run -q --unit proxy tinyproxy -d -c /etc/tinyproxy.conf
+    until ss -Hltn 'sport = :${PROXY_PORT}' | grep -q .; do sleep 0.1; done`);
+};
+
+/** Umpire reaches no host directly, not even the arbiter. That and the bastion have `ufw limit` on their SSH port. */
+describe.skipIf(labObstacle() !== null)('Jump hosts and a proxy, by the command', { timeout: 600_000 }, () => {
+  const user = new User({ ...TUNNELS_ON, UMPIRE_LISTEN: '127.0.0.1:0', UMPIRE_ARBITER_TESTS_CRON: 'off' });
+  let lab: Lab;
+  let service: Running;
+
+  const passed = ({ exitCode, out, err }: Ran): string => {
+    expect(exitCode, out + err).toBe(0);
+    return out + err;
+  };
+  const succeeds = async (...args: string[]): Promise<string> => passed(await user.run(...args));
+  const trusting = (): string[] => {
+    const hostKeys = user.file('host-keys', printedKeysOf(lab.allHosts));
+    return ['--yes', '--identity', lab.privateKey, '--host-keys', hostKeys];
+  };
+  const getsVote = async (site: string, work: () => Promise<unknown>): Promise<void> => {
+    const sampler = lab.sampler([site]);
+    await sampler.start();
+    await work();
+    await untilVoted(lab.cluster(site).nodes);
+    (await sampler.stop()).assertNeverInquorate(STRICTNESS);
+    expect(await packetsSentDirectly(lab.network)).toBe(0);
+  };
+  const untilAllOk = (): Promise<void> =>
+    expect.poll(() => user.run('status'), PATIENTLY).toMatchObject({ exitCode: 0 });
+
+  beforeAll(async () => {
+    lab = await Lab.attach();
+    await lab.partition(['controller'], ['arbiter']);
+    await Promise.all([...[lab.arbiter, lab.bastion('bank')].map(limitSshWithUfw), startProxy(lab.bastion('corp'))]);
+    service = user.start('serve');
+    await service.says(/listening on/);
+  });
+  afterAll(async () => {
+    await service.stop('SIGINT');
+    user[Symbol.dispose]();
+  });
+
+  it('sets up an arbiter through a jump host whose account has no sudo', async () => {
+    await lab.spareArbiter.run('chown -R nosudo /home/nosudo/.ssh');
+    await succeeds('add', 'jump-host', `nosudo@${lab.spareArbiter.address}`, '--name', 'gate', ...trusting());
+    await succeeds('add', 'arbiter', `root@${lab.arbiter.address}`, '--name', 'north', '--via', 'gate', ...trusting());
+    await succeeds('add', 'customer', 'Corp');
+    await succeeds('prepare', 'north', '--customer', 'Corp', '--yes');
+    expect((await lab.arbiter.run("ss -Hltnp 'sport = :5410'")).stdout).toContain('corosync-qnetd');
+  });
+
+  it('invites a cluster through the HTTP proxy that is its only way to Umpire (invariants 1, 33)', async () => {
+    const { nodes } = lab.cluster('corp');
+    const directly = ['timeout', '2', 'bash', '-c', `exec 3<>/dev/tcp/${CONTROLLER_ADDRESS}/443`];
+    for (const node of nodes) expect((await node.run(directly, { allowFailure: true })).exitCode).toBe(124);
+    const proxy = `http://corp:lab-only@${lab.bastion('corp').address}:${PROXY_PORT}`;
+    await getsVote('corp', async () => {
+      const command = user.start('invite', '--customer', 'Corp', '--proxy', proxy, '--yes');
+      await command.says(/Waiting for 2 nodes/);
+      const lines = command.out.split('\n').filter((line) => line.includes('ssh '));
+      for (const [index, node] of nodes.entries()) await node.run(['bash', '-c', lines[index] ?? 'false']);
+      passed(await command.ended());
+    });
+  });
+
+  it('reaches that cluster again after the proxy was restarted', async () => {
+    const proxy = lab.bastion('corp');
+    await proxy.run('systemctl stop proxy');
+    await expect.poll(() => succeeds('tunnels'), PATIENTLY).toMatch(/absent[^]*absent/);
+    await startProxy(proxy);
+    await expect.poll(() => succeeds('tunnels'), PATIENTLY).toMatch(/connected[^]*connected/);
+    await succeeds('rotate', 'Corp/office', '--yes');
+  });
+
+  it('onboards a cluster through a jump host of its customer (invariants 1, 33)', async () => {
+    const bastion = `root@${await lab.site('bank').outsideAddress()}:${BASTION_PORT}`;
+    await succeeds('add', 'jump-host', bastion, '--customer', 'Bank', '--name', 'bastion', ...trusting());
+    expect(await succeeds('jump-hosts')).toMatch(/bastion[^]*gate|gate[^]*bastion/);
+    const node = `root@${lab.host('bank-1').address}`;
+    await getsVote('bank', () => succeeds('onboard', '--customer', 'Bank', '--via', 'bastion', node, ...trusting()));
+  });
+
+  it('shows both votes as ok, although ufw has rejected connections to the arbiter', async () => {
+    await untilAllOk();
+    expect((await lab.arbiter.run('iptables -nvxL ufw-user-limit')).stdout).toMatch(/^ *[1-9]\d* +\d+ REJECT/m);
+  });
+});
