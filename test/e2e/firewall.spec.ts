@@ -1,15 +1,19 @@
-import { copyFileSync, mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Alert, Cluster, Conformance, Finding, Job, Plan, Vote, VoteChange } from '../../client/umpire.ts';
+import type { Alert, Cluster, Conformance, Finding, Job, JumpHost, Plan, Vote, VoteChange } from '../../client/umpire.ts';
 import { COMMAND, User, type Ran, type Running } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
-import { SiteRouter } from './site-router.ts';
+import { CONTROLLER } from '../lab/network.ts';
+import { BASTION_PORT } from '../lab/site.ts';
+import { printedKeysOf } from './arbiter-life.ts';
 
 const PATIENTLY = { timeout: 150_000, interval: 500 };
+const CUSTOMERS = { open: 'ACME GmbH', shut: "O'Neill & Co" };
+const [OPEN, SHUT] = [`${CUSTOMERS.open}/office`, `${CUSTOMERS.shut}/office`];
+const SCANNER = '10.77.7.7';
 
-/** Two customers: `open` is onboarded by default, `shut` with a firewall. */
+/** Two sites: `open` at 10.77.1.1 is onboarded by default, `shut` at 10.77.2.1 with a firewall. */
 describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter', () => {
   const user = new User({
     UMPIRE_LISTEN: '127.0.0.1:0',
@@ -18,7 +22,6 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
   });
   let lab: Lab;
   let service: Running;
-  let router: SiteRouter;
 
   const nodesOf = (cluster: string): readonly LabHost[] => lab.cluster(cluster).nodes;
   const passed = ({ exitCode, out, err }: Ran): string => {
@@ -53,18 +56,33 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
         (await node.run('corosync-cmapctl -g totem.config_version')).stdout,
       ]),
     );
+  /** A real bastion has a name that follows its address. */
+  const changeAddress = async (name: string): Promise<void> => {
+    const site = lab.site(name);
+    const old = await site.outsideAddress();
+    const { items } = await user.json<{ items: JumpHost[] }>('jump-hosts');
+    const id = items.find(({ address }) => address === old)?.id;
+    await succeeds('api', 'PATCH', `jump-hosts/${id}`, `address=${await site.changeAddress()}`);
+    await site.resetManagement(old);
+  };
+  /** Somebody who is no node tries the port twice a second. */
+  const scanner = async (port: number): Promise<Disposable> => {
+    await lab.network.ip(CONTROLLER, [`addr add ${SCANNER}/16 dev eth0`]);
+    const target = { host: lab.arbiter.address, port, localAddress: SCANNER };
+    const knock = () => connect({ ...target, signal: AbortSignal.timeout(500) }).on('error', () => undefined);
+    return setInterval(knock, 500);
+  };
 
   beforeAll(async () => {
     lab = await Lab.attach();
-    router = new SiteRouter(lab.spareArbiter, lab.arbiter);
-    mkdirSync(join(user.home, '.ssh'));
-    copyFileSync(lab.paths.knownHosts, join(user.home, '.ssh/known_hosts'));
     service = user.start('serve');
     await service.says(/listening on/);
-    const trusting = ['--identity', lab.privateKey, '--yes'];
+    const hostKeys = user.file('host-keys', printedKeysOf(lab.allHosts));
+    const trusting = ['--identity', lab.privateKey, '--host-keys', hostKeys, '--yes'];
     await succeeds('add', 'arbiter', lab.arbiter.address, '--name', 'north', ...trusting);
-    for (const [cluster, customer] of Object.entries({ open: 'ACME GmbH', shut: "O'Neill & Co" })) {
-      await succeeds('add', 'cluster', lab.host(`${cluster}-1`).address, '--customer', customer, ...trusting);
+    for (const [site, customer] of Object.entries(CUSTOMERS)) {
+      const via = ['--via', `root@${await lab.site(site).outsideAddress()}:${BASTION_PORT}`];
+      await succeeds('add', 'cluster', lab.host(`${site}-1`).address, '--customer', customer, ...via, ...trusting);
       await succeeds('prepare', 'north', '--customer', customer, '--yes');
     }
   });
@@ -79,7 +97,7 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
     const site = `nft 'add table inet site; add chain inet site out { type filter hook output priority 0; }; add rule inet site out tcp dport 5404-6000 drop'`;
     await first.run(site);
     await second.run(`ip route add unreachable ${lab.arbiter.address}`);
-    const { exitCode, out, err } = await user.run('onboard', 'open', '--yes');
+    const { exitCode, out, err } = await user.run('onboard', OPEN, '--yes');
     await first.run('nft delete table inet site');
     await second.run(`ip route del unreachable ${lab.arbiter.address}`);
 
@@ -97,25 +115,23 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
     // Connections are accepted, but nothing passes through them.
     await lab.arbiter.run(`nft 'add table inet proxy; add chain inet proxy in { type filter hook input priority 0; };
       add rule inet proxy in tcp dport 5410 tcp flags & psh == psh reject with tcp reset'`);
-    const job = await user.json<Job>('onboard', 'open', '--yes');
+    const job = await user.json<Job>('onboard', OPEN, '--yes');
     await lab.arbiter.run('nft delete table inet proxy');
     expect(job).toMatchObject({ state: 'undone', finding: { code: 'handshake_failed', params: { port: 5410 } } });
     expect(await configs()).toEqual(before);
   });
 
   it('gets a firewall only on request, with a warning if the nodes are behind a translation (invariant 34)', async () => {
-    await router.assign(nodesOf('open'), '10.77.8.10');
-    await router.assign(nodesOf('shut'), '10.77.9.10');
     const [open, shut] = await Promise.all([
-      succeeds('onboard', 'open', '--yes'),
-      succeeds('onboard', 'shut', '--firewall', '--yes'),
+      succeeds('onboard', OPEN, '--yes'),
+      succeeds('onboard', SHUT, '--firewall', '--yes'),
     ]);
     expect(open).not.toMatch(/firewall/i);
-    expect(shut).toMatch(/warning: .*address translation \(NAT\), from 10\.77\.9\.10\b.*\[firewall_behind_nat\]/);
+    expect(shut).toMatch(/warning: .*address translation \(NAT\), from 10\.77\.2\.1\b.*\[firewall_behind_nat\]/);
     expect((await lab.arbiter.run('nft list tables')).stdout).toBe('table inet umpire_qnetd_5411\n');
     expect(await failedChecks()).toEqual(['firewall_addresses_fixed north:5411']);
 
-    const warning = async () => (await voteOf('shut')).findings.find(({ code }) => code === 'firewall_behind_nat');
+    const warning = async () => (await voteOf(SHUT)).findings.find(({ code }) => code === 'firewall_behind_nat');
     await expect.poll(warning, PATIENTLY).toBeDefined();
     expect(await paste((await warning())?.params['command'])).not.toContain('firewall_behind_nat');
     expect(await failedChecks()).toEqual([]);
@@ -124,61 +140,59 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
   let dropped: Finding | undefined;
 
   it('stays open by default when the outside address changes (invariant 34)', async () => {
-    await router.assign(nodesOf('open'), '10.77.8.20');
-    await router.assign(nodesOf('shut'), '10.77.9.20');
-    await votesFrom('open', '10.77.8.20');
+    await changeAddress('open');
+    await changeAddress('shut');
+    await votesFrom(OPEN, '10.77.1.2');
   });
 
   it('is named first when the firewall drops the nodes, with their address and not that of a scanner', async () => {
-    await using _ = await router.stranger('10.77.7.7', 5411);
-    const first = async () => (dropped = (await voteOf('shut')).findings[0]);
-    const params = { addresses: ['10.77.9.20'], confirmed: true };
+    using _ = await scanner(5411);
+    const first = async () => (dropped = (await voteOf(SHUT)).findings[0]);
+    const params = { addresses: ['10.77.2.2'], confirmed: true };
     await expect.poll(first, PATIENTLY).toMatchObject({ code: 'firewall_drops_node', params });
-    const command = `umpire firewall ${lab.arbiter.address} --customer 'O'\\''Neill & Co' --admit 10.77.9.20`;
+    const command = `umpire firewall ${lab.arbiter.address} --customer 'O'\\''Neill & Co' --admit 10.77.2.2`;
     expect(dropped?.params['command']).toBe(command);
-    expect((await user.run('vote', 'shut')).out).toContain('\n\nUmpire’s own firewall drops the nodes');
-    expect((await user.run('vote', 'shut')).out).toContain(`\n  ${command}\n`);
+    expect((await user.run('vote', SHUT)).out).toContain('\n\nUmpire’s own firewall drops the nodes');
+    expect((await user.run('vote', SHUT)).out).toContain(`\n  ${command}\n`);
 
+    const { id } = await user.json<Cluster>('cluster', SHUT);
     const alerts = async () => (await user.json<{ items: Alert[] }>('api', 'GET', 'alerts?state=open')).items;
     const absent = async () =>
-      (await alerts()).find(({ rule, clusterName }) => rule === 'vote_absent' && clusterName === 'shut')?.findings[0];
+      (await alerts()).find(({ rule, clusterId }) => rule === 'vote_absent' && clusterId === id)?.findings[0];
     await expect.poll(absent, PATIENTLY).toMatchObject({ code: 'firewall_drops_node', params });
 
     // The firewall was already suspected when the vote went.
-    const { id } = (await user.json<{ items: Cluster[] }>('clusters')).items.find(({ name }) => name === 'shut') ?? {};
     const { items: history } = await user.json<{ items: VoteChange[] }>('api', 'GET', `clusters/${id}/vote-history`);
     expect(history.map((change) => change.findings[0]?.code)).toContain('firewall_may_drop_node');
 
-    const { findings } = await user.json<Plan>('reconcile', 'shut', '--plan');
+    const { findings } = await user.json<Plan>('reconcile', SHUT, '--plan');
     expect(findings[0]).toMatchObject({ code: 'arbiter_port_closed', params: { reason: 'umpire-firewall', command } });
   });
 
   it('is named with a probable address if the nodes cannot be reached either', { tags: ['thorough'] }, async () => {
-    const closeSsh = `nft 'add table inet site; add chain inet site in { type filter hook input priority 0; };
-      add rule inet site in tcp dport 22 reject with tcp reset'`;
-    for (const node of nodesOf('shut')) await node.run(closeSsh);
-    const params = { addresses: ['10.77.9.20'], confirmed: false, command: dropped?.params['command'] };
+    await lab.site('shut').cutManagement('reset');
+    const params = { addresses: ['10.77.2.2'], confirmed: false, command: dropped?.params['command'] };
     await expect
-      .poll(async () => (await voteOf('shut')).findings[0], PATIENTLY)
+      .poll(async () => (await voteOf(SHUT)).findings[0], PATIENTLY)
       .toMatchObject({ code: 'firewall_drops_node', params });
-    for (const node of nodesOf('shut')) await node.run('nft delete table inet site');
+    await lab.site('shut').restoreManagement();
   });
 
   it('is restored by the command of that finding, which keeps what was admitted before', async () => {
     await paste(dropped?.params['command']);
-    await votesFrom('shut', '10.77.9.20');
+    await votesFrom(SHUT, '10.77.2.2');
     const { items } = await user.json<{ items: { instances: object[] }[] }>('arbiters');
-    expect(items[0]?.instances).toContainEqual(expect.objectContaining({ admit: ['10.77.9.10', '10.77.9.20'] }));
+    expect(items[0]?.instances).toContainEqual(expect.objectContaining({ admit: ['10.77.2.1', '10.77.2.2'] }));
   });
 
   it('stays open for any address of an admitted range', async () => {
-    const ranges = '10.77.9.0/24,10.77.9.128/25,2001:DB8::/32,2001:db8:1::/48';
+    const ranges = '10.77.2.0/24,10.77.2.0/25,2001:DB8::/32,2001:db8:1::/48';
     const firewall = ['firewall', 'north', '--customer', "O'Neill & Co", '--yes'];
     const hundred = Array.from({ length: 100 }, (_, at) => `10.77.6.${at}`).join();
     expect((await user.run(...firewall, '--admit', hundred)).err).toMatch(/--admit-only.*\[firewall_list_full\]/);
     await succeeds(...firewall, '--admit-only', ranges);
-    await router.assign(nodesOf('shut'), '10.77.9.130');
-    await votesFrom('shut', '10.77.9.130');
+    await changeAddress('shut');
+    await votesFrom(SHUT, '10.77.2.3');
     expect(await failedChecks()).toEqual([]);
     await paste(dropped?.params['offCommand']);
     expect((await lab.arbiter.run('nft list tables')).stdout).toBe('');

@@ -9,7 +9,10 @@ import { printedKeysOf } from './arbiter-life.ts';
 
 const HOST_KEY = '/etc/ssh/ssh_host_ed25519_key';
 
-/** What `ufw limit 22/tcp` does: the sixth connection in 30 s is rejected, and rejected ones count too. */
+/**
+ * `ufw limit 22/tcp` rejects the sixth connection in 30 s, and rejected ones count too. This is stricter: it starts counting anew only
+ * after 30 s without a connection. The suite `sites-access` has ufw itself, which needs a download.
+ */
 const UFW_LIMIT = `table ip rate_limit {
   set one { type ipv4_addr; flags dynamic, timeout; timeout 30s; }
   set two { type ipv4_addr; flags dynamic, timeout; timeout 30s; }

@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { campaignDone, hostOf, untilVoted, type Replacement, type TestsView } from './arbiter-life.ts';
 import type { JobView } from './client.ts';
 import { copyDatabase, release, restoreCopy, toDo } from './restoring.ts';
-import { SiteRouter } from './site-router.ts';
+import { addJumpHost, type Access } from './site-access.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
-const [SITE, ELSEWHERE, SECOND_ADDRESS] = ['10.77.201.1', '10.77.202.1', '10.77.200.2'];
-const NEXT_SITE = '10.77.201.2';
+const [SITE, ELSEWHERE, SECOND_ADDRESS] = ['10.77.1.1', '10.77.202.1', '10.77.200.2'];
+const NEXT_SITE = '10.77.1.2';
 const THOROUGH = { tags: 'thorough' };
 const PATIENTLY = { timeout: 300_000, interval: 500 };
 
@@ -14,7 +14,7 @@ const done = (job: JobView): void => expect(job.state, stepsOf(job)).toBe('done'
 
 describeWorld('A customer whose nodes may only go out on port 443', { isolation: 'per-customer' }, (world) => {
   let clusterId: string;
-  let router: SiteRouter;
+  let access: Access;
   const nodes = () => world().lab.cluster('duo').nodes;
   const request = (options: object) => {
     const { arbiterId, customerId } = world().inventory;
@@ -38,21 +38,30 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     const { stdout } = await world().lab.arbiter.run(list, { allowFailure: true });
     return (stdout.match(new RegExp(`(?<=${SITE}:)\\d+`, 'g')) ?? []).toSorted();
   };
+  /** A real bastion has a name that follows its address. */
+  const changeAddress = async (address: string): Promise<void> => {
+    const [{ client }, site] = [world(), world().lab.site('duo')];
+    const old = await site.outsideAddress();
+    await site.changeAddress(address);
+    const changed = await client.ask('PATCH', `/v1/jump-hosts/${access.via}`, { address }, { 'if-match': '*' });
+    expect(changed.status, JSON.stringify(changed.body)).toBe(200);
+    await site.resetManagement(old);
+  };
   const listenOn = (address: string) =>
     world().lab.arbiter.run(`systemctl stop web 2>/dev/null
       systemd-run -q --collect --unit web python3 -c 'import socket, time; s = socket.create_server(("${address}", 443)); time.sleep(3600)'
       until ss -Hltn 'sport = :443' | grep -q .; do sleep 0.1; done`);
 
   it('is refused while another program has the port at the vote address, or another customer the site’s address', async () => {
-    const { lab, inventory } = world();
-    router = new SiteRouter(lab.spareArbiter, lab.arbiter);
-    await router.assign(nodes(), SITE);
+    const { lab, client, inventory } = world();
+    const { customerId, arbiterId } = inventory;
     for (const node of nodes())
       await node.run(
         `nft 'table ip only443 { chain out { type filter hook output priority 0; tcp dport 1024-9999 tcp flags syn reject; }; }'`,
       );
     done(await inventory.prepareArbiter());
-    clusterId = await inventory.register('duo');
+    access = await addJumpHost(client, customerId, lab, 'duo');
+    clusterId = (await client.post<{ id: string }>('/v1/clusters', { customerId, arbiterId, ...access })).id;
     expect(await planned({ kind: 'onboard', clusterId })).toContain('arbiter_port_closed');
     expect(await planned(request({}))).toEqual(['redirect_needs_sources']);
 
@@ -64,7 +73,7 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     await listenOn(SECOND_ADDRESS);
     const other = await inventory.another('Neighbour');
     done(await other.prepareArbiter());
-    await redirect({ customerId: other.customerId, sources: ['10.77.201.0/24'] });
+    await redirect({ customerId: other.customerId, sources: ['10.77.1.0/24'] });
     expect(await planned(request({ sources: [SITE] }))).toEqual(['redirect_source_taken']);
     await redirect({ customerId: other.customerId, sources: [ELSEWHERE] });
   });
@@ -120,10 +129,10 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
   it('is told that the firewall drops a new address of its site (invariant 34)', THOROUGH, async () => {
     const { client } = world();
     await redirect({ sources: [SITE, NEXT_SITE] });
-    await router.assign(nodes(), NEXT_SITE);
+    await changeAddress(NEXT_SITE);
     const drop = async () => (await client.vote(clusterId)).findings.find(({ code }) => code === 'firewall_drops_node');
     await expect.poll(drop, { ...PATIENTLY, timeout: 150_000 }).toMatchObject({ params: { addresses: [NEXT_SITE] } });
-    await router.assign(nodes(), SITE);
+    await changeAddress(SITE);
     await untilVoted(nodes());
   });
 
@@ -149,7 +158,7 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     await redirect({ on: false });
     expect(await rules()).not.toContain('umpire_redirect_5410');
 
-    const again = { sources: [SITE, ...nodes().map(({ address }) => address)] };
+    const again = { sources: [SITE] };
     expect(await planned(request(again))).toContain('clusters_use_old_port');
     await redirect(again);
     await reconcile();

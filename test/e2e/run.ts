@@ -55,7 +55,10 @@ const runSuite = async (suite: string, number: number, isAlone: boolean): Promis
   const lab = await Lab.up({ name, ...(release ? onRelease(world, release) : world), progress: spokenProgress() });
   try {
     for (const [name, hosts] of Object.entries(world.extraPackages ?? {}))
-      await unpackOn(hosts.map((host) => lab.host(host)), name);
+      await unpackOn(
+        hosts.map((host) => lab.host(host)),
+        name,
+      );
     const cli = new URL('../lab/cli.ts', import.meta.url).pathname;
     const vitest = new URL('../../node_modules/vitest/vitest.mjs', import.meta.url).pathname;
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];

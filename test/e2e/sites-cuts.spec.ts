@@ -47,11 +47,7 @@ describeWorld('A route that breaks during a job', { env, main: TIMELY_MAIN, list
      * Runs a job, and cuts the route as soon as the next of these steps has begun, for as long as the job goes on.
      * @param steps loses those at which the route was cut
      */
-    const runWithCuts = async (
-      request: Request,
-      steps: string[],
-      outage: Outage,
-    ): Promise<JobView> => {
+    const runWithCuts = async (request: Request, steps: string[], outage: Outage): Promise<JobView> => {
       const { client, service } = world();
       pauses.set(service, steps[0] ?? null);
       const { id } = await start(request);
@@ -74,12 +70,7 @@ describeWorld('A route that breaks during a job', { env, main: TIMELY_MAIN, list
      * Repeats a job until the route was cut at each of these steps, and leaves the cluster as it found it.
      * @returns how each run has ended
      */
-    const cutAt = async (
-      steps: string[],
-      request: Request,
-      reverse: Request,
-      outage: Outage,
-    ): Promise<string[]> => {
+    const cutAt = async (steps: string[], request: Request, reverse: Request, outage: Outage): Promise<string[]> => {
       const { lab } = world();
       const endings: string[] = [];
       const configs = await configsAt(lab, name);

@@ -39,7 +39,7 @@ program
   .description('boot the arbiter and the clusters, and wait until these have formed')
   .option(
     '--clusters <specs...>',
-    'name:nodes[:pve][:bare][:trixie][:nat|:443|:bastion] or name:nodes:sbd, separated by commas or spaces',
+    'name:nodes[:pve][:bare][:trixie][:nat|:443|:bastion|:proxy] or name:nodes:sbd, separated by commas or spaces',
     DEFAULT_CLUSTERS,
   )
   .option('--arbiter <kind>', 'bare, fresh or stock; fresh:trixie runs Debian 13', 'fresh')

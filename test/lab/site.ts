@@ -84,11 +84,12 @@ export class Site {
 
   /**
    * Replaces the outside address, as an internet provider does. The router forgets its connections, and tells neither end.
+   * @param address by default the next one
    * @returns the new address
    */
-  async changeAddress(): Promise<string> {
+  async changeAddress(address?: string): Promise<string> {
     const old = await this.outsideAddress();
-    const next = this.addressNumber((Number(old.split('.').at(-1)) % 254) + 1);
+    const next = address ?? this.addressNumber((Number(old.split('.').at(-1)) % 254) + 1);
     await this.network.ip(this.router, [`addr del ${old}/16 dev eth0`, `addr add ${next}/16 dev eth0`]);
     return next;
   }
@@ -98,9 +99,14 @@ export class Site {
     await this.network.nft(this.router, `flush chain ip site management\nadd rule ip site management ${VERDICTS[how]}`);
   }
 
-  /** Ends the open connections between the site and the controller with a reset at both ends. New ones may follow at once. */
-  async resetManagement(): Promise<void> {
-    await command(this.network.inController(['ss', '--kill', '--tcp', 'dst', await this.outsideAddress()]));
+  /**
+   * Ends the open connections between the site and the controller with a reset at both ends. New ones may follow at once.
+   * @param address an earlier outside address, instead of the present one
+   */
+  async resetManagement(address?: string): Promise<void> {
+    await command(
+      this.network.inController(['ss', '--kill', '--tcp', 'dst', address ?? (await this.outsideAddress())]),
+    );
   }
 
   async restoreManagement(): Promise<void> {

@@ -9,11 +9,7 @@ import type { Route } from '../../platform/ssh/route.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import type { LiveTunnels } from '../../platform/tunnel/live-tunnels.ts';
 import { TunnelClient } from '../../platform/tunnel/tunnel-client.ts';
-import {
-  TunnelFailure,
-  type TunnelHub,
-  type TunnelState,
-} from '../../platform/tunnel/tunnel-hub.ts';
+import { TunnelFailure, type TunnelHub, type TunnelState } from '../../platform/tunnel/tunnel-hub.ts';
 import { TunnelServer } from '../../platform/tunnel/tunnel-server.ts';
 import { Routes, type OwnedRoute, type RouteSource } from '../hosts/routes.ts';
 import type { Place } from '../hosts/rules/place.ts';

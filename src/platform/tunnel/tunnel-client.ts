@@ -5,13 +5,7 @@ import type { HostAddress } from '../../kernel/names.ts';
 import type { SshKeyPair } from '../crypto/ssh-keys.ts';
 import { handshake } from '../ssh/handshake.ts';
 import { openChannel } from '../ssh/channel-stream.ts';
-import {
-  failureIn,
-  PROCESS_USER,
-  TunnelFailure,
-  type TunnelHub,
-  type TunnelState,
-} from './tunnel-hub.ts';
+import { failureIn, PROCESS_USER, TunnelFailure, type TunnelHub, type TunnelState } from './tunnel-hub.ts';
 
 const ANSWER_MS = 5_000;
 /** They must fit into one packet. */

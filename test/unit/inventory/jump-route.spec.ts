@@ -6,6 +6,7 @@ import { probeQnetd } from '../../../src/corosync/probe/qnetd-probe.ts';
 import { JumpRoute } from '../../../src/inventory/jump-hosts/jump-route.ts';
 import { instant } from '../../../src/kernel/time.ts';
 import { HostConnections } from '../../../src/platform/ssh/host-connections.ts';
+import { RouteOutages } from '../../../src/platform/ssh/route-outages.ts';
 import { Ssh2Connector } from '../../../src/platform/ssh/ssh2-connector.ts';
 import { makeAuthority } from '../certificates/x509/authority.ts';
 import { QNETD, startQnetd } from '../corosync/probe/real-qnetd.ts';
@@ -55,6 +56,20 @@ describe('the route through a real sshd', () => {
     await expect.poll(() => before.isOpen, { timeout: 30_000 }).toBe(false);
     await using after = await ssh.connect({ ...node.target, route }, DEADLINE);
     expect(after.isOpen).toBe(true);
+  });
+
+  it('is waited for by a job while its port is closed', async () => {
+    await using node = await Sshd.start();
+    const port = await freePort();
+    const target = { ...node.target, route: routeAt(port) };
+    const attempt = () => ssh.connect(target, DEADLINE);
+    const outages = new RouteOutages();
+    const ofJob = outages.logIn(target, { isPatient: true }, attempt);
+    await expect(outages.logIn(target, { isPatient: false }, attempt)).rejects.toThrow('jump_host_failed');
+    const reopened = createServer((near) => relay.emit('connection', near)).listen(port, LOOPBACK);
+    expect((await ofJob).isOpen).toBe(true);
+    await target.route.close();
+    reopened.close();
   });
 
   it.skipIf(!existsSync(QNETD))('carries the probe of a qnetd', async () => {

@@ -18,6 +18,7 @@ import { DAY_MS, HOUR_MS } from '../../../../src/kernel/time.ts';
 import type { TunnelConfig } from '../../../../src/platform/config/tunnel-config.ts';
 import { command } from '../../../../src/platform/ssh/command.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
+import { RouteOutages } from '../../../../src/platform/ssh/route-outages.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { IssuedInvitation, Tunnel } from '../../../../client/umpire.ts';
 import { freePort } from '../../../unit/platform/ssh/sshd.ts';
@@ -58,16 +59,17 @@ onEachDatabase('nodes that call in', (start) => {
   /** Logs in with the key that the enrolment has authorised, at an address that means nothing here. */
   const logIn = async (node: CallingNode, tunnel: Tunnel, isPatient = false): Promise<string> => {
     const nest = app.umpire.app;
-    const found = await nest.get(Routes).to({ address: tunnel.address, via: tunnel.id }, tunnel.customerId);
+    const route = await nest.get(Routes).to({ address: tunnel.address, via: tunnel.id }, tunnel.customerId);
     const credential = await nest.get(HostsStore).findCredential(app.database.read, EVERYTHING, tunnel.credentialId);
     const target = {
       ...node.sshd.target,
       port: 1,
-      route: isPatient ? found.patient?.route : found,
+      route,
       privateKey: nest.get(ReachHosts).privateKey(credential!),
       hostKey: tunnel.fingerprint as HostKeyFingerprint,
     };
-    await using connection = await new Ssh2Connector(app.clock).connect(target, { deadlineMs: 60_000 });
+    const attempt = () => new Ssh2Connector(app.clock).connect(target, { deadlineMs: 60_000 });
+    await using connection = await new RouteOutages().logIn(target, { isPatient }, attempt);
     return (await connection.run(command('echo', 'here'), { timeoutMs: 60_000 })).stdout;
   };
   const until = (customerId: string, state: string) =>

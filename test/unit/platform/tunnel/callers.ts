@@ -73,5 +73,4 @@ export const echoOf = async (stream: Duplex): Promise<string> => {
   return chunk.toString();
 };
 
-export const AT_ONCE = { isPatient: false, signal: new AbortController().signal };
-export const PATIENTLY = { ...AT_ONCE, isPatient: true };
+export const NO_ABORT = new AbortController().signal;

@@ -7,7 +7,7 @@ import { chanceOf, type Chance } from '../../../faults/chance.ts';
 import { mutatedBytes } from '../../../fuzz/mutate-bytes.ts';
 import { mutatedText, textSeeds } from '../../../fuzz/mutate-text.ts';
 import { below } from '../../../fuzz/target.ts';
-import { AT_ONCE, callIn, closing, echoOf, HOST, startServer, TOKEN, type TestServer } from './callers.ts';
+import { callIn, closing, echoOf, HOST, NO_ABORT, startServer, TOKEN, type TestServer } from './callers.ts';
 
 /* An exception that nothing catches fails the run, as it would end the service. */
 
@@ -72,7 +72,7 @@ const converse = async (port: number, username: string, key: SshKeyPair, chance:
 
 const expectUnharmed = async (test: TestServer): Promise<void> => {
   expect(test.faults).toEqual([]);
-  expect(await echoOf(await test.server.open('one', AT_ONCE))).toBe('hello');
+  expect(await echoOf(await test.server.open('one', NO_ABORT))).toBe('hello');
 };
 
 describe(`the tunnel server's port, with seed ${SEED}`, () => {

@@ -4,22 +4,9 @@ import ssh2, { type Client, type ParsedKey } from 'ssh2';
 import { describe, expect, it, vi } from 'vitest';
 import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { sourceOf } from '../../../../src/platform/tunnel/admission.ts';
-import { LiveTunnels } from '../../../../src/platform/tunnel/live-tunnels.ts';
 import { TunnelClient } from '../../../../src/platform/tunnel/tunnel-client.ts';
-import { PATIENCE_MS } from '../../../../src/platform/tunnel/tunnel-hub.ts';
 import { TunnelServer } from '../../../../src/platform/tunnel/tunnel-server.ts';
-import {
-  askForTunnel,
-  AT_ONCE,
-  callIn,
-  closing,
-  echoOf,
-  HOST,
-  logIn,
-  PATIENTLY,
-  startServer,
-  TOKEN,
-} from './callers.ts';
+import { askForTunnel, callIn, closing, echoOf, HOST, logIn, NO_ABORT, startServer, TOKEN } from './callers.ts';
 
 const REFUSED = /authentication methods failed/;
 
@@ -66,31 +53,23 @@ describe('the tunnel server', () => {
     const closed = closing(await callIn(test));
     await callIn(test);
     await closed;
-    expect(await echoOf(await test.server.open('one', AT_ONCE))).toBe('hello');
+    expect(await echoOf(await test.server.open('one', NO_ABORT))).toBe('hello');
     for (let turn = 0; turn < 4; turn += 1) await callIn(test);
     expect(await test.server.states(['one', 'two'])).toEqual(['contested', 'absent']);
-    await expect(test.server.open('one', PATIENTLY)).rejects.toThrow('tunnel_contested');
+    await expect(test.server.open('one', NO_ABORT)).rejects.toThrow('tunnel_contested');
     using _later = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 120_000);
-    expect(await echoOf(await test.server.open('one', AT_ONCE))).toBe('hello');
+    expect(await echoOf(await test.server.open('one', NO_ABORT))).toBe('hello');
   });
 
-  it('gives a patient caller the new tunnel if the old one has gone silent', async () => {
+  it('gives a caller the new tunnel if the old one has gone silent', async () => {
     await using test = await startServer();
     const silent = await logIn(test.port, 'node', test.nodeKey);
     await askForTunnel(silent);
     const asked = once(silent, 'tcp connection');
-    const opening = test.server.open('one', PATIENTLY);
+    const opening = test.server.open('one', NO_ABORT);
     await asked;
     await callIn(test);
     expect(await echoOf(await opening)).toBe('hello');
-  });
-
-  it('does not wait for a node that has been away for long', async () => {
-    const live = new LiveTunnels();
-    using _later = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + PATIENCE_MS);
-    using timeout = vi.spyOn(AbortSignal, 'timeout');
-    await expect(live.open('one', PATIENTLY)).rejects.toThrow('tunnel_absent');
-    expect(timeout).toHaveBeenLastCalledWith(0);
   });
 
   it('uses no channel whose packets could hold nothing', async () => {
@@ -99,7 +78,7 @@ describe('the tunnel server', () => {
     const protocol = Reflect.get(node, '_protocol') as { channelOpenConfirm(...fields: number[]): void };
     const confirm = protocol.channelOpenConfirm.bind(protocol);
     protocol.channelOpenConfirm = (remote, local, window) => confirm(remote, local, window, 0);
-    await expect(test.server.open('one', AT_ONCE)).rejects.toThrow('ssh_connection_refused');
+    await expect(test.server.open('one', NO_ABORT)).rejects.toThrow('ssh_connection_refused');
   });
 });
 
@@ -133,7 +112,7 @@ describe('connections that are not a tunnel yet', () => {
     const closed = Promise.all([...waiting, await logIn(test.port, 'node', test.nodeKey)].map(closing));
     vi.advanceTimersByTime(30_000);
     await closed;
-    expect(await echoOf(await test.server.open('one', AT_ONCE))).toBe('hello');
+    expect(await echoOf(await test.server.open('one', NO_ABORT))).toBe('hello');
   });
 
   it('end after too many bytes or attempts', async () => {
@@ -156,34 +135,33 @@ describe('another process', () => {
   it('sees the states of tunnels, reaches their nodes, and learns why it cannot', async () => {
     await using test = await startServer();
     const client = new TunnelClient({ host: HOST, port: test.port }, test.key);
-    await expect(client.open('one', AT_ONCE)).rejects.toThrow('tunnel_absent');
-    const opening = client.open('one', PATIENTLY);
+    await expect(client.open('one', NO_ABORT)).rejects.toThrow('tunnel_absent');
     const node = await callIn(test);
-    expect(await echoOf(await opening)).toBe('hello');
+    expect(await echoOf(await client.open('one', NO_ABORT))).toBe('hello');
     const ids = [...Array.from({ length: 1_000 }, (_, index) => String(index).padStart(36, '0')), 'one'];
     expect((await client.states(ids)).slice(-2)).toEqual(['absent', 'connected']);
-    const cut = closing((await client.open('one', AT_ONCE)).resume());
+    const cut = closing((await client.open('one', NO_ABORT)).resume());
     node.destroy();
     await cut;
     await client.close();
   });
 
-  it('trusts only the server with its own key, and waits for one that restarts', async () => {
+  it('trusts only the server with its own key, and finds one that has restarted', async () => {
     await using test = await startServer();
     const place = { host: HOST, port: test.port };
     await callIn(test);
     const stranger = new TunnelClient(place, test.nodeKey);
-    await expect(stranger.open('one', AT_ONCE)).rejects.toThrow('tunnel_server_unreachable');
+    await expect(stranger.open('one', NO_ABORT)).rejects.toThrow('tunnel_server_unreachable');
     const client = new TunnelClient(place, test.key);
     expect(await client.states(['one'])).toEqual(['connected']);
     await test.server.close();
     expect(await client.states(['one'])).toEqual(['absent']);
-    const opening = client.open('one', PATIENTLY);
+    await expect(client.open('one', NO_ABORT)).rejects.toThrow('tunnel_server_unreachable');
     const callers = { tunnelOf: () => Promise.resolve('one'), isInvited: vi.fn(), answer: vi.fn() };
     const restarted = new TunnelServer({ key: test.key, callers, onFault: vi.fn() });
     await restarted.listen(HOST, test.port);
     await callIn(test);
-    expect(await echoOf(await opening)).toBe('hello');
+    expect(await echoOf(await client.open('one', NO_ABORT))).toBe('hello');
     await Promise.all([client.close(), restarted.close()]);
   });
 });
