@@ -1,6 +1,16 @@
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Alert, Cluster, Conformance, Finding, Job, JumpHost, Plan, Vote, VoteChange } from '../../client/umpire.ts';
+import type {
+  Alert,
+  Cluster,
+  Conformance,
+  Finding,
+  Job,
+  JumpHost,
+  Plan,
+  Vote,
+  VoteChange,
+} from '../../client/umpire.ts';
 import { COMMAND, User, type Ran, type Running } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
@@ -155,7 +165,8 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
     expect((await user.run('vote', SHUT)).out).toContain('\n\nUmpire’s own firewall drops the nodes');
     expect((await user.run('vote', SHUT)).out).toContain(`\n  ${command}\n`);
 
-    const { id } = await user.json<Cluster>('cluster', SHUT);
+    const { items: clusters } = await user.json<{ items: Cluster[] }>('clusters');
+    const id = clusters.find(({ customerName }) => customerName === CUSTOMERS.shut)?.id;
     const alerts = async () => (await user.json<{ items: Alert[] }>('api', 'GET', 'alerts?state=open')).items;
     const absent = async () =>
       (await alerts()).find(({ rule, clusterId }) => rule === 'vote_absent' && clusterId === id)?.findings[0];

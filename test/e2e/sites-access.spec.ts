@@ -49,8 +49,6 @@ describe.skipIf(labObstacle() !== null)('Jump hosts and a proxy, by the command'
     (await sampler.stop()).assertNeverInquorate(STRICTNESS);
     expect(await packetsSentDirectly(lab.network)).toBe(0);
   };
-  const untilAllOk = (): Promise<void> =>
-    expect.poll(() => user.run('status'), PATIENTLY).toMatchObject({ exitCode: 0 });
 
   beforeAll(async () => {
     lab = await Lab.attach();
@@ -105,7 +103,8 @@ describe.skipIf(labObstacle() !== null)('Jump hosts and a proxy, by the command'
   });
 
   it('shows both votes as ok, although ufw has rejected connections to the arbiter', async () => {
-    await untilAllOk();
+    for (const cluster of ['Corp/office', 'Bank/office'])
+      await expect.poll(() => user.json('vote', cluster), PATIENTLY).toMatchObject({ state: 'ok' });
     expect((await lab.arbiter.run('iptables -nvxL ufw-user-limit')).stdout).toMatch(/^ *[1-9]\d* +\d+ REJECT/m);
   });
 });

@@ -1,13 +1,17 @@
 import type { Command } from 'commander';
-import type { Credential } from '../../../client/umpire.ts';
+import type { Credential, Customer } from '../../../client/umpire.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { idOf } from '../find.ts';
 import { hostLabel, type Login } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
+import { jumpLoginOf } from '../onboarding/jump-logins.ts';
 import { nameKey, Records } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import { loginOf, withTrustFlags } from './onboard.ts';
+
+/** A jump host is often the first thing that a new customer gets. */
+const customerCalled = async ({ umpire }: Session, name: string): Promise<Customer> =>
+  (await Records.of(umpire)).customer(name) ?? umpire.customers.create({ name });
 
 const credentialFor = async (
   { umpire }: Session,
@@ -21,16 +25,15 @@ const credentialFor = async (
 
 /** The same host, reached through the jump host with this name, both by the service and by the user's own `ssh`. */
 export const through = async (
-  { umpire }: Session,
+  session: Session,
   name: string,
   customerId: string | null,
   login: Login,
 ): Promise<Login> => {
-  const all = await collect(umpire.jumpHosts.all());
+  const all = await collect(session.umpire.jumpHosts.all());
   const found = all.find((one) => one.customerId === customerId && nameKey(one.name) === nameKey(name));
   if (!found) throw wrongUsage(`There is no jump host "${name}" for this host. Add it with "umpire add jump-host".`);
-  const { user } = await umpire.credentials.get(found.credentialId);
-  return { ...login, via: found.id, jump: { user, address: found.address, sshPort: found.sshPort } };
+  return { ...login, via: found.id, jump: (await jumpLoginOf(session, found.id)) ?? undefined };
 };
 
 const addJumpHost = async (
@@ -39,11 +42,11 @@ const addJumpHost = async (
   flags: TrustFlags & { name?: string; customer?: string },
 ): Promise<void> => {
   const [login, trust] = [loginOf(text), new Trust(session, flags)];
-  const customerId = await idOf(session, flags.customer, 'customer');
   const host = await trust.scan(login);
   if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
   const { user, address, sshPort, fingerprint: hostKeyFingerprint } = host;
   if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${user}@${hostLabel(host)}?`);
+  const customerId = flags.customer === undefined ? undefined : (await customerCalled(session, flags.customer)).id;
   const credential = await credentialFor(session, customerId, user);
   const jumpHost = await session.umpire.jumpHosts.create({
     name: flags.name ?? address,
@@ -78,7 +81,7 @@ export const addJumpHosts = (program: Command, add: Command): void => {
   withTrustFlags(add.command('jump-host <[user@]address>'))
     .description('add an SSH server through which the service reaches other hosts')
     .option('--name <name>', 'by default its address')
-    .option('--customer <name>', "for this customer's nodes; without it, for arbiters")
+    .option('--customer <name>', 'whose nodes it serves; added if it is new. Without it, it serves arbiters')
     .action(action(addJumpHost));
   program.command('jump-hosts').description('list jump hosts').action(action(listJumpHosts));
 };
