@@ -131,10 +131,10 @@ describeWorld('A route that breaks during a job', { env, main: TIMELY_MAIN, list
       },
     );
 
-    it('ends a move as done or undone, whichever step is cut (invariants 1, 15, 32, 33)', THOROUGH, async () => {
+    it('finishes a move, whichever step is cut (invariants 1, 15, 32, 33)', THOROUGH, async () => {
       await customer.untilAllowed(...onboard);
       await customer.run(...onboard);
-      await cutAt(await stepNames(move), move, moveBack, briefly);
+      expect(await cutAt(await stepNames(move), move, moveBack, briefly)).toEqual(['done']);
       await customer.untilOk();
     });
   });
