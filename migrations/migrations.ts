@@ -54,6 +54,7 @@ import { Onboardings1764000063000 } from './1764000063000-onboardings.ts';
 import { VoteAddresses1764000064000 } from './1764000064000-vote-addresses.ts';
 import { Redirects1764000064100 } from './1764000064100-redirects.ts';
 import { Lines1764000065000 } from './1764000065000-lines.ts';
+import { Watchers1764000071000 } from './1764000071000-watchers.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -113,4 +114,5 @@ export const MIGRATIONS = [
   VoteAddresses1764000064000,
   Redirects1764000064100,
   Lines1764000065000,
+  Watchers1764000071000,
 ];

@@ -32,6 +32,7 @@ import { RenewalPolicyRow } from './renewal/renewal-policy.entity.ts';
 import { RotationSchedule } from './renewal/rotation-schedule.entity.ts';
 import { Report, ReportPart, ReportSchedule } from './reports/report.entity.ts';
 import { SealingProcess } from './access/sealing/sealing-process.entity.ts';
+import { CheckRequest, WatchLease } from './votes/watchers/watchers.entity.ts';
 import { NodeOutage } from './votes/outages/node-outage.entity.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './votes/vote.entity.ts';
 import { Delivery, DeliveryAttempt, NoticeRow } from './alerts/delivery/delivery.entity.ts';
@@ -64,6 +65,7 @@ export const ENTITIES = [
   ...[InstallationRow, SshCredential, HostKey, JumpHost, Arbiter, QnetdInstance, Cluster, Node],
   ...[CertificateAuthority, Certificate, Job, JobStep, JobEvent, TranscriptEntry, Lease, Freeze],
   ...[Reading, VoteStateRow, InstanceStateRow, VoteTransition, NodeOutage, MaintenanceWindowRow],
+  ...[WatchLease, CheckRequest],
   ...[Webhook, ClearWebhookUrl, MailRecipient, MailUsage, NoticeRow, Delivery, DeliveryAttempt, TicketRow],
   ...[PaceRow, SentLabels],
   ...[Tunnel, InvitationLine, TunnelKey],

@@ -88,7 +88,7 @@ export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationSh
     const signal = AbortSignal.any([stop, keeper.signal]);
     const findings = await this.compare(signal);
     if (!signal.aborted) await this.finish(restore, findings);
-    await this.votes.schedule();
+    await this.votes.scheduleEverywhere();
   }
 
   private async compare(stop: AbortSignal): Promise<Finding[]> {

@@ -24,6 +24,7 @@ import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { ConnectionPool } from '../votes/connection-pool.ts';
+import { Watchers } from '../votes/watchers/watchers.ts';
 import { NoticeRestore } from './notice-restore.ts';
 import { RestoresStore } from './restores.store.ts';
 
@@ -33,6 +34,9 @@ const PATIENTLY_MS = 15 * SECOND_MS;
 
 /** The time and the id of an entry of the audit log. */
 const MARK = /^(\d{1,15}) ([0-9a-f-]{36})$/;
+
+/** At its start and its stop a process visits all arbiters, and in between those that it watches. */
+type Which = 'all' | 'watched';
 
 /**
  * Notes the newest entry of the audit log on every arbiter. A database that lacks an entry that an arbiter knows was restored, or is a
@@ -44,7 +48,7 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
     everyMs: 5 * SECOND_MS,
     what: 'marking the history on the arbiters',
     log: new Logger('backups'),
-    run: (stop) => this.markAll(AbortSignal.any([stop, AbortSignal.timeout(PATIENTLY_MS)])),
+    run: (stop) => this.markAll(AbortSignal.any([stop, AbortSignal.timeout(PATIENTLY_MS)]), 'watched'),
   });
   /** By the id of the arbiter: the mark that it has, and when to try one again that did not answer. */
   private readonly marks = new Map<string, string>();
@@ -61,6 +65,7 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
     private readonly notice: NoticeRestore,
     private readonly freezes: FreezeStore,
     private readonly freezeSwitch: FreezeSwitch,
+    private readonly watchers: Watchers,
     @Inject(CONFIG) private readonly config: Config,
     reach: ReachHosts,
     @Inject(CLOCK) clock: Clock,
@@ -70,7 +75,7 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
 
   async onModuleInit(): Promise<void> {
     if (await this.restores.unnoticed(this.database.read)) await this.notice.run('backup');
-    else if (this.config.startFrozen !== 'no') await this.visitAll(AbortSignal.timeout(BRIEFLY_MS), null);
+    else if (this.config.startFrozen !== 'no') await this.visitAll(AbortSignal.timeout(BRIEFLY_MS), null, 'all');
     if (this.config.startFrozen === 'yes')
       await this.database.write((tx) => this.freezeSwitch.freezeIn(tx, THE_SERVICE, 'UMPIRE_START_FROZEN is set'));
   }
@@ -81,7 +86,7 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
 
   async beforeApplicationShutdown(): Promise<void> {
     await this.repeat.stop();
-    if (this.isMarking) await this.markAll(AbortSignal.timeout(BRIEFLY_MS)).catch(() => undefined);
+    if (this.isMarking) await this.markAll(AbortSignal.timeout(BRIEFLY_MS), 'all').catch(() => undefined);
     await this.connections.closeAll();
   }
 
@@ -89,22 +94,23 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
     return this.config.startFrozen !== 'no' && this.config.role !== 'api';
   }
 
-  private async markAll(until: AbortSignal): Promise<void> {
+  private async markAll(until: AbortSignal, which: Which): Promise<void> {
     await this.connections.closeIdle();
     const newest = await this.audit.newest(this.database.read);
     if (newest && !(await this.freezes.find(this.database.read)).frozen)
-      await this.visitAll(until, `${newest.at} ${newest.id}`);
+      await this.visitAll(until, `${newest.at} ${newest.id}`, which);
   }
 
   /** @param mark null to leave the arbiters as they are */
-  private async visitAll(until: AbortSignal, mark: string | null): Promise<void> {
+  private async visitAll(until: AbortSignal, mark: string | null, which: Which): Promise<void> {
     const isDue = ({ id }: Arbiter): boolean =>
       this.marks.get(id) !== mark && (this.notBefore.get(id) ?? 0) <= performance.now();
     const serving = new Set(
       (await this.arbiters.preparedInstances(this.database.read)).map(({ arbiterId }) => arbiterId),
     );
-    const arbiters = (await this.arbiters.all(this.database.read)).filter(({ id, standbyFor }) =>
-      serving.has(standbyFor ?? id),
+    const arbiters = (await this.arbiters.all(this.database.read)).filter(
+      ({ id, standbyFor }) =>
+        serving.has(standbyFor ?? id) && (which === 'all' || this.watchers.owns(standbyFor ?? id)),
     );
     const visits = arbiters.filter(isDue).map(async (arbiter) => {
       const kept = mark === null ? undefined : this.connections.to(arbiter);

@@ -89,7 +89,7 @@ export class SweepJobs implements OnModuleInit, OnApplicationBootstrap, BeforeAp
   /** A job may have changed what has to be watched, so the votes and certificates are checked after each one. */
   private async afterJob({ clusterId, arbiterId }: Job): Promise<void> {
     await this.certificates.afterJob({ clusterId, arbiterId });
-    await this.votes.schedule();
+    await this.votes.scheduleEverywhere();
     if (clusterId !== null) await this.votes.soon(clusterId);
   }
 }

@@ -5,6 +5,7 @@ import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { CampaignsModule } from '../renewal/campaigns/campaigns.module.ts';
+import { VotesModule } from '../votes/votes.module.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import { FailoverController } from './failover.controller.ts';
 import { OldHost } from './old-host.ts';
@@ -14,7 +15,7 @@ import { ReplaceHost } from './replace-host.ts';
 import { TestArbiters } from './test-arbiters.ts';
 
 @Module({
-  imports: [HostsModule, ArbitersModule, ClustersModule, FreezeModule, JobsModule, CampaignsModule],
+  imports: [HostsModule, ArbitersModule, ClustersModule, FreezeModule, JobsModule, CampaignsModule, VotesModule],
   controllers: [FailoverController],
   providers: [ArbiterTestsStore, TestArbiters, OldHost, PlanReplacement, ReplaceHost, RefuseOldHosts],
   exports: [ReplaceHost, ArbiterTestsStore, TestArbiters, RefuseOldHosts],

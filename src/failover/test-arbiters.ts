@@ -16,6 +16,7 @@ import { RequestJob } from '../changes/request-job.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { theServiceAsCaller } from '../kernel/caller.ts';
 import { Refusal } from '../kernel/refusal.ts';
@@ -28,6 +29,8 @@ import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
+import { ConnectionPool } from '../votes/connection-pool.ts';
+import { Watchers } from '../votes/watchers/watchers.ts';
 import type { ArbiterTest } from './arbiter-test.entity.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import { isDue, TEST_KINDS, testedOn, type TestKind } from './rules/test-result.ts';
@@ -47,6 +50,7 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
   private readonly listeners: ((arbiterId: string) => void)[] = [];
   private readonly ended: Job[] = [];
   private readonly schedule: Recurrence | null;
+  private readonly standbys: ConnectionPool;
   private startedAt: Instant;
 
   constructor(
@@ -60,11 +64,14 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly ends: JobEnds,
     private readonly campaigns: CampaignsStore,
     private readonly freezes: FreezeStore,
+    private readonly watchers: Watchers,
+    reach: ReachHosts,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {
     this.schedule = config.arbiterTestsCron === null ? null : localRecurrence(config.arbiterTestsCron);
     this.startedAt = clock.now();
+    this.standbys = new ConnectionPool((host) => reach.connections([host]), clock, MINUTE_MS);
   }
 
   onApplicationBootstrap(): void {
@@ -77,8 +84,9 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     });
   }
 
-  beforeApplicationShutdown(): Promise<void> {
-    return this.repeat.stop();
+  async beforeApplicationShutdown(): Promise<void> {
+    await this.repeat.stop();
+    await this.standbys.closeAll();
   }
 
   /** Never rejects. */
@@ -95,12 +103,16 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     if (isInFuture(this.startedAt, this.clock.now())) this.startedAt = this.clock.now();
     const session = this.database.read;
     const open = (await this.jobs.open(session)).filter(kindOf);
-    for (const job of this.ended.splice(0)) await this.recordJob(job);
+    const ended = this.ended.splice(0);
+    for (const job of ended) await this.recordJob(job);
+    await Promise.all([this.standbys.closeIdle(), this.watchers.refresh()]);
     if ((await this.freezes.find(session)).frozen) return;
     await this.database.write((tx) => this.tests.prune(tx));
     const byArbiter = Map.groupBy(await this.arbiters.preparedInstances(session), ({ arbiterId }) => arbiterId);
     for (const arbiterId of await this.campaigns.beingRebuilt(session)) byArbiter.delete(arbiterId);
     await this.repeat.each([...byArbiter], ARBITERS_AT_ONCE, async ([arbiterId, instances]) => {
+      // The process in which a test has ended begins the next one at once.
+      if (!this.watchers.owns(arbiterId) && !ended.some((job) => job.arbiterId === arbiterId)) return;
       await this.beginNext('prove-arbiter', instances, null, open);
       const standby = await this.arbiters.standbyOf(session, arbiterId);
       if (standby && (await this.answers(standby, instances, stop)))
@@ -113,7 +125,7 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     const {
       ok,
       findings: [finding = null],
-    } = await this.hosts.one(standby, stop, (host) => host.read(SCRIPTS.lookLogin));
+    } = await this.hosts.one(standby, stop, (host) => host.read(SCRIPTS.lookLogin), this.standbys.to(standby));
     if (ok || stop.aborted) return ok;
     for (const { id: instanceId, arbiterId } of instances)
       await this.record(arbiterId, { instanceId, kind: 'sync-standby', jobId: null, finding, tested: null });

@@ -106,11 +106,11 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
     since: BY_NEXT_STATE,
     judged_at: BY_NEXT_STATE,
     fresh_until: BY_NEXT_STATE,
-    taken_at: handled('votes/freshness.store.ts'),
     evaluate_at: EVALUATED_AGAIN,
   },
   instance_states: { since: BY_NEXT_INSTANCE_STATE, judged_at: BY_NEXT_INSTANCE_STATE, evaluate_at: EVALUATED_AGAIN },
   vote_transitions: { at: BY_NEXT_STATE },
+  watch_leases: { expires_at: handled('votes/watchers/rules/leases.ts') },
   node_outages: { from_at: RECORD, to_at: RECORD },
 
   jobs: {

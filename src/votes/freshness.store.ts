@@ -1,20 +1,16 @@
 import { Injectable } from '@nestjs/common';
 import type { Heard } from './rules/cadence.ts';
-import { instant, SECOND_MS, type Instant } from '../kernel/time.ts';
+import { instant, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { eachRow, updatedRows, type Bound } from '../platform/database/each-row.ts';
+import { eachRow, type Bound } from '../platform/database/each-row.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import type { Source } from './source.ts';
 import type { VoteStateRow } from './vote.entity.ts';
 
-/** A process that has claimed a cluster judges it within this time, or it has died. */
-const CLAIM_MS = 10 * SECOND_MS;
-
-/** For PostgreSQL only, since SQLite has a single process. The array makes PostgreSQL select the rows only once. */
-const CLAIM = `UPDATE vote_states SET taken_at = ? WHERE cluster_id = ANY(ARRAY(
-  SELECT cluster_id FROM vote_states
-  WHERE fresh_until <= ? AND (taken_at IS NULL OR taken_at NOT BETWEEN ? AND ?)
-  ORDER BY fresh_until LIMIT ? FOR UPDATE SKIP LOCKED)) RETURNING cluster_id`;
+/** States without a cluster or a lease are left to every process. */
+const STALE = `SELECT cluster_id FROM vote_states v WHERE fresh_until <= ? AND NOT EXISTS (
+  SELECT 1 FROM clusters c JOIN watch_leases l ON l.arbiter_id = c.arbiter_id WHERE c.id = v.cluster_id AND l.process_id <> ?)
+  ORDER BY fresh_until LIMIT ?`;
 
 /** Begins with the last row before that moment, because a row may cover a long time. */
 const HEARD_OF_INSTANCE = `SELECT at, last_at FROM readings WHERE instance_id = ? AND source = ? AND at >= COALESCE(
@@ -24,16 +20,9 @@ const HEARD_OF_NODE = HEARD_OF_INSTANCE.replaceAll('instance_id', 'node_id');
 /** Until when stored states are backed by fresh views, and when sources were read. */
 @Injectable()
 export class FreshnessStore {
-  /** The clusters with an expired view, longest expired first. */
-  async staleClusters(session: Session, now: Instant, limit: number): Promise<string[]> {
-    const sql = 'SELECT cluster_id FROM vote_states WHERE fresh_until <= ? ORDER BY fresh_until LIMIT ?';
-    return (await plainRows<{ cluster_id: string }>(session, sql, [now, limit])).map((row) => row.cluster_id);
-  }
-
-  /** The same for several processes: each cluster is claimed by one of them, and by another if it is not judged soon. */
-  async takeStaleClusters(tx: Transaction, now: Instant, limit: number): Promise<string[]> {
-    const values = [now, now, now - CLAIM_MS, now + CLAIM_MS, limit];
-    const rows = await updatedRows<{ cluster_id: string }>(tx, CLAIM, values);
+  /** The clusters with an expired view that no other process watches, longest expired first. */
+  async staleClusters(session: Session, now: Instant, limit: number, processId: string): Promise<string[]> {
+    const rows = await plainRows<{ cluster_id: string }>(session, STALE, [now, processId, limit]);
     return rows.map((row) => row.cluster_id);
   }
 

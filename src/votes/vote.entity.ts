@@ -112,10 +112,6 @@ export class VoteStateRow {
   @Column(json({ nullable: true }))
   lines?: ClusterLines | null;
 
-  /** When a process last claimed it in order to judge it again (`FreshnessStore`). */
-  @Column(instant({ name: 'taken_at', nullable: true }))
-  takenAt?: Instant | null;
-
   /** When its alerts must next be evaluated: right after a change, or when the passing of time can change one; null for never. */
   @Index()
   @Column(instant({ name: 'evaluate_at', nullable: true }))

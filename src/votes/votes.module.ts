@@ -34,12 +34,16 @@ import { WatchOverdue } from './watch-overdue.ts';
 import { WatchFreshness } from './watch-freshness.ts';
 import { WatchRegistered } from './watch-registered.ts';
 import { WatchVotes } from './watch-votes.ts';
+import { WatchersStore } from './watchers/watchers.store.ts';
+import { Watchers } from './watchers/watchers.ts';
 
 @Module({
   imports: [AccessModule, CustomersModule, HostsModule, ArbitersModule, ClustersModule],
   controllers: [VotesController, ReportsController],
   providers: [
     StoppedUnits,
+    WatchersStore,
+    Watchers,
     ...[VotesStore, FreshnessStore, OutagesStore, NewestViews, JudgedClusters, JudgeVotes, JudgeInstances],
     ...[KeepStates, ReportPace, RecordClientAddresses, KeepReadings, ReadingSessions, ReadVotes],
     ...[PortFirewalls, TraceFirewall, WatchFirewalls],
@@ -49,6 +53,7 @@ import { WatchVotes } from './watch-votes.ts';
   ],
   exports: [
     ReadVotes,
+    Watchers,
     WatchVotes,
     WatchRegistered,
     WatchClosely,

@@ -16,6 +16,7 @@ import { JudgedClusters } from './judged-clusters.ts';
 import { JudgeVotes } from './judge-votes.ts';
 import { KeepReadings } from './keep-readings.ts';
 import { ReportPace } from './report-pace.ts';
+import { Watchers } from './watchers/watchers.ts';
 
 /** Clusters per batch. */
 const BATCH = 200;
@@ -40,6 +41,7 @@ export class WatchFreshness implements OnApplicationBootstrap, BeforeApplication
     private readonly judge: JudgeVotes,
     private readonly readings: KeepReadings,
     private readonly pace: ReportPace,
+    @Inject(Watchers) private readonly watchers: Pick<Watchers, 'processId'>,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -61,10 +63,7 @@ export class WatchFreshness implements OnApplicationBootstrap, BeforeApplication
   }
 
   private due(): Promise<string[]> {
-    const now = this.clock.now();
-    return this.database.isShared
-      ? this.database.write((tx) => this.freshness.takeStaleClusters(tx, now, BATCH))
-      : this.freshness.staleClusters(this.database.read, now, BATCH);
+    return this.freshness.staleClusters(this.database.read, this.clock.now(), BATCH, this.watchers.processId);
   }
 
   private async handle(clusterIds: readonly string[]): Promise<void> {

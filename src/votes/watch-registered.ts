@@ -4,7 +4,8 @@ import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clus
 import { EVERYTHING } from '../kernel/scope.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
-import { WorkQueue, type WorkOutcome } from '../platform/queue/queue.ts';
+import { LocalQueue } from '../platform/queue/local-queue.ts';
+import type { WorkOutcome } from '../platform/queue/queue.ts';
 import { JudgeVotes } from './judge-votes.ts';
 import { ReadVotes } from './read-votes.ts';
 import { ReadingSessions } from './reading-sessions.ts';
@@ -12,6 +13,7 @@ import { showsDevice } from './rules/foreign-device.ts';
 import { voteState } from './rules/judge-vote.ts';
 import { needsSecondReading } from './rules/split-brain.ts';
 import { isFresh, type VoteEvidence } from './rules/views.ts';
+import { Watchers } from './watchers/watchers.ts';
 
 const LOOK_AT_REGISTERED = 'look-at-registered';
 const LOOK_AT_STOCK_QNETD = 'look-at-stock-qnetd';
@@ -29,7 +31,8 @@ export class WatchRegistered implements OnModuleInit {
   /** The clusters that this process reads regularly. */
   private readonly watched = new Set<string>();
   private readonly newlyRead = new Set<string>();
-  private hasResumed = false;
+  /** The arbiters whose clusters were looked through since this process began to watch them. */
+  private readonly resumed = new Set<string>();
 
   constructor(
     private readonly database: Database,
@@ -38,30 +41,41 @@ export class WatchRegistered implements OnModuleInit {
     private readonly sessions: ReadingSessions,
     private readonly votes: ReadVotes,
     private readonly judge: JudgeVotes,
-    private readonly queue: WorkQueue,
+    private readonly queue: LocalQueue,
+    private readonly watchers: Watchers,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
   onModuleInit(): void {
     this.queue.register({ name: LOOK_AT_REGISTERED, concurrency: AT_ONCE, process: (id) => this.readCluster(id) });
     this.queue.register({ name: LOOK_AT_STOCK_QNETD, concurrency: AT_ONCE, process: (id) => this.readStockQnetd(id) });
+    this.watchers.listen((arbiterIds) => arbiterIds.forEach((id) => this.resumed.delete(id)));
   }
 
-  /** Begins to watch the clusters that are being adopted, and after a restart those that had a device. */
+  /** Begins to watch the clusters that are being adopted, and after a restart or a takeover those that had a device. */
   async schedule(): Promise<void> {
     const adopted = await this.clusters.idsInAdoption(this.database.read, EVERYTHING);
-    for (const id of [...adopted, ...(this.hasResumed ? [] : await this.lastSeenWithDevice())]) {
-      if (!this.watched.has(id) && !(await this.queue.wake(LOOK_AT_REGISTERED, id)).ok) return;
-      this.watched.add(id);
+    for (const { id, arbiterId } of await this.clusters.findAll(this.database.read, EVERYTHING, adopted))
+      if (this.watchers.owns(arbiterId)) await this.watch(id);
+    for (const { id: arbiterId } of await this.arbiters.all(this.database.read)) {
+      if (!this.watchers.owns(arbiterId) || this.resumed.has(arbiterId)) continue;
+      for (const id of await this.lastSeenWithDevice(arbiterId)) await this.watch(id);
+      this.resumed.add(arbiterId);
     }
-    this.hasResumed = true;
+  }
+
+  private async watch(clusterId: string): Promise<void> {
+    if (this.watched.has(clusterId)) return;
+    this.watched.add(clusterId);
+    await this.queue.wake(LOOK_AT_REGISTERED, clusterId);
   }
 
   /** The views of a cluster as last read. If that was long ago, it is read in the background. */
   async onRequest(cluster: ClusterWithNodes): Promise<VoteEvidence> {
     const evidence = await this.judge.asFound(cluster);
     const isRecent = evidence.nodes.some((view) => isFresh(view, evidence.at, this.config.cadence.nodesEveryMs));
-    if (!isRecent) void this.queue.wake(LOOK_AT_REGISTERED, cluster.id);
+    const { id: subjectId, arbiterId } = cluster;
+    if (!isRecent) void this.watchers.request({ arbiterId, name: LOOK_AT_REGISTERED, subjectId });
     return evidence;
   }
 
@@ -81,8 +95,8 @@ export class WatchRegistered implements OnModuleInit {
     return ids;
   }
 
-  private async lastSeenWithDevice(): Promise<string[]> {
-    const registered = await this.clusters.registeredIds(this.database.read, EVERYTHING);
+  private async lastSeenWithDevice(arbiterId: string): Promise<string[]> {
+    const registered = await this.clusters.idsAt(this.database.read, EVERYTHING, arbiterId, 'registered');
     const ids: string[] = [];
     for (const cluster of await this.clusters.findAll(this.database.read, EVERYTHING, registered)) {
       const { nodes } = await this.judge.asFound(cluster);
@@ -93,7 +107,11 @@ export class WatchRegistered implements OnModuleInit {
 
   private async readCluster(id: string): Promise<WorkOutcome> {
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, id);
-    if (cluster?.state === 'registered' && (await this.readAndContinue(cluster))) {
+    if (
+      cluster?.state === 'registered' &&
+      this.watchers.owns(cluster.arbiterId) &&
+      (await this.readAndContinue(cluster))
+    ) {
       this.watched.add(id);
       return { againInMs: this.config.cadence.nodesEveryMs };
     }
@@ -122,6 +140,7 @@ export class WatchRegistered implements OnModuleInit {
 
   /** Goes on for as long as it runs and a cluster may need it. */
   private async readStockQnetd(arbiterId: string): Promise<WorkOutcome> {
+    if (!this.watchers.owns(arbiterId)) return 'done';
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
     if (!arbiter || !(await this.clusters.hasRegistered(this.database.read, EVERYTHING, arbiterId))) return 'done';
     const isRunning = await this.votes.ofStockQnetd(arbiterId, this.sessions.to(arbiter));

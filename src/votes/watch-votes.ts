@@ -5,8 +5,8 @@ import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { WorkQueue, type WorkContext, type WorkOutcome } from '../platform/queue/queue.ts';
-import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
+import { LocalQueue } from '../platform/queue/local-queue.ts';
+import type { WorkContext, WorkOutcome } from '../platform/queue/queue.ts';
 import { WatchFirewalls } from './firewall/watch-firewalls.ts';
 import { MeasureLines } from './lines/measure-lines.ts';
 import { ReadVotes } from './read-votes.ts';
@@ -14,9 +14,11 @@ import { ReadingSessions } from './reading-sessions.ts';
 import { UnreachableHosts } from './unreachable-hosts.ts';
 import { VotesStore } from './votes.store.ts';
 import { WatchRegistered } from './watch-registered.ts';
+import { Watchers } from './watchers/watchers.ts';
 
 const LOOK_AT_ARBITER = 'look-at-arbiter';
 const LOOK_AT_NODES = 'look-at-nodes';
+const SCHEDULE = 'schedule-checks';
 
 /**
  * Reading a host is mostly waiting, and one that drops packets takes ten seconds. The limits are high enough that healthy hosts never
@@ -25,17 +27,16 @@ const LOOK_AT_NODES = 'look-at-nodes';
 const ARBITERS_AT_ONCE = 200;
 const NODES_AT_ONCE = 500;
 
-/** Schedules set concurrently, so that they share a commit. Otherwise each of ten thousand would wait for its own. */
-const SCHEDULES_AT_ONCE = 50;
-
 /** The delay after a job, which has just read the hosts itself, so that the hosts and other jobs go first. */
 const SOON_MS = 2_000;
 
-/** Regularly reads every arbiter with its prepared instances (by default every 5 s) and the nodes of every onboarded cluster (every 60 s). */
+/**
+ * Regularly reads the arbiters that this process watches, with their prepared instances (by default every 5 s), and the nodes of their
+ * onboarded clusters (every 60 s).
+ */
 @Injectable()
 export class WatchVotes implements OnModuleInit {
   private readonly unreachable = new UnreachableHosts();
-  private readonly yielder = new EventLoopYielder();
 
   constructor(
     private readonly database: Database,
@@ -47,7 +48,8 @@ export class WatchVotes implements OnModuleInit {
     private readonly registered: WatchRegistered,
     private readonly firewalls: WatchFirewalls,
     private readonly lines: MeasureLines,
-    private readonly queue: WorkQueue,
+    private readonly queue: LocalQueue,
+    private readonly watchers: Watchers,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
@@ -62,28 +64,35 @@ export class WatchVotes implements OnModuleInit {
       concurrency: NODES_AT_ONCE,
       process: (id, context) => this.readNodes(id, context),
     });
+    this.queue.register({ name: SCHEDULE, concurrency: 1, process: () => this.schedule().then(() => 'done') });
+    this.watchers.listen((arbiterIds) => void this.takeOver(arbiterIds));
   }
 
-  /** Adapts the schedules to the registered arbiters and clusters. Runs at boot, every minute and after each job. */
+  /** Adapts the schedules of this process to the registered arbiters and clusters. Runs at boot and every minute. */
   async schedule(): Promise<void> {
-    await this.sessions.closeIdle();
+    await Promise.all([this.sessions.closeIdle(), this.firewalls.closeIdle(), this.watchers.refresh()]);
     await this.registered.schedule();
     const { arbiterEveryMs, nodesEveryMs } = this.config.cadence;
     const instances = await this.arbiters.preparedInstances(this.database.read);
-    const arbiterIds = new Set(instances.map(({ arbiterId }) => arbiterId));
-    if (!(await this.every(LOOK_AT_ARBITER, arbiterEveryMs, [...arbiterIds]))) return;
-    await this.every(LOOK_AT_NODES, nodesEveryMs, await this.clusters.onboardedIds(this.database.read, EVERYTHING));
+    const serving = new Set(instances.map(({ arbiterId }) => arbiterId));
+    for (const { id } of await this.arbiters.all(this.database.read)) {
+      if (!this.watchers.owns(id)) continue;
+      if (serving.has(id)) await this.queue.every(LOOK_AT_ARBITER, id, arbiterEveryMs);
+      for (const clusterId of await this.clusters.idsAt(this.database.read, EVERYTHING, id, 'onboarded'))
+        await this.queue.every(LOOK_AT_NODES, clusterId, nodesEveryMs);
+    }
   }
 
-  /** Stops at the first failure: the queue is then unavailable, and each further attempt would take its time. @returns false in that case */
-  private async every(name: string, everyMs: number, ids: readonly string[]): Promise<boolean> {
-    for (let first = 0; first < ids.length; first += SCHEDULES_AT_ONCE) {
-      await this.yielder.yieldIfDue();
-      const some = ids.slice(first, first + SCHEDULES_AT_ONCE);
-      const set = await Promise.all(some.map((id) => this.queue.every(name, id, everyMs)));
-      if (set.some(({ ok }) => !ok)) return false;
-    }
-    return true;
+  /** Adapts the schedules of all processes, after something has changed what is to be watched. */
+  async scheduleEverywhere(): Promise<void> {
+    await this.schedule();
+    await this.watchers.requestOfOthers(SCHEDULE, 'all');
+  }
+
+  /** The last view of an arbiter may be about to expire. Those of its nodes outlast a missed check. */
+  private async takeOver(arbiterIds: readonly string[]): Promise<void> {
+    for (const id of arbiterIds) await this.queue.wake(LOOK_AT_ARBITER, id);
+    await this.queue.wake(SCHEDULE, 'all');
   }
 
   /** Reads one cluster soon, both its arbiter and its nodes. */
@@ -98,19 +107,20 @@ export class WatchVotes implements OnModuleInit {
   }
 
   async arbiterNow(arbiterId: string): Promise<void> {
-    await this.queue.wake(LOOK_AT_ARBITER, arbiterId);
+    await this.watchers.request({ arbiterId, name: LOOK_AT_ARBITER, subjectId: arbiterId });
   }
 
   /** Reads the nodes of one cluster now, to confirm what an agent or the arbiter reported. */
   async nodesNow(clusterId: string): Promise<void> {
-    await this.queue.wake(LOOK_AT_NODES, clusterId);
+    const arbiterId = await this.clusters.arbiterIdOf(this.database.read, EVERYTHING, clusterId);
+    if (arbiterId !== null) await this.watchers.request({ arbiterId, name: LOOK_AT_NODES, subjectId: clusterId });
   }
 
   private async readArbiter(arbiterId: string): Promise<WorkOutcome> {
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
     const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiterId);
     const prepared = instances.filter(({ state }) => state === 'prepared');
-    if (!arbiter || prepared.length === 0) {
+    if (!arbiter || prepared.length === 0 || !this.watchers.owns(arbiterId)) {
       this.lines.forget(arbiterId);
       await this.queue.cancel(LOOK_AT_ARBITER, arbiterId);
       return 'done';
@@ -124,7 +134,7 @@ export class WatchVotes implements OnModuleInit {
 
   private async readNodes(clusterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
-    if (cluster?.state !== 'onboarded') {
+    if (cluster?.state !== 'onboarded' || !this.watchers.owns(cluster.arbiterId)) {
       await this.queue.cancel(LOOK_AT_NODES, clusterId);
       return 'done';
     }

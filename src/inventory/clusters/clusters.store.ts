@@ -116,9 +116,14 @@ export class ClustersStore {
     return (await rowsAside<{ id: string }>(session, sql, [customerOf(scope)], 'slow')).map((row) => row.id);
   }
 
-  async registeredIds(session: Session, scope: Scope): Promise<string[]> {
-    const where = { state: 'registered', ...ownedBy(scope) } as const;
-    return (await session.manager.find(Cluster, { select: { id: true }, where })).map(({ id }) => id);
+  async idsAt(session: Session, scope: Scope, arbiterId: string, state: Cluster['state']): Promise<string[]> {
+    const sql = 'SELECT id FROM clusters WHERE arbiter_id = ? AND state = ? AND customer_id = COALESCE(?, customer_id)';
+    return (await plainRows<{ id: string }>(session, sql, [arbiterId, state, customerOf(scope)])).map(({ id }) => id);
+  }
+
+  async arbiterIdOf(session: Session, scope: Scope, id: string): Promise<string | null> {
+    const sql = 'SELECT arbiter_id FROM clusters WHERE id = ? AND customer_id = COALESCE(?, customer_id)';
+    return (await plainRows<{ arbiter_id: string }>(session, sql, [id, customerOf(scope)]))[0]?.arbiter_id ?? null;
   }
 
   /** The registered clusters with a reconcile job that has not ended. */

@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { SystemClock } from '../clock/clock.ts';
 import { phaseOf } from './phase.ts';
 import type { WorkCounts } from './queue.ts';
 import type { Woken } from './work-runner.ts';
@@ -72,7 +73,9 @@ export class MemoryLine {
       schedule.timer = setInterval(beat, everyMs).unref();
       beat();
     };
-    const schedule: Schedule = { everyMs, timer: setTimeout(begin, phaseOf(id, everyMs)).unref() };
+    // By the time of day, so that a process that takes a schedule over keeps its rhythm.
+    const firstInMs = everyMs - ((new SystemClock().now() - phaseOf(id, everyMs)) % everyMs);
+    const schedule: Schedule = { everyMs, timer: setTimeout(begin, firstInMs).unref() };
     this.#schedules.set(id, schedule);
   }
 

@@ -3,7 +3,11 @@ import { PostgresQueueBackend, type PgPool, type PostgresConnection, type QueueB
 import { SystemClock } from '../clock/clock.ts';
 
 /** The longest that due work waits for an idle worker. */
-const POLL_MS = 100;
+const IDLE_MS = 1_000;
+
+/** The same for a while after this process has added work. */
+const BUSY_MS = 100;
+const BUSY_FOR_MS = 2_000;
 
 /** The pause after the database did not answer. */
 const RETRY_MS = 1_000;
@@ -17,9 +21,14 @@ export class WorkPoll {
   readonly #pool: PgPool;
   readonly #idle = new Map<() => void, string>();
   #isRunning = false;
+  #busyUntil = 0;
 
   constructor(pool: PgPool) {
     this.#pool = pool;
+  }
+
+  expectWork(): void {
+    this.#busyUntil = performance.now() + BUSY_FOR_MS;
   }
 
   /** Resolves when the queue has work, or the signal is aborted. */
@@ -40,11 +49,17 @@ export class WorkPoll {
   async #run(): Promise<void> {
     this.#isRunning = true;
     while (this.#idle.size > 0) {
-      await wait(POLL_MS);
+      await this.#pause();
       // The pool reports its failures itself.
       if (this.#idle.size > 0) await this.#ask().catch(() => wait(RETRY_MS, undefined, { ref: false }));
     }
     this.#isRunning = false;
+  }
+
+  async #pause(): Promise<void> {
+    const until = performance.now() + IDLE_MS;
+    do await wait(BUSY_MS);
+    while (performance.now() < until && performance.now() > this.#busyUntil && this.#idle.size > 0);
   }
 
   async #ask(): Promise<void> {
@@ -64,6 +79,11 @@ export class PollingBackend extends PostgresQueueBackend {
   constructor(connection: PostgresConnection, name: string, options: QueueBaseOptions, poll: WorkPoll) {
     super(connection, name, { ...options, connection: connection.pool });
     this.#poll = poll;
+  }
+
+  override addJob(...job: Parameters<PostgresQueueBackend['addJob']>): Promise<string> {
+    this.#poll.expectWork();
+    return super.addJob(...job);
   }
 
   /** The worker then asks for its next job. No timeout is needed, because the poll also sees delayed jobs fall due. */

@@ -9,6 +9,7 @@ import {
   type OnApplicationShutdown,
 } from '@nestjs/common';
 import type { Finding } from '../../kernel/finding.ts';
+import { LocalQueue } from './local-queue.ts';
 import { ManagedQueue } from './managed-queue.ts';
 import { openQueue, type QueuePlace } from './open-queue.ts';
 import { WorkQueue } from './queue.ts';
@@ -22,12 +23,13 @@ export interface QueueOptions extends QueuePlace {
 
 const OPTIONS = Symbol('QueueOptions');
 
-/** Provides the queue to every module, and starts it once all of them have registered their processors. */
+/** Provides the queues to every module, and starts them once all of them have registered their processors. */
 @Global()
 @Module({})
 export class QueueModule implements OnApplicationBootstrap, BeforeApplicationShutdown, OnApplicationShutdown {
   constructor(
     @Inject(WorkQueue) private readonly queue: ManagedQueue,
+    @Inject(LocalQueue) private readonly local: LocalQueue,
     @Inject(OPTIONS) private readonly options: QueueOptions,
   ) {}
 
@@ -38,22 +40,23 @@ export class QueueModule implements OnApplicationBootstrap, BeforeApplicationShu
       providers: [
         { provide: OPTIONS, useValue: options },
         { provide: WorkQueue, useFactory: () => openQueue(options, (finding) => log(logger, finding)) },
+        { provide: LocalQueue, useFactory: () => new LocalQueue((finding) => log(logger, finding)) },
       ],
-      exports: [WorkQueue],
+      exports: [WorkQueue, LocalQueue],
     };
   }
 
   onApplicationBootstrap(): void {
-    if (this.options.works) this.queue.start();
+    if (this.options.works) for (const queue of [this.queue, this.local]) queue.start();
   }
 
   /** Running work ends here, while the database is still open: the next phase closes it. */
   async beforeApplicationShutdown(): Promise<void> {
-    await this.queue.stop(this.options.shutdownMs);
+    await Promise.all([this.queue, this.local].map((queue) => queue.stop(this.options.shutdownMs)));
   }
 
   async onApplicationShutdown(): Promise<void> {
-    await this.queue.close();
+    await Promise.all([this.queue.close(), this.local.close()]);
   }
 }
 

@@ -111,7 +111,7 @@ export class Schedules {
   }
 }
 
-/** When each schedule of a queue beats next, in one question: there may be ten thousand. */
+/** When each schedule of a queue beats next. */
 const nextBeats = async (queue: BullQueue): Promise<ReadonlyMap<string, number>> => {
   const flat = await queue.getBackend().getJobSchedulersRange(0, -1, true);
   return new Map(flat.flatMap((id, index) => (index % 2 === 0 ? [[id, Number(flat[index + 1])]] : [])));

@@ -4,6 +4,7 @@ import type { Job } from '../../changes/job.entity.ts';
 import { JobEnds } from '../../changes/job-ends.ts';
 import { GaugeFamily, labelText } from '../../platform/metrics/exposition.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
+import { LocalQueue } from '../../platform/queue/local-queue.ts';
 import { WorkQueue } from '../../platform/queue/queue.ts';
 
 /** Seconds. A verification takes a few, onboarding many nodes takes minutes. */
@@ -19,6 +20,7 @@ export class WorkMetrics implements OnModuleInit {
     private readonly metrics: Metrics,
     private readonly ends: JobEnds,
     private readonly queue: WorkQueue,
+    private readonly local: LocalQueue,
   ) {}
 
   onModuleInit(): void {
@@ -39,7 +41,8 @@ export class WorkMetrics implements OnModuleInit {
     const depth = new GaugeFamily('umpire_queue_depth', 'Entries in the queue, by type of work.');
     const counts = await this.counts();
     up.set('', counts === null ? 0 : 1);
-    for (const { name, ...states } of counts ?? [])
+    const local = await this.local.counts();
+    for (const { name, ...states } of [...(counts ?? []), ...(local.ok ? local.value : [])])
       for (const [state, ids] of Object.entries(states)) depth.set(labelText({ work: name, state }), ids);
     return [...up.parts(), ...depth.parts()];
   }

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationShutdown, type OnModuleInit } from '@nestjs/common';
 import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
@@ -7,8 +7,12 @@ import type { FirewallTrace } from '../../inventory/clusters/rules/firewall-trac
 import { HostSession } from '../../inventory/hosts/host-session.ts';
 import { ReachHosts, type HostRef } from '../../inventory/hosts/reach-hosts.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
+import { MINUTE_MS, type Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
-import { WorkQueue, type WorkOutcome } from '../../platform/queue/queue.ts';
+import { LocalQueue } from '../../platform/queue/local-queue.ts';
+import type { WorkOutcome } from '../../platform/queue/queue.ts';
+import { ConnectionPool } from '../connection-pool.ts';
 import { JudgeVotes } from '../judge-votes.ts';
 import { KeepReadings } from '../keep-readings.ts';
 import { weigh, type NodeEvidence } from '../rules/evidence.ts';
@@ -18,7 +22,7 @@ import { TraceFirewall } from './trace-firewall.ts';
 import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 
 const TRACE_FIREWALL = 'trace-firewall';
-/** Each trace has a login of its own on the arbiter, and sshd turns away more than ten that begin together. */
+/** Traces share a connection to the arbiter, and sshd allows ten sessions on one. */
 const TRACES_AT_ONCE = 6;
 
 interface CutOff {
@@ -28,17 +32,23 @@ interface CutOff {
 
 /** Traces nodes that cannot connect to a port with a firewall, and stores the results for the findings of their vote. It admits nobody. */
 @Injectable()
-export class WatchFirewalls implements OnModuleInit {
+export class WatchFirewalls implements OnModuleInit, OnApplicationShutdown {
+  /** Apart from those of the readings: a trace that fails drops its connection. */
+  private readonly connections: ConnectionPool;
+
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
     private readonly clusters: ClustersStore,
-    private readonly reach: ReachHosts,
     private readonly judge: JudgeVotes,
     private readonly readings: KeepReadings,
     private readonly tracer: TraceFirewall,
-    private readonly queue: WorkQueue,
-  ) {}
+    private readonly queue: LocalQueue,
+    reach: ReachHosts,
+    @Inject(CLOCK) clock: Clock,
+  ) {
+    this.connections = new ConnectionPool((host) => reach.connections([host]), clock, MINUTE_MS);
+  }
 
   onModuleInit(): void {
     this.queue.register({
@@ -46,6 +56,14 @@ export class WatchFirewalls implements OnModuleInit {
       concurrency: TRACES_AT_ONCE,
       process: (id, { signal }) => this.update(id, signal),
     });
+  }
+
+  onApplicationShutdown(): Promise<void> {
+    return this.connections.closeAll();
+  }
+
+  closeIdle(): Promise<void> {
+    return this.connections.closeIdle();
   }
 
   /** Call this after the nodes of a cluster were read. A trace takes seconds, so it runs apart from the readings. */
@@ -84,16 +102,14 @@ export class WatchFirewalls implements OnModuleInit {
   ): Promise<ReadonlyMap<string, FirewallTrace | undefined> | null> {
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, instance.arbiterId);
     if (!arbiter) return null;
-    const connections = this.reach.connections([arbiter, ...cluster.nodes]);
-    const sessionOf = ({ id, address }: Pick<HostRef, 'id' | 'address'>) =>
-      new HostSession(id, address, connections, null, signal);
-    try {
-      const target = { instance, address: voteAddressOf(arbiter), arbiter: sessionOf(arbiter) };
-      const sessions = nodes.map((node) => (node.device.kind === 'seen' ? sessionOf(node) : null));
-      const traces = await this.tracer.run(target, sessions);
-      return new Map(nodes.map(({ id }, at) => [id, traces[at]]));
-    } finally {
-      await connections.closeAll();
-    }
+    const sessionOf = (host: HostRef) =>
+      new HostSession(host.id, host.address, this.connections.to(host), null, signal);
+    const target = { instance, address: voteAddressOf(arbiter), arbiter: sessionOf(arbiter) };
+    const sessions = nodes.map(({ id, device }) => {
+      const host = cluster.nodes.find((node) => node.id === id);
+      return host && device.kind === 'seen' ? sessionOf(host) : null;
+    });
+    const traces = await this.tracer.run(target, sessions);
+    return new Map(nodes.map(({ id }, at) => [id, traces[at]]));
   }
 }

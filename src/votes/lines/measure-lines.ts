@@ -24,8 +24,8 @@ interface Remembered {
 }
 
 /**
- * Measures the lines between an arbiter and its nodes about once a minute. The samples stay in memory, and each process that checks the
- * arbiter takes its own. Only figures that have changed noticeably are stored.
+ * Measures the lines between an arbiter and its nodes about once a minute. The samples stay in memory, so a process that takes the
+ * arbiter over begins anew. Only figures that have changed noticeably are stored.
  */
 @Injectable()
 export class MeasureLines {

@@ -124,7 +124,17 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
   const instances = new JudgeInstances(database, clusters, views, stopped, store, clock);
   const ways = new RecordClientAddresses(database, clusters, new ArbitersStore());
   const keep = new KeepReadings(database, store, views, judge, instances, states, pace, ways);
-  const freshness = new WatchFreshness(database, fresh, judged, judge, keep, pace, config, clock);
+  const freshness = new WatchFreshness(
+    database,
+    fresh,
+    judged,
+    judge,
+    keep,
+    pace,
+    { processId: 'bench' },
+    config,
+    clock,
+  );
   const spent = new Map<string, number>();
   timed(spent, 'digest and parse', keep, 'take');
   timed(spent, 'judge instances', instances, 'run');

@@ -54,8 +54,9 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'votes/watch-closely.ts': INTERVAL,
   'votes/watch-freshness.ts': STORED,
   'votes/watch-overdue.ts': INTERVAL,
-  'votes/watch-registered.ts': QUEUE,
-  'votes/watch-votes.ts': QUEUE,
+  'votes/watch-registered.ts': INTERVAL,
+  'votes/watch-votes.ts': INTERVAL,
+  'votes/watchers/watchers.ts': STORED,
 };
 
 const HAS_SCHEDULE = /new Repeat\(|setInterval\(|queue\.every\(|againInMs:|delayMs:|^ {2}private [^(\n]*\bInstant\b/m;

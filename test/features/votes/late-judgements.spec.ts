@@ -1,16 +1,10 @@
 /** @module-tag thorough */
-import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
-import { MINUTE_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
-import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
-import { FreshnessStore } from '../../../src/votes/freshness.store.ts';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { VoteTransition } from '../../../src/votes/vote.entity.ts';
-import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { WatchFreshness } from '../../../src/votes/watch-freshness.ts';
-import { startApp, type TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
-import { MIGRATED } from '../prepared-databases.ts';
-import { putState } from '../vote-rows.ts';
 import { codesOf, sourcesOf, startWellApp } from './sources.ts';
 
 onEachDatabase('a judgement that comes late', (start) => {
@@ -45,33 +39,5 @@ onEachDatabase('a judgement that comes late', (start) => {
     app.clock.advance(60 * MINUTE_MS);
     await keep(...(await everybody()));
     expect(await gaps()).toMatchObject([{ at: freshUntil, to: 'unknown' }]);
-  });
-});
-
-describe('several processes on one PostgreSQL', () => {
-  onPostgres(() => {
-    let app: TestApp;
-    beforeEach(async () => {
-      const server = PostgresServer.running(inject('postgresFolder') ?? '');
-      app = await startApp({ config: { databaseUrl: server.createDatabase(MIGRATED), role: 'api' } });
-    });
-    afterEach(() => app.close());
-
-    it('judge each cluster once, and take over a claimed cluster only if it is not judged soon', async () => {
-      const ids = Array.from({ length: 6 }, () => randomUUIDv7());
-      const freshUntil = plus(app.clock.now(), -SECOND_MS);
-      for (const clusterId of ids) await putState(app, { clusterId, customerId: randomUUIDv7() }, 'ok', { freshUntil });
-      const store = app.umpire.app.get(FreshnessStore, { strict: false });
-      const take = () => app.database.write((tx) => store.takeStaleClusters(tx, app.clock.now(), 3));
-      const taken = await Promise.all([take(), take()]);
-      expect(taken.flat().toSorted()).toEqual(ids.toSorted());
-      expect(await take()).toEqual([]);
-      app.clock.advance(11 * SECOND_MS);
-      expect(await take()).toHaveLength(3);
-      app.clock.advance(-60 * MINUTE_MS);
-      for (const clusterId of ids)
-        await putState(app, { clusterId, customerId: randomUUIDv7() }, 'ok', { freshUntil: app.clock.now() });
-      expect(await take()).toHaveLength(3);
-    });
   });
 });

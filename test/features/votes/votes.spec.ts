@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { WorkQueue } from '../../../src/platform/queue/queue.ts';
+import { LocalQueue } from '../../../src/platform/queue/local-queue.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 
@@ -32,7 +32,7 @@ describe('the vote of a cluster that was never read', () => {
 
   it('is read in the background once it was asked for, and not again at each request', async () => {
     await expect.poll(() => voteOf(app)).toMatchObject({ state: 'at-risk', findings: [{ code: 'no_device' }] });
-    const wake = vi.spyOn(app.umpire.app.get(WorkQueue), 'wake');
+    const wake = vi.spyOn(app.umpire.app.get(LocalQueue), 'wake');
     await voteOf(app);
     expect(wake).not.toHaveBeenCalled();
     app.clock.advance(2 * MINUTE_MS);
