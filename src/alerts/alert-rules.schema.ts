@@ -33,7 +33,7 @@ export type NewRuleSettings = z.output<typeof newRuleSettings>;
 export const alertRuleSchema = resource('AlertRule', {
   rule: ruleName,
   title: z.string(),
-  about: z.array(z.enum(['cluster', 'instance', 'arbiter', 'job'])),
+  about: z.array(z.enum(['cluster', 'instance', 'arbiter', 'job', 'service'])),
   why: z.string(),
   remedy: z.string(),
   quietInMaintenance: z.boolean(),

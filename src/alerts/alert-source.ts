@@ -7,7 +7,8 @@ import type { Session, Transaction } from '../platform/database/database.ts';
 export interface SubjectStatus {
   readonly customerId: string | null;
   readonly clusterId: string | null;
-  readonly arbiterId: string;
+  /** null for the service itself. */
+  readonly arbiterId: string | null;
   readonly jobId: string | null;
   /** One for each rule of the source. */
   readonly symptoms: readonly Symptom[];

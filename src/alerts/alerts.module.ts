@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { AdviceModule } from '../changes/advice/advice.module.ts';
 import { ConformanceModule } from '../conformance/conformance.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
@@ -21,6 +22,7 @@ import { EvaluateSubject } from './evaluate-subject.ts';
 import { KeepAlerts } from './keep-alerts.ts';
 import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
+import { DisksSource } from './sources/disks.ts';
 import { InstancesSource } from './sources/instances.ts';
 import { JobsSource } from './sources/jobs.ts';
 import { RegisteredClustersSource } from './sources/registered-clusters.ts';
@@ -47,6 +49,7 @@ import { TicketsController } from './tickets/tickets.controller.ts';
 @Module({
   imports: [
     CustomersModule,
+    HostsModule,
     ArbitersModule,
     ClustersModule,
     CertificatesModule,
@@ -64,7 +67,7 @@ import { TicketsController } from './tickets/tickets.controller.ts';
     ...[AlertsStore, Alerts, AlertRulesStore, AlertRules, WatchedStore],
     ...[SilenceStore, FindSilence],
     ...[VotesSource, RegisteredClustersSource, InstancesSource],
-    ...[JobsSource, CertificatesSource, ConformanceSource, UnwatchedSource],
+    ...[JobsSource, CertificatesSource, ConformanceSource, DisksSource, UnwatchedSource],
     ...[KeepAlerts, SendAlertNotice, EvaluateSubject, WatchAlerts, SendHeartbeat, HearTickets],
     IncidentsStore,
     MembersStore,

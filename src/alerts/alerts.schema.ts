@@ -52,7 +52,7 @@ export const alertSchema = resource('Alert', {
   rule: ruleName,
   severity,
   state,
-  subject: z.object({ kind: z.enum(['cluster', 'instance', 'arbiter', 'job']), id: uuid }),
+  subject: z.object({ kind: z.enum(['cluster', 'instance', 'arbiter', 'job', 'service']), id: uuid }),
   customerId: uuid.nullable().describe('null for an arbiter or a job on one, which belong to the MSP.'),
   clusterId: uuid.nullable(),
   arbiterId: uuid.nullable(),

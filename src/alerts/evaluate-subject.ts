@@ -69,7 +69,8 @@ export class EvaluateSubject {
       return { status, decisions: [], next: recheckAt };
     const customerId = status?.customerId ?? null;
     const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
-    const windows = status && hasProblem ? await this.calendar.windowsOf(session, windowSubject(status), now) : [];
+    const planned = status && hasProblem ? windowSubject(status) : null;
+    const windows = planned ? await this.calendar.windowsOf(session, planned, now) : [];
     const judged = rules
       .filter(({ name }) => source.rules.includes(name))
       .map((rule) => judgeRule({ rule, windows, now }, subject, status, known));
@@ -85,8 +86,10 @@ export class EvaluateSubject {
   }
 }
 
-const windowSubject = ({ clusterId, customerId, arbiterId }: SubjectStatus): WindowSubject =>
-  clusterId === null || customerId === null ? { arbiterId } : { clusterId, customerId, arbiterId };
+const windowSubject = ({ clusterId, customerId, arbiterId }: SubjectStatus): WindowSubject | null => {
+  if (arbiterId === null) return null;
+  return clusterId === null || customerId === null ? { arbiterId } : { clusterId, customerId, arbiterId };
+};
 
 const isBad = ({ verdict }: Symptom): boolean => verdict === 'bad';
 

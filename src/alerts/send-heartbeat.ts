@@ -11,13 +11,15 @@ import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import type { HeartbeatConfig } from '../platform/config/heartbeat-config.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import { beat } from '../platform/webhook/heartbeat.ts';
+import { isDatabaseFull } from '../platform/database/database-space.ts';
+import { beat, reportFailure } from '../platform/webhook/heartbeat.ts';
 import { PacesStore } from './delivery/paces.store.ts';
 import { afterAttempts, allowedAttempts } from './delivery/rules/pace.ts';
 import { WatchAlerts } from './watch-alerts.ts';
 
 /** Longer than one batch of evaluations takes, even when every cluster has a problem. */
 const STALLED_MS = 30 * SECOND_MS;
+const DISK_FULL = 'the disk of the database is full, so no alert can be stored';
 const PACE_ID = 'heartbeat';
 /** The shortest time between two pings, as a share of the usual one. By default 12 s: Healthchecks takes five a minute. */
 const SHORTEST_INTERVAL = 0.8;
@@ -51,6 +53,10 @@ export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationS
   }
 
   private async attempt(heartbeat: HeartbeatConfig, signal: AbortSignal): Promise<string | null> {
+    if (await isDatabaseFull(this.database, this.config)) {
+      await reportFailure(heartbeat, `Umpire: ${DISK_FULL}.`, this.clock.now(), signal);
+      return DISK_FULL;
+    }
     if (this.alerts.msSinceVotesWereEvaluated > STALLED_MS) return 'the alert rules are not being evaluated';
     const hasTurn = await this.database.write((tx) => this.takeTurn(tx, heartbeat)).catch(() => null);
     if (hasTurn === null) return 'the database cannot be written to';

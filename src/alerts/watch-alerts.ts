@@ -17,6 +17,7 @@ import { EvaluateSubject } from './evaluate-subject.ts';
 import { UpdateIncidents } from './incidents/update-incidents.ts';
 import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
+import { DisksSource } from './sources/disks.ts';
 import { InstancesSource } from './sources/instances.ts';
 import { JobsSource } from './sources/jobs.ts';
 import { RegisteredClustersSource } from './sources/registered-clusters.ts';
@@ -48,6 +49,7 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
     jobs: JobsSource,
     certificates: CertificatesSource,
     conformance: ConformanceSource,
+    disks: DisksSource,
     unwatched: UnwatchedSource,
     private readonly database: Database,
     private readonly evaluate: EvaluateSubject,
@@ -55,7 +57,7 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
   ) {
-    const sources = [votes, registered, instances, jobs, certificates, conformance, unwatched];
+    const sources = [votes, registered, instances, jobs, certificates, conformance, disks, unwatched];
     this.loops = sources.map((source) => this.loopOver(source));
     this.incidentsLoop = new Repeat({
       everyMs: INCIDENTS_EVERY_MS,

@@ -5,9 +5,11 @@ import { MIGRATIONS } from '../../migrations/migrations.ts';
 import { iso, parseInstant, type Instant } from '../kernel/time.ts';
 import type { Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
+import { bytesForBackup } from '../platform/database/database-space.ts';
 import { openDatabase } from '../platform/database/open-database.ts';
 import { copyFromPostgres } from '../platform/database/postgres-copies.ts';
 import { changeIfThere, copyFileTo, sqliteFileIn } from '../platform/database/sqlite-file.ts';
+import { formatBytes, reserveOf, spaceAt } from '../platform/files/disk-space.ts';
 import { MARK_AS_BACKUP } from './restores.store.ts';
 
 export type DatabasePlace = Pick<Config, 'dataDirectory' | 'databaseUrl' | 'kekFile'>;
@@ -35,6 +37,7 @@ export const writeBackup = async ({ dataDirectory, databaseUrl }: DatabasePlace,
   if (databaseUrl === null && !existsSync(sqliteFileIn(dataDirectory)))
     throw new Error(`there is no database in ${dataDirectory}. Set UMPIRE_DATA or DATABASE_URL as for the service`);
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+  await requireSpace(dirname(path), await bytesForBackup({ dataDirectory, databaseUrl }));
   // Nobody else can enter it, so the copy is never readable for others.
   await using scratch = await mkdtempDisposable(join(dirname(path), '.umpire-'));
   if (databaseUrl !== null) {
@@ -52,6 +55,16 @@ export const writeBackup = async ({ dataDirectory, databaseUrl }: DatabasePlace,
   // Unlike a rename, this never replaces a file.
   await link(draft, path);
   await flush(dirname(path));
+};
+
+/** The database may be on the same disk, and must not lose its room to a backup. */
+const requireSpace = async (directory: string, bytes: number): Promise<void> => {
+  const space = await spaceAt(directory);
+  if (space === null || space.freeBytes >= bytes + reserveOf(space)) return;
+  const [needed, free] = [bytes + reserveOf(space), space.freeBytes].map(formatBytes);
+  throw new Error(
+    `a backup needs ${needed} in ${directory}, and only ${free} are free. Delete old backups, or enlarge the disk`,
+  );
 };
 
 export const markAsBackup = (path: string): void => changeIfThere(path, 'restores', MARK_AS_BACKUP, [randomUUIDv7()]);

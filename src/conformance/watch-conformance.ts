@@ -8,11 +8,14 @@ import {
 } from '@nestjs/common';
 import type { Job } from '../changes/job.entity.ts';
 import { JobEnds } from '../changes/job-ends.ts';
+import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
 import { MINUTE_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
+import { Watchers } from '../votes/watchers/watchers.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
 import { ConformanceStore, type ConformanceSubject } from './conformance.store.ts';
 import { RefuseOldHosts } from '../failover/refuse-old-hosts.ts';
@@ -22,7 +25,7 @@ import { TestArbiters } from '../failover/test-arbiters.ts';
 const BATCH = 40;
 const CONCURRENT = 4;
 
-/** Checks each cluster and arbiter every six hours, and soon after each job about it. Runs in every worker process. */
+/** Checks each cluster and arbiter that this process watches every six hours, and any of them soon after a job about it. */
 @Injectable()
 export class WatchConformance implements OnModuleInit, OnApplicationBootstrap, BeforeApplicationShutdown {
   private readonly repeat = new Repeat({
@@ -41,6 +44,8 @@ export class WatchConformance implements OnModuleInit, OnApplicationBootstrap, B
     private readonly ends: JobEnds,
     private readonly tests: TestArbiters,
     private readonly refusals: RefuseOldHosts,
+    private readonly clusters: ClustersStore,
+    private readonly watchers: Watchers,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -80,7 +85,18 @@ export class WatchConformance implements OnModuleInit, OnApplicationBootstrap, B
   private async due(): Promise<ConformanceSubject[]> {
     const soon = [...this.soon.values()].slice(0, BATCH);
     for (const { id } of soon) this.soon.delete(id);
-    const due = await this.results.due(this.database.read, this.clock.now(), BATCH);
+    const due = await this.watchedAmong(await this.results.due(this.database.read, this.clock.now(), BATCH));
     return [...new Map([...soon, ...due].map((subject) => [subject.id, subject])).values()];
+  }
+
+  private async watchedAmong(subjects: readonly ConformanceSubject[]): Promise<ConformanceSubject[]> {
+    await this.watchers.refresh();
+    const watched: ConformanceSubject[] = [];
+    for (const subject of subjects) {
+      const { kind, id } = subject;
+      const arbiterId = kind === 'arbiter' ? id : await this.clusters.arbiterIdOf(this.database.read, EVERYTHING, id);
+      if (arbiterId !== null && this.watchers.owns(arbiterId)) watched.push(subject);
+    }
+    return watched;
   }
 }

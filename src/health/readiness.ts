@@ -1,9 +1,9 @@
-import { statfs } from 'node:fs/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { error, type Finding } from '../kernel/finding.ts';
 import { withinMs } from '../platform/clock/within.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
+import { isDatabaseFull } from '../platform/database/database-space.ts';
 import { WorkQueue } from '../platform/queue/queue.ts';
 
 /** Checks one thing that the service depends on; rejects if it is unavailable. */
@@ -15,15 +15,13 @@ interface Probe {
 /** For all probes together. */
 const TIMEOUT_MS = 3_000;
 
-const MIN_FREE_BYTES = 2 ** 20;
-
 /** Whether the service is ready to work. */
 @Injectable()
 export class Readiness {
   private readonly probes: readonly Probe[];
 
   constructor(
-    database: Database,
+    private readonly database: Database,
     queue: WorkQueue,
     @Inject(CONFIG) private readonly config: Config,
   ) {
@@ -43,15 +41,10 @@ export class Readiness {
     return findings.filter((finding) => finding !== null);
   }
 
-  /** The embedded database still answers on a full disk, but cannot store anything. */
+  /** A database still answers on a full disk, but cannot store anything. */
   private async lackOfSpace(): Promise<Finding | null> {
-    if (this.config.databaseUrl !== null) return null;
-    const disk = await withinMs(TIMEOUT_MS, statfs(this.config.dataDirectory)).catch(() => null);
-    // Some file systems report no size.
-    if (!disk || disk.blocks === 0) return null;
-    const freeBlocks = process.getuid?.() === 0 ? disk.bfree : disk.bavail;
-    if (freeBlocks * disk.bsize >= MIN_FREE_BYTES) return null;
-    return error('unusable', 'database', { isDiskFull: true });
+    const isDiskFull = await isDatabaseFull(this.database, this.config);
+    return isDiskFull ? error('unusable', 'database', { isDiskFull }) : null;
   }
 }
 

@@ -97,6 +97,7 @@ export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   job_frozen: t('Job needs attention'),
   sbd_resets_nodes: t('sbd will reset the nodes'),
   arbiter_unproven: t('Arbiter failed its test'),
+  disk_low: t('Disk almost full'),
   vote_at_risk: t('Vote at risk'),
   membership_differs: t('Nodes differ from the inventory'),
   arbiter_degraded: t('Problem on the arbiter'),

@@ -10,7 +10,7 @@ import { GatherEvidence, subjectIdOf, type Evidence } from './gather-evidence.ts
 import type { Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
-import { assessAlert, isQuorumRule, ownKeyOf, type Subject } from './rules/alert-cause.ts';
+import { assessAlert, isQuorumRule, ownKeyOf, UMPIRE, type Subject } from './rules/alert-cause.ts';
 import { statusIn, statusOfAll } from './rules/cause-status.ts';
 import { keepsItsAlerts, placeAlert } from './rules/placement.ts';
 import type { CauseStatus } from './rules/review.ts';
@@ -40,7 +40,9 @@ const isAboutArbiterLine = (alert: Alert): boolean => ownKeyOf(alert) === KEYS.a
 
 /** What the alert blames if it is a cause by itself. */
 const subjectOf = (alert: Alert, subjects: Evidence['subjects']): Subject | undefined =>
-  subjects.get(isAboutArbiterLine(alert) ? (alert.arbiterId ?? '') : subjectIdOf(alert));
+  alert.subjectKind === 'service'
+    ? UMPIRE
+    : subjects.get(isAboutArbiterLine(alert) ? (alert.arbiterId ?? '') : subjectIdOf(alert));
 
 /** Decides which incident each alert belongs to, and whether the cause of each incident lasts. Changes nothing. */
 @Injectable()

@@ -112,7 +112,7 @@ const line = (name: string, value: string | null | undefined): string[] => (valu
 
 export const headlineOf = (rule: AlertRuleName, { cluster, arbiter, customer }: Names): string => {
   const about = [cluster?.name ?? arbiter?.name, customer?.name].filter((name) => name !== undefined);
-  return `${alertRule(rule).title}: ${about.join(', ')}`;
+  return `${alertRule(rule).title}: ${about.join(', ') || 'Umpire'}`;
 };
 
 export const noticeWords = (

@@ -5,7 +5,7 @@ export const ALERT_SEVERITIES = ['critical', 'error', 'warning', 'info'] as cons
 export type AlertSeverity = (typeof ALERT_SEVERITIES)[number];
 
 /** `instance`: one corosync-qnetd process on an arbiter. */
-export type SubjectKind = 'cluster' | 'instance' | 'arbiter' | 'job';
+export type SubjectKind = 'cluster' | 'instance' | 'arbiter' | 'job' | 'service';
 
 export interface RuleSettings {
   readonly enabled: boolean;
@@ -118,6 +118,18 @@ export const ALERT_RULES = [
     quietInMaintenance: true,
     why: 'A stand-in cluster could not connect, or its split was not decided. The same may happen to a real cluster when a node dies.',
     remedy: 'Fix the findings, then run "umpire test-arbiter".',
+  },
+  {
+    name: 'disk_low',
+    title: 'Disk almost full',
+    about: ['service'],
+    enabled: true,
+    severity: 'error',
+    afterSeconds: 0,
+    resolveAfterSeconds: 300,
+    quietInMaintenance: false,
+    why: 'On a full disk Umpire can store neither readings nor alerts, and makes no backup. The votes continue, but nobody hears when one is lost.',
+    remedy: 'Enlarge the disk, or delete old backups and lower UMPIRE_BACKUP_DAYS.',
   },
   {
     name: 'vote_at_risk',

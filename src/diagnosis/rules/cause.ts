@@ -60,6 +60,7 @@ export const CAUSE_CODES = [
   'arbiter_failed_test',
   'standby_not_ready',
   'not_conformant',
+  'umpire_disk_low',
 ] as const;
 export type CauseCode = (typeof CAUSE_CODES)[number];
 

@@ -20,6 +20,9 @@ export const isForeignKeyViolation = (thrown: unknown): boolean => FOREIGN_KEY.i
 export const isUniqueViolation = (thrown: unknown): boolean =>
   ['SQLITE_CONSTRAINT_UNIQUE', 'SQLITE_CONSTRAINT_PRIMARYKEY', '23505'].includes(codeOf(thrown));
 
+/** PostgreSQL's `disk_full`. */
+export const isDiskFull = (thrown: unknown): boolean => codeOf(thrown) === '53100';
+
 /** For work that checks and then inserts. If a parallel writer inserts the same row in between, the second attempt finds it. */
 export const retryIfDuplicate = <T>(attempt: () => Promise<T>): Promise<T> =>
   attempt().catch((thrown: unknown) => {

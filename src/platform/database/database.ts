@@ -3,6 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { DataSource, EntityManager } from 'typeorm';
 import type { Checkpoints } from './checkpoints.ts';
 import type { ReadsAside } from './reads-aside.ts';
+import { isDiskFull } from './constraint.ts';
 import type { Session, Transaction } from './session.ts';
 import { SharedCommit } from './shared-commit.ts';
 
@@ -22,6 +23,9 @@ export interface DataSources {
   readonly aside?: ReadsAside;
 }
 
+/** A small write may still succeed on a full disk, so only time clears the failure of another. */
+const FULL_FOR_MS = 60_000;
+
 const LOG_TRIES = 20;
 const LOG_PAUSE_MS = 100;
 
@@ -31,6 +35,7 @@ export class Database {
   private readonly inside = new AsyncLocalStorage<true>();
   private readonly underWay = new Set<Promise<unknown>>();
   private readonly sources: DataSources;
+  private fullUntil = 0;
 
   constructor(sources: DataSources) {
     this.sources = sources;
@@ -40,6 +45,11 @@ export class Database {
   /** Whether other processes may write to it too, so that anything cached may be outdated. */
   get isShared(): boolean {
     return !this.sources.oneWriter;
+  }
+
+  /** Whether PostgreSQL has lately refused a write because its disk was full. */
+  get wasFullRecently(): boolean {
+    return performance.now() < this.fullUntil;
   }
 
   /** Reads committed data and never waits for a writer. */
@@ -59,6 +69,9 @@ export class Database {
     this.underWay.add(writing);
     try {
       return await writing;
+    } catch (thrown) {
+      if (isDiskFull(thrown)) this.fullUntil = performance.now() + FULL_FOR_MS;
+      throw thrown;
     } finally {
       this.underWay.delete(writing);
     }

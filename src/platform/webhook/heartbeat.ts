@@ -6,15 +6,19 @@ const PATIENCE_MS = 5 * SECOND_MS;
 /** Alertmanager takes Umpire for dead after this many missing beats. */
 const BEATS_TO_LIVE = 3;
 
-const watchdog = (now: Instant, everyMs: number): RequestInit => ({
+const WATCHDOG = {
+  labels: { alertname: 'UmpireWatchdog', service: 'umpire', severity: 'none' },
+  annotations: { summary: 'Fires as long as Umpire is watching the votes. If it resolves, Umpire is down.' },
+};
+
+const failing = (summary: string): typeof WATCHDOG => ({
+  labels: { alertname: 'UmpireFailing', service: 'umpire', severity: 'critical' },
+  annotations: { summary },
+});
+
+const firing = (alert: typeof WATCHDOG, now: Instant, everyMs: number): RequestInit => ({
   method: 'POST',
-  body: JSON.stringify([
-    {
-      labels: { alertname: 'UmpireWatchdog', service: 'umpire', severity: 'none' },
-      annotations: { summary: 'Fires as long as Umpire is watching the votes. If it resolves, Umpire is down.' },
-      endsAt: iso(plus(now, BEATS_TO_LIVE * everyMs)),
-    },
-  ]),
+  body: JSON.stringify([{ ...alert, endsAt: iso(plus(now, BEATS_TO_LIVE * everyMs)) }]),
 });
 
 /** Healthchecks, and older versions of Uptime Kuma, answer 200 for a check that does not exist. */
@@ -30,17 +34,42 @@ const beginningOf = async ({ body }: Response): Promise<string> => {
  * Sends one beat. The URL is the operator's own setting, so unlike a webhook's it may lead anywhere.
  * @returns what went wrong, without the URL; null if the watcher has taken it
  */
-export const beat = async (
+export const beat = (
   { url, watcher, everyMs }: HeartbeatConfig,
   now: Instant,
   signal: AbortSignal,
-): Promise<string | null> => {
+): Promise<string | null> =>
+  send(new URL(url.reveal()), watcher === 'alertmanager' ? firing(WATCHDOG, now, everyMs) : {}, signal);
+
+/** Tells the watcher why there is no beat. One that is not recognised is told nothing, because it might take any request for a beat. */
+export const reportFailure = async (
+  { url, watcher, everyMs }: HeartbeatConfig,
+  reason: string,
+  now: Instant,
+  signal: AbortSignal,
+): Promise<void> => {
   const target = new URL(url.reveal());
+  if (watcher === 'alertmanager') await send(target, firing(failing(reason), now, everyMs), signal);
+  else if (isHealthchecks(target)) {
+    target.pathname = target.pathname.replace(/\/?$/, '/fail');
+    await send(target, { method: 'POST', body: reason }, signal);
+  } else if (isUptimeKuma(target)) {
+    target.search = new URLSearchParams({ status: 'down', msg: reason }).toString();
+    await send(target, {}, signal);
+  }
+};
+
+const isHealthchecks = ({ hostname, pathname }: URL): boolean =>
+  hostname === 'hc-ping.com' || /\/ping\/[0-9a-f-]{36}\/?$/.test(pathname);
+
+const isUptimeKuma = ({ pathname }: URL): boolean => pathname.includes('/api/push/');
+
+const send = async (target: URL, request: RequestInit, signal: AbortSignal): Promise<string | null> => {
   const login = target.username && Buffer.from(unescape(`${target.username}:${target.password}`));
   [target.username, target.password] = ['', ''];
   try {
     const answer = await fetch(target, {
-      ...(watcher === 'alertmanager' && watchdog(now, everyMs)),
+      ...request,
       headers: {
         'content-type': 'application/json',
         ...(login && { authorization: `Basic ${login.toString('base64')}` }),

@@ -22,7 +22,11 @@ export interface Member {
   readonly arbiterId: string | null;
   readonly findings: readonly Finding[];
   /** `fix` is what repairs a failed conformance check. */
-  readonly details?: { readonly fix?: Action; readonly line?: { readonly extent: Extent } };
+  readonly details?: {
+    readonly fix?: Action;
+    readonly line?: { readonly extent: Extent };
+    readonly disk?: { readonly directories: readonly string[]; readonly usage: string };
+  };
   readonly since: Instant;
   readonly openedAt: Instant;
   readonly clearedAt: Instant | null;
@@ -38,6 +42,9 @@ export interface Subject {
   readonly nodes: readonly { readonly address: string; readonly name: string | null }[];
 }
 
+/** For alerts about the service itself. */
+export const UMPIRE: Subject = { id: '', name: 'Umpire', customer: null, nodes: [] };
+
 /** The rules that are not about the state of a vote or a qnetd. Each is a cause by itself. */
 const OWN_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
   job_frozen: 'job_frozen',
@@ -48,6 +55,7 @@ const OWN_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
   standby_not_ready: 'standby_not_ready',
   not_conformant: 'not_conformant',
   bad_line: 'bad_line',
+  disk_low: 'umpire_disk_low',
 };
 
 /** What an alert says by itself, if the readings have changed before it got its incident. */
@@ -102,6 +110,17 @@ const actionFor = ({ rule, subjectId, details }: Member, { id, name, customer }:
 
 const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
   const code = OWN_CAUSES[alert.rule] ?? PLAINEST_CAUSES[alert.rule] ?? 'views_differ';
+  const disk = alert.details?.disk;
+  if (disk)
+    return {
+      code,
+      key,
+      culprits: disk.directories,
+      subject: subject.name,
+      isAboutArbiter: false,
+      action: null,
+      detail: disk.usage,
+    };
   const action = actionFor(alert, subject);
   if (subject.customer === null) {
     if (code === 'unknown_client') return unknownClientAt(subject);

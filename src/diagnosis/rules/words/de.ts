@@ -208,6 +208,10 @@ export const DE: Words = {
       what: `${subject} hat einen Standby, der nicht übernehmen könnte.`,
       next: 'Beheben Sie die Befunde, und testen Sie den Standby dann erneut.',
     }),
+    umpire_disk_low: ({ hosts, detail }) => ({
+      what: `Umpire geht der Speicherplatz für ${hosts} aus.`,
+      next: `Vergrößern Sie den Datenträger, oder löschen Sie alte Sicherungen und senken Sie UMPIRE_BACKUP_DAYS. Umpire belegt ${detail}.`,
+    }),
     not_conformant: ({ subject }) => ({
       what: `${subject} ist nicht mehr so konfiguriert wie nötig.`,
       next: 'Beheben Sie die fehlgeschlagenen Prüfungen nacheinander. Jeder Befund sagt, wie.',

@@ -208,6 +208,10 @@ export const EN: Words = {
       what: `${subject} has a standby that could not take over.`,
       next: 'Fix the findings, then test the standby again.',
     }),
+    umpire_disk_low: ({ hosts, detail }) => ({
+      what: `Umpire is running out of disk space for ${hosts}.`,
+      next: `Enlarge the disk, or delete old backups and lower UMPIRE_BACKUP_DAYS. Umpire stores ${detail}.`,
+    }),
     not_conformant: ({ subject }) => ({
       what: `${subject} is no longer configured as it must be.`,
       next: 'Fix the failed checks, one after another. Each finding says how.',

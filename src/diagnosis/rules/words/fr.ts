@@ -210,6 +210,10 @@ export const FR: Words = {
       what: `${subject} a un hôte de secours qui ne pourrait pas prendre le relais.`,
       next: 'Corrigez les constats, puis testez de nouveau l’hôte de secours.',
     }),
+    umpire_disk_low: ({ hosts, detail }) => ({
+      what: `Umpire va manquer d’espace disque pour ${hosts}.`,
+      next: `Agrandissez le disque, ou supprimez d’anciennes sauvegardes et réduisez UMPIRE_BACKUP_DAYS. Umpire occupe ${detail}.`,
+    }),
     not_conformant: ({ subject }) => ({
       what: `${subject} n’est plus configuré comme il le faut.`,
       next: 'Corrigez les contrôles en échec, l’un après l’autre. Chaque constat indique comment.',

@@ -108,7 +108,13 @@ describe('the rules that apply', () => {
 
   it('cannot be set for a customer if they are about arbiters', () => {
     const notTheirs = ALERT_RULES.filter((rule) => !canBeSetForCustomer(rule)).map(({ name }) => name);
-    expect(notTheirs).toEqual(['arbiter_unreachable', 'arbiter_unproven', 'arbiter_degraded', 'standby_not_ready']);
+    expect(notTheirs).toEqual([
+      'arbiter_unreachable',
+      'arbiter_unproven',
+      'disk_low',
+      'arbiter_degraded',
+      'standby_not_ready',
+    ]);
   });
 });
 
