@@ -8,6 +8,7 @@ import { AuditNodeRow, AuditTreeRow } from '../../../src/audit/audit-tree.entity
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { ENTITIES } from '../../../src/entities.ts';
 import { InstallationRow } from '../../../src/inventory/hosts/installation.entity.ts';
+import { WatchLease } from '../../../src/votes/watchers/watchers.entity.ts';
 import type { Agent } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import type { Row } from './route-row.ts';
@@ -108,9 +109,9 @@ const matrix = (by: 'token' | 'session') => (start: Parameters<typeof startWorld
     return words.filter((word) => text.toLowerCase().includes(word));
   };
 
-  /** All rows, except those that record the caller, and the service's own id, which is created on first use. */
+  /** All rows, except those that record the caller, the service's own id, which is created on first use, and leases, which renew themselves. */
   const everything = async (): Promise<Readonly<Record<string, string[]>>> => {
-    const notes: readonly unknown[] = [...AUDIT, IdempotentAnswer, InstallationRow, Token];
+    const notes: readonly unknown[] = [...AUDIT, IdempotentAnswer, InstallationRow, Token, WatchLease];
     const tables = ENTITIES.filter((entity) => !notes.includes(entity));
     const all = await Promise.all(tables.map((entity) => world.database.read.manager.find<object>(entity)));
     const tokens = await world.database.read.manager.find(Token);
