@@ -4,7 +4,7 @@ import type { Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
 import { entityRows, marks } from '../platform/database/entity-rows.ts';
 import type { Bound } from '../platform/database/prepared.ts';
-import { rowsAside } from '../platform/database/reads-aside.ts';
+import { plainRows } from '../platform/database/plain-rows.ts';
 import { countsSince } from '../votes/rules/state-now.ts';
 import { VoteStateRow } from '../votes/vote.entity.ts';
 import type { ClusterFilter, Place, Sort } from './cluster-list.schema.ts';
@@ -63,7 +63,7 @@ const counting = (scope: Scope, filter: ClusterFilter, now: Instant): Clause => 
 export class ClusterListStore {
   async count(session: Session, scope: Scope, filter: ClusterFilter, now: Instant): Promise<number> {
     const { sql, values } = counting(scope, filter, now);
-    const [row] = await rowsAside(session, `SELECT COUNT(*) AS total ${sql}`, values);
+    const [row] = await plainRows(session, `SELECT COUNT(*) AS total ${sql}`, values);
     return Number(row?.['total']);
   }
 
@@ -83,7 +83,7 @@ export class ClusterListStore {
       : [`(SELECT COUNT(*) ${all.sql})`, all.values];
     const columns = `id, ${key ?? 'NULL'} AS "key", ${count} AS total`;
     const order = key === null ? 'id DESC' : '2, id DESC';
-    return rowsAside(session, `SELECT ${columns} ${sql} ORDER BY ${order} LIMIT ?`, [...counted, ...values, limit]);
+    return plainRows(session, `SELECT ${columns} ${sql} ORDER BY ${order} LIMIT ?`, [...counted, ...values, limit]);
   }
 
   /** The clusters that are not ok, and the last one of each arbiter, whose place gives their number. */
@@ -92,18 +92,17 @@ export class ClusterListStore {
     const marks = `SELECT arbiter_id, id, name, vote, ROW_NUMBER() OVER block AS place, LEAD(id) OVER block AS following ${sql}
       WINDOW block AS (PARTITION BY arbiter_id ORDER BY customer_id, id)`;
     const chosen = `vote <> 'ok' OR following IS NULL ORDER BY arbiter_id, place`;
-    return rowsAside(
+    return plainRows(
       session,
       `SELECT arbiter_id, id, name, vote, place FROM (${marks}) AS marks WHERE ${chosen}`,
       values,
-      'slow',
     );
   }
 
   /** Every onboarded cluster, the most urgent first. */
   states(session: Session, scope: Scope, now: Instant): Promise<{ id: string; name: string; state: State }[]> {
     const { sql, values } = fromWhere(conditionsOf(scope, { state: 'onboarded' }, now), now);
-    return rowsAside(session, `SELECT id, name, vote AS state ${sql} ORDER BY ${URGENCY}, folded_name`, values);
+    return plainRows(session, `SELECT id, name, vote AS state ${sql} ORDER BY ${URGENCY}, folded_name`, values);
   }
 
   /** How many clusters each of these customers has in each state, the most urgent state first. */
@@ -116,7 +115,7 @@ export class ClusterListStore {
     const chosen: Condition = [`customer_id IN (${marks(customerIds)})`, ...customerIds];
     const { sql, values } = fromWhere([...conditionsOf(scope, {}, now), chosen], now);
     const grouped = `GROUP BY customer_id, vote ORDER BY customer_id, MIN(${URGENCY})`;
-    return rowsAside(session, `SELECT customer_id, vote, COUNT(*) AS clusters ${sql} ${grouped}`, values);
+    return plainRows(session, `SELECT customer_id, vote, COUNT(*) AS clusters ${sql} ${grouped}`, values);
   }
 
   async votesOf(session: Session, ids: readonly string[]): Promise<Map<string, VoteStateRow>> {

@@ -6,7 +6,6 @@ import type { Caller } from '../kernel/caller.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { rightOfWay } from '../platform/clock/right-of-way.ts';
 import { Database } from '../platform/database/database.ts';
 import { WatchClosely } from '../votes/watch-closely.ts';
 import { ChangesStore } from './changes.store.ts';
@@ -84,7 +83,6 @@ export class FollowChanges {
       }
       [from, sent] = [to, judged];
       await wait(judged.size < BUSY ? EVERY_MS : BUSY_EVERY_MS, null, { signal });
-      await rightOfWay.giveWay();
     } while (await caller.isStillValid());
   }
 

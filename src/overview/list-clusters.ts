@@ -10,23 +10,13 @@ import { notFound } from '../kernel/refusal.ts';
 import type { Scope } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { SharedAnswer } from '../platform/clock/shared-answer.ts';
 import { Database } from '../platform/database/database.ts';
 import { cursorAt, placeIn, presentVoteSummary, type ClusterQuery } from './cluster-list.schema.ts';
-import { ClusterListStore, type Mark } from './cluster-list.store.ts';
-
-const FIELD_SHARED_MS = 5_000;
+import { ClusterListStore } from './cluster-list.store.ts';
 
 /** Clusters together with their last judged vote. No host is contacted. */
 @Injectable()
 export class ListClusters {
-  private readonly sharedField = new SharedAnswer<Mark[]>(FIELD_SHARED_MS, (marks) =>
-    [...new Map(marks.map((mark) => [mark.arbiter_id, Number(mark.place)])).values()].reduce(
-      (sum, total) => sum + total,
-      0,
-    ),
-  );
-
   constructor(
     private readonly database: Database,
     private readonly list: ClusterListStore,
@@ -58,8 +48,7 @@ export class ListClusters {
   }
 
   async field(scope: Scope) {
-    const read = () => this.list.field(this.database.read, scope, this.clock.now());
-    const marks = await (scope.kind === 'all' ? this.sharedField.of(read) : read());
+    const marks = await this.list.field(this.database.read, scope, this.clock.now());
     const arbiters = [...Map.groupBy(marks, (mark) => mark.arbiter_id)].map(([arbiterId, own]) => ({
       arbiterId,
       total: Number(own.at(-1)?.place),

@@ -5,7 +5,7 @@ import { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { folded } from '../kernel/folded.ts';
 import { customerOf, ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Session } from '../platform/database/database.ts';
-import { rowsAside } from '../platform/database/reads-aside.ts';
+import { plainRows } from '../platform/database/plain-rows.ts';
 import { literally } from './like.ts';
 import { MATCHES, type Hit, type SearchQuery } from './search.schema.ts';
 
@@ -77,7 +77,7 @@ export class SearchStore {
     // In `customer/cluster`, the customer's name may be shortened too.
     const pattern = `${literally(text).replace(/\/(?=[^/]*$)/, '%/')}%`;
     const values = [text, pattern, `%${pattern}`, customerOf(scope), type ?? null];
-    return (await rowsAside<Row>(session, statementFor(text), values)).map(({ owner, way, place, ...hit }) => ({
+    return (await plainRows<Row>(session, statementFor(text), values)).map(({ owner, way, place, ...hit }) => ({
       ...hit,
       customerId: hit.type === 'cluster' ? owner : null,
       match: MATCHES[place] ?? 'part',

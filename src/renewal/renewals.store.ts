@@ -9,7 +9,7 @@ import type { RenewalReason } from './rules/reasons.ts';
 import { DAY_MS, instant, iso, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import type { Page, PageRequest } from '../platform/database/page.ts';
-import { rowsAside } from '../platform/database/reads-aside.ts';
+import { plainRows } from '../platform/database/plain-rows.ts';
 import { insertRows } from '../platform/database/rows.ts';
 import { customerOf, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Renewal } from './renewal.entity.ts';
@@ -52,7 +52,7 @@ export class RenewalsStore {
   }
 
   async weeks(session: Session, scope: Scope, clusterId: string | null): Promise<{ week: string; renewals: number }[]> {
-    const rows = await rowsAside(session, WEEKS, [clusterId, customerOf(scope), customerOf(scope)]);
+    const rows = await plainRows(session, WEEKS, [clusterId, customerOf(scope), customerOf(scope)]);
     return rows.map(({ week, renewals }) => ({
       week: iso(instant(FIRST_MONDAY + Number(week) * WEEK_MS)).slice(0, 10),
       renewals: Number(renewals),

@@ -3,7 +3,7 @@ import { SECOND_MS, type Instant } from '../kernel/time.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows } from '../platform/database/each-row.ts';
-import { rowsAside } from '../platform/database/reads-aside.ts';
+import { plainRows } from '../platform/database/plain-rows.ts';
 import { STORED_TIMES, type Treatment } from './stored-times.ts';
 
 /** Processes whose clocks differ by less leave each other's times alone. */
@@ -31,7 +31,7 @@ export class StoredTimesStore {
       await yielder.yieldIfDue();
       const limit = now + one.aheadMs;
       const sql = `SELECT MAX(${one.column}) AS latest FROM ${one.table} WHERE ${laterThan(one)}`;
-      const [row] = await rowsAside(session, sql, [limit + TOLERANCE_MS], 'slow');
+      const [row] = await plainRows(session, sql, [limit + TOLERANCE_MS]);
       aheadMs = Math.max(aheadMs, Number(row?.['latest'] ?? limit) - limit);
     }
     return aheadMs;

@@ -40,7 +40,7 @@ describe('the files of the dashboard', () => {
     await app.nobody
       .get(`/assets/${files[0]}`)
       .set('Accept-Encoding', 'gzip, deflate, br, zstd')
-      .expect('Content-Encoding', 'gzip')
+      .expect('Content-Encoding', 'br')
       .expect(200)
       .expect('Cache-Control', /immutable/);
     const bytesWithout = (language: string): number =>

@@ -1,11 +1,9 @@
-import { RandomPool } from '../../platform/crypto/random.ts';
+import { randomSerialBytes } from '../../platform/crypto/random.ts';
 import { serialNumber, type SerialNumber } from '../rules/serial.ts';
-
-const pool = new RandomPool(18);
 
 /** A new serial number of 18 bytes, with 142 random bits. */
 export const randomSerialNumber = (): SerialNumber => {
-  const bytes = pool.draw();
+  const bytes = randomSerialBytes();
   // 01xx xxxx: positive, and always of the same length.
   bytes[0] = (bytes.readUInt8(0) & 0x3f) | 0x40;
   const made = serialNumber(bytes);

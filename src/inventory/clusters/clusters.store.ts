@@ -6,7 +6,6 @@ import type { Session, Transaction } from '../../platform/database/database.ts';
 import { eachRow } from '../../platform/database/each-row.ts';
 import { entityRows, marks } from '../../platform/database/entity-rows.ts';
 import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
-import { rowsAside } from '../../platform/database/reads-aside.ts';
 import { insertRows } from '../../platform/database/rows.ts';
 import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { covers, customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
@@ -113,7 +112,7 @@ export class ClustersStore {
   /** The clusters with a quorum device, whose votes are watched. */
   async onboardedIds(session: Session, scope: Scope): Promise<string[]> {
     const sql = `SELECT id FROM clusters WHERE state = 'onboarded' AND customer_id = COALESCE(?, customer_id) ORDER BY id`;
-    return (await rowsAside<{ id: string }>(session, sql, [customerOf(scope)], 'slow')).map((row) => row.id);
+    return (await plainRows<{ id: string }>(session, sql, [customerOf(scope)])).map((row) => row.id);
   }
 
   async idsAt(session: Session, scope: Scope, arbiterId: string, state: Cluster['state']): Promise<string[]> {

@@ -4,7 +4,6 @@ import { DAY_MS, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { marks } from '../../platform/database/entity-rows.ts';
 import { plainRows } from '../../platform/database/plain-rows.ts';
-import { rowsAside } from '../../platform/database/reads-aside.ts';
 import type { State } from '../../votes/rules/vote-state.ts';
 import { BY_SEVERITY, worstDays } from './rules/worst-days.ts';
 
@@ -30,7 +29,7 @@ export class DaysStore {
   async worst(session: Session, scope: Scope, ids: readonly string[], from: Instant) {
     const values = [from, ...ids, customerOf(scope)];
     const clusters = await plainRows<{ id: string; state: State | null }>(session, statesBefore(ids), values);
-    const changed = await rowsAside<DayRow>(session, changesByDay(ids), [from, ...ids, from], 'slow');
+    const changed = await plainRows<DayRow>(session, changesByDay(ids), [from, ...ids, from]);
     const rows = Map.groupBy(changed, (row) => row.cluster_id);
     return clusters.map(({ id, state }) => {
       const changes = (rows.get(id) ?? []).map(({ day, worst, last }) => ({

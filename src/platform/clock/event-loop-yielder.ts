@@ -1,4 +1,4 @@
-import { rightOfWay } from './right-of-way.ts';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 
 /** Long computations pause after this time, because they run in the same thread that answers requests. */
 const MAX_MS = 4;
@@ -9,8 +9,8 @@ export class EventLoopYielder {
 
   /** Await this before each piece of work. */
   async yieldIfDue(): Promise<void> {
-    if (performance.now() - this.since < MAX_MS && !rightOfWay.isTaken) return;
-    await rightOfWay.giveWay();
+    if (performance.now() - this.since < MAX_MS) return;
+    await nextTurn();
     this.since = performance.now();
   }
 }

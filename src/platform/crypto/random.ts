@@ -1,4 +1,4 @@
-import { randomBytes, randomFillSync, randomInt, randomUUIDv7 as uuid } from 'node:crypto';
+import { randomBytes, randomInt, randomUUIDv7 as uuid } from 'node:crypto';
 import { Secret } from './secret.ts';
 
 /*
@@ -29,27 +29,8 @@ export const randomUUIDv7 = (): string => {
   return id;
 };
 
-/** Random bytes for values that are not secret, such as serial numbers. One call for a hundred of them costs little more than for one. */
-export class RandomPool {
-  readonly #size: number;
-  readonly #pool: Buffer;
-  #next: number;
-
-  constructor(size: number) {
-    this.#size = size;
-    this.#pool = Buffer.alloc(100 * size);
-    this.#next = this.#pool.length;
-  }
-
-  draw(): Buffer {
-    if (this.#next === this.#pool.length) {
-      randomFillSync(this.#pool);
-      this.#next = 0;
-    }
-    this.#next += this.#size;
-    return this.#pool.subarray(this.#next - this.#size, this.#next);
-  }
-}
+/** The raw material of a certificate's serial number. */
+export const randomSerialBytes = (): Buffer => randomBytes(18);
 
 const TOKEN_BYTES = 32;
 

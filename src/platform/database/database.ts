@@ -1,8 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { DataSource, EntityManager } from 'typeorm';
-import type { Checkpoints } from './checkpoints.ts';
-import type { ReadsAside } from './reads-aside.ts';
 import { isDiskFull } from './constraint.ts';
 import type { Session, Transaction } from './session.ts';
 import { SharedCommit } from './shared-commit.ts';
@@ -18,9 +16,6 @@ export interface DataSources {
    * acknowledged rows of the other. So writes run one at a time there. On PostgreSQL each transaction has its own connection.
    */
   readonly oneWriter: boolean;
-  /** For SQLite; PostgreSQL runs its own checkpoints. */
-  readonly checkpoints?: Checkpoints;
-  readonly aside?: ReadsAside;
 }
 
 /** A small write may still succeed on a full disk, so only time clears the failure of another. */
@@ -54,7 +49,7 @@ export class Database {
 
   /** Reads committed data and never waits for a writer. */
   get read(): Session {
-    return { manager: this.sources.reader.manager, aside: this.sources.aside };
+    return { manager: this.sources.reader.manager };
   }
 
   /**
@@ -128,7 +123,6 @@ export class Database {
   /** Waits for running units of work, then closes the connections. */
   async close(): Promise<void> {
     while (this.underWay.size > 0) await Promise.allSettled(this.underWay);
-    await Promise.all([this.sources.checkpoints?.stop(), this.sources.aside?.stop()]);
     if (this.sources.reader !== this.sources.writer) await this.sources.reader.destroy();
     await this.sources.writer.destroy();
   }

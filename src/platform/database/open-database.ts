@@ -8,15 +8,16 @@ import {
   type MixedList,
   type ObjectLiteral,
 } from 'typeorm';
-import { BACKSTOP_PAGES, Checkpoints, KEPT_BYTES } from './checkpoints.ts';
 import { Database, type DataSources } from './database.ts';
 import { clientWith, STATEMENT_MS } from './postgres-client.ts';
 import { findSchema } from './postgres-schema.ts';
-import { ReadsAside } from './reads-aside.ts';
 import { sqliteFileIn } from './sqlite-file.ts';
 
 type Entities = readonly EntityTarget<ObjectLiteral>[];
 type Migrations = readonly (new () => unknown)[];
+
+/** A long backup or a large transaction makes SQLite's log grow. Afterwards it shrinks to this size, about twice its usual one. */
+const KEPT_LOG_BYTES = 8_000_000;
 
 export interface DatabaseOptions {
   /** `postgres://…`, or null for SQLite in the data directory. */
@@ -54,8 +55,7 @@ const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
       connection.pragma('foreign_keys = ON');
       // Deleted data is overwritten, so a copy of the file reveals nothing that the tables do not.
       connection.pragma('secure_delete = ON');
-      connection.pragma(`journal_size_limit = ${KEPT_BYTES}`);
-      connection.pragma(`wal_autocheckpoint = ${BACKSTOP_PAGES}`);
+      connection.pragma(`journal_size_limit = ${KEPT_LOG_BYTES}`);
     },
   });
   await writer.initialize();
@@ -64,7 +64,7 @@ const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
   await writer.query('PRAGMA temp_store = MEMORY');
   const reader = new DataSource({ ...schema(options), type: 'better-sqlite3', database, readonly: true });
   await reader.initialize();
-  return { writer, reader, oneWriter: true, checkpoints: new Checkpoints(database), aside: new ReadsAside(database) };
+  return { writer, reader, oneWriter: true };
 };
 
 const openPostgres = async (options: DatabaseOptions, url: string): Promise<DataSources> => {

@@ -97,7 +97,7 @@ export class SharedCommit {
 }
 
 /**
- * TypeORM begins a deferred transaction. If another thread restarts SQLite's log before the first write, that write fails ("database
+ * TypeORM begins a deferred transaction. If another process restarts SQLite's log before the first write, that write fails ("database
  * is locked", SQLITE_BUSY_SNAPSHOT) regardless of the timeout. So the write lock is taken at once.
  */
 const beginToWrite = async (manager: EntityManager): Promise<void> => {

@@ -1,7 +1,10 @@
+import { once } from 'node:events';
 import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
 import Sqlite from 'better-sqlite3';
 import type { Bound } from './prepared.ts';
-import { ReadsAside } from './reads-aside.ts';
+
+const COPY_WORKER = new URL(`./copy-worker.${import.meta.url.endsWith('.ts') ? 'ts' : 'js'}`, import.meta.url);
 
 export const sqliteFileIn = (dataDirectory: string): string => join(dataDirectory, 'umpire.sqlite');
 
@@ -11,14 +14,9 @@ export const openFile = (path: string): Sqlite.Database & Disposable => {
   return Object.assign(file, { [Symbol.dispose]: () => void file.close() });
 };
 
-/** Writes a consistent and compact copy, even while a service is writing. A separate thread does the work. */
+/** Writes a consistent and compact copy, even while a service is writing. It takes seconds, so a thread does the work. */
 export const copyFileTo = async (path: string, target: string): Promise<void> => {
-  const aside = new ReadsAside(path);
-  try {
-    await aside.read('VACUUM INTO ?', [target]);
-  } finally {
-    await aside.stop();
-  }
+  await once(new Worker(COPY_WORKER, { workerData: { path, target } }), 'exit');
 };
 
 /** The tables with data, each after those that it refers to. */

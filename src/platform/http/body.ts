@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import type { INestApplication } from '@nestjs/common';
 import { json, type NextFunction, type Request, type Response } from 'express';
 import { httpProblem, Problem } from './problem.ts';
-import { isReport } from './reports-in-turn.ts';
+import { isReport } from './is-report.ts';
 
 export const MAX_BODY_BYTES = 256 * 1024;
 

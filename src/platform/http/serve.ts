@@ -16,8 +16,6 @@ import { onlyHealth } from './only-health.ts';
 import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
 import { demandReadablePath } from './readable-path.ts';
-import { readsFirst } from './reads-first.ts';
-import { reportsInTurn } from './reports-in-turn.ts';
 import { giveRequestId } from './request-id.ts';
 import { validationPipe } from './validation.ts';
 
@@ -49,8 +47,6 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   app.use(giveRequestId);
   app.use(measureRequests(app.get(Metrics)));
   if (role === 'worker') app.use(onlyHealth);
-  app.use(readsFirst, reportsInTurn());
-  // After the queue, because a report that has waited runs in the context of another request.
   app.use(logRequests);
   // There may be no TLS in front of us, so our pages must not demand it.
   app.use(helmet({ contentSecurityPolicy: { directives: { upgradeInsecureRequests: null } } }));

@@ -3,7 +3,7 @@ import type { LoggerService } from '@nestjs/common';
 import type { NextFunction, Request, Response } from 'express';
 import pino, { type DestinationStream, type Level, type Logger } from 'pino';
 import { HEALTH_PATHS } from '../http/only-health.ts';
-import { isReport } from '../http/reports-in-turn.ts';
+import { isReport } from '../http/is-report.ts';
 import { requestIdOf } from '../http/request-id.ts';
 import { describeError } from './error-line.ts';
 

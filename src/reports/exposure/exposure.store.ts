@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { rowsAside } from '../../platform/database/reads-aside.ts';
+import { plainRows } from '../../platform/database/plain-rows.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
 import { countsSince } from '../../votes/rules/state-now.ts';
 import type { State } from '../../votes/rules/vote-state.ts';
@@ -36,7 +36,7 @@ export class ExposureStore {
   /** All clusters except those that are ok and have failed no check, in the order of their ids. */
   async *candidates(session: Session, scope: Scope, now: Instant): AsyncGenerator<CandidateRow> {
     for (let after: string | undefined = ''; after !== undefined;) {
-      const rows: CandidateRow[] = await rowsAside(session, CANDIDATES, [after, customerOf(scope), countsSince(now)]);
+      const rows: CandidateRow[] = await plainRows(session, CANDIDATES, [after, customerOf(scope), countsSince(now)]);
       yield* rows;
       after = rows[BATCH - 1]?.id;
       if (after !== undefined) await nextTurn();

@@ -1,7 +1,7 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { rightOfWay } from '../../platform/clock/right-of-way.ts';
 import { Database, type Session } from '../../platform/database/database.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
@@ -49,7 +49,7 @@ export class FleetMetrics implements OnModuleInit {
     for (const jobs of await this.fleet.openJobs(session, scope)) result.jobs(jobs);
     for (let after = ''; ;) {
       const page = await this.series.clusters(session, scope, after, PAGE);
-      await rightOfWay.giveWay();
+      await nextTurn();
       for (const cluster of page) result.cluster(cluster);
       const last = page.at(-1);
       if (!last || page.length < PAGE) break;

@@ -11,7 +11,7 @@ import { instant, type Instant } from '../../kernel/time.ts';
 import { Freeze } from '../../changes/freeze/freeze.entity.ts';
 import type { Session } from '../../platform/database/database.ts';
 import type { PlainRow } from '../../platform/database/plain-rows.ts';
-import { rowsAside } from '../../platform/database/reads-aside.ts';
+import { plainRows } from '../../platform/database/plain-rows.ts';
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { VoteStateRow } from '../../votes/vote.entity.ts';
 
@@ -122,7 +122,7 @@ export class SeriesStore {
   async clusters(session: Session, scope: Scope, after: string, limit: number): Promise<ClusterFigures[]> {
     const customerId = customerOf(scope);
     const values = [customerId, customerId, customerId, after, limit];
-    return (await rowsAside<FiguresRow>(session, FIGURES, values, 'slow')).map(figuresOf);
+    return (await plainRows<FiguresRow>(session, FIGURES, values)).map(figuresOf);
   }
 
   /** The certificates of the qnetd instances and their CAs. */

@@ -4,13 +4,11 @@ import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import { AlertsStore } from '../../alerts/alerts.store.ts';
 import { FindSilence, type NotificationsState } from '../../alerts/silence/find-silence.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { SharedAnswer } from '../../platform/clock/shared-answer.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { FleetStore, type FleetVotes, type InstanceHealth, type JobCount } from './fleet.store.ts';
 
 const WORST = 10;
-const SHARED_MS = 2_000;
 
 export interface FleetSummary extends FleetVotes {
   readonly at: Instant;
@@ -23,10 +21,6 @@ export interface FleetSummary extends FleetVotes {
 
 @Injectable()
 export class SummariseFleet {
-  private readonly shared = new SharedAnswer<FleetSummary>(SHARED_MS, ({ counts }) =>
-    counts.reduce((sum, { clusters }) => sum + clusters, 0),
-  );
-
   constructor(
     private readonly database: Database,
     private readonly fleet: FleetStore,
@@ -35,11 +29,7 @@ export class SummariseFleet {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  run({ scope }: Caller): Promise<FleetSummary> {
-    return scope.kind === 'all' ? this.shared.of(() => this.read(scope)) : this.read(scope);
-  }
-
-  private async read(scope: Caller['scope']): Promise<FleetSummary> {
+  async run({ scope }: Caller): Promise<FleetSummary> {
     const session = this.database.read;
     const at = this.clock.now();
     const [votes, instances, jobs, openAlerts, notifications] = await Promise.all([

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { eachRow } from '../../platform/database/each-row.ts';
-import { rowsAside } from '../../platform/database/reads-aside.ts';
+import { plainRows } from '../../platform/database/plain-rows.ts';
 import type { MeasuredCluster } from './rules/extent.ts';
 import type { ClusterLines } from './rules/line.ts';
 
@@ -37,7 +37,7 @@ export const linesFrom = (text: string | null): ClusterLines | null =>
 @Injectable()
 export class LinesStore {
   async clustersAt(session: Session, arbiterId: string): Promise<WatchedCluster[]> {
-    const rows = await rowsAside<NodeRow>(session, NODES, [arbiterId], 'slow');
+    const rows = await plainRows<NodeRow>(session, NODES, [arbiterId]);
     return [...Map.groupBy(rows, ({ id }) => id).values()].flatMap((nodes) =>
       nodes.slice(0, 1).map((first) => ({
         id: first.id,
@@ -53,7 +53,7 @@ export class LinesStore {
 
   /** The ids of the arbiter, its instances and its clusters on which a job has run since then, and of the instances whose state has changed. */
   async disturbedSince(session: Session, arbiterId: string, since: Instant): Promise<ReadonlySet<string>> {
-    const rows = await rowsAside<{ id: string }>(session, DISTURBED, [arbiterId, since, arbiterId, since], 'slow');
+    const rows = await plainRows<{ id: string }>(session, DISTURBED, [arbiterId, since, arbiterId, since]);
     return new Set(rows.map(({ id }) => id));
   }
 

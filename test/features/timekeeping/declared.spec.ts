@@ -38,7 +38,6 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'inventory/tunnels/sweep-tunnels.ts': STORED,
   'onboardings/prune-onboardings.ts': INTERVAL,
   'platform/clock/repeat.ts': INTERVAL,
-  'platform/database/checkpoints.ts': INTERVAL,
   'platform/http/event-stream.ts': INTERVAL,
   'records/forget/refuse-certificates.ts': INTERVAL,
   'records/ssh-keys/key-rotations.ts': COMPARED,
