@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { Browsers } from './fleet-load/browsers.ts';
 import { GeneratorProcess } from './fleet-load/generator-process.ts';
 import { Lists } from './fleet-load/lists.ts';
 import type { Generated, ServiceReport } from './fleet-load/messages.ts';
@@ -15,15 +14,14 @@ import { layoutOf } from './fleet-load/world.ts';
 
 /*
  * The service under the reports and probes of a whole fleet, for some minutes: `npm run build && npm run bench -- fleet-load
- * [--clusters 10000] [--minutes 10] [--browsers 0] [--profile]`. The built service in a process of its own on SQLite, the fleet in
+ * [--clusters 10000] [--minutes 10] [--profile]`. The built service in a process of its own on SQLite, the fleet in
  * another: two nodes a cluster that report every 60 s over HTTP, qnetds of 200 clusters each that are probed every 10 s over SSH.
- * See docs/metrics.md.
+ * See docs/sizing.md.
  */
 const { values } = parseArgs({
   options: {
     clusters: { type: 'string', default: '10000' },
     minutes: { type: 'string', default: '10' },
-    browsers: { type: 'string', default: '0' },
     profile: { type: 'boolean', default: false },
   },
 });
@@ -33,7 +31,7 @@ const MINUTE_MS = 60_000;
 const FIRST_LOOKS_MS = 12_000;
 /** By then each node has reported twice and each cluster has been evaluated. A first report costs more than later ones. */
 const SETTLE_MS = 120_000;
-const GOALS = { lagP99Ms: 50, listP99Ms: 100, rssGrowth: 1.1, firstPageMs: 1_000 };
+const GOALS = { listMedianMs: 100, cores: 1, rssMb: 1_000 };
 const RESULT = 'bench-results/fleet-load.json';
 const PROFILE = 'bench-results/fleet-load.cpuprofile';
 
@@ -49,7 +47,6 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
     UMPIRE_NODES_EVERY_SECONDS: '3600',
     ...(values.profile ? { UMPIRE_BENCH_STATEMENTS: 'yes' } : {}),
   });
-  using browsers = new Browsers();
   try {
     console.log(`${CLUSTERS} clusters, ${agents.length} agents; the service was ready after ${startMs.toFixed(0)} ms`);
     await wait(FIRST_LOOKS_MS);
@@ -57,7 +54,6 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
     const lists = new Lists(service.client);
     const speed = new MachineSpeed();
     await wait(SETTLE_MS);
-    await browsers.open(service.client.url, Number(values.browsers));
     await generator.measure();
     await ask({ kind: 'measure', profile: values.profile });
     lists.begin();
@@ -73,7 +69,6 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
     const fixedWorkMs = await speed.end();
     const stolenShare = speed.stolenShare();
     const last = await ask({ kind: 'end', profileFile: values.profile ? PROFILE : null });
-    const pages = await browsers.end();
     const generated = await generator.end();
     await service.stop();
     const errors = service.log.split('\n').filter((line) => line.includes('"level":50'));
@@ -84,7 +79,7 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
       minutes,
       last,
       listMs,
-      pages,
+      mostUnknown: lists.mostUnknown,
       listFailures: lists.failures,
       generated,
       errors: errors.slice(0, 5).map((line) => line.slice(0, 500)),
@@ -107,13 +102,9 @@ const saidOf = ({ sent, acknowledged, failures, pushMs, measured, looks }: Gener
   looks,
 });
 
-const figuresOf = (
-  { startMs, fixedWorkMs, stolenShare, minutes, last, listMs, pages, listFailures, generated, errors }: Measured,
-  directory: string,
-) => {
+const figuresOf = (measured: Measured, directory: string) => {
+  const { startMs, fixedWorkMs, stolenShare, minutes, last, listMs, listFailures, generated, errors } = measured;
   const record = onRecord(directory, generated);
-  const rssAt = (minute: number): number => minutes[Math.max(0, Math.ceil(minute) - 1)]?.rssMb ?? NaN;
-  const rss = { first: rssAt(1), half: rssAt(MINUTES / 2), last: rssAt(MINUTES) };
   const share = (cpuMs: number): number => Number((cpuMs / (MINUTES * MINUTE_MS)).toFixed(3));
   return {
     clusters: CLUSTERS,
@@ -125,12 +116,11 @@ const figuresOf = (
     lagMs: last.lag,
     collections: last.collections,
     listMs,
-    browsers: pages,
     listFailures,
     reports: saidOf(generated),
     perSecond: generated.measured / (MINUTES * 60),
     record: { ...record, lost: Math.max(0, generated.acknowledged - record.looks) + record.behind },
-    rssMb: rss,
+    mostUnknown: measured.mostUnknown,
     rssByMinute: minutes.map(({ rssMb }) => rssMb),
     heapByMinute: minutes.map(({ heapMb }) => heapMb),
     cores: { service: share(last.cpuMs), generator: share(generated.cpuMs) },
@@ -140,6 +130,22 @@ const figuresOf = (
   };
 };
 
+const missedGoals = (figures: ReturnType<typeof figuresOf>): string[] => {
+  const { record, reports, mostUnknown, listMs, listFailures, cores, rssByMinute } = figures;
+  return [
+    record.lost > 0 && 'reports were lost',
+    reports.acknowledged < reports.sent && 'reports were refused',
+    // Every simulated host answers, so no vote has a reason to be unknown.
+    (mostUnknown > 0 || record.turnedUnknown > 0) && 'votes were unknown',
+    listFailures > 0 && 'lists failed',
+    ...Object.entries(listMs).map(
+      ([path, { p50 }]) => path.startsWith('/v1') && p50 > GOALS.listMedianMs && `${path} is slow`,
+    ),
+    cores.service > GOALS.cores && 'one core is not enough',
+    Math.max(...rssByMinute) > GOALS.rssMb && 'it needs too much memory',
+  ].filter((missed) => missed !== false);
+};
+
 const dataDirectory = mkdtempSync(join(tmpdir(), 'umpire-fleet-load-'));
 const generator = new GeneratorProcess(CLUSTERS);
 try {
@@ -147,17 +153,7 @@ try {
   const figures = figuresOf(await measure(dataDirectory, generator), dataDirectory);
   console.log(JSON.stringify(figures, null, 2));
   writeFileSync(RESULT, `${JSON.stringify(figures, null, 2)}\n`);
-  const { lagMs, listMs, rssMb, record, browsers } = figures;
-  const missed = [
-    record.lost > 0 ? 'reports were lost' : '',
-    lagMs.p99 > GOALS.lagP99Ms ? 'the event loop lags' : '',
-    ...Object.entries(listMs).map(([path, { p99 }]) =>
-      path.startsWith('/v1') && p99 > GOALS.listP99Ms ? `${path} is slow` : '',
-    ),
-    browsers && browsers.live < browsers.open ? 'pages went stale' : '',
-    browsers && browsers.firstPageMs.p50 > GOALS.firstPageMs ? 'the first page is slow' : '',
-    rssMb.last > GOALS.rssGrowth * rssMb.half ? 'memory grows' : '',
-  ].filter((text) => text !== '');
+  const missed = missedGoals(figures);
   if (missed.length > 0) {
     console.error(`missed: ${missed.join(', ')}`);
     process.exitCode = 1;

@@ -10,8 +10,7 @@ import type { State } from '../../votes/rules/vote-state.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
 import { Freeze } from '../../changes/freeze/freeze.entity.ts';
 import type { Session } from '../../platform/database/database.ts';
-import type { PlainRow } from '../../platform/database/plain-rows.ts';
-import { plainRows } from '../../platform/database/plain-rows.ts';
+import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { VoteStateRow } from '../../votes/vote.entity.ts';
 

@@ -9,7 +9,7 @@ const confine = (pid: number, core = '0'): void =>
   void execFileSync('taskset', ['--all-tasks', '--cpu-list', '--pid', core, String(pid)]);
 
 /**
- * Confines this process, and all that it starts, to one core. The fleet and the browsers stand for other machines, but Linux runs a process
+ * Confines this process, and all that it starts, to one core. The fleet stands for other machines, but Linux runs a process
  * on the core of the one that woke it: every answer would take the service off its own core.
  */
 export const stayOnLastCore = (): void => confine(process.pid, BOUNDS.at(-1));

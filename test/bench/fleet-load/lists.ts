@@ -1,9 +1,18 @@
 import type { Client } from '../../e2e/client.ts';
 import { percentiles, type Percentiles } from './percentiles.ts';
 
+const SUMMARY = '/v1/fleet/summary';
 const PATHS = [
-  ...['/v1/clusters?limit=50', '/v1/clusters?state=not-ok&sort=trouble', '/v1/clusters?q=42&sort=customer'],
-  ...['/v1/search?q=42', '/v1/fleet/summary', '/v1/fleet/exposure', '/v1/alerts', '/v1/audit/events', '/v1/me'],
+  '/v1/clusters?limit=50',
+  '/v1/clusters?state=not-ok&sort=trouble',
+  '/v1/clusters?q=42&sort=customer',
+  '/v1/search?q=42',
+  SUMMARY,
+  '/v1/fleet/field',
+  '/v1/fleet/exposure',
+  '/v1/alerts',
+  '/v1/audit/events',
+  '/v1/me',
 ];
 const EVERY_MS = 200;
 const SCRAPE_EVERY_MS = 15_000;
@@ -15,6 +24,8 @@ export class Lists {
   private readonly client: Client;
   private asked = 0;
   failures = 0;
+  /** The highest number of unknown votes in a summary. */
+  mostUnknown = 0;
 
   constructor(client: Client) {
     this.client = client;
@@ -35,7 +46,12 @@ export class Lists {
   }
 
   private async ask(path: string): Promise<void> {
-    await this.timed(path, () => this.client.get(path));
+    await this.timed(path, () => (path === SUMMARY ? this.readSummary() : this.client.get(path)));
+  }
+
+  private async readSummary(): Promise<void> {
+    const { clusters } = await this.client.get<{ clusters: { byState: { unknown: number } } }>(SUMMARY);
+    this.mostUnknown = Math.max(this.mostUnknown, clusters.byState.unknown);
   }
 
   /** Drops the answer: decoding its megabytes here would be counted against the lists that are being timed. */

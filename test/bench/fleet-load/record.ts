@@ -10,6 +10,8 @@ export interface OnRecord {
   readonly behind: number;
   readonly states: Readonly<Record<string, number>>;
   readonly transitions: number;
+  /** How often a vote that had been known became unknown. */
+  readonly turnedUnknown: number;
   readonly alerts: number;
 }
 
@@ -34,6 +36,9 @@ export const onRecord = (dataDirectory: string, { sequences }: Generated): OnRec
       behind: tokens.filter(({ node_id, sequence }) => sequence < (sequences[node_id] ?? 0)).length,
       states: Object.fromEntries(states.map(({ state, count }) => [state, count])),
       transitions: one('SELECT count(*) FROM vote_transitions'),
+      turnedUnknown: one(
+        "SELECT count(*) FROM vote_transitions WHERE to_state = 'unknown' AND from_state <> 'unknown'",
+      ),
       alerts: one('SELECT count(*) FROM alerts'),
     };
   } finally {
