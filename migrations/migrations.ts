@@ -55,6 +55,7 @@ import { VoteAddresses1764000064000 } from './1764000064000-vote-addresses.ts';
 import { Redirects1764000064100 } from './1764000064100-redirects.ts';
 import { Lines1764000065000 } from './1764000065000-lines.ts';
 import { Watchers1764000071000 } from './1764000071000-watchers.ts';
+import { Proofs1764000072000 } from './1764000072000-proofs.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -115,4 +116,5 @@ export const MIGRATIONS = [
   Redirects1764000064100,
   Lines1764000065000,
   Watchers1764000071000,
+  Proofs1764000072000,
 ];

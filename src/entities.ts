@@ -19,6 +19,7 @@ import { Cluster, Node } from './inventory/clusters/cluster.entity.ts';
 import { ConformanceRow } from './conformance/conformance.entity.ts';
 import { Customer, CustomerRef } from './customers/customer.entity.ts';
 import { Freeze } from './changes/freeze/freeze.entity.ts';
+import { Proof } from './changes/prove-arbiter/proof.entity.ts';
 import { JumpHost } from './inventory/jump-hosts/jump-host.entity.ts';
 import { HostKey } from './inventory/hosts/host-key.entity.ts';
 import { InstallationRow } from './inventory/hosts/installation.entity.ts';
@@ -76,7 +77,7 @@ export const ENTITIES = [
   ...[RenewalPolicyRow, RotationSchedule, Renewal],
   ...[RevocationListRow, FoundRevocation, SightedCertificate, CertificateScan, ConformanceRow],
   ...[Report, ReportPart, ReportSchedule, StatusPageRow],
-  ...[SealingProcess, ArbiterTest, Restore],
+  ...[SealingProcess, ArbiterTest, Proof, Restore],
 ];
 
 type Table = abstract new () => object;
