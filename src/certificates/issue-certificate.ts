@@ -3,7 +3,7 @@ import { AuditStore } from '../audit/audit.store.ts';
 import { theJob } from '../kernel/actor.ts';
 import type { SubjectKey } from './rules/order.ts';
 import { certificateProfile, type Profile } from './rules/profile.ts';
-import { parseSerialNumber } from './rules/serial.ts';
+import { parseSerialNumber, type SerialNumber } from './rules/serial.ts';
 import { clientCommonName, SERVER_COMMON_NAME } from './rules/subject.ts';
 import { validityAt } from './rules/validity.ts';
 import { clusterName } from '../kernel/names.ts';
@@ -62,6 +62,14 @@ export interface IssuedPem {
   readonly otherCas: readonly CaPem[];
 }
 
+interface BriefCredentials {
+  readonly certificate: string;
+  readonly privateKey: Secret;
+  readonly trustedCas: readonly string[];
+}
+
+const BRIEF = unwrap(certificateProfile({ kind: 'client', validityMinutes: 60 }));
+
 @Injectable()
 export class IssueCertificate {
   constructor(
@@ -87,8 +95,20 @@ export class IssueCertificate {
   /** A client certificate for an hour, whose key exists only in the memory of this process. */
   async issueBriefly(order: HostOrder): Promise<IssuedPem & { readonly privateKey: Secret }> {
     const { publicKey, privateKeyPem: privateKey } = await generateKeys('p256');
-    const profile = unwrap(certificateProfile({ kind: 'client', validityMinutes: 60 }));
-    return { ...(await this.issued(await this.issueFor(order, publicKey, profile))), privateKey };
+    return { ...(await this.issued(await this.issueFor(order, publicKey, BRIEF))), privateKey };
+  }
+
+  /** The same without a record among the certificates. The caller has stored the serial (invariant 16). */
+  async signBriefly(instanceId: string, name: string, serial: SerialNumber): Promise<BriefCredentials> {
+    const { publicKey: key, privateKeyPem: privateKey } = await generateKeys('p256');
+    const authority = await this.certificates.issuerOf(this.database.read, instanceId);
+    if (!authority) throw new Error(`instance ${instanceId} has no CA`);
+    const issuer = await this.authorities.issuerOf(authority);
+    const validity = unwrap(validityAt(BRIEF, this.clock.now(), issuer.validity));
+    const commonName = clientCommonName(unwrap(clusterName(name)));
+    const { pem: certificate } = unwrap(await issuer.issue({ serial, commonName, validity, key }, BRIEF));
+    const trusted = await this.certificates.trustedOf(this.database.read, instanceId);
+    return { certificate, privateKey, trustedCas: trusted.map(({ pem }) => pem) };
   }
 
   private async issueFor(order: HostOrder, key: SubjectKey, profile: Profile): Promise<string> {

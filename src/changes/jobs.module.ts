@@ -30,6 +30,8 @@ import { CaTrust } from './ca-trust/ca-trust.ts';
 import { PlanClusterRotation } from './rotate/rotate-cluster.ts';
 import { PlanServerRotation } from './rotate/rotate-server.ts';
 import { Leases } from './leases.ts';
+import { ProofsStore } from './prove-arbiter/proofs.store.ts';
+import { ProveWithoutJob } from './prove-arbiter/prove-without-job.ts';
 import { RequestJob } from './request-job.ts';
 import { RevokeCertificateController } from './revoke-certificate.controller.ts';
 import { ResumeJobs } from './resume-jobs.ts';
@@ -92,6 +94,8 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveTunnel, Dep
     ...NODE_ACCESS,
     JobKinds,
     FirewallRules,
+    ProofsStore,
+    ProveWithoutJob,
     ...STEP_PROVIDERS,
     {
       provide: Steps,
@@ -108,6 +112,8 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveTunnel, Dep
     JobsStore,
     Leases,
     RequestJob,
+    ProofsStore,
+    ProveWithoutJob,
     InstanceContents,
     AbandonJob,
     HostWork,

@@ -16,6 +16,7 @@ import { LeaseKeeper } from './lease-keeper.ts';
 import { JobSessions, type OpenSessions } from './job-sessions.ts';
 import { JobTools } from './job-tools.ts';
 import { JobContext } from './job-context.ts';
+import { ProofsStore } from './prove-arbiter/proofs.store.ts';
 import { rejoinNodes } from './rejoin/rejoin-nodes.ts';
 import { StepGates, type GatedNode } from './step-gates.ts';
 import { StepRunner } from './step-runner.ts';
@@ -49,6 +50,7 @@ export class RunJob implements OnModuleInit {
     private readonly steps: Steps,
     private readonly ends: JobEnds,
     private readonly leftovers: JobLeftovers,
+    private readonly proofs: ProofsStore,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
@@ -135,6 +137,7 @@ export class RunJob implements OnModuleInit {
         }
         await journal.turn({ kind: 'ended' }, null, async (tx) => {
           if (move.as === 'done') await this.leftovers.supersedeCertificates(tx, journal.job);
+          await this.proofs.insertJob(tx, journal.job, move.as === 'done');
           await this.context.release(tx, journal.job);
         });
         this.ends.notify(journal.job);

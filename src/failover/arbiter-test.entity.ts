@@ -4,7 +4,7 @@ import type { Instant } from '../kernel/time.ts';
 import { id, instant, json, word } from '../platform/database/columns.ts';
 import type { TestKind, TestResult } from './rules/test-result.ts';
 
-/** The latest proof of an instance, or the latest test of its copy on the standby. Earlier ones are among the jobs. */
+/** The latest proof of an instance, or the latest test of its copy on the standby. Earlier ones are among the proofs. */
 @Entity('arbiter_tests')
 export class ArbiterTest implements TestResult {
   @PrimaryColumn(id({ name: 'instance_id' }))

@@ -1,9 +1,12 @@
-import { Body, Controller, Get, Param, Post, Res } from '@nestjs/common';
+import { Body, Controller, Get, Inject, Param, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
+import { ProofsStore } from '../changes/prove-arbiter/proofs.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { notFound } from '../kernel/refusal.ts';
+import { DAY_MS, plus, type Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
@@ -30,6 +33,8 @@ export class FailoverController {
     private readonly dependencies: DependenciesStore,
     private readonly tests: ArbiterTestsStore,
     private readonly replace: ReplaceHost,
+    private readonly proofs: ProofsStore,
+    @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   @Post('rebuild')
@@ -82,7 +87,9 @@ export class FailoverController {
     const prepared = (await this.arbiters.instancesOf(session, scope, id)).filter(({ state }) => state === 'prepared');
     const standby = await this.arbiters.standbyOf(session, id);
     const needs = standby ? await this.dependencies.needsAt(session, standby) : [];
-    return presentTests(standby, prepared, await this.tests.of(session, prepared), needs);
+    const to = plus(this.clock.now(), 1);
+    const proofs = await this.proofs.summary(session, id, 'prove-arbiter', { from: plus(to, -365 * DAY_MS), to });
+    return presentTests(standby, prepared, await this.tests.of(session, prepared), needs, proofs);
   }
 }
 

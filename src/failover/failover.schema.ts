@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { ProofSummary } from '../changes/prove-arbiter/rules/proof.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { Need } from '../inventory/arbiters/dependencies.store.ts';
 import { addressField } from '../inventory/hosts/hosts.schema.ts';
@@ -69,6 +70,9 @@ export const testsSchema = resource('ArbiterTests', {
         ),
     })
     .nullable(),
+  proofs: z
+    .object({ passedCount: z.int(), total: z.int(), lastPassedAt: time.nullable() })
+    .describe('The proofs of all its instances in the last 365 days.'),
   instances: z.array(
     z.object({ id: uuid, customerId: uuid.nullable(), port: z.int(), proof: testSchema, standby: testSchema }),
   ),
@@ -79,6 +83,7 @@ export const presentTests = (
   prepared: readonly QnetdInstance[],
   tests: readonly ArbiterTest[],
   needs: readonly Need[],
+  { passed, total, lastPassedAt }: ProofSummary,
 ) => {
   const resultOf = (id: string, kind: TestKind) => {
     const test = tests.find((one) => one.instanceId === id && one.kind === kind);
@@ -93,5 +98,6 @@ export const presentTests = (
   }));
   const neededBy = [...new Set(needs.map(({ cluster }) => cluster.id))].map((clusterId) => ({ clusterId }));
   const ready = needs.length === 0 && instances.every((instance) => instance.standby?.passed);
-  return { standby: standby && { id: standby.id, name: standby.name, ready, neededBy }, instances };
+  const proofs = { passedCount: passed, total, lastPassedAt: lastPassedAt === null ? null : iso(lastPassedAt) };
+  return { standby: standby && { id: standby.id, name: standby.name, ready, neededBy }, proofs, instances };
 };

@@ -12,6 +12,7 @@ import { JobEnds } from '../changes/job-ends.ts';
 import type { Job } from '../changes/job.entity.ts';
 import { JobsStore } from '../changes/jobs.store.ts';
 import { InstanceContents } from '../changes/prepare-arbiter/instance-contents.ts';
+import { ProveWithoutJob, type QuickResult } from '../changes/prove-arbiter/prove-without-job.ts';
 import { RequestJob } from '../changes/request-job.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
@@ -38,7 +39,7 @@ import { CampaignsStore } from '../renewal/campaigns/campaigns.store.ts';
 
 const ARBITERS_AT_ONCE = 8;
 
-/** Requests the proofs and the standby's jobs when they are due, one at a time for each host, and records how they end. */
+/** Runs the proofs and the standby's jobs when they are due, one at a time for each host, and records how they end. */
 @Injectable()
 export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationShutdown {
   private readonly repeat = new Repeat({
@@ -61,6 +62,7 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly contents: InstanceContents,
     private readonly jobs: JobsStore,
     private readonly requestJob: RequestJob,
+    private readonly withoutJob: ProveWithoutJob,
     private readonly ends: JobEnds,
     private readonly campaigns: CampaignsStore,
     private readonly freezes: FreezeStore,
@@ -113,10 +115,10 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     await this.repeat.each([...byArbiter], ARBITERS_AT_ONCE, async ([arbiterId, instances]) => {
       // The process in which a test has ended begins the next one at once.
       if (!this.watchers.owns(arbiterId) && !ended.some((job) => job.arbiterId === arbiterId)) return;
-      await this.beginNext('prove-arbiter', instances, null, open);
+      await this.beginNext('prove-arbiter', instances, null, open, stop);
       const standby = await this.arbiters.standbyOf(session, arbiterId);
       if (standby && (await this.answers(standby, instances, stop)))
-        await this.beginNext('sync-standby', instances, standby, open);
+        await this.beginNext('sync-standby', instances, standby, open, stop);
     });
   }
 
@@ -137,6 +139,7 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     instances: readonly QnetdInstance[],
     standby: Arbiter | null,
     open: readonly Job[],
+    stop: AbortSignal,
   ): Promise<void> {
     const jobs = open.filter((job) => job.kind === kind && instances.some(({ id }) => id === job.instanceId));
     if (jobs.some(({ state }) => state !== 'frozen')) return;
@@ -149,9 +152,21 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
       if (frozen || instance.jobId !== null) continue;
       const toTest = standby && testedOn(standby.id, await this.contents.digestOf(instance));
       const { schedule, startedAt } = this;
-      if (isDue({ last, toTest, schedule, startedAt, now: this.clock.now() }) && (await this.request(kind, instance)))
-        return;
+      if (!isDue({ last, toTest, schedule, startedAt, now: this.clock.now() })) continue;
+      const needsJob = standby !== null || Boolean(last?.finding) || (await this.prove(instance)) === 'needs-job';
+      if (stop.aborted || (needsJob && (await this.request(kind, instance)))) return;
     }
+  }
+
+  private async prove({ id: instanceId, arbiterId }: QnetdInstance): Promise<QuickResult> {
+    // Read again, because the proofs before this one took time.
+    const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
+    const instance = await this.arbiters.findInstance(this.database.read, instanceId);
+    if (!arbiter || instance?.state !== 'prepared' || instance.jobId !== null) return 'postponed';
+    const result = await this.withoutJob.run(arbiter, instance);
+    if (result === 'passed')
+      await this.record(arbiterId, { instanceId, kind: 'prove-arbiter', jobId: null, finding: null, tested: null });
+    return result;
   }
 
   /** @returns whether a job has begun */

@@ -1,6 +1,10 @@
 import { Injectable } from '@nestjs/common';
+import { ProofsStore } from '../changes/prove-arbiter/proofs.store.ts';
+import { isTestKind, TEST_KINDS } from '../changes/prove-arbiter/rules/proof.ts';
 import type { Actor } from '../kernel/actor.ts';
+import type { Body } from './rules/document.ts';
 import type { JobInReport } from './rules/kinds/jobs.ts';
+import { proofsLine } from './rules/words/proofs.ts';
 import { MINUTE_MS, plus, type Period } from '../kernel/time.ts';
 import { KnownActors } from './known-actors.ts';
 import type { ReportQuestion } from './report-source.ts';
@@ -16,16 +20,18 @@ export class JobsOnRecord {
   constructor(
     private readonly sources: ReportSourcesStore,
     private readonly known: KnownActors,
+    private readonly proofs: ProofsStore,
   ) {}
 
   async of(question: ReportQuestion, kinds?: readonly string[]): Promise<JobOnRecord[]> {
     const { names, pace } = question;
     const heads: JobHead[] = [];
     for await (const head of this.sources.jobs(question, kinds)) {
+      if (isRoutineProof(head)) continue;
       pace.take(1);
       heads.push(head);
     }
-    const requesters = await this.requesters(question);
+    const requesters = await this.requesters(question, new Set(heads.map(({ id }) => id)));
     const approvers = await this.approvers(question, heads, requesters);
     const nameOf = await this.known.namesOf(question, [...requesters.values(), ...approvers.values()]);
     return heads.map((head): JobOnRecord => {
@@ -42,6 +48,19 @@ export class JobsOnRecord {
         finding: head.state === 'done' ? null : (head.finding?.code ?? null),
       };
     });
+  }
+
+  /** Adds one line for the proofs of each arbiter. They belong to no customer. */
+  async withProofs({ session, scope, frame, names, pace }: ReportQuestion, body: Body): Promise<Body> {
+    if (scope.kind === 'customer') return body;
+    const lines: string[] = [];
+    for await (const arbiterId of this.proofs.arbiterIds(session))
+      for (const kind of TEST_KINDS) {
+        await pace.between();
+        const summary = await this.proofs.summary(session, arbiterId, kind, frame.period);
+        if (summary.total > 0) lines.push(proofsLine(names.arbiter(arbiterId), kind, summary, frame.language));
+      }
+    return { ...body, notes: [...lines, ...body.notes] };
   }
 
   /** An approval has the same id as the job or campaign that it allowed. */
@@ -66,14 +85,18 @@ export class JobsOnRecord {
   }
 
   /** From the audit log. The event of a job is in the same transaction, but its time can differ slightly. */
-  private async requesters(question: ReportQuestion): Promise<Map<string, Actor>> {
+  private async requesters(question: ReportQuestion, jobIds: ReadonlySet<string>): Promise<Map<string, Actor>> {
     const requesters = new Map<string, Actor>();
     const period = around(question.frame.period);
     for await (const { actor, data } of this.sources.events(question, ['job.requested'], period))
-      if (typeof data['jobId'] === 'string') requesters.set(data['jobId'], actor);
+      if (typeof data['jobId'] === 'string' && jobIds.has(data['jobId'])) requesters.set(data['jobId'], actor);
     return requesters;
   }
 }
+
+/** Such jobs are only counted: earlier releases ran one for each qnetd and night. */
+export const isRoutineProof = ({ kind, state, askedBy }: JobHead): boolean =>
+  isTestKind(kind) && state === 'done' && askedBy?.kind !== 'token';
 
 /** Records that belong to a job can be slightly older or newer than the job itself. */
 export const around = ({ from, to }: Period): Period => ({ from: plus(from, -MINUTE_MS), to: plus(to, MINUTE_MS) });

@@ -200,7 +200,7 @@ const jobHeads = (session: Session) =>
   session.manager.createQueryBuilder(Job, 'row').select(JOB_COLUMNS.map((column) => `row.${column}`));
 
 const JOB_COLUMNS = [
-  ...(['id', 'kind', 'customerId', 'clusterId', 'arbiterId', 'state', 'finding'] as const),
+  ...(['id', 'kind', 'customerId', 'clusterId', 'arbiterId', 'state', 'finding', 'askedBy'] as const),
   ...(['createdAt', 'startedAt', 'endedAt'] as const),
 ];
 
@@ -217,7 +217,7 @@ const walkByTime = <T extends ObjectLiteral & { readonly id: string }>(
   pace.walk<T>((last) =>
     query
       .clone()
-      .andWhere(`row.${moment} >= :from AND row.${moment} < :to`, { from, to })
+      .andWhere(`row.${moment} >= :from AND row.${moment} < :to`, { from: last?.[moment] ?? from, to })
       .andWhere(`(row.${moment} > :at OR (row.${moment} = :at AND row.id > :id))`, {
         at: last?.[moment] ?? -1,
         id: last?.id ?? '',

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { ProofsStore } from '../changes/prove-arbiter/proofs.store.ts';
 import { AvailabilityModule } from '../votes/availability/availability.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { AdviceModule } from '../changes/advice/advice.module.ts';
@@ -32,6 +33,7 @@ import { FindExposed } from './exposure/find-exposed.ts';
   ],
   controllers: [ReportsController, ReportSchedulesController, ExposureController],
   providers: [
+    ProofsStore,
     ...[ReportsStore, ReportSourcesStore, ReportSchedulesStore],
     ...[ExposureStore, FindExposed, KnownActors, JobsOnRecord, ...SOURCE_PROVIDERS, Sources],
     ...[Reports, ReportSchedules, MakeReport, RunReport, WorkReports, SendReportNotice, AttachReport],

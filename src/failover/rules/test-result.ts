@@ -2,12 +2,10 @@ import type { Finding } from '../../kernel/finding.ts';
 import type { Recurrence } from '../../kernel/schedule.ts';
 import { HOUR_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 
-/** Each is named after the job that carries it out. */
-export const TEST_KINDS = ['prove-arbiter', 'sync-standby'] as const;
-export type TestKind = (typeof TEST_KINDS)[number];
+export { TEST_KINDS, type TestKind } from '../../changes/prove-arbiter/rules/proof.ts';
 
 export interface TestResult {
-  /** null if no job could begin. */
+  /** null if it passed without a job, or if no job could begin. */
   readonly jobId: string | null;
   /** Why it failed; null if it passed. */
   readonly finding: Finding | null;

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { TokenActor } from '../../kernel/actor.ts';
 import type { Body } from '../rules/document.ts';
 import { accessBody, type SessionInReport, type TokenInReport } from '../rules/kinds/access.ts';
-import { around, JobsOnRecord } from '../jobs-on-record.ts';
+import { around, isRoutineProof, JobsOnRecord } from '../jobs-on-record.ts';
 import { isPerson, KnownActors, nameOf } from '../known-actors.ts';
 import type { ReportQuestion, ReportSource } from '../report-source.ts';
 import { ReportSourcesStore } from '../report-sources.store.ts';
@@ -27,7 +27,7 @@ export class AccessSource implements ReportSource {
     const tokens = [...(await this.tokens(question, activities)), ...peopleIn(activities)];
     question.pace.take(tokens.length);
     const sessions = await this.sessions(question);
-    return accessBody({ tokens, jobs, sessions }, question.frame, question.words);
+    return this.jobs.withProofs(question, accessBody({ tokens, jobs, sessions }, question.frame, question.words));
   }
 
   /** Tokens that were valid or used in the period, including ones that have been deleted since. */
@@ -75,11 +75,13 @@ export class AccessSource implements ReportSource {
   private async sessions(question: ReportQuestion): Promise<SessionInReport[]> {
     const { session, names, frame, pace } = question;
     const sessions: SessionInReport[] = [];
-    for await (const job of this.sources.jobsUnderWay(question, around(frame.period)))
+    for await (const job of this.sources.jobsUnderWay(question, around(frame.period))) {
+      if (isRoutineProof(job)) continue;
       for (const one of await this.sources.sessions(session, job.id, frame.period)) {
         pace.take(1);
         sessions.push({ ...one, kind: job.kind, about: names.subject(job) });
       }
+    }
     return sessions;
   }
 }

@@ -34,7 +34,7 @@ export class ChangesSource implements ReportSource {
       tokenId: actor.kind === 'token' ? actor.tokenId : null,
       address: actor.kind === 'token' ? actor.remoteAddress : null,
     }));
-    return changesBody({ jobs, configuration }, frame, words);
+    return this.jobs.withProofs(question, changesBody({ jobs, configuration }, frame, words));
   }
 }
 

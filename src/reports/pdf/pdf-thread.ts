@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { setImmediate as turn } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import type { ReportDocument, Row, Table } from '../rules/document.ts';
@@ -8,6 +9,8 @@ const WORKER = new URL(`./pdf-worker.${import.meta.url.endsWith('.ts') ? 'ts' : 
 const ROWS_PER_MESSAGE = 200;
 /** Far more than the longest report takes. */
 const TIMEOUT_MS = 300_000;
+/** Long enough for the next of a series of reports. */
+const WAIT_MS = 30_000;
 
 /** First the report without its rows, then the rows, then `draw`. */
 export type ToPdfThread =
@@ -20,16 +23,39 @@ export type ToPdfThread =
  * @param signal stops the thread
  */
 export const drawInThread = async (report: ReportDocument, signal: AbortSignal): Promise<Uint8Array> => {
-  const worker = new Worker(WORKER);
+  const worker = takeWorker();
   try {
     const answer = answerOf(worker, AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]));
     // Awaited below. Without this, a failure while rows are being sent would be an unhandled rejection.
     answer.catch(() => undefined);
     await send(worker, report);
-    return await answer;
-  } finally {
+    const bytes = await answer;
+    putBack(worker);
+    return bytes;
+  } catch (thrown) {
     await worker.terminate();
+    throw thrown;
   }
+};
+
+/** Threads that wait for the next report, with the timers that end them. Starting one costs far more than drawing a page. */
+const waiting = new Map<Worker, NodeJS.Timeout>();
+
+const takeWorker = (): Worker => {
+  const [worker = new Worker(WORKER)] = waiting.keys();
+  clearTimeout(waiting.get(worker));
+  waiting.delete(worker);
+  worker.ref();
+  return worker;
+};
+
+const putBack = (worker: Worker): void => {
+  const end = (): void => {
+    waiting.delete(worker);
+    void worker.terminate();
+  };
+  worker.unref();
+  waiting.set(worker, setTimeout(end, WAIT_MS).unref());
 };
 
 const send = async (worker: Worker, report: ReportDocument): Promise<void> => {
@@ -44,12 +70,13 @@ const send = async (worker: Worker, report: ReportDocument): Promise<void> => {
   post({ kind: 'draw' });
 };
 
-const answerOf = (worker: Worker, signal: AbortSignal): Promise<Uint8Array> =>
-  new Promise((resolve, reject) => {
-    const fail = (reason: unknown): void => reject(reason instanceof Error ? reason : new Error(String(reason)));
-    signal.addEventListener('abort', () => fail(signal.reason), { once: true });
-    if (signal.aborted) fail(signal.reason);
-    worker.once('message', resolve);
-    worker.once('error', fail);
-    worker.once('exit', () => fail(new Error('the PDF thread has ended')));
-  });
+const answerOf = async (worker: Worker, signal: AbortSignal): Promise<Uint8Array> => {
+  try {
+    // It also rejects on the thread's `error` event.
+    const [bytes] = await once(worker, 'message', { signal });
+    return bytes as Uint8Array;
+  } catch (thrown) {
+    signal.throwIfAborted();
+    throw thrown;
+  }
+};

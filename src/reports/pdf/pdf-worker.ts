@@ -10,6 +10,7 @@ const rows: Row[][] = [];
 const draw = async (): Promise<void> => {
   if (report === null) throw new Error('there is no report to draw');
   const tables = report.tables.map((table, index) => ({ ...table, rows: rows[index] ?? [] }));
+  rows.length = 0;
   // A copy, because a small Buffer shares its memory with others and cannot be transferred.
   const bytes = Uint8Array.from(await drawReport({ ...report, tables }));
   parentPort?.postMessage(bytes, [bytes.buffer]);

@@ -193,7 +193,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
     'ClusterWithVotePage.total',
   ),
   ...same(2, 'quorum', 'nodeVotes', 'clients', 'connected', 'growth', 'perCustomer', 'WhatIf.votes'),
-  ...same(3, 'expected', 'expectedVotes', 'total', 'sealed'),
+  ...same(3, 'expected', 'expectedVotes', 'total', 'passedCount', 'sealed'),
   ...same(40, 'onboarded', 'present', 'staysQuorate', 'largestWave'),
   ...same(120, 'afterSeconds', 'resolveAfterSeconds', 'durationMinutes', 'durationMs', 'ageMs'),
   ...same(22, 'sshPort', 'HostKey.port'),
