@@ -3550,6 +3550,14 @@ export type ArbiterTests = {
             clusterName: string | null;
         }>;
     } | null;
+    /**
+     * The proofs of all its instances in the last 365 days.
+     */
+    proofs: {
+        passedCount: number;
+        total: number;
+        lastPassedAt: string | null;
+    };
     instances: Array<{
         id: string;
         customerId: string | null;

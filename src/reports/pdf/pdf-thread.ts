@@ -73,8 +73,8 @@ const send = async (worker: Worker, report: ReportDocument): Promise<void> => {
 const answerOf = async (worker: Worker, signal: AbortSignal): Promise<Uint8Array> => {
   try {
     // It also rejects on the thread's `error` event.
-    const [bytes] = await once(worker, 'message', { signal });
-    return bytes as Uint8Array;
+    const [bytes] = (await once(worker, 'message', { signal })) as [Uint8Array];
+    return bytes;
   } catch (thrown) {
     signal.throwIfAborted();
     throw thrown;
