@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
-import { theJob } from '../kernel/actor.ts';
+import { THE_SERVICE, theJob } from '../kernel/actor.ts';
 import type { SubjectKey } from './rules/order.ts';
 import { certificateProfile, type Profile } from './rules/profile.ts';
 import { parseSerialNumber, type SerialNumber } from './rules/serial.ts';
@@ -62,7 +62,7 @@ export interface IssuedPem {
   readonly otherCas: readonly CaPem[];
 }
 
-interface BriefCredentials {
+export interface BriefCredentials {
   readonly certificate: string;
   readonly privateKey: Secret;
   readonly trustedCas: readonly string[];
@@ -101,8 +101,7 @@ export class IssueCertificate {
   /** The same without a record among the certificates. The caller has stored the serial (invariant 16). */
   async signBriefly(instanceId: string, name: string, serial: SerialNumber): Promise<BriefCredentials> {
     const { publicKey: key, privateKeyPem: privateKey } = await generateKeys('p256');
-    const authority = await this.certificates.issuerOf(this.database.read, instanceId);
-    if (!authority) throw new Error(`instance ${instanceId} has no CA`);
+    const authority = await this.authorities.ensure(instanceId, THE_SERVICE);
     const issuer = await this.authorities.issuerOf(authority);
     const validity = unwrap(validityAt(BRIEF, this.clock.now(), issuer.validity));
     const commonName = clientCommonName(unwrap(clusterName(name)));

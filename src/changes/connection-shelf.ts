@@ -45,6 +45,8 @@ export class ConnectionShelf implements OnApplicationShutdown {
   }
 
   put(jobId: string, connections: JobConnections): void {
+    // Two attempts at one request plan the same job.
+    void this.take(jobId)?.hosts.closeAll();
     const timer = setTimeout(() => void this.take(jobId)?.hosts.closeAll(), WAIT_MS);
     timer.unref();
     this.waiting.set(jobId, { connections, timer });

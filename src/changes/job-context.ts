@@ -19,6 +19,7 @@ import { InstanceOfJob } from './instance-of-job.ts';
 import { presentJob } from './jobs.schema.ts';
 import type { NewJob } from './job-requests.schema.ts';
 import { JobsStore } from './jobs.store.ts';
+import { ProofsStore } from './prove-arbiter/proofs.store.ts';
 
 /** Finds the target of a job within the caller's scope, and locks it for the job. */
 @Injectable()
@@ -32,6 +33,7 @@ export class JobContext {
     private readonly duplicates: DuplicatesStore,
     private readonly audit: AuditStore,
     private readonly freezes: FreezeStore,
+    private readonly proofs: ProofsStore,
   ) {}
 
   /** @throws a refusal: 409 while the service is frozen */
@@ -90,11 +92,11 @@ export class JobContext {
   }
 
   /** It locks nothing, but its host may just have been promoted, and it would stop the qnetd there. */
-  private async standbyJobOf({ id }: QnetdInstance): Promise<string | null> {
+  private async standbyJobOf({ id, arbiterId }: QnetdInstance): Promise<string | null> {
     const open = await this.jobs.open(this.database.read);
     return (
       open.find(({ kind, instanceId, state }) => kind === 'sync-standby' && instanceId === id && state !== 'frozen')
-        ?.id ?? null
+        ?.id ?? this.proofs.runningStandbyTest(this.database.read, arbiterId, id)
     );
   }
 
@@ -133,7 +135,7 @@ export class JobContext {
     await this.database.write(async (tx) => {
       await this.demandUnfrozen(tx);
       if (kind.changes) await this.occupy(tx, caller.scope, job, target);
-      if (job.kind === 'sync-standby') await this.requireSameStandby(tx, job);
+      await this.requireSameStandby(tx, job);
       await this.jobs.insert(tx, job, steps);
       await transcript(tx);
       await this.jobs.appendEvent(tx, { jobId: job.id, at: job.createdAt, kind: 'job', data: presentJob(job, steps) });
@@ -145,7 +147,8 @@ export class JobContext {
   }
 
   /** A host that was promoted while the job was planned must not be parked. */
-  private async requireSameStandby(tx: Transaction, { arbiterId, plan }: Job): Promise<void> {
+  async requireSameStandby(tx: Transaction, { kind, arbiterId, plan }: Job): Promise<void> {
+    if (kind !== 'sync-standby') return;
     await this.arbiters.hold(tx, arbiterId);
     const standby = await this.arbiters.standbyOf(tx, arbiterId);
     if (standby?.address !== plan.otherHost?.address) throw conflict('change_in_progress');

@@ -39,11 +39,16 @@ export class JobSessions {
   ) {}
 
   /** @param stop aborted when the service should stop */
-  async open(journal: Journal, target: JobTarget, keeper: LeaseKeeper, stop: AbortSignal): Promise<OpenSessions> {
+  async open(
+    journal: Pick<Journal, 'job' | 'currentStep'>,
+    target: JobTarget,
+    keeper: LeaseKeeper,
+    stop: AbortSignal,
+    observe = this.transcriber.live(journal.job.id, () => journal.currentStep),
+  ): Promise<OpenSessions> {
     const nodes = nodesOf(journal.job.plan, target.cluster?.nodes ?? []);
     const hosts = hostsOf(target, nodes);
     const installation = await this.installation.id();
-    const observe = this.transcriber.live(journal.job.id, () => journal.currentStep);
     const connections = this.shelf.take(journal.job.id) ?? this.shelf.open(hosts, observe);
     connections.observe(observe);
     connections.waitForRoutes();

@@ -4,11 +4,15 @@ import { plus, type Clock, instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
-import { Lease } from './job.entity.ts';
+import { Lease, type Job } from './job.entity.ts';
 
 /** How long a lease lasts without renewal, and so how long the targets of a dead process stay locked. */
 export const LEASE_MS = 15_000;
 export const RENEW_MS = 5_000;
+
+/** The subject of the job's lease. It is also used as a file name on hosts. */
+export const leaseSubject = ({ clusterId, instanceId }: Pick<Job, 'clusterId' | 'instanceId'>): string =>
+  clusterId === null ? `instance-${instanceId}` : `cluster-${clusterId}`;
 
 /** Another runner took the lease, or it was not renewed in time. The previous holder must stop. */
 export class LeaseLost extends Error {

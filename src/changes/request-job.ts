@@ -19,13 +19,23 @@ import { planDigest } from './plan-digest.ts';
 import { requireConfirmedPlan } from './plan-outline.ts';
 import { planWithProof } from './plan-with-proof.ts';
 import { JobContext } from './job-context.ts';
-import { Transcriber } from './transcriber.ts';
+import { Transcriber, type HeldTranscript } from './transcriber.ts';
 import { RUN_JOB } from './waking.ts';
 import type { HostRef } from '../inventory/hosts/reach-hosts.ts';
 
-export type Requested =
-  | { readonly kind: 'plan'; readonly plan: Plan }
-  | { readonly kind: 'job'; readonly job: Job; readonly steps: readonly JobStep[] };
+type DryRun = { readonly kind: 'plan'; readonly plan: Plan };
+
+export type Requested = DryRun | { readonly kind: 'job'; readonly job: Job; readonly steps: readonly JobStep[] };
+
+/** A job that is not stored yet. Its connections wait on the shelf. */
+export interface PlannedJob {
+  readonly kind: 'planned';
+  readonly job: Job;
+  readonly steps: readonly JobStep[];
+  readonly transcript: HeldTranscript;
+  /** Stores the job as far as it has got, and wakes a worker. */
+  readonly store: (job: Job, steps: readonly JobStep[]) => Promise<void>;
+}
 
 /** A process that has not created the job that it was planning by then is dead. */
 export const PLANNED_WITHIN_MS = 10 * MINUTE_MS;
@@ -67,13 +77,24 @@ export class RequestJob {
     const before = await this.findFromEarlierAttempt(caller);
     if (before) return before;
     try {
-      return await this.make(caller, asked, approved);
+      const made = await this.make(caller, asked, approved);
+      if (made.kind === 'plan') return made;
+      const { job, steps, store } = made;
+      await store(job, steps);
+      return { kind: 'job', job, steps };
     } catch (thrown) {
       // An earlier attempt that was slow, not dead, may have created the job in the meantime and so caused this error.
       const meanwhile = await this.findFromEarlierAttempt(caller);
       if (meanwhile) return meanwhile;
       throw thrown;
     }
+  }
+
+  /** Only plans the job. @throws the same refusals */
+  async withoutStoring(caller: Caller, asked: NewJob): Promise<PlannedJob> {
+    const made = await this.make(caller, asked, null);
+    if (made.kind === 'plan') throw new Error('a dry run plans no job');
+    return made;
   }
 
   private async findFromEarlierAttempt(caller: Caller): Promise<Requested | null> {
@@ -83,7 +104,7 @@ export class RequestJob {
     return { kind: 'job', ...made };
   }
 
-  private async make(caller: Caller, asked: NewJob, approved: string | null): Promise<Requested> {
+  private async make(caller: Caller, asked: NewJob, approved: string | null): Promise<DryRun | PlannedJob> {
     const kind = this.kinds.named(asked.kind);
     const draft: Draft = {
       id: caller.newResourceId ?? randomUUIDv7(),
@@ -109,16 +130,36 @@ export class RequestJob {
       if (asked.dryRun || !isAllowed(plan)) return refusedFor(asked, plan);
       if (approved !== null && planDigest(asked, plan) !== approved) throw planChanged();
       const { job, steps } = this.rowsOf(draft, { plan, plannedAt, askedBy: caller.actor });
-      await this.stores.insert(caller, draft, job, steps, (tx) => transcript.write(tx));
       // If the plan found other nodes than the recorded ones, its connections lead to the wrong hosts.
       handedOn = plan.nodes === undefined;
       if (handedOn) this.shelf.put(job.id, connections);
-      // If this wake is lost, the next sweep wakes the job again.
-      await this.queue.wake(RUN_JOB, job.id);
-      return { kind: 'job', job, steps };
+      return {
+        kind: 'planned',
+        job,
+        steps,
+        transcript,
+        store: (...rows) => this.store(caller, draft, transcript, ...rows),
+      };
     } finally {
       if (!handedOn) void connections.hosts.closeAll();
     }
+  }
+
+  private async store(
+    caller: Caller,
+    draft: Draft,
+    transcript: HeldTranscript,
+    job: Job,
+    steps: readonly JobStep[],
+  ): Promise<void> {
+    try {
+      await this.stores.insert(caller, draft, job, steps, transcript.write);
+    } catch (thrown) {
+      void this.shelf.take(job.id)?.hosts.closeAll();
+      throw thrown;
+    }
+    // If this wake is lost, the next sweep wakes the job again.
+    await this.queue.wake(RUN_JOB, job.id);
   }
 
   private async plan(draft: Draft, caller: Caller, connections: JobConnections): Promise<Plan> {
@@ -172,7 +213,7 @@ export class RequestJob {
 const planChanged = () => conflict('plan_changed');
 
 /** A dry run returns a refused plan like any other; otherwise a refused plan is an error. */
-const refusedFor = (asked: NewJob, plan: Plan): Requested => {
+const refusedFor = (asked: NewJob, plan: Plan): DryRun => {
   if (asked.dryRun) return { kind: 'plan', plan };
   throw refused(plan.findings);
 };

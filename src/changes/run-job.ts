@@ -13,6 +13,7 @@ import { absentNodesOf } from './job-kind.ts';
 import type { Job, JobStep } from './job.entity.ts';
 import { Journal } from './journal.ts';
 import { LeaseKeeper } from './lease-keeper.ts';
+import { leaseSubject } from './leases.ts';
 import { JobSessions, type OpenSessions } from './job-sessions.ts';
 import { JobTools } from './job-tools.ts';
 import { JobContext } from './job-context.ts';
@@ -32,10 +33,6 @@ const AT_ONCE = 200;
 
 /** How soon to retry a job that another runner holds, or that failed on a temporary problem. */
 const AGAIN_MS = 1_000;
-
-/** The subject of the job's lease. It is also used as a file name on hosts. */
-const leaseSubject = ({ clusterId, instanceId }: Job): string =>
-  clusterId === null ? `instance-${instanceId}` : `cluster-${clusterId}`;
 
 /** Runs jobs to their end, continuing from wherever the journal says they are. */
 @Injectable()
@@ -133,11 +130,13 @@ export class RunJob implements OnModuleInit {
       case 'end':
         if (move.as === 'frozen') {
           const resumesByItself = this.config.resumesJobs && waitsForHosts(journal.status);
-          return journal.turn({ kind: 'ended' }, stuck(journal.status, resumesByItself));
+          return journal.turn({ kind: 'ended' }, stuck(journal.status, resumesByItself), (tx) =>
+            this.proofs.recordJob(tx, journal.status, move.as),
+          );
         }
         await journal.turn({ kind: 'ended' }, null, async (tx) => {
           if (move.as === 'done') await this.leftovers.supersedeCertificates(tx, journal.job);
-          await this.proofs.insertJob(tx, journal.job, move.as === 'done');
+          await this.proofs.recordJob(tx, journal.status, move.as);
           await this.context.release(tx, journal.job);
         });
         this.ends.notify(journal.job);

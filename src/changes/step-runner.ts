@@ -29,6 +29,7 @@ const TRANSIENT = new Set([
 const DO_AGAIN_MS: readonly number[] = [1_000];
 const UNDO_AGAIN_MS: readonly number[] = [500, 1_000, 2_000, 4_000, 8_000];
 
+export type StepJournal = Pick<Journal, 'job' | 'steps' | 'step' | 'begin' | 'tryAgain' | 'remember' | 'settle'>;
 type Hosts = Pick<OpenSessions, 'of' | 'signal' | 'qnetd'>;
 type Outcome<T> = { readonly value: T } | { readonly finding: Finding };
 
@@ -37,7 +38,7 @@ export class StepRunner {
   private readonly log = new Logger('jobs');
 
   constructor(
-    private readonly journal: Journal,
+    private readonly journal: StepJournal,
     private readonly steps: Steps,
     private readonly sessions: Hosts,
     private readonly gates: StepGates,

@@ -145,6 +145,11 @@ export class Steps {
     this.byName = new Map(steps.map((step) => [step.name, step as AnyStep]));
   }
 
+  /** The same steps, with this one in place of that of its name. */
+  with(step: Step): Steps {
+    return new Steps([...this.byName.values(), step], this.watch);
+  }
+
   named(name: string): AnyStep {
     const step = this.byName.get(name);
     if (!step) throw new Error(`no step is named "${name}"`);

@@ -35,6 +35,14 @@ const entryOf = (jobId: string, step: string | null, record: CommandRecord): Tra
   login: record.login ?? null,
 });
 
+export interface HeldTranscript {
+  /** For the commands of the plan. */
+  readonly observe: CommandObserver;
+  readonly observeSteps: (currentStep: () => string | null) => CommandObserver;
+  readonly count: () => number;
+  readonly write: (tx: Transaction) => Promise<void>;
+}
+
 /** Records every remote command of a job with its output. Secrets were masked where the command ran. */
 @Injectable()
 export class Transcriber {
@@ -52,12 +60,15 @@ export class Transcriber {
   }
 
   /** For planning, before the job exists: entries are kept in memory until the job is saved, and dropped if it is not. */
-  held(jobId: string): { observe: CommandObserver; write: (tx: Transaction) => Promise<void> } {
+  held(jobId: string): HeldTranscript {
     const entries: TranscriptEntry[] = [];
+    const observeSteps: HeldTranscript['observeSteps'] = (currentStep) => (record) => {
+      entries.push(entryOf(jobId, currentStep(), record));
+    };
     return {
-      observe: (record) => {
-        entries.push(entryOf(jobId, 'gather', record));
-      },
+      observe: observeSteps(() => 'gather'),
+      observeSteps,
+      count: () => entries.length,
       write: (tx) => this.jobs.insertTranscript(tx, ...entries),
     };
   }

@@ -19,7 +19,7 @@ import { Watchers } from '../votes/watchers/watchers.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
 import { ConformanceStore, type ConformanceSubject } from './conformance.store.ts';
 import { RefuseOldHosts } from '../failover/refuse-old-hosts.ts';
-import { TestArbiters } from '../failover/test-arbiters.ts';
+import { TestResults } from '../failover/test-results.ts';
 
 /** Subjects per run, and how many of them are checked concurrently. Forty a minute are 14,400 in six hours. */
 const BATCH = 40;
@@ -42,7 +42,7 @@ export class WatchConformance implements OnModuleInit, OnApplicationBootstrap, B
     private readonly results: ConformanceStore,
     private readonly checks: ConformanceChecks,
     private readonly ends: JobEnds,
-    private readonly tests: TestArbiters,
+    private readonly tests: TestResults,
     private readonly refusals: RefuseOldHosts,
     private readonly clusters: ClustersStore,
     private readonly watchers: Watchers,

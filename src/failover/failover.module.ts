@@ -10,14 +10,21 @@ import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import { FailoverController } from './failover.controller.ts';
 import { OldHost } from './old-host.ts';
 import { PlanReplacement } from './plan-replacement.ts';
+import { ProofsController } from './proofs.controller.ts';
 import { RefuseOldHosts } from './refuse-old-hosts.ts';
 import { ReplaceHost } from './replace-host.ts';
+import { RequestTest } from './request-test.ts';
+import { RoutineTests } from './routine-tests.ts';
 import { TestArbiters } from './test-arbiters.ts';
+import { TestResults } from './test-results.ts';
 
 @Module({
   imports: [HostsModule, ArbitersModule, ClustersModule, FreezeModule, JobsModule, CampaignsModule, VotesModule],
-  controllers: [FailoverController],
-  providers: [ArbiterTestsStore, TestArbiters, OldHost, PlanReplacement, ReplaceHost, RefuseOldHosts],
-  exports: [ReplaceHost, ArbiterTestsStore, TestArbiters, RefuseOldHosts],
+  controllers: [FailoverController, ProofsController],
+  providers: [
+    ...[ArbiterTestsStore, TestResults, RequestTest, RoutineTests, TestArbiters],
+    ...[OldHost, PlanReplacement, ReplaceHost, RefuseOldHosts],
+  ],
+  exports: [ReplaceHost, ArbiterTestsStore, TestResults, RefuseOldHosts],
 })
 export class FailoverModule {}

@@ -1,6 +1,7 @@
 import { events } from './event-of.ts';
 
 type Instance = { instanceId: string; arbiterId: string };
+type Proofs = { arbiterId: string; jobKind: string };
 type Ca = { caId: string; instanceId: string; generation: number; sha256: string };
 
 /** Events about arbiters, their qnetd instances and CAs. */
@@ -17,6 +18,9 @@ export const ARBITER_EVENTS = [
   events('instance.unprepared').with<Instance>(),
   events('instance.firewalled', 'instance.opened').with<Instance & { port: number }>(),
   events('instance.redirected').with<Instance & { port: number; votePort: number; sources: readonly string[] }>(),
+  /** Scheduled proofs, or tests of the standby, that run one after the other without jobs. */
+  events('proofs.started').with<Proofs>(),
+  events('proofs.ended').with<Proofs & { total: number; passed: number; commands: number; serialsSha256: string }>(),
   events('ca.created').with<{
     caId: string;
     instanceId: string;

@@ -1,6 +1,6 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Instant } from '../../kernel/time.ts';
-import { id, instant, word } from '../../platform/database/columns.ts';
+import { flag, id, instant, word } from '../../platform/database/columns.ts';
 import type { ProofOutcome, TestKind } from './rules/proof.ts';
 
 /**
@@ -15,7 +15,7 @@ export class Proof {
   @PrimaryColumn(instant())
   at!: Instant;
 
-  /** The stand-in cluster is named after it. If the proof ran as a job, this is the id of that job. */
+  /** The stand-in cluster is named after it. If there is a job, it has the same id. */
   @PrimaryColumn(id())
   id!: string;
 
@@ -32,7 +32,11 @@ export class Proof {
   @Column(word({ nullable: true }))
   cause!: string | null;
 
-  /** Of the stand-in cluster's certificate. null if the proof ran as a job, whose certificate is among the others. */
+  /** Whether its steps and commands are stored. */
+  @Column(flag({ name: 'has_job' }))
+  hasJob!: boolean;
+
+  /** Of the stand-in cluster's certificate. null if the proof began as a job, whose certificate is among the others. */
   @Column(word({ nullable: true }))
   serial!: string | null;
 }

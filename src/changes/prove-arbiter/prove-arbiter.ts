@@ -5,11 +5,11 @@ import type { Finding } from '../../kernel/finding.ts';
 import { notPrepared } from '../firewall/firewall.ts';
 import { customerOption } from '../instance-of-job.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../job-kind.ts';
-import { inStages, refusal, type Plan } from '../rules/jobs/plan.ts';
+import { inStages, refusal, type Plan, type Stage } from '../rules/jobs/plan.ts';
 import { planned, type Step, type StepWork } from '../step.ts';
 import { admitNodes } from '../steps/firewall.ts';
 import { nodesToTry } from './nodes-to-try.ts';
-import { proveVotePath, type VotePath } from './prove-vote-path.ts';
+import { proveVotePath } from './prove-vote-path.ts';
 import { proveVote } from './prove-vote.ts';
 import { probedPort } from '../steps/probed-port.ts';
 import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
@@ -29,23 +29,22 @@ export class ProveArbiter implements JobKind<z.output<typeof options>> {
     const { arbiter, instance } = target;
     const { id, name } = arbiter;
     if (instance.state !== 'prepared') return Promise.resolve(refusal([notPrepared(name)]));
-    const path = pathToProve(target);
     const steps = inStages(
       [planned<Settings>('renew-settings', name, id, { address: voteAddressOf(arbiter) })],
       admitNodes(arbiter, instance, []),
       [proveVote(name, probedPort(arbiter, instance))],
-      path ? [proveVotePath(name, path)] : [],
+      pathStage(target),
     );
     return Promise.resolve({ steps, findings: [], quorum: null });
   }
 }
 
 /** Needed if the stand-ins may come another way than the nodes: to the SSH address, through a jump host, or past a redirect. */
-export const pathToProve = (target: JobTarget): VotePath | null => {
+const pathStage = (target: JobTarget): Stage => {
   const { arbiter, instance } = target;
   const dialled = { address: voteAddressOf(arbiter), port: votePortOf(instance) };
   const isSameWay = !hasSeparateVoteAddress(arbiter) && arbiter.via === null && dialled.port === instance.port;
-  return isSameWay ? null : { ...dialled, nodes: nodesToTry(target) };
+  return isSameWay ? [] : [proveVotePath(arbiter.name, { ...dialled, nodes: nodesToTry(target) })];
 };
 
 interface Settings {

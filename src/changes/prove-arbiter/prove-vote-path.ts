@@ -5,46 +5,38 @@ import { passedOn, planned, StepFailure, type PassedOn, type Step, type StepWork
 import { tryIfReached } from '../steps/try-certificate.ts';
 import type { NodeToTry } from './nodes-to-try.ts';
 
-export interface VotePath {
+interface Input {
   /** What nodes dial. */
   readonly address: string;
   readonly port: number;
   readonly nodes: readonly NodeToTry[];
 }
 
-export const proveVotePath = (subject: string, input: VotePath) => planned('prove-vote-path', subject, null, input);
+export const proveVotePath = (subject: string, input: Input) => planned('prove-vote-path', subject, null, input);
 
 /**
  * Has real nodes make a test handshake, which shows that the address and port that they dial lead to this qnetd. Their open connections
  * do not show that, because they outlast a redirect or a firewall rule.
  */
 @Injectable()
-export class ProveVotePath implements Step<VotePath, PassedOn> {
+export class ProveVotePath implements Step<Input, PassedOn> {
   readonly name = 'prove-vote-path';
   readonly undo = null;
 
-  do(work: PathWork): Promise<PassedOn> {
-    return tryVotePath(work);
+  async do({ subject, hostOf, input: { address, port, nodes } }: StepWork<Input, PassedOn>): Promise<PassedOn> {
+    const trials = await Promise.all(
+      nodes.map(({ id, clusterName }) =>
+        tryIfReached({ host: () => hostOf(id), input: { address, port, clusterName } }),
+      ),
+    );
+    const nodesWhose = (holds: (trial: Trial) => boolean): string[] =>
+      nodes.filter((_, index) => trials[index] && holds(trials[index])).map((node) => node.name);
+    const isProven = trials.some(({ verdict }) => verdict === 'accepted');
+    const closed = { address, port, nodes: nodesWhose(missedQnetd) };
+    if (closed.nodes.length === 0)
+      return isProven ? {} : passedOn(warning('vote_path_unproven', subject, { address, port }));
+    // If others get through, the fault is that of one site and not of the arbiter.
+    if (isProven) return passedOn(warning('vote_path_closed', subject, closed));
+    throw new StepFailure(error('vote_path_closed', subject, closed));
   }
 }
-
-type PathWork = Pick<StepWork<VotePath>, 'subject' | 'hostOf' | 'input'>;
-
-export const tryVotePath = async ({
-  subject,
-  hostOf,
-  input: { address, port, nodes },
-}: PathWork): Promise<PassedOn> => {
-  const trials = await Promise.all(
-    nodes.map(({ id, clusterName }) => tryIfReached({ host: () => hostOf(id), input: { address, port, clusterName } })),
-  );
-  const nodesWhose = (holds: (trial: Trial) => boolean): string[] =>
-    nodes.filter((_, index) => trials[index] && holds(trials[index])).map((node) => node.name);
-  const isProven = trials.some(({ verdict }) => verdict === 'accepted');
-  const closed = { address, port, nodes: nodesWhose(missedQnetd) };
-  if (closed.nodes.length === 0)
-    return isProven ? {} : passedOn(warning('vote_path_unproven', subject, { address, port }));
-  // If others get through, the fault is that of one site and not of the arbiter.
-  if (isProven) return passedOn(warning('vote_path_closed', subject, closed));
-  throw new StepFailure(error('vote_path_closed', subject, closed));
-};

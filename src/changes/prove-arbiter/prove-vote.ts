@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { unwrap } from '../../certificates/authorities.ts';
-import { IssueCertificate } from '../../certificates/issue-certificate.ts';
+import { IssueCertificate, type BriefCredentials } from '../../certificates/issue-certificate.ts';
+import type { SerialNumber } from '../../certificates/rules/serial.ts';
 import { Routes } from '../../inventory/hosts/routes.ts';
 import { splitStandIns } from '../../corosync/probe/split-stand-ins.ts';
 import { standInName } from '../../corosync/qnetd/voting.ts';
@@ -44,6 +45,19 @@ export class ProveVote implements Step<Input, Output> {
     const outcome = await splitStandIns(await chooseTarget(input, this.routes), cluster);
     await this.undo(work);
     return { winner: unwrap(outcome) };
+  }
+
+  /** The step for a proof that has recorded this serial. It adds nothing to the list of certificates. */
+  withSerial(serial: SerialNumber): Step<Input, Output> {
+    let signed: Promise<BriefCredentials> | undefined;
+    const prove = async ({ job, input }: StepWork<Input, Output>): Promise<Output> => {
+      const name = standInName(job.id);
+      // A second attempt must not sign another key with the same serial.
+      signed ??= this.certificates.signBriefly(job.instanceId ?? '', name, serial);
+      const cluster = { name, ...(await signed) };
+      return { winner: unwrap(await splitStandIns(await chooseTarget(input, this.routes), cluster)) };
+    };
+    return { name: this.name, do: prove, undo: null };
   }
 
   /** Its key is gone. */

@@ -1,112 +1,126 @@
-import { Inject, Injectable } from '@nestjs/common';
-import { unwrap } from '../../certificates/authorities.ts';
-import { IssueCertificate } from '../../certificates/issue-certificate.ts';
+import { Injectable } from '@nestjs/common';
 import type { SerialNumber } from '../../certificates/rules/serial.ts';
 import { randomSerialNumber } from '../../certificates/x509/random-serial.ts';
-import { splitStandIns } from '../../corosync/probe/split-stand-ins.ts';
-import { placeOf } from '../../corosync/qnetd/instance-place.ts';
-import { standInName } from '../../corosync/qnetd/voting.ts';
-import { SCRIPTS } from '../../corosync/scripts.ts';
-import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
-import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
-import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
-import { hostFailure, type HostSession } from '../../inventory/hosts/host-session.ts';
-import { Routes } from '../../inventory/hosts/routes.ts';
-import type { Finding } from '../../kernel/finding.ts';
-import { EVERYTHING } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
-import { CLOCK } from '../../platform/clock/clock.ts';
-import { randomUUIDv7 } from '../../platform/crypto/random.ts';
-import { Database } from '../../platform/database/database.ts';
-import { leaveHost } from '../fence-hosts.ts';
-import { HostWork, type SessionOf } from '../host-work.ts';
-import { hostsOf, type JobTarget } from '../job-kind.ts';
-import { StepFailure } from '../step.ts';
-import { FirewallRules } from '../steps/firewall-rules.ts';
-import { chooseTarget, probedPort } from '../steps/probed-port.ts';
-import type { Proof } from './proof.entity.ts';
+import { ConnectionShelf } from '../connection-shelf.ts';
+import { JobContext } from '../job-context.ts';
+import { JobSessions, type OpenSessions } from '../job-sessions.ts';
+import { JobTools } from '../job-tools.ts';
+import type { Job } from '../job.entity.ts';
+import { LeaseKeeper } from '../lease-keeper.ts';
+import { leaseSubject } from '../leases.ts';
+import type { PlannedJob } from '../request-job.ts';
+import { StepGates } from '../step-gates.ts';
+import { StepRunner } from '../step-runner.ts';
+import { Steps } from '../steps.ts';
+import { MemoryJournal } from './memory-journal.ts';
+import { ProofSeries } from './proof-series.ts';
 import { ProofsStore } from './proofs.store.ts';
-import { pathToProve } from './prove-arbiter.ts';
-import { tryVotePath } from './prove-vote-path.ts';
+import { ProveVote } from './prove-vote.ts';
+import { causeOf, ROUTINE_STEPS, type TestKind } from './rules/proof.ts';
 
-/** `postponed`: a job works on the qnetd, or the service was frozen. */
-export type QuickResult = 'passed' | 'needs-job' | 'postponed';
+/** `postponed`: a job works on the qnetd, or the proof was interrupted. It is still due. */
+export type ProofEnd = 'passed' | 'became-job' | 'postponed';
 
-/** Does what a `prove-arbiter` job does, under the same lease, but stores only one row. */
+/**
+ * Runs a planned proof like a job, with the same steps, lease, fence and freeze switch, but stores only one row. If it fails, the whole job
+ * is stored, and a runner undoes it as usual. A crash leaves nothing to clean up: see `ROUTINE_STEPS`.
+ */
 @Injectable()
 export class ProveWithoutJob {
   constructor(
-    private readonly database: Database,
+    private readonly tools: JobTools,
     private readonly proofs: ProofsStore,
-    private readonly clusters: ClustersStore,
-    private readonly work: HostWork,
-    private readonly firewall: FirewallRules,
-    private readonly certificates: IssueCertificate,
-    private readonly routes: Routes,
-    @Inject(CLOCK) private readonly clock: Clock,
+    private readonly context: JobContext,
+    private readonly sessions: JobSessions,
+    private readonly shelf: ConnectionShelf,
+    private readonly steps: Steps,
+    private readonly proveVote: ProveVote,
   ) {}
 
-  async run(arbiter: Arbiter, instance: QnetdInstance): Promise<QuickResult> {
-    const served = await this.clusters.ofInstance(this.database.read, EVERYTHING, instance.id);
-    const target: JobTarget = { arbiter, instance, cluster: null, served };
-    const result = await this.work.together('instance', instance.id, hostsOf(target), async (sessionOf, ended) => {
-      const isPrepared = await this.prepare(target, sessionOf(arbiter));
-      return isPrepared && (await this.prove(target, sessionOf, ended)) ? 'passed' : 'needs-job';
-    });
-    return result ?? 'postponed';
+  series(arbiterId: string, jobKind: TestKind): ProofSeries {
+    return new ProofSeries(this.tools.database, this.tools.audit, { arbiterId, jobKind });
   }
 
-  private async prepare({ arbiter, instance }: JobTarget, host: HostSession): Promise<boolean> {
-    const qnetd = placeOf(instance);
+  /** @throws a refusal if the service was frozen, or the standby promoted, since the plan was made */
+  async run(planned: PlannedJob, series: ProofSeries, stop: AbortSignal): Promise<ProofEnd> {
+    const { job, steps } = planned;
+    if (steps.some(({ name }) => !ROUTINE_STEPS.includes(name))) {
+      await planned.store(job, steps);
+      return 'became-job';
+    }
     try {
-      await host.change(SCRIPTS.renewSettings, { args: [qnetd.key, voteAddressOf(arbiter)] });
-      const input = { port: instance.port, admitted: [] };
-      if (instance.firewalled) await this.firewall.add({ host: () => host, hostId: arbiter.id, qnetd, input });
-      await leaveHost(host);
-      return true;
-    } catch (thrown) {
-      // The job meets the same failure, and records it.
-      hostFailure(thrown);
-      return false;
+      const askedAt = performance.now();
+      const lease = await this.tools.leases.acquire(leaseSubject(job), job.id);
+      if (!lease) return 'postponed';
+      await using keeper = new LeaseKeeper(this.tools.leases, lease, askedAt);
+      return await this.prove(planned, series, keeper, stop);
+    } finally {
+      await this.shelf.take(job.id)?.hosts.closeAll();
     }
   }
 
-  /** @returns whether it passed without a warning */
-  private async prove(target: JobTarget, sessionOf: SessionOf, ended: AbortSignal): Promise<boolean> {
-    const serial = randomSerialNumber();
-    const proof: Proof = {
-      arbiterId: target.arbiter.id,
-      at: this.clock.now(),
-      id: randomUUIDv7(),
-      instanceId: target.instance.id,
-      kind: 'prove-arbiter',
-      outcome: 'unfinished',
-      cause: null,
-      serial,
-    };
-    // The serial is recorded before signing (invariant 16).
-    await this.database.write((tx) => this.proofs.insert(tx, proof));
-    const finding = await this.split(target, standInName(proof.id), serial)
-      .then(() => tryPath(target, sessionOf))
-      .catch((thrown: unknown) => (thrown instanceof StepFailure ? thrown.finding : hostFailure(thrown)));
-    ended.throwIfAborted();
-    const outcome = finding?.severity === 'error' ? 'failed' : 'passed';
-    await this.database.write((tx) => this.proofs.finish(tx, proof, { outcome, cause: finding?.code ?? null }));
-    return finding === null;
+  private async prove(
+    { job, steps, transcript, store }: PlannedJob,
+    series: ProofSeries,
+    keeper: LeaseKeeper,
+    stop: AbortSignal,
+  ): Promise<ProofEnd> {
+    const target = await this.context.targetOf(job);
+    if (!target) return 'postponed';
+    const journal = new MemoryJournal(job, steps, this.tools.clock);
+    const observe = transcript.observeSteps(() => journal.currentStep);
+    await using sessions = await this.sessions.open(journal, target, keeper, stop, observe);
+    const serial = await this.recordStart(job, series, keeper);
+    const gates = new StepGates([], sessions.of, this.tools.clock);
+    const runner = new StepRunner(journal, this.steps.with(this.proveVote.withSerial(serial)), sessions, gates);
+    if (!(await runStages(journal, runner, sessions))) return 'postponed';
+    const hasPassed = journal.steps.every(({ state }) => state === 'done');
+    const cause = causeOf(journal.steps);
+    // A warning is stored in full only when it is new.
+    const isRoutine =
+      hasPassed && (cause === null || cause === (await this.proofs.causeBefore(this.tools.database.read, job)));
+    if (isRoutine) await runner.leave();
+    await this.tools.database.write(async (tx) => {
+      await this.tools.leases.hold(tx, keeper.lease);
+      await this.proofs.finish(tx, job, { outcome: hasPassed ? 'passed' : 'failed', cause });
+    });
+    series.countEnded(hasPassed, transcript.count());
+    if (isRoutine) return 'passed';
+    await store(journal.job, journal.steps);
+    return 'became-job';
   }
 
-  private async split({ arbiter, instance }: JobTarget, name: string, serial: SerialNumber): Promise<void> {
-    const credentials = await this.certificates.signBriefly(instance.id, name, serial);
-    const target = await chooseTarget(probedPort(arbiter, instance), this.routes);
-    unwrap(await splitStandIns(target, { name, ...credentials }));
+  /** The serial of the stand-ins' certificate is recorded before signing (invariant 16). */
+  private async recordStart(job: Job, series: ProofSeries, keeper: LeaseKeeper): Promise<SerialNumber> {
+    const serial = randomSerialNumber();
+    await this.tools.database.write(async (tx) => {
+      await this.tools.leases.hold(tx, keeper.lease);
+      await this.context.demandUnfrozen(tx);
+      await this.context.requireSameStandby(tx, job);
+      await this.proofs.start(tx, job, serial);
+      await series.announce(tx);
+    });
+    series.countStarted(serial);
+    return serial;
   }
 }
 
-/** @returns a warning, or null */
-const tryPath = async (target: JobTarget, sessionOf: SessionOf): Promise<Finding | null> => {
-  const input = pathToProve(target);
-  if (!input) return null;
-  const sessions = new Map(hostsOf(target).map((host) => [host.id, sessionOf(host)]));
-  const hostOf = (id: string): HostSession => sessions.get(id) as HostSession;
-  return (await tryVotePath({ subject: target.arbiter.name, hostOf, input })).passedOn ?? null;
+/**
+ * A shutdown lets the proof end within the grace period, so that a standby's copy is stopped again.
+ * @returns false if it was interrupted
+ */
+const runStages = async (
+  journal: MemoryJournal,
+  runner: StepRunner,
+  { permit, signal }: OpenSessions,
+): Promise<boolean> => {
+  try {
+    for (let stage = journal.nextStage; stage !== null; stage = journal.nextStage) {
+      await permit.demand();
+      await runner.doAll(stage);
+    }
+  } catch (thrown) {
+    if (!signal.aborted) throw thrown;
+  }
+  return !signal.aborted;
 };

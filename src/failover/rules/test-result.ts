@@ -2,7 +2,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import type { Recurrence } from '../../kernel/schedule.ts';
 import { HOUR_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 
-export { TEST_KINDS, type TestKind } from '../../changes/prove-arbiter/rules/proof.ts';
+export type { TestKind } from '../../changes/prove-arbiter/rules/proof.ts';
 
 export interface TestResult {
   /** null if it passed without a job, or if no job could begin. */
@@ -34,6 +34,10 @@ export const isDue = ({ last, toTest, schedule, startedAt, now }: TestSituation)
   if (last?.finding && now - last.at >= AGAIN_MS.failed) return true;
   return (schedule?.next(last?.at ?? startedAt) ?? Infinity) <= now;
 };
+
+/** Only the schedule asks for such a test, so it needs no job if it passes. */
+export const isRoutine = ({ last, toTest }: TestSituation): boolean =>
+  !last?.finding && toTest === (last?.tested ?? null);
 
 export const testedOn = (standbyId: string, digest: string): string => `${standbyId} ${digest}`;
 

@@ -164,6 +164,7 @@ const REST: Readonly<Record<string, Row>> = {
     msp: 409,
     body: () => ({ dryRun: true }),
   }),
+  'get /v1/arbiters/{id}/proofs': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/proofs`, { own: 404, msp: 200 }),
   'get /v1/arbiters/{id}/tests': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/tests`, { own: 404, msp: 200 }),
   'get /v1/backups': admin('/v1/backups', { own: 403, msp: 200 }),
   'post /v1/restore': admin('/v1/restore', { own: 403, msp: 202 }),

@@ -1,13 +1,11 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { TestArbiters } from '../../../src/failover/test-arbiters.ts';
-import { DAY_MS } from '../../../src/kernel/time.ts';
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 
-onEachDatabase('Standbys and tests of arbiters', (start) => {
+onEachDatabase('Standbys', (start) => {
   let app: JobsApp;
   beforeEach(async () => {
-    app = await startJobsApp({ start, app: { config: { arbiterTestsCron: '17 3 * * *' } } });
+    app = await startJobsApp({ start });
   });
   afterEach(() => app.close());
 
@@ -35,18 +33,8 @@ onEachDatabase('Standbys and tests of arbiters', (start) => {
     expect(body.standby).toEqual({ id, name: 'standby-1', ready: false, neededBy: [] });
   });
 
-  it('request a proof when the night has come, but not during a freeze (invariant 29)', async () => {
-    const proofs = async (): Promise<number> => {
-      await app.umpire.app.get(TestArbiters, { strict: false }).testDue();
-      const { items } = (await app.admin.get('/v1/jobs').expect(200)).body as { items: { kind: string }[] };
-      return items.filter(({ kind }) => kind === 'prove-arbiter').length;
-    };
-    expect(await proofs()).toBe(0);
+  it('refuse a rebuild during a freeze (invariant 29)', async () => {
     await app.admin.post('/v1/freeze').send({ reason: 'a test' }).expect(200);
-    app.clock.advance(DAY_MS);
-    expect(await proofs()).toBe(0);
     expect(await refusalOf(`/v1/arbiters/${app.arbiterId}/rebuild`, {})).toBe('service_frozen');
-    await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
-    expect([await proofs(), await proofs()]).toEqual([1, 1]);
   });
 });

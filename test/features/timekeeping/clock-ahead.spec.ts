@@ -30,6 +30,7 @@ import { AT_RISK, handsOn, HEALTHY, LOST, startAlertsApp } from '../alerts/alert
 import { ALLOWED, deliveriesOf, enqueue, registerAt } from '../alerts/delivery/receiver.ts';
 import { startApp, type TestApp, type TestOptions } from '../app.ts';
 import { created, eventually, startJobsApp } from '../changes/jobs-app.ts';
+import { closeVotePorts } from '../failover/closed-ports.ts';
 import { MIGRATED } from '../prepared-databases.ts';
 import { startRolloverApp } from '../renewal/campaigns/rollover-app.ts';
 import { corrected, WrongClock } from './wrong-clock.ts';
@@ -41,6 +42,7 @@ let backups: string;
 
 beforeEach(async () => {
   clock = new WrongClock();
+  closeVotePorts();
   web = await startWebServer();
   backups = mkdtempSync(join(tmpdir(), 'umpire-backups-'));
 });

@@ -26,6 +26,8 @@ export const MINOR_EVENTS = {
   'invitation.created': 'Nodes invited to call in',
   'tunnel.enrolled': 'Tunnel of a node set up',
   'tunnel.deleted': 'Tunnel deleted',
+  'proofs.started': 'Scheduled tests started',
+  'proofs.ended': 'Scheduled tests ended',
   'instance.redirected': 'Redirect to a qnetd changed',
   'instance.firewalled': 'Port of a qnetd restricted to its nodes',
   'instance.opened': 'Port of a qnetd opened to everybody',

@@ -1,3 +1,4 @@
+import type { Finding } from '../../../kernel/finding.ts';
 import type { Instant } from '../../../kernel/time.ts';
 
 /** Each is named after the job that carries it out. */
@@ -9,6 +10,19 @@ export const PROOF_OUTCOMES = ['passed', 'failed', 'unfinished'] as const;
 export type ProofOutcome = (typeof PROOF_OUTCOMES)[number];
 
 export const isTestKind = (kind: string): kind is TestKind => TEST_KINDS.some((test) => test === kind);
+
+/**
+ * The steps that may run without a stored job. Each can be repeated, and leaves nothing that must be undone after a crash: the copy that
+ * `try-instance` starts admits no node, and ends by itself within a minute.
+ */
+export const ROUTINE_STEPS: readonly string[] = [
+  ...['renew-settings', 'admit-nodes', 'prove-vote', 'prove-vote-path'],
+  ...['park-instance', 'put-firewall', 'set-redirect', 'try-instance', 'reach-standby'],
+];
+
+/** The code of the last finding. That is the failure if there was one, because no step follows it. */
+export const causeOf = (steps: readonly { readonly finding: Finding | null }[]): string | null =>
+  steps.findLast(({ finding }) => finding !== null)?.finding?.code ?? null;
 
 /** The finished proofs of a period. */
 export interface ProofSummary {

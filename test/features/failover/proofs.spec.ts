@@ -1,0 +1,136 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { Certificate } from '../../../src/certificates/certificate.entity.ts';
+import { ProveVote } from '../../../src/changes/prove-arbiter/prove-vote.ts';
+import { RoutineTests } from '../../../src/failover/routine-tests.ts';
+import { TestArbiters } from '../../../src/failover/test-arbiters.ts';
+import { DAY_MS, iso } from '../../../src/kernel/time.ts';
+import { sha256 } from '../../../src/platform/crypto/digest.ts';
+import { told } from '../fake-cluster.ts';
+import { created, eventually, jobsOnRecord, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { onEachDatabase } from '../each-database.ts';
+import { refusing } from '../fake-hosts.ts';
+import { readJson } from '../reports/reports-app.ts';
+import { closeVotePorts } from './closed-ports.ts';
+
+interface ShownProof {
+  readonly id: string;
+  readonly outcome: string;
+  readonly cause: string | null;
+  readonly jobId: string | null;
+  readonly serial: string | null;
+}
+
+onEachDatabase('The nightly proof', (start) => {
+  let app: JobsApp;
+  beforeEach(async () => {
+    app = await startJobsApp({ start, app: { config: { arbiterTestsCron: '17 3 * * *' } } });
+    app.hosts.before('renew-settings.sh', () => told(''));
+    closeVotePorts();
+  });
+  afterEach(async () => {
+    await app.close();
+    vi.restoreAllMocks();
+  });
+
+  const part = <T>(type: new (...args: never[]) => T): T => app.umpire.app.get(type, { strict: false });
+  const get = async (path: string) => (await app.admin.get(path).expect(200)).body;
+  const proofs = async (): Promise<ShownProof[]> => (await get(`/v1/arbiters/${app.arbiterId}/proofs`)).items;
+  const decideSplits = (decide = () => Promise.resolve({ winner: 1 })): void =>
+    void vi.spyOn(part(ProveVote), 'withSerial').mockReturnValue({ name: 'prove-vote', do: decide, undo: null });
+  const runDue = async (): Promise<void> => {
+    await part(TestArbiters).testDue();
+    await part(RoutineTests).ended();
+  };
+  const night = async (): Promise<void> => {
+    app.clock.advance(DAY_MS);
+    await runDue();
+  };
+  /** Waits until the job of the latest proof has ended, and its result is recorded. */
+  const latestJob = async () => {
+    const id = (await proofs())[0]?.id ?? '';
+    await eventually(
+      () => get(`/v1/arbiters/${app.arbiterId}/tests`),
+      ({ instances }) => instances[0].proof?.jobId === id,
+    );
+    return app.job(id);
+  };
+
+  it('is one row if it passes, and is summed up in the audit log and in reports (invariants 16, 22)', async () => {
+    decideSplits();
+    const from = iso(app.clock.now());
+    const announced: number[] = [];
+    app.hosts.before('renew-settings.sh', async () => {
+      announced.push((await get('/v1/audit/events?kind=proofs.started')).items.length);
+      return told('');
+    });
+    await runDue();
+    expect(await proofs()).toEqual([]);
+    await night();
+    await night();
+    await runDue();
+    expect(announced).toEqual([1, 2]);
+    const [second, first] = await proofs();
+    expect([first, second]).toMatchObject(Array.from({ length: 2 }, () => ({ outcome: 'passed', jobId: null })));
+    expect([await jobsOnRecord(app), await app.database.read.manager.count(Certificate)]).toEqual([0, 0]);
+    expect((await get('/v1/audit/events?kind=proofs.ended')).items[0].data).toMatchObject({
+      ...{ total: 1, passed: 1, commands: 2 },
+      serialsSha256: sha256(`${second?.serial}\n`),
+    });
+    expect(await get(`/v1/arbiters/${app.arbiterId}/tests`)).toMatchObject({
+      proofs: { passedCount: 2, total: 2 },
+      instances: [{ proof: { passed: true, jobId: null } }],
+    });
+    const { nextCursor } = await get(`/v1/arbiters/${app.arbiterId}/proofs?limit=1`);
+    const rest = await get(`/v1/arbiters/${app.arbiterId}/proofs?limit=1&cursor=${nextCursor}`);
+    expect(rest).toMatchObject({ items: [{ id: first?.id }], nextCursor: null });
+    await app.admin.get(`/v1/arbiters/${app.arbiterId}/proofs?cursor=nonsense`).expect(400);
+    app.clock.advance(1_000);
+    const { notes } = await readJson(app.admin, { kind: 'access', from, to: iso(app.clock.now()) });
+    expect(notes[0]).toMatch(/^north: 2 of 2 proofs passed/);
+  });
+
+  it('waits for a freeze, and keeps everything if it fails (invariant 29)', async () => {
+    await app.admin.post('/v1/freeze').send({ reason: 'a test' }).expect(200);
+    await night();
+    expect(await proofs()).toEqual([]);
+    await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
+    await runDue();
+    const job = await latestJob();
+    expect(job).toMatchObject({ state: 'undone', finding: { code: 'qnetd_refused' } });
+    expect((await get(`/v1/jobs/${job.id}/transcript`)).items[0]).toMatchObject({ step: 'renew-settings' });
+    await runDue();
+    expect(await proofs()).toMatchObject([{ outcome: 'failed', cause: 'qnetd_refused', jobId: job.id }]);
+  });
+
+  it('keeps a warning as a job only the first time', async () => {
+    decideSplits();
+    app.hosts.before('renew-settings.sh', () => refusing('unit_not_written'));
+    await night();
+    const job = await latestJob();
+    await night();
+    const warned = { outcome: 'passed', cause: 'unit_not_written' };
+    expect(await proofs()).toMatchObject([
+      { ...warned, jobId: null },
+      { ...warned, jobId: job.id },
+    ]);
+  });
+
+  it('holds the lease of its qnetd, does not delay other checks, and is repeated after an interruption (invariant 6)', async () => {
+    const split = Promise.withResolvers<{ winner: number }>();
+    decideSplits(() => split.promise);
+    app.clock.advance(DAY_MS);
+    await part(TestArbiters).testDue();
+    await eventually(proofs, (rows) => rows.length > 0);
+    await part(TestArbiters).testDue();
+    const id = await created(app.admin, '/v1/jobs', { kind: 'prove-arbiter', arbiterId: app.arbiterId }, 202);
+    expect(await app.job(id)).toMatchObject({ state: 'queued' });
+    await app.admin.post(`/v1/jobs/${id}/cancel`).expect(202);
+    await app.admin.post('/v1/freeze').send({ reason: 'a test' }).expect(200);
+    split.resolve({ winner: 1 });
+    await part(RoutineTests).ended();
+    expect(await proofs()).toMatchObject([{ outcome: 'unfinished' }]);
+    await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
+    await runDue();
+    expect((await proofs()).map(({ outcome }) => outcome).toSorted()).toEqual(['passed', 'unfinished']);
+  });
+});
