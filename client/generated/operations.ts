@@ -82,6 +82,12 @@ export const operationsOn = (connection: Connection) => ({
     /** Replace an arbiter with its standby. The old host keeps serving until its clusters have left. Refused if the standby has failed its last test. Needs the scope `admin`. */
     promoteStandby: (id: Ref, body: T.Promotion = {}, options?: CallOptions) =>
       connection.json<T.Replacement | T.Replacement>('POST', '/v1/arbiters/{id}/promote-standby', { ...options, refs: [id], body }),
+    /** List the proofs of an arbiter. A scheduled proof that passes is listed only here. Needs the scope `read`. */
+    proofs: (id: Ref, query?: T.ArbitersProofsData['query'], options?: CallOptions) =>
+      connection.json<T.ProofPage>('GET', '/v1/arbiters/{id}/proofs', { ...options, refs: [id], query }),
+    /** The items of all pages of `proofs`. */
+    allProofs: (id: Ref, query?: T.ArbitersProofsData['query'], options?: CallOptions) =>
+      connection.all<T.ProofPage['items'][number]>('/v1/arbiters/{id}/proofs', { ...options, refs: [id], query }),
     /** Rebuild a lost arbiter. Recreates its qnetd instances on a fresh host. If the address stays the same, the devices reconnect by themselves. Needs the scope `admin`. */
     rebuild: (id: Ref, body: T.Rebuild = {}, options?: CallOptions) =>
       connection.json<T.Replacement | T.Replacement>('POST', '/v1/arbiters/{id}/rebuild', { ...options, refs: [id], body }),
