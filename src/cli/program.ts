@@ -13,6 +13,7 @@ import { addFleet } from './commands/fleet.ts';
 import { addFreeze } from './commands/freeze.ts';
 import { addInvite } from './commands/invite.ts';
 import { addJobs } from './commands/jobs.ts';
+import { addProofs } from './commands/proofs.ts';
 import { addLogin } from './commands/login.ts';
 import { addNotify } from './commands/notify.ts';
 import { addOnboard } from './commands/onboard.ts';
@@ -29,7 +30,7 @@ import { addVoteAddress } from './commands/vote-address.ts';
 const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
   'See what is going on:': [addStatus, addVote, addCheck, addWait, addCertificates],
   'Add clusters:': [addInvite, addOnboard, addFleet, addRecords, addTunnels, addVoteAddress],
-  'Change clusters:': [addChanges, addRemove, addCampaign, addJobs, addApprovals, addFreeze],
+  'Change clusters:': [addChanges, addRemove, addCampaign, addJobs, addProofs, addApprovals, addFreeze],
   'On call:': [addAlerts, addNotify],
   'Evidence:': [addReport, addAudit],
   'Run the service:': [addLocal],

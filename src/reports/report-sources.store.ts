@@ -217,7 +217,7 @@ const walkByTime = <T extends ObjectLiteral & { readonly id: string }>(
   pace.walk<T>((last) =>
     query
       .clone()
-      .andWhere(`row.${moment} >= :from AND row.${moment} < :to`, { from: last?.[moment] ?? from, to })
+      .andWhere(`row.${moment} >= :from AND row.${moment} < :to`, { from, to })
       .andWhere(`(row.${moment} > :at OR (row.${moment} = :at AND row.id > :id))`, {
         at: last?.[moment] ?? -1,
         id: last?.id ?? '',

@@ -6,7 +6,7 @@ import { FoldedFindings, sentencesOf } from '../../parts/diagnosis.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { ClusterLink, CustomerLink } from '../../parts/links.tsx';
-import { Facts, Section } from '../../parts/section.tsx';
+import { Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List, Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
@@ -18,6 +18,7 @@ import { DoNow } from '../incidents/do-now.tsx';
 import { JobList } from '../jobs/jobs.tsx';
 import { chooseArbiterChange, chooseInstanceChange } from './arbiter-changes.tsx';
 import { useInstanceStates } from './arbiter-state.ts';
+import { Tests } from './arbiter-tests.tsx';
 
 const Restart = ({ id }: { id: string }) => {
   const {
@@ -55,37 +56,6 @@ const Restart = ({ id }: { id: string }) => {
           ]}
         />
       )}
-    </Section>
-  );
-};
-
-const Tests = ({ id }: { id: string }) => {
-  const { value: tests } = useLive(() => umpire.arbiters.tests(id), []);
-  const proofs = tests?.instances.flatMap(({ proof }) => proof ?? []) ?? [];
-  const standby = tests?.standby;
-  return (
-    <Section title={t('Tests')}>
-      <Facts
-        rows={[
-          [
-            t('Last test'),
-            proofs.length > 0 ? <State is={proofs.every(({ passed }) => passed) ? 'met' : 'failed'} /> : '–',
-          ],
-          [
-            t('Standby'),
-            standby ? (
-              <a href={`/arbiters/${standby.id}`}>
-                <State is={standby.ready ? 'met' : 'failed'}>{standby.name}</State>
-              </a>
-            ) : (
-              '–'
-            ),
-          ],
-        ]}
-      />
-      <Findings
-        of={tests?.instances.flatMap((one) => [one.proof?.finding ?? null, one.standby?.finding ?? null]) ?? []}
-      />
     </Section>
   );
 };
