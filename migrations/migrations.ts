@@ -54,6 +54,7 @@ import { Onboardings1764000063000 } from './1764000063000-onboardings.ts';
 import { VoteAddresses1764000064000 } from './1764000064000-vote-addresses.ts';
 import { Redirects1764000064100 } from './1764000064100-redirects.ts';
 import { Lines1764000065000 } from './1764000065000-lines.ts';
+import { SharedTimes1764000070000 } from './1764000070000-shared-times.ts';
 import { Watchers1764000071000 } from './1764000071000-watchers.ts';
 import { Proofs1764000072000 } from './1764000072000-proofs.ts';
 
@@ -115,6 +116,7 @@ export const MIGRATIONS = [
   VoteAddresses1764000064000,
   Redirects1764000064100,
   Lines1764000065000,
+  SharedTimes1764000070000,
   Watchers1764000071000,
   Proofs1764000072000,
 ];

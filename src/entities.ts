@@ -48,6 +48,7 @@ import { Incident } from './alerts/incidents/incident.entity.ts';
 import { TicketRow } from './alerts/tickets/ticket.entity.ts';
 import { Onboarding } from './onboardings/onboarding.entity.ts';
 import { StatusPageRow } from './overview/status/status-page.entity.ts';
+import { SharedTimeRow } from './votes/shared-times/shared-time.entity.ts';
 
 /** Every table. */
 export const ENTITIES = [
@@ -66,7 +67,7 @@ export const ENTITIES = [
   ...[InstallationRow, SshCredential, HostKey, JumpHost, Arbiter, QnetdInstance, Cluster, Node],
   ...[CertificateAuthority, Certificate, Job, JobStep, JobEvent, TranscriptEntry, Lease, Freeze],
   ...[Reading, VoteStateRow, InstanceStateRow, VoteTransition, NodeOutage, MaintenanceWindowRow],
-  ...[WatchLease, CheckRequest],
+  ...[WatchLease, CheckRequest, SharedTimeRow],
   ...[Webhook, ClearWebhookUrl, MailRecipient, MailUsage, NoticeRow, Delivery, DeliveryAttempt, TicketRow],
   ...[PaceRow, SentLabels],
   ...[Tunnel, InvitationLine, TunnelKey],

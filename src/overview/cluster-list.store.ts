@@ -10,11 +10,12 @@ import { VoteStateRow } from '../votes/vote.entity.ts';
 import type { ClusterFilter, Place, Sort } from './cluster-list.schema.ts';
 import { conditionsOf, type Condition } from './cluster-conditions.ts';
 import type { State } from '../votes/rules/vote-state.ts';
+import { freshUntilOf } from '../votes/shared-times/shared-time.entity.ts';
 
 /** A state without recent reports counts as unknown (invariant 21), as in `stateNow`. */
 const CLUSTERS = `(SELECT c.id, c.customer_id, c.arbiter_id, c.kind, c.state, c.name, c.folded_name, o.folded_name AS owner,
-    CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN v.fresh_until >= ? THEN v.state ELSE 'unknown' END AS vote,
-    CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN v.fresh_until >= ? THEN v.presence ELSE 'unknown' END AS presence,
+    CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN ${freshUntilOf('v')} >= ? THEN v.state ELSE 'unknown' END AS vote,
+    CASE WHEN c.state <> 'onboarded' THEN 'none' WHEN ${freshUntilOf('v')} >= ? THEN v.presence ELSE 'unknown' END AS presence,
     COALESCE(v.since, c.updated_at) AS since
   FROM clusters c LEFT JOIN customers o ON o.id = c.customer_id LEFT JOIN vote_states v ON v.cluster_id = c.id) AS listed`;
 

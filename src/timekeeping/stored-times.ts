@@ -110,6 +110,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   },
   instance_states: { since: BY_NEXT_INSTANCE_STATE, judged_at: BY_NEXT_INSTANCE_STATE, evaluate_at: EVALUATED_AGAIN },
   vote_transitions: { at: BY_NEXT_STATE },
+  shared_times: { at: BY_NEXT_READING },
   watch_leases: { expires_at: handled('votes/watchers/rules/leases.ts') },
   node_outages: { from_at: RECORD, to_at: RECORD },
 

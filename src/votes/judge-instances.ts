@@ -35,10 +35,13 @@ export class JudgeInstances {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  /** @returns the new rows; `evaluateAt` is null if nothing changed (see `VotesStore.putInstanceStates`) */
+  /** @returns the rows that have changed; `evaluateAt` is null if no alert can have (see `VotesStore.putInstanceStates`) */
   async run(instances: readonly ReadInstance[]): Promise<readonly InstanceStateRow[]> {
     const rows: InstanceStateRow[] = [];
-    for (const { source } of instances.filter((instance) => this.isDue(instance))) rows.push(await this.judge(source));
+    for (const { source } of instances.filter((instance) => this.isDue(instance))) {
+      const row = await this.judge(source);
+      if (row) rows.push(row);
+    }
     return rows;
   }
 
@@ -58,7 +61,8 @@ export class JudgeInstances {
     return isChanged || last?.state !== 'ok' || hasElapsed(last.at, REJUDGE_AFTER_MS, this.clock.now());
   }
 
-  private async judge(source: InstanceSource): Promise<InstanceStateRow> {
+  /** @returns null if the stored row says the same */
+  private async judge(source: InstanceSource): Promise<InstanceStateRow | null> {
     const session = this.database.read;
     const view = await this.views.of(source);
     if (!view) throw new Error(`instance ${source.instanceId} has never been read`);
@@ -70,6 +74,8 @@ export class JudgeInstances {
     this.judged.set(source.instanceId, { at, state });
     const isChanged =
       known?.state !== state || findingsKey(known.findings) !== findingsKey(findings) || isInFuture(known.judgedAt, at);
+    const shown = JSON.stringify([source.arbiterId, clients, findings]);
+    if (!isChanged && shown === JSON.stringify([known.arbiterId, known.clients, known.findings])) return null;
     return {
       instanceId: source.instanceId,
       arbiterId: source.arbiterId,

@@ -12,10 +12,12 @@ import { NewestViews, sightOf } from './newest-views.ts';
 import { digestOf, textOf } from './raw-reading.ts';
 import { ReadingChanges } from './reading-changes.ts';
 import { RecordClientAddresses } from './record-client-addresses.ts';
+import { RepeatedReadings } from './repeated-readings.ts';
 import { ReportPace } from './report-pace.ts';
+import { SharedTimes } from './shared-times/shared-times.ts';
 import type { NewReading, Source } from './source.ts';
 import type { Reading } from './vote.entity.ts';
-import { VotesStore, type RepeatedReading } from './votes.store.ts';
+import { VotesStore } from './votes.store.ts';
 
 interface Waiting {
   readonly readings: readonly NewReading[];
@@ -45,7 +47,7 @@ const LARGE_BATCH = 30;
 /** The database changes that a batch of readings causes. */
 interface Batch {
   readonly rows: Map<string, Reading>;
-  readonly repeated: Map<string, RepeatedReading>;
+  readonly repeated: RepeatedReadings;
   readonly changes: ReadingChanges;
   /** Sources whose last stored reading lies in the future. */
   readonly inFuture: { readonly source: Source; readonly at: Instant }[];
@@ -72,10 +74,11 @@ export class KeepReadings {
     private readonly states: KeepStates,
     private readonly pace: ReportPace,
     private readonly clientAddresses: RecordClientAddresses,
+    private readonly times: SharedTimes,
   ) {}
 
   /**
-   * Resolves once the readings and the resulting states are durable.
+   * Resolves once all that is new in the readings, and the resulting states, are durable.
    * @throws whatever the database throws; then none of the readings is stored
    */
   run(readings: readonly NewReading[]): Promise<void> {
@@ -100,19 +103,22 @@ export class KeepReadings {
     while (this.waiting.length > 0) {
       await this.yielder.yieldIfDue();
       await this.gather();
-      const batch = this.next();
-      const readings = batch.flatMap((one) => one.readings);
-      const clusterIds = batch.flatMap((one) => one.clusterIds);
-      try {
-        await this.keep(readings, clusterIds);
-        for (const { source } of readings) this.views.stored(source);
-        for (const { resolve } of batch) resolve();
-      } catch (reason) {
-        for (const { source } of readings) this.views.forget(source);
-        for (const { reject } of batch) reject(reason);
-      }
+      await this.times.exclusively(() => this.settle(this.next()));
     }
     this.isRunning = false;
+  }
+
+  private async settle(batch: readonly Waiting[]): Promise<void> {
+    const readings = batch.flatMap((one) => one.readings);
+    const clusterIds = batch.flatMap((one) => one.clusterIds);
+    try {
+      await this.keep(readings, clusterIds);
+      for (const { source } of readings) this.views.stored(source);
+      for (const { resolve } of batch) resolve();
+    } catch (reason) {
+      for (const { source } of readings) this.views.forget(source);
+      for (const { reject } of batch) reject(reason);
+    }
   }
 
   private async gather(): Promise<void> {
@@ -134,11 +140,13 @@ export class KeepReadings {
 
   private async keep(readings: readonly NewReading[], clusterIds: readonly string[]): Promise<void> {
     const changes = new ReadingChanges(clusterIds);
-    const batch: Batch = { rows: new Map(), repeated: new Map(), changes, inFuture: [] };
+    const repeated = new RepeatedReadings(this.times, this.votes);
+    const batch: Batch = { rows: new Map(), repeated, changes, inFuture: [] };
     for (const reading of readings) {
       await this.yielder.yieldIfDue();
       await this.take(reading, batch);
     }
+    const hasRepeatsToStore = await repeated.extendInMemory(this.database.read);
     const instances = await this.judgeInstances.run(changes.instances);
     const changed = await this.judgeInstances.changedClusterIds(changes);
     const reported = this.pace.admit([...changes.reported].filter((id) => !changed.has(id)));
@@ -148,10 +156,12 @@ export class KeepReadings {
     await this.yielder.yieldIfDue();
     const judged = new Set(judgements.map(({ cluster }) => cluster.id));
     const unwatched = clusterIds.filter((id) => !judged.has(id));
+    const news = [batch.inFuture, [...batch.rows], instances, judgements, unwatched];
+    if (!hasRepeatsToStore && news.every(({ length }) => length === 0)) return;
     await this.database.write(async (tx) => {
+      await repeated.store(tx);
       await this.votes.clampFutureReadings(tx, batch.inFuture);
       await this.votes.insertReadings(tx, [...batch.rows.values()]);
-      await this.votes.extendReadings(tx, [...batch.repeated.values()]);
       await this.votes.putInstanceStates(tx, instances);
       await this.states.run(tx, judgements);
       await this.states.forget(tx, unwatched);
@@ -171,10 +181,11 @@ export class KeepReadings {
       const id = before.readingId;
       const row = rows.get(id);
       if (row) rows.set(id, { ...row, lastAt: at, looks: row.looks + 1 });
-      else repeated.set(id, { id, lastAt: at, looks: (repeated.get(id)?.looks ?? 0) + 1 });
+      else repeated.add(source, id, at);
       changes.addUnchanged(source);
       return;
     }
+    if (known) repeated.addReplaced(source, known.readingId);
     const sight = known?.digest === digest ? known.sight : sightOf(source, raw);
     // For an arbiter with hundreds of clusters, parsing, storing and comparing take milliseconds each.
     await this.yielder.yieldIfDue();

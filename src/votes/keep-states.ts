@@ -7,6 +7,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Transaction } from '../platform/database/database.ts';
+import { ExtendStates } from './extend-states.ts';
 import { FreshnessStore } from './freshness.store.ts';
 import { sourcesOf, type Judgement } from './judge-votes.ts';
 import { OutagesStore } from './outages/outages.store.ts';
@@ -15,6 +16,7 @@ import { closing, gapBetween, stateChange, type NewTransition, type StateChange 
 import { JudgedClusters } from './judged-clusters.ts';
 import type { VoteStateRow, VoteTransition } from './vote.entity.ts';
 import { VotesStore } from './votes.store.ts';
+import { Watchers } from './watchers/watchers.ts';
 
 interface Change extends StateChange {
   readonly judgement: Judgement;
@@ -30,6 +32,8 @@ export class KeepStates {
     private readonly outages: OutagesStore,
     private readonly audit: AuditStore,
     private readonly judged: JudgedClusters,
+    private readonly extend: ExtendStates,
+    @Inject(Watchers) private readonly watchers: Pick<Watchers, 'owns'>,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -39,7 +43,9 @@ export class KeepStates {
     const changes = await this.changesBy(tx, judgements);
     const rows = changes.flatMap(({ row }) => row ?? []);
     const extended = changes.flatMap(({ row, known, judgement: { cluster, freshUntil } }) =>
-      row || known?.freshUntil === freshUntil ? [] : [{ clusterId: cluster.id, freshUntil }],
+      row || known?.freshUntil === freshUntil
+        ? []
+        : [{ clusterId: cluster.id, freshUntil, isWatchedHere: this.watchers.owns(cluster.arbiterId) }],
     );
     const inFuture = changes.flatMap(({ known, judgement: { cluster, at } }) =>
       known && isInFuture(known.judgedAt, at) ? [{ clusterId: cluster.id, at }] : [],
@@ -47,7 +53,7 @@ export class KeepStates {
     const transitions = changes.flatMap((change) => change.transitions);
     const events = changes.flatMap(({ row, known }) => (row && row.state !== known?.state ? auditOf(row, known) : []));
     await this.votes.putStates(tx, rows);
-    await this.freshness.putFreshUntil(tx, extended);
+    await this.extend.run(tx, extended);
     await this.votes.clampFutureTransitions(tx, inFuture);
     await this.votes.insertTransitions(tx, transitions.map(withId));
     await this.outages.note(

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { InstanceSight } from './rules/instance-state.ts';
+import { instant } from '../kernel/time.ts';
 import { Database } from '../platform/database/database.ts';
 import { NewestView, type AnySight, type StoredReading } from './newest-view.ts';
 import { instanceSight, nodeSight, rawOf, type NodeSight, type RawReading } from './raw-reading.ts';
@@ -12,6 +13,7 @@ import {
   type NodeSource,
   type Source,
 } from './source.ts';
+import { SharedTimes } from './shared-times/shared-times.ts';
 import { VotesStore } from './votes.store.ts';
 
 type AnyView = NewestView<AnySight>;
@@ -47,6 +49,7 @@ export class NewestViews {
   constructor(
     private readonly database: Database,
     private readonly votes: VotesStore,
+    private readonly times: SharedTimes,
   ) {}
 
   /** @returns null if the source has never been read */
@@ -102,11 +105,12 @@ export class NewestViews {
     const session = this.database.read;
     const head = await this.votes.newestOf(session, source);
     if (!head) return this.keep(source, null, known);
-    if (known?.readingId === head.id && known.lastAt === head.lastAt) return this.keep(source, known, known);
-    if (known?.readingId === head.id) return this.keep(source, known.confirmedAt(head.lastAt), known);
+    const lastAt = instant(Math.max(head.lastAt, this.times.lastAtOf(head.id) ?? 0));
+    if (known?.readingId === head.id && known.lastAt === lastAt) return this.keep(source, known, known);
+    if (known?.readingId === head.id) return this.keep(source, known.confirmedAt(lastAt), known);
     const sight = sightOf(source, rawOf(await this.votes.rawOf(session, head.id)));
     const before = source.kind === 'node' && 'unreachable' in sight ? await this.lastAnswerOf(source) : undefined;
-    const stored = { readingId: head.id, digest: head.digest, firstAt: head.at, lastAt: head.lastAt };
+    const stored = { readingId: head.id, digest: head.digest, firstAt: head.at, lastAt };
     return this.keep(source, viewOf(source, stored, withLastAddresses(before, sight)), known);
   }
 

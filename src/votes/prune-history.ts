@@ -6,6 +6,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { OutagesStore } from './outages/outages.store.ts';
+import { SharedTimesStore } from './shared-times/shared-times.store.ts';
 import { VotesStore } from './votes.store.ts';
 
 /** Rows deleted per transaction, and the pause after it, so that other writers wait a few milliseconds at most. */
@@ -28,6 +29,7 @@ export class PruneHistory implements BeforeApplicationShutdown {
     private readonly database: Database,
     private readonly votes: VotesStore,
     private readonly outages: OutagesStore,
+    private readonly sharedTimes: SharedTimesStore,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -41,6 +43,7 @@ export class PruneHistory implements BeforeApplicationShutdown {
   async run(): Promise<void> {
     const { readingsDays, transitionsDays } = this.config;
     await this.prune(readingsDays, (tx, before, limit) => this.votes.pruneReadings(tx, before, limit));
+    await this.prune(readingsDays, (tx, before) => this.sharedTimes.prune(tx, before));
     await this.prune(transitionsDays, (tx, before, limit) => this.votes.pruneTransitions(tx, before, limit));
     await this.prune(transitionsDays, (tx, before, limit) => this.outages.prune(tx, before, limit));
     for (const { days, deleteOld } of this.others) await this.prune(days, deleteOld);

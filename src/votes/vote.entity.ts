@@ -1,11 +1,12 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
+import { Column, Entity, Index, PrimaryColumn, VirtualColumn } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Finding } from '../kernel/finding.ts';
 import type { ClusterLines } from './lines/rules/line.ts';
 import type { InstanceCondition } from './rules/instance-state.ts';
 import type { Presence } from './rules/presence.ts';
 import type { ArbiterVote, State, VoteState } from './rules/vote-state.ts';
-import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
+import { computedInstant, count, id, instant, json, text, word } from '../platform/database/columns.ts';
+import { freshUntilOf } from './shared-times/shared-time.entity.ts';
 
 /**
  * The raw output of one source, so that newer parsers can read it again. One row stands for all consecutive readings with the same
@@ -41,11 +42,14 @@ export class Reading {
   @Column(instant())
   at!: Instant;
 
-  /** When it was last read. */
+  /** When it was last read, unless its shared time is later: queries use `lastAtOf`. */
   @Column(instant({ name: 'last_at', default: 0 }))
   lastAt!: Instant;
 
-  /** The number of readings from `at` to `lastAt`. */
+  @Column(id({ name: 'shared_time_id', nullable: true }))
+  sharedTimeId?: string | null;
+
+  /** The number of readings. Those under a shared time are added when the row is released, so a crash loses them. */
   @Column(count({ default: 1 }))
   looks!: number;
 
@@ -104,9 +108,16 @@ export class VoteStateRow {
   judgedAt!: Instant;
 
   /** When the first of the views behind it expires and it must be judged again. Null if no view is fresh. */
+  @VirtualColumn(computedInstant(freshUntilOf))
+  freshUntil!: Instant | null;
+
+  /** `freshUntil` is the later of this and the shared time: queries use `freshUntilOf`. */
   @Index()
   @Column(instant({ name: 'fresh_until', nullable: true }))
-  freshUntil!: Instant | null;
+  ownFreshUntil?: Instant | null;
+
+  @Column(id({ name: 'shared_time_id', nullable: true }))
+  sharedTimeId?: string | null;
 
   /** The quality of its nodes' lines to the arbiter, which is stored apart from all else; null until it was measured. */
   @Column(json({ nullable: true }))

@@ -7,6 +7,7 @@ import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { PortFirewalls } from './firewall/port-firewalls.ts';
 import { TraceFirewall } from './firewall/trace-firewall.ts';
 import { WatchFirewalls } from './firewall/watch-firewalls.ts';
+import { ExtendStates } from './extend-states.ts';
 import { FreshnessStore } from './freshness.store.ts';
 import { JudgeInstances } from './judge-instances.ts';
 import { JudgeVotes } from './judge-votes.ts';
@@ -25,6 +26,8 @@ import { RecordClientAddresses } from './record-client-addresses.ts';
 import { ReportPace } from './report-pace.ts';
 import { ReportSequences } from './report-sequences.ts';
 import { ReportsController } from './reports.controller.ts';
+import { SharedTimesStore } from './shared-times/shared-times.store.ts';
+import { SharedTimes } from './shared-times/shared-times.ts';
 import { TakeReport } from './take-report.ts';
 import { VotesController } from './votes.controller.ts';
 import { StoppedUnits } from './stopped-units.ts';
@@ -46,6 +49,7 @@ import { Watchers } from './watchers/watchers.ts';
     Watchers,
     ...[VotesStore, FreshnessStore, OutagesStore, NewestViews, JudgedClusters, JudgeVotes, JudgeInstances],
     ...[KeepStates, ReportPace, RecordClientAddresses, KeepReadings, ReadingSessions, ReadVotes],
+    ...[SharedTimesStore, SharedTimes, ExtendStates],
     ...[PortFirewalls, TraceFirewall, WatchFirewalls],
     ...[LinesStore, ReadLines, MeasureLines],
     ...[WatchVotes, WatchRegistered, WatchClosely, WatchOverdue, WatchFreshness],

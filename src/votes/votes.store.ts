@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { Between, In, LessThan, Like, type FindOptionsWhere } from 'typeorm';
+import { Between, In, Like } from 'typeorm';
 import { instant, type Instant, type Period } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { changeRows, eachRow, type Bound } from '../platform/database/each-row.ts';
@@ -8,6 +8,8 @@ import { plainRows } from '../platform/database/plain-rows.ts';
 import { forUpdateIfShared } from '../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { needsSecondReading } from './rules/split-brain.ts';
+import { lastAtOf } from './shared-times/shared-time.entity.ts';
+import type { Extension } from './shared-times/shared-times.store.ts';
 import type { NodeSource, Source } from './source.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './vote.entity.ts';
 import { rowsWhere, rowWhere } from '../platform/database/entity-rows.ts';
@@ -43,10 +45,19 @@ const INSTANCE_COLUMNS = [
   ...[['judgedAt', 'judged_at'] as const, ['evaluateAt', 'evaluate_at'] as const],
 ];
 
-const CLAMP =
-  'UPDATE readings SET at = CASE WHEN at > ? THEN ? ELSE at END, last_at = ? WHERE last_at > ? AND source = ?';
+const CLAMP = `UPDATE readings SET at = CASE WHEN at > ? THEN ? ELSE at END, last_at = ?, shared_time_id = NULL
+  WHERE ${lastAtOf('readings')} > ? AND source = ?`;
 const CLAMP_INSTANCE = `${CLAMP} AND instance_id = ?`;
 const CLAMP_NODE = `${CLAMP} AND node_id = ?`;
+
+const newestWhere = (condition: string): string => `SELECT id, digest, at, ${lastAtOf('r')} AS last_at FROM readings r
+  WHERE ${condition} ORDER BY at DESC, id DESC LIMIT 1`;
+const NEWEST_OF_INSTANCE = newestWhere('instance_id = ?');
+const NEWEST_OF_NODE = newestWhere('node_id = ? AND source = ? AND customer_id = ?');
+
+/** An old row that was extended since is still the newest reading of its source. */
+const PRUNE_READINGS = `DELETE FROM readings WHERE id IN (
+  SELECT id FROM readings r WHERE at < ? AND ${lastAtOf('r')} < ? ORDER BY at LIMIT ?)`;
 
 const INSERT_READING = insertInto(READING_COLUMNS, 'readings');
 const INSERT_TRANSITION = insertInto(TRANSITION_COLUMNS, 'vote_transitions');
@@ -54,7 +65,7 @@ const INSERT_TRANSITION = insertInto(TRANSITION_COLUMNS, 'vote_transitions');
 const orReplace = ([key, ...others]: readonly (readonly [string, string])[]): string =>
   `ON CONFLICT (${key?.[1]}) DO UPDATE SET ${others.map(([, column]) => `${column} = excluded.${column}`).join(', ')}`;
 
-const PUT_STATE = `${insertInto(STATE_COLUMNS, 'vote_states')} ${orReplace(STATE_COLUMNS)}`;
+const PUT_STATE = `${insertInto(STATE_COLUMNS, 'vote_states')} ${orReplace(STATE_COLUMNS)}, shared_time_id = NULL`;
 /** Without a change, the time of the next alert evaluation stays as it is. */
 const PUT_INSTANCE_STATE = `${insertInto(INSTANCE_COLUMNS, 'instance_states')} ${orReplace(
   INSTANCE_COLUMNS.slice(0, -1),
@@ -62,8 +73,6 @@ const PUT_INSTANCE_STATE = `${insertInto(INSTANCE_COLUMNS, 'instance_states')} $
 
 const bound = (value: Bound | object = null): Bound =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
-
-export type RepeatedReading = Pick<Reading, 'id' | 'lastAt' | 'looks'>;
 
 @Injectable()
 export class VotesStore {
@@ -73,9 +82,9 @@ export class VotesStore {
   }
 
   /** Extends rows whose content was read again. */
-  async extendReadings(tx: Transaction, readings: readonly RepeatedReading[]): Promise<void> {
-    const rows = readings.map(({ id, lastAt, looks }) => [lastAt, looks, id]);
-    await eachRow(tx, 'UPDATE readings SET last_at = ?, looks = looks + ? WHERE id = ?', rows);
+  async extendReadings(tx: Transaction, readings: readonly Required<Extension>[]): Promise<void> {
+    const rows = readings.map(({ id, at, looks }) => [at, looks, id]);
+    await eachRow(tx, 'UPDATE readings SET last_at = ?, looks = looks + ?, shared_time_id = NULL WHERE id = ?', rows);
   }
 
   /**
@@ -91,13 +100,13 @@ export class VotesStore {
   }
 
   /** An arbiter's reading covers clusters of several customers, so callers must pick out only the cluster they need. */
-  newestOf(session: Session, source: Source): Promise<Pick<Reading, 'id' | 'digest' | 'at' | 'lastAt'> | null> {
-    const where: FindOptionsWhere<Reading> =
-      source.kind === 'arbiter'
-        ? { instanceId: source.instanceId }
-        : { nodeId: source.nodeId, source: source.kind, customerId: source.customerId };
-    const select = { id: true, digest: true, at: true, lastAt: true } as const;
-    return session.manager.findOne(Reading, { select, where, order: { at: 'DESC', id: 'DESC' } });
+  async newestOf(session: Session, source: Source): Promise<Pick<Reading, 'id' | 'digest' | 'at' | 'lastAt'> | null> {
+    type Row = Record<'id' | 'digest', string> & Record<'at' | 'last_at', Bound>;
+    const [row] = await (source.kind === 'arbiter'
+      ? plainRows<Row>(session, NEWEST_OF_INSTANCE, [source.instanceId])
+      : plainRows<Row>(session, NEWEST_OF_NODE, [source.nodeId, source.kind, source.customerId]));
+    if (!row) return null;
+    return { id: row.id, digest: row.digest, at: instant(Number(row.at)), lastAt: instant(Number(row.last_at)) };
   }
 
   async rawOf(session: Session, readingId: string): Promise<string> {
@@ -168,16 +177,8 @@ export class VotesStore {
   }
 
   /** @returns the number of deleted rows */
-  async pruneReadings(tx: Transaction, before: Instant, limit: number): Promise<number> {
-    const old = await tx.manager.find(Reading, {
-      select: { id: true },
-      // An old row that was extended since is still the newest reading of its source.
-      where: { at: LessThan(before), lastAt: LessThan(before) },
-      order: { at: 'ASC' },
-      take: limit,
-    });
-    if (old.length > 0) await tx.manager.delete(Reading, { id: In(old.map(({ id }) => id)) });
-    return old.length;
+  pruneReadings(tx: Transaction, before: Instant, limit: number): Promise<number> {
+    return changeRows(tx, PRUNE_READINGS, [before, before, limit]);
   }
 
   /** Deletes old transitions, except the last one of each cluster. @returns the number of deleted rows */
@@ -219,7 +220,7 @@ export class VotesStore {
     await tx.manager.delete(Reading, { nodeId: In(nodeIds), source: 'push' });
   }
 
-  /** @param rows with null as `evaluateAt` if nothing changed; the stored value then stays */
+  /** @param rows with null as `evaluateAt` if no alert can have changed; the stored value then stays */
   async putInstanceStates(tx: Transaction, rows: readonly InstanceStateRow[]): Promise<void> {
     const values = rows.map((row) => INSTANCE_COLUMNS.map(([property]) => bound(row[property])));
     await eachRow(tx, PUT_INSTANCE_STATE, values);

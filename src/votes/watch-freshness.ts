@@ -5,17 +5,19 @@ import {
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
 } from '@nestjs/common';
-import { SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
+import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
+import { ExtendStates, type ExtendedState } from './extend-states.ts';
 import { FreshnessStore } from './freshness.store.ts';
 import { JudgedClusters } from './judged-clusters.ts';
 import { JudgeVotes } from './judge-votes.ts';
 import { KeepReadings } from './keep-readings.ts';
 import { ReportPace } from './report-pace.ts';
+import { SharedTimes } from './shared-times/shared-times.ts';
 import { Watchers } from './watchers/watchers.ts';
 
 /** Clusters per batch. */
@@ -41,6 +43,8 @@ export class WatchFreshness implements OnApplicationBootstrap, BeforeApplication
     private readonly judge: JudgeVotes,
     private readonly readings: KeepReadings,
     private readonly pace: ReportPace,
+    private readonly times: SharedTimes,
+    private readonly extend: ExtendStates,
     @Inject(Watchers) private readonly watchers: Pick<Watchers, 'processId'>,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -58,26 +62,40 @@ export class WatchFreshness implements OnApplicationBootstrap, BeforeApplication
   /** Handles every cluster that is due. */
   async run(): Promise<void> {
     await this.readings.rejudge(this.pace.due());
-    for (let stale = await this.due(); stale.length > 0; stale = stale.length < BATCH ? [] : await this.due())
+    for (let isMore = true; isMore;) {
+      const expiring = this.times.expiringStates();
+      while (expiring.length > 0) await this.handle(expiring.splice(0, BATCH));
+      await this.times.run();
+      const stale = await this.freshness.staleClusters(
+        this.database.read,
+        this.clock.now(),
+        BATCH,
+        this.watchers.processId,
+      );
       await this.handle(stale);
+      isMore = stale.length === BATCH;
+    }
   }
 
-  private due(): Promise<string[]> {
-    return this.freshness.staleClusters(this.database.read, this.clock.now(), BATCH, this.watchers.processId);
-  }
-
+  /** If other processes store readings too, only a new judgement shows that nothing has changed. */
   private async handle(clusterIds: readonly string[]): Promise<void> {
-    const stillFresh: { clusterId: string; freshUntil: Instant | null }[] = [];
+    if (this.database.isShared || clusterIds.length === 0) return this.readings.rejudge(clusterIds);
+    await this.readings.rejudge(await this.times.exclusively(() => this.extendIfFresh(clusterIds)));
+  }
+
+  /** @returns the others */
+  private async extendIfFresh(clusterIds: readonly string[]): Promise<string[]> {
+    const stillFresh: ExtendedState[] = [];
     const expired: string[] = [];
     const yielder = new EventLoopYielder();
     for (const clusterId of clusterIds) {
       await yielder.yieldIfDue();
-      const sources = this.database.isShared ? null : this.judged.sourcesOf(clusterId);
+      const sources = this.judged.sourcesOf(clusterId);
       const freshUntil = sources && (await this.judge.stillFreshUntil(sources));
       if (freshUntil === null) expired.push(clusterId);
-      else stillFresh.push({ clusterId, freshUntil });
+      else stillFresh.push({ clusterId, freshUntil, isWatchedHere: true });
     }
-    await this.readings.rejudge(expired);
-    if (stillFresh.length > 0) await this.database.write((tx) => this.freshness.putFreshUntil(tx, stillFresh));
+    if (stillFresh.length > 0) await this.database.write((tx) => this.extend.run(tx, stillFresh));
+    return expired;
   }
 }

@@ -42,6 +42,13 @@ export const putTransition = (
     }),
   );
 
+/** `freshUntil` is computed, so it is written through the columns behind it. */
+export const withOwnTime = (row: Partial<VoteStateRow>): Partial<VoteStateRow> => ({
+  ...row,
+  ownFreshUntil: row.freshUntil ?? null,
+  sharedTimeId: null,
+});
+
 /** Writes the vote state of a cluster as the watch would, backed by views for a minute. */
 export const putState = async (
   { umpire, database, clock }: TestApp,
@@ -68,7 +75,7 @@ export const putState = async (
       evaluateAt: null,
       ...columns,
     };
-    await tx.manager.upsert(VoteStateRow, row, ['clusterId']);
+    await tx.manager.upsert(VoteStateRow, withOwnTime(row), ['clusterId']);
   });
 };
 

@@ -10,6 +10,7 @@ import type { Notes } from '../rules/notes.ts';
 import { ALERT_RULE_NAMES, ALERT_SEVERITIES, type AlertSeverity } from '../rules/rule.ts';
 import type { Incident } from './incident.entity.ts';
 import type { AffectedCluster } from './rules/affected.ts';
+import { freshUntilOf } from '../../votes/shared-times/shared-time.entity.ts';
 
 /** The open alerts of an incident that have the same severity and customer. */
 export interface Tally {
@@ -78,7 +79,7 @@ export class MembersStore {
       WHERE i.arbiter_id = ? AND i.state <> 'ok' AND c.state = 'onboarded'`;
     const sql = `SELECT c.id, c.name, c.customer_id, o.name AS customer,
         CASE WHEN v.state = 'lost' OR c.id IN (${STOPPED}) THEN 0
-          WHEN v.fresh_until >= ? THEN v.${isAboutQnetds ? 'losses_without_arbiter' : 'losses_with_arbiter'} END AS losses
+          WHEN ${freshUntilOf('v')} >= ? THEN v.${isAboutQnetds ? 'losses_without_arbiter' : 'losses_with_arbiter'} END AS losses
       FROM clusters c JOIN customers o ON o.id = c.customer_id LEFT JOIN vote_states v ON v.cluster_id = c.id
       WHERE c.id IN (SELECT id FROM clusters WHERE id = ?
         UNION SELECT cluster_id FROM alerts WHERE incident_id = ? ${isAboutQnetds ? onFailedQnetds : ''})

@@ -1,4 +1,5 @@
 import type { ColumnOptions } from 'typeorm';
+import type { VirtualColumnOptions } from 'typeorm/decorator/options/VirtualColumnOptions.js';
 
 /**
  * The column types of the schema. Ids and times compare and sort the same on SQLite and PostgreSQL. PostgreSQL's driver returns 64-bit
@@ -32,3 +33,10 @@ export const word = kind({ type: 'varchar', length: 255 });
 /** A value kept as JSON text. */
 export const json = kind({ type: 'text', transformer: asJson });
 export const flag = kind({ type: 'boolean' });
+
+/** A time that is not stored, but computed whenever its row is read. */
+export const computedInstant = (query: (alias: string) => string): VirtualColumnOptions => ({
+  type: 'bigint',
+  transformer: asNumber,
+  query,
+});

@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { DataSource, EntityManager } from 'typeorm';
 import { isDiskFull } from './constraint.ts';
+import type { TimesInMemory } from './latest-time.ts';
 import type { Session, Transaction } from './session.ts';
 import { SharedCommit } from './shared-commit.ts';
 
@@ -16,6 +17,8 @@ export interface DataSources {
    * acknowledged rows of the other. So writes run one at a time there. On PostgreSQL each transaction has its own connection.
    */
   readonly oneWriter: boolean;
+  /** What SQLite's `latest_time` reads. */
+  readonly timesInMemory?: TimesInMemory;
 }
 
 /** A small write may still succeed on a full disk, so only time clears the failure of another. */
@@ -26,6 +29,7 @@ const LOG_PAUSE_MS = 100;
 
 /** The service's database: reads at any time, writes in units of work. */
 export class Database {
+  readonly timesInMemory: TimesInMemory;
   private readonly shared: SharedCommit;
   private readonly inside = new AsyncLocalStorage<true>();
   private readonly underWay = new Set<Promise<unknown>>();
@@ -34,6 +38,7 @@ export class Database {
 
   constructor(sources: DataSources) {
     this.sources = sources;
+    this.timesInMemory = sources.timesInMemory ?? new Map();
     this.shared = new SharedCommit(sources.writer);
   }
 

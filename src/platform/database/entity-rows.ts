@@ -10,8 +10,9 @@ const statements = new WeakMap<readonly ColumnMetadata[], Map<string, string>>()
 const statementOf = (tableName: string, columns: readonly ColumnMetadata[], tail: string): string => {
   const known = statements.get(columns) ?? new Map<string, string>();
   statements.set(columns, known);
-  const made =
-    known.get(tail) ?? `SELECT ${columns.map(({ databaseName }) => databaseName).join(', ')} FROM ${tableName} ${tail}`;
+  const selected = ({ databaseName, query }: ColumnMetadata): string =>
+    query ? `${query(tableName)} AS "${databaseName}"` : databaseName;
+  const made = known.get(tail) ?? `SELECT ${columns.map(selected).join(', ')} FROM ${tableName} ${tail}`;
   known.set(tail, made);
   return made;
 };

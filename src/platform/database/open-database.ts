@@ -9,6 +9,7 @@ import {
   type ObjectLiteral,
 } from 'typeorm';
 import { Database, type DataSources } from './database.ts';
+import { defineLatestTime, type TimesInMemory } from './latest-time.ts';
 import { clientWith, STATEMENT_MS } from './postgres-client.ts';
 import { findSchema } from './postgres-schema.ts';
 import { sqliteFileIn } from './sqlite-file.ts';
@@ -44,11 +45,13 @@ const schema = (
 const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
   mkdirSync(options.dataDirectory, { recursive: true, mode: 0o700 });
   const database = sqliteFileIn(options.dataDirectory);
+  const timesInMemory: TimesInMemory = new Map();
   const writer = new DataSource({
     ...schema(options),
     type: 'better-sqlite3',
     database,
     prepareDatabase: (connection: Sqlite.Database) => {
+      defineLatestTime(connection, timesInMemory);
       connection.pragma('journal_mode = WAL');
       // WAL's default, NORMAL, can lose acknowledged commits in a power cut.
       connection.pragma('synchronous = FULL');
@@ -62,9 +65,15 @@ const openSqlite = async (options: DatabaseOptions): Promise<DataSources> => {
   await writer.runMigrations();
   // Each savepoint's journal would be a temporary file. Not earlier, because a migration may sort a whole table.
   await writer.query('PRAGMA temp_store = MEMORY');
-  const reader = new DataSource({ ...schema(options), type: 'better-sqlite3', database, readonly: true });
+  const reader = new DataSource({
+    ...schema(options),
+    type: 'better-sqlite3',
+    database,
+    readonly: true,
+    prepareDatabase: (connection: Sqlite.Database) => defineLatestTime(connection, timesInMemory),
+  });
   await reader.initialize();
-  return { writer, reader, oneWriter: true };
+  return { writer, reader, oneWriter: true, timesInMemory };
 };
 
 const openPostgres = async (options: DatabaseOptions, url: string): Promise<DataSources> => {

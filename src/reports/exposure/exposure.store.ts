@@ -8,6 +8,7 @@ import type { Presence } from '../../votes/rules/presence.ts';
 import { countsSince } from '../../votes/rules/state-now.ts';
 import type { State } from '../../votes/rules/vote-state.ts';
 import { MAY_BE_UNWELL } from '../../votes/unwell-clusters.ts';
+import { freshUntilOf } from '../../votes/shared-times/shared-time.entity.ts';
 
 /** PostgreSQL returns 64-bit numbers as text. */
 type Figure = 'nodes' | 'since' | 'fresh_until' | 'losses_with_arbiter' | 'losses_without_arbiter';
@@ -21,7 +22,8 @@ export type CandidateRow = Readonly<
 const BATCH = 500;
 
 const CANDIDATES = `SELECT c.id, c.customer_id, c.arbiter_id, c.state AS stage, h.checks,
-    v.state, v.presence, v.findings, v.since, v.fresh_until, v.losses_with_arbiter, v.losses_without_arbiter,
+    v.state, v.presence, v.findings, v.since, ${freshUntilOf('v')} AS fresh_until,
+    v.losses_with_arbiter, v.losses_without_arbiter,
     (SELECT COUNT(*) FROM nodes n WHERE n.cluster_id = c.id) AS nodes
   FROM clusters c
     LEFT JOIN vote_states v ON v.cluster_id = c.id AND c.state = 'onboarded'

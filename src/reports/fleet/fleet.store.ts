@@ -15,6 +15,7 @@ import type { Session } from '../../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
 import { customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
 import { InstanceStateRow, VoteStateRow } from '../../votes/vote.entity.ts';
+import { freshUntilOf, lastAtOf } from '../../votes/shared-times/shared-time.entity.ts';
 
 export interface VoteCount {
   readonly state: State;
@@ -59,17 +60,14 @@ export interface JobCount {
 
 /** A state without recent reports counts as unknown (invariant 21), as in `stateNow`. */
 const current = (what: 'state' | 'presence'): string =>
-  `CASE WHEN v.fresh_until >= ? THEN v.${what} ELSE 'unknown' END`;
+  `CASE WHEN ${freshUntilOf('v')} >= ? THEN v.${what} ELSE 'unknown' END`;
 
 const OF_SCOPE = '(CAST(? AS varchar) IS NULL OR c.customer_id = ?)';
 const ONBOARDED = `clusters c WHERE c.state = 'onboarded' AND ${OF_SCOPE}`;
 
-/**
- * Nearly all clusters are healthy, so this finds the others by an index on state and freshness. SQLite keeps the order of tables in a
- * CROSS JOIN.
- */
+/** Nearly all clusters are healthy, so this begins with their states. SQLite keeps the order of tables in a CROSS JOIN. */
 const UNHEALTHY = `FROM vote_states v CROSS JOIN ${ONBOARDED} AND c.id = v.cluster_id
-    AND (v.state IN ('at-risk', 'lost', 'unknown') OR v.fresh_until < ? OR v.fresh_until IS NULL)`;
+    AND (v.state <> 'ok' OR COALESCE(${freshUntilOf('v')}, 0) < ?)`;
 
 /** Leaves out states of clusters that have just been off-boarded. */
 const JUDGED = `(SELECT COUNT(*) FROM vote_states c WHERE ${OF_SCOPE})
@@ -94,7 +92,8 @@ const WORST_JUDGED = worstOf('');
 const WORST = worstOf(`UNION ALL ${NEVER_JUDGED}`);
 
 /** From the readings, because states are updated less often. Reads only the newest row of each instance. */
-const LAST_READINGS = `SELECT i.id, (SELECT r.last_at FROM readings r WHERE r.instance_id = i.id ORDER BY r.at DESC, r.id DESC LIMIT 1) AS at
+const LAST_READINGS = `SELECT i.id, (SELECT ${lastAtOf('r')} FROM readings r
+    WHERE r.instance_id = i.id ORDER BY r.at DESC, r.id DESC LIMIT 1) AS at
   FROM qnetd_instances i WHERE i.state = 'prepared'`;
 
 @Injectable()

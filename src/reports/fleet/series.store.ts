@@ -13,6 +13,7 @@ import type { Session } from '../../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { VoteStateRow } from '../../votes/vote.entity.ts';
+import { freshUntilOf, lastAtOf } from '../../votes/shared-times/shared-time.entity.ts';
 
 export interface ClusterFigures {
   readonly clusterId: string;
@@ -69,12 +70,12 @@ interface FiguresRow extends PlainRow {
 
 /** The newest reading of a cluster. Reads only the newest row of each node. */
 const NODE_READ_AT = `(SELECT MAX(
-    (SELECT r.last_at FROM readings r WHERE r.node_id = n.id AND r.source = 'node' ORDER BY r.at DESC LIMIT 1)
+    (SELECT ${lastAtOf('r')} FROM readings r WHERE r.node_id = n.id AND r.source = 'node' ORDER BY r.at DESC LIMIT 1)
   ) FROM nodes n WHERE n.cluster_id = c.id)`;
 
 /** Each scrape reads up to ten thousand clusters, so this leaves out their findings, which take the most space. */
 const FIGURES = `SELECT c.id, c.name AS cluster, u.name AS customer, a.name AS arbiter,
-    v.state, v.presence, v.since, v.fresh_until, v.lines,
+    v.state, v.presence, v.since, ${freshUntilOf('v')} AS fresh_until, v.lines,
     h.state AS conformance, h.failed, h.unseen,
     v.losses_with_arbiter AS with_arbiter, v.losses_without_arbiter AS without_arbiter,
     (SELECT MIN(k.not_after) FROM certificates k

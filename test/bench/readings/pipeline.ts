@@ -91,6 +91,12 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
   const { KeepReadings } = await votes<typeof import('../../../src/votes/keep-readings.ts')>('keep-readings');
   const { RecordClientAddresses } =
     await votes<typeof import('../../../src/votes/record-client-addresses.ts')>('record-client-addresses');
+  const { ExtendStates } = await votes<typeof import('../../../src/votes/extend-states.ts')>('extend-states');
+  const { SharedTimes } =
+    await votes<typeof import('../../../src/votes/shared-times/shared-times.ts')>('shared-times/shared-times');
+  const { SharedTimesStore } = await votes<typeof import('../../../src/votes/shared-times/shared-times.store.ts')>(
+    'shared-times/shared-times.store',
+  );
   const { WatchFreshness } = await votes<typeof import('../../../src/votes/watch-freshness.ts')>('watch-freshness');
   const { ClustersStore } = await built<typeof import('../../../src/inventory/clusters/clusters.store.ts')>(
     'src/inventory/clusters/clusters.store.js',
@@ -114,16 +120,19 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
   statements.listenTo(writer.driver.databaseConnection);
 
   const [store, clusters, judged] = [new VotesStore(), new ClustersStore(), new JudgedClusters(clock)];
-  const views = new NewestViews(database, store);
+  const times = new SharedTimes(database, new SharedTimesStore(), config, clock);
+  const views = new NewestViews(database, store, times);
   const pace = new ReportPace(clock);
   const firewalls = new PortFirewalls(database, new ArbitersStore(), new CustomersStore(), views);
   const stopped = new StoppedUnits(database, new ArbitersStore());
   const judge = new JudgeVotes(database, clusters, stopped, new CustomersStore(), views, firewalls, config, clock);
   const [fresh, audit] = [new FreshnessStore(), new AuditStore(clock, new AuditTreeStore())];
-  const states = new KeepStates(store, fresh, new OutagesStore(), audit, judged, config, clock);
+  const extend = new ExtendStates(fresh, times);
+  const watchers = { processId: 'bench', owns: () => true };
+  const states = new KeepStates(store, fresh, new OutagesStore(), audit, judged, extend, watchers, config, clock);
   const instances = new JudgeInstances(database, clusters, views, stopped, store, clock);
   const ways = new RecordClientAddresses(database, clusters, new ArbitersStore());
-  const keep = new KeepReadings(database, store, views, judge, instances, states, pace, ways);
+  const keep = new KeepReadings(database, store, views, judge, instances, states, pace, ways, times);
   const freshness = new WatchFreshness(
     database,
     fresh,
@@ -131,7 +140,9 @@ export const openPipeline = async (dataDirectory: string): Promise<Pipeline> => 
     judge,
     keep,
     pace,
-    { processId: 'bench' },
+    times,
+    extend,
+    watchers,
     config,
     clock,
   );

@@ -15,6 +15,7 @@ import type { Row } from './route-row.ts';
 import { ROUTES } from './route-table.ts';
 import { pageWith, sessionOf } from './signed-in.ts';
 import { SCOPES, startWorld, type HeldScope, type Things, type World } from './world.ts';
+import { SharedTimeRow } from '../../../src/votes/shared-times/shared-time.entity.ts';
 
 interface Answer {
   readonly status: number;
@@ -109,9 +110,9 @@ const matrix = (by: 'token' | 'session') => (start: Parameters<typeof startWorld
     return words.filter((word) => text.toLowerCase().includes(word));
   };
 
-  /** All rows, except those that record the caller, the service's own id, which is created on first use, and leases, which renew themselves. */
+  /** All rows, except those that record the caller, the service's own id, which is created on first use, and leases and shared times, which renew themselves. */
   const everything = async (): Promise<Readonly<Record<string, string[]>>> => {
-    const notes: readonly unknown[] = [...AUDIT, IdempotentAnswer, InstallationRow, Token, WatchLease];
+    const notes: readonly unknown[] = [...AUDIT, IdempotentAnswer, InstallationRow, Token, WatchLease, SharedTimeRow];
     const tables = ENTITIES.filter((entity) => !notes.includes(entity));
     const all = await Promise.all(tables.map((entity) => world.database.read.manager.find<object>(entity)));
     const tokens = await world.database.read.manager.find(Token);

@@ -16,6 +16,7 @@ import { anyError } from '../../unit/any-finding.ts';
 import { startApp, type TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
 import { created, FINGERPRINT } from '../changes/jobs-app.ts';
+import { withOwnTime } from '../vote-rows.ts';
 
 export const POLL_MS = 2 * SECOND_MS;
 
@@ -148,7 +149,7 @@ export const handsOn = (
         };
         const row = { clusterId, customerId, since, ...figures, judgedAt: now, evaluateAt: now };
         const healthy = { state: 'ok' as const, presence: 'present' as const, findings: [] };
-        await tx.manager.upsert(VoteStateRow, { ...row, ...healthy, ...state }, ['clusterId']);
+        await tx.manager.upsert(VoteStateRow, withOwnTime({ ...row, ...healthy, ...state }), ['clusterId']);
       }),
     instance: (state) =>
       app.database.write(async (tx) => {

@@ -49,6 +49,8 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'timekeeping/watch-clock.ts': COMPARED,
   'votes/judge-instances.ts': COMPARED,
   'votes/newest-view.ts': 'it holds only the times of past readings, and the next reading replaces those in the future',
+  'votes/shared-times/shared-time.ts': 'it only compares the time that it has stored with the one to store',
+  'votes/shared-times/shared-times.ts': COMPARED,
   'votes/take-report.ts': COMPARED,
   'votes/watch-closely.ts': INTERVAL,
   'votes/watch-freshness.ts': STORED,

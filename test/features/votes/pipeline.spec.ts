@@ -15,7 +15,7 @@ beforeEach(async () => {
 });
 afterEach(() => app.close());
 
-const { rows, state, instance, newest, saying, keep, sweep } = sourcesOf(() => app);
+const { rows, state, instance, newest, saying, keep, release, sweep } = sourcesOf(() => app);
 
 it('stores the reading of an arbiter before a backlog of readings of nodes', async () => {
   const [ofNode, ofArbiter] = [await saying(1), await saying('arbiter')];
@@ -27,6 +27,7 @@ it('stores the reading of an arbiter before a backlog of readings of nodes', asy
 
 describe('a repeated reading', () => {
   it('extends the time span and count of its row, while a different reading gets a new row', async () => {
+    await release();
     const { arbiter } = await newest();
     const before = await rows(Reading);
     for (let i = 0; i < 3; i += 1) {
@@ -34,6 +35,7 @@ describe('a repeated reading', () => {
       await keep(await saying('arbiter'));
     }
     expect(await rows(Reading)).toHaveLength(before.length);
+    await release();
     const { arbiter: now } = await newest();
     expect(now).toEqual({ ...arbiter, looks: arbiter.looks + 3, lastAt: app.clock.now() });
     await keep(
@@ -178,7 +180,8 @@ describe('silence', () => {
     await sweep();
     const after = (await state()) ?? expect.fail();
     expect(after.freshUntil).toBeGreaterThan(app.clock.now());
-    expect({ ...after, freshUntil: null }).toEqual({ ...before, freshUntil: null });
+    const times = { freshUntil: null, ownFreshUntil: null, sharedTimeId: null };
+    expect({ ...after, ...times }).toEqual({ ...before, ...times });
   });
 });
 

@@ -3,6 +3,7 @@ import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { KeepReadings } from '../../../src/votes/keep-readings.ts';
 import { rawOf } from '../../../src/votes/raw-reading.ts';
+import { SharedTimes } from '../../../src/votes/shared-times/shared-times.ts';
 import type { NewReading } from '../../../src/votes/source.ts';
 import { InstanceStateRow, Reading, VoteStateRow } from '../../../src/votes/vote.entity.ts';
 import { ReadVotes } from '../../../src/votes/read-votes.ts';
@@ -76,6 +77,8 @@ export const sourcesOf = (app: () => JobsApp) => {
     state: async (): Promise<VoteStateRow | null> => (await rows(VoteStateRow))[0] ?? null,
     instance: async (): Promise<InstanceStateRow | null> => (await rows(InstanceStateRow))[0] ?? null,
     keep: (...readings: readonly NewReading[]) => app().umpire.app.get(KeepReadings, { strict: false }).run(readings),
+    /** Stores the times and counts that are only in memory. */
+    release: () => app().umpire.app.get(SharedTimes, { strict: false }).releaseAll(),
     sweep: () => app().umpire.app.get(WatchFreshness, { strict: false }).run(),
   };
 };
@@ -90,8 +93,11 @@ export const startWellApp = async (start?: Start): Promise<JobsApp> => {
     app: { config: { cadence: { arbiterEveryMs: 300_000, nodesEveryMs: 3_600_000 } } },
     ...(start ? { start } : {}),
   });
-  const { rows, state } = sourcesOf(() => app);
-  const looks = async (): Promise<number> => (await rows(Reading)).reduce((sum, one) => sum + one.looks, 0);
+  const { rows, state, release } = sourcesOf(() => app);
+  const looks = async (): Promise<number> => {
+    await release();
+    return (await rows(Reading)).reduce((sum, one) => sum + one.looks, 0);
+  };
   // The evaluation of alerts would clear `evaluateAt` at a moment of its own choosing.
   await app.umpire.app.get(WatchAlerts).beforeApplicationShutdown();
   await app.ended(await app.onboard());

@@ -195,6 +195,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'arbiters', action: 'not-personal', because: 'data of the MSP' },
   { table: 'installation', action: 'not-personal', because: 'data of the service itself' },
   { table: 'sealing_processes', action: 'not-personal', because: 'data of the service itself' },
+  { table: 'shared_times', action: 'not-personal', because: 'only ids and times' },
   { table: 'watch_leases', action: 'not-personal', because: 'only ids' },
   { table: 'check_requests', action: 'not-personal', because: 'only ids' },
   { table: 'leases', action: 'not-personal', because: 'only ids' },
