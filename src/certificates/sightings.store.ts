@@ -93,8 +93,7 @@ export class SightingsStore {
   }
 
   async keepScan(tx: Transaction, scan: CertificateScan): Promise<void> {
-    await tx.manager.delete(CertificateScan, { hostId: scan.hostId });
-    await insertRows(tx, CertificateScan, scan);
+    await tx.manager.upsert(CertificateScan, scan, ['hostId']);
   }
 
   findScan(session: Session, hostId: string): Promise<CertificateScan | null> {

@@ -158,7 +158,7 @@ export class ConformanceChecks {
         nextAt: nextCheckAt(id, isSoon, now),
         evaluateAt: now,
       };
-      await this.results.keep(tx, row);
+      await (isStillConformant(before, row) ? this.results.confirm(tx, row) : this.results.keep(tx, row));
       const recorded = changes.filter(isNoteworthy).slice(0, MAX_CHANGES);
       if (recorded.length > 0 || before?.state !== row.state) {
         const clusterId = kind === 'cluster' ? id : null;
@@ -169,6 +169,12 @@ export class ConformanceChecks {
     });
   }
 }
+
+const isStillConformant = (before: ConformanceRow | null, { state, customerId, arbiterId }: ConformanceRow): boolean =>
+  state === 'conformant' &&
+  before?.state === state &&
+  before.customerId === customerId &&
+  before.arbiterId === arbiterId;
 
 /** After the first check every result is new, but only the problems are worth recording. */
 const isNoteworthy = ({ from, to }: CheckChange): boolean => from !== null || to !== 'met';

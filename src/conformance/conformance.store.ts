@@ -6,7 +6,7 @@ import type { Instant } from '../kernel/time.ts';
 import { HostKey } from '../inventory/hosts/host-key.entity.ts';
 import { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
-import { insertRows } from '../platform/database/rows.ts';
+import { insertRows, updateRow } from '../platform/database/rows.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { ConformanceRow } from './conformance.entity.ts';
 
@@ -32,6 +32,11 @@ export class ConformanceStore {
   async keep(tx: Transaction, row: ConformanceRow): Promise<void> {
     await tx.manager.delete(ConformanceRow, { subjectId: row.subjectId });
     await insertRows(tx, ConformanceRow, row);
+  }
+
+  /** Stores a result that is conformant, like the one before. No index changes, and no alert has to be evaluated. */
+  confirm(tx: Transaction, { subjectId, checks, checkedAt, nextAt }: ConformanceRow): Promise<void> {
+    return updateRow(tx, ConformanceRow, { subjectId }, { checks, checkedAt, nextAt });
   }
 
   /** Deletes the results of off-boarded clusters, and of arbiters that no longer serve any cluster. */

@@ -11,7 +11,9 @@ import { ExtendStates } from './extend-states.ts';
 import { FreshnessStore } from './freshness.store.ts';
 import { sourcesOf, type Judgement } from './judge-votes.ts';
 import { OutagesStore } from './outages/outages.store.ts';
-import { countedThroughout, limitsOf } from './rules/cadence.ts';
+import { countedThroughout, limitsOf, type Heard } from './rules/cadence.ts';
+import type { VoteEvidence } from './rules/views.ts';
+import type { Source } from './source.ts';
 import { closing, gapBetween, stateChange, type NewTransition, type StateChange } from './state-change.ts';
 import { JudgedClusters } from './judged-clusters.ts';
 import type { VoteStateRow, VoteTransition } from './vote.entity.ts';
@@ -106,17 +108,24 @@ export class KeepStates {
    * held until now.
    * @param since when the first view behind the stored state expired
    */
-  private async wasWatched(tx: Transaction, { cluster, at }: Judgement, since: Instant): Promise<boolean> {
+  private async wasWatched(tx: Transaction, { cluster, evidence, at }: Judgement, since: Instant): Promise<boolean> {
     const { arbiterFreshMs, nodeFreshMs } = limitsOf(this.config.cadence);
     const { instance, nodes } = sourcesOf(cluster);
     for (const source of [instance, ...nodes.filter(({ kind }) => kind === 'node')]) {
-      const heard = await this.freshness.heardSince(tx, source, since);
+      const heard = [...(await this.freshness.heardSince(tx, source, since)), ...newestHeard(evidence, source)];
       const limitMs = source.kind === 'arbiter' ? arbiterFreshMs : nodeFreshMs;
       if (!countedThroughout(heard, since, at, limitMs)) return false;
     }
     return true;
   }
 }
+
+/** On PostgreSQL, the view in memory may be later than the stored one. */
+const newestHeard = ({ arbiter, nodes }: VoteEvidence, source: Source): Heard[] => {
+  const view =
+    source.kind === 'arbiter' ? arbiter : nodes.find((one) => one.id === source.nodeId && one.source === source.kind);
+  return view?.unchanged ? [{ from: view.unchanged.from, to: view.at }] : [];
+};
 
 const withId = (transition: NewTransition): VoteTransition => ({ id: randomUUIDv7(), ...transition });
 

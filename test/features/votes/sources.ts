@@ -110,5 +110,7 @@ export const startWellApp = async (start?: Start): Promise<JobsApp> => {
     vi.spyOn(ReadVotes.prototype, 'ofInstances').mockResolvedValue([]),
     vi.spyOn(ReadVotes.prototype, 'ofNodes').mockResolvedValue([]),
   );
+  // The check that was under way ends with a judgement.
+  await app.umpire.app.get(KeepReadings, { strict: false }).rejudge([app.clusterId]);
   return app;
 };
