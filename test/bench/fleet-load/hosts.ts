@@ -23,6 +23,7 @@ const keysIn = (command: string): readonly string[] => command.split(NONCE).at(-
 /** All arbiters and nodes behind one SSH server on every loopback address. The destination address identifies the host. */
 export class SimulatedHosts {
   readonly looks = { arbiter: 0, node: 0 };
+  readonly logins = { arbiter: 0, node: 0 };
   private readonly world: World;
   private readonly server = createServer();
   private readonly sockets = new Map<Socket, Host>();
@@ -72,6 +73,7 @@ export class SimulatedHosts {
   private serve(connection: Connection, host: Host): void {
     connection.on('error', () => undefined);
     connection.on('authentication', (attempt) => attempt.accept());
+    connection.on('ready', () => (this.logins[host.kind] += 1));
     connection.on('session', (accept) =>
       accept().on('exec', (acceptExec, _refuse, { command }) => {
         const channel = acceptExec();

@@ -21,5 +21,7 @@ export const seedOneArbiter = async (dataDirectory: string, layout: Layout, host
     DELETE FROM arbiters WHERE id <> ${arbiter};
     UPDATE arbiters SET isolation = 'per-customer';
     INSERT INTO conformance_results (subject_id, kind, arbiter_id, state, failed, unseen, checks, checked_at, next_at)
-      SELECT id, 'arbiter', id, 'conformant', 0, 0, '[]', ${Date.now()}, ${tomorrow} FROM arbiters`);
+      SELECT id, 'arbiter', id, 'conformant', 0, 0, '[]', ${Date.now()}, ${tomorrow} FROM arbiters;
+    INSERT INTO certificate_scans (host_id, scanned_at, seen_at, next_at)
+      SELECT id, ${Date.now()}, ${Date.now()}, ${tomorrow} FROM (SELECT id FROM nodes UNION SELECT id FROM arbiters)`);
 };

@@ -1,0 +1,77 @@
+import { join } from 'node:path';
+import type Sqlite from 'better-sqlite3';
+import { DAY_MS } from '../../../src/kernel/time.ts';
+import { makeKekFile } from '../../../src/platform/config/kek-file.ts';
+import { generateEd25519 } from '../../../src/platform/crypto/ed25519.ts';
+import { Keyring } from '../../../src/platform/crypto/kek.ts';
+import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { seal } from '../../../src/platform/crypto/sealing.ts';
+import { openStored } from '../fleet-load/seed.ts';
+import { AgedLog, type Insert } from './aged-log.ts';
+import { calendarOf, type History } from './calendar.ts';
+import { copier } from './copy-rows.ts';
+import type { Row, Sample } from './sample.ts';
+import { subjectsIn } from './subjects.ts';
+
+/** The default retentions. The service would delete any older row. */
+const KEPT_DAYS: Readonly<Record<string, number>> = {
+  readings: 7,
+  notices: 30,
+  deliveries: 30,
+  delivery_attempts: 30,
+  vote_transitions: 1826,
+  node_outages: 1826,
+  alerts: 1826,
+  incidents: 1826,
+};
+
+const inserterOf = (file: Sqlite.Database): Insert => {
+  const statements = new Map<string, Sqlite.Statement>();
+  return (table, row) => {
+    const columns = Object.keys(row);
+    const statement =
+      statements.get(table) ??
+      file.prepare(`INSERT INTO ${table} ("${columns.join('", "')}") VALUES (${columns.map(() => '?').join(', ')})`);
+    statements.set(table, statement);
+    statement.run(Object.values(row));
+  };
+};
+
+/** The service checks that it can open its secrets. Nothing is signed with this key. */
+const withOwnKey = (authority: Row, keyring: Keyring): Row => {
+  const place = { table: 'certificate_authorities', column: 'sealed_private_key', id: String(authority['id']) };
+  return { ...authority, sealed_private_key: seal(generateEd25519().privateKeyPem, place, keyring) };
+};
+
+/** Each copied certificate was `installed` when it was new. */
+const supersedeCertificates = (file: Sqlite.Database, now: number): void => {
+  file.exec(`
+    UPDATE certificates SET state = 'superseded'
+      WHERE state = 'installed' AND id NOT IN (SELECT max(id) FROM certificates WHERE state = 'installed' GROUP BY ca_id, node_id);
+    UPDATE certificates SET expired_at = not_after WHERE not_after < ${now}`);
+};
+
+/** Gives a seeded fleet its history, by copying what the service stored for one real cluster. */
+export const ageDatabase = (dataDirectory: string, sample: Sample, history: History): void => {
+  using file = openStored(dataDirectory);
+  const keyring = new Keyring(makeKekFile(join(dataDirectory, 'kek')).kek);
+  const insert = inserterOf(file);
+  const now = Date.now();
+  file.function('new_id', () => randomUUIDv7());
+  file.exec('PRAGMA foreign_keys = OFF; PRAGMA journal_mode = OFF; PRAGMA cache_size = -500000; BEGIN');
+  file.exec('UPDATE qnetd_instances SET ca_id = new_id()');
+  file.prepare("UPDATE conformance_results SET checks = ? WHERE kind = 'cluster'").run(sample.conformanceChecks);
+  const log = new AgedLog(insert, keyring);
+  const store = (table: string, row: Row): void => {
+    if (table === 'audit_events') log.append(row);
+    else insert(table, table === 'certificate_authorities' ? withOwnKey(row, keyring) : row);
+  };
+  for (const { name, subject, at } of calendarOf(subjectsIn(file), history, now)) {
+    const episode = sample.episodes[name];
+    const copy = copier(sample, episode, subject, at);
+    for (const [table, rows] of Object.entries(episode.rows))
+      if (now - at < (KEPT_DAYS[table] ?? Infinity) * DAY_MS) for (const row of rows) store(table, copy(row));
+  }
+  supersedeCertificates(file, now);
+  file.exec(`UPDATE audit_tree SET size = ${log.size}; COMMIT`);
+};

@@ -1,0 +1,64 @@
+import { DAY_MS } from '../../../src/kernel/time.ts';
+import type { EpisodeName, Subject } from './sample.ts';
+
+export const YEAR_DAYS = 365;
+
+export interface History {
+  readonly years: number;
+  /** How often in a year each cluster loses its vote for so long that people are told. */
+  readonly faults: number;
+}
+
+export interface Routine {
+  readonly name: EpisodeName;
+  readonly of: 'cluster' | 'customer';
+  /** Infinity: only on the first day. */
+  readonly everyDays: number;
+}
+
+/** What the default settings do with a healthy fleet at least once a day. */
+export const DAILY: readonly Routine[] = [
+  { name: 'proof', of: 'customer', everyDays: 1 },
+  { name: 'conformanceCheck', of: 'cluster', everyDays: 1 / 4 },
+  { name: 'certificateScan', of: 'cluster', everyDays: 1 },
+  { name: 'renewalCheck', of: 'cluster', everyDays: 1 },
+];
+
+/** Certificates are renewed after two thirds of their life. */
+const routinesOf = ({ faults }: History): readonly Routine[] => [
+  { name: 'preparation', of: 'customer', everyDays: Infinity },
+  { name: 'onboarding', of: 'cluster', everyDays: Infinity },
+  { name: 'proof', of: 'customer', everyDays: 1 },
+  { name: 'proofJob', of: 'customer', everyDays: YEAR_DAYS / 2 },
+  { name: 'renewal', of: 'cluster', everyDays: 243 },
+  { name: 'expiry', of: 'cluster', everyDays: 243 },
+  { name: 'serverRenewal', of: 'customer', everyDays: 550 },
+  ...(faults > 0 ? [{ name: 'fault', of: 'cluster', everyDays: YEAR_DAYS / faults } as const] : []),
+];
+
+export interface Occurrence {
+  readonly name: EpisodeName;
+  readonly subject: Subject;
+  readonly at: number;
+}
+
+/** One cluster stands for each customer. */
+export const subjectsOf = ({ of }: Routine, clusters: readonly Subject[]): readonly Subject[] =>
+  of === 'cluster' ? clusters : [...new Map(clusters.map((subject) => [subject.customerId, subject])).values()];
+
+/** All that has happened to a fleet that was onboarded in one day, in order. The clusters take turns, and the last day is quiet. */
+export const calendarOf = (clusters: readonly Subject[], history: History, now: number): Occurrence[] => {
+  const end = now - DAY_MS;
+  const begin = end - history.years * YEAR_DAYS * DAY_MS;
+  const timesOf = ({ everyDays }: Routine, turn: number): number[] => {
+    if (everyDays === Infinity) return [begin - DAY_MS * (1 - turn)];
+    const count = Math.ceil((history.years * YEAR_DAYS) / everyDays - turn);
+    return Array.from({ length: count }, (_, index) => begin + (index + turn) * everyDays * DAY_MS);
+  };
+  const all = routinesOf(history).flatMap((routine) =>
+    subjectsOf(routine, clusters).flatMap((subject, index, { length }) =>
+      timesOf(routine, index / length).map((at) => ({ name: routine.name, subject, at: Math.round(at) })),
+    ),
+  );
+  return all.toSorted((a, b) => a.at - b.at);
+};

@@ -1,0 +1,91 @@
+import { DAY_MS } from '../../../src/kernel/time.ts';
+import { Inventory } from '../../e2e/inventory.ts';
+import { Lab } from '../../lab/lab.ts';
+import { Receivers } from '../outage/receivers.ts';
+import { done, inLab } from '../vote-times/watched-rounds.ts';
+import { Episodes } from './episodes.ts';
+import { NIGHTLY } from './nightly.ts';
+import { writeSample, type Value } from './sample.ts';
+import { subjectsIn } from './subjects.ts';
+
+/* Takes one real cluster through all that the years bring, and writes what the service stored to the file `UMPIRE_BENCH_SAMPLE`. */
+const CLUSTER = 'cluster-100';
+const SHARED_IDS =
+  'SELECT id FROM tokens UNION SELECT id FROM webhooks UNION SELECT id FROM mail_recipients UNION SELECT id FROM ssh_credentials';
+
+const record = async (): Promise<void> => {
+  const lab = await Lab.attach();
+  await using receivers = await Receivers.start();
+  await using episodes = await Episodes.start({ ...receivers.env, ...NIGHTLY }, lab.arbiter.address);
+  const {
+    file,
+    service: { client },
+  } = episodes;
+  const inventory = await Inventory.begin(client, lab, { isolation: 'per-customer' });
+  const { customerId, arbiterId } = inventory;
+  await receivers.subscribe(client, customerId);
+  const job = (name: string, request: Record<string, unknown>) =>
+    episodes.record(name, () => client.run(request).then(done));
+
+  const preparation = await episodes.record('preparation', () => inventory.prepareArbiter().then(done));
+  const onboarding = await episodes.record('onboarding', async () =>
+    done(await inventory.onboard(await inventory.register(CLUSTER))),
+  );
+  const [subject] = subjectsIn(file);
+  if (!subject) throw new Error('the cluster is not stored');
+
+  const proofJob = await job('proof as a job', { kind: 'prove-arbiter', arbiterId, options: { customerId } });
+  const proof = await episodes.record('nightly proof', async () => {
+    const now = Date.now();
+    file.exec(`UPDATE arbiter_tests SET at = at - ${DAY_MS}`);
+    await episodes.doDueWork();
+    await episodes.until('the proof has ended', () => episodes.has(`arbiter_tests WHERE at >= ${now}`));
+  });
+  const renewal = await job('renewal', { kind: 'rotate', clusterId: subject.clusterId });
+  const expiry = await episodes.recordDue(
+    'expiry',
+    `UPDATE certificates SET not_after = ${Date.now() - 1000} WHERE state = 'superseded'`,
+  );
+  const conformanceCheck = await episodes.recordDue(
+    'conformance check',
+    "UPDATE conformance_results SET next_at = 0 WHERE kind = 'cluster'",
+  );
+  const certificateScan = await episodes.recordDue(
+    'certificate scan',
+    'UPDATE certificate_scans SET next_at = 0 WHERE host_id IN (SELECT id FROM nodes)',
+  );
+  const renewalCheck = await episodes.recordDue('renewal check', 'UPDATE renewals SET look_at = 0');
+  const fault = await episodes.record('fault', async () => {
+    const nodes = lab.cluster(CLUSTER).nodes.map(({ name }) => name);
+    await lab.partition(nodes, [lab.arbiter.name]);
+    await episodes.until('people are told', () =>
+      episodes.has("incidents WHERE state = 'open' AND notified IS NOT NULL"),
+    );
+    await lab.rejoin(nodes, [lab.arbiter.name]);
+  });
+  const serverRenewal = await job('renewal of qnetd', { kind: 'rotate', arbiterId, options: { customerId } });
+
+  writeSample(process.env['UMPIRE_BENCH_SAMPLE'] ?? '', {
+    subject,
+    sharedIds: file.prepare<[], string>(SHARED_IDS).pluck().all(),
+    conformanceChecks: file
+      .prepare("SELECT checks FROM conformance_results WHERE kind = 'cluster'")
+      .pluck()
+      .get() as Value,
+    episodes: {
+      preparation,
+      onboarding,
+      proofJob,
+      proof,
+      renewal,
+      expiry,
+      serverRenewal,
+      fault,
+      conformanceCheck,
+      certificateScan,
+      renewalCheck,
+    },
+  });
+};
+
+await inLab([`${CLUSTER}:2`], import.meta.filename, record, { arbiter: 'fresh' });

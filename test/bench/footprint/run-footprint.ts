@@ -1,0 +1,103 @@
+import { cpSync, mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
+import type { Client } from '../../e2e/client.ts';
+import { until } from '../../lab/waiting.ts';
+import { SimulatedHosts } from '../fleet-load/hosts.ts';
+import { openStored } from '../fleet-load/seed.ts';
+import { seedOneArbiter } from '../outage/seed.ts';
+import { layoutOf, OutageWorld } from '../outage/world.ts';
+import { NODES_OF_ONE } from '../readings/fleet.ts';
+import { ageDatabase } from './age-database.ts';
+import { DAILY, subjectsOf, type History } from './calendar.ts';
+import type { Figures } from './figures.ts';
+import { openPages } from './pages.ts';
+import { Processes } from './processes.ts';
+import type { Episode, Sample, Subject } from './sample.ts';
+import { SharedDatabase } from './shared-database.ts';
+import { storedSizeOf } from './stored-size.ts';
+import { subjectsIn } from './subjects.ts';
+
+export interface Footprint extends History {
+  readonly clusters: number;
+  /** More than one run on PostgreSQL. */
+  readonly processes: number;
+  readonly idleMs: number;
+  /** Where to leave a copy of the aged data directory. */
+  readonly copyTo: string | undefined;
+}
+
+const MB = 1e6;
+
+const subjectsAt = (dataDirectory: string): Subject[] => {
+  using file = openStored(dataDirectory);
+  return subjectsIn(file);
+};
+
+/** Simulated hosts cannot answer proofs and scans, so their cost in a day is that of the real cluster, times the fleet. */
+const daily = (sample: Sample, fleet: readonly Subject[], costOf: (episode: Episode) => number): number =>
+  DAILY.reduce(
+    (sum, routine) =>
+      sum + (costOf(sample.episodes[routine.name]) * subjectsOf(routine, fleet).length) / routine.everyDays,
+    0,
+  );
+
+const unhealthyClusters = async (client: Client): Promise<number> =>
+  (await client.get<{ total: number }>('/v1/clusters?state=not-ok&limit=1')).total;
+
+/** Once every node has been checked, the service has the connections that it would have on any day. */
+const warmUp = async (client: Client, hosts: SimulatedHosts, nodes: number): Promise<void> => {
+  const isWarm = async (): Promise<boolean> => hosts.looks.node >= nodes && (await unhealthyClusters(client)) === 0;
+  await until('all clusters are ok', isWarm, { withinMs: 10 * MINUTE_MS, everyMs: 2 * SECOND_MS });
+  await wait(MINUTE_MS / 2);
+};
+
+/** Ages a fleet, lets the service watch it while nothing happens, and then opens its pages. */
+export const runFootprint = async (footprint: Footprint, sample: Sample): Promise<Figures> => {
+  const { clusters, years, idleMs, copyTo } = footprint;
+  const [layout, nodes] = [layoutOf(clusters), clusters * NODES_OF_ONE];
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'umpire-footprint-'));
+  using hosts = new SimulatedHosts(new OutageWorld(layout));
+  await seedOneArbiter(directory.path, layout, await hosts.listen());
+  ageDatabase(directory.path, sample, footprint);
+  if (copyTo !== undefined) cpSync(directory.path, copyTo, { recursive: true });
+  const [fleet, stored] = [subjectsAt(directory.path), storedSizeOf(directory.path)];
+
+  await using shared = footprint.processes > 1 ? await SharedDatabase.copyOf(directory.path) : null;
+  await using processes = new Processes(directory.path, shared);
+  const { client } = await processes.add();
+  for (let count = 1; count < footprint.processes; count += 1) await processes.add();
+  await warmUp(client, hosts, nodes);
+
+  const before = { logins: hosts.logins.node, checks: hosts.looks.node };
+  const idle = await processes.measure(() => wait(idleMs));
+  const [logins, checks] = [hosts.logins.node - before.logins, hosts.looks.node - before.checks];
+  const { memoryBytes, openFiles } = processes;
+  const browsing = await processes.measure(() => openPages(client, fleet[0] as Subject, sample));
+  const longest = idle.longest.ms > browsing.longest.ms ? idle.longest : browsing.longest;
+  const dailyLogins = daily(sample, fleet, ({ nodeLogins }) => nodeLogins);
+  return {
+    clusters,
+    years,
+    measures: {
+      databaseMb: (shared ?? stored).bytes / MB,
+      storedRows: stored.rows,
+      watchingMbPerDay: (idle.writtenBytes * (DAY_MS / idleMs)) / MB,
+      dailyWorkMbPerDay: daily(sample, fleet, ({ writtenBytes }) => writtenBytes) / MB,
+      changedRowsPerMinute: idle.rows * (MINUTE_MS / idleMs),
+      statementsPerMinute: idle.statements * (MINUTE_MS / idleMs),
+      loginsPerNodeAndHour: ((logins / idleMs + dailyLogins / DAY_MS) * HOUR_MS) / nodes,
+      percentOfCore: (100 * idle.cpuMs) / idleMs,
+      memoryMb: memoryBytes / MB,
+      openFiles,
+      longestStatementMs: longest.ms,
+    },
+    checksPerNodeAndMinute: (checks * (MINUTE_MS / idleMs)) / nodes,
+    longestStatement: longest.sql,
+    bytesByTable: stored.bytesByTable,
+    unhealthyClusters: await unhealthyClusters(client),
+    errors: processes.errors,
+  };
+};

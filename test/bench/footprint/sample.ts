@@ -1,0 +1,57 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { deserialize, serialize } from 'node:v8';
+
+export type Value = string | number | Uint8Array | null;
+export type Row = Readonly<Record<string, Value>>;
+
+/** The tables to which time adds rows. */
+export const HISTORY_TABLES = [
+  ...['jobs', 'job_steps', 'job_events', 'transcript_entries', 'proofs', 'certificate_authorities', 'certificates'],
+  ...['readings', 'vote_transitions', 'node_outages', 'incidents', 'alerts'],
+  ...['notices', 'deliveries', 'delivery_attempts', 'audit_events'],
+];
+
+/** Something that happened once on real hosts. */
+export interface Episode {
+  readonly begunAt: number;
+  /** The rows that it added, by table. */
+  readonly rows: Readonly<Record<string, readonly Row[]>>;
+  readonly writtenBytes: number;
+  readonly nodeLogins: number;
+}
+
+export type EpisodeName =
+  | 'preparation'
+  | 'onboarding'
+  | 'proofJob'
+  | 'proof'
+  | 'renewal'
+  | 'expiry'
+  | 'serverRenewal'
+  | 'fault'
+  | 'conformanceCheck'
+  | 'certificateScan'
+  | 'renewalCheck';
+
+/** The ids of one two-node cluster and of what it belongs to. */
+export interface Subject {
+  readonly customerId: string;
+  readonly arbiterId: string;
+  readonly instanceId: string;
+  readonly caId: string;
+  readonly clusterId: string;
+  readonly firstNodeId: string;
+  readonly secondNodeId: string;
+}
+
+/** What the service stored for one real cluster. */
+export interface Sample {
+  readonly subject: Subject;
+  /** The ids of tokens and receivers, which are the same for all clusters. */
+  readonly sharedIds: readonly string[];
+  readonly conformanceChecks: Value;
+  readonly episodes: Readonly<Record<EpisodeName, Episode>>;
+}
+
+export const writeSample = (file: string, sample: Sample): void => writeFileSync(file, serialize(sample));
+export const readSample = (file: string): Sample => deserialize(readFileSync(file)) as Sample;
