@@ -25,6 +25,7 @@ import { HostKey } from './inventory/hosts/host-key.entity.ts';
 import { InstallationRow } from './inventory/hosts/installation.entity.ts';
 import { SshCredential } from './inventory/hosts/ssh-credential.entity.ts';
 import { InvitationLine, Tunnel, TunnelKey } from './inventory/tunnels/tunnel.entity.ts';
+import { JobArchive } from './changes/archive/job-archive.entity.ts';
 import { Job, JobEvent, JobStep, Lease, TranscriptEntry } from './changes/job.entity.ts';
 import { Rollover } from './renewal/campaigns/rollover.entity.ts';
 import { MaintenanceWindowRow } from './inventory/maintenance/maintenance-window.entity.ts';
@@ -65,7 +66,7 @@ export const ENTITIES = [
   ],
   ...[AuditEventRow, AuditTreeRow, AuditNodeRow, AuditLogKeyRow, AuditCheckpointRow],
   ...[InstallationRow, SshCredential, HostKey, JumpHost, Arbiter, QnetdInstance, Cluster, Node],
-  ...[CertificateAuthority, Certificate, Job, JobStep, JobEvent, TranscriptEntry, Lease, Freeze],
+  ...[CertificateAuthority, Certificate, Job, JobStep, JobEvent, TranscriptEntry, JobArchive, Lease, Freeze],
   ...[Reading, VoteStateRow, InstanceStateRow, VoteTransition, NodeOutage, MaintenanceWindowRow],
   ...[WatchLease, CheckRequest, SharedTimeRow],
   ...[Webhook, ClearWebhookUrl, MailRecipient, MailUsage, NoticeRow, Delivery, DeliveryAttempt, TicketRow],

@@ -132,6 +132,7 @@ export class JobStep {
 
 /** The events of a job in order, as streamed to clients. */
 @Entity('job_events')
+@Index('job_events_first', ['at'], { where: 'sequence = 1' })
 export class JobEvent {
   @PrimaryColumn(id({ name: 'job_id' }))
   jobId!: string;

@@ -45,6 +45,8 @@ import { Transcriber } from './transcriber.ts';
 import { FollowCluster } from '../inventory/clusters/follow-cluster.ts';
 import { FindNodes } from './reconcile/find-nodes.ts';
 import { InspectCluster } from './reconcile/inspect-cluster.ts';
+import { ArchiveJobs } from './archive/archive-jobs.ts';
+import { JobArchivesStore } from './archive/job-archives.store.ts';
 import { AbandonJob } from './abandon-job.ts';
 import { HostWork } from './host-work.ts';
 import { InstanceContents } from './prepare-arbiter/instance-contents.ts';
@@ -87,6 +89,7 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveTunnel, Dep
     JobLeftovers,
     JobRecords,
     JobStream,
+    ...[JobArchivesStore, ArchiveJobs],
     ...KIND_PROVIDERS,
     ...[CaTrust, PlanClusterRotation, PlanServerRotation, ConnectedClients, InspectCluster, FindNodes, FollowCluster],
     ...[InstanceContents, AbandonJob, HostWork, CheckArbiterPort],

@@ -1,11 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { In, MoreThan, Raw } from 'typeorm';
-import type { CommandEvidence } from './rules/jobs/evidence.ts';
+import { withoutOutput, type CommandEvidence } from './rules/jobs/evidence.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows } from '../platform/database/entity-rows.ts';
 import { insertRows, updateRow } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
+import { JobArchivesStore } from './archive/job-archives.store.ts';
 import { Job, JobEvent, JobStep, TranscriptEntry } from './job.entity.ts';
 
 export interface JobFilter {
@@ -18,6 +19,8 @@ export interface JobFilter {
 /** Jobs with their steps, events and transcripts. A job about an arbiter belongs to no customer, so customers' tokens do not see it. */
 @Injectable()
 export class JobsStore {
+  constructor(private readonly archives: JobArchivesStore) {}
+
   find(session: Session, scope: Scope, id: string): Promise<Job | null> {
     return session.manager.findOneBy(Job, { id, ...ownedBy(scope) });
   }
@@ -108,12 +111,15 @@ export class JobsStore {
     await insertRows(tx, JobEvent, { ...event, sequence: (last?.sequence ?? 0) + 1 });
   }
 
-  eventsAfter(session: Session, jobId: string, sequence: number, limit: number): Promise<JobEvent[]> {
-    return session.manager.find(JobEvent, {
+  /** The archive is read second, here and below, because a job may be archived between the two reads. */
+  async eventsAfter(session: Session, jobId: string, sequence: number, limit: number): Promise<JobEvent[]> {
+    const events = await session.manager.find(JobEvent, {
       where: { jobId, sequence: MoreThan(sequence) },
       order: { sequence: 'ASC' },
       take: limit,
     });
+    if (events.length > 0) return events;
+    return (await this.archives.eventsOf(session, jobId)).filter((event) => event.sequence > sequence).slice(0, limit);
   }
 
   async insertTranscript(tx: Transaction, ...entries: readonly TranscriptEntry[]): Promise<void> {
@@ -121,8 +127,8 @@ export class JobsStore {
   }
 
   /** The commands of a job without their output, in the order in which they were recorded. */
-  evidenceOf(session: Session, jobId: string): Promise<CommandEvidence[]> {
-    return session.manager.find(TranscriptEntry, {
+  async evidenceOf(session: Session, jobId: string): Promise<CommandEvidence[]> {
+    const commands = await session.manager.find(TranscriptEntry, {
       select: {
         id: true,
         host: true,
@@ -140,13 +146,16 @@ export class JobsStore {
       where: { jobId },
       order: { id: 'ASC' },
     });
+    return commands.length > 0 ? commands : (await this.archives.transcriptOf(session, jobId)).map(withoutOutput);
   }
 
-  transcriptOf(session: Session, jobId: string, after: string | null, limit: number): Promise<TranscriptEntry[]> {
-    return session.manager.find(TranscriptEntry, {
+  async transcriptOf(session: Session, jobId: string, after: string | null, limit: number): Promise<TranscriptEntry[]> {
+    const entries = await session.manager.find(TranscriptEntry, {
       where: { jobId, ...(after === null ? {} : { id: MoreThan(after) }) },
       order: { id: 'ASC' },
       take: limit,
     });
+    if (entries.length > 0) return entries;
+    return (await this.archives.transcriptOf(session, jobId)).filter(({ id }) => id > (after ?? '')).slice(0, limit);
   }
 }

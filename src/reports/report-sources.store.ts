@@ -10,15 +10,13 @@ import { Cluster, Node } from '../inventory/clusters/cluster.entity.ts';
 import { ConformanceRow } from '../conformance/conformance.entity.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
-import type { SshLogin } from '../kernel/ssh-login.ts';
-import { instant, type Period } from '../kernel/time.ts';
+import type { Period } from '../kernel/time.ts';
 import { Customer } from '../customers/customer.entity.ts';
 import { Job } from '../changes/job.entity.ts';
 import type { Session } from '../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../platform/database/plain-rows.ts';
 import { customerOf, ownedBy, type Scope } from '../kernel/scope.ts';
 import type { Pace, ReportQuestion } from './report-source.ts';
-import type { SessionInReport } from './rules/kinds/access.ts';
 
 /** Few enough not to block the thread. */
 export const ROWS_PER_QUERY = 250;
@@ -32,22 +30,6 @@ export type TokenCreated = Pick<AuditEventRow, 'at' | 'customerId'> &
   Pick<Extract<AuditEvent, { kind: 'token.created' }>, 'data'>;
 
 export type ClusterDeleted = Pick<AuditEventRow, 'at'> & Pick<Extract<AuditEvent, { kind: 'cluster.deleted' }>, 'data'>;
-
-type SessionOnHost = Omit<SessionInReport, 'kind' | 'about'>;
-
-interface SessionRow extends PlainRow {
-  readonly host: string;
-  readonly login: string | null;
-  /** PostgreSQL returns 64-bit numbers as text. */
-  readonly begun: number | string;
-  readonly ended: number | string;
-  readonly commands: number | string;
-  readonly failed: number | string;
-}
-
-const SESSIONS = `SELECT host, login, MIN(started_at) AS begun, MAX(started_at + duration_ms) AS ended, COUNT(*) AS commands,
-  SUM(CASE WHEN failure IS NULL AND exit_code = 0 THEN 0 ELSE 1 END) AS failed
-  FROM transcript_entries WHERE job_id = ? AND started_at >= ? AND started_at < ? GROUP BY host, login`;
 
 export interface ServedCluster extends PlainRow {
   readonly id: string;
@@ -98,19 +80,6 @@ export class ReportSourcesStore {
       .where('row.createdAt < :to', { to })
       .andWhere('(row.endedAt IS NULL OR row.endedAt >= :from)', { from });
     return walkByKey(pace, 'id', owned(query, scope));
-  }
-
-  /** The commands of a job in the period, summed up by host and login. */
-  async sessions(session: Session, jobId: string, { from, to }: Period): Promise<SessionOnHost[]> {
-    const rows = await plainRows<SessionRow>(session, SESSIONS, [jobId, from, to]);
-    return rows.map(({ host, login, begun, ended, commands, failed }) => ({
-      host,
-      login: login === null ? null : (JSON.parse(login) as SshLogin),
-      at: instant(Number(begun)),
-      lengthMs: Math.max(0, Number(ended) - Number(begun)),
-      commands: Number(commands),
-      failed: Number(failed),
-    }));
   }
 
   /** @param after the last id read, or an empty string */

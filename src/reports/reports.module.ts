@@ -3,6 +3,7 @@ import { ProofsStore } from '../changes/prove-arbiter/proofs.store.ts';
 import { AvailabilityModule } from '../votes/availability/availability.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { AdviceModule } from '../changes/advice/advice.module.ts';
+import { JobsModule } from '../changes/jobs.module.ts';
 import { ConformanceModule } from '../conformance/conformance.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { NotificationsModule } from '../alerts/delivery/notifications.module.ts';
@@ -29,7 +30,7 @@ import { FindExposed } from './exposure/find-exposed.ts';
 @Module({
   imports: [
     ...[AvailabilityModule, CertificatesModule, ConformanceModule, CustomersModule],
-    ...[AdviceModule, NotificationsModule, VotesModule],
+    ...[AdviceModule, JobsModule, NotificationsModule, VotesModule],
   ],
   controllers: [ReportsController, ReportSchedulesController, ExposureController],
   providers: [

@@ -53,6 +53,7 @@ const guarantees = (open: () => Promise<DataSource>): void => {
       'jobs',
       'job_steps',
       'job_events',
+      'job_archives',
       'certificates',
       'readings',
       'audit_events',

@@ -1,3 +1,4 @@
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import type { ColumnOptions } from 'typeorm';
 import type { VirtualColumnOptions } from 'typeorm/decorator/options/VirtualColumnOptions.js';
 
@@ -13,6 +14,18 @@ const asNumber = {
 const asJson = {
   to: (value: unknown) => (value === undefined ? undefined : value === null ? null : JSON.stringify(value)),
   from: (text: string | null): unknown => (text === null ? null : JSON.parse(text)),
+};
+
+/** The default, 11, saves another tenth, and takes fifty times as long. */
+const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
+
+const asCompressedJson = {
+  to: (value: unknown) => {
+    const text = asJson.to(value);
+    return text && brotliCompressSync(text, BROTLI).toString('base64');
+  },
+  from: (text: string | null): unknown =>
+    asJson.from(text && brotliDecompressSync(Buffer.from(text, 'base64')).toString()),
 };
 
 /** A column type. `nullable` is part of the result's type only where it was given, as primary keys demand. */
@@ -32,6 +45,8 @@ export const text = kind({ type: 'text' });
 export const word = kind({ type: 'varchar', length: 255 });
 /** A value kept as JSON text. */
 export const json = kind({ type: 'text', transformer: asJson });
+/** A large value that no query looks into. */
+export const compressedJson = kind({ type: 'text', transformer: asCompressedJson });
 export const flag = kind({ type: 'boolean' });
 
 /** A time that is not stored, but computed whenever its row is read. */

@@ -1,7 +1,9 @@
 import { Injectable } from '@nestjs/common';
+import { JobsStore } from '../../changes/jobs.store.ts';
 import type { TokenActor } from '../../kernel/actor.ts';
 import type { Body } from '../rules/document.ts';
 import { accessBody, type SessionInReport, type TokenInReport } from '../rules/kinds/access.ts';
+import { sessionsIn } from '../rules/sessions.ts';
 import { around, isRoutineProof, JobsOnRecord } from '../jobs-on-record.ts';
 import { isPerson, KnownActors, nameOf } from '../known-actors.ts';
 import type { ReportQuestion, ReportSource } from '../report-source.ts';
@@ -19,6 +21,7 @@ export class AccessSource implements ReportSource {
     private readonly sources: ReportSourcesStore,
     private readonly jobs: JobsOnRecord,
     private readonly actors: KnownActors,
+    private readonly commands: JobsStore,
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {
@@ -77,7 +80,7 @@ export class AccessSource implements ReportSource {
     const sessions: SessionInReport[] = [];
     for await (const job of this.sources.jobsUnderWay(question, around(frame.period))) {
       if (isRoutineProof(job)) continue;
-      for (const one of await this.sources.sessions(session, job.id, frame.period)) {
+      for (const one of sessionsIn(await this.commands.evidenceOf(session, job.id), frame.period)) {
         pace.take(1);
         sessions.push({ ...one, kind: job.kind, about: names.subject(job) });
       }

@@ -10,7 +10,7 @@ import { openStored } from '../fleet-load/seed.ts';
 import { AgedLog, type Insert } from './aged-log.ts';
 import { calendarOf, type History } from './calendar.ts';
 import { copier } from './copy-rows.ts';
-import type { Row, Sample } from './sample.ts';
+import type { Episode, Row, Sample } from './sample.ts';
 import { subjectsIn } from './subjects.ts';
 
 /** The default retentions. The service would delete any older row. */
@@ -23,6 +23,15 @@ const KEPT_DAYS: Readonly<Record<string, number>> = {
   node_outages: 1826,
   alerts: 1826,
   incidents: 1826,
+};
+
+const ARCHIVED_AFTER_DAYS = 30;
+
+/** What is left of an episode at that age. */
+const rowsAfter = (days: number, { rows }: Episode, { archives }: Sample): [table: string, rows: readonly Row[]][] => {
+  const archived = archives.filter((archive) => rows['jobs']?.some((job) => job['id'] === archive['job_id']));
+  const replaced = days < ARCHIVED_AFTER_DAYS ? {} : { job_events: [], transcript_entries: [], job_archives: archived };
+  return Object.entries({ ...rows, ...replaced }).filter(([table]) => days < (KEPT_DAYS[table] ?? Infinity));
 };
 
 const inserterOf = (file: Sqlite.Database): Insert => {
@@ -69,8 +78,8 @@ export const ageDatabase = (dataDirectory: string, sample: Sample, history: Hist
   for (const { name, subject, at } of calendarOf(subjectsIn(file), history, now)) {
     const episode = sample.episodes[name];
     const copy = copier(sample, episode, subject, at);
-    for (const [table, rows] of Object.entries(episode.rows))
-      if (now - at < (KEPT_DAYS[table] ?? Infinity) * DAY_MS) for (const row of rows) store(table, copy(row));
+    for (const [table, rows] of rowsAfter((now - at) / DAY_MS, episode, sample))
+      for (const row of rows) store(table, copy(row));
   }
   supersedeCertificates(file, now);
   file.exec(`UPDATE audit_tree SET size = ${log.size}; COMMIT`);

@@ -5,11 +5,12 @@ import { Receivers } from '../outage/receivers.ts';
 import { done, inLab } from '../vote-times/watched-rounds.ts';
 import { Episodes } from './episodes.ts';
 import { NIGHTLY } from './nightly.ts';
-import { writeSample, type Value } from './sample.ts';
+import { writeSample, type Row, type Value } from './sample.ts';
 import { subjectsIn } from './subjects.ts';
 
 /* Takes one real cluster through all that the years bring, and writes what the service stored to the file `UMPIRE_BENCH_SAMPLE`. */
 const CLUSTER = 'cluster-100';
+const YEAR_MS = 365 * DAY_MS;
 const SHARED_IDS =
   'SELECT id FROM tokens UNION SELECT id FROM webhooks UNION SELECT id FROM mail_recipients UNION SELECT id FROM ssh_credentials';
 
@@ -64,6 +65,8 @@ const record = async (): Promise<void> => {
     await lab.rejoin(nodes, [lab.arbiter.name]);
   });
   const serverRenewal = await job('renewal of qnetd', { kind: 'rotate', arbiterId, options: { customerId } });
+  file.exec(`UPDATE jobs SET ended_at = ended_at - ${YEAR_MS}; UPDATE job_events SET at = at - ${YEAR_MS}`);
+  await episodes.doDueWork();
 
   writeSample(process.env['UMPIRE_BENCH_SAMPLE'] ?? '', {
     subject,
@@ -72,6 +75,7 @@ const record = async (): Promise<void> => {
       .prepare("SELECT checks FROM conformance_results WHERE kind = 'cluster'")
       .pluck()
       .get() as Value,
+    archives: file.prepare<[], Row>('SELECT * FROM job_archives').all(),
     episodes: {
       preparation,
       onboarding,

@@ -20,6 +20,8 @@ const { TestArbiters } = await built<typeof import('../../../src/failover/test-a
 const { WatchRenewals } = await built<typeof import('../../../src/renewal/watch-renewals.ts')>(
   'src/renewal/watch-renewals.js',
 );
+const { PruneHistory } =
+  await built<typeof import('../../../src/votes/prune-history.ts')>('src/votes/prune-history.js');
 
 subscribe('net.client.socket', (message) => {
   const { socket } = message as { readonly socket: Socket };
@@ -37,6 +39,7 @@ const doDueWork = async (): Promise<void> => {
   await umpire.app.get(WatchCertificates).scanNow();
   await umpire.app.get(WatchConformance).checkDue();
   await umpire.app.get(WatchRenewals).pass();
+  await umpire.app.get(PruneHistory).run();
   process.send?.(['done']);
 };
 

@@ -50,6 +50,8 @@ export interface Sample {
   /** The ids of tokens and receivers, which are the same for all clusters. */
   readonly sharedIds: readonly string[];
   readonly conformanceChecks: Value;
+  /** What has replaced the events and transcripts of all its jobs. */
+  readonly archives: readonly Row[];
   readonly episodes: Readonly<Record<EpisodeName, Episode>>;
 }
 

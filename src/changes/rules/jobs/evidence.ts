@@ -24,9 +24,9 @@ export interface CommandEvidence {
  * newline, in the order in which they were recorded.
  */
 export const evidenceText = (commands: readonly CommandEvidence[]): string =>
-  commands.map((command) => `${canonicalJson(lineOf(command))}\n`).join('');
+  commands.map((command) => `${canonicalJson(withoutOutput(command))}\n`).join('');
 
-const lineOf = (command: CommandEvidence) => {
+export const withoutOutput = (command: CommandEvidence): CommandEvidence => {
   const { id, host, step, command: words, exitCode, failure, startedAt, durationMs } = command;
   const { scriptSha256, stdoutSha256, stderrSha256, login } = command;
   return {

@@ -1,3 +1,5 @@
+import { HAS_SHARED_OUTPUT } from '../../../changes/rules/jobs/shared-output.ts';
+
 /** Rows to delete, or to overwrite with the values in `set`. */
 export type ErasingRule = {
   readonly table: string;
@@ -32,12 +34,6 @@ const OWN_CLUSTERS = 'SELECT DISTINCT cluster_id AS id FROM jobs WHERE customer_
 /** Jobs that may contain data about the customer's clusters: all jobs on its arbiters since its first job. */
 const JOBS_BESIDE = `SELECT id FROM jobs WHERE arbiter_id IN (SELECT arbiter_id FROM jobs WHERE customer_id = ?)
   AND (ended_at IS NULL OR ended_at >= (SELECT MIN(created_at) FROM jobs WHERE customer_id = ?))`;
-/**
- * qnetd lists the node addresses of every cluster that it serves, and jobs for an arbiter contact the nodes of all clusters. Such a list is
- * also recognised by its text, because the arbiter may since have been deleted or given another address.
- */
-const NAMING_ALL_CLUSTERS = `job_id = ? AND (host IN (SELECT address FROM arbiters) OR stdout LIKE '%Client address:%'
-  OR EXISTS (SELECT 1 FROM jobs WHERE id = transcript_entries.job_id AND customer_id IS NULL))`;
 const NOTED_CLIENTS = `job_id = ? AND name = 'note-clients'
   AND EXISTS (SELECT 1 FROM jobs WHERE id = job_steps.job_id AND state IN ('done', 'undone', 'cancelled'))`;
 /** The waves of a campaign name each cluster. */
@@ -92,11 +88,20 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   {
     table: 'transcript_entries',
     action: 'overwrite',
-    where: NAMING_ALL_CLUSTERS,
+    where: `job_id = ? AND ${HAS_SHARED_OUTPUT}`,
     each: JOBS_BESIDE,
     set: { stdout: '', stderr: '' },
   },
   { table: 'job_events', action: 'delete', where: 'job_id = ?', each: OWN_JOBS },
+  // After the rows that they replace, because a job may be archived meanwhile.
+  { table: 'job_archives', action: 'delete', where: 'job_id = ?', each: OWN_JOBS },
+  {
+    table: 'job_archives',
+    action: 'overwrite',
+    where: 'job_id = ? AND shared_outputs IS NOT NULL',
+    each: JOBS_BESIDE,
+    set: { shared_outputs: null },
+  },
   {
     table: 'job_steps',
     action: 'overwrite',
