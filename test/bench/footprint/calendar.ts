@@ -11,29 +11,30 @@ export interface History {
 
 export interface Routine {
   readonly name: EpisodeName;
-  readonly of: 'cluster' | 'customer';
+  readonly of: 'clusterId' | 'customerId' | 'arbiterId';
   /** Infinity: only on the first day. */
   readonly everyDays: number;
 }
 
 /** What the default settings do with a healthy fleet at least once a day. */
 export const DAILY: readonly Routine[] = [
-  { name: 'proof', of: 'customer', everyDays: 1 },
-  { name: 'conformanceCheck', of: 'cluster', everyDays: 1 / 4 },
-  { name: 'certificateScan', of: 'cluster', everyDays: 1 },
-  { name: 'renewalCheck', of: 'cluster', everyDays: 1 },
+  { name: 'proof', of: 'customerId', everyDays: 1 },
+  { name: 'conformanceCheck', of: 'clusterId', everyDays: 1 / 4 },
+  { name: 'certificateScan', of: 'clusterId', everyDays: 1 },
+  { name: 'renewalCheck', of: 'clusterId', everyDays: 1 },
 ];
 
 /** Certificates are renewed after two thirds of their life. */
 const routinesOf = ({ faults }: History): readonly Routine[] => [
-  { name: 'preparation', of: 'customer', everyDays: Infinity },
-  { name: 'onboarding', of: 'cluster', everyDays: Infinity },
-  { name: 'proof', of: 'customer', everyDays: 1 },
-  { name: 'proofJob', of: 'customer', everyDays: YEAR_DAYS / 2 },
-  { name: 'renewal', of: 'cluster', everyDays: 243 },
-  { name: 'expiry', of: 'cluster', everyDays: 243 },
-  { name: 'serverRenewal', of: 'customer', everyDays: 550 },
-  ...(faults > 0 ? [{ name: 'fault', of: 'cluster', everyDays: YEAR_DAYS / faults } as const] : []),
+  { name: 'preparation', of: 'customerId', everyDays: Infinity },
+  { name: 'onboarding', of: 'clusterId', everyDays: Infinity },
+  { name: 'proof', of: 'customerId', everyDays: 1 },
+  { name: 'proofSeries', of: 'arbiterId', everyDays: 1 },
+  { name: 'proofJob', of: 'customerId', everyDays: YEAR_DAYS / 2 },
+  { name: 'renewal', of: 'clusterId', everyDays: 243 },
+  { name: 'expiry', of: 'clusterId', everyDays: 243 },
+  { name: 'serverRenewal', of: 'customerId', everyDays: 550 },
+  ...(faults > 0 ? [{ name: 'fault', of: 'clusterId', everyDays: YEAR_DAYS / faults } as const] : []),
 ];
 
 export interface Occurrence {
@@ -42,9 +43,10 @@ export interface Occurrence {
   readonly at: number;
 }
 
-/** One cluster stands for each customer. */
-export const subjectsOf = ({ of }: Routine, clusters: readonly Subject[]): readonly Subject[] =>
-  of === 'cluster' ? clusters : [...new Map(clusters.map((subject) => [subject.customerId, subject])).values()];
+/** One cluster stands for each customer or arbiter. */
+export const subjectsOf = ({ of }: Routine, clusters: readonly Subject[]): readonly Subject[] => [
+  ...new Map(clusters.map((subject) => [subject[of], subject])).values(),
+];
 
 /** All that has happened to a fleet that was onboarded in one day, in order. The clusters take turns, and the last day is quiet. */
 export const calendarOf = (clusters: readonly Subject[], history: History, now: number): Occurrence[] => {

@@ -1,6 +1,7 @@
 import Sqlite from 'better-sqlite3';
 import pg from 'pg';
 import type { Counts } from './processes.ts';
+import './steady-clock.ts';
 
 /* The built service, which answers each message with what it has done since the previous one. Unlike `watched-service.ts`, it adds no timer. */
 type Method = (this: object, ...args: unknown[]) => unknown;

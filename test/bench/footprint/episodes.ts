@@ -8,7 +8,7 @@ import { openStored } from '../fleet-load/seed.ts';
 import { writtenBytesOf } from './process-figures.ts';
 import { HISTORY_TABLES, type Episode, type Row } from './sample.ts';
 
-/** Readings, notices and SQLite's checkpoint follow within this time. */
+/** Readings and notices follow within this time. */
 const AFTERMATH_MS = 3 * SECOND_MS;
 
 const UNFINISHED = [
@@ -62,9 +62,10 @@ export class Episodes {
     return { begunAt, rows, writtenBytes, nodeLogins: this.nodeLogins };
   }
 
-  /** Periodic work that this statement makes due. */
-  recordDue(name: string, sql: string): Promise<Episode> {
-    return this.record(name, () => Promise.resolve(this.file.exec(sql)));
+  /** The middle one of three rounds, because one of them may also pay for a checkpoint of SQLite, which serves hundreds. */
+  async recordRoutine(name: string, happen: () => Promise<unknown>): Promise<Episode> {
+    const rounds = [await this.record(name, happen), await this.record(name, happen), await this.record(name, happen)];
+    return rounds.toSorted((a, b) => a.writtenBytes - b.writtenBytes)[1] as Episode;
   }
 
   async doDueWork(): Promise<void> {

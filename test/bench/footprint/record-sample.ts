@@ -27,6 +27,7 @@ const record = async (): Promise<void> => {
   await receivers.subscribe(client, customerId);
   const job = (name: string, request: Record<string, unknown>) =>
     episodes.record(name, () => client.run(request).then(done));
+  const makeDue = (sql: string) => () => Promise.resolve(file.exec(sql));
 
   const preparation = await episodes.record('preparation', () => inventory.prepareArbiter().then(done));
   const onboarding = await episodes.record('onboarding', async () =>
@@ -36,26 +37,30 @@ const record = async (): Promise<void> => {
   if (!subject) throw new Error('the cluster is not stored');
 
   const proofJob = await job('proof as a job', { kind: 'prove-arbiter', arbiterId, options: { customerId } });
-  const proof = await episodes.record('nightly proof', async () => {
+  const nightly = await episodes.recordRoutine('nightly proof', async () => {
     const now = Date.now();
     file.exec(`UPDATE arbiter_tests SET at = at - ${DAY_MS}`);
     await episodes.doDueWork();
     await episodes.until('the proof has ended', () => episodes.has(`arbiter_tests WHERE at >= ${now}`));
   });
+  // The audit log gets its events once for all proofs of an arbiter.
+  const { audit_events: series = [], ...ofProof } = nightly.rows;
+  const proof = { ...nightly, rows: ofProof };
+  const proofSeries = { ...nightly, rows: { audit_events: series } };
   const renewal = await job('renewal', { kind: 'rotate', clusterId: subject.clusterId });
-  const expiry = await episodes.recordDue(
+  const expiry = await episodes.record(
     'expiry',
-    `UPDATE certificates SET not_after = ${Date.now() - 1000} WHERE state = 'superseded'`,
+    makeDue(`UPDATE certificates SET not_after = ${Date.now() - 1000} WHERE state = 'superseded'`),
   );
-  const conformanceCheck = await episodes.recordDue(
+  const conformanceCheck = await episodes.recordRoutine(
     'conformance check',
-    "UPDATE conformance_results SET next_at = 0 WHERE kind = 'cluster'",
+    makeDue("UPDATE conformance_results SET next_at = 0 WHERE kind = 'cluster'"),
   );
-  const certificateScan = await episodes.recordDue(
+  const certificateScan = await episodes.recordRoutine(
     'certificate scan',
-    'UPDATE certificate_scans SET next_at = 0 WHERE host_id IN (SELECT id FROM nodes)',
+    makeDue('UPDATE certificate_scans SET next_at = 0 WHERE host_id IN (SELECT id FROM nodes)'),
   );
-  const renewalCheck = await episodes.recordDue('renewal check', 'UPDATE renewals SET look_at = 0');
+  const renewalCheck = await episodes.recordRoutine('renewal check', makeDue('UPDATE renewals SET look_at = 0'));
   const fault = await episodes.record('fault', async () => {
     const nodes = lab.cluster(CLUSTER).nodes.map(({ name }) => name);
     await lab.partition(nodes, [lab.arbiter.name]);
@@ -67,6 +72,7 @@ const record = async (): Promise<void> => {
   const serverRenewal = await job('renewal of qnetd', { kind: 'rotate', arbiterId, options: { customerId } });
   file.exec(`UPDATE jobs SET ended_at = ended_at - ${YEAR_MS}; UPDATE job_events SET at = at - ${YEAR_MS}`);
   await episodes.doDueWork();
+  if (episodes.has('transcript_entries')) throw new Error('not all jobs were archived');
 
   writeSample(process.env['UMPIRE_BENCH_SAMPLE'] ?? '', {
     subject,
@@ -81,6 +87,7 @@ const record = async (): Promise<void> => {
       onboarding,
       proofJob,
       proof,
+      proofSeries,
       renewal,
       expiry,
       serverRenewal,

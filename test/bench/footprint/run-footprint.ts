@@ -49,9 +49,9 @@ const unhealthyClusters = async (client: Client): Promise<number> =>
 
 /** Once every node has been checked, the service has the connections that it would have on any day. */
 const warmUp = async (client: Client, hosts: SimulatedHosts, nodes: number): Promise<void> => {
-  const isWarm = async (): Promise<boolean> => hosts.looks.node >= nodes && (await unhealthyClusters(client)) === 0;
+  const isWarm = async (): Promise<boolean> => hosts.logins.node >= nodes && (await unhealthyClusters(client)) === 0;
   await until('all clusters are ok', isWarm, { withinMs: 10 * MINUTE_MS, everyMs: 2 * SECOND_MS });
-  await wait(MINUTE_MS / 2);
+  await wait(MINUTE_MS);
 };
 
 /** Ages a fleet, lets the service watch it while nothing happens, and then opens its pages. */

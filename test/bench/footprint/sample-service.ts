@@ -2,6 +2,7 @@ import 'reflect-metadata';
 import { subscribe } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
 import { built } from './built.ts';
+import './steady-clock.ts';
 
 /* The built service, which does its periodic work on request, so that nobody has to wait for the next minute. It reports its SSH logins. */
 const { createApp } = await built<typeof import('../../../src/create-app.ts')>('src/create-app.js');

@@ -25,6 +25,7 @@ export type EpisodeName =
   | 'onboarding'
   | 'proofJob'
   | 'proof'
+  | 'proofSeries'
   | 'renewal'
   | 'expiry'
   | 'serverRenewal'
