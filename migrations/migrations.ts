@@ -57,6 +57,7 @@ import { Lines1764000065000 } from './1764000065000-lines.ts';
 import { SharedTimes1764000070000 } from './1764000070000-shared-times.ts';
 import { Watchers1764000071000 } from './1764000071000-watchers.ts';
 import { Proofs1764000072000 } from './1764000072000-proofs.ts';
+import { HistoryIndexes1764000073000 } from './1764000073000-history-indexes.ts';
 import { JobArchives1764000074000 } from './1764000074000-job-archives.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
@@ -120,5 +121,6 @@ export const MIGRATIONS = [
   SharedTimes1764000070000,
   Watchers1764000071000,
   Proofs1764000072000,
+  HistoryIndexes1764000073000,
   JobArchives1764000074000,
 ];

@@ -5,10 +5,14 @@ import type { AlertRuleName, AlertSeverity, SubjectKind } from './rules/rule.ts'
 import type { Finding } from '../kernel/finding.ts';
 import type { Instant } from '../kernel/time.ts';
 import { count, flag, id, instant, json, text, word } from '../platform/database/columns.ts';
+import { optional } from '../platform/database/index-choice.ts';
 import type { Actor } from '../kernel/actor.ts';
 
 /** A problem that someone has to deal with. Kept as history after it is resolved. */
 @Entity('alerts')
+@Index('alerts_by_arbiter', ['arbiterId', 'id'])
+@Index('alerts_by_rule', ['rule', 'id'], { where: optional('rule') })
+@Index('alerts_by_severity', ['severity', 'id'], { where: optional('severity') })
 @Index(['state', 'id'])
 export class Alert {
   @PrimaryColumn(id())
@@ -48,7 +52,6 @@ export class Alert {
   @Column(id({ name: 'cluster_id', nullable: true }))
   clusterId!: string | null;
 
-  @Index()
   @Column(id({ name: 'arbiter_id', nullable: true }))
   arbiterId!: string | null;
 

@@ -4,12 +4,14 @@ import type { AlertRuleName, AlertSeverity } from './rules/rule.ts';
 import type { AlertSubject } from './rules/symptom.ts';
 import { type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
+import { definedOnly } from '../platform/database/filters.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { insertRows, replaceRow } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
 import { Alert, PendingAlert } from './alert.entity.ts';
 import { changeRows } from '../platform/database/each-row.ts';
 import { rowsWhere } from '../platform/database/entity-rows.ts';
+import { broadFilters } from '../platform/database/index-choice.ts';
 
 type AlertFilter = Partial<
   Pick<Alert, 'state' | 'rule' | 'severity'> & Record<'customerId' | 'clusterId' | 'arbiterId' | 'incidentId', string>
@@ -29,15 +31,24 @@ export class AlertsStore {
   async page(
     session: Session,
     scope: Scope,
-    { customerId, clusterIds, ...filter }: AlertFilter & { readonly clusterIds?: string[] },
+    {
+      customerId,
+      clusterIds,
+      state,
+      rule,
+      arbiterId,
+      severity,
+      ...filter
+    }: AlertFilter & { readonly clusterIds?: string[] },
     request: PageRequest,
   ): Promise<Page<Alert>> {
     const visible = narrowed(scope, customerId);
     if (visible === null) return { items: [], next: null };
-    const given = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
-    const where: FindOptionsWhere<Alert> = { ...given, ...ownedBy(visible) };
+    const where: FindOptionsWhere<Alert> = { ...definedOnly(filter), ...ownedBy(visible) };
     if (clusterIds) where.clusterId = In(clusterIds.filter((id) => id === (filter.clusterId ?? id)));
-    return findPage(session.manager, Alert, where, request);
+    const isNarrowed = Object.keys(where).length > 0;
+    const broad = broadFilters({ state, rule, arbiterId, severity }, { isNarrowed, common: ['resolved'] });
+    return findPage(session.manager, Alert, { ...broad, ...where }, request);
   }
 
   async known(session: Session, dedupKeys: readonly string[]): Promise<Known> {

@@ -13,6 +13,7 @@ import type { AlertSource } from './alert-source.ts';
 import { changeRows } from '../platform/database/each-row.ts';
 import { entityRows, rowWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
+import { indexed } from '../platform/database/index-choice.ts';
 
 /** Rows whose `evaluateAt` says when to evaluate the alert rules for them. */
 type Evaluated = VoteStateRow | InstanceStateRow | ConformanceRow;
@@ -71,7 +72,7 @@ export class WatchedStore {
   async endingCertificates(session: Session, before: Instant): Promise<AlertSubject[]> {
     const rows = await session.manager.find(Certificate, {
       select: { purpose: true, clusterId: true, arbiterId: true },
-      where: { state: 'installed', notAfter: LessThanOrEqual(before) },
+      where: { state: indexed('installed'), notAfter: LessThanOrEqual(before) },
     });
     return rows.flatMap(({ purpose, clusterId, arbiterId }): AlertSubject[] => {
       if (purpose === 'server') return [{ kind: 'arbiter', id: arbiterId }];

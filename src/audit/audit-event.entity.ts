@@ -2,11 +2,13 @@ import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { count, id, instant, json, word } from '../platform/database/columns.ts';
+import { optional } from '../platform/database/index-choice.ts';
 
 /*
  * The conditions of the partial indexes. A query uses such an index only if it repeats the condition literally. They read the signed
  * column itself, because a column outside the signature could be changed to hide an event.
  */
+export const byAToken = (actor: string): string => `${actor} LIKE '%"tokenId":%'`;
 export const byAPerson = (actor: string): string =>
   `${actor} LIKE '%"kind":"token"%' AND ${actor} NOT LIKE '%"campaignId":%'`;
 export const byAJob = (actor: string): string => `${actor} LIKE '{"jobId":%'`;
@@ -14,6 +16,8 @@ export const byAJob = (actor: string): string => `${actor} LIKE '{"jobId":%'`;
 /** What was done, by whom, and to which customer. Rows are only ever added. */
 @Entity('audit_events')
 @Index(['customerId', 'seq'])
+@Index('audit_events_by_kind', ['kind', 'at'], { where: optional('kind') })
+@Index('audit_events_of_tokens', ['id'], { where: byAToken('actor') })
 @Index('audit_events_of_people', ['id'], { where: byAPerson('actor') })
 @Index('audit_events_of_people_by_customer', ['customerId', 'id'], { where: byAPerson('actor') })
 @Index('audit_events_of_jobs', ['actor', 'id'], { where: byAJob('actor') })

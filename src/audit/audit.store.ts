@@ -1,6 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { Between, LessThanOrEqual, Raw, MoreThanOrEqual, type FindOptionsWhere } from 'typeorm';
-import { theJob, type Actor } from '../kernel/actor.ts';
+import type { Actor } from '../kernel/actor.ts';
 import type { AuditEvent } from './rules/event.ts';
 import { canonicalJson, hashedOf, leafText } from './rules/leaf.ts';
 import type { LeafRange } from './rules/merkle.ts';
@@ -10,38 +9,12 @@ import { sha256Base64 } from '../platform/crypto/digest.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { insertMany } from '../platform/database/each-row.ts';
-import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { Page, PageRequest } from '../platform/database/page.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import { customerOf, narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
-import { AuditEventRow, byAJob, byAPerson } from './audit-event.entity.ts';
+import { AuditEventRow } from './audit-event.entity.ts';
 import { AuditTreeStore } from './audit-tree.store.ts';
-
-export interface AuditFilter {
-  readonly kind?: string | undefined;
-  readonly customerId?: string | undefined;
-  readonly tokenId?: string | undefined;
-  readonly jobId?: string | undefined;
-  readonly onlyPeople?: boolean;
-  readonly from?: Instant | undefined;
-  readonly to?: Instant | undefined;
-}
-
-const within = ({ from, to }: AuditFilter): FindOptionsWhere<AuditEventRow> => {
-  if (from !== undefined && to !== undefined) return { at: Between(from, to) };
-  if (from !== undefined) return { at: MoreThanOrEqual(from) };
-  return to === undefined ? {} : { at: LessThanOrEqual(to) };
-};
-
-const byActor = ({ tokenId, jobId, onlyPeople }: AuditFilter): FindOptionsWhere<AuditEventRow> => {
-  const conditions = [
-    ...(onlyPeople ? [byAPerson] : []),
-    ...(tokenId === undefined ? [] : [(actor: string) => `${actor} LIKE :token`]),
-    ...(jobId === undefined ? [] : [byAJob, (actor: string) => `${actor} = :job`]),
-  ];
-  if (conditions.length === 0) return {};
-  const values = { token: `%"tokenId":"${tokenId}"%`, job: jobId && canonicalJson(theJob(jobId)) };
-  return { actor: Raw((actor) => conditions.map((condition) => condition(actor)).join(' AND '), values) };
-};
+import { findEvents, type AuditFilter } from './event-pages.store.ts';
 
 /** Plain SQL for speed: an event on one arbiter can affect hundreds of clusters at once. */
 const INSERT = 'INSERT INTO audit_events (id, at, kind, customer_id, actor, data, seq, leaf_hash)';
@@ -136,9 +109,6 @@ export class AuditStore {
 
   async page(session: Session, scope: Scope, filter: AuditFilter, request: PageRequest): Promise<Page<AuditEventRow>> {
     const visible = narrowed(scope, filter.customerId);
-    if (visible === null) return { items: [], next: null };
-    const kind = filter.kind === undefined ? {} : { kind: filter.kind };
-    const where = { ...within(filter), ...kind, ...byActor(filter), ...ownedBy(visible) };
-    return findPage(session.manager, AuditEventRow, where, request);
+    return visible === null ? { items: [], next: null } : findEvents(session, visible, filter, request);
   }
 }

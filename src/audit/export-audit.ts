@@ -8,10 +8,11 @@ import { narrowed, type Scope } from '../kernel/scope.ts';
 import { notFound } from '../kernel/refusal.ts';
 import type { AuditCheckpointRow } from './audit-checkpoint.entity.ts';
 import { AuditTreeStore, type HeadOf, type InTurn } from './audit-tree.store.ts';
-import { type AuditFilter, AuditStore, type StoredEvent } from './audit.store.ts';
+import { AuditStore, type StoredEvent } from './audit.store.ts';
 import { AuditCheckpoints, type SignedHead } from './checkpoints.ts';
 import { CheckpointsStore } from './checkpoints.store.ts';
 import { cefEvent, csvEvent, CSV_HEAD, leafOf } from './export-rows.ts';
+import type { AuditFilter } from './event-pages.store.ts';
 
 export const EXPORT_FORMATS = ['ndjson', 'csv', 'cef'] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];

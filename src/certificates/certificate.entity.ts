@@ -2,6 +2,7 @@ import { Column, Entity, Index, PrimaryColumn, Unique } from 'typeorm';
 import type { RevocationReason } from './rules/revocation.ts';
 import type { Instant } from '../kernel/time.ts';
 import { count, id, instant, text, word } from '../platform/database/columns.ts';
+import { optional } from '../platform/database/index-choice.ts';
 
 /** One generation of the CA of a qnetd instance. Its key never leaves the service, or the token that it was created in. */
 @Entity('certificate_authorities')
@@ -63,7 +64,19 @@ export class CertificateAuthority {
  */
 export type CertificateState = 'reserved' | 'issued' | 'installed' | 'superseded' | 'discarded' | 'revoked';
 
+/** The condition of two partial indexes, which a query must repeat literally. */
+export const wasDelivered = (state: string): string => `${state} NOT IN ('reserved', 'discarded')`;
+
 @Entity('certificates')
+@Index('certificates_by_state', ['state', 'id'], { where: optional('state') })
+@Index('certificates_by_arbiter', ['arbiterId', 'id'], { where: optional('arbiter_id') })
+@Index('certificates_of_servers', ['id'], { where: `purpose = 'server'` })
+@Index('certificates_by_creation', ['createdAt'], { where: wasDelivered('state') })
+@Index('certificates_by_end', ['notAfter', 'id'])
+@Index('certificates_expiring', ['notAfter', 'id'], { where: `expired_at IS NULL AND ${wasDelivered('state')}` })
+@Index('certificates_expired', ['expiredAt'], { where: 'expired_at IS NOT NULL' })
+@Index('certificates_by_job', ['jobId'])
+@Index('certificates_by_fingerprint', ['sha256'])
 @Unique(['caId', 'serial'])
 export class Certificate {
   @PrimaryColumn(id())
@@ -112,7 +125,6 @@ export class Certificate {
   @Column(instant({ name: 'not_before', nullable: true }))
   notBefore!: Instant | null;
 
-  @Index()
   @Column(instant({ name: 'not_after', nullable: true }))
   notAfter!: Instant | null;
 

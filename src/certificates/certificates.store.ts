@@ -1,19 +1,16 @@
 import { Injectable } from '@nestjs/common';
-import { In, IsNull, LessThan, LessThanOrEqual, MoreThan, Not, type FindOptionsWhere } from 'typeorm';
-import { type Filter, pageInScope } from '../platform/database/filters.ts';
+import { In, IsNull, LessThanOrEqual, MoreThan, Not, Raw, type FindOptionsWhere } from 'typeorm';
+import { pageInScope } from '../platform/database/filters.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { insertRows, lockIfShared } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { covers, ownedBy, type Scope } from '../kernel/scope.ts';
-import { Certificate, CertificateAuthority, type CertificateState } from './certificate.entity.ts';
+import { Certificate, CertificateAuthority, wasDelivered, type CertificateState } from './certificate.entity.ts';
+import { certificatesWhere, type CertificateFilter } from './certificate-filter.store.ts';
 
 /** Certificates in these states are, or were last, in a live database. */
 const SHOWN = ['installed', 'revoked'] satisfies CertificateState[];
-
-interface CertificateFilter extends Filter<Certificate, 'clusterId' | 'arbiterId' | 'state' | 'purpose'> {
-  readonly expiresBefore?: Instant;
-}
 
 /** The columns that decide who accepts a certificate. */
 export type ShownCertificate = Pick<
@@ -36,9 +33,7 @@ export class CertificatesStore {
   }
 
   page(session: Session, scope: Scope, filter: CertificateFilter, request: PageRequest): Promise<Page<Certificate>> {
-    const { expiresBefore, ...columns } = filter;
-    const notAfter = expiresBefore === undefined ? undefined : LessThan(expiresBefore);
-    return pageInScope(session, Certificate, scope, { ...columns, notAfter }, request);
+    return pageInScope(session, Certificate, scope, certificatesWhere(scope, filter), request);
   }
 
   /** The certificate that a job ordered for a host, unless it was discarded. */
@@ -135,7 +130,7 @@ export class CertificatesStore {
       where: {
         notAfter: LessThanOrEqual(now),
         expiredAt: IsNull(),
-        state: Not(In(['reserved', 'discarded'] satisfies CertificateState[])),
+        state: Raw(wasDelivered),
         ...ownedBy(scope),
       },
       // The id breaks ties. Two processes that update these rows in different orders would deadlock.

@@ -6,9 +6,13 @@ import type { Finding } from '../kernel/finding.ts';
 import type { JobState, StepState } from './rules/jobs/progress.ts';
 import type { Plan } from './rules/jobs/plan.ts';
 import { count, flag, id, instant, json, text, word } from '../platform/database/columns.ts';
+import { optional } from '../platform/database/index-choice.ts';
 
 /** The request, its plan and its progress. Together with the steps this is the journal of record; the queue only wakes workers. */
 @Entity('jobs')
+@Index('jobs_by_arbiter', ['arbiterId', 'id'])
+@Index('jobs_by_kind', ['kind', 'id'], { where: optional('kind') })
+@Index('jobs_by_end', ['endedAt', 'createdAt'])
 export class Job {
   @PrimaryColumn(id())
   id!: string;
@@ -24,7 +28,6 @@ export class Job {
   @Column(id({ name: 'cluster_id', nullable: true }))
   clusterId!: string | null;
 
-  @Index()
   @Column(id({ name: 'arbiter_id' }))
   arbiterId!: string;
 

@@ -4,7 +4,9 @@ import { withoutOutput, type CommandEvidence } from './rules/jobs/evidence.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows } from '../platform/database/entity-rows.ts';
 import { insertRows, updateRow } from '../platform/database/rows.ts';
+import { definedOnly } from '../platform/database/filters.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import { broadFilters } from '../platform/database/index-choice.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { JobArchivesStore } from './archive/job-archives.store.ts';
 import { Job, JobEvent, JobStep, TranscriptEntry } from './job.entity.ts';
@@ -38,8 +40,12 @@ export class JobsStore {
   }
 
   page(session: Session, scope: Scope, filter: JobFilter, request: PageRequest): Promise<Page<Job>> {
-    const given = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
-    return findPage(session.manager, Job, { ...given, ...ownedBy(scope) }, request);
+    const { clusterId, arbiterId, kind, state } = filter;
+    const isNarrowed = scope.kind !== 'all' || clusterId !== undefined;
+    // Earlier releases ran a proof as a job, for each qnetd and night.
+    const broad = broadFilters({ state, kind, arbiterId }, { isNarrowed, common: ['done', 'prove-arbiter'] });
+    const where = { ...broad, ...definedOnly({ clusterId }), ...ownedBy(scope) };
+    return findPage(session.manager, Job, where, request);
   }
 
   stepsOf(session: Session, jobId: string): Promise<JobStep[]> {

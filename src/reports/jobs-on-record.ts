@@ -8,7 +8,8 @@ import { proofsLine } from './rules/words/proofs.ts';
 import { MINUTE_MS, plus, type Period } from '../kernel/time.ts';
 import { KnownActors } from './known-actors.ts';
 import type { ReportQuestion } from './report-source.ts';
-import { ReportSourcesStore, ROWS_PER_QUERY, type JobHead } from './report-sources.store.ts';
+import { ReportSourcesStore, type JobHead } from './report-sources.store.ts';
+import { ROWS_PER_QUERY } from './walk-rows.store.ts';
 
 export interface JobOnRecord extends JobInReport {
   readonly id: string;

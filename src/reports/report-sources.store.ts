@@ -5,7 +5,7 @@ import { Alert } from '../alerts/alert.entity.ts';
 import { Approval } from '../access/approvals/approval.entity.ts';
 import { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { AuditEventRow } from '../audit/audit-event.entity.ts';
-import { Certificate } from '../certificates/certificate.entity.ts';
+import { Certificate, wasDelivered } from '../certificates/certificate.entity.ts';
 import { Cluster, Node } from '../inventory/clusters/cluster.entity.ts';
 import { ConformanceRow } from '../conformance/conformance.entity.ts';
 import type { Actor } from '../kernel/actor.ts';
@@ -15,11 +15,10 @@ import { Customer } from '../customers/customer.entity.ts';
 import { Job } from '../changes/job.entity.ts';
 import type { Session } from '../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../platform/database/plain-rows.ts';
+import { indexed, optional } from '../platform/database/index-choice.ts';
 import { customerOf, ownedBy, type Scope } from '../kernel/scope.ts';
-import type { Pace, ReportQuestion } from './report-source.ts';
-
-/** Few enough not to block the thread. */
-export const ROWS_PER_QUERY = 250;
+import type { ReportQuestion } from './report-source.ts';
+import { ROWS_PER_QUERY, slicesOf, walkByKey, walkByTime } from './walk-rows.store.ts';
 
 const A_PIECE = { order: { id: 'ASC' }, take: ROWS_PER_QUERY } as const;
 
@@ -39,8 +38,9 @@ export interface ServedCluster extends PlainRow {
 
 /** Clusters that had a device in the period, from their jobs, which outlive the cluster and its customer. */
 const SERVED = `SELECT DISTINCT cluster_id AS "id", customer_id AS "customerId", arbiter_id AS "arbiterId" FROM jobs onboarding
-  WHERE kind = 'onboard' AND state = 'done' AND cluster_id > ? AND ended_at < ? AND (CAST(? AS varchar) IS NULL OR customer_id = ?)
-  AND NOT EXISTS (SELECT 1 FROM jobs WHERE cluster_id = onboarding.cluster_id AND kind = 'offboard' AND state = 'done'
+  WHERE kind = 'onboard' AND ${optional('kind')} AND state || '' = 'done'
+  AND cluster_id > ? AND ended_at < ? AND (CAST(? AS varchar) IS NULL OR customer_id = ?)
+  AND NOT EXISTS (SELECT 1 FROM jobs WHERE cluster_id = onboarding.cluster_id AND kind = 'offboard' AND state || '' = 'done'
     AND ended_at > onboarding.ended_at AND ended_at <= ?)
   ORDER BY cluster_id LIMIT ${ROWS_PER_QUERY}`;
 
@@ -48,38 +48,38 @@ const SERVED = `SELECT DISTINCT cluster_id AS "id", customer_id AS "customerId",
 @Injectable()
 export class ReportSourcesStore {
   /** @param kinds all if not given */
-  jobs({ session, scope, frame, pace }: ReportQuestion, kinds?: readonly string[]): AsyncGenerator<JobHead> {
-    const query = jobHeads(session);
+  jobs(question: ReportQuestion, kinds?: readonly string[]): AsyncGenerator<JobHead> {
+    const query = jobHeads(question.session);
     if (kinds) query.andWhere('row.kind IN (:...kinds)', { kinds });
-    return walkByTime(pace, 'createdAt', frame.period, owned(query, scope));
+    return walkOwned(question, 'createdAt', question.frame.period, query);
   }
 
   /** @param kinds `of tokens`: all actions of tokens */
   events(
-    { session, scope, frame, pace }: ReportQuestion,
+    question: ReportQuestion,
     kinds: readonly string[] | 'of tokens',
-    period = frame.period,
+    period = question.frame.period,
   ): AsyncGenerator<AuditEventRow> {
-    const query = session.manager.createQueryBuilder(AuditEventRow, 'row');
+    const query = question.session.manager.createQueryBuilder(AuditEventRow, 'row');
     // Not at the start: keys are sorted, so for a person `issuer` comes first.
     if (kinds === 'of tokens') query.andWhere('row.actor LIKE :tokens', { tokens: '%"kind":"token"%' });
     else query.andWhere('row.kind IN (:...kinds)', { kinds });
-    return walkByTime(pace, 'at', period, owned(query, scope));
+    return walkOwned(question, 'at', period, query);
   }
 
   certificates({ session, scope, frame, pace }: ReportQuestion): AsyncGenerator<Certificate> {
-    const states = ['reserved', 'discarded'];
-    const query = session.manager.createQueryBuilder(Certificate, 'row');
-    query.where('row.state NOT IN (:...states)', { states });
+    const query = session.manager.createQueryBuilder(Certificate, 'row').where(wasDelivered('row.state'));
     return walkByTime(pace, 'createdAt', frame.period, owned(query, scope));
   }
 
   /** Jobs that were in progress at any time of the period. */
-  jobsUnderWay({ session, scope, pace }: ReportQuestion, { from, to }: Period): AsyncGenerator<JobHead> {
-    const query = jobHeads(session)
-      .where('row.createdAt < :to', { to })
-      .andWhere('(row.endedAt IS NULL OR row.endedAt >= :from)', { from });
-    return walkByKey(pace, 'id', owned(query, scope));
+  async *jobsUnderWay({ session, scope, pace }: ReportQuestion, period: Period): AsyncGenerator<JobHead> {
+    // The `+ 0` makes SQLite use the index of ends, which also holds the times of creation.
+    const older = jobHeads(session)
+      .where('row.createdAt + 0 < :from AND (row.endedAt IS NULL OR row.endedAt >= :from)', period)
+      .orderBy('row.createdAt + 0');
+    yield* await owned(older, scope).getMany();
+    yield* walkByTime(pace, 'createdAt', period, owned(jobHeads(session), scope));
   }
 
   /** @param after the last id read, or an empty string */
@@ -133,7 +133,7 @@ export class ReportSourcesStore {
     const { from, to } = frame.period;
     const query = session.manager
       .createQueryBuilder(Alert, 'row')
-      .where("row.rule = 'not_conformant' AND row.since < :to", { to })
+      .where(`row.rule = 'not_conformant' AND ${optional('row.rule')} AND row.since < :to`, { to })
       .andWhere('COALESCE(row.clearedAt, row.resolvedAt, :to) >= :from', { from, to });
     return walkByKey(pace, 'id', owned(query, scope));
   }
@@ -153,13 +153,12 @@ export class ReportSourcesStore {
     return [...own, ...acting];
   }
 
-  /** Ids sort by time, so the event follows soon after the id of the token. */
   creationOfToken(session: Session, id: string): Promise<TokenCreated | null> {
     return session.manager
       .createQueryBuilder(AuditEventRow, 'row')
-      .where("row.id > :id AND row.kind = 'token.created'", { id })
+      .where({ kind: indexed('token.created') })
       .andWhere('row.data LIKE :pattern', { pattern: `%"tokenId":"${id}"%` })
-      .orderBy('row.id', 'ASC')
+      .orderBy('row.at', 'ASC')
       .limit(1)
       .getOne() as Promise<TokenCreated | null>;
   }
@@ -176,33 +175,13 @@ const JOB_COLUMNS = [
 const owned = <T extends ObjectLiteral>(query: SelectQueryBuilder<T>, scope: Scope): SelectQueryBuilder<T> =>
   scope.kind === 'customer' ? query.andWhere('row.customerId = :customerId', { customerId: scope.customerId }) : query;
 
-/** Reads rows in pieces, in the order of time. */
-const walkByTime = <T extends ObjectLiteral & { readonly id: string }>(
-  pace: Pace,
+/** The rows of one customer are few, and have their own index. */
+async function* walkOwned<T extends ObjectLiteral & { readonly id: string }>(
+  { scope, pace }: ReportQuestion,
   moment: keyof T & string,
-  { from, to }: Period,
+  period: Period,
   query: SelectQueryBuilder<T>,
-): AsyncGenerator<T> =>
-  pace.walk<T>((last) =>
-    query
-      .clone()
-      .andWhere(`row.${moment} >= :from AND row.${moment} < :to`, { from, to })
-      .andWhere(`(row.${moment} > :at OR (row.${moment} = :at AND row.id > :id))`, {
-        at: last?.[moment] ?? -1,
-        id: last?.id ?? '',
-      })
-      .orderBy(`row.${moment}`, 'ASC')
-      .addOrderBy('row.id', 'ASC')
-      .limit(ROWS_PER_QUERY)
-      .getMany(),
-  );
-
-/** Reads rows in pieces, in the order of their key. */
-const walkByKey = <T extends ObjectLiteral>(
-  pace: Pace,
-  key: keyof T & string,
-  query: SelectQueryBuilder<T>,
-): AsyncGenerator<T> => {
-  query.andWhere(`row.${key} > :after`).orderBy(`row.${key}`, 'ASC').limit(ROWS_PER_QUERY);
-  return pace.walk<T>((last) => query.setParameter('after', last?.[key] ?? '').getMany());
-};
+): AsyncGenerator<T> {
+  const visible = owned(query, scope);
+  for (const part of scope.kind === 'all' ? slicesOf(period) : [period]) yield* walkByTime(pace, moment, part, visible);
+}

@@ -5,6 +5,7 @@ import type { Instant } from '../../kernel/time.ts';
 import { count, id, instant, json, text, word } from '../../platform/database/columns.ts';
 
 @Entity('notices')
+@Index('notices_by_customer', ['customerId'])
 export class NoticeRow {
   /** The `webhook-id` of its messages. */
   @PrimaryColumn(id())

@@ -3,12 +3,15 @@ import type { Assessment } from '../../diagnosis/rules/cause.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { count, id, instant, json, text, word } from '../../platform/database/columns.ts';
+import { optional } from '../../platform/database/index-choice.ts';
 import type { Ticket } from '../rules/notice.ts';
 import type { AlertSeverity } from '../rules/rule.ts';
 import type { IncidentResolution } from './rules/review.ts';
 
 /** The alerts that have one cause. People hear of incidents, and not of alerts. */
 @Entity('incidents')
+@Index('incidents_by_cluster', ['clusterId'])
+@Index('incidents_by_arbiter', ['arbiterId', 'id'], { where: optional('arbiter_id') })
 @Index(['state', 'id'])
 export class Incident {
   @PrimaryColumn(id())

@@ -6,6 +6,7 @@ import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows, rowsWhere } from '../../platform/database/entity-rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { insertRows, replaceRow } from '../../platform/database/rows.ts';
+import { broadFilters } from '../../platform/database/index-choice.ts';
 import { Incident } from './incident.entity.ts';
 
 export type IncidentFilter = Partial<
@@ -36,12 +37,9 @@ export class IncidentsStore {
     const { state, customerId, clusterId = null, arbiterId } = filter;
     const visible = narrowed(scope, customerId);
     if (visible === null) return { items: [], next: null };
-    const where = {
-      ...concerning(visible.kind === 'all' ? null : visible.customerId, clusterId),
-      ...(state && { state }),
-      ...(arbiterId && { arbiterId }),
-    };
-    return findPage(session.manager, Incident, where, request);
+    const where = concerning(visible.kind === 'all' ? null : visible.customerId, clusterId);
+    const broad = broadFilters({ state, arbiterId }, { isNarrowed: 'key' in where, common: ['resolved'] });
+    return findPage(session.manager, Incident, { ...broad, ...where }, request);
   }
 
   open(session: Session): Promise<Incident[]> {

@@ -9,6 +9,7 @@ import type { Scope } from '../../kernel/scope.ts';
 import { Cluster } from '../clusters/cluster.entity.ts';
 import { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import { rowsWhere, rowWhere } from '../../platform/database/entity-rows.ts';
+import { indexed } from '../../platform/database/index-choice.ts';
 
 /** Arbiters belong to the MSP: a customer's scope contains none. */
 @Injectable()
@@ -55,8 +56,8 @@ export class ArbitersStore {
 
   /** Every address that an arbiter has, or has had. */
   async addressesEver(session: Session): Promise<Set<string>> {
-    const kind = In(['arbiter.registered', 'arbiter.changed']);
-    const events = await session.manager.findBy(AuditEventRow, { customerId: IsNull(), kind });
+    const kind = indexed(In(['arbiter.registered', 'arbiter.changed']));
+    const events = await session.manager.findBy(AuditEventRow, { kind });
     return new Set(events.map(({ data }) => String(data['address'])));
   }
 

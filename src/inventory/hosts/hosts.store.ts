@@ -13,6 +13,7 @@ import { HostKey, type HostPlace } from './host-key.entity.ts';
 import { InstallationRow } from './installation.entity.ts';
 import { SshCredential } from './ssh-credential.entity.ts';
 import { rowWhere } from '../../platform/database/entity-rows.ts';
+import { optional } from '../../platform/database/index-choice.ts';
 
 type Confirmation = Pick<HostKey, 'fingerprint' | 'byCustomer'>;
 
@@ -66,10 +67,12 @@ export class HostsStore {
 
   /** The keys that were confirmed for a customer's address on this route, newest first. They come from the audit log, which also remembers deleted hosts. */
   async confirmations(session: Session, { customerId, address, port, via }: HostPlace): Promise<Confirmation[]> {
+    // Most events belong to no customer, so the index of kinds is the better one for those.
+    const owned = customerId === null ? `customer_id || '' IS NULL AND ${optional('kind')}` : 'customer_id = ?';
     const events = await entityRows(
       session,
       AuditEventRow,
-      `WHERE kind = 'host-key.confirmed' AND data LIKE ? AND customer_id ${customerId === null ? 'IS NULL' : '= ?'} ORDER BY seq DESC`,
+      `WHERE kind = 'host-key.confirmed' AND data LIKE ? AND ${owned} ORDER BY seq DESC`,
       [`%"${address}"%`, ...(customerId === null ? [] : [customerId])],
     );
     return events

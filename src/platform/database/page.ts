@@ -19,6 +19,12 @@ export const mapPage = <A, B>(page: Page<A>, present: (item: A) => B): Page<B> =
   next: page.next,
 });
 
+/** @param rows one more than the limit if another page follows */
+export const pageFrom = <T extends { id: string }>(rows: readonly T[], limit: number): Page<T> => {
+  const items = rows.slice(0, limit);
+  return { items, next: rows.length > limit ? (items.at(-1)?.id ?? null) : null };
+};
+
 /**
  * One page of rows, newest first. Ids are UUIDv7 and so sort by creation time. Rows created in the meantime come before the first page, so
  * paging neither skips a row nor repeats one.
@@ -34,8 +40,7 @@ export const findPage = async <T extends ObjectLiteral & { id: string }>(
     order: { id: 'DESC' } as never,
     take: request.limit + 1,
   });
-  const items = rows.slice(0, request.limit);
-  return { items, next: rows.length > request.limit ? (items.at(-1)?.id ?? null) : null };
+  return pageFrom(rows, request.limit);
 };
 
 /** Merges the same page of two lists, newest first. */

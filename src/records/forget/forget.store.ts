@@ -1,19 +1,20 @@
 import { Injectable } from '@nestjs/common';
 import { In, MoreThan } from 'typeorm';
-import { Certificate } from '../../certificates/certificate.entity.ts';
+import { Certificate, type CertificateState } from '../../certificates/certificate.entity.ts';
 import { Job } from '../../changes/job.entity.ts';
 import { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-window.entity.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows } from '../../platform/database/entity-rows.ts';
+import { indexed } from '../../platform/database/index-choice.ts';
 import { Renewal } from '../../renewal/renewal.entity.ts';
 import { RotationSchedule } from '../../renewal/rotation-schedule.entity.ts';
 import { InstanceStateRow, VoteStateRow } from '../../votes/vote.entity.ts';
 
 type Owner = { readonly clusterId: string } | { readonly arbiterId: string };
 
-const UNREVOKED = In(['reserved', 'issued', 'installed']);
+const UNREVOKED = In<CertificateState>(['reserved', 'issued', 'installed']);
 
 /** What other rooms keep about a node, a cluster or an arbiter. Callers have checked the scope of that owner. */
 @Injectable()
@@ -30,7 +31,8 @@ export class ForgetStore {
   }
 
   certificates(session: Session, owner: Owner & { readonly nodeId?: string }): Promise<Certificate[]> {
-    return session.manager.find(Certificate, { where: { ...owner, state: UNREVOKED }, order: { id: 'ASC' } });
+    const state = 'arbiterId' in owner ? indexed(UNREVOKED) : UNREVOKED;
+    return session.manager.find(Certificate, { where: { ...owner, state }, order: { id: 'ASC' } });
   }
 
   /** Revoked certificates of deleted nodes, which their arbiter does not refuse yet. A job that holds their cluster may still undo that. */

@@ -56,6 +56,7 @@ export class Campaign {
 }
 
 @Entity('campaign_members')
+@Index('campaign_members_by_customer', ['customerId'])
 @Unique(['campaignId', 'phase', 'clusterId'])
 export class CampaignMember {
   @PrimaryColumn(id())

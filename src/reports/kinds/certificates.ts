@@ -5,7 +5,7 @@ import type { Body } from '../rules/document.ts';
 import { certificatesBody, type CertificateInReport } from '../rules/kinds/certificates.ts';
 import { parseInstant, type Instant } from '../../kernel/time.ts';
 import type { ReportQuestion, ReportSource, Names } from '../report-source.ts';
-import { ROWS_PER_QUERY } from '../report-sources.store.ts';
+import { ROWS_PER_QUERY } from '../walk-rows.store.ts';
 
 /** Leaves out replaced and discarded certificates. */
 const STATES = ['installed', 'issued', 'revoked', 'found'] as const;

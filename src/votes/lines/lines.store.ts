@@ -23,8 +23,9 @@ const NODES = `SELECT c.id, c.name, c.customer_id, c.instance_id, v.lines, n.nod
   FROM clusters c JOIN vote_states v ON v.cluster_id = c.id JOIN nodes n ON n.cluster_id = c.id
   WHERE c.arbiter_id = ? AND c.state = 'onboarded' AND n.node_id IS NOT NULL`;
 
+/** The `||` keeps SQLite from going through all jobs of the arbiter. */
 const DISTURBED = `SELECT COALESCE(cluster_id, instance_id, arbiter_id) AS id FROM jobs
-    WHERE arbiter_id = ? AND (state = 'running' OR ended_at >= ?)
+    WHERE arbiter_id || '' = ? AND (state = 'running' OR ended_at >= ?)
   UNION SELECT instance_id FROM instance_states WHERE arbiter_id = ? AND since >= ?`;
 
 /** The alerts of the cluster are evaluated again. */

@@ -9,6 +9,7 @@ import { notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
+import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { Database } from '../../platform/database/database.ts';
 import { JudgeVotes } from '../judge-votes.ts';
 import {
@@ -76,6 +77,8 @@ export interface ArbiterImpact {
  */
 @Injectable()
 export class ArbiterRisk {
+  private readonly yielder = new EventLoopYielder();
+
   constructor(
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
@@ -123,6 +126,7 @@ export class ArbiterRisk {
     { arbiter, clusters, isWhole }: VisibleArbiter,
     seen: InstanceView,
   ): Promise<InstanceImpact> {
+    await this.yielder.yieldIfDue();
     const { instance } = seen;
     const own = clusters.filter(({ instanceId }) => instanceId === instance.id);
     const impacts = unwatchedOn(seen, own).filter(({ clusterId }) => isWhole || clusterId !== null);
@@ -138,6 +142,7 @@ export class ArbiterRisk {
   /** For a healthy cluster the stored state is enough; any other is judged from its newest views. */
   private async impactOn({ id, name, vote }: ServedCluster): Promise<RestartImpact> {
     if (stateNow(vote, this.clock.now()) === 'ok') return whileOk(name);
+    await this.yielder.yieldIfDue();
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, id);
     return cluster ? restartImpactFrom((await this.judge.judge(cluster)).evidence) : unknownImpact(name);
   }

@@ -67,6 +67,25 @@ onEachDatabase('the audit log', (start) => {
     expect(await events(`${mine}&from=2027-11-22T10:00:00Z`)).toEqual([]);
   });
 
+  it('pages through a kind and through a period without skipping or repeating an event', async () => {
+    const from = new Date(app.clock.now() + 1_000).toISOString();
+    const names = ['One', 'Two', 'Three', 'Four', 'Five'];
+    for (const [index, name] of names.entries()) {
+      if (index % 3 === 0) app.clock.advance(1_000);
+      await app.customer(name);
+    }
+    for (const filter of [`from=${from}`, `from=${from}&kind=customer.created`]) {
+      const found: string[] = [];
+      for (let cursor: string | null = ''; cursor !== null;) {
+        const path: string = `/v1/audit/events?${filter}&limit=2${cursor && `&cursor=${cursor}`}`;
+        const { body } = await app.admin.get(path).expect(200);
+        found.push(...(body.items as { data: { name: string } }[]).map(({ data }) => data.name));
+        cursor = body.nextCursor as string | null;
+      }
+      expect(found).toEqual(names.toReversed());
+    }
+  });
+
   it('refuses unknown kinds and times without a zone', async () => {
     await app.admin.get('/v1/audit/events?kind=customer.exploded').expect(400);
     await app.admin.get('/v1/audit/events?from=2026-11-22').expect(400);

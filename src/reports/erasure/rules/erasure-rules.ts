@@ -1,4 +1,5 @@
 import { HAS_SHARED_OUTPUT } from '../../../changes/rules/jobs/shared-output.ts';
+import { JOBS_BESIDE } from './jobs-beside.ts';
 
 /** Rows to delete, or to overwrite with the values in `set`. */
 export type ErasingRule = {
@@ -6,7 +7,7 @@ export type ErasingRule = {
   /** Each `?` stands for the customer's id or, with `each`, for one of the ids that it selects. */
   readonly where: string;
   /** For history, which can be long: selects the ids that it belongs to. It is erased first, one id at a time. */
-  readonly each?: string;
+  readonly each?: string | typeof JOBS_BESIDE;
 } & (
   | { readonly action: 'delete' }
   | { readonly action: 'overwrite'; readonly set: Readonly<Record<string, string | null>> }
@@ -31,9 +32,6 @@ const NO_PLAN = JSON.stringify({ steps: [], findings: [], quorum: null });
 const OWN_JOBS = 'SELECT id FROM jobs WHERE customer_id = ?';
 /** From jobs, because the rows of the clusters have already been deleted. */
 const OWN_CLUSTERS = 'SELECT DISTINCT cluster_id AS id FROM jobs WHERE customer_id = ? AND cluster_id IS NOT NULL';
-/** Jobs that may contain data about the customer's clusters: all jobs on its arbiters since its first job. */
-const JOBS_BESIDE = `SELECT id FROM jobs WHERE arbiter_id IN (SELECT arbiter_id FROM jobs WHERE customer_id = ?)
-  AND (ended_at IS NULL OR ended_at >= (SELECT MIN(created_at) FROM jobs WHERE customer_id = ?))`;
 const NOTED_CLIENTS = `job_id = ? AND name = 'note-clients'
   AND EXISTS (SELECT 1 FROM jobs WHERE id = job_steps.job_id AND state IN ('done', 'undone', 'cancelled'))`;
 /** The waves of a campaign name each cluster. */

@@ -190,6 +190,27 @@ onEachDatabase('the erasure of a customer', (start) => {
       expect(before.map(({ kind }) => kind).slice(0, 2)).toEqual(['customer.erasure-begun', 'customer.erasure-begun']);
     });
 
+    it('overwrites the output of the proofs of its own and of the shared qnetd, and of no other', async () => {
+      const job = await rows().findOneByOrFail(Job, { customerId });
+      const entry = await rows().findOneByOrFail(TranscriptEntry, { jobId: rotation });
+      const proofs = [{ customerId }, {}, { customerId: randomUUIDv7() }].map((options) => ({
+        ...job,
+        id: randomUUIDv7(),
+        kind: 'prove-arbiter',
+        customerId: null,
+        clusterId: null,
+        options,
+      }));
+      await app.database.write(async (tx) => {
+        await insertRows(tx, Job, ...proofs);
+        for (const { id: jobId } of proofs)
+          await insertRows(tx, TranscriptEntry, { ...entry, id: randomUUIDv7(), jobId, stdout: 'a node' });
+      });
+      await erase(app, customerId, 'Old').expect(200);
+      const entries = await Promise.all(proofs.map(({ id }) => rows().findOneByOrFail(TranscriptEntry, { jobId: id })));
+      expect(entries.map(({ stdout }) => stdout)).toEqual(['', '', 'a node']);
+    });
+
     it('stops if a new job was created in the meantime', async () => {
       const store = app.umpire.app.get(ErasureStore, { strict: false });
       const asked = { ...(await rows().findOneByOrFail(Job, { customerId })), id: randomUUIDv7() };

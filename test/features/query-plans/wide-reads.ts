@@ -1,0 +1,27 @@
+import type { TestApp } from '../app.ts';
+import { wideStepsOnPostgres } from './postgres-plans.ts';
+import { wideStepsOnSqlite } from './sqlite-plans.ts';
+import type { Statement } from './statements.ts';
+
+/** The statements that may read a table of the history without an index. */
+const ALLOWED: readonly RegExp[] = [
+  // TypeORM's condition for an empty list. No row is read.
+  /\b0=1\b/,
+  // Only at the start, and deliveries are deleted after 30 days.
+  /^UPDATE "deliveries" SET "claim"/,
+  // The filter `expiresBefore`. An index finds the newest certificate that matches, and most of those before it match too.
+  /SELECT MAX\(id \|\| ''\) FROM certificates WHERE not_after </,
+];
+
+/** Those of the statements that may read a whole table of the history, each with its cause and the steps that do. */
+export const wideReads = ({ config, database }: TestApp, statements: readonly Statement[]): Promise<string[]> =>
+  database.write(async ({ manager }) => {
+    const wideSteps = config.databaseUrl === null ? wideStepsOnSqlite : wideStepsOnPostgres;
+    const found: string[] = [];
+    for (const statement of statements.filter(({ sql }) => !ALLOWED.some((allowed) => allowed.test(sql)))) {
+      const steps = await wideSteps(manager, statement);
+      const rest = statement.sql.replace(/^SELECT .*? FROM/s, 'SELECT … FROM').replaceAll('"', '');
+      if (steps.length > 0) found.push(`${statement.cause}: ${steps.join(', ')}: ${rest}`);
+    }
+    return found;
+  });
