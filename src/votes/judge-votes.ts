@@ -105,6 +105,10 @@ export class JudgeVotes {
     return isFresh({ at: viewAt }, at, this.limitOf(source));
   }
 
+  hasExpired(source: Source, viewAt: Instant): boolean {
+    return !this.isFresh(source, viewAt, this.clock.now());
+  }
+
   private limitOf({ kind }: Source): number {
     const { arbiterFreshMs, nodeFreshMs } = limitsOf(this.config.cadence);
     return kind === 'arbiter' ? arbiterFreshMs : nodeFreshMs;

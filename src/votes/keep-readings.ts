@@ -182,7 +182,9 @@ export class KeepReadings {
       const row = rows.get(id);
       if (row) rows.set(id, { ...row, lastAt: at, looks: row.looks + 1 });
       else repeated.add(source, id, at);
-      changes.addUnchanged(source);
+      // The view may have expired while this reading waited, and its clusters may have been judged without it.
+      if (this.judge.hasExpired(source, before.lastAt)) changes.addChanged(source, null, before.sight);
+      else changes.addUnchanged(source);
       return;
     }
     if (known) repeated.addReplaced(source, known.readingId);

@@ -67,6 +67,19 @@ describe('a repeated reading', () => {
     expect(now).toHaveLength(before.length + 3);
   });
 
+  it('restores the state if the previous view expired while it waited to be stored', async () => {
+    app.clock.advance(SECOND_MS);
+    await keep(await saying('arbiter'));
+    const expiresAt = (await state())?.freshUntil ?? expect.fail('no state');
+    app.clock.advance(expiresAt - app.clock.now() - SECOND_MS);
+    const waiting = await saying('arbiter');
+    app.clock.advance(10 * SECOND_MS);
+    await sweep();
+    expect((await state())?.state).toBe('unknown');
+    await keep(waiting);
+    expect((await state())?.state).toBe('ok');
+  });
+
   it('of an arbiter whose view had expired applies to all clusters, not just the changed ones', async () => {
     app.clock.advance(800 * SECOND_MS);
     await sweep();
