@@ -9,8 +9,9 @@ import { hashToken } from '../../../src/platform/crypto/token-hash.ts';
 import { makeKekFile } from '../../../src/platform/config/kek-file.ts';
 import { digestOf, textOf } from '../../../src/votes/raw-reading.ts';
 import { told } from '../../unit/corosync/facts/frames.ts';
+import { openMigrated } from '../footprint/built.ts';
 import { addressOf, nodeTools, NODES_OF_ONE } from '../readings/fleet.ts';
-import { openPipeline, register, type RegisteredNode } from '../readings/pipeline.ts';
+import { register, type RegisteredNode } from '../readings/register.ts';
 import type { AgentSeed, HostsPlace } from './messages.ts';
 import { arbiterAddress, secondOfDay, type Layout } from './world.ts';
 
@@ -19,7 +20,7 @@ import { arbiterAddress, secondOfDay, type Layout } from './world.ts';
  * instance has an arbiter of its own.
  */
 export const seed = async (dataDirectory: string, layout: Layout, hosts: HostsPlace): Promise<void> => {
-  const { database } = await openPipeline(dataDirectory);
+  const database = await openMigrated(null, dataDirectory);
   const { instances, nodes } = await register(database, layout.clusters, layout.clustersOfInstance);
   await database.close();
   using file = openStored(dataDirectory);

@@ -1,4 +1,3 @@
-import 'reflect-metadata';
 import { subscribe } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
 import { built } from './built.ts';

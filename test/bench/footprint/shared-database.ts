@@ -1,7 +1,6 @@
-import 'reflect-metadata';
 import { join } from 'node:path';
 import { PostgresServer } from '../../unit/platform/postgres-server.ts';
-import { built } from './built.ts';
+import { built, openMigrated } from './built.ts';
 
 const WRITTEN = `
   SELECT pg_current_wal_lsn() - '0/0', tup_inserted + tup_updated + tup_deleted FROM pg_stat_database WHERE datname = current_database()`;
@@ -46,15 +45,11 @@ export class SharedDatabase {
   }
 
   private async fill(path: string): Promise<void> {
-    const { openDatabase } = await built<typeof import('../../../src/platform/database/open-database.ts')>(
-      'src/platform/database/open-database.js',
-    );
     const { copyToPostgres } = await built<typeof import('../../../src/platform/database/postgres-copies.ts')>(
       'src/platform/database/postgres-copies.js',
     );
-    const { MIGRATIONS } = await built<typeof import('../../../migrations/migrations.ts')>('migrations/migrations.js');
     const url = this.env.DATABASE_URL;
-    await (await openDatabase({ url, dataDirectory: '', entities: [], migrations: MIGRATIONS })).close();
+    await (await openMigrated(url, '')).close();
     await copyToPostgres(path, url);
     this.sql('VACUUM ANALYZE');
     this.sql('CHECKPOINT');

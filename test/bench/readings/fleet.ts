@@ -8,12 +8,11 @@ import { CLUSTER, withStatus, world } from '../../unit/votes/rules/worlds.ts';
 export type Condition = 'well' | 'one-disconnected' | 'without-arbiter';
 
 /** Which cluster is without the arbiter in which minute. */
-export type Fortune = (cluster: number, minute: number) => Condition;
+type Fortune = (cluster: number, minute: number) => Condition;
 
 /** Each minute, one cluster in fifty changes its condition, and the previous ones recover. */
 export const mostDays: Fortune = (cluster, minute) => (cluster % 50 === minute % 50 ? 'without-arbiter' : 'well');
 
-export const CLUSTERS_OF_ONE = 100;
 export const NODES_OF_ONE = 2;
 
 const FORMAT = { hexadecimalIds: false, decimalRingId: false, quorateIsExitCode1: false };
