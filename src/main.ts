@@ -68,11 +68,8 @@ const exitCodeOf = (thrown: unknown): number => {
 };
 
 // After a busy moment V8 would allocate some of each request's objects in the old generation. They keep the whole request alive until the
-// next full collection, which makes every pause longer and costs a large fleet 300 MB.
+// next full collection, which costs a large fleet 300 MB.
 setFlagsFromString('--no-allocation-site-pretenuring');
-// Left alone, it collects everything after each 64 MB of buffers, which is every 20 s in a large fleet. Each such pause delays all answers.
-setFlagsFromString('--external-memory-accounted-in-global-limit');
+// On a machine with much memory, the heap would grow to four times what is in use before it is collected.
 setFlagsFromString('--heap-growing-percent=100');
-// Compacting can add 50 ms to a pause. The gaps that it would close are filled again within minutes anyway.
-setFlagsFromString('--no-compact');
 await main();

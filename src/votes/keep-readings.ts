@@ -1,4 +1,3 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import { isInFuture } from '../kernel/clock-change.ts';
 import type { Instant } from '../kernel/time.ts';
@@ -37,13 +36,6 @@ const isOfArbiter = ({ readings }: Pick<Waiting, 'readings'>): boolean =>
 /** The most readings in one transaction, so that the first of them does not wait too long. */
 const MAX_BATCH = 500;
 
-/**
- * Each batch costs a disk wait and as much work as several readings. When readings arrive constantly but one by one, small batches are
- * therefore at least this far apart. A single reading after a quiet time, and a large batch, do not wait.
- */
-const SMALL_BATCH_EVERY_MS = 50;
-const LARGE_BATCH = 30;
-
 /** The database changes that a batch of readings causes. */
 interface Batch {
   readonly rows: Map<string, Reading>;
@@ -63,7 +55,6 @@ export class KeepReadings {
   private isRunning = false;
   /** On SQLite only the disk interrupts this work, so a queue that never empties would block the event loop. */
   private readonly yielder = new EventLoopYielder();
-  private lastSmallBatchAt = -Infinity;
 
   constructor(
     private readonly database: Database,
@@ -102,7 +93,6 @@ export class KeepReadings {
     this.isRunning = true;
     while (this.waiting.length > 0) {
       await this.yielder.yieldIfDue();
-      await this.gather();
       await this.times.exclusively(() => this.settle(this.next()));
     }
     this.isRunning = false;
@@ -119,12 +109,6 @@ export class KeepReadings {
       for (const { source } of readings) this.views.forget(source);
       for (const { reject } of batch) reject(reason);
     }
-  }
-
-  private async gather(): Promise<void> {
-    const leftMs = this.lastSmallBatchAt + SMALL_BATCH_EVERY_MS - performance.now();
-    if (leftMs > 0 && this.waiting.length < LARGE_BATCH) await wait(leftMs);
-    this.lastSmallBatchAt = this.waiting.length < LARGE_BATCH ? performance.now() : -Infinity;
   }
 
   private next(): Waiting[] {
