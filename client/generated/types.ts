@@ -5647,6 +5647,10 @@ export type JobsListData = {
         arbiterId?: string;
         kind?: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby' | 'redirect';
         state?: 'queued' | 'running' | 'done' | 'undone' | 'frozen' | 'cancelled';
+        /**
+         * `hide` leaves out the scheduled proofs and tests of standbys that passed.
+         */
+        scheduledTests?: 'show' | 'hide';
     };
     url: '/v1/jobs';
 };

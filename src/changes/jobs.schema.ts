@@ -20,6 +20,10 @@ export const jobQuery = pageQuery.extend({
   arbiterId: uuid.optional(),
   kind: kind.optional(),
   state: state.optional(),
+  scheduledTests: z
+    .enum(['show', 'hide'])
+    .optional()
+    .describe('`hide` leaves out the scheduled proofs and tests of standbys that passed.'),
 });
 
 const figures = resource('QuorumFigures', {

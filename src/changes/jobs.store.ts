@@ -10,12 +10,14 @@ import { broadFilters } from '../platform/database/index-choice.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { JobArchivesStore } from './archive/job-archives.store.ts';
 import { Job, JobEvent, JobStep, TranscriptEntry } from './job.entity.ts';
+import { isNotRoutine } from './prove-arbiter/routine-jobs.ts';
 
 export interface JobFilter {
   readonly clusterId?: string | undefined;
   readonly arbiterId?: string | undefined;
   readonly kind?: string | undefined;
   readonly state?: Job['state'] | undefined;
+  readonly scheduledTests?: 'show' | 'hide' | undefined;
 }
 
 /** Jobs with their steps, events and transcripts. A job about an arbiter belongs to no customer, so customers' tokens do not see it. */
@@ -40,11 +42,12 @@ export class JobsStore {
   }
 
   page(session: Session, scope: Scope, filter: JobFilter, request: PageRequest): Promise<Page<Job>> {
-    const { clusterId, arbiterId, kind, state } = filter;
+    const { clusterId, arbiterId, kind, state, scheduledTests } = filter;
     const isNarrowed = scope.kind !== 'all' || clusterId !== undefined;
     // Earlier releases ran a proof as a job, for each qnetd and night.
     const broad = broadFilters({ state, kind, arbiterId }, { isNarrowed, common: ['done', 'prove-arbiter'] });
-    const where = { ...broad, ...definedOnly({ clusterId }), ...ownedBy(scope) };
+    const hidden = scheduledTests === 'hide' && { askedBy: Raw(() => isNotRoutine('Job')) };
+    const where = { ...broad, ...hidden, ...definedOnly({ clusterId }), ...ownedBy(scope) };
     return findPage(session.manager, Job, where, request);
   }
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { ProofsStore } from '../changes/prove-arbiter/proofs.store.ts';
-import { isTestKind, TEST_KINDS } from '../changes/prove-arbiter/rules/proof.ts';
+import { TEST_KINDS } from '../changes/prove-arbiter/rules/proof.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { Body } from './rules/document.ts';
 import type { JobInReport } from './rules/kinds/jobs.ts';
@@ -28,7 +28,6 @@ export class JobsOnRecord {
     const { names, pace } = question;
     const heads: JobHead[] = [];
     for await (const head of this.sources.jobs(question, kinds)) {
-      if (isRoutineProof(head)) continue;
       pace.take(1);
       heads.push(head);
     }
@@ -94,10 +93,6 @@ export class JobsOnRecord {
     return requesters;
   }
 }
-
-/** Such jobs are only counted: earlier releases ran one for each qnetd and night. */
-export const isRoutineProof = ({ kind, state, askedBy }: JobHead): boolean =>
-  isTestKind(kind) && state === 'done' && askedBy?.kind !== 'token';
 
 /** Records that belong to a job can be slightly older or newer than the job itself. */
 export const around = ({ from, to }: Period): Period => ({ from: plus(from, -MINUTE_MS), to: plus(to, MINUTE_MS) });

@@ -13,6 +13,7 @@ import type { AuditEvent } from '../audit/rules/event.ts';
 import type { Period } from '../kernel/time.ts';
 import { Customer } from '../customers/customer.entity.ts';
 import { Job } from '../changes/job.entity.ts';
+import { isNotRoutine } from '../changes/prove-arbiter/routine-jobs.ts';
 import type { Session } from '../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../platform/database/plain-rows.ts';
 import { indexed, optional } from '../platform/database/index-choice.ts';
@@ -73,13 +74,14 @@ export class ReportSourcesStore {
   }
 
   /** Jobs that were in progress at any time of the period. */
-  async *jobsUnderWay({ session, scope, pace }: ReportQuestion, period: Period): AsyncGenerator<JobHead> {
+  async *jobsUnderWay(question: ReportQuestion, period: Period): AsyncGenerator<JobHead> {
+    const { session, scope } = question;
     // The `+ 0` makes SQLite use the index of ends, which also holds the times of creation.
     const older = jobHeads(session)
-      .where('row.createdAt + 0 < :from AND (row.endedAt IS NULL OR row.endedAt >= :from)', period)
+      .andWhere('row.createdAt + 0 < :from AND (row.endedAt IS NULL OR row.endedAt >= :from)', period)
       .orderBy('row.createdAt + 0');
     yield* await owned(older, scope).getMany();
-    yield* walkByTime(pace, 'createdAt', period, owned(jobHeads(session), scope));
+    yield* walkOwned(question, 'createdAt', period, jobHeads(session));
   }
 
   /** @param after the last id read, or an empty string */
@@ -164,11 +166,15 @@ export class ReportSourcesStore {
   }
 }
 
+/** Scheduled tests that passed are only counted. */
 const jobHeads = (session: Session) =>
-  session.manager.createQueryBuilder(Job, 'row').select(JOB_COLUMNS.map((column) => `row.${column}`));
+  session.manager
+    .createQueryBuilder(Job, 'row')
+    .select(JOB_COLUMNS.map((column) => `row.${column}`))
+    .where(isNotRoutine('row'));
 
 const JOB_COLUMNS = [
-  ...(['id', 'kind', 'customerId', 'clusterId', 'arbiterId', 'state', 'finding', 'askedBy'] as const),
+  ...(['id', 'kind', 'customerId', 'clusterId', 'arbiterId', 'state', 'finding'] as const),
   ...(['createdAt', 'startedAt', 'endedAt'] as const),
 ];
 

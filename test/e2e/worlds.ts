@@ -107,7 +107,7 @@ export const WORLDS: Readonly<Record<string, WorldPlan>> = {
   'named-arbiter': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   'vote-address': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   redirect: { clusters: ['duo:2:bastion'], arbiter: 'fresh', spareArbiter: true },
-  'nightly-proof': { clusters: ['duo:2'], arbiter: 'fresh' },
+  'nightly-proof': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   'one-server': { clusters: ['duo:2'], arbiter: 'fresh' },
   install: { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true },
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare' },

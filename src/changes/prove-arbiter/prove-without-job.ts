@@ -1,6 +1,8 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import type { SerialNumber } from '../../certificates/rules/serial.ts';
 import { randomSerialNumber } from '../../certificates/x509/random-serial.ts';
+import { SECOND_MS } from '../../kernel/time.ts';
 import { ConnectionShelf } from '../connection-shelf.ts';
 import { JobContext } from '../job-context.ts';
 import { JobSessions, type OpenSessions } from '../job-sessions.ts';
@@ -17,6 +19,8 @@ import { ProofSeries } from './proof-series.ts';
 import { ProofsStore } from './proofs.store.ts';
 import { ProveVote } from './prove-vote.ts';
 import { causeOf, ROUTINE_STEPS, type TestKind } from './rules/proof.ts';
+
+const LEASE_TRIES = 30;
 
 /** `postponed`: a job works on the qnetd, or the proof was interrupted. It is still due. */
 export type ProofEnd = 'passed' | 'became-job' | 'postponed';
@@ -49,14 +53,23 @@ export class ProveWithoutJob {
       return 'became-job';
     }
     try {
-      const askedAt = performance.now();
-      const lease = await this.tools.leases.acquire(leaseSubject(job), job.id);
-      if (!lease) return 'postponed';
-      await using keeper = new LeaseKeeper(this.tools.leases, lease, askedAt);
+      await using keeper = await this.awaitLease(job, stop);
+      if (!keeper) return 'postponed';
       return await this.prove(planned, series, keeper, stop);
     } finally {
       await this.shelf.take(job.id)?.hosts.closeAll();
     }
+  }
+
+  /** The proof of a qnetd and the test of its copy are due at the same time, and share the lease. */
+  private async awaitLease(job: Job, stop: AbortSignal): Promise<LeaseKeeper | null> {
+    for (let tries = 0; tries < LEASE_TRIES && !stop.aborted; tries += 1) {
+      const askedAt = performance.now();
+      const lease = await this.tools.leases.acquire(leaseSubject(job), job.id);
+      if (lease) return new LeaseKeeper(this.tools.leases, lease, askedAt);
+      await wait(SECOND_MS);
+    }
+    return null;
   }
 
   private async prove(

@@ -16,7 +16,7 @@ const list = async (
   { state, limit }: { state?: JobSummary['state']; limit: number },
 ): Promise<void> => {
   const subject = name === undefined ? {} : subjectOf(await find(session, name, 'cluster', 'arbiter'));
-  const page = await session.umpire.jobs.list({ ...subject, state, limit });
+  const page = await session.umpire.jobs.list({ ...subject, state, limit, scheduledTests: 'hide' });
   session.terminal.show({
     json: page,
     rows: page.items,

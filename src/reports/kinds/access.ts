@@ -4,7 +4,7 @@ import type { TokenActor } from '../../kernel/actor.ts';
 import type { Body } from '../rules/document.ts';
 import { accessBody, type SessionInReport, type TokenInReport } from '../rules/kinds/access.ts';
 import { sessionsIn } from '../rules/sessions.ts';
-import { around, isRoutineProof, JobsOnRecord } from '../jobs-on-record.ts';
+import { around, JobsOnRecord } from '../jobs-on-record.ts';
 import { isPerson, KnownActors, nameOf } from '../known-actors.ts';
 import type { ReportQuestion, ReportSource } from '../report-source.ts';
 import { ReportSourcesStore } from '../report-sources.store.ts';
@@ -78,13 +78,11 @@ export class AccessSource implements ReportSource {
   private async sessions(question: ReportQuestion): Promise<SessionInReport[]> {
     const { session, names, frame, pace } = question;
     const sessions: SessionInReport[] = [];
-    for await (const job of this.sources.jobsUnderWay(question, around(frame.period))) {
-      if (isRoutineProof(job)) continue;
+    for await (const job of this.sources.jobsUnderWay(question, around(frame.period)))
       for (const one of sessionsIn(await this.commands.evidenceOf(session, job.id), frame.period)) {
         pace.take(1);
         sessions.push({ ...one, kind: job.kind, about: names.subject(job) });
       }
-    }
     return sessions;
   }
 }

@@ -9,6 +9,7 @@ import {
   type AvailabilityOfCluster,
   type ClusterInReport,
 } from '../rules/kinds/availability.ts';
+import { MAX_LISTED_INCIDENTS, withWorstIncidents } from '../rules/listed-incidents.ts';
 import { DAY_MS, plus, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { readAll } from '../known-names.ts';
@@ -40,9 +41,9 @@ export class AvailabilitySource implements ReportSource {
     const { names, frame, pace } = question;
     const isPruned = frame.period.from < plus(frame.madeAt, -this.config.transitionsDays * DAY_MS);
     const bars = new PresenceBars(frame.period);
-    const clusters: AvailabilityOfCluster[] = [];
+    let clusters: AvailabilityOfCluster[] = [];
     const unaccounted: ClusterInReport[] = [];
-    let [isPartial, onboarded] = [false, 0];
+    let [isPartial, onboarded, listed] = [false, 0, 0];
     for await (const subject of this.subjects(question)) {
       await pace.between();
       const { deletedAt, hasDevice, hadDevice } = subject;
@@ -60,7 +61,7 @@ export class AvailabilitySource implements ReportSource {
       const isUnknown = times.unknown === sumOf(times);
       const isLater = firstCheckAt !== null && firstCheckAt >= until;
       if (isUnknown && (!hasDevice || isLater) && !hadDevice) continue;
-      pace.take(1 + account.incidents.length);
+      pace.take(1);
       const cluster = { cluster: subject.name, customer: names.customer(subject.customerId), deletedAt };
       // Unknown time counts as not present. That would be wrong for clusters whose history was deleted, so they are listed separately.
       if (isUnknown && (!hasDevice || isLater) && (isPruned || !isOnRecord)) {
@@ -80,7 +81,11 @@ export class AvailabilitySource implements ReportSource {
           causes: findings.filter(({ severity }) => severity !== 'info').map(({ code }) => code),
         })),
       });
+      listed += account.incidents.length;
+      // Also on the way, to limit the memory.
+      if (listed > 2 * MAX_LISTED_INCIDENTS) [clusters, listed] = [withWorstIncidents(clusters), MAX_LISTED_INCIDENTS];
     }
+    if (listed > MAX_LISTED_INCIDENTS) clusters = withWorstIncidents(clusters);
     return { clusters, unaccounted, bars, isPartial, onboarded };
   }
 

@@ -15,12 +15,12 @@ const NOTE: Style = { face: 'regular', size: 9, color: INK };
 const CHECKPOINT: Style = { face: 'mono', size: 7.4, color: QUIET_INK };
 
 /**
- * Draws the report twice, because every page shows the number of pages. Keeping hundreds of pages in memory until it is known would
+ * Draws a longer report twice, because every page shows the number of pages. Keeping hundreds of pages in memory until it is known would
  * take hundreds of megabytes.
  */
 export const drawReport = async (report: ReportDocument): Promise<Uint8Array> => {
-  const { pages } = await draw(report, 0);
-  return (await draw(report, pages)).bytes;
+  const { pages, bytes } = await draw(report, 1);
+  return pages === 1 ? bytes : (await draw(report, pages)).bytes;
 };
 
 const draw = async (

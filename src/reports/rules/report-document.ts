@@ -4,7 +4,7 @@ import { wordsIn, type Words } from './words/words.ts';
 import { frameworkText } from './words/frameworks.ts';
 
 /** Limits the memory that a report takes. */
-export const MAX_ROWS = 50_000;
+export const MAX_ROWS = 100_000;
 
 export const reportDocument = (frame: ReportFrame, body: Body): ReportDocument => {
   const words = wordsIn(frame.language);

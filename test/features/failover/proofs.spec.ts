@@ -1,10 +1,16 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
+import { Job, JobStep, TranscriptEntry } from '../../../src/changes/job.entity.ts';
 import { ProveVote } from '../../../src/changes/prove-arbiter/prove-vote.ts';
 import { RoutineTests } from '../../../src/failover/routine-tests.ts';
 import { TestArbiters } from '../../../src/failover/test-arbiters.ts';
+import { THE_SERVICE } from '../../../src/kernel/actor.ts';
 import { DAY_MS, iso } from '../../../src/kernel/time.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
+import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { insertRows } from '../../../src/platform/database/rows.ts';
+import { User } from '../../cli/user.ts';
+import { ADMIN_TOKEN } from '../app.ts';
 import { told } from '../fake-cluster.ts';
 import { created, eventually, jobsOnRecord, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
@@ -84,6 +90,11 @@ onEachDatabase('The nightly proof', (start) => {
     const rest = await get(`/v1/arbiters/${app.arbiterId}/proofs?limit=1&cursor=${nextCursor}`);
     expect(rest).toMatchObject({ items: [{ id: first?.id }], nextCursor: null });
     await app.admin.get(`/v1/arbiters/${app.arbiterId}/proofs?cursor=nonsense`).expect(400);
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    expect(await user.run('proofs', 'north')).toMatchObject({
+      out: expect.stringMatching(/^passed\s+arbiter\s+5403/m),
+      err: expect.stringContaining('2 of 2 proofs passed in 365 days'),
+    });
     app.clock.advance(1_000);
     const { notes } = await readJson(app.admin, { kind: 'access', from, to: iso(app.clock.now()) });
     expect(notes[0]).toMatch(/^north: 2 of 2 proofs passed/);
@@ -113,6 +124,28 @@ onEachDatabase('The nightly proof', (start) => {
       { ...warned, jobId: null },
       { ...warned, jobId: job.id },
     ]);
+  });
+
+  it('is left out of lists and reports if it passed as a job, unless a person asked or the standby got a new copy', async () => {
+    const from = iso(app.clock.now());
+    const asked = await created(app.admin, '/v1/jobs', { kind: 'prove-arbiter', arbiterId: app.arbiterId }, 202);
+    await app.ended(asked);
+    const copies = ['prove-arbiter', 'sync-standby', 'sync-standby'].map((kind) => ({ kind, id: randomUUIDv7() }));
+    const renewal = copies[2]?.id ?? '';
+    await app.database.write(async (tx) => {
+      await tx.manager.update(Job, { id: asked }, { state: 'done' });
+      const job = await tx.manager.findOneByOrFail(Job, { id: asked });
+      await insertRows(tx, Job, ...copies.map((copy) => ({ ...job, ...copy, askedBy: THE_SERVICE })));
+      const step = await tx.manager.findOneByOrFail(JobStep, { jobId: asked });
+      await insertRows(tx, JobStep, { ...step, jobId: renewal, name: 'record-standby' });
+      const command = await tx.manager.findOneByOrFail(TranscriptEntry, { jobId: asked });
+      await insertRows(tx, TranscriptEntry, ...copies.map(({ id }) => ({ ...command, id, jobId: id })));
+    });
+    expect((await get('/v1/jobs')).items).toHaveLength(4);
+    expect((await get('/v1/jobs?scheduledTests=hide')).items).toMatchObject([{ id: renewal }, { id: asked }]);
+    app.clock.advance(1_000);
+    const { summary } = await readJson(app.admin, { kind: 'access', from, to: iso(app.clock.now()) });
+    expect(summary).toMatchObject({ jobs: 2, sessions: 2 });
   });
 
   it('holds the lease of its qnetd, does not delay other checks, and is repeated after an interruption (invariant 6)', async () => {

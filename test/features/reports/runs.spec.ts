@@ -65,7 +65,7 @@ onEachDatabase('a running report', (start) => {
   it('fails at once if it is too large', async () => {
     app = await start();
     instead(app, () => {
-      new Pace(new AbortController().signal).take(50_001);
+      new Pace(new AbortController().signal).take(100_001);
       return Promise.reject(new Error('it was not noticed'));
     });
     const path = await ask(app.admin, CHANGES);

@@ -15,7 +15,7 @@ type JobFilter = NonNullable<JobsListData['query']>;
 
 export const JobList = ({ only, step }: { only: JobFilter; step?: number }) => (
   <List
-    read={(page) => umpire.jobs.list({ ...only, ...page })}
+    read={(page) => umpire.jobs.list({ ...only, ...page, scheduledTests: 'hide' })}
     keys={[only]}
     step={step}
     on={['job']}

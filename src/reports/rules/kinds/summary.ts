@@ -1,4 +1,4 @@
-import { hasStopped } from '../../../votes/rules/split-brain.ts';
+import { stoppedCluster } from '../listed-incidents.ts';
 import type { Fix } from '../../exposure/rules/exposure.ts';
 import type { Body, Brief, ReportFrame } from '../document.ts';
 import { writtenSpan } from '../../../kernel/written-span.ts';
@@ -79,8 +79,7 @@ const pastOf = ({ clusters }: AvailabilityData, share: number, { language, perio
           writtenSpan(longest.lengthMs, language),
         )
       : says.noIncidents,
-    incidents.some(({ state, causes }) => hasStopped({ state, findings: causes.map((code) => ({ code })) })) &&
-      says.hadStopped,
+    incidents.some(stoppedCluster) && says.hadStopped,
   ].filter((line) => line !== false);
 };
 

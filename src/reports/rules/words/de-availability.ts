@@ -34,6 +34,7 @@ export const DE_AVAILABILITY = {
     'Prozentwerte sind abgerundet.',
     'Jeder Cluster wird ab seiner ersten Prüfung nach der Anbindung gemessen. Gelöschte Cluster zählen bis zu ihrer Löschung.',
   ],
-  capped: 'Bei Clustern mit mehr als 500 Störungen sind nur die letzten 500 aufgeführt.',
+  capped:
+    'Nicht alle Störungen sind aufgeführt: höchstens die letzten 500 eines Clusters und insgesamt die 50.000 schwersten.',
   partial: 'Die Daten einiger Cluster enden wenige Sekunden vor dem Zeitraum, weil ihr Zustand gerade bewertet wurde.',
 } as const;

@@ -34,6 +34,6 @@ export const EN_AVAILABILITY = {
     'Percentages are rounded down.',
     'Each cluster is measured from its first check after onboarding. Deleted clusters count until their deletion.',
   ],
-  capped: 'For clusters with more than 500 incidents, only the last 500 are listed.',
+  capped: 'Not all incidents are listed: at most the last 500 of a cluster, and the 50,000 most serious in all.',
   partial: 'The data of some clusters ends a few seconds before the period, because their state was being evaluated.',
 } as const;

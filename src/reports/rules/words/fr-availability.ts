@@ -34,7 +34,8 @@ export const FR_AVAILABILITY = {
     'Les pourcentages sont arrondis vers le bas.',
     'Chaque cluster est mesuré à partir de son premier contrôle après la mise en service. Les clusters supprimés comptent jusqu’à leur suppression.',
   ],
-  capped: 'Pour les clusters qui ont plus de 500 incidents, seuls les 500 derniers sont listés.',
+  capped:
+    'Tous les incidents ne sont pas listés : au plus les 500 derniers d’un cluster, et les 50 000 plus graves au total.',
   partial:
     'Les données de certains clusters s’arrêtent quelques secondes avant la fin de la période, parce que leur état était en cours d’évaluation.',
 } as const;

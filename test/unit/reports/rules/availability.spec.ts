@@ -7,6 +7,7 @@ import {
   sumOf,
   type AvailabilityOfCluster,
 } from '../../../../src/reports/rules/kinds/availability.ts';
+import { stoppedCluster, withWorstIncidents } from '../../../../src/reports/rules/listed-incidents.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import type { Presence } from '../../../../src/votes/rules/presence.ts';
 import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';
@@ -89,6 +90,19 @@ describe('an availability report', () => {
     const data = { ...availabilityData(), unaccounted: [] };
     const without = availabilityBody(data, { customer: null, language: 'en', period: PERIOD }, wordsIn('en'));
     expect(without.summary.slice(0, -1)).toEqual(summary.slice(0, -1));
+  });
+
+  it('lists those that stopped a cluster and then the longest if there are too many incidents, and still counts all', () => {
+    const { clusters } = availabilityData();
+    const all = clusters.flatMap(({ incidents }) => incidents);
+    const stopped = all.filter(stoppedCluster);
+    const [longest, ...shorter] = all.filter((one) => !stopped.includes(one)).sort((a, b) => b.lengthMs - a.lengthMs);
+    expect(Math.min(stopped.length, shorter.length)).toBeGreaterThan(0);
+    const listed = withWorstIncidents(clusters, stopped.length + 1);
+    expect(new Set(listed.flatMap(({ incidents }) => incidents))).toEqual(new Set([...stopped, longest]));
+    expect(listed.map(({ incidentCount }) => incidentCount)).toEqual(
+      clusters.map(({ incidentCount }) => incidentCount),
+    );
   });
 
   it('says if incidents are left out or the data ends early', () => {
