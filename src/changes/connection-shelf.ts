@@ -33,11 +33,11 @@ export class ConnectionShelf implements OnApplicationShutdown {
     let isPatient = false;
     const known = [...hosts];
     return {
-      hosts: this.reach.connections(
-        known,
-        (record) => current(record),
-        () => isPatient,
-      ),
+      hosts: this.reach.connections(known, {
+        onCommand: (record) => current(record),
+        isPatient: () => isPatient,
+        opensAhead: true,
+      }),
       waitForRoutes: () => (isPatient = true),
       observe: (next) => (current = next),
       add: (host) => void known.push(host),

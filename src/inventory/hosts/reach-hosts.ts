@@ -10,8 +10,8 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import { HostConnections } from '../../platform/ssh/host-connections.ts';
 import { RouteOutages } from '../../platform/ssh/route-outages.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
-import { SSH, type Ssh, type SshTarget } from '../../platform/ssh/ssh.ts';
-import type { CommandObserver, CommandRecord } from '../../platform/ssh/transcript.ts';
+import { SSH, type ConnectOptions, type Ssh, type SshTarget } from '../../platform/ssh/ssh.ts';
+import type { CommandRecord } from '../../platform/ssh/transcript.ts';
 import type { HostKey } from './host-key.entity.ts';
 import { HostRefusal } from './host-session.ts';
 import { HostsStore } from './hosts.store.ts';
@@ -42,6 +42,11 @@ export const sealedKeyPlace = (credentialId: string) => ({
 
 export const otherKeyPlace = (id: string) => ({ table: 'ssh_credentials', column: 'sealed_other_key', id });
 
+interface ReachOptions extends Pick<ConnectOptions, 'onCommand' | 'opensAhead'> {
+  /** Asked at each login: whether to wait for a host whose route has just broken. */
+  readonly isPatient?: () => boolean;
+}
+
 const CONNECT_MS = 10_000;
 
 /** Opens connections to registered hosts. Each needs a confirmed host key and a credential. */
@@ -57,14 +62,10 @@ export class ReachHosts {
     @Inject(SSH) private readonly ssh: Ssh,
   ) {}
 
-  /**
-   * Connections to these hosts by their ids. Each is opened on first use and then shared.
-   * @param isPatient asked at each login: whether to wait for a host whose route has just broken
-   */
+  /** Connections to these hosts by their ids. Each is opened on first use and then shared. */
   connections(
     hosts: readonly HostRef[],
-    onCommand?: CommandObserver,
-    isPatient?: () => boolean,
+    { onCommand, isPatient, opensAhead }: ReachOptions = {},
   ): HostConnections<string> {
     return new HostConnections(async (hostId, signal) => {
       const host = hosts.find((candidate) => candidate.id === hostId);
@@ -74,7 +75,7 @@ export class ReachHosts {
         : await this.hosts.findHostKey(this.database.read, EVERYTHING, host.hostKeyId);
       const { target, login } = await this.target(host, host.confirmedKey ?? requireConfirmed(host, recorded));
       const observer = onCommand && ((record: CommandRecord) => onCommand({ ...record, login }));
-      const options = { deadlineMs: CONNECT_MS, signal, onCommand: observer };
+      const options = { deadlineMs: CONNECT_MS, signal, onCommand: observer, opensAhead };
       const waiting = { isPatient: isPatient?.() ?? false, signal };
       try {
         const connection = await this.outages.logIn(target, waiting, () => this.ssh.connect(target, options));

@@ -1,9 +1,9 @@
 import { constants } from 'node:os';
-import type { Client } from 'ssh2';
 import type { HostAddress } from '../../kernel/names.ts';
 import { isUsable } from './channel-stream.ts';
 import type { CapturedOutput } from './captured-output.ts';
 import { excerpt } from './quoting.ts';
+import type { SessionChannels } from './session-channels.ts';
 import { SshFailure } from './ssh-failure.ts';
 
 /** What goes to the host for one command. */
@@ -16,20 +16,26 @@ export interface Request {
 }
 
 /**
- * Opens a session channel, runs the line in it and keeps what it prints.
+ * Runs the line in a session channel, and keeps what it prints.
  * @returns the exit code, once the host has closed the channel.
  * @throws SshFailure `ssh_command_refused`, `ssh_protocol_error`, `ssh_output_too_large`, or `ssh_connection_lost` without an exit status
  */
-export const exchange = (client: Client, request: Request, output: CapturedOutput): Promise<number> =>
-  new Promise((resolve, reject) => {
-    const { host, line, stdin, endsInput } = request;
+export const exchange = async (
+  channels: SessionChannels,
+  { host, line, stdin, endsInput }: Request,
+  output: CapturedOutput,
+): Promise<number> => {
+  const refusal = (reason: string) => new SshFailure('ssh_command_refused', host, { reason: excerpt(reason) });
+  const channel = await channels.take();
+  if (channel instanceof Error) throw refusal(channel.message);
+  if (!isUsable(channel)) throw new SshFailure('ssh_protocol_error', host);
+  return new Promise((resolve, reject) => {
     const tooLarge = (): void => reject(new SshFailure('ssh_output_too_large', host));
-    client.exec(line, (refusal, channel) => {
-      if (refusal) {
-        reject(new SshFailure('ssh_command_refused', host, { reason: excerpt(refusal.message) }));
-        return;
+    channels.exec(channel, line, (hasFailed) => {
+      if (hasFailed) {
+        channel.close();
+        return reject(refusal('Unable to exec'));
       }
-      if (!isUsable(channel)) return reject(new SshFailure('ssh_protocol_error', host));
       let exitCode: number | undefined;
       channel.on('data', (chunk: Buffer) => output.keepStdout(chunk) || tooLarge());
       channel.stderr.on('data', (chunk: Buffer) => output.keepStderr(chunk) || tooLarge());
@@ -43,6 +49,7 @@ export const exchange = (client: Client, request: Request, output: CapturedOutpu
       else channel.write(stdin);
     });
   });
+};
 
 const NUMBERS: Readonly<Record<string, number>> = constants.signals;
 const UNKNOWN_NUMBER = 127;

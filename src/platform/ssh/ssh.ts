@@ -33,6 +33,11 @@ export interface ConnectOptions extends DialOptions {
   readonly onCommand?: CommandObserver | undefined;
   /** Masked in the records for `onCommand`, in addition to the private key and the secrets in each command's input. */
   readonly secrets?: readonly Secret[] | undefined;
+  /**
+   * Keeps a channel open for the next command, which saves it a round trip. Not for a login that is mostly idle: sshd's
+   * `UnusedConnectionTimeout` would never end it.
+   */
+  readonly opensAhead?: boolean | undefined;
 }
 
 export interface ScriptOptions {

@@ -13,6 +13,7 @@ import { forward } from './forward.ts';
 import { excerpt, quoted, visible } from './quoting.ts';
 import { hasBegun, scriptOutput } from './script-output.ts';
 import { scriptCommand, scriptInput, type Script } from './script.ts';
+import { SessionChannels } from './session-channels.ts';
 import { SshFailure } from './ssh-failure.ts';
 import type { FinishedCommand, RunOptions, ScriptOptions, SshConnection } from './ssh.ts';
 import { refusalBySudo } from './sudo.ts';
@@ -25,6 +26,7 @@ interface Surroundings {
   readonly clock: Clock;
   readonly onCommand: CommandObserver | undefined;
   readonly secrets: readonly Secret[];
+  readonly opensAhead: boolean;
 }
 
 /** One piece of work on the host, whether program or script. */
@@ -45,6 +47,7 @@ export class Ssh2Connection implements SshConnection {
   readonly host: HostAddress;
   readonly #user: UserName;
   readonly #client: Client;
+  readonly #channels: SessionChannels;
   readonly #surroundings: Surroundings;
   readonly #closed: Promise<void>;
   #isOpen = true;
@@ -53,6 +56,7 @@ export class Ssh2Connection implements SshConnection {
     this.host = login.address;
     this.#user = login.user;
     this.#client = client;
+    this.#channels = new SessionChannels(client, surroundings.opensAhead);
     this.#surroundings = surroundings;
     client.on('error', () => this.#hangUp());
     this.#closed = new Promise((resolve) => {
@@ -137,7 +141,7 @@ export class Ssh2Connection implements SshConnection {
     if (!this.#isOpen) throw new SshFailure('ssh_connection_lost', host);
     try {
       const exitCode = await within(order.limits, endings, () =>
-        exchange(this.#client, { host, line, ...order }, output),
+        exchange(this.#channels, { host, line, ...order }, output),
       );
       // A command cut off by a lost connection may look finished.
       if (!this.#isOpen) throw new SshFailure('ssh_connection_lost', host);

@@ -19,11 +19,12 @@ export class Ssh2Connector implements Ssh {
 
   async connect(target: SshTarget, options: ConnectOptions): Promise<SshConnection> {
     const client = await this.lines.inTurn(target, options.signal, () => logIn(target, options));
-    const { onCommand, secrets = [] } = options;
+    const { onCommand, secrets = [], opensAhead = false } = options;
     return new Ssh2Connection(client, target, {
       clock: this.clock,
       onCommand,
       secrets: [target.privateKey, ...secrets],
+      opensAhead,
     });
   }
 

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { command } from '../../../../src/platform/ssh/command.ts';
 import { loadScript, type Script } from '../../../../src/platform/ssh/script.ts';
@@ -121,6 +121,69 @@ describe('a command on a real sshd', () => {
     expect((await failing(connection.run(command('true'), SOON))).code).toBe('ssh_command_refused');
     expect((await first).exitCode).toBe(0);
     expect(connection.isOpen).toBe(true);
+  });
+});
+
+describe('a login that opens channels ahead', () => {
+  const AHEAD = { ...DEADLINE, opensAhead: true };
+  const PATIENT = { timeout: 60_000 };
+  const echo = async (connection: SshConnection, word: string): Promise<string> =>
+    (await connection.run(command('cat'), { ...SOON, stdin: word })).stdout;
+  const countIn = ({ log }: Sshd, words: string): number => log.split(words).length - 1;
+
+  it.each([
+    [AHEAD, 3],
+    [DEADLINE, 2],
+  ])(
+    'with %j has %i channels for two commands, and a forced command runs only for these',
+    async (options, channels) => {
+      const file = join(directory, `forced-${channels}`);
+      const forced = `ForceCommand echo ran >>${file}; eval "$SSH_ORIGINAL_COMMAND"`;
+      const host = await Sshd.start(['ed25519'], ['LogLevel DEBUG1', forced]);
+      {
+        await using _host = host;
+        await using connection = await ssh.connect(host.target, options);
+        for (const word of ['a', 'b']) expect(await echo(connection, word)).toBe(word);
+      }
+      expect(countIn(host, 'server_input_channel_open: confirm session')).toBe(channels);
+      expect(readFileSync(file, 'utf8')).toBe('ran\nran\n');
+    },
+  );
+
+  it.each([AHEAD, DEADLINE])('with %j runs one command right after the other under MaxSessions 1', async (options) => {
+    await using host = await Sshd.start(['ed25519'], ['MaxSessions 1']);
+    await using connection = await ssh.connect(host.target, options);
+    for (const word of 'abcdefgh') expect(await echo(connection, word)).toBe(word);
+  });
+
+  it('stops at the first refusal, which sshd logs as an error', async () => {
+    const host = await Sshd.start(['ed25519'], ['MaxSessions 1']);
+    {
+      await using _host = host;
+      await using connection = await ssh.connect(host.target, AHEAD);
+      for (const ended of [1, 2, 3]) {
+        await echo(connection, 'a');
+        await vi.waitUntil(() => countIn(host, 'Close session') === ended, PATIENT);
+      }
+    }
+    expect(countIn(host, 'no more sessions')).toBe(1);
+  });
+
+  it('runs as many commands at once as MaxSessions allows', async () => {
+    await using host = await Sshd.start(['ed25519'], ['MaxSessions 3']);
+    await using connection = await ssh.connect(host.target, AHEAD);
+    await echo(connection, 'first');
+    const words = ['a', 'b', 'c'];
+    expect(await Promise.all(words.map((word) => echo(connection, word)))).toEqual(words);
+  });
+
+  it('answers the keepalive that sshd sends on the waiting channel', async () => {
+    await using host = await Sshd.start(['ed25519'], ['LogLevel DEBUG1', 'ClientAliveInterval 2']);
+    await using connection = await ssh.connect(host.target, AHEAD);
+    await echo(connection, 'a');
+    // 100 is the answer on a channel (RFC 4250, 4.1.2).
+    await vi.waitUntil(() => /Got 100\/\d+ for keepalive/.test(host.log), PATIENT);
+    expect(await echo(connection, 'b')).toBe('b');
   });
 });
 
