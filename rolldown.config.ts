@@ -1,9 +1,48 @@
-import { defineConfig } from 'rolldown';
+import { defineConfig, type OutputChunk, type Plugin } from 'rolldown';
+
+const FILE = 'umpire.cjs';
+
+/** Node reads a file faster if it is all ASCII. */
+const inAscii = (json: string): string =>
+  json.replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+/** A function whose text holds a chunk as a comment. Node skips a comment much faster than code or a string. */
+const holderOf = ({ fileName, code }: OutputChunk): string =>
+  `'./${fileName}': () => {\n//${inAscii(JSON.stringify(code))}\n},`;
+
+const loaderOf = (chunks: readonly OutputChunk[]): string => `#!/usr/bin/env node
+const holders = {
+${chunks.map(holderOf).join('\n')}
+};
+const modules = {};
+const load = (name) => {
+  if (!(name in holders)) return require(name);
+  if (!(name in modules)) {
+    const holder = String(holders[name]);
+    const code = JSON.parse(holder.slice(holder.indexOf('"'), -1));
+    modules[name] = {};
+    Function('require', 'exports', code)(load, modules[name]);
+  }
+  return modules[name];
+};
+load('./${FILE}');
+`;
+
+/** Puts all chunks into one file, so that Node parses only those that a command imports. */
+const oneFile: Plugin = {
+  name: 'one-file',
+  generateBundle(_options, bundle) {
+    const chunks = Object.values(bundle).filter((output) => output.type === 'chunk');
+    for (const { fileName } of chunks) delete bundle[fileName];
+    this.emitFile({ type: 'asset', fileName: FILE, source: loaderOf(chunks) });
+  },
+};
 
 /** CommonJS, because Node 20 reads a downloaded file without an extension as that. */
 export default defineConfig({
   input: 'src/cli/main.ts',
   platform: 'node',
   transform: { target: 'node20' },
-  output: { file: 'dist/umpire.cjs', format: 'cjs', minify: true, postBanner: '#!/usr/bin/env node' },
+  plugins: [oneFile],
+  output: { dir: 'dist', entryFileNames: FILE, format: 'cjs', dynamicImportInCjs: false, minify: true },
 });

@@ -113,7 +113,8 @@ export class Connection {
     const isRepeatable = method !== 'PATCH' && method !== 'DELETE';
     for (let attempt = 0; ; attempt++) {
       const outcome = await this.#attempt(method, url, headers, call);
-      if (outcome instanceof Response) return outcome;
+      // Not `instanceof Response`: a `fetch` from the settings may have a class of its own.
+      if (!('error' in outcome)) return outcome;
       const { error, afterSeconds } = outcome;
       const isWorthIt =
         afterSeconds === null ? error instanceof Unreachable && isRepeatable : afterSeconds <= LONGEST_WAIT_S;

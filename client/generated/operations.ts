@@ -720,6 +720,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the availability of a vote. Give either `month`, or `from` and `to`. Needs the scope `read`. */
     availability: (id: Ref, query?: T.VotesAvailabilityData['query'], options?: CallOptions) =>
       connection.json<T.Availability>('GET', '/v1/clusters/{id}/availability', { ...options, refs: [id], query }),
+    /** Get the vote of a cluster by its name. For monitoring, in one request. The whole text must fit exactly one cluster. Otherwise the answer is 404, and `search.find` shows what fits. Needs the scope `read`. */
+    find: (query: T.VotesFindData['query'], options?: CallOptions) =>
+      connection.json<T.FoundVote>('GET', '/v1/search/vote', { ...options, query }),
     /** Get the vote of a cluster. The state is `ok` only if the nodes and the arbiter have both confirmed it recently. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.Vote>('GET', '/v1/clusters/{id}/vote', { ...options, refs: [id] }),

@@ -5006,6 +5006,20 @@ export type Event = {
     };
 };
 
+export type FoundVote = {
+    clusterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    vote: Vote;
+};
+
 export type FleetDays = {
     /**
      * When the first day began. The last one ends now.
@@ -6068,6 +6082,18 @@ export type EventsFollowData = {
         detail?: 'whole' | 'id';
     };
     url: '/v1/events';
+};
+
+export type VotesFindData = {
+    body?: never;
+    path?: never;
+    query: {
+        /**
+         * A name, `customer/cluster`, a node, an address, a reference or ticket such as `psa:4711`, or an id.
+         */
+        q: string;
+    };
+    url: '/v1/search/vote';
 };
 
 export type FleetDaysData = {

@@ -1,12 +1,10 @@
 import { InvalidArgumentError, type Command } from 'commander';
-import { AwaitsApproval, UmpireError, Unreachable, type Problem } from '../../client/umpire.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../kernel/time.ts';
-import { unsaid } from '../kernel/unsaid.ts';
+import { AwaitsApproval, UmpireError } from '../../client/umpire.ts';
 import { EXIT, Stop, type ExitCode } from './exit.ts';
+import { failureText, problemOf } from './failure.ts';
+import { parseDuration } from './parse-duration.ts';
 import { Session, type Flags } from './session.ts';
-import { findingsText, type Terminal } from './terminal/terminal.ts';
-import { indented } from './terminal/text.ts';
-import { quoted } from './find.ts';
+import type { Terminal } from './terminal/terminal.ts';
 
 /** The action of a command: it gets a session before its arguments and options, and returns its exit code. */
 export const action = <Given extends unknown[]>(
@@ -35,57 +33,17 @@ export const exitCodeOf = (thrown: unknown): ExitCode => {
 
 const isAboutFile = (thrown: unknown): boolean => thrown instanceof Error && 'path' in thrown;
 
-/** Why something failed and what to do, for people. */
-export const failureText = (thrown: unknown): string => {
-  if (thrown instanceof AwaitsApproval)
-    return `${thrown.message} They can run: umpire approve ${quoted(thrown.approval.subject)}`;
-  if (thrown instanceof Unreachable) return `${thrown.message}\nThe votes continue without the service.`;
-  if (!(thrown instanceof UmpireError)) return thrown instanceof Error ? thrown.message : String(thrown);
-  const { detail, remedy, requestId, status } = thrown.problem;
-  if (status === 401) return `${detail} Run "umpire login".`;
-  if (status >= 500) return `${detail} (request ${requestId})`;
-  if (status === 400 && thrown.findings.length > 0) return thrown.findings.map(({ message }) => message).join('\n');
-  if (thrown.findings.length > 0) return findingsText(thrown.findings.filter(({ severity }) => severity !== 'info'));
-  const advice = status === 409 ? unsaid(remedy ?? '', detail) : '';
-  return advice ? `${detail}\n${indented(`What to do: ${advice}`)}` : detail;
-};
-
-/** A failure in the form of the API's errors. */
-export const problemOf = (thrown: unknown): Partial<Problem> => {
-  if (thrown instanceof UmpireError) return thrown.problem;
-  const code = thrown instanceof Stop ? thrown.code : thrown instanceof Unreachable ? 'unreachable' : 'failed';
-  return {
-    type: `urn:umpire:problem:${code}`,
-    code,
-    detail: thrown instanceof Error ? thrown.message : String(thrown),
-    findings: thrown instanceof Stop ? thrown.findings : undefined,
-  };
-};
-
 const explain = (thrown: unknown, terminal: Terminal): ExitCode => {
   terminal.say(failureText(thrown));
   if (terminal.format === 'json') terminal.json(thrown instanceof AwaitsApproval ? thrown.approval : problemOf(thrown));
   return exitCodeOf(thrown);
 };
 
-const UNITS_MS: readonly (readonly [RegExp, number])[] = [
-  [/^s(ec(ond)?s?)?$/, SECOND_MS],
-  [/^m(in(ute)?s?)?$/, MINUTE_MS],
-  [/^h((ou)?rs?)?$/, HOUR_MS],
-  [/^d(ays?)?$/, DAY_MS],
-  [/^w(eeks?)?$/, 7 * DAY_MS],
-];
-
-/** `90s`, `1h30m`, `2 days` */
+/** For an option that is a duration. */
 export const milliseconds = (text: string): number => {
-  const parts = [...text.toLowerCase().matchAll(/\s*(\d+(?:\.\d+)?)\s*([a-z]+)|./gs)];
-  const total = parts.reduce(
-    (sum, [, count, unit = '']) => sum + Number(count) * (UNITS_MS.find(([name]) => name.test(unit))?.[1] ?? NaN),
-    0,
-  );
-  if (!(total > 0 && total <= 3_660 * DAY_MS))
-    throw new InvalidArgumentError('Give a number with its unit, such as 90s, 5m, 2h or 60d.');
-  return total;
+  const ms = parseDuration(text);
+  if (ms === null) throw new InvalidArgumentError('Give a number with its unit, such as 90s, 5m, 2h or 60d.');
+  return ms;
 };
 
 /** For an option that can be repeated, or can have several values separated by commas. */

@@ -1,15 +1,11 @@
 import type { Cluster, Hit } from '../../client/umpire.ts';
 import { closestTo } from '../kernel/closest.ts';
+import { exactHits } from '../kernel/exact-hits.ts';
 import { folded } from '../kernel/folded.ts';
 import { EXIT, Stop } from './exit.ts';
 import type { Session } from './session.ts';
-import { oneLine } from './terminal/text.ts';
 
 export type Kind = Hit['type'];
-
-/** "hansen-pve (Bäckerei Hansen)" */
-export const fullName = ({ name, customerName }: { name: string; customerName?: string | null }): string =>
-  oneLine(customerName ? `${name} (${customerName})` : name);
 
 /** What to type in order to mean exactly this one. */
 export const pathOf = ({ name, customerName }: { name: string; customerName?: string | null }): string =>
@@ -26,11 +22,9 @@ const search = async ({ umpire }: Session, q: string, kinds: readonly Kind[]): P
  */
 export const find = async (session: Session, text: string, ...kinds: Kind[]): Promise<Hit> => {
   const hits = await search(session, text, kinds);
-  const exact = hits.filter(({ match }) => match === 'exact');
   // "10.0.0.1" is not short for "10.0.0.12", nor is "psa:47" for "psa:4711".
   const begun = hits.filter(({ match, by }) => match === 'prefix' && by === 'name' && !session.flags.yes);
-  const [one, ...others] =
-    [exact.filter(({ by }) => by === 'name'), exact, begun].find(({ length }) => length > 0) ?? [];
+  const [one, ...others] = [exactHits(hits), begun].find(({ length }) => length > 0) ?? [];
   if (one && others.length === 0) return one;
   if (!one)
     throw new Stop(

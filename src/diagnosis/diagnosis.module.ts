@@ -5,13 +5,14 @@ import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { Assess } from './assess.ts';
+import { DiagnoseVote } from './diagnose-vote.ts';
 import { DiagnosisController } from './diagnosis.controller.ts';
 import { DiagnosisStore } from './diagnosis.store.ts';
 
 @Module({
   imports: [ArbitersModule, ClustersModule, NamesModule, CertificatesModule, VotesModule],
   controllers: [DiagnosisController],
-  providers: [DiagnosisStore, Assess],
-  exports: [DiagnosisStore, Assess],
+  providers: [DiagnosisStore, Assess, DiagnoseVote],
+  exports: [DiagnosisStore, Assess, DiagnoseVote],
 })
 export class DiagnosisModule {}

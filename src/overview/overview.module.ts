@@ -17,6 +17,7 @@ import { ClusterListStore } from './cluster-list.store.ts';
 import { CustomerCountsController } from './customer-counts.controller.ts';
 import { DaysController } from './days/days.controller.ts';
 import { DaysStore } from './days/days.store.ts';
+import { FindVoteController } from './find-vote.controller.ts';
 import { FollowChanges } from './follow-changes.ts';
 import { ListClusters } from './list-clusters.ts';
 import { OverviewController } from './overview.controller.ts';
@@ -40,7 +41,14 @@ import { StatusController } from './status/status.controller.ts';
     DiagnosisModule,
     VotesModule,
   ],
-  controllers: [OverviewController, DaysController, StatusController, CustomerCountsController, ActivityController],
+  controllers: [
+    OverviewController,
+    FindVoteController,
+    DaysController,
+    StatusController,
+    CustomerCountsController,
+    ActivityController,
+  ],
   providers: [
     ClusterListStore,
     ListClusters,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { diagnosedVoteSchema } from '../diagnosis/diagnosis.schema.ts';
 import { resource } from '../platform/http/resource.ts';
 import { uuid } from '../platform/http/schemas.ts';
 
@@ -15,6 +16,9 @@ export const searchQuery = z.strictObject({
 });
 export type SearchQuery = z.output<typeof searchQuery>;
 
+export const voteQuery = searchQuery.pick({ q: true });
+export type VoteQuery = z.output<typeof voteQuery>;
+
 export const MATCHES = ['exact', 'prefix', 'part'] as const;
 
 const hitSchema = resource('Hit', {
@@ -28,3 +32,5 @@ const hitSchema = resource('Hit', {
 export type Hit = z.input<typeof hitSchema>;
 
 export const hitsSchema = resource('Hits', { items: z.array(hitSchema) });
+
+export const foundVoteSchema = resource('FoundVote', { clusterId: uuid, customerId: uuid, vote: diagnosedVoteSchema });

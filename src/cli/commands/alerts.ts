@@ -2,11 +2,11 @@ import type { Command } from 'commander';
 import type { Alert, AlertChange, Incident } from '../../../client/umpire.ts';
 import { action, collect, milliseconds } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf } from '../exit.ts';
-import { find, fullName, quoted, subjectOf } from '../find.ts';
+import { find, quoted, subjectOf } from '../find.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import { handlingOf, subjectText } from '../terminal/incidents.ts';
-import { age, counted, duration } from '../terminal/text.ts';
+import { age, counted, duration, fullName } from '../terminal/text.ts';
 
 const SEVERITIES: readonly Alert['severity'][] = ['critical', 'error', 'warning', 'info'];
 

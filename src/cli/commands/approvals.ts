@@ -3,10 +3,10 @@ import type { Approval, Plan } from '../../../client/umpire.ts';
 import { folded } from '../../kernel/folded.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
-import { fullName, pathOf } from '../find.ts';
+import { pathOf } from '../find.ts';
 import { planDetails, planSummary } from '../jobs/plan-text.ts';
 import type { Session } from '../session.ts';
-import { age } from '../terminal/text.ts';
+import { age, fullName } from '../terminal/text.ts';
 
 const askerOf = ({ askedBy }: Approval): string => askedBy.subject ?? askedBy.tokenName ?? 'somebody';
 const subjectOf = ({ subject: name, customerName }: Approval) => ({ name, customerName });

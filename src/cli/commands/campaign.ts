@@ -11,11 +11,11 @@ import {
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
-import { fullName, idOf } from '../find.ts';
+import { idOf } from '../find.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
-import { age, counted } from '../terminal/text.ts';
+import { age, counted, fullName } from '../terminal/text.ts';
 
 interface CampaignFlags extends JobFlags {
   readonly customer?: string;

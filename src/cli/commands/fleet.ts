@@ -3,7 +3,6 @@ import type { Command } from 'commander';
 import { stringify } from 'yaml';
 import { action } from '../command.ts';
 import { EXIT, worstOf, type ExitCode } from '../exit.ts';
-import { fullName } from '../find.ts';
 import { compareFleet } from '../fleet/compare-fleet.ts';
 import { Comparison } from '../fleet/comparison.ts';
 import { exportFleet } from '../fleet/export-fleet.ts';
@@ -14,7 +13,7 @@ import { Trust } from '../hosts/trust.ts';
 import { runJob } from '../jobs/run-job.ts';
 import { GiveVotes, type OnboardFlags } from '../onboarding/give-votes.ts';
 import { Session } from '../session.ts';
-import { counted, oneLine } from '../terminal/text.ts';
+import { counted, fullName, oneLine } from '../terminal/text.ts';
 import { withOnboardFlags } from './onboard.ts';
 
 const SIGNS = { add: '+', change: '~', job: '!' };

@@ -3,7 +3,8 @@ import { Umpire, type Me } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { textOfFile } from '../hosts/fingerprints.ts';
-import { LOCAL_URL, type Session } from '../session.ts';
+import { type Session } from '../session.ts';
+import { LOCAL_URL } from '../sign-in/service-login.ts';
 import { changeContexts, readContexts, serviceUrl } from '../sign-in/contexts.ts';
 import { signInByDevice } from '../sign-in/device-flow.ts';
 

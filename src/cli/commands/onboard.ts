@@ -3,7 +3,7 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { Cluster } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { EXIT, Stop, worstOf, wrongUsage, type ExitCode } from '../exit.ts';
-import { findCluster, fullName } from '../find.ts';
+import { findCluster } from '../find.ts';
 import type { Login } from '../hosts/login.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
@@ -19,7 +19,7 @@ import { FIELDS, headingKey } from '../spreadsheet/headings.ts';
 import { MAX_BYTES, readSheet, type Chosen } from '../spreadsheet/read-sheet.ts';
 import { wantedClusters, type Defaults } from '../spreadsheet/wanted-clusters.ts';
 import { table } from '../terminal/terminal.ts';
-import { counted } from '../terminal/text.ts';
+import { counted, fullName } from '../terminal/text.ts';
 
 export interface ClusterFlags extends TrustFlags {
   readonly customer?: string;

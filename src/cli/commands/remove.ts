@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { action } from '../command.ts';
-import { find, fullName } from '../find.ts';
+import { find } from '../find.ts';
+import { fullName } from '../terminal/text.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 

@@ -2,7 +2,8 @@ import type { Command } from 'commander';
 import type { Tunnel } from '../../../client/umpire.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
-import { fullName, idOf } from '../find.ts';
+import { idOf } from '../find.ts';
+import { fullName } from '../terminal/text.ts';
 import type { Session } from '../session.ts';
 
 const tunnelsOf = async (session: Session, customer: string | undefined): Promise<Tunnel[]> =>

@@ -2,13 +2,13 @@ import type { Command } from 'commander';
 import type { Cluster, RestartImpact, Vote, VoteState, WhatIf } from '../../../client/umpire.ts';
 import { action, several } from '../command.ts';
 import { EXIT, Stop, type ExitCode } from '../exit.ts';
-import { find, findCluster, findNode, fullName, pathOf, quoted } from '../find.ts';
+import { find, findCluster, findNode, pathOf, quoted } from '../find.ts';
 import type { Session } from '../session.ts';
 import { diagnosisText } from '../terminal/diagnosis.ts';
 import { linesText } from '../terminal/lines.ts';
-import { stateLabel, tally } from '../terminal/tally.ts';
+import { countOf, stateLabel, tally } from '../terminal/tally.ts';
 import { findingsText, table } from '../terminal/terminal.ts';
-import { age, counted } from '../terminal/text.ts';
+import { age, counted, fullName } from '../terminal/text.ts';
 import { keepShowing } from './keep-showing.ts';
 
 const EXITS: Readonly<Record<VoteState, ExitCode>> = {
@@ -22,18 +22,6 @@ const NODE_COLUMNS = {
   name: ({ name }: Vote['nodes'][number]) => name,
   online: ({ online }: Vote['nodes'][number]) => (online === null ? 'unknown' : online ? 'yes' : 'no'),
   "arbiter's vote": ({ qdevice }: Vote['nodes'][number]) => qdevice.replace('-', ' '),
-};
-
-export const countOf = ({
-  state,
-  votes: { total, expected, quorum },
-  lossesSurvived: { withArbiter },
-}: Pick<Vote, 'state' | 'votes' | 'lossesSurvived'>): string => {
-  if (total === null || quorum === null) return 'the votes are not known';
-  const count = `${total} of ${counted(expected ?? 0, 'vote')}, ${quorum} needed`;
-  if (total < quorum) return count;
-  if (state === 'unknown' || withArbiter === null) return `${count}, unknown what it survives`;
-  return `${count}, survives ${counted(withArbiter, 'loss', 'losses')}`;
 };
 
 interface VoteFlags {

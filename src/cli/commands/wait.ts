@@ -4,10 +4,10 @@ import { Unreachable } from '../../../client/umpire.ts';
 import { MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
 import { action, milliseconds } from '../command.ts';
 import { EXIT, Stop, type ExitCode } from '../exit.ts';
-import { find, fullName } from '../find.ts';
+import { find } from '../find.ts';
 import { exitCodeOfJob, jobOf, outcomeOf } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
-import { duration } from '../terminal/text.ts';
+import { duration, fullName } from '../terminal/text.ts';
 import { obstaclesTo } from './vote.ts';
 
 /** How things stand. Without an exit code, the wait goes on. */

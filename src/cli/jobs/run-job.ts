@@ -9,7 +9,8 @@ import {
 } from '../../../client/umpire.ts';
 import { parseJson } from '../../kernel/json.ts';
 import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
-import { find, fullName, pathOf, quoted, subjectOf } from '../find.ts';
+import { find, pathOf, quoted, subjectOf } from '../find.ts';
+import { fullName } from '../terminal/text.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { planDetails, planSummary, STEP_COLUMNS } from './plan-text.ts';

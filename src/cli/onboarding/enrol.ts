@@ -1,5 +1,6 @@
 import type { Cluster } from '../../../client/umpire.ts';
-import { exitCodeOf, failureText } from '../command.ts';
+import { exitCodeOf } from '../command.ts';
+import { failureText } from '../failure.ts';
 import { EXIT, Stop, worstOf, type ExitCode } from '../exit.ts';
 import { hostLabel } from '../hosts/login.ts';
 import type { Trust } from '../hosts/trust.ts';

@@ -8,15 +8,16 @@ import type {
   Onboarding,
   Plan,
 } from '../../../client/umpire.ts';
-import { exitCodeOf, failureText } from '../command.ts';
+import { exitCodeOf } from '../command.ts';
+import { failureText } from '../failure.ts';
 import { EXIT, Stop, worstOf, yesIf, type ExitCode } from '../exit.ts';
-import { fullName, pathOf, quoted } from '../find.ts';
+import { pathOf, quoted } from '../find.ts';
 import type { Trust } from '../hosts/trust.ts';
 import { effectOf, planDetails, planSummary } from '../jobs/plan-text.ts';
 import { exitCodeOfJob, followJob, outcomeOf, showPlan, type JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
-import { counted } from '../terminal/text.ts';
+import { counted, fullName } from '../terminal/text.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
 import { RecordedAccess } from './recorded-access.ts';
 

@@ -1,10 +1,10 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Invitation, Tunnel } from '../../../client/umpire.ts';
 import { EXIT, Stop, type ExitCode } from '../exit.ts';
-import { findCluster, fullName, pathOf, quoted } from '../find.ts';
+import { findCluster, pathOf, quoted } from '../find.ts';
 import { runJob } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
-import { counted, oneLine } from '../terminal/text.ts';
+import { counted, fullName, oneLine } from '../terminal/text.ts';
 import { showLines } from './await-calls.ts';
 import type { OnboardFlags } from './give-votes.ts';
 

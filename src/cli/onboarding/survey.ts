@@ -2,7 +2,7 @@ import type { Arbiter, Cluster, Customer } from '../../../client/umpire.ts';
 import { closestTo } from '../../kernel/closest.ts';
 import { folded } from '../../kernel/folded.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { fullName } from '../find.ts';
+import { fullName } from '../terminal/text.ts';
 import { hostLabel, placesOf, type Login } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';

@@ -1,26 +1,25 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { z } from 'zod';
 import { parseJson } from '../../kernel/json.ts';
 import { savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage } from '../exit.ts';
+import { mistakeInContexts } from './contexts-format.ts';
 
-const context = z.looseObject({
-  url: z.string(),
-  token: z.string().optional(),
+export interface Context {
+  url: string;
+  token?: string;
   /** A shell command that prints the token, such as `pass show umpire`. */
-  tokenCommand: z.string().optional(),
-  sso: z
-    .object({ tokenEndpoint: z.string(), clientId: z.string(), refreshToken: z.string(), expiresAt: z.number() })
-    .optional(),
+  tokenCommand?: string;
+  sso?: { tokenEndpoint: string; clientId: string; refreshToken: string; expiresAt: number };
   /** The day on which the version of the service was last compared. */
-  checkedOn: z.string().optional(),
-});
-export type Context = z.output<typeof context>;
+  checkedOn?: string;
+}
 
-const file = z.looseObject({ current: z.string().optional(), contexts: z.record(z.string(), context).default({}) });
-export type Contexts = z.output<typeof file>;
+export interface Contexts {
+  current?: string;
+  contexts: Record<string, Context>;
+}
 
 const DIRECTORY = join(process.env['XDG_CONFIG_HOME'] || join(homedir(), '.config'), 'umpire');
 export const CONTEXTS_FILE = join(DIRECTORY, 'config.json');
@@ -28,9 +27,8 @@ export const CONTEXTS_FILE = join(DIRECTORY, 'config.json');
 export const readContexts = (): Contexts => {
   if (!existsSync(CONTEXTS_FILE)) return { contexts: {} };
   const json = parseJson(savedText(readFileSync(CONTEXTS_FILE)));
-  const read = file.safeParse(json);
-  if (read.success) return read.data;
-  const why = json === undefined ? 'it is not valid JSON' : z.prettifyError(read.error);
+  const why = json === undefined ? 'it is not valid JSON' : mistakeInContexts(json);
+  if (why === undefined) return { contexts: {}, ...(json as Partial<Contexts>) };
   throw wrongUsage(`${CONTEXTS_FILE} cannot be read: ${why}. Correct it, or delete it and log in again.`);
 };
 

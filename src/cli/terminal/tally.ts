@@ -1,4 +1,5 @@
-import type { VoteCount, VoteState } from '../../../client/umpire.ts';
+import type { Vote, VoteCount, VoteState } from '../../../client/umpire.ts';
+import { counted } from './text.ts';
 
 /** The shapes that need no colour to be understood. */
 const SHAPES = {
@@ -50,3 +51,15 @@ export const tally = ({ expected, total, quorum, qdevice }: VoteCount, deviceVot
 };
 
 export const stateLabel = (state: VoteState): string => `${shapes[state]} ${state.replace('-', ' ')}`;
+
+export const countOf = ({
+  state,
+  votes: { total, expected, quorum },
+  lossesSurvived: { withArbiter },
+}: Pick<Vote, 'state' | 'votes' | 'lossesSurvived'>): string => {
+  if (total === null || quorum === null) return 'the votes are not known';
+  const count = `${total} of ${counted(expected ?? 0, 'vote')}, ${quorum} needed`;
+  if (total < quorum) return count;
+  if (state === 'unknown' || withArbiter === null) return `${count}, unknown what it survives`;
+  return `${count}, survives ${counted(withArbiter, 'loss', 'losses')}`;
+};

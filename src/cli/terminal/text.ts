@@ -6,9 +6,13 @@ export const printable = (text: string): string =>
 
 export const oneLine = (text: string): string => printable(text.replace(/\s*[\r\n\t]\s*/g, ' '));
 
-/** "1 cluster", "1,284 clusters" */
+/** "hansen-pve (Bäckerei Hansen)" */
+export const fullName = ({ name, customerName }: { name: string; customerName?: string | null }): string =>
+  oneLine(customerName ? `${name} (${customerName})` : name);
+
+/** "1 cluster", "1,284 clusters". Loading a locale is slow, so small numbers go without. */
 export const counted = (count: number, one: string, many = `${one}s`): string =>
-  `${count.toLocaleString('en')} ${count === 1 ? one : many}`;
+  `${count < 1_000 ? count : count.toLocaleString('en')} ${count === 1 ? one : many}`;
 
 /** "12 min" */
 export const duration = (ms: number): string => {

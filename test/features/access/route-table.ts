@@ -72,6 +72,7 @@ const REST: Readonly<Record<string, Row>> = {
   'delete /session': open('/session', { own: 204 }),
   'get /v1/me': anybody('/v1/me'),
   'get /v1/search': read('/v1/search?q=a'),
+  'get /v1/search/vote': read(({ clusterId }) => `/v1/search/vote?q=${clusterId}`),
   'get /v1/events': read('/v1/events', { streams: true }),
   'post /v1/host-keys/scan': operate('/v1/host-keys/scan', {
     body: () => ({ address: 'new.example' }),

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Customer } from '../../../src/customers/customer.entity.ts';
 import { VERSION } from '../../../src/platform/version.ts';
+import { Relay } from '../../cli/relay.ts';
 import { COMMAND, User } from '../../cli/user.ts';
 import { ADMIN_TOKEN, TestClock } from '../app.ts';
 import { startFleetApp, type FleetApp } from '../overview/fleet-app.ts';
@@ -77,8 +78,37 @@ describe('the umpire command on a small fleet', () => {
       expect(await user.run('check', ...timeout)).toEqual(all);
   });
 
+  it('check NAME needs one request, and says the same with a service that lacks its route', async () => {
+    await using current = await Relay.to(app.url);
+    await using older = await Relay.to(app.url, (path) => path.replace('/search/vote', '/no-such-route'));
+    using ofCurrent = new User({ ...user.env, UMPIRE_URL: current.url });
+    using ofOlder = new User({ ...user.env, UMPIRE_URL: older.url });
+    const checked = await ofCurrent.run('check', 'lager-nord');
+    expect(checked.out).toMatch(/^UMPIRE \w+ - lager-nord \(Spedition Krüger\): .* \| votes=/);
+    expect(current.paths).toEqual(['/v1/search/vote?q=lager-nord']);
+    expect(await ofOlder.run('check', 'lager-nord')).toEqual(checked);
+    expect(older.paths.at(-1)).toBe(`/v1/clusters/${app.id('Spedition Krüger/lager-nord')}/vote`);
+    expect(await user.run('--yes', 'check', 'lager-nord')).toEqual(checked);
+  });
+
+  it.each([
+    ['lager', /No cluster is called "lager".* Did you mean Spedition Krüger\/lager-nord/],
+    ['pve', /"pve" fits several/],
+  ])('check %s does not guess a cluster', async (name, why) => {
+    expect(await user.run('check', name)).toMatchObject({ exitCode: 3, out: expect.stringMatching(why) });
+  });
+
+  it('check NAME loads nothing of Node that is slow to load', async () => {
+    const listing = user.file('list.cjs', "process.on('exit', () => console.error(process.moduleLoadList.join()));");
+    using listed = new User({ ...user.env, NODE_OPTIONS: `--require ${listing}` });
+    const { err } = await listed.run('check', 'lager-nord', '-t', '600');
+    expect(err).toMatch(/NativeModule http\b/);
+    expect(err).not.toMatch(/undici|child_process|NativeModule (tls|crypto|readline)\b/);
+  });
+
   it.each([
     ['check', '--wrong'],
+    ['check', 'lager-nord', '-t', 'soon'],
     ['check', '-t', 'soon'],
     ['check', 'one', 'two'],
     ['--context', 'x', 'check', '--context'],

@@ -1,7 +1,7 @@
-import { readFileSync, statSync } from 'node:fs';
+import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { User } from '../../cli/user.ts';
@@ -102,6 +102,17 @@ describe('signing in with the umpire command', () => {
       exitCode: 3,
       err: expect.stringContaining('votes continue'),
     });
+  });
+
+  it.each([
+    [[], 'it must be an object'],
+    [{ contexts: { own: { token: 'x' } } }, 'contexts.own.url must be a text'],
+    [{ contexts: { own: { url: 'x', sso: null } } }, 'contexts.own.sso must be an object'],
+  ])('names the mistake in the settings %j', async (settings, mistake) => {
+    using user = new User();
+    mkdirSync(dirname(settingsOf(user)), { recursive: true });
+    user.file('.config/umpire/config.json', JSON.stringify(settings));
+    expect(await user.run('whoami')).toMatchObject({ exitCode: 2, err: expect.stringContaining(mistake) });
   });
 
   it('signs in at the identity provider, and renews the token once for all requests', async () => {

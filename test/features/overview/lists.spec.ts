@@ -185,6 +185,29 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
     });
   });
 
+  describe('GET /v1/search/vote', () => {
+    const voteOf = (q: string, agent = app.admin) => agent.get('/v1/search/vote').query({ q });
+
+    it.each([
+      ['HANSEN-PVE', 'Bäckerei Hansen', 'hansen-pve'],
+      ['spedition kruger/pve', 'Spedition Krüger', 'pve'],
+      ['10.0.2.1', 'Spedition Krüger', 'lager-nord'],
+    ])('answers %s with the vote of that cluster', async (q, customerName, clusterName) => {
+      const clusterId = app.id(`${customerName}/${clusterName}`);
+      const { body: vote } = await app.admin.get(`/v1/clusters/${clusterId}/vote`).expect(200);
+      await voteOf(q).expect(200, { clusterId, clusterName, customerId: app.id(customerName), customerName, vote });
+    });
+
+    it.each(['pve', 'lager', 'Bäckerei Hansen', 'nothing'])('is 404 for %s, which is not one whole name', async (q) => {
+      expect((await voteOf(q)).status).toBe(404);
+    });
+
+    it('finds only their own for a customer', async () => {
+      await voteOf('hansen-pve', hansen).expect(200);
+      for (const q of ['lager-nord', app.id('Spedition Krüger/lager-nord')]) await voteOf(q, hansen).expect(404);
+    });
+  });
+
   it('GET /v1/me says who the caller is, whatever the scope', async () => {
     const expiresAt = '2027-01-01T00:00:00.000Z';
     const { id, agent } = await app.tokenFor({ scopes: ['report'], customerId: app.id('100% Straße'), expiresAt });

@@ -1,0 +1,44 @@
+import type { VoteState } from '../../../client/umpire.ts';
+import { collect } from '../command.ts';
+import { idOf } from '../find.ts';
+import type { ServiceLogin } from '../sign-in/service-login.ts';
+import { counted, fullName } from '../terminal/text.ts';
+import { urgencyOf, type Checked } from './plugin.ts';
+import { sessionOfCheck } from './search.ts';
+
+/** A known problem must not hide behind an unknown one. */
+const WORST_FIRST: readonly VoteState[] = ['lost', 'at-risk', 'unknown'];
+
+export interface Selection {
+  readonly arbiter?: string;
+  readonly customer?: string;
+}
+
+export const checkFleet = async (login: ServiceLogin, { arbiter, customer }: Selection): Promise<Checked> => {
+  const session = sessionOfCheck(login);
+  const filter = {
+    arbiterId: await idOf(session, arbiter, 'arbiter'),
+    customerId: await idOf(session, customer, 'customer'),
+  };
+  const { total } = await session.umpire.clusters.list({ ...filter, state: 'onboarded', limit: 1 });
+  const items = await collect(session.umpire.clusters.all({ ...filter, state: 'not-ok', sort: 'trouble', limit: 500 }));
+  const count = (state: VoteState): number => items.filter(({ vote }) => vote?.state === state).length;
+  const found = WORST_FIRST.filter((state) => count(state) > 0);
+  return {
+    state: WORST_FIRST.find((state) => items.some(({ vote }) => vote && urgencyOf(vote) === state)) ?? 'ok',
+    summary:
+      found.length === 0
+        ? `${counted(total, 'cluster')} ok`
+        : `${found.map((state) => `${count(state)} ${state.replace('-', ' ')}`).join(', ')} of ${counted(total, 'cluster')}`,
+    figures: [
+      `ok=${total - items.length};;;0;${total}`,
+      `at_risk=${count('at-risk')};0;;0;${total}`,
+      `lost=${count('lost')};;0;0;${total}`,
+      `unknown=${count('unknown')};;;0;${total}`,
+    ],
+    details: items.map(
+      ({ vote, ...cluster }) => `${vote?.state ?? ''}: ${fullName(cluster)}: ${vote?.diagnosis?.what ?? ''}`,
+    ),
+    json: { items, total },
+  };
+};

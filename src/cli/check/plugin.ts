@@ -1,0 +1,72 @@
+import { Unreachable } from '../../../client/errors.ts';
+import type { VoteState } from '../../../client/umpire.ts';
+import type { Flags } from '../session.ts';
+import { ServiceLogin } from '../sign-in/service-login.ts';
+import { oneLine } from '../terminal/text.ts';
+import { lightFetch } from './light-fetch.ts';
+
+/* A plugin for Icinga, Checkmk and Nagios: https://www.monitoring-plugins.org/doc/guidelines.html */
+
+const VERDICTS: Readonly<Record<VoteState, readonly [number, string]>> = {
+  ok: [0, 'OK'],
+  'at-risk': [1, 'WARNING'],
+  lost: [2, 'CRITICAL'],
+  unknown: [3, 'UNKNOWN'],
+};
+const MOST_LINES = 20;
+export const DEFAULT_TIMEOUT_MS = 25_000;
+
+export interface Checked {
+  readonly state: VoteState;
+  readonly summary: string;
+  readonly figures?: readonly string[];
+  readonly details?: readonly string[];
+  readonly json: unknown;
+}
+
+/** A cluster that has probably stopped is as urgent as one that is proven to. */
+export const urgencyOf = ({ state, diagnosis }: { state: VoteState; diagnosis?: { key: string } | null }): VoteState =>
+  diagnosis?.key.startsWith('quorum:') ? 'lost' : state;
+
+/**
+ * A bar would begin the performance data. Icinga Web draws output with a tag as HTML, `\n` as a line break, and `[OK]` as a coloured
+ * state. Checkmk does that for `(!)`.
+ */
+const plain = (text: string): string =>
+  oneLine(text)
+    .replace(/[|\\]/g, '/')
+    .replaceAll('<', '‹')
+    .replaceAll('>', '›')
+    .replace(/([[(])(OK|WARNING|CRITICAL|UNKNOWN|UP|DOWN|!!?|[?.])([\])])/g, '$1 $2 $3')
+    .trim();
+
+const report = (flags: Flags, { state, summary, figures, details = [], json }: Checked): void => {
+  const [exitCode, word] = VERDICTS[state];
+  const head = `UMPIRE ${word} - ${plain(summary)}${figures ? ` | ${figures.join(' ')}` : ''}`;
+  if (flags.json) process.stdout.write(`${JSON.stringify(json, null, 2)}\n`);
+  else process.stdout.write(`${[head, ...details.slice(0, MOST_LINES).map(plain)].join('\n')}\n`);
+  process.exitCode = exitCode;
+};
+
+/** A monitoring system shows only standard output. */
+export const usageLine = (problem: string): string => `UMPIRE UNKNOWN - ${plain(problem)}\n`;
+
+/** The guidelines for plugins give a timeout in plain seconds. */
+export const withUnit = (timeout: string): string => (/^[\d.]+$/.test(timeout) ? `${timeout}s` : timeout);
+
+const failed = async (thrown: unknown): Promise<Checked> => {
+  const { failureText, problemOf } = await import('../failure.ts');
+  return { state: 'unknown', summary: failureText(thrown), json: problemOf(thrown) };
+};
+
+/** Prints the result of the check and sets the exit code, also if it fails or takes too long. */
+export const runCheck = async (
+  flags: Flags,
+  timeoutMs: number,
+  check: (login: ServiceLogin) => Promise<Checked>,
+): Promise<void> => {
+  const late = new Promise<never>((_, reject) =>
+    setTimeout(reject, timeoutMs, new Unreachable('The service did not answer in time.')).unref(),
+  );
+  report(flags, await Promise.race([check(new ServiceLogin(flags.context, lightFetch)), late]).catch(failed));
+};

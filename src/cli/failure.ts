@@ -1,0 +1,33 @@
+import { AwaitsApproval, UmpireError, Unreachable, type Problem } from '../../client/umpire.ts';
+import { unsaid } from '../kernel/unsaid.ts';
+import { Stop } from './exit.ts';
+import { quoted } from './find.ts';
+import { findingsText } from './terminal/terminal.ts';
+import { indented } from './terminal/text.ts';
+
+/** Why something failed and what to do, for people. */
+export const failureText = (thrown: unknown): string => {
+  if (thrown instanceof AwaitsApproval)
+    return `${thrown.message} They can run: umpire approve ${quoted(thrown.approval.subject)}`;
+  if (thrown instanceof Unreachable) return `${thrown.message}\nThe votes continue without the service.`;
+  if (!(thrown instanceof UmpireError)) return thrown instanceof Error ? thrown.message : String(thrown);
+  const { detail, remedy, requestId, status } = thrown.problem;
+  if (status === 401) return `${detail} Run "umpire login".`;
+  if (status >= 500) return `${detail} (request ${requestId})`;
+  if (status === 400 && thrown.findings.length > 0) return thrown.findings.map(({ message }) => message).join('\n');
+  if (thrown.findings.length > 0) return findingsText(thrown.findings.filter(({ severity }) => severity !== 'info'));
+  const advice = status === 409 ? unsaid(remedy ?? '', detail) : '';
+  return advice ? `${detail}\n${indented(`What to do: ${advice}`)}` : detail;
+};
+
+/** A failure in the form of the API's errors. */
+export const problemOf = (thrown: unknown): Partial<Problem> => {
+  if (thrown instanceof UmpireError) return thrown.problem;
+  const code = thrown instanceof Stop ? thrown.code : thrown instanceof Unreachable ? 'unreachable' : 'failed';
+  return {
+    type: `urn:umpire:problem:${code}`,
+    code,
+    detail: thrown instanceof Error ? thrown.message : String(thrown),
+    findings: thrown instanceof Stop ? thrown.findings : undefined,
+  };
+};

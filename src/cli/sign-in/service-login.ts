@@ -1,0 +1,90 @@
+import type { Settings } from '../../../client/umpire.ts';
+import { MINUTE_MS } from '../../kernel/time.ts';
+import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { changeContexts, readContexts, serviceUrl, type Context } from './contexts.ts';
+
+export type Target = Context & { name?: string };
+
+export const LOCAL_URL = 'http://127.0.0.1:8750';
+
+const notSignedIn = (why: string): Stop => new Stop(EXIT.unknown, 'not_signed_in', why);
+
+/** The service that one run of the command talks to, and its token. Both are looked up when they are first needed. */
+export class ServiceLogin {
+  #target?: Target;
+  #token?: Promise<string>;
+
+  /** @param context the value of `--context` */
+  constructor(
+    private readonly context: string | undefined,
+    private readonly send?: typeof fetch,
+  ) {}
+
+  get settings(): Settings {
+    return { url: this.target.url, token: () => this.token(), retries: 3, fetch: this.send };
+  }
+
+  /** undefined if the command has not needed a service. */
+  get usedTarget(): Target | undefined {
+    return this.#target;
+  }
+
+  /** `--context` comes first, then the environment, then the current context. A stored token goes only to its own service. */
+  get target(): Target {
+    if (this.#target) return this.#target;
+    const [url, token, chosen] = ['UMPIRE_URL', 'UMPIRE_TOKEN', 'UMPIRE_CONTEXT'].map((name) =>
+      process.env[name]?.trim().replace(/^(["'])(.*)\1$/, '$2'),
+    );
+    if (url && token && !this.context) return (this.#target = { url: serviceUrl(url), token });
+    const { contexts, current } = readContexts();
+    const name =
+      this.context ??
+      (url ? Object.keys(contexts).find((one) => contexts[one]?.url === serviceUrl(url)) : chosen || current);
+    const stored = contexts[name ?? ''];
+    if (name !== undefined && !stored) throw wrongUsage(`There is no context "${name}". "umpire context" lists them.`);
+    if (token && !this.context) return (this.#target = { url: stored?.url ?? LOCAL_URL, token });
+    if (!stored)
+      throw notSignedIn(
+        `You are not signed in. Run "umpire login ${url ?? 'URL'}", or set UMPIRE_URL and UMPIRE_TOKEN.`,
+      );
+    return (this.#target = { ...stored, name });
+  }
+
+  private async token(): Promise<string> {
+    const before = (this.#token ??= this.freshToken());
+    const token = await before;
+    if (!this.isExpiring()) return token;
+    // A refresh token may work only once, so parallel requests share one renewal.
+    return this.#token === before ? (this.#token = this.freshToken()) : this.#token;
+  }
+
+  private isExpiring(): boolean {
+    return (this.target.sso?.expiresAt ?? Infinity) < Date.now() + MINUTE_MS / 2;
+  }
+
+  private async freshToken(): Promise<string> {
+    const { target } = this;
+    if (target.sso && this.isExpiring()) {
+      const { renew } = await import('./device-flow.ts');
+      const grant = await renew(target.sso);
+      changeContexts(({ contexts }) => Object.assign(contexts[target.name ?? ''] ?? {}, grant));
+      Object.assign(target, grant);
+    }
+    const token = target.tokenCommand ? await printedBy(target.tokenCommand) : target.token;
+    if (!token) throw notSignedIn('This context has no token. Run "umpire login".');
+    return token;
+  }
+}
+
+/** Only the first line counts, as with `pass`. */
+const printedBy = async (command: string): Promise<string | undefined> => {
+  const { execSync } = await import('node:child_process');
+  try {
+    return execSync(command, { stdio: ['inherit', 'pipe', 'inherit'] })
+      .toString()
+      .split('\n')[0]
+      ?.trim();
+  } catch {
+    throw notSignedIn('The tokenCommand of this context failed.');
+  }
+};

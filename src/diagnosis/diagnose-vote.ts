@@ -1,0 +1,45 @@
+import { Injectable } from '@nestjs/common';
+import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import type { Scope } from '../kernel/scope.ts';
+import { Database } from '../platform/database/database.ts';
+import { JudgeVotes } from '../votes/judge-votes.ts';
+import { evaluateLines } from '../votes/lines/rules/line.ts';
+import type { VoteState } from '../votes/rules/vote-state.ts';
+import { presentVote } from '../votes/votes.schema.ts';
+import { VotesStore } from '../votes/votes.store.ts';
+import { WatchRegistered } from '../votes/watch-registered.ts';
+import { Assess } from './assess.ts';
+import { presentDiagnosis } from './diagnosis.schema.ts';
+import { concernsAnyCluster } from './rules/assess-cluster.ts';
+import type { Diagnosis } from './rules/diagnosis.ts';
+
+/** The vote of one cluster as it is now, with its lines and its diagnosis. */
+@Injectable()
+export class DiagnoseVote {
+  constructor(
+    private readonly database: Database,
+    private readonly votes: VotesStore,
+    private readonly judge: JudgeVotes,
+    private readonly watch: WatchRegistered,
+    private readonly assess: Assess,
+  ) {}
+
+  async of(scope: Scope, cluster: ClusterWithNodes) {
+    if (cluster.state !== 'onboarded') {
+      const found = await this.judge.stateOf(cluster, await this.watch.onRequest(cluster));
+      const diagnosis = concernsAnyCluster(found.findings) ? await this.diagnose(cluster, found, scope) : null;
+      return { ...presentVote(found, null), lines: [], diagnosis };
+    }
+    const { vote } = await this.judge.judge(cluster);
+    const known = await this.votes.findState(this.database.read, scope, cluster.id);
+    // Views may have expired since the last judgement, so the state may differ from the stored one.
+    const since = known?.state === vote.state ? known.since : null;
+    const lines = evaluateLines(cluster.nodes, known?.lines);
+    return { ...presentVote(vote, since), lines, diagnosis: await this.diagnose(cluster, vote, scope) };
+  }
+
+  private async diagnose(cluster: ClusterWithNodes, vote: VoteState, scope: Scope): Promise<Diagnosis | null> {
+    const assessments = await this.assess.clusters([{ cluster, vote: { ...vote, arbiterVote: vote.arbiter.vote } }]);
+    return presentDiagnosis(assessments.get(cluster.id), scope);
+  }
+}

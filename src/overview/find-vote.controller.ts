@@ -1,0 +1,37 @@
+import { Controller, Get, Query } from '@nestjs/common';
+import { DiagnoseVote } from '../diagnosis/diagnose-vote.ts';
+import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { exactHits } from '../kernel/exact-hits.ts';
+import { notFound } from '../kernel/refusal.ts';
+import { Database } from '../platform/database/database.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
+import { TheCaller } from '../platform/http/caller.ts';
+import { Requires } from '../platform/http/requires.ts';
+import { foundVoteSchema, voteQuery, type VoteQuery } from './search.schema.ts';
+import { SearchStore } from './search.store.ts';
+
+@Controller('v1')
+export class FindVoteController {
+  constructor(
+    private readonly database: Database,
+    private readonly search: SearchStore,
+    private readonly clusters: ClustersStore,
+    private readonly votes: DiagnoseVote,
+  ) {}
+
+  @Get('search/vote')
+  @Operation(
+    'votes.find',
+    'Get the vote of a cluster by its name',
+    'For monitoring, in one request. The whole text must fit exactly one cluster. Otherwise the answer is 404, and `search.find` shows what fits.',
+  )
+  @Requires('read')
+  @Answers(200, 'The cluster, and its vote as in `votes.get`.', foundVoteSchema)
+  async find(@TheCaller() { scope }: Caller, @Query({ schema: voteQuery }) { q }: VoteQuery) {
+    const [hit, ...others] = exactHits(await this.search.find(this.database.read, scope, { q, type: 'cluster' }));
+    if (!hit || others.length > 0) throw notFound('cluster');
+    const cluster = await this.clusters.demand(this.database.read, scope, hit.id);
+    return { clusterId: cluster.id, customerId: cluster.customerId, vote: await this.votes.of(scope, cluster) };
+  }
+}
