@@ -39,6 +39,18 @@ describe('row-level security on PostgreSQL', () => {
       return found.map((row) => row.table_name);
     };
 
+    it('can be applied while the service writes to its tables in another order', async () => {
+      let applying: Promise<unknown> = Promise.resolve();
+      await world.database.write(async (tx) => {
+        await tx.manager.query('LOCK TABLE delivery_attempts IN ROW EXCLUSIVE MODE');
+        applying = world.database.read.manager.query(POLICIES);
+        const waiting = `SELECT 1 FROM pg_stat_activity WHERE query LIKE '-- Row-level%' AND state = 'active' AND wait_event_type IN ('Lock', 'Timeout')`;
+        await expect.poll(() => world.database.read.manager.query(waiting), { timeout: 30_000 }).toHaveLength(1);
+        await tx.manager.query('LOCK TABLE customers IN ROW EXCLUSIVE MODE');
+      });
+      await expect(applying).resolves.toBeDefined();
+    });
+
     it('a session of one customer reads its own rows of every table, and no other', async () => {
       const tables = await owned();
       expect(tables.length).toBeGreaterThan(20);
