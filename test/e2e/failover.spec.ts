@@ -240,7 +240,8 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
     expect((await lone.run('corosync-quorumtool -s')).stdout).toMatch(/Quorate: +Yes/);
     const vote = () => client.vote(ids['duo'] ?? '');
     await untilAdvised(async () => (await vote()).findings, { uses_former_host: /still gets its vote.*reconcile duo/ });
-    expect(await vote()).toMatchObject({ state: 'at-risk', votes: { qdevice: 1 } });
+    // A device connects before it casts its vote, and the node may have been read in between.
+    await expect.poll(vote, SOON).toMatchObject({ state: 'at-risk', votes: { qdevice: 1 } });
     expect(codesOf((await vote()).findings)).not.toContain('cluster_absent_at_arbiter');
   });
 

@@ -14,8 +14,9 @@ let next: TestApp | null;
 const app = (): JobsApp => ({ ...first, ...next });
 const { state, instance, saying, keep } = sourcesOf(app);
 
-/** Starts a new process on the same data, with empty caches. */
+/** Starts a new process on the same data, with empty caches. The state is deleted, because an unchanged one would not be written again. */
 const restart = async (): Promise<void> => {
+  await first.database.write((tx) => tx.manager.query('DELETE FROM instance_states'));
   await first.stop();
   const { dataDirectory, cadence } = first.config;
   next = await startApp({ dataDirectory, clock: first.clock, config: { cadence } });
