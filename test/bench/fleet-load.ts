@@ -61,8 +61,8 @@ const measure = async (dataDirectory: string, generator: GeneratorProcess) => {
     const minutes: Omit<ServiceReport, 'kind' | 'statements' | 'statementCounts'>[] = [];
     for (let minute = 1; minute <= MINUTES; minute += 1) {
       await wait(MINUTE_MS);
-      const { rssMb, heapMb, externalMb, cpuMs, lag, ownLag, collections } = await ask({ kind: 'sample' });
-      minutes.push({ rssMb, heapMb, externalMb, cpuMs, lag, ownLag, collections });
+      const { rssMb, heapMb, externalMb, cpuMs, lag } = await ask({ kind: 'sample' });
+      minutes.push({ rssMb, heapMb, externalMb, cpuMs, lag });
       console.log(`minute ${minute}`, JSON.stringify(minutes.at(-1)));
     }
     const listMs = lists.end();
@@ -114,7 +114,6 @@ const figuresOf = (measured: Measured, directory: string) => {
     fixedWorkMs,
     stolenShare,
     lagMs: last.lag,
-    collections: last.collections,
     listMs,
     listFailures,
     reports: saidOf(generated),

@@ -55,12 +55,6 @@ export interface ServiceReport {
   readonly cpuMs: number;
   /** Event loop lag since `measure`, in milliseconds; a timer of 10 ms measures it, as for `nodejs_eventloop_lag_seconds`. */
   readonly lag: { readonly p50: number; readonly p99: number; readonly max: number };
-  /** The main thread's CPU time between two ticks of a 10 ms timer: how long it blocks, regardless of other load on the machine. */
-  readonly ownLag: { readonly p50: number; readonly p99: number; readonly max: number };
-  /** Pauses of the garbage collector since `measure`, in milliseconds, by their kind. */
-  readonly collections: Readonly<
-    Record<string, { readonly count: number; readonly p50: number; readonly p99: number; readonly max: number }>
-  >;
   /** With `UMPIRE_BENCH_STATEMENTS`: the SQLite statements with the highest total time, and how many ran in all. */
   readonly statements: readonly StatementTime[];
   readonly statementCounts: StatementCounts;
