@@ -1,6 +1,8 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { Proofs1764000072000 } from '../../../migrations/1764000072000-proofs.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { Job, JobStep, TranscriptEntry } from '../../../src/changes/job.entity.ts';
+import { Proof } from '../../../src/changes/prove-arbiter/proof.entity.ts';
 import { ProveVote } from '../../../src/changes/prove-arbiter/prove-vote.ts';
 import { RoutineTests } from '../../../src/failover/routine-tests.ts';
 import { TestArbiters } from '../../../src/failover/test-arbiters.ts';
@@ -10,6 +12,7 @@ import { sha256 } from '../../../src/platform/crypto/digest.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../src/platform/database/rows.ts';
 import { User } from '../../cli/user.ts';
+import { onEachEarlierDatabase } from '../access/earlier-data.ts';
 import { ADMIN_TOKEN } from '../app.ts';
 import { told } from '../fake-cluster.ts';
 import { created, eventually, jobsOnRecord, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
@@ -165,5 +168,30 @@ onEachDatabase('The nightly proof', (start) => {
     await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
     await runDue();
     expect((await proofs()).map(({ outcome }) => outcome).toSorted()).toEqual(['passed', 'unfinished']);
+  });
+});
+
+onEachEarlierDatabase('Proofs that ran as jobs', (upgrade) => {
+  it('begin the history of proofs, and stay jobs', async () => {
+    const finding = JSON.stringify({ code: 'qnetd_refused', message: 'It said \0.' });
+    const jobs = [
+      { kind: 'prove-arbiter', state: 'done', finding: null },
+      { kind: 'sync-standby', state: 'undone', finding },
+      { kind: 'prove-arbiter', state: 'cancelled', finding: null },
+      { kind: 'rotate', state: 'done', finding: null },
+    ].map((job) => ({ ...job, id: randomUUIDv7() }));
+    const at = Date.parse('2026-11-21T03:17:00Z');
+    const common = { arbiter_id: randomUUIDv7(), options: '{}', direction: 'forward', plan: '{}', version: 1 };
+    const app = await upgrade(Proofs1764000072000, async (insert) => {
+      for (const job of jobs)
+        await insert('jobs', { ...job, ...common, cancel_requested: false, created_at: at, planned_at: at });
+    });
+    onTestFinished(() => app.close());
+    const { manager } = app.database.read;
+    expect(await manager.find(Proof, { order: { id: 'ASC' } })).toMatchObject([
+      { id: jobs[0]?.id, at, kind: 'prove-arbiter', outcome: 'passed', cause: null, hasJob: true },
+      { id: jobs[1]?.id, at, kind: 'sync-standby', outcome: 'failed', cause: 'qnetd_refused', hasJob: true },
+    ]);
+    expect(await jobsOnRecord(app)).toBe(jobs.length);
   });
 });

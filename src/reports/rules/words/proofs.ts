@@ -1,5 +1,6 @@
 import type { ProofSummary, TestKind } from '../../../changes/prove-arbiter/rules/proof.ts';
 import { iso } from '../../../kernel/time.ts';
+import { writtenCount } from '../formats.ts';
 
 const WORDS = {
   en: {
@@ -31,5 +32,6 @@ export const proofsLine = (
 ): string => {
   const words = WORDS[language];
   const last = lastPassedAt === null ? '' : `, ${words.last} ${iso(lastPassedAt).slice(0, 10)} (UTC)`;
-  return `${arbiter}: ${passed} ${words.of} ${total} ${words[kind]}${last}.`;
+  const count = (value: number): string => writtenCount(value, language);
+  return `${arbiter}: ${count(passed)} ${words.of} ${count(total)} ${words[kind]}${last}.`;
 };
