@@ -55,6 +55,7 @@ export class Token {
 
 /** The name of a token that no longer exists, so that the audit log can still say who did what. */
 @Entity('revoked_tokens')
+@Index('revoked_tokens_by_customer', ['customerId'])
 export class RevokedToken {
   @PrimaryColumn(id())
   id!: string;

@@ -6,6 +6,7 @@ import type { Framework, ReportFormat, ReportKind, ReportLanguage } from './rule
 import type { Covered } from './rules/periods.ts';
 import type { Instant } from '../kernel/time.ts';
 import { count, flag, id, instant, json, text, word } from '../platform/database/columns.ts';
+import { optional } from '../platform/database/index-choice.ts';
 import type { DetachedSignature } from '../audit/checkpoints.ts';
 
 /** `running` also after a crash, until another run takes over. */
@@ -39,6 +40,9 @@ abstract class ReportDefinition {
 
 /** The file is stored in parts in the database, because processes share nothing else. */
 @Entity('reports')
+@Index('reports_by_kind', ['kind', 'id'], { where: optional('kind') })
+@Index('reports_by_state', ['state', 'id'], { where: optional('state') })
+@Index('reports_by_schedule', ['scheduleId', 'id'])
 export class Report extends ReportDefinition {
   @Column(instant({ name: 'from_at' }))
   from!: Instant;

@@ -1,7 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { In, LessThan, LessThanOrEqual, Not, IsNull, type FindOptionsWhere } from 'typeorm';
+import { In, IsNull, LessThan, LessThanOrEqual } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
+import { definedOnly } from '../platform/database/filters.ts';
+import { broadFilters, indexed } from '../platform/database/index-choice.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
 import { insertRows } from '../platform/database/rows.ts';
 import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
@@ -18,19 +20,21 @@ export class ReportsStore {
   async page(
     session: Session,
     scope: Scope,
-    { customerId, ...filter }: ReportFilter,
+    { customerId, scheduleId, state, kind }: ReportFilter,
     request: PageRequest,
   ): Promise<Page<Report>> {
     const visible = narrowed(scope, customerId);
     if (visible === null) return { items: [], next: null };
-    const given = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
-    return findPage(session.manager, Report, { ...given, ...ownedBy(visible) }, request);
+    const narrow = { ...definedOnly({ scheduleId }), ...ownedBy(visible) };
+    const broad = broadFilters({ state, kind }, { isNarrowed: Object.keys(narrow).length > 0, common: ['done'] });
+    return findPage(session.manager, Report, { ...broad, ...narrow }, request);
   }
 
   /** @param customerId null for reports about all customers */
-  countUnfinished(session: Session, customerId: string | null): Promise<number> {
-    const where: FindOptionsWhere<Report> = { dueAt: Not(IsNull()), customerId: customerId ?? IsNull() };
-    return session.manager.countBy(Report, where);
+  async countUnfinished(session: Session, customerId: string | null): Promise<number> {
+    const where = { state: indexed(In<Report['state']>(['queued', 'running'])) };
+    const unfinished = await session.manager.find(Report, { select: { id: true, customerId: true }, where });
+    return unfinished.filter((report) => report.customerId === customerId).length;
   }
 
   /** The longest waiting first. */
@@ -68,7 +72,7 @@ export class ReportsStore {
 
   /** Makes all running reports due again. Only for a database that no other process uses. */
   async releaseAll(tx: Transaction, now: Instant): Promise<void> {
-    await tx.manager.update(Report, { state: 'running' }, { dueAt: now });
+    await tx.manager.update(Report, { state: indexed('running') }, { dueAt: now });
   }
 
   async keepParts(tx: Transaction, parts: readonly ReportPart[]): Promise<void> {

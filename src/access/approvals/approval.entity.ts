@@ -18,6 +18,7 @@ export interface Party {
 
 /** A change that needs a second person's approval, with its plan. The job or campaign that it starts has the same id. */
 @Entity('approvals')
+@Index('approvals_undecided', ['expiresAt'], { where: 'decided_at IS NULL' })
 export class Approval {
   @PrimaryColumn(id())
   id!: string;

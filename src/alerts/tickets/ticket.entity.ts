@@ -5,6 +5,7 @@ import type { TicketLink } from './rules/ticket.ts';
 
 /** The latest ticket of a webhook's receiver for a problem. An alert shows only one, but each receiver keeps its own. */
 @Entity('tickets')
+@Index('tickets_by_customer', ['customerId'])
 @Index(['webhookId', 'foreignId'])
 export class TicketRow implements TicketLink {
   @PrimaryColumn(id({ name: 'webhook_id' }))

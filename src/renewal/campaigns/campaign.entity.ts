@@ -7,6 +7,7 @@ import { count, id, instant, json, text, word } from '../../platform/database/co
 
 /** One change of many clusters, in waves: what was requested, and its progress. */
 @Entity('campaigns')
+@Index('campaigns_open', ['lossesSince'], { where: 'ended_at IS NULL' })
 export class Campaign {
   @PrimaryColumn(id())
   id!: string;

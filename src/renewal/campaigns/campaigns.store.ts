@@ -10,6 +10,7 @@ import type { Presence } from '../../votes/rules/presence.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows, marks } from '../../platform/database/entity-rows.ts';
+import { broadFilters } from '../../platform/database/index-choice.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
 import { insertRows, updateRow } from '../../platform/database/rows.ts';
@@ -39,8 +40,15 @@ export class CampaignsStore {
     return session.manager.findOneBy(Campaign, { id, ...ownedBy(scope) });
   }
 
-  page(session: Session, scope: Scope, filter: CampaignFilter, request: PageRequest): Promise<Page<Campaign>> {
-    return pageInScope(session, Campaign, scope, filter, request);
+  page(
+    session: Session,
+    scope: Scope,
+    { state, customerId }: CampaignFilter,
+    request: PageRequest,
+  ): Promise<Page<Campaign>> {
+    const isNarrowed = scope.kind !== 'all' || customerId !== undefined;
+    const broad = broadFilters({ state }, { isNarrowed, common: ['done'] });
+    return pageInScope(session, Campaign, scope, { ...broad, customerId }, request);
   }
 
   /** Running campaigns, and those with changes still under way. */
@@ -67,8 +75,14 @@ export class CampaignsStore {
     return entityRows(session, CampaignMember, 'WHERE campaign_id = ? ORDER BY wave, id', [campaignId]);
   }
 
-  memberPage(session: Session, id: string, filter: MemberFilter, request: PageRequest): Promise<Page<CampaignMember>> {
-    return findPage(session.manager, CampaignMember, { ...definedOnly(filter), campaignId: id }, request);
+  memberPage(
+    session: Session,
+    id: string,
+    { state, phase }: MemberFilter,
+    request: PageRequest,
+  ): Promise<Page<CampaignMember>> {
+    const broad = broadFilters({ state, phase }, { isNarrowed: true, common: [] });
+    return findPage(session.manager, CampaignMember, { ...broad, campaignId: id }, request);
   }
 
   /** The onboarded clusters that match the selector, in order of registration. */

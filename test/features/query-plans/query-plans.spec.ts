@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { MailRecipient } from '../../../src/alerts/delivery/mail-recipient.entity.ts';
-import { Webhook } from '../../../src/alerts/delivery/webhook.entity.ts';
+import { SendToMailbox } from '../../../src/alerts/delivery/send-to-mailbox.ts';
+import { SendToWebhook } from '../../../src/alerts/delivery/send-to-webhook.ts';
+import { JobArchive } from '../../../src/changes/archive/job-archive.entity.ts';
 import { Job } from '../../../src/changes/job.entity.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { Repeat } from '../../../src/platform/clock/repeat.ts';
@@ -11,9 +12,10 @@ import { startWorld, type World } from '../access/world.ts';
 import type { TestApp } from '../app.ts';
 import { startJobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
+import { closeVotePorts } from '../failover/closed-ports.ts';
 import { ask, ended } from '../reports/reports-app.ts';
 import { HISTORY_TABLES } from './history-tables.ts';
-import { readingPaths } from './requests.ts';
+import { laterPage, readingPaths, WRITING_ROUTES } from './requests.ts';
 import { Statements } from './statements.ts';
 import { wideReads } from './wide-reads.ts';
 
@@ -22,19 +24,44 @@ const filtersIn = (path: string): string[] => {
   return [...new URLSearchParams(query).keys()].map((name) => `${route}?${name}`);
 };
 
+/** Notices are delivered as far as the database can tell, and no port of a host is dialled. */
+const sendNothing = (): void => {
+  const delivered = { status: 200, answer: '', finding: null, retryAfterMs: null, retry: 'later' } as const;
+  for (const { prototype } of [SendToWebhook, SendToMailbox]) vi.spyOn(prototype, 'run').mockResolvedValue(delivered);
+  closeVotePorts();
+};
+
 onEachDatabase('the history is read through indexes', (start) => {
   const statements = new Statements();
   let world: World;
   let app: TestApp;
+  let sweeps: Repeat[];
   beforeAll(async () => {
     app = world = await startWorld(start);
   });
-  afterAll(() => app.close());
+  afterAll(async () => {
+    await app.close();
+    vi.restoreAllMocks();
+  });
 
   const expectIndexed = async (work: () => Promise<unknown>): Promise<void> => {
     const run = await statements.during(work);
     expect(run.filter(({ sql }) => HISTORY_TABLES.some((table) => sql.includes(table))).length).toBeGreaterThan(10);
     expect(await wideReads(app, run)).toEqual([]);
+  };
+
+  const startWithSweeps = async <T extends TestApp>(startApp: () => Promise<T>): Promise<T> => {
+    using starting = vi.spyOn(Repeat.prototype, 'start');
+    const started = await startApp();
+    app = started;
+    sweeps = [...starting.mock.contexts] as Repeat[];
+    return started;
+  };
+
+  const sweepAfter = async (days: number): Promise<void> => {
+    app.clock.advance(days * DAY_MS);
+    for (const sweep of sweeps) await sweep.again();
+    await app.umpire.app.get(WatchRenewals, { strict: false }).pass();
   };
 
   it('by every route, with its filters', async () => {
@@ -43,8 +70,11 @@ onEachDatabase('the history is read through indexes', (start) => {
     await expectIndexed(async () => {
       for (const path of paths) {
         statements.causedBy(path);
-        if ((await world.admin.get(path)).ok) for (const filter of filtersIn(path)) answered.add(filter);
-        if (!path.includes('&')) await world.customers.admin.get(path);
+        const { ok, body } = await world.admin.get(path);
+        if (ok) for (const filter of filtersIn(path)) answered.add(filter);
+        if (path.includes('&')) continue;
+        await world.customers.admin.get(path);
+        if (ok && 'nextCursor' in body) await world.admin.get(laterPage(path, world));
       }
     });
     // A filter whose values are all refused runs no statement. Give it a valid one in requests.ts.
@@ -56,24 +86,30 @@ onEachDatabase('the history is read through indexes', (start) => {
     expect(await wideReads(app, run)).toEqual([expect.stringContaining('Job.direction')]);
   });
 
-  it('by the start, and by every sweep', async () => {
-    // Without receivers, the alerts of the sweeps are sent nowhere.
-    await world.database.write(async ({ manager }) => {
-      for (const receivers of [Webhook, MailRecipient]) await manager.deleteAll(receivers);
+  it('by every route that writes', async () => {
+    sendNothing();
+    await expectIndexed(async () => {
+      for (const { method, name, row } of WRITING_ROUTES) {
+        statements.causedBy(name);
+        const agent = row.needs === 'agent' ? world.nodeAgent : world.admin;
+        const { status } = await agent[method](row.at(world.ours)).set('If-Match', '*').send(row.body?.(world.ours));
+        expect(status, name).toBeLessThan(500);
+      }
     });
+  });
+
+  it('by the start, and by every sweep', async () => {
     await world.stop();
     vi.restoreAllMocks();
-    const started = vi.spyOn(Repeat.prototype, 'start');
+    sendNothing();
     const { config, clock, ssh } = world;
     await expectIndexed(async () => {
       statements.causedBy('the start');
-      app = await start({ config, clock, dataDirectory: config.dataDirectory, login: ssh.answer });
+      await startWithSweeps(() => start({ config, clock, dataDirectory: config.dataDirectory, login: ssh.answer }));
       statements.causedBy('a sweep');
-      clock.advance(2 * DAY_MS);
-      for (const sweep of started.mock.contexts as Repeat[]) await sweep.again();
-      await app.umpire.app.get(WatchRenewals, { strict: false }).pass();
+      await sweepAfter(2);
     });
-    expect(started.mock.contexts.length).toBeGreaterThan(15);
+    expect(sweeps.length).toBeGreaterThan(15);
   });
 
   it('by every kind of report', async () => {
@@ -100,15 +136,28 @@ onEachDatabase('the history is read through indexes', (start) => {
     );
   });
 
-  it('by the jobs of a cluster', async () => {
+  it('by the jobs of a cluster, and by a nightly proof', async () => {
     await app.close();
-    const jobs = await startJobsApp({ start });
-    app = jobs;
-    statements.causedBy('a job');
+    const jobs = await startWithSweeps(() =>
+      startJobsApp({ start, app: { config: { arbiterTestsCron: '17 3 * * *' } } }),
+    );
     await expectIndexed(async () => {
+      statements.causedBy('a job');
       for (const request of [() => jobs.onboard(), () => jobs.rotate(), () => jobs.offboard()])
         expect(await jobs.ended(await request())).toMatchObject({ state: 'done' });
       await jobs.admin.delete(`/v1/clusters/${jobs.clusterId}`).set('If-Match', '*').expect(204);
+      statements.causedBy('a proof');
+      await sweepAfter(1);
+      const proofs = async () => (await jobs.admin.get(`/v1/arbiters/${jobs.arbiterId}/proofs`)).body.items;
+      await expect.poll(proofs).toMatchObject([{ outcome: 'failed' }]);
     });
+  });
+
+  it('by the sweeps that archive and delete what is old', async () => {
+    statements.causedBy('a sweep of old rows');
+    await expectIndexed(async () => {
+      for (const days of [40, 2_000]) await sweepAfter(days);
+    });
+    expect(await app.database.read.manager.count(JobArchive)).toBeGreaterThan(0);
   });
 });

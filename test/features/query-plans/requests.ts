@@ -1,6 +1,7 @@
 import type { OpenAPIObject, ParameterObject, SchemaObject } from '@nestjs/swagger';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { ROUTES } from '../access/route-table.ts';
+import type { Row } from '../access/route-row.ts';
 import type { World } from '../access/world.ts';
 
 /** The values of the filters whose schema does not say what they take. */
@@ -37,6 +38,10 @@ const queriesOf = (world: World, parameters: readonly ParameterObject[]): string
   return ['', ...filters.flat(), ...pairs];
 };
 
+/** The same request for a later page. Lists that are not ordered by id refuse this cursor. */
+export const laterPage = (path: string, { ours }: World): string =>
+  `${path}&cursor=${Buffer.from(ours.eventId).toString('base64url')}`;
+
 /** The paths of all routes that read, with the filters that the OpenAPI document lists. */
 export const readingPaths = async (world: World): Promise<string[]> => {
   const { paths } = (await world.nobody.get('/openapi.json').expect(200)).body as OpenAPIObject;
@@ -54,3 +59,13 @@ export const readingPaths = async (world: World): Promise<string[]> => {
     });
   });
 };
+
+const WRITING_METHODS = ['put', 'post', 'patch', 'delete'] as const;
+
+/** The routes that write, with deletions last. A new webhook is left out, because the table gives it a public address. */
+export const WRITING_ROUTES: readonly { method: (typeof WRITING_METHODS)[number]; name: string; row: Row }[] =
+  WRITING_METHODS.flatMap((method) =>
+    Object.entries(ROUTES)
+      .filter(([name]) => name.startsWith(`${method} `) && name !== 'post /v1/webhooks')
+      .map(([name, row]) => ({ method, name, row })),
+  );

@@ -1,17 +1,16 @@
 import type { EntityManager } from 'typeorm';
-import { HISTORY_TABLES } from './history-tables.ts';
+import { COMMON_VALUES, HISTORY_TABLES } from './history-tables.ts';
 import type { Statement } from './statements.ts';
 
 /** For example `SEARCH Job USING INDEX jobs_by_arbiter (arbiter_id=? AND id<?)`. */
 const ACCESS = /^(?:SCAN|SEARCH) (\w+)(?: USING (?:COVERING )?INDEX (\w+))?[^(]*(?:\((.*)\))?/;
 
-/** Nearly all rows of their tables have these values. */
-const COMMON_VALUES: readonly unknown[] = ['done', 'resolved', 'delivered', 'discarded', 'prove-arbiter'];
-
 /** Whether this term of an index, such as `cluster_id=?`, selects a small part of the history. */
 const isNarrow = (term: string, { sql, values }: Statement): boolean => {
   const [column = ''] = term.split(/[=<>]/);
-  if (term.includes('<') || term === 'id>?' || column === 'arbiter_id') return false;
+  if (term.includes('<') || term === 'id>?') return false;
+  // Only the windows of an arbiter itself name it.
+  if (column === 'arbiter_id') return sql.includes('maintenance_windows');
   if (column === 'customer_id') return /customer_id"? (=|IN) /.test(sql);
   if (column !== 'state' && column !== 'kind') return true;
   const pattern = new RegExp(`${column}"? = (?:\\?|'([\\w-]+)')`, 'g');

@@ -1,6 +1,7 @@
 import Sqlite from 'better-sqlite3';
 import { AbstractLogger } from 'typeorm';
 import { vi } from 'vitest';
+import { COMMON_VALUES } from './history-tables.ts';
 
 export interface Statement {
   readonly sql: string;
@@ -13,18 +14,18 @@ const READS_ROWS = /^\s*(SELECT|WITH|UPDATE|DELETE)\b/;
 
 /** Records the different statements that the service runs, through TypeORM or past it. */
 export class Statements {
-  private readonly bySql = new Map<string, Statement>();
+  private readonly recorded = new Map<string, Statement>();
   private cause = '';
 
   async during(work: () => Promise<unknown>): Promise<Statement[]> {
-    this.bySql.clear();
+    this.recorded.clear();
     const spies = [...this.spyOnSqlite(), this.spyOnTypeOrm()];
     try {
       await work();
     } finally {
       for (const spy of spies) spy.mockRestore();
     }
-    return [...this.bySql.values()];
+    return [...this.recorded.values()];
   }
 
   /** Names the cause of the statements that follow. */
@@ -33,7 +34,9 @@ export class Statements {
   }
 
   private add(sql: string, values: readonly unknown[] = []): void {
-    if (READS_ROWS.test(sql) && !this.bySql.has(sql)) this.bySql.set(sql, { sql, values, cause: this.cause });
+    // A plan that is good for a rare value may be bad for a common one.
+    const key = [sql, ...values.filter((value) => COMMON_VALUES.includes(value))].join();
+    if (READS_ROWS.test(sql) && !this.recorded.has(key)) this.recorded.set(key, { sql, values, cause: this.cause });
   }
 
   private spyOnSqlite(): { mockRestore(): void }[] {
