@@ -1,6 +1,6 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, globSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -34,7 +34,8 @@ const compile = (): Build => {
   const compiled = spawnSync(process.execPath, [tsc, ...options], { cwd: PROJECT, encoding: 'utf8' });
   const main = join(folder, 'dist/src/main.js');
   if (!existsSync(main)) throw new Error(`the service does not compile:\n${compiled.stdout}`);
-  cpSync(join(PROJECT, 'src/corosync/scripts'), join(folder, 'dist/src/corosync/scripts'), { recursive: true });
+  for (const script of globSync('src/**/*.sh', { cwd: PROJECT }))
+    cpSync(join(PROJECT, script), join(folder, 'dist', script));
   cpSync(join(PROJECT, 'package.json'), join(folder, 'package.json'));
   for (const name of ['node_modules', 'docs']) symlinkSync(join(PROJECT, name), join(folder, name));
   return { main, [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }) };
