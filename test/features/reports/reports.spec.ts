@@ -187,6 +187,16 @@ onEachDatabase('a report', (start) => {
       expect(none.body).toEqual({ items: [], nextCursor: null });
     });
 
+    it('includes filtering them by kind and state', async () => {
+      const { id } = await shown(owner, await made(owner, { kind: 'rotations', format: 'csv' }));
+      for (const agent of [owner, app.admin]) {
+        const isListed = async (query: string): Promise<boolean> =>
+          (await agent.get(`${PATH}?${query}`).expect(200)).text.includes(id);
+        const queries = ['kind=rotations&state=done', 'state=done', 'kind=access', 'kind=rotations&state=failed'];
+        expect(await Promise.all(queries.map(isListed))).toEqual([true, true, false, false]);
+      }
+    });
+
     it('defaults to the customer of the token', async () => {
       expect(await shown(owner, path)).toMatchObject({ customerId: app.customerId });
       const everything = await made(app.admin, { kind: 'changes', format: 'csv' });

@@ -139,6 +139,9 @@ describe('a campaign', () => {
     expect(stoppedBecause).toMatchObject({ code: 'vote_not_cast' });
     await expectAsked(5, 3);
     expect(await eventsOf(id)).toContain('campaign.stopped');
+    const count = async (path: string) => (await app.admin.get(`/v1/campaigns${path}`).expect(200)).body.items.length;
+    const ofMembers = ['state=done', 'state=waiting&phase=rotation'].map((query) => `/${id}/members?${query}`);
+    expect(await Promise.all(['?state=stopped', '?state=done', ...ofMembers].map(count))).toEqual([1, 0, 1, 2]);
   });
 
   it('retries failed targets when a user resumes it', async () => {
