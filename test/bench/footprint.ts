@@ -42,7 +42,7 @@ const SETTINGS = {
 };
 const SAMPLE = resolve(values.sample ?? 'bench-results/footprint.sample');
 const RESULT = 'bench-results/footprint.json';
-const LARGEST_TABLES = 10;
+const LARGEST_PARTS = 10;
 
 const recordSample = (): void => {
   console.log('one real cluster');
@@ -50,11 +50,20 @@ const recordSample = (): void => {
   execFileSync(process.execPath, [join(import.meta.dirname, 'footprint/record-sample.ts')], { stdio: 'inherit', env });
 };
 
-const print = ({ measures, longestStatement, bytesByTable }: Figures, missed: readonly string[]): void => {
+const largestOf = (amounts: Readonly<Record<string, number>>, unit = 1): string =>
+  Object.entries(amounts)
+    .toSorted(([, a], [, b]) => b - a)
+    .slice(0, LARGEST_PARTS)
+    .map(([name, value]) => `${name} ${shown(value / unit)}`)
+    .join(', ');
+
+const print = (figures: Figures, missed: readonly string[]): void => {
+  const { measures, longestStatement, bytesByTable, dailyMbByWork, changesByTable } = figures;
   for (const [name, value] of Object.entries(measures) as [string, number][])
     console.log(`  ${name.padEnd(24)}${shown(value)}`);
-  const tables = Object.entries(bytesByTable).slice(0, LARGEST_TABLES);
-  console.log(`  MB: ${tables.map(([table, bytes]) => `${table} ${shown(bytes / 1e6)}`).join(', ')}`);
+  console.log(`  MB stored: ${largestOf(bytesByTable, 1e6)}`);
+  console.log(`  MB of daily work: ${largestOf(dailyMbByWork)}`);
+  console.log(`  changes while watching: ${largestOf(changesByTable)}`);
   console.log(`  longest statement: ${longestStatement.replace(/\s+/g, ' ').slice(0, 300)}`);
   console.log(missed.length === 0 ? '  all goals are met' : `  missed: ${missed.join('; ')}`);
 };

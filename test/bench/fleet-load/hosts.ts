@@ -86,8 +86,9 @@ export class SimulatedHosts {
   private carryOut(channel: ServerChannel, host: Host, command: string): void {
     const nonce = NONCE.exec(command)?.[0] ?? '';
     let input = '';
-    channel.on('data', (chunk: Buffer) => {
-      input += chunk.toString('latin1');
+    channel.setEncoding('utf8');
+    channel.on('data', (chunk: string) => {
+      input += chunk;
       if (!input.endsWith(END_OF_SCRIPT)) return;
       channel.write(asScript(report(this.answer(host, command, input), nonce)));
       channel.exit(0);

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
+import { EVERY_MS as CONFORMANCE_MS } from '../../../src/conformance/rules/judge.ts';
 import { DAY_MS } from '../../../src/kernel/time.ts';
 import { Keyring } from '../../../src/platform/crypto/kek.ts';
 import { randomTokenSecret, randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
@@ -7,6 +8,7 @@ import { seal } from '../../../src/platform/crypto/sealing.ts';
 import { generateSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { hashToken } from '../../../src/platform/crypto/token-hash.ts';
 import { makeKekFile } from '../../../src/platform/config/kek-file.ts';
+import { LONGEST_REST_MS } from '../../../src/renewal/rules/progress.ts';
 import { digestOf, textOf } from '../../../src/votes/raw-reading.ts';
 import { told } from '../../unit/corosync/facts/frames.ts';
 import { openMigrated } from '../footprint/built.ts';
@@ -108,14 +110,14 @@ const insertLooks = (file: Sqlite.Database): void => {
   }
 };
 
-/** Certificates and conformance are checked daily. Each cluster has been checked, and is next due within a day. */
+/** The renewal and the conformance of each cluster have been checked, and are next due within their periods. */
 const insertDailyLooks = (file: Sqlite.Database): void => {
-  const next = `${Date.now()} + abs(random()) % ${DAY_MS}`;
+  const within = (periodMs: number): string => `${Date.now()} + abs(random()) % ${periodMs}`;
   file.exec(`
     INSERT INTO renewals (id, kind, customer_id, arbiter_id, state, serials, due_count, rank, window_ms, look_at, failures, version, updated_at)
-      SELECT id, 'cluster', customer_id, arbiter_id, 'resting', '[]', 0, 2, ${DAY_MS}, ${next}, 0, 1, 0 FROM clusters;
+      SELECT id, 'cluster', customer_id, arbiter_id, 'resting', '[]', 0, 2, ${DAY_MS}, ${within(LONGEST_REST_MS)}, 0, 1, 0 FROM clusters;
     INSERT INTO conformance_results (subject_id, kind, customer_id, arbiter_id, state, failed, unseen, checks, checked_at, next_at)
-      SELECT id, 'cluster', customer_id, arbiter_id, 'conformant', 0, 0, '[]', ${Date.now()}, ${next} FROM clusters`);
+      SELECT id, 'cluster', customer_id, arbiter_id, 'conformant', 0, 0, '[]', ${Date.now()}, ${within(CONFORMANCE_MS)} FROM clusters`);
 };
 
 /** Gives each node an agent. @returns the agents, in the order of their nodes */

@@ -1,4 +1,6 @@
+import { EVERY_MS as CONFORMANCE_MS } from '../../../src/conformance/rules/judge.ts';
 import { DAY_MS } from '../../../src/kernel/time.ts';
+import { LONGEST_REST_MS } from '../../../src/renewal/rules/progress.ts';
 import type { EpisodeName, Subject } from './sample.ts';
 
 export const YEAR_DAYS = 365;
@@ -9,19 +11,23 @@ export interface History {
   readonly faults: number;
 }
 
-export interface Routine {
+interface Routine {
   readonly name: EpisodeName;
   readonly of: 'clusterId' | 'customerId' | 'arbiterId';
   /** Infinity: only on the first day. */
   readonly everyDays: number;
 }
 
-/** What the default settings do with a healthy fleet at least once a day. */
-export const DAILY: readonly Routine[] = [
-  { name: 'proof', of: 'customerId', everyDays: 1 },
-  { name: 'conformanceCheck', of: 'clusterId', everyDays: 1 / 4 },
+const RENEWAL_DAYS = 243;
+
+/** Work that adds no history. The real arbiter has one qnetd, so its checks count once for each customer. */
+const UPKEEP: readonly Routine[] = [
+  { name: 'conformanceCheck', of: 'clusterId', everyDays: CONFORMANCE_MS / DAY_MS },
+  { name: 'arbiterCheck', of: 'customerId', everyDays: CONFORMANCE_MS / DAY_MS },
   { name: 'certificateScan', of: 'clusterId', everyDays: 1 },
-  { name: 'renewalCheck', of: 'clusterId', everyDays: 1 },
+  { name: 'arbiterScan', of: 'customerId', everyDays: 1 },
+  { name: 'renewalCheck', of: 'clusterId', everyDays: LONGEST_REST_MS / DAY_MS },
+  { name: 'archiving', of: 'clusterId', everyDays: RENEWAL_DAYS },
 ];
 
 /** Certificates are renewed after two thirds of their life. */
@@ -31,8 +37,8 @@ const routinesOf = ({ faults }: History): readonly Routine[] => [
   { name: 'proof', of: 'customerId', everyDays: 1 },
   { name: 'proofSeries', of: 'arbiterId', everyDays: 1 },
   { name: 'proofJob', of: 'customerId', everyDays: YEAR_DAYS / 2 },
-  { name: 'renewal', of: 'clusterId', everyDays: 243 },
-  { name: 'expiry', of: 'clusterId', everyDays: 243 },
+  { name: 'renewal', of: 'clusterId', everyDays: RENEWAL_DAYS },
+  { name: 'expiry', of: 'clusterId', everyDays: RENEWAL_DAYS },
   { name: 'serverRenewal', of: 'customerId', everyDays: 550 },
   ...(faults > 0 ? [{ name: 'fault', of: 'clusterId', everyDays: YEAR_DAYS / faults } as const] : []),
 ];
@@ -44,9 +50,15 @@ export interface Occurrence {
 }
 
 /** One cluster stands for each customer or arbiter. */
-export const subjectsOf = ({ of }: Routine, clusters: readonly Subject[]): readonly Subject[] => [
+const subjectsOf = ({ of }: Routine, clusters: readonly Subject[]): readonly Subject[] => [
   ...new Map(clusters.map((subject) => [subject[of], subject])).values(),
 ];
+
+/** How often each episode happens in this fleet on an average day. */
+export const timesPerDay = (clusters: readonly Subject[], history: History): [name: EpisodeName, times: number][] =>
+  [...routinesOf(history), ...UPKEEP]
+    .filter(({ everyDays }) => everyDays < Infinity)
+    .map((routine) => [routine.name, subjectsOf(routine, clusters).length / routine.everyDays]);
 
 /** All that has happened to a fleet that was onboarded in one day, in order. The clusters take turns, and the last day is quiet. */
 export const calendarOf = (clusters: readonly Subject[], history: History, now: number): Occurrence[] => {

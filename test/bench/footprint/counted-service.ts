@@ -7,9 +7,11 @@ import './steady-clock.ts';
 type Method = (this: object, ...args: unknown[]) => unknown;
 
 const files = new Set<Sqlite.Database>();
+const CHANGED_TABLE = /^\s*(?:INSERT INTO|UPDATE|DELETE FROM) "?(\w+)/;
 const NONE = { sql: '', ms: 0 };
 let statements = 0;
 let longest = NONE;
+let changedTables: string[] = [];
 let before = { cpuMs: 0, rows: 0 };
 
 const msOf = ({ user, system }: NodeJS.CpuUsage): number => (user + system) / 1000;
@@ -36,8 +38,16 @@ const timed = (self: object, call: () => unknown): unknown => {
   }
 };
 
+const noteChange = (self: object, call: () => unknown): unknown => {
+  const result = call() as Sqlite.RunResult;
+  const table = CHANGED_TABLE.exec((self as Sqlite.Statement).source)?.[1];
+  if (table !== undefined && result.changes > 0) changedTables.push(table);
+  return result;
+};
+
 const sqliteStatement = Object.getPrototypeOf(new Sqlite(':memory:').prepare('SELECT 1')) as object;
 for (const name of ['run', 'all', 'get']) wrap(sqliteStatement, name, timed);
+wrap(sqliteStatement, 'run', noteChange);
 wrap(pg.Client.prototype, 'query', (_client, call) => {
   statements += 1;
   return call();
@@ -50,8 +60,8 @@ const changedRows = (): number =>
 
 process.on('message', () => {
   const now = { cpuMs: msOf(process.cpuUsage()), rows: changedRows() };
-  const counts: Counts = { cpuMs: now.cpuMs - before.cpuMs, rows: now.rows - before.rows, statements, longest };
+  const counts: Counts = { cpuMs: now.cpuMs - before.cpuMs, rows: now.rows - before.rows, statements, longest, changedTables };
   process.send?.(counts);
-  [before, statements, longest] = [now, 0, NONE];
+  [before, statements, longest, changedTables] = [now, 0, NONE, []];
 });
 await import(new URL('../../../dist/src/main.js', import.meta.url).href);

@@ -5,7 +5,7 @@ import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import { Service } from '../../e2e/service.ts';
 import { until } from '../../lab/waiting.ts';
 import { openStored } from '../fleet-load/seed.ts';
-import { writtenBytesOf } from './process-figures.ts';
+import { ownOutputBytes, writtenBytesOf } from './process-figures.ts';
 import { HISTORY_TABLES, type Episode, type Row } from './sample.ts';
 
 /** Readings and notices follow within this time. */
@@ -43,13 +43,14 @@ export class Episodes {
   /** Includes all that follows from it, until everything is healthy and every message is sent. */
   async record(name: string, happen: () => Promise<unknown>): Promise<Episode> {
     const before = new Set(this.rows().map(({ key }) => key));
+    this.checkpoint();
     const [begunAt, written] = [Date.now(), writtenBytesOf(this.service.pid)];
     this.nodeLogins = 0;
     await happen();
     await this.doDueWork();
     await this.until('all is quiet', () => UNFINISHED.every((rows) => !this.has(rows)));
     await wait(AFTERMATH_MS);
-    const writtenBytes = writtenBytesOf(this.service.pid) - written;
+    const writtenBytes = writtenBytesOf(this.service.pid) - written + this.checkpoint();
     const added = Map.groupBy(
       this.rows().filter(({ key }) => !before.has(key)),
       ({ table }) => table,
@@ -62,7 +63,7 @@ export class Episodes {
     return { begunAt, rows, writtenBytes, nodeLogins: this.nodeLogins };
   }
 
-  /** The middle one of three rounds, because one of them may also pay for a checkpoint of SQLite, which serves hundreds. */
+  /** The middle one of three rounds, because one of them may also pay for what watching writes once a minute. */
   async recordRoutine(name: string, happen: () => Promise<unknown>): Promise<Episode> {
     const rounds = [await this.record(name, happen), await this.record(name, happen), await this.record(name, happen)];
     return rounds.toSorted((a, b) => a.writtenBytes - b.writtenBytes)[1] as Episode;
@@ -85,6 +86,16 @@ export class Episodes {
   async [Symbol.asyncDispose](): Promise<void> {
     this.file.close();
     await this.service.stop();
+  }
+
+  /**
+   * SQLite writes each page twice: to its log, and later to the database. Here every episode pays for that alone, although hundreds share it.
+   * @returns the bytes that this has written
+   */
+  private checkpoint(): number {
+    const before = ownOutputBytes();
+    this.file.pragma('wal_checkpoint(FULL)');
+    return ownOutputBytes() - before;
   }
 
   private rows(): { table: string; key: string; row: Row }[] {

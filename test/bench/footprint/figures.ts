@@ -2,7 +2,7 @@ export interface Measures {
   readonly databaseMb: number;
   readonly storedRows: number;
   readonly watchingMbPerDay: number;
-  /** Proofs, conformance checks and scans. Always measured on SQLite. */
+  /** Everything else on an average day, from proofs to renewals and faults, but no backup. Always measured on SQLite. */
   readonly dailyWorkMbPerDay: number;
   readonly changedRowsPerMinute: number;
   readonly statementsPerMinute: number;
@@ -21,9 +21,14 @@ export interface Figures {
   readonly measures: Measures;
   readonly checksPerNodeAndMinute: number;
   readonly longestStatement: string;
+  readonly dailyMbByWork: Readonly<Record<string, number>>;
+  /** How many statements changed each table while the fleet was only watched. */
+  readonly changesByTable: Readonly<Record<string, number>>;
   readonly bytesByTable: Readonly<Record<string, number>>;
   readonly unhealthyClusters: number;
-  readonly errors: readonly string[];
+  readonly problems: readonly string[];
 }
+
+export const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 
 export const shown = (value: number): number => Number(value.toPrecision(3));

@@ -50,7 +50,7 @@ const missedOnSqlite = ({ clusters, years, measures }: Figures): string[] => [
 
 /** @param earlier the runs before this one */
 export const missedGoals = (figures: Figures, earlier: readonly Figures[], isSqlite: boolean): string[] => {
-  const { clusters, years, measures, checksPerNodeAndMinute, unhealthyClusters, errors } = figures;
+  const { clusters, years, measures, checksPerNodeAndMinute, unhealthyClusters, problems } = figures;
   const smaller = earlier.filter((run) => run.clusters <= clusters && run.years <= years);
   return [
     ...above('loginsPerNodeAndHour', measures.loginsPerNodeAndHour, GOALS.loginsPerNodeAndHour),
@@ -60,6 +60,6 @@ export const missedGoals = (figures: Figures, earlier: readonly Figures[], isSql
     // A service that has stopped watching would meet all other goals.
     ...above('the number of minutes between two checks of a node', 1 / checksPerNodeAndMinute, TOLERANCE),
     ...above('the number of clusters that are not ok', unhealthyClusters, 0),
-    ...above('the number of errors in the log', errors.length, 0),
+    ...problems.slice(0, 3).map((line) => `the log has ${line.slice(0, 300)}`),
   ];
 };

@@ -1,15 +1,18 @@
 import { EventEmitter, once } from 'node:events';
 import { Service } from '../../e2e/service.ts';
+import { sum } from './figures.ts';
 import { NIGHTLY } from './nightly.ts';
 import { memoryBytesOf, openFilesOf, writtenBytesOf } from './process-figures.ts';
 import type { SharedDatabase } from './shared-database.ts';
 
-/** What one process has done since it was last asked. Rows and the longest statement are those of SQLite. */
+/** What one process has done since it was last asked. Rows, tables and the longest statement are those of SQLite. */
 export interface Counts {
   readonly cpuMs: number;
   readonly statements: number;
   /** Inserted, updated or deleted. */
   readonly rows: number;
+  /** The table of each statement that changed something. */
+  readonly changedTables: readonly string[];
   readonly longest: { readonly sql: string; readonly ms: number };
 }
 
@@ -18,8 +21,6 @@ export interface Spent extends Counts {
 }
 
 const MAIN = new URL('./counted-service.ts', import.meta.url).pathname;
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 
 /** The processes of one installation, with the default settings. */
 export class Processes {
@@ -56,6 +57,7 @@ export class Processes {
       cpuMs: sum(counts.map(({ cpuMs }) => cpuMs)),
       statements: sum(counts.map(({ statements }) => statements)),
       rows: sum(counts.map(({ rows }) => rows)) + after.rows - before.rows,
+      changedTables: counts.flatMap(({ changedTables }) => changedTables),
       longest: counts.map(({ longest }) => longest).reduce((a, b) => (a.ms >= b.ms ? a : b)),
       writtenBytes: after.bytes - before.bytes,
     };
@@ -69,8 +71,9 @@ export class Processes {
     return this.total(openFilesOf);
   }
 
-  get errors(): string[] {
-    return this.running.flatMap(({ service }) => service.log.split('\n').filter((line) => line.includes('"level":50')));
+  /** The warnings and errors in the logs. */
+  get problems(): string[] {
+    return this.running.flatMap(({ service }) => service.log.split('\n').filter((line) => /"level":[456]0/.test(line)));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

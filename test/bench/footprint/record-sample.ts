@@ -60,6 +60,14 @@ const record = async (): Promise<void> => {
     'certificate scan',
     makeDue('UPDATE certificate_scans SET next_at = 0 WHERE host_id IN (SELECT id FROM nodes)'),
   );
+  const arbiterCheck = await episodes.recordRoutine(
+    'conformance check of the arbiter',
+    makeDue("UPDATE conformance_results SET next_at = 0 WHERE kind = 'arbiter'"),
+  );
+  const arbiterScan = await episodes.recordRoutine(
+    'certificate scan of the arbiter',
+    makeDue('UPDATE certificate_scans SET next_at = 0 WHERE host_id IN (SELECT id FROM arbiters)'),
+  );
   const renewalCheck = await episodes.recordRoutine('renewal check', makeDue('UPDATE renewals SET look_at = 0'));
   const fault = await episodes.record('fault', async () => {
     const nodes = lab.cluster(CLUSTER).nodes.map(({ name }) => name);
@@ -70,8 +78,10 @@ const record = async (): Promise<void> => {
     await lab.rejoin(nodes, [lab.arbiter.name]);
   });
   const serverRenewal = await job('renewal of qnetd', { kind: 'rotate', arbiterId, options: { customerId } });
-  file.exec(`UPDATE jobs SET ended_at = ended_at - ${YEAR_MS}; UPDATE job_events SET at = at - ${YEAR_MS}`);
-  await episodes.doDueWork();
+  const archiving = await episodes.record(
+    'archiving of all jobs',
+    makeDue(`UPDATE jobs SET ended_at = ended_at - ${YEAR_MS}; UPDATE job_events SET at = at - ${YEAR_MS}`),
+  );
   if (episodes.has('transcript_entries')) throw new Error('not all jobs were archived');
 
   writeSample(process.env['UMPIRE_BENCH_SAMPLE'] ?? '', {
@@ -95,6 +105,9 @@ const record = async (): Promise<void> => {
       conformanceCheck,
       certificateScan,
       renewalCheck,
+      arbiterCheck,
+      arbiterScan,
+      archiving,
     },
   });
 };

@@ -11,11 +11,11 @@ import { seedOneArbiter } from '../outage/seed.ts';
 import { layoutOf, OutageWorld } from '../outage/world.ts';
 import { NODES_OF_ONE } from '../readings/fleet.ts';
 import { ageDatabase } from './age-database.ts';
-import { DAILY, subjectsOf, type History } from './calendar.ts';
-import type { Figures } from './figures.ts';
+import { timesPerDay, type History } from './calendar.ts';
+import { sum, type Figures } from './figures.ts';
 import { openPages } from './pages.ts';
 import { Processes } from './processes.ts';
-import type { Episode, Sample, Subject } from './sample.ts';
+import type { Sample, Subject } from './sample.ts';
 import { SharedDatabase } from './shared-database.ts';
 import { storedSizeOf } from './stored-size.ts';
 import { subjectsIn } from './subjects.ts';
@@ -36,22 +36,17 @@ const subjectsAt = (dataDirectory: string): Subject[] => {
   return subjectsIn(file);
 };
 
-/** Simulated hosts cannot answer proofs and scans, so their cost in a day is that of the real cluster, times the fleet. */
-const daily = (sample: Sample, fleet: readonly Subject[], costOf: (episode: Episode) => number): number =>
-  DAILY.reduce(
-    (sum, routine) =>
-      sum + (costOf(sample.episodes[routine.name]) * subjectsOf(routine, fleet).length) / routine.everyDays,
-    0,
-  );
+const countsOf = (names: readonly string[]): Record<string, number> =>
+  Object.fromEntries([...Map.groupBy(names, (name) => name)].map(([name, { length }]) => [name, length]));
 
 const unhealthyClusters = async (client: Client): Promise<number> =>
   (await client.get<{ total: number }>('/v1/clusters?state=not-ok&limit=1')).total;
 
-/** Once every node has been checked, the service has the connections that it would have on any day. */
+/** The service needs one check of every node for its connections, and three more minutes for the first figures of the lines. */
 const warmUp = async (client: Client, hosts: SimulatedHosts, nodes: number): Promise<void> => {
   const isWarm = async (): Promise<boolean> => hosts.logins.node >= nodes && (await unhealthyClusters(client)) === 0;
   await until('all clusters are ok', isWarm, { withinMs: 10 * MINUTE_MS, everyMs: 2 * SECOND_MS });
-  await wait(MINUTE_MS);
+  await wait(3 * MINUTE_MS);
 };
 
 /** Ages a fleet, lets the service watch it while nothing happens, and then opens its pages. */
@@ -77,7 +72,13 @@ export const runFootprint = async (footprint: Footprint, sample: Sample): Promis
   const { memoryBytes, openFiles } = processes;
   const browsing = await processes.measure(() => openPages(client, fleet[0] as Subject, sample));
   const longest = idle.longest.ms > browsing.longest.ms ? idle.longest : browsing.longest;
-  const dailyLogins = daily(sample, fleet, ({ nodeLogins }) => nodeLogins);
+  // Simulated hosts cannot answer jobs, proofs and scans, so their cost in a day is that of the real cluster, times the fleet.
+  const day = timesPerDay(fleet, footprint).map(([name, times]) => ({
+    name,
+    mb: (times * sample.episodes[name].writtenBytes) / MB,
+    logins: times * sample.episodes[name].nodeLogins,
+  }));
+  const dailyLogins = sum(day.map((work) => work.logins));
   return {
     clusters,
     years,
@@ -85,7 +86,7 @@ export const runFootprint = async (footprint: Footprint, sample: Sample): Promis
       databaseMb: (shared ?? stored).bytes / MB,
       storedRows: stored.rows,
       watchingMbPerDay: (idle.writtenBytes * (DAY_MS / idleMs)) / MB,
-      dailyWorkMbPerDay: daily(sample, fleet, ({ writtenBytes }) => writtenBytes) / MB,
+      dailyWorkMbPerDay: sum(day.map(({ mb }) => mb)),
       changedRowsPerMinute: idle.rows * (MINUTE_MS / idleMs),
       statementsPerMinute: idle.statements * (MINUTE_MS / idleMs),
       loginsPerNodeAndHour: ((logins / idleMs + dailyLogins / DAY_MS) * HOUR_MS) / nodes,
@@ -96,8 +97,10 @@ export const runFootprint = async (footprint: Footprint, sample: Sample): Promis
     },
     checksPerNodeAndMinute: (checks * (MINUTE_MS / idleMs)) / nodes,
     longestStatement: longest.sql,
+    dailyMbByWork: Object.fromEntries(day.map(({ name, mb }) => [name, mb])),
+    changesByTable: countsOf(idle.changedTables),
     bytesByTable: stored.bytesByTable,
     unhealthyClusters: await unhealthyClusters(client),
-    errors: processes.errors,
+    problems: processes.problems,
   };
 };

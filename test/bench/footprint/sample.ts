@@ -32,7 +32,10 @@ export type EpisodeName =
   | 'fault'
   | 'conformanceCheck'
   | 'certificateScan'
-  | 'renewalCheck';
+  | 'renewalCheck'
+  | 'arbiterCheck'
+  | 'arbiterScan'
+  | 'archiving';
 
 /** The ids of one two-node cluster and of what it belongs to. */
 export interface Subject {
