@@ -60,7 +60,13 @@ const changedRows = (): number =>
 
 process.on('message', () => {
   const now = { cpuMs: msOf(process.cpuUsage()), rows: changedRows() };
-  const counts: Counts = { cpuMs: now.cpuMs - before.cpuMs, rows: now.rows - before.rows, statements, longest, changedTables };
+  const counts: Counts = {
+    cpuMs: now.cpuMs - before.cpuMs,
+    rows: now.rows - before.rows,
+    statements,
+    longest,
+    changedTables,
+  };
   process.send?.(counts);
   [before, statements, longest, changedTables] = [now, 0, NONE, []];
 });
