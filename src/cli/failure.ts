@@ -9,7 +9,8 @@ import { indented } from './terminal/text.ts';
 export const failureText = (thrown: unknown): string => {
   if (thrown instanceof AwaitsApproval)
     return `${thrown.message} They can run: umpire approve ${quoted(thrown.approval.subject)}`;
-  if (thrown instanceof Unreachable) return `${thrown.message}\nThe votes continue without the service.`;
+  if (thrown instanceof Unreachable)
+    return `${thrown.message.replace(/\.?$/, '.')}\nThe votes continue without the service.`;
   if (!(thrown instanceof UmpireError)) return thrown instanceof Error ? thrown.message : String(thrown);
   const { detail, remedy, requestId, status } = thrown.problem;
   if (status === 401) return `${detail} Run "umpire login".`;

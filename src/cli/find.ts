@@ -47,7 +47,7 @@ const suggestion = async (
   hits: readonly Hit[],
 ): Promise<string> => {
   if (hits.length > 0) {
-    const why = session.flags.yes && hits[0]?.match === 'prefix' ? ' With --yes, give the whole name.' : '';
+    const why = session.flags.yes && hits[0]?.match === 'prefix' ? ' Give the whole name.' : '';
     return `${why} Did you mean ${hits.slice(0, 3).map(pathOf).join(', ')}?`;
   }
   const names = (await search(session, text.slice(0, 2), kinds)).map(({ name }) => name);

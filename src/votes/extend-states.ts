@@ -25,7 +25,7 @@ export class ExtendStates {
     );
     for (const [time, some] of byTime) {
       const rows = some.flatMap(({ clusterId: id, freshUntil: at }) => (at === null ? [] : { id, at }));
-      if (time) await time.attach(tx, await time.extend(tx, rows));
+      if (time) await time.extendOnCommit(tx, rows);
       else await this.freshness.putFreshUntil(tx, some);
     }
   }

@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { checkCluster } from '../check/check-cluster.ts';
 import { checkFleet, type Selection } from '../check/check-fleet.ts';
 import { DEFAULT_TIMEOUT_MS, runCheck, withUnit } from '../check/plugin.ts';
@@ -16,11 +16,10 @@ export const addCheck = (program: Command): void => {
     )
     .option('--arbiter <name>', 'all clusters on this arbiter')
     .option('--customer <name>', 'all clusters of this customer')
-    .option(
-      '-t, --timeout <duration>',
-      'when to give up: seconds, or a number with its unit',
-      timeoutMs,
-      DEFAULT_TIMEOUT_MS,
+    .addOption(
+      new Option('-t, --timeout <duration>', 'when to give up: seconds, or a number with its unit')
+        .argParser(timeoutMs)
+        .default(DEFAULT_TIMEOUT_MS, String(DEFAULT_TIMEOUT_MS / 1000)),
     )
     .action(function (name: string | undefined, { timeout, ...selection }: Selection & { timeout: number }) {
       return runCheck(this.optsWithGlobals<Flags>(), timeout, (login) =>

@@ -1,5 +1,12 @@
 import { Option, type Command } from 'commander';
-import type { ClustersListData, ClusterWithVote, FleetSummary, Freeze, Incident } from '../../../client/umpire.ts';
+import {
+  UmpireError,
+  type ClustersListData,
+  type ClusterWithVote,
+  type FleetSummary,
+  type Freeze,
+  type Incident,
+} from '../../../client/umpire.ts';
 import { action, collect } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
@@ -40,6 +47,17 @@ const otherTrouble = ({ arbiters, jobs }: FleetSummary, freeze: Freeze, keys: Re
   ...(jobs.frozen > 0 ? [`Frozen: ${counted(jobs.frozen, 'job')}. See "umpire jobs --state frozen".`] : []),
 ];
 
+/** A service that cannot store anything opens no incident about that. A proxy may not pass this request on. */
+const readinessTrouble = async ({ umpire }: Session): Promise<string[]> => {
+  try {
+    await umpire.service.readiness();
+    return [];
+  } catch (thrown) {
+    const findings = thrown instanceof UmpireError ? thrown.findings : [];
+    return findings.map(({ message }) => `Umpire is not ready. ${message}`);
+  }
+};
+
 const SEVERITIES: readonly Incident['severity'][] = ['critical', 'error', 'warning', 'info'];
 
 const urgencyOf = ({ severity, clearedAt }: Incident): number =>
@@ -51,11 +69,12 @@ const keyOf = ({ id, vote }: ClusterWithVote): string => vote?.diagnosis?.key ??
 
 const status = async (session: Session): Promise<ExitCode> => {
   const { umpire, terminal } = session;
-  const [summary, freeze, clusters, open] = await Promise.all([
+  const [summary, freeze, clusters, open, unready] = await Promise.all([
     umpire.fleet.summary(),
     umpire.freeze.get(),
     collect(umpire.clusters.all({ state: 'not-ok', sort: 'trouble', limit: 500 })),
     collect(umpire.incidents.all({ state: 'open', limit: 500 })),
+    readinessTrouble(session),
   ]);
   const incidents = open.toSorted((a, b) => urgencyOf(a) - urgencyOf(b));
   const lasting = new Map(incidents.filter(({ clearedAt }) => clearedAt === null).map((one) => [one.key, one]));
@@ -68,11 +87,12 @@ const status = async (session: Session): Promise<ExitCode> => {
     taken: (cluster: ClusterWithVote) => handlingOf(lasting.get(keyOf(cluster)) ?? NOT_HANDLED),
     why: ({ vote }: ClusterWithVote) => vote?.diagnosis?.what,
   };
-  const blocks = [headline(clusters.length, summary), ...incidents.map(incidentText), ...withoutIncident];
+  const blocks = [...unready, headline(clusters.length, summary), ...incidents.map(incidentText), ...withoutIncident];
   const text = [blocks.join('\n\n'), ...others, ...silenceLines(summary)].join('\n');
   terminal.show({ json: { summary, freeze, clusters, incidents }, rows: clusters, columns, nameOf: pathOf, text });
   const hasArbiterTrouble = (summary.arbiters?.notOk.length ?? 0) > 0;
-  return yesIf(clusters.length + others.length === 0 && !hasArbiterTrouble);
+  const isDiskLow = [...lasting.values()].some(({ diagnosis }) => diagnosis.cause === 'umpire_disk_low');
+  return yesIf(clusters.length + others.length + unready.length === 0 && !hasArbiterTrouble && !isDiskLow);
 };
 
 export const addStatus = (program: Command): void => {

@@ -230,6 +230,12 @@ export const API = {
       "The identity provider does not answer, or not correctly. The log says more. Umpire's own tokens still work.",
     see: ['access.md#an-identity-provider'],
   },
+  database_full: {
+    refusal: () => 'The disk of Umpire’s database is full, so nothing can be stored. Make room.',
+    status: 507,
+    remedy: 'Enlarge the disk, or delete old backups. Umpire then recovers by itself.',
+    see: ['operations.md#a-full-disk'],
+  },
   not_ready: {
     refusal: () => 'The service is not ready.',
     status: 503,

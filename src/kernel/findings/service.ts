@@ -5,9 +5,9 @@ export const SERVICE = {
   unusable: {
     message: (subject: string, { isDiskFull }: { isDiskFull?: true } = {}) =>
       isDiskFull
-        ? 'The disk of the database is full, so nothing can be stored. Make room.'
+        ? 'The disk of the database is full, so nothing can be stored and no alert is sent. Make room.'
         : `The ${subject} is unavailable.`,
-    remedy: 'The database or the queue does not answer within 3 s.',
+    remedy: 'The database or the queue does not answer within 3 s, or the disk of the database is full.',
   },
   ...sharing(
     {

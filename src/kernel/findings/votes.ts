@@ -124,9 +124,9 @@ export const VOTES = {
   },
   vote_not_watched: {
     message: (_subject: string, { from, to }: { from: string; to: string }) =>
-      `The vote was not monitored from ${from} to ${to}, because the service was down or overloaded. Its state during that time is unknown.`,
+      `The vote was not monitored from ${from} to ${to}, because the service was down, overloaded or out of disk space. Its state during that time is unknown.`,
     remedy:
-      'In the history: nobody checked the vote in that time, because the service was down or overloaded. It counts as unknown.',
+      'In the history: nobody checked the vote in that time, because the service was down, overloaded or out of disk space. It counts as unknown.',
   },
   vote_watched_no_more: {
     message: () => 'The cluster was off-boarded, so its vote is no longer monitored.',

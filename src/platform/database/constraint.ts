@@ -20,8 +20,12 @@ export const isForeignKeyViolation = (thrown: unknown): boolean => FOREIGN_KEY.i
 export const isUniqueViolation = (thrown: unknown): boolean =>
   ['SQLITE_CONSTRAINT_UNIQUE', 'SQLITE_CONSTRAINT_PRIMARYKEY', '23505'].includes(codeOf(thrown));
 
-/** PostgreSQL's `disk_full`. */
-export const isDiskFull = (thrown: unknown): boolean => codeOf(thrown) === '53100';
+/** SQLite's result code, and PostgreSQL's `disk_full`. */
+const DISK_FULL: readonly unknown[] = ['SQLITE_FULL', '53100'];
+
+/** TypeORM copies the driver's code to its own error, and statements that bypass TypeORM throw the driver's error. */
+export const isDiskFull = (thrown: unknown): boolean =>
+  thrown instanceof Error && 'code' in thrown && DISK_FULL.includes(thrown.code);
 
 /** For work that checks and then inserts. If a parallel writer inserts the same row in between, the second attempt finds it. */
 export const retryIfDuplicate = <T>(attempt: () => Promise<T>): Promise<T> =>

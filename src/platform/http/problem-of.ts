@@ -1,6 +1,7 @@
 import { HttpException } from '@nestjs/common';
 import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import { Refusal } from '../../kernel/refusal.ts';
+import { isDiskFull } from '../database/constraint.ts';
 import { httpProblem, Problem, problemOfRefusal } from './problem.ts';
 
 const CODES: Readonly<Record<number, FindingCode>> = {
@@ -17,6 +18,7 @@ const CODES: Readonly<Record<number, FindingCode>> = {
 export const problemOf = (thrown: unknown): Problem | null => {
   if (thrown instanceof Problem) return thrown;
   if (thrown instanceof Refusal) return problemOfRefusal(thrown);
+  if (isDiskFull(thrown)) return httpProblem(507, 'database_full');
   if (!(thrown instanceof HttpException)) return null;
   const status = thrown.getStatus();
   if (status >= 500) return null;

@@ -34,13 +34,17 @@ export class SharedTime {
    * @returns those that need `attach`: they do not refer to this time, or their own has gone back
    */
   async extend(session: Session, extensions: readonly Extension[]): Promise<Extension[]> {
-    if (extensions.length === 0) return [];
-    const ids = extensions.map(({ id }) => id);
-    const referring = new Set(await this.store.referring(session, this.table, this.id, ids));
-    const toAttach = extensions.filter(({ id, at }) => !referring.has(id) || at < (this.timeOf(id) ?? Infinity));
-    for (const { id, at, looks = 0 } of extensions)
-      this.rows.set(id, { id, at, looks: looks + (this.rows.get(id)?.looks ?? 0) });
+    const toAttach = await this.unattached(session, extensions);
+    this.remember(extensions);
     return toAttach;
+  }
+
+  /** Extends and attaches rows because of what the transaction stores. If that fails, they keep their times. */
+  async extendOnCommit(tx: Transaction, extensions: readonly Extension[]): Promise<void> {
+    const toAttach = new Set(await this.unattached(tx, extensions));
+    this.remember([...toAttach]);
+    await this.attach(tx, [...toAttach]);
+    tx.afterCommit(() => this.remember(extensions.filter((one) => !toAttach.has(one))));
   }
 
   async attach(tx: Transaction, extensions: readonly Extension[]): Promise<void> {
@@ -60,6 +64,18 @@ export class SharedTime {
     const at = this.earliest();
     await this.store.put(tx, { id: this.id, at });
     tx.afterCommit(() => (this.storedAt = at));
+  }
+
+  private async unattached(session: Session, extensions: readonly Extension[]): Promise<Extension[]> {
+    if (extensions.length === 0) return [];
+    const ids = extensions.map(({ id }) => id);
+    const referring = new Set(await this.store.referring(session, this.table, this.id, ids));
+    return extensions.filter(({ id, at }) => !referring.has(id) || at < (this.timeOf(id) ?? Infinity));
+  }
+
+  private remember(extensions: readonly Extension[]): void {
+    for (const { id, at, looks = 0 } of extensions)
+      this.rows.set(id, { id, at, looks: looks + (this.rows.get(id)?.looks ?? 0) });
   }
 
   private earliest(): Instant {

@@ -12,8 +12,9 @@ import { makeBackup } from '../../../src/backups/make-backup.ts';
 import { Secret } from '../../../src/platform/crypto/secret.ts';
 import { isDatabaseFull } from '../../../src/platform/database/database-space.ts';
 import { reportFailure } from '../../../src/platform/webhook/heartbeat.ts';
+import { User } from '../../cli/user.ts';
 import { startAlertsApp } from '../alerts/alerts-app.ts';
-import { startApp, TestClock } from '../app.ts';
+import { ADMIN_TOKEN, startApp, TestClock } from '../app.ts';
 
 /** On a disk of 20 GiB. */
 const leaveFree = (mib: number): void => {
@@ -79,6 +80,24 @@ describe('a disk that fills up', () => {
     const refusal = new QueryFailedError('INSERT', [], Object.assign(new Error('no space'), { code: '53100' }));
     await expect(app.database.write(() => Promise.reject(refusal))).rejects.toBe(refusal);
     expect(await isDatabaseFull(app.database, onPostgres)).toBe(true);
+    await app.close();
+  });
+
+  it('is named by the command, and by a request that cannot be stored', async () => {
+    const app = await startApp();
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    expect((await user.run('status')).exitCode).toBe(0);
+    leaveFree(0);
+    expect(await user.run('status')).toMatchObject({
+      exitCode: 1,
+      out: expect.stringContaining('disk of the database is full'),
+    });
+    // SQLite answers as on a full disk, and never sets this limit below the present size.
+    await app.database.write((tx) => tx.manager.query('PRAGMA max_page_count = 1'));
+    let answer = await app.admin.post('/v1/customers').send({ name: 'Customer 0' });
+    for (let count = 1; answer.status === 201 && count < 1_000; count += 1)
+      answer = await app.admin.post('/v1/customers').send({ name: `Customer ${count}` });
+    expect([answer.status, answer.body.code]).toEqual([507, 'database_full']);
     await app.close();
   });
 

@@ -126,6 +126,17 @@ onEachDatabase('checks that find nothing new', (start) => {
     expect((await state())?.freshUntil).toBe(expiry);
   });
 
+  it('do not extend a state by a judgement that cannot be stored', async () => {
+    const expiry = plus(app.clock.now(), ARBITER_EXPIRES_MS);
+    vi.spyOn(VotesStore.prototype, 'insertTransitions').mockRejectedValue(new Error('disk full'));
+    app.clock.advance(MINUTE_MS);
+    await keep(await saying('arbiter'));
+    await expect(app.umpire.app.get(KeepReadings, { strict: false }).rejudge([app.clusterId])).rejects.toThrow(
+      'disk full',
+    );
+    expect((await state())?.freshUntil).toBe(expiry);
+  });
+
   it('count up to a crash only as far as they were stored, and are not deleted as old', async () => {
     const storedUntil = plus(app.clock.now(), ARBITER_EXPIRES_MS);
     const unknownBefore = await unknownSeconds(app);

@@ -12,6 +12,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'service.metrics',
     'service.cli',
     'onboardings.preview',
+    'votes.find',
     'votes.report',
     'webhooks.reportTicket',
     'audit.checkpoints',
