@@ -32,13 +32,6 @@ const INDEXES = [
   index('certificates', 'by_fingerprint', ['sha256']),
   index('notices', 'by_customer', ['customer_id']),
   index('campaign_members', 'by_customer', ['customer_id']),
-  index('campaigns', 'open', ['losses_since'], 'ended_at IS NULL'),
-  index('approvals', 'undecided', ['expires_at'], 'decided_at IS NULL'),
-  index('tickets', 'by_customer', ['customer_id']),
-  index('revoked_tokens', 'by_customer', ['customer_id']),
-  optional('reports', 'by_kind', ['kind', 'id']),
-  optional('reports', 'by_state', ['state', 'id']),
-  index('reports', 'by_schedule', ['schedule_id', 'id']),
 ];
 
 /** The indexes on these columns alone, which longer ones replace. */

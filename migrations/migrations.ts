@@ -59,6 +59,7 @@ import { Watchers1764000071000 } from './1764000071000-watchers.ts';
 import { Proofs1764000072000 } from './1764000072000-proofs.ts';
 import { HistoryIndexes1764000073000 } from './1764000073000-history-indexes.ts';
 import { JobArchives1764000074000 } from './1764000074000-job-archives.ts';
+import { SweepIndexes1764000075000 } from './1764000075000-sweep-indexes.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -123,4 +124,5 @@ export const MIGRATIONS = [
   Proofs1764000072000,
   HistoryIndexes1764000073000,
   JobArchives1764000074000,
+  SweepIndexes1764000075000,
 ];
