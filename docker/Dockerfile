@@ -7,6 +7,7 @@ COPY nest-cli.json tsconfig.json tsconfig.build.json rolldown.config.ts ./
 COPY client client
 COPY web web
 COPY migrations migrations
+COPY scripts scripts
 COPY src src
 RUN npm run build && npm prune --omit=dev --ignore-scripts
 
@@ -18,7 +19,7 @@ RUN apt-get update && apt-get install -y --no-install-recommends opensc && rm -r
 COPY --from=build /build/package.json ./
 COPY --from=build /build/node_modules node_modules
 COPY --from=build /build/dist dist
-COPY --from=build /build/src/node.sh src/node.sh
+COPY --from=build /build/scripts/node.sh scripts/node.sh
 RUN ln -s /umpire/dist/umpire.cjs /usr/local/bin/umpire
 RUN install -d -o node -g node -m 0700 /data
 USER node

@@ -55,6 +55,7 @@ describe('the image', () => {
       'tsconfig.build.json',
       'rolldown.config.ts',
       'client',
+      'scripts',
       'src',
       'migrations',
       'web',
@@ -67,7 +68,7 @@ describe('the image', () => {
       '/build/package.json',
       '/build/node_modules',
       '/build/dist',
-      '/build/src/node.sh',
+      '/build/scripts/node.sh',
     ]);
   });
 
@@ -91,7 +92,7 @@ describe('the image', () => {
   });
 
   it('builds on the version of Node that the service is tested on', () => {
-    const [, major] = /^MAJOR=(\d+)$/m.exec(textOf('src/node.sh')) ?? [];
+    const [, major] = /^MAJOR=(\d+)$/m.exec(textOf('scripts/node.sh')) ?? [];
     expect(new Set(all(DOCKERFILE, /^FROM node:(\d+)-/gm))).toEqual(new Set([major]));
   });
 });

@@ -18,7 +18,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { PROJECT } from './machine/build.ts';
 
-const SCRIPT = readFileSync(join(PROJECT, 'src/node.sh'), 'utf8');
+const SCRIPT = readFileSync(join(PROJECT, 'scripts/node.sh'), 'utf8');
 const [, RELEASE = ''] = /^RELEASE=(.+)$/m.exec(SCRIPT) ?? [];
 const NAME = `node-v${RELEASE}-linux-${process.arch}`;
 const MICROMAMBA = spawnSync('sh', ['-c', 'command -v micromamba'], { encoding: 'utf8' }).stdout.trim();
@@ -27,7 +27,7 @@ const NO_MICROMAMBA = 'micromamba is not installed; mamba.readthedocs.io explain
 const isMicromambaSkipped = MICROMAMBA === '' && !process.env['CI'];
 const whyMicromambaSkipped = isMicromambaSkipped ? ` (skipped: ${NO_MICROMAMBA})` : '';
 
-describe('src/node.sh, which finds the Node that the project runs on', () => {
+describe('scripts/node.sh, which finds the Node that the project runs on', () => {
   const directory = mkdtempSync(join(tmpdir(), 'umpire-node-'));
   let downloads = 0;
   const mirror = createServer((request, response) => {
@@ -57,11 +57,12 @@ describe('src/node.sh, which finds the Node that the project runs on', () => {
       createHash('sha256')
         .update(readFileSync(join(directory, 'archive')))
         .digest('hex');
-    mkdirSync(join(root, 'src'));
-    writeFileSync(join(root, 'src/node.sh'), SCRIPT.replace(/^(SHA256_\w+)=.+$/gm, `$1=${digest}`));
+    mkdirSync(join(root, 'scripts'));
+    writeFileSync(join(root, 'scripts/node.sh'), SCRIPT.replace(/^(SHA256_\w+)=.+$/gm, `$1=${digest}`));
     return root;
   };
-  const run = (root: string, argument = '6 * 7') => runOn(root, 'sh', join(root, 'src/node.sh'), '--print', argument);
+  const run = (root: string, argument = '6 * 7') =>
+    runOn(root, 'sh', join(root, 'scripts/node.sh'), '--print', argument);
   const runOn = async (root: string, program: string, ...args: string[]) => {
     const url = `http://127.0.0.1:${(mirror.address() as AddressInfo).port}`;
     const env = { ...process.env, PATH: `${join(root, 'machine')}:/usr/bin:/bin`, NODEJS_ORG_MIRROR: url };
@@ -111,7 +112,7 @@ describe('src/node.sh, which finds the Node that the project runs on', () => {
         await runOn(
           root,
           'sh',
-          join(root, 'src/node.sh'),
+          join(root, 'scripts/node.sh'),
           '--prefer',
           join(root, 'machine', name),
           '-p',

@@ -62,8 +62,8 @@ interface Launch {
 const launchOf = (root: string, args: readonly string[]): Launch => {
   const { env, execPath } = process;
   const [name, ...rest] = args;
-  if (name === 'install') return { args: [join(root, 'src/install.sh'), ...rest], env };
-  const node = [join(root, 'src/node.sh'), '--prefer', execPath];
+  if (name === 'install') return { args: [join(root, 'scripts/install.sh'), ...rest], env };
+  const node = [join(root, 'scripts/node.sh'), '--prefer', execPath];
   const program = name === 'serve' ? [join(root, 'dist/src/main.js')] : [join(root, 'dist/src/cli.js'), ...args];
   if (env['UMPIRE_DATA'] || env['DATABASE_URL'] || existsSync('data/umpire.sqlite'))
     return { args: [...node, ...program], env };

@@ -27,7 +27,7 @@ const suite = (project: string, ...args: string[]): string[] =>
   tool('vitest/vitest.mjs', 'run', '--project', project, '--silent=passed-only', ...SELECTION, ...args);
 
 const shellFiles = (): string[] => [
-  ...globSync('{src,test,docker}/**/*.sh', { cwd: PROJECT }),
+  ...globSync('{src,scripts,test,docker}/**/*.sh', { cwd: PROJECT }),
   ...globSync('.ci/run', { cwd: PROJECT }),
 ];
 

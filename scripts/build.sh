@@ -22,10 +22,10 @@ node --eval '
   const marked = JSON.stringify(lock, null, 2) + "\n";
   if (marked !== text) fs.writeFileSync("package-lock.json", marked);'
 
-run() { sh src/node.sh "$@" >&2; }
+run() { sh scripts/node.sh "$@" >&2; }
 run node_modules/@nestjs/cli/bin/nest.js build
 run node_modules/@typescript/native/bin/tsc --project client
-sh src/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
+sh scripts/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
 run node_modules/vite/bin/vite.js build web
 chmod +x dist/umpire.cjs
 touch dist/.built

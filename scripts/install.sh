@@ -50,7 +50,7 @@ copy_package() {
   mkdir -p "$BASE/releases"
   release=$(mktemp -d "$BASE/releases/$(date -u +%Y%m%dT%H%M%S)-XXXX")
   chmod 755 "$release"
-  tar -C "$package" -c package.json dist docs src/node.sh src/install.sh node_modules | tar -C "$release" -x --no-same-owner
+  tar -C "$package" -c package.json dist docs scripts/node.sh scripts/install.sh node_modules | tar -C "$release" -x --no-same-owner
   chmod -R go+rX,go-w "$release"
   rm -f "$release/node_modules/.bin/node"
   case $node in
@@ -252,7 +252,7 @@ mkdir -p "$BASE"
 exec 9>"$BASE/.lock"
 flock -n 9 || fail 'Another "umpire install" is running.'
 
-node=$(sh "$package/src/node.sh" --print process.execPath)
+node=$(sh "$package/scripts/node.sh" --print process.execPath)
 if [ "${1:-}" = --rollback ]; then
   [ -e "$BASE/previous" ] || fail 'There is no previous version to return to.'
   find_url
