@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { SETTING_NAMES } from '../src/platform/config/config.ts';
 import { AllowedRanges } from '../src/platform/webhook/addresses.ts';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -12,7 +13,7 @@ const COMPOSE = textOf('docker/compose.yaml');
 const IGNORED = textOf('.dockerignore')
   .split('\n')
   .filter((line) => line !== '');
-const READ = all(textOf('src/platform/config/config.ts'), /^ {2}([A-Z_]+): (?:z|url)\b/gm);
+const READ = SETTING_NAMES;
 
 /** The arguments of each line with this instruction. */
 const instructions = (name: string): string[][] =>

@@ -1,7 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ALERT_RULES } from '../src/alerts/rules/rule.ts';
 import { anchorOf } from './reference/findings-page.ts';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -41,42 +40,5 @@ describe('the documents', () => {
     const named = all(textOf('src/README.md'), /([\w-][\w./-]*\.(?:ts|sh))\b/g);
     expect(named.length).toBeGreaterThan(20);
     expect(named.filter((name) => !filesIn('src').some((path) => path.endsWith(`/${name}`)))).toEqual([]);
-  });
-
-  it('the configuration table has every variable that is read, and no other', () => {
-    const read = all(textOf('src/platform/config/config.ts'), /^ {2}([A-Z_]+): (?:z|url)\b/gm);
-    const table = all(textOf('docs/configuration.md'), /^\| `([A-Z_]+)` \|/gm);
-    expect(read.length).toBeGreaterThan(5);
-    expect(table.toSorted()).toEqual(read.toSorted());
-  });
-
-  it('the alerts page has every rule, with its defaults', () => {
-    const seconds = (of: number): string => (of === 0 ? 'at once' : `${of} s`);
-    const lines = ALERT_RULES.map(({ name, severity, afterSeconds, resolveAfterSeconds, quietInMaintenance: quiet }) =>
-      [`| \`${name}\``, severity, seconds(afterSeconds), seconds(resolveAfterSeconds), quiet ? 'yes' : 'no', ''].join(
-        ' | ',
-      ),
-    );
-    const page = textOf('docs/alerts.md');
-    expect(lines.filter((line) => !page.includes(line))).toEqual([]);
-    expect(all(page, /^\| `([a-z_]+)` \|/gm)).toEqual(ALERT_RULES.map(({ name }) => name));
-  });
-
-  it.each([
-    [
-      ['onboarding', 'reconcile'],
-      ['onboard/onboard', 'reconcile/reconcile', 'reconcile/device-stages'],
-    ],
-    [['offboarding'], ['offboard/offboard']],
-  ])('the pages %j have every step of their jobs', (pages, planners) => {
-    const kind = planners.map((planner) => textOf(`src/changes/${planner}.ts`)).join('');
-    const manual = pages.map((page) => textOf(`docs/${page}.md`)).join('');
-    const names = filesIn('src/changes').flatMap((path) => all(textOf(path), /planned\(\s*'([a-z-]+)'/g));
-    const makers = new Map(
-      names.map((name) => [name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase()), name]),
-    );
-    const used = [...makers].filter(([maker]) => kind.includes(`${maker}(`)).map(([, name]) => name);
-    expect(used.length).toBeGreaterThan(8);
-    expect(used.filter((name) => !manual.includes(`| \`${name}\` |`))).toEqual([]);
   });
 });

@@ -1,17 +1,16 @@
 import { join } from 'node:path';
-import { z } from 'zod';
-import { approvalTopics, type AccessConfig } from './access-config.ts';
+import type { AccessConfig } from './access-config.ts';
 import { readOidc, type OidcConfig } from './oidc-config.ts';
 import { readPkcs11, type Pkcs11Config } from './pkcs11-config.ts';
 import { roleProblems } from './role-config.ts';
 import type { SettingsResult } from './settings.ts';
 import { readSmtp, type SmtpConfig } from './smtp-config.ts';
 import type { Cadence } from '../../kernel/cadence.ts';
-import { cidrs, color, isCronOrOff, listen, ports, referenceLinks, seconds, url, whole } from './values.ts';
+import { environment } from './variables/all.ts';
 import { slipsIn, strangersIn } from './slips.ts';
 import { heartbeatOf, type HeartbeatConfig } from './heartbeat-config.ts';
 import { readLogo } from './logo-file.ts';
-import { tunnelAddress, tunnelProblems, tunnelsOf, type TunnelConfig } from './tunnel-config.ts';
+import { tunnelProblems, tunnelsOf, type TunnelConfig } from './tunnel-config.ts';
 
 /** The service's configuration, read once at boot from the environment. */
 export interface Config {
@@ -77,86 +76,6 @@ export const CONFIG = Symbol('Config');
 
 /** sysexits(3): EX_CONFIG, "something was found in an unconfigured or misconfigured state". */
 export const EXIT_BAD_CONFIGURATION = 78;
-
-const environment = z.object({
-  UMPIRE_DATA: z.string().min(1).default('./data'),
-  UMPIRE_LISTEN: z.string().default('127.0.0.1:8750').pipe(listen),
-  UMPIRE_REF_LINKS: z.string().pipe(referenceLinks).optional(),
-  UMPIRE_PUBLIC_URL: z
-    .string()
-    .refine(
-      (text) => /^https?:\/\/[^/?#@]+\/?$/i.test(text) && URL.canParse(text),
-      'must be an address without a path, such as https://umpire.example',
-    )
-    .optional(),
-  UMPIRE_ADMIN_TOKEN: z
-    .string()
-    .min(32, 'must have at least 32 characters')
-    .regex(/^[\x21-\x7e]+$/, 'must be printable ASCII without blanks')
-    .optional(),
-  UMPIRE_KEK_FILE: z.string().min(1).optional(),
-  UMPIRE_PKCS11_MODULE: z.string().optional(),
-  UMPIRE_PKCS11_TOKEN: z.string().optional(),
-  UMPIRE_PKCS11_PIN_FILE: z.string().optional(),
-  DATABASE_URL: url(['postgres:', 'postgresql:']).optional(),
-  REDIS_URL: url(['redis:', 'rediss:', 'redis+unix:', 'unix:']).optional(),
-  UMPIRE_ROLE: z.enum(['all', 'api', 'worker']).default('all'),
-  UMPIRE_TUNNEL_ADDRESS: z.string().pipe(tunnelAddress).optional(),
-  UMPIRE_TUNNEL_LISTEN: z.string().pipe(listen).optional(),
-  UMPIRE_TUNNEL_SERVER: z.string().pipe(listen).optional(),
-  UMPIRE_TUNNEL_KEY: z.enum(['first', 'second']).default('first'),
-  UMPIRE_WEBHOOK_ALLOW: z.string().pipe(cidrs).optional(),
-  UMPIRE_SMTP_URL: url(['smtp:', 'smtps:']).optional(),
-  UMPIRE_SMTP_PASSWORD_FILE: z.string().min(1).optional(),
-  UMPIRE_SMTP_OAUTH_URL: z.string().optional(),
-  UMPIRE_SMTP_OAUTH_CLIENT_ID: z.string().optional(),
-  UMPIRE_SMTP_OAUTH_SECRET_FILE: z.string().optional(),
-  UMPIRE_HEARTBEAT_URL: url(['https:', 'http:']).optional(),
-  UMPIRE_HEARTBEAT_EVERY_SECONDS: z.string().pipe(seconds(1, 3600)).optional(),
-  UMPIRE_MAIL_FROM: z.string().optional(),
-  UMPIRE_QNETD_PORTS: z.string().default('5410-5909').pipe(ports),
-  UMPIRE_RATE_LIMIT_PER_MINUTE: z.string().default('1200').pipe(whole(1, 1_000_000)),
-  UMPIRE_LOCKOUT_AFTER: z.string().default('10').pipe(whole(2, 1_000_000)),
-  UMPIRE_TRUST_PROXY: z.string().pipe(cidrs).optional(),
-  UMPIRE_METRICS_ALLOW: z.string().default('127.0.0.0/8,::1/128').pipe(cidrs),
-  UMPIRE_REQUIRE_APPROVAL: z.string().pipe(approvalTopics).optional(),
-  UMPIRE_OIDC_ISSUER: z.string().optional(),
-  UMPIRE_OIDC_AUDIENCE: z.string().optional(),
-  UMPIRE_OIDC_CLIENT_ID: z.string().optional(),
-  UMPIRE_OIDC_CLIENT_SECRET_FILE: z.string().optional(),
-  UMPIRE_OIDC_GROUPS_CLAIM: z.string().optional(),
-  UMPIRE_OIDC_MAPPING_FILE: z.string().optional(),
-  UMPIRE_ARBITER_EVERY_SECONDS: z.string().default('5').pipe(seconds(1, 300)),
-  UMPIRE_NODES_EVERY_SECONDS: z.string().default('60').pipe(seconds(5, 3600)),
-  UMPIRE_ROTATIONS_PER_ARBITER: z.string().default('4').pipe(whole(1, 100)),
-  UMPIRE_ROTATIONS_PER_CUSTOMER: z.string().default('2').pipe(whole(1, 100)),
-  UMPIRE_ARBITER_TESTS_CRON: z
-    .string()
-    .default('17 3 * * *')
-    .refine(isCronOrOff, 'must be a cron expression with five fields, or "off"'),
-  UMPIRE_RESUME_JOBS: z.enum(['yes', 'no']).default('yes'),
-  UMPIRE_START_FROZEN: z.enum(['auto', 'yes', 'no']).default('auto'),
-  UMPIRE_BACKUP_DIR: z.string().min(1).optional(),
-  UMPIRE_BACKUP_EVERY_HOURS: z.string().default('24').pipe(whole(1, 744)),
-  UMPIRE_BACKUP_DAYS: z.string().default('14').pipe(whole(1, 3_660)),
-  UMPIRE_READINGS_DAYS: z
-    .string()
-    .default('7')
-    .pipe(whole(1, 3_660, 'days')),
-  UMPIRE_TRANSITIONS_DAYS: z
-    .string()
-    .default('1826')
-    .pipe(whole(1, 36_600, 'days')),
-  UMPIRE_AUDIT_CHECKPOINT_EVERY: z.string().default('1000').pipe(whole(1, 1_000_000)),
-  UMPIRE_AUDIT_CHECKPOINT_DIR: z.string().min(1).optional(),
-  UMPIRE_REPORTS_DAYS: z
-    .string()
-    .default('400')
-    .pipe(whole(1, 36_600, 'days')),
-  UMPIRE_REPORTS_ISSUER: z.string().max(100, 'must have at most 100 characters').optional(),
-  UMPIRE_REPORTS_LOGO_FILE: z.string().optional(),
-  UMPIRE_REPORTS_COLOR: z.string().default('#1d5c7c').pipe(color),
-});
 
 export const SETTING_NAMES: readonly string[] = Object.keys(environment.shape);
 

@@ -1,0 +1,68 @@
+import { z } from 'zod';
+import { tunnelAddress } from '../tunnel-config.ts';
+import { listen, referenceLinks, url, whole } from '../values.ts';
+
+export const SERVICE = {
+  UMPIRE_DATA: z.string().min(1).default('./data').describe('The directory of the embedded database.'),
+  UMPIRE_LISTEN: z.string().default('127.0.0.1:8750').pipe(listen).describe('Address and port; IPv6 as `[::1]:8750`.'),
+  UMPIRE_PUBLIC_URL: z
+    .string()
+    .refine(
+      (text) => /^https?:\/\/[^/?#@]+\/?$/i.test(text) && URL.canParse(text),
+      'must be an address without a path, such as https://umpire.example',
+    )
+    .optional()
+    .describe('The address of the dashboard, for links in messages and for signing in.'),
+  UMPIRE_REF_LINKS: z
+    .string()
+    .pipe(referenceLinks)
+    .optional()
+    .describe('Turns references of customers into links: `psa=https://psa.example/{id}`, with commas.'),
+  UMPIRE_KEK_FILE: z
+    .string()
+    .min(1)
+    .optional()
+    .describe('The key file, by default `kek` in `UMPIRE_DATA`: 32 bytes in base64. Further lines only decrypt.'),
+  DATABASE_URL: url(['postgres:', 'postgresql:'])
+    .optional()
+    .describe('PostgreSQL instead of SQLite. `?schema=NAME` names the schema.'),
+  REDIS_URL: url(['redis:', 'rediss:', 'redis+unix:', 'unix:'])
+    .optional()
+    .describe('Redis for the queue, with `maxmemory-policy noeviction`.'),
+  UMPIRE_ROLE: z
+    .enum(['all', 'api', 'worker'])
+    .default('all')
+    .describe('`api` runs no jobs; `worker` serves only health and metrics. Both need `DATABASE_URL`.'),
+};
+
+export const TUNNELS = {
+  UMPIRE_TUNNEL_ADDRESS: z
+    .string()
+    .pipe(tunnelAddress)
+    .optional()
+    .describe('The name that nodes call; the port is 443 unless you add one.'),
+  UMPIRE_TUNNEL_LISTEN: z
+    .string()
+    .pipe(listen)
+    .optional()
+    .describe('Where the tunnel server listens; by default all addresses.'),
+  UMPIRE_TUNNEL_SERVER: z
+    .string()
+    .pipe(listen)
+    .optional()
+    .describe('With several processes: the one that runs the tunnel server.'),
+  UMPIRE_TUNNEL_KEY: z
+    .enum(['first', 'second'])
+    .default('first')
+    .describe('Nodes accept both keys. Use the second if the first has leaked.'),
+};
+
+export const BACKUPS = {
+  UMPIRE_BACKUP_DIR: z.string().min(1).optional().describe('Where regular backups go. Without it, none are made.'),
+  UMPIRE_BACKUP_EVERY_HOURS: z.string().default('24').pipe(whole(1, 744)).describe('How often, 1 to 744.'),
+  UMPIRE_BACKUP_DAYS: z.string().default('14').pipe(whole(1, 3_660)).describe('How long they are kept, 1 to 3660.'),
+  UMPIRE_START_FROZEN: z
+    .enum(['auto', 'yes', 'no'])
+    .default('auto')
+    .describe('`auto`: if an arbiter knows later events than the database. `no`: only after `umpire restore`.'),
+};
