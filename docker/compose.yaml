@@ -1,4 +1,4 @@
-# Several processes on one PostgreSQL; see docs/operations.md.
+# Several processes on one PostgreSQL; see docs/how-to/operate.md.
 name: umpire
 
 x-umpire: &umpire
@@ -46,7 +46,7 @@ services:
       test: [CMD, pg_isready, --username=umpire, --dbname=umpire]
       interval: 5s
 
-  # Metrics, alert rules and a dashboard: docker compose --profile monitoring up. See docs/metrics.md.
+  # Metrics, alert rules and a dashboard: docker compose --profile monitoring up. See docs/how-to/monitoring.md#prometheus-and-grafana.
   prometheus:
     image: prom/prometheus:v3.5.0
     profiles: [monitoring]

@@ -1,5 +1,5 @@
 -- Row-level security for reads on behalf of one customer, on PostgreSQL. Apply it as the owner of the tables, after each upgrade:
--- it can be applied repeatedly, and finds the tables automatically. docs/access.md says what it is for.
+-- it can be applied repeatedly, and finds the tables automatically. docs/how-to/operate.md#several-processes says what it is for.
 --
 -- The service runs as the owner, which policies do not restrict. Members of umpire_customer read like this:
 --   BEGIN; SET LOCAL ROLE umpire_customer; SET LOCAL umpire.customer_id = '…'; SELECT …; COMMIT;

@@ -20,7 +20,7 @@ export const sealingKey = async (kekFile: string, database: Database): Promise<S
   const found = readKekFile(kekFile);
   if (!found && sealedBy.length > 0) {
     throw new KekFileUnusable(
-      `${kekFile} is missing, but the database has secrets that only this key can open. If no copy exists, see "If the key file is lost" in docs/backups.md`,
+      `${kekFile} is missing, but the database has secrets that only this key can open. If no copy exists, see "If the key file is lost" in docs/how-to/backups.md`,
     );
   }
   const file = found ?? makeKekFile(kekFile);

@@ -1,7 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { anchorOf } from './reference/findings-page.ts';
+import { anchorOf } from './reference/markdown.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 
@@ -13,27 +13,53 @@ const filesIn = (directory: string): string[] =>
 const textOf = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const all = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map((match) => match[1] ?? '');
 
-const PAGES = ['README.md', 'CHANGELOG.md', 'src/README.md', 'test/lab/README.md', ...filesIn('docs')].filter((path) =>
-  path.endsWith('.md'),
-);
+const PAGES = [
+  'README.md',
+  'CHANGELOG.md',
+  'src/README.md',
+  ...globSync('test/*/README.md', { cwd: ROOT }),
+  ...filesIn('docs'),
+].filter((path) => path.endsWith('.md'));
 
 const anchorsOf = (path: string): string[] => all(textOf(path), /^#+ (.+)$/gm).map(anchorOf);
 const linksOf = (path: string): string[] =>
   all(textOf(path), /\]\(([^)\s]+)\)/g).filter((link) => !/^[a-z]+:/.test(link));
 
+const targetOf = (page: string, link: string): string => {
+  const [path = ''] = link.split('#');
+  return path === '' ? page : relative(ROOT, join(ROOT, dirname(page), path));
+};
+
+const isBroken = (page: string, link: string): boolean => {
+  const target = targetOf(page, link);
+  const [, anchor] = link.split('#');
+  return !existsSync(join(ROOT, target)) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
+};
+
 describe('the documents', () => {
   it.each(PAGES)('%s has no broken links', (page) => {
-    const broken = linksOf(page).filter((link) => {
-      const [path = '', anchor] = link.split('#');
-      const target = path === '' ? page : relative(ROOT, join(ROOT, dirname(page), path));
-      return !existsSync(join(ROOT, target)) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
-    });
-    expect(broken).toEqual([]);
+    expect(linksOf(page).filter((link) => isBroken(page, link))).toEqual([]);
   });
 
   it.each(PAGES)('%s names only source files that exist', (page) => {
-    const named = all(textOf(page), /`((?:src|test|docker|migrations)\/[\w./-]+)`/g);
+    const named = all(textOf(page), /`((?:src|test|docker|migrations|scripts)\/[\w./-]+)`/g);
     expect(named.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
+  });
+
+  it('are only mentioned where they exist', () => {
+    const mentions = ['src', 'web', 'docker', 'scripts', 'migrations', 'client', 'test']
+      .flatMap(filesIn)
+      .filter((path) => /\.(tsx?|sh|json|ya?ml|sql|py|example)$/.test(path) && !path.startsWith('test/released'))
+      .flatMap((path) => all(textOf(path), /(?<![\w/-])(docs\/[\w/-]+\.md(?:#[\w-]+)?)/g));
+    expect(mentions.length).toBeGreaterThan(20);
+    expect([...new Set(mentions)].filter((link) => isBroken('README.md', link))).toEqual([]);
+  });
+
+  it('can all be reached from the README', () => {
+    const reached = new Set(['README.md']);
+    for (const page of reached)
+      for (const link of linksOf(page)) if (link.includes('.md')) reached.add(targetOf(page, link));
+    expect(PAGES.filter((page) => !reached.has(page) && !page.startsWith('docs/decisions/'))).toEqual([]);
   });
 
   it('the map of src names only files that exist', () => {

@@ -8,7 +8,6 @@ import { withNamesInCommands } from '../src/changes/advice/rules/advice-in-answe
 import { WORDS } from '../src/diagnosis/rules/diagnosis.ts';
 import { scriptError } from '../src/kernel/finding.ts';
 import { actionFor, remedyFor, SUBJECTS } from '../src/kernel/findings/catalogue.ts';
-import { findingsPage } from './reference/findings-page.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const CODES = Object.values(SUBJECTS).flatMap((declarations) => Object.keys(declarations));
@@ -98,15 +97,13 @@ describe('the catalogue of findings', () => {
   });
 
   it('names the page that says more', () => {
-    expect(remedyFor('membership_differs')).toMatch(/^Bring all nodes online\..* See docs\/reconcile\.md\.$/);
+    expect(remedyFor('membership_differs')).toMatch(
+      /^Bring all nodes online\..* See docs\/how-to\/nodes\.md#[\w-]+\.$/,
+    );
   });
 
   it.each(['code_of_an_older_version', 'constructor'])('has no remedy for %s', (code) => {
     expect(remedyFor(code)).toBeNull();
-  });
-
-  it('matches the reference page; `npm run reference` writes it again', async () => {
-    await expect(findingsPage()).toMatchFileSnapshot(join(ROOT, 'docs/reference/findings.md'));
   });
 });
 

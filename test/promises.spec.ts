@@ -2,62 +2,41 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { PROJECT } from './machine/build.ts';
+import { PROMISES_BY_SUBJECT } from './promises/all.ts';
+import type { Proof } from './promises/promise.ts';
 import { declaredTests, type DeclaredTest } from './runner/declared-tests.ts';
 
-const textOf = (path: string): string => readFileSync(join(PROJECT, path), 'utf8');
-const PAGE = textOf('docs/safety.md');
+const PROMISES = Object.values(PROMISES_BY_SUBJECT).flat();
 
-/** A link to a test: words from its title or the title of its suite, and its file. */
-interface Proof {
-  readonly words: string;
-  readonly file: string;
-}
+const testsIn = (file: string): DeclaredTest[] =>
+  existsSync(join(PROJECT, file)) ? declaredTests(file, readFileSync(join(PROJECT, file), 'utf8')) : [];
 
-const linksIn = (text: string): Proof[] =>
-  [...text.matchAll(/\[([^\]]+)\]\(([^)\s]+)\)/g)].map(([, words = '', file = '']) => ({
-    words,
-    file: join('docs', file),
-  }));
+const testsOf = ([file, words]: Proof): DeclaredTest[] =>
+  testsIn(`test/${file}`).filter(({ titles }) => titles.some((title) => title.includes(words)));
 
-const [, SECTION = ''] = /^## What Umpire never does to a cluster$([\s\S]*?)^## /m.exec(PAGE) ?? [];
-const PROMISES = SECTION.split(/^- /m)
-  .slice(1)
-  .map((bullet) => {
-    const text = (bullet.split('\n\n')[0] ?? '').replace(/\s+/g, ' ');
-    const [sentence = '', proofs = '', more = ''] = text.split(/ (?:Proof|More):/);
-    return { sentence, proofs: linksIn(proofs), more: linksIn(more) };
-  });
-
-const testsOf = ({ words, file }: Proof): DeclaredTest[] =>
-  existsSync(join(PROJECT, file))
-    ? declaredTests(file, textOf(file)).filter(({ titles }) => titles.some((title) => title.includes(words)))
-    : [];
-
-const numbersIn = (text: string, lists: RegExp): number[] =>
-  [...text.matchAll(lists)].flatMap(([, list = '']) => list.split(/\D+/).map(Number));
-
-const NAMED_INVARIANTS = /invariants? (\d+(?:(?:, | and )\d+)*)/g;
-const BRACKETED_INVARIANTS = /\((\d+(?:, \d+)*)\)/g;
+const invariantsIn = (text: string): number[] =>
+  [...text.matchAll(/invariants? (\d+(?:(?:, | and )\d+)*)/g)].flatMap(([, list = '']) =>
+    list.split(/\D+/).map(Number),
+  );
 
 describe('What Umpire never does', () => {
-  it('is stated in sentences that this test can find', () => {
-    expect(PROMISES.length).toBeGreaterThan(29);
-  });
-
-  it.each(PROMISES)('is proven by tests that npm test runs: $sentence', ({ proofs, more }) => {
+  it.each(PROMISES)('is proven by tests that npm test runs: $never', ({ proofs, more = [] }) => {
     expect(proofs).not.toEqual([]);
     const notRun = proofs.filter((proof) => !testsOf(proof).some(({ runsInNpmTest }) => runsInNpmTest));
-    expect(notRun, 'npm test does not run these: move them after "More:"').toEqual([]);
+    expect(notRun, 'npm test does not run these: move them to "more"').toEqual([]);
     expect(more.filter((proof) => testsOf(proof).length === 0)).toEqual([]);
   });
 
   it('has a test in npm test for each of its invariants', () => {
     const titles = globSync('test/{unit,features,e2e}/**/*.spec.ts', { cwd: PROJECT })
-      .filter((file) => textOf(file).includes('invariant'))
-      .flatMap((file) => declaredTests(file, textOf(file)))
+      .filter((file) => readFileSync(join(PROJECT, file), 'utf8').includes('invariant'))
+      .flatMap(testsIn)
       .flatMap((test) => (test.runsInNpmTest ? test.titles : []));
-    const tested = numbersIn(titles.join('\n'), NAMED_INVARIANTS);
-    const promised = new Set([...numbersIn(PAGE, BRACKETED_INVARIANTS), ...numbersIn(PAGE, NAMED_INVARIANTS)]);
+    const tested = invariantsIn(titles.join('\n'));
+    const promised = new Set([
+      ...PROMISES.flatMap(({ invariants = [] }) => invariants),
+      ...invariantsIn(JSON.stringify(PROMISES)),
+    ]);
     expect(promised.size).toBeGreaterThan(29);
     expect([...promised].filter((number) => !tested.includes(number))).toEqual([]);
   });

@@ -29,7 +29,7 @@ export type AuditEvent = {
      */
     seq: number;
     /**
-     * The hash of its leaf in the log’s Merkle tree, in base64; see docs/audit.md.
+     * The hash of its leaf in the log’s Merkle tree, in base64; see docs/formats.md#the-audit-log.
      */
     leafHash: string;
     at: string;
@@ -2652,7 +2652,7 @@ export type Evidence = {
         failure: string | null;
     }>;
     /**
-     * Digest of all commands, computed as described in docs/audit.md. The audit event job.ended holds the digest at the job’s end and the number of commands it covers.
+     * Digest of all commands, computed as described in docs/formats.md#the-audit-log. The audit event job.ended holds the digest at the job’s end and the number of commands it covers.
      */
     sha256: string;
 };
@@ -5078,7 +5078,7 @@ export type Activity = {
      */
     seq: number;
     /**
-     * The hash of its leaf in the log’s Merkle tree, in base64; see docs/audit.md.
+     * The hash of its leaf in the log’s Merkle tree, in base64; see docs/formats.md#the-audit-log.
      */
     leafHash: string;
     at: string;

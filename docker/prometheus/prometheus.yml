@@ -1,4 +1,4 @@
-# Scrapes each process of Umpire; see docs/metrics.md.
+# Scrapes each process of Umpire; see docs/how-to/monitoring.md#prometheus-and-grafana.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

@@ -1,4 +1,4 @@
-# Alert rules on Umpire's metrics about itself and the fleet; see docs/metrics.md. Umpire's own alerts (docs/alerts.md) know
+# Alert rules on Umpire's metrics about itself and the fleet; see docs/how-to/monitoring.md#prometheus-and-grafana. Umpire's own alerts (docs/reference/alert-rules.md) know
 # maintenance windows and tickets; these are an independent check, which also fires when Umpire itself is down.
 #
 # Every process reports the same fleet metrics, so the rules take their `max` first. A stale view never counts as healthy: such a
@@ -127,7 +127,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'Umpire at {{ $labels.instance }} cannot read its database'
-          description: 'See GET /readyz and docs/operations.md.'
+          description: 'See GET /readyz and docs/how-to/operate.md.'
 
       - alert: UmpireQueueAway
         expr: umpire_queue_up == 0
@@ -152,4 +152,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Umpire at {{ $labels.instance }} cannot make its regular backup'
-          description: 'Its log says why. See docs/backups.md.'
+          description: 'Its log says why. See docs/how-to/backups.md.'

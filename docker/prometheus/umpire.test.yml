@@ -217,7 +217,7 @@ tests:
           - exp_labels: { severity: critical, instance: 'w1:8750', job: umpire }
             exp_annotations:
               summary: 'Umpire at w1:8750 cannot read its database'
-              description: 'See GET /readyz and docs/operations.md.'
+              description: 'See GET /readyz and docs/how-to/operate.md.'
       - eval_time: 2m
         alertname: UmpireQueueAway
         exp_alerts:
@@ -238,4 +238,4 @@ tests:
           - exp_labels: { severity: warning, instance: 'w4:8750', job: umpire }
             exp_annotations:
               summary: 'Umpire at w4:8750 cannot make its regular backup'
-              description: 'Its log says why. See docs/backups.md.'
+              description: 'Its log says why. See docs/how-to/backups.md.'

@@ -36,7 +36,9 @@ export const actorSchema = z
 export const auditEventSchema = resource('AuditEvent', {
   id: uuid,
   seq: z.int().describe('Its position in the log: 0, 1, 2 … without gaps.'),
-  leafHash: z.string().describe('The hash of its leaf in the log’s Merkle tree, in base64; see docs/audit.md.'),
+  leafHash: z
+    .string()
+    .describe('The hash of its leaf in the log’s Merkle tree, in base64; see docs/formats.md#the-audit-log.'),
   at: time,
   kind: kinds,
   customerId: uuid.nullable(),

@@ -19,7 +19,7 @@ const LOCAL: Readonly<Record<string, string>> = {
 const SERVE_USAGE = `umpire serve
 
 Runs the service until you press Ctrl-C. At its first start it signs you in.
-Its settings are environment variables, such as UMPIRE_DATA and UMPIRE_LISTEN: see docs/configuration.md.`;
+Its settings are environment variables, such as UMPIRE_DATA and UMPIRE_LISTEN: see docs/reference/settings.md.`;
 const SHELL = '/bin/sh';
 const INSTALLED_SETTINGS = '/etc/umpire.env';
 

@@ -13,7 +13,7 @@ import { readSample } from './footprint/sample.ts';
 /*
  * What a healthy fleet costs, when it is new and after years: `npm run build && npm run bench -- footprint [--clusters 30,300,3000]
  * [--years 0,3] [--faults 4] [--processes 1] [--seconds 300] [--sample FILE] [--copy-to DIRECTORY]`. The built service has its default
- * settings, each customer has its own qnetd, and no node has an agent. See docs/sizing.md.
+ * settings, each customer has its own qnetd, and no node has an agent. See docs/explanation/sizing.md.
  *
  * It first takes one real cluster in the lab through all that the years bring. `--sample` names a file for the result, which later runs
  * use again. `--copy-to` leaves the aged data directory there.

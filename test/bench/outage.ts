@@ -11,7 +11,7 @@ import { runOutage, type Figures } from './outage/run-outage.ts';
 /*
  * One dead arbiter, or Umpire's own lost uplink, from beginning to end: `npm run build && npm run bench -- outage
  * [--fault arbiter,uplink] [--clusters 30,300,3000] [--seconds 360] [--profile]`. The built service has its default settings and one core.
- * Each customer has its own qnetd, and no node has an agent. See docs/sizing.md.
+ * Each customer has its own qnetd, and no node has an agent. See docs/explanation/sizing.md.
  */
 const { values } = parseArgs({
   options: {

@@ -9,7 +9,7 @@ import { clearLeftovers } from './leftovers.ts';
 import type { Lane } from './lane.ts';
 import { differencesOf } from './snapshot.ts';
 
-/** From the end of the fault; an undo alone is tried for 16 s, and a command may wait for its deadline (docs/jobs.md). */
+/** From the end of the fault; an undo alone is tried for 16 s, and a command may wait for its deadline (docs/how-to/jobs.md). */
 const END_MS = 120_000;
 const REACH_MS = 90_000;
 const VOTE_MS = 60_000;

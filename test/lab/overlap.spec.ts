@@ -13,7 +13,7 @@ const CLUSTERS = ['returns', 'setting', 'handed'];
 const QUIET_MS = 7_000;
 const OVERLAP = ['two quorate halves: {1} and {2}'];
 
-/* docs/safety.md, "What corosync itself allows". Node 2 loses every split. */
+/* docs/explanation/safety.md, "What corosync itself allows". Node 2 loses every split. */
 describeInOwnLab(
   'a link failure that corosync has not noticed yet',
   { quick: true, clusters: CLUSTERS.map((name) => `${name}:2`) },

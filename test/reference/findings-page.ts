@@ -1,13 +1,17 @@
 import { SUBJECTS } from '../../src/kernel/findings/catalogue.ts';
 import type { Declaration, Declarations } from '../../src/kernel/findings/declaration.ts';
+import { anchorOf, code, page, table } from './markdown.ts';
 
 const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string; readonly intro?: string }>> = {
   NODES: { title: 'The cluster is not whole', intro: 'Refusals that come from checking the nodes.' },
-  WATCHDOGS: { title: 'Watchdogs and HA', intro: 'See [watchdogs.md](../watchdogs.md).' },
-  CHANGED_CLUSTER: { title: 'A cluster that has changed', intro: 'See [reconcile.md](../reconcile.md).' },
+  WATCHDOGS: { title: 'Watchdogs and HA', intro: 'See [the manual](../how-to/watchdogs.md).' },
+  CHANGED_CLUSTER: {
+    title: 'A cluster that has changed',
+    intro: 'See [the manual](../how-to/nodes.md#after-the-cluster-has-changed).',
+  },
   OFFBOARDING: {
     title: 'Off-boarding, rotation and moves',
-    intro: 'See [offboarding.md](../offboarding.md) and [rotation.md](../rotation.md).',
+    intro: 'See [the manual](../how-to/remove.md) and [the manual](../how-to/certificates.md#renew-now).',
   },
   ARBITER: { title: 'The arbiter' },
   FAILOVER: { title: 'Failover' },
@@ -22,8 +26,8 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   HOSTS: { title: 'Any host' },
   SSH: { title: 'SSH' },
   TUNNELS: { title: 'Invitations and tunnels' },
-  RECORDS: { title: 'Records', intro: 'See [records.md](../records.md).' },
-  ONBOARDINGS: { title: 'Onboardings', intro: 'See [onboarding.md](../onboarding.md#from-your-own-tools).' },
+  RECORDS: { title: 'Records', intro: 'See [the manual](../how-to/remove.md).' },
+  ONBOARDINGS: { title: 'Onboardings', intro: 'See [the manual](../api.md#onboardings).' },
   STEPS: {
     title: 'Steps of a job',
     intro:
@@ -33,13 +37,13 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   CONFORMANCE: {
     title: 'Conformance',
     intro:
-      'Checks that failed. Each check has its fix: [conformance.md](../conformance.md). An unknown check says why in its evidence. Remove the cause, then check again.',
+      'Checks that failed. Each check has its fix: [the manual](../how-to/monitoring.md#check-how-hosts-are-set-up). An unknown check says why in its evidence. Remove the cause, then check again.',
   },
-  VOTES: { title: 'Vote states', intro: 'How to read them: [votes.md](../votes.md).' },
+  VOTES: { title: 'Vote states', intro: 'How to read them: [the manual](../explanation/votes.md).' },
   VOTE_ARBITER: { title: 'Vote states: the arbiter and its clients' },
   VOTE_NODES: { title: 'Vote states: a node and its device' },
   LINES: { title: 'Lines to the arbiter' },
-  RESTARTS: { title: 'Stopping qnetd', intro: 'See [risk.md](../risk.md#may-qnetd-be-stopped).' },
+  RESTARTS: { title: 'Stopping qnetd', intro: 'See [the manual](../how-to/arbiters.md#restart-it).' },
   TOOLS: {
     title: 'Tools that were not understood',
     intro: 'If the service does not understand one line of an output, it uses none of it. `params` says which line.',
@@ -47,53 +51,43 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   CERTIFICATES: { title: 'Certificates' },
   ISSUING: { title: 'Issuing a certificate' },
   KEYS: { title: 'Keys' },
-  REVOCATION: { title: 'Revocation', intro: 'See [revocation.md](../revocation.md).' },
-  AGENTS: { title: 'Agents', intro: 'See [agent.md](../agent.md).' },
+  REVOCATION: { title: 'Revocation', intro: 'See [the manual](../how-to/certificates.md#revoke-one).' },
+  AGENTS: { title: 'Agents', intro: 'See [the manual](../how-to/monitoring.md#let-nodes-report-within-seconds).' },
   NOTIFICATIONS: {
     title: 'Notifications',
-    intro:
-      'In the answer to a POST or PATCH, or in the log of a delivery. See [notifications.md](../notifications.md).',
+    intro: 'In the answer to a POST or PATCH, or in the log of a delivery. See [the manual](../how-to/alerts.md).',
   },
   REPORTS: { title: 'Reports' },
-  API: { title: "The API's own answers", intro: '`code` of a problem document. See [api.md](../api.md).' },
-  API_ACCESS: { title: 'Access and limits', intro: 'See [access.md](../access.md).' },
+  API: { title: "The API's own answers", intro: '`code` of a problem document. See [the manual](../api.md).' },
+  API_ACCESS: { title: 'Access and limits', intro: 'See [the manual](../how-to/people.md).' },
   API_CONFLICTS: { title: 'Requests that are not possible now', intro: 'The API answers these with the status 409.' },
   SERVICE: { title: 'The service itself' },
 };
 
-const HEAD = `# Findings
-
-<!-- Do not edit. "npm run reference" writes this page from src/kernel/findings. -->
-
-Every code of a finding or a refusal, and what to do about it. Start with [troubleshooting.md](../troubleshooting.md).`;
-
-/** GitHub's anchor of a heading. */
-export const anchorOf = (heading: string): string =>
-  heading
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N} _-]/gu, '')
-    .replaceAll(' ', '-');
-
-/** All of a row that follows its codes. Codes for which this is the same share the row. */
-const restOfRow = ({ status, remedy, see = [] }: Declaration): string => {
-  const links = see.map((page) => `[${page}](../${page})`).join(' and ');
-  const advice = links ? `${remedy} See ${links}.` : remedy;
-  return `${status ? ` (${status})` : ''} | ${advice.replaceAll('|', '\\|')} |`;
+const adviceOf = ({ remedy, see = [] }: Declaration): string => {
+  const links = see.map((path) => `[${path}](../${path})`).join(' and ');
+  return links ? `${remedy} See ${links}.` : remedy;
 };
 
+/** Codes with the same status and advice share a row. */
 const tableOf = (declarations: Declarations): string => {
-  const shared = Map.groupBy(Object.entries(declarations), ([, declaration]) => restOfRow(declaration));
-  const rows = [...shared].map(([rest, entries]) => `| ${entries.map(([code]) => `\`${code}\``).join(', ')}${rest}`);
-  return ['| code | what to do |', '|---|---|', ...rows].join('\n');
+  const rows = Object.entries(declarations).map(([name, declaration]) => ({
+    name,
+    status: declaration.status ? ` (${declaration.status})` : '',
+    advice: adviceOf(declaration),
+  }));
+  const groups = [...Map.groupBy(rows, ({ status, advice }) => status + advice).values()];
+  return table(
+    ['code', 'what to do'],
+    groups.map((group) => [group.map(({ name }) => code(name)).join(', ') + group[0]?.status, group[0]?.advice ?? '']),
+  );
 };
 
 export const findingsPage = (): string => {
   const names = Object.keys(SUBJECTS) as (keyof typeof SUBJECTS)[];
-  const contents = names.map((name) => `- [${SECTIONS[name].title}](#${anchorOf(SECTIONS[name].title)})`).join('\n');
-  const sections = names.flatMap((name) => [
-    `## ${SECTIONS[name].title}`,
-    SECTIONS[name].intro,
-    tableOf(SUBJECTS[name]),
+  return page('Findings', 'src/kernel/findings', [
+    'Every code of a finding or a refusal, and what to do about it. The command prints a code in brackets, such as `[corosync_down]`. A refusal has changed nothing.',
+    names.map((name) => `- [${SECTIONS[name].title}](#${anchorOf(SECTIONS[name].title)})`).join('\n'),
+    ...names.flatMap((name) => [`## ${SECTIONS[name].title}`, SECTIONS[name].intro, tableOf(SUBJECTS[name])]),
   ]);
-  return `${[HEAD, contents, ...sections].filter(Boolean).join('\n\n')}\n`;
 };

@@ -11,7 +11,7 @@ export interface ShownToQnetd {
 
 /**
  * Why qnetd will refuse a node at its next handshake. It checks certificates only then, so a connected node keeps its vote until the
- * connection ends (measured: `docs/certificates.md`).
+ * connection ends (measured: `docs/explanation/security.md#certificates`).
  */
 export interface Refusal {
   readonly cause: 'revoked' | 'ended' | 'ca_not_trusted';

@@ -25,7 +25,7 @@ type Work = StepWork<Input, Order>;
 export const handOverDevices = (subject: string, input: Input) => planned('hand-over-devices', subject, null, input);
 
 /**
- * Replaces all devices of a cluster without losing their vote (docs/hand-over.md). It is a single step, so that neither a cancellation nor a
+ * Replaces all devices of a cluster without losing their vote (docs/explanation/safety.md#the-hand-over). It is a single step, so that neither a cancellation nor a
  * shutdown of the service stops it halfway.
  */
 @Injectable()

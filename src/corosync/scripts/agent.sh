@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Reports this node's view of the vote to Umpire, on every change and about once a minute. It queries corosync's tools and changes
-# nothing. curl reads the URL and the token from CONF. See docs/agent.md.
+# nothing. curl reads the URL and the token from CONF. See docs/how-to/monitoring.md#let-nodes-report-within-seconds.
 set -u
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 LC_ALL=C

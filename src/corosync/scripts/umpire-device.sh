@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
 # The part of a hand-over that runs on a node. It is installed as /usr/local/sbin/umpire-device, so that a person can finish a hand-over
-# without the service. docs/hand-over.md explains the protocol.
+# without the service. docs/explanation/safety.md#the-hand-over explains the protocol.
 usage() {
   cat <<'USAGE'
 umpire-device status

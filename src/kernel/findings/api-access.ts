@@ -46,7 +46,7 @@ export const API_ACCESS = {
     refusal: () => 'The identity provider refused the sign-in.',
     status: 401,
     remedy: 'Check the client id, its secret and its redirect URI at the identity provider.',
-    see: ['dashboard.md#signing-in'],
+    see: ['how-to/people.md#open-the-dashboard'],
   },
   cross_site: {
     refusal: () => "A session works only from Umpire's own pages.",
@@ -67,7 +67,7 @@ export const API_ACCESS = {
     {
       status: 403,
       remedy: 'Only agents on nodes send reports, each with its own token, and such a token can do nothing else.',
-      see: ['agent.md'],
+      see: ['how-to/monitoring.md#let-nodes-report-within-seconds'],
     },
     {
       agents_only: { refusal: () => 'Only agents can submit reports, with the token of their node.' },
@@ -87,13 +87,13 @@ export const API_ACCESS = {
       'You are in so many groups that Entra ID left them out of your token. Ask your administrator to let Umpire look them up, or to send only the groups that are assigned to it.',
     status: 403,
     remedy: 'Entra ID left your groups out of the token. An administrator can let Umpire look them up.',
-    see: ['access.md#your-provider'],
+    see: ['how-to/people.md#single-sign-on'],
   },
   ...sharing(
     {
       status: 403,
       remedy: 'Your groups are not mapped to anything, or belong to more than one customer.',
-      see: ['access.md#an-identity-provider'],
+      see: ['how-to/people.md#single-sign-on'],
     },
     {
       oidc_no_group: {
@@ -110,14 +110,14 @@ export const API_ACCESS = {
     refusal: () => 'An administrator has blocked your access to this service.',
     status: 403,
     remedy: 'An administrator has locked out this person. `umpire api GET refused-subjects` says why.',
-    see: ['access.md#an-identity-provider'],
+    see: ['how-to/people.md#single-sign-on'],
   },
   same_person: {
     refusal: () => 'You cannot approve your own request, nor can a token that the same person created or rotated.',
     status: 403,
     remedy:
       'Another person must approve: not whoever requested it, and not with a token that the same person created or rotated.',
-    see: ['access.md#two-persons'],
+    see: ['how-to/people.md#require-a-second-person'],
   },
   too_many_requests: {
     refusal: detailAsRefusal,
@@ -129,7 +129,7 @@ export const API_ACCESS = {
       `${who} already has ${max} open event streams. Close one first.`,
     status: 429,
     remedy: 'Close event streams that you no longer need.',
-    see: ['access.md#limits'],
+    see: ['reference/limits.md#requests'],
   },
   rate_limited: {
     refusal: ({ perMinute }: { perMinute: number }) => `This token is limited to ${perMinute} requests per minute.`,
@@ -142,7 +142,7 @@ export const API_ACCESS = {
     status: 429,
     remedy:
       'Too many wrong tokens came from your address. Tokens that worked from there before still work; others must wait for `Retry-After` seconds.',
-    see: ['access.md#limits'],
+    see: ['reference/limits.md#requests'],
   },
   too_many_exports: {
     refusal: ({ max }: { max: number }) => `${max} exports are already running. Wait until one has finished.`,

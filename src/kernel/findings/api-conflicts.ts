@@ -21,12 +21,12 @@ export const API_CONFLICTS = {
   audit_log_damaged: {
     refusal: detailAsRefusal,
     remedy: 'The hashes or checkpoints of the audit log do not match its content, so nothing is signed.',
-    see: ['audit.md#when-it-says-that-the-log-is-damaged'],
+    see: ['how-to/reports.md#verify-the-audit-log'],
   },
   audit_key_closed: {
     refusal: () => 'The signing key of the audit log cannot be decrypted.',
     remedy: 'The key of the audit log cannot be decrypted; the findings say why. Put the key-encryption key back.',
-    see: ['certificates.md#a-new-key-encryption-key'],
+    see: ['how-to/certificates.md#replace-the-key-file'],
   },
   external_ref_taken: {
     message: (_subject: string, { id, system }: { id: string; system: string }) =>
@@ -97,7 +97,7 @@ export const API_CONFLICTS = {
     refusal: ({ jobId }: { jobId: string }) =>
       `A job is changing this cluster. Wait for it to end: "umpire watch ${jobId}". If it is frozen, that command says how to end it. If the cluster no longer exists, forget it.`,
     remedy: 'A job is changing it. Wait for the job, or end it if it is frozen.',
-    see: ['jobs.md#frozen'],
+    see: ['how-to/jobs.md#continue-a-frozen-job'],
   },
   cluster_onboarded: {
     refusal: (change: OnboardedChange) =>
@@ -106,7 +106,7 @@ export const API_CONFLICTS = {
         : `Its nodes still have the quorum device. Off-board the cluster first. If it no longer exists, run "umpire api POST clusters/${change.id}/forget".`,
     remedy:
       "The cluster's name is in its certificates, and its nodes have the device. Off-board it first. If it no longer exists, forget it.",
-    see: ['offboarding.md', 'records.md#forget'],
+    see: ['how-to/remove.md', 'how-to/remove.md#forget-what-no-longer-exists'],
   },
   host_key_not_seen: {
     refusal: ({ address }: { address: string }) =>
@@ -170,7 +170,7 @@ export const API_CONFLICTS = {
   ...sharing(
     {
       remedy: 'An arbiter has at most one standby, which needs a host of its own and takes no clusters or jobs.',
-      see: ['failover.md#keep-a-standby'],
+      see: ['how-to/lost-arbiter.md#keep-a-standby'],
     },
     {
       standby_exists: {
@@ -190,7 +190,7 @@ export const API_CONFLICTS = {
     remedy: 'The hosts are still being compared with the restored database. Try again when that is done.',
   },
   ...sharing(
-    { remedy: "This is not possible in the campaign's present state.", see: ['campaigns.md'] },
+    { remedy: "This is not possible in the campaign's present state.", see: ['how-to/certificates.md#campaigns'] },
     {
       campaign_over: { refusal: () => 'This campaign is over. Start another one for the remaining targets.' },
       campaign_not_running: {
@@ -226,14 +226,14 @@ export const API_CONFLICTS = {
       return `All work on hosts was frozen (${reason}) ${when}. The job stays frozen after "umpire unfreeze".`;
     },
     remedy: 'Somebody has frozen all work on hosts. Find out why, and run `umpire unfreeze` when the reason is gone.',
-    see: ['jobs.md#stopped-by-a-freeze'],
+    see: ['how-to/jobs.md#stop-everything-now'],
   },
   kek_not_everywhere: {
     refusal: ({ hosts, keyId }: { hosts: string; keyId: string }) =>
       `The service on ${hosts} does not have key ${keyId}, and could no longer read any secret. Add the key to its key file, and try again in a minute.`,
     remedy:
       'Another process of the service lacks the new key. A process that has just ended still counts for 4 minutes.',
-    see: ['certificates.md#a-new-key-encryption-key'],
+    see: ['how-to/certificates.md#replace-the-key-file'],
   },
   kek_file_unusable: {
     message: (_subject: string, { detail }: Detail) =>
@@ -241,7 +241,7 @@ export const API_CONFLICTS = {
     refusal: ({ cause }: { cause: string | undefined }) => cause ?? 'The key file cannot be used.',
     remedy:
       'The key file cannot be read; the detail says why. Nothing was changed, and the previous keys are still used. Correct the file.',
-    see: ['certificates.md#a-new-key-encryption-key'],
+    see: ['how-to/certificates.md#replace-the-key-file'],
   },
   request_in_progress: {
     refusal: () => 'The first request with this Idempotency-Key is still running. Try again later.',

@@ -228,13 +228,13 @@ export const API = {
     status: 503,
     remedy:
       "The identity provider does not answer, or not correctly. The log says more. Umpire's own tokens still work.",
-    see: ['access.md#an-identity-provider'],
+    see: ['how-to/people.md#single-sign-on'],
   },
   database_full: {
     refusal: () => 'The disk of Umpire’s database is full, so nothing can be stored. Make room.',
     status: 507,
     remedy: 'Enlarge the disk, or delete old backups. Umpire then recovers by itself.',
-    see: ['operations.md#a-full-disk'],
+    see: ['how-to/operate.md#the-disk-is-full'],
   },
   not_ready: {
     refusal: () => 'The service is not ready.',

@@ -9,12 +9,12 @@ import { describeDaemonHung, type FromTool } from './tool-failures.ts';
 const REQUIRE_TLS = {
   remedy:
     'qnetd accepts clients without TLS. Put `COROSYNC_QNETD_OPTIONS="-s req"` into `/etc/default/corosync-qnetd`, and check which clusters need their vote before you restart it.',
-  see: ['arbiter.md#restarting-it'],
+  see: ['how-to/arbiters.md#restart-it'],
 };
 
 const REMOVE_BEFORE_ERASURE = {
   remedy: 'Erasure: first remove what the finding names.',
-  see: ['erasure.md'],
+  see: ['how-to/remove.md#erase-a-customer'],
 };
 
 export const ARBITER = {
@@ -32,7 +32,7 @@ export const ARBITER = {
     message: (_subject: string, { guest }: { guest: string }) => describeGuestArbiter(guest),
     remedy:
       'The arbiter is a guest of the cluster. Use an arbiter outside it. If that guest is only an old copy, delete it or change its MAC addresses and UUID.',
-    see: ['onboarding.md#an-arbiter-inside-its-cluster'],
+    see: ['how-to/add-clusters.md#one-cluster'],
   },
   arbiter_is_a_node: {
     message: (_subject: string, { node }: { node?: string } = {}) =>
@@ -51,14 +51,14 @@ export const ARBITER = {
     message: arbiterInUse,
     remedy:
       "Its qnetd has clients with certificates of another CA, and preparing it would lock them out. Prepare a qnetd for each customer instead (`umpire prepare --customer`), and adopt their clusters with `umpire reconcile --option to=own`. If it is a customer's qnetd already, it belongs to another installation: use other ports. If it is this installation's, the records are out of date: `umpire api POST restore`.",
-    see: ['backups.md#if-the-key-file-is-lost'],
+    see: ['how-to/backups.md#if-the-key-file-is-lost'],
   },
   arbiter_full: {
     message: (subject: string, { connectedClients, most }: { connectedClients: number; most: number }) =>
       `qnetd on "${subject}" already has ${connectedClients} clients and can accept new clusters only up to ${most}. Use another arbiter, or raise the limit on open files of its unit.`,
     remedy:
       "Its qnetd can hardly open more connections, and a full one does not let clients reconnect. Use another arbiter. Debian's own unit allows 1024 files: a drop-in with `LimitNOFILE=4096` makes room after its next restart (which clusters can afford that). The limit is 4,000 clients for each qnetd.",
-    see: ['risk.md#may-qnetd-be-stopped'],
+    see: ['how-to/arbiters.md#restart-it'],
   },
   arbiter_tls_not_required: {
     message: (subject: string, { tls }: { tls?: string } = {}) =>
@@ -104,7 +104,7 @@ export const ARBITER = {
         : `qnetd on "${subject}" runs but does not answer. Check its journal. Restart it only while all nodes of all its clusters are online (see "umpire restart-safe").`,
     remedy:
       'qnetd runs but does not answer. See its journal. A restart takes the vote from every cluster for seconds, so check first.',
-    see: ['risk.md#may-qnetd-be-stopped'],
+    see: ['how-to/arbiters.md#restart-it'],
   },
   qnetd_in_use: {
     script: quoteScript,

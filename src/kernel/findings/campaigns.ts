@@ -9,14 +9,14 @@ export const CAMPAIGNS = {
         : 'Changing one of the targets failed. See its job.',
     remedy:
       'The job of one cluster did not succeed. `umpire log` says why. Then run `umpire campaign resume` or `umpire campaign abort`.',
-    see: ['campaigns.md#what-stops-a-campaign'],
+    see: ['how-to/certificates.md#campaigns'],
   },
   vote_lost_during_campaign: {
     message: (subject: string, { at }: { at: string; clusterId?: string }) =>
       `The vote of ${subject} was lost at ${at}, while targets on the same arbiter were being changed. Find the cause before you resume the campaign.`,
     remedy:
       'A vote was lost on an arbiter where the campaign was working. `umpire vote` says why. Fix it, then run `umpire campaign resume`.',
-    see: ['campaigns.md#what-stops-a-campaign'],
+    see: ['how-to/certificates.md#campaigns'],
   },
   rollover_rests: {
     message: (subject: string, { until }: { until: string }) =>

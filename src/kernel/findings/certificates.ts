@@ -24,18 +24,18 @@ export const CERTIFICATES = {
     message: (_subject: string, _params: { notBefore: string; notAfter: string }) =>
       'The CA is not valid now. If the clock is right, move its clusters to another qnetd with "umpire move", then replace it with "umpire campaign ca-rollover".',
     remedy: 'Check the clock of the service. If the CA has really expired.',
-    see: ['rollover.md#after-the-ca-has-expired'],
+    see: ['how-to/certificates.md#replace-a-ca'],
   },
   shortened_to_issuer: {
     message: (_subject: string, _params: { notAfter: string; wanted: string }) =>
       'The certificate expires with its CA, earlier than its profile says. Create the next generation of the CA.',
     remedy: 'A certificate expires together with its CA. Replace the CA.',
-    see: ['rollover.md'],
+    see: ['how-to/certificates.md#replace-a-ca'],
   },
   issuer_unusable: {
     message: (_subject: string, { detail }: Detail) => `The CA cannot sign. ${detail}`,
     remedy: 'The signing key does not belong to the CA. Restore the right key, or replace the CA.',
-    see: ['rollover.md'],
+    see: ['how-to/certificates.md#replace-a-ca'],
   },
   ca_not_of_instance: {
     message: () => 'This arbiter has no such CA. "umpire api GET authorities" lists its CAs.',
@@ -50,7 +50,7 @@ export const CERTIFICATES = {
     message: (_subject: string, { ca }: { ca: string }) =>
       `${ca} is the CA that issues certificates now. Replace it first, with a campaign of kind "ca-rollover".`,
     remedy: 'This CA is in use. A rollover replaces it first.',
-    see: ['rollover.md'],
+    see: ['how-to/certificates.md#replace-a-ca'],
   },
   ca_in_use: {
     message: (_subject: string, { ca, detail }: { ca: string; users: number; detail: { names: readonly string[] } }) =>
@@ -72,7 +72,7 @@ export const CERTIFICATES = {
       `A test of the TLS handshake between ${subject} and port ${port} of the arbiter (${address}) failed (${why}). No existing connection was affected, and the job undoes its changes.`,
     remedy:
       'Node and arbiter did not accept each other in a test, and the change was undone. Compare `certutil -L` on both.',
-    see: ['rollover.md#the-jobs'],
+    see: ['how-to/certificates.md#replace-a-ca'],
   },
   old_ca_kept: {
     message: (subject: string, { detail }: { cause: string; detail: string }) =>
@@ -94,7 +94,7 @@ export const CERTIFICATES = {
     },
     remedy:
       'The host is still connected, but will be refused at its next handshake. Do not restart qnetd or qdevice. First give it a new certificate with `umpire rotate`.',
-    see: ['renewal.md'],
+    see: ['how-to/certificates.md'],
   },
   certificate_ends_soon: {
     message: (
@@ -107,7 +107,7 @@ export const CERTIFICATES = {
     remedy:
       'This certificate should have been renewed by now. `umpire certificates` says what it waits for, and why the last attempt failed.',
     action: command('certificates'),
-    see: ['renewal.md'],
+    see: ['how-to/certificates.md'],
   },
   latent_expiry: {
     message: (subject: string, { detail }: { detail: { since: string } }) =>
@@ -120,7 +120,7 @@ export const CERTIFICATES = {
       `${subject} is connected, but its CA is no longer trusted in the arbiter's database: ${WILL_BE_REFUSED} Restore the trust with "Trust a CA" on the arbiter's page. Restart neither qnetd nor qdevice before that.`,
     remedy:
       "Somebody removed the trust in the CA from the arbiter's NSS database. “Trust a CA” on the arbiter's page restores it without a restart.",
-    see: ['rollover.md#the-jobs'],
+    see: ['how-to/certificates.md#replace-a-ca'],
   },
   rotation_left_it_due: {
     message: (_subject: string, { state }: { jobId: string; state: string; reason: string }) =>
@@ -140,7 +140,7 @@ export const CERTIFICATES = {
   ...sharing(
     {
       remedy: 'Choose how early to renew within the limits that the message names, or leave it empty.',
-      see: ['renewal.md#how-long-they-live'],
+      see: ['how-to/certificates.md#choose-lifetimes-and-hours'],
     },
     {
       renewal_window_too_long: {
@@ -160,7 +160,7 @@ export const CERTIFICATES = {
   ...sharing(
     {
       remedy: 'The schedule was refused. The message says what the field may contain.',
-      see: ['renewal.md#at-which-hours'],
+      see: ['how-to/certificates.md#choose-lifetimes-and-hours'],
     },
     {
       invalid_cron: {

@@ -56,7 +56,7 @@ export const CHANGED_CLUSTER = {
       `${describeVersionExit(subject, params)} Run "umpire reconcile", or retry the job that is frozen. Either gives the node the current file and starts corosync.`,
     remedy:
       'The node missed a change of `corosync.conf`, and its corosync exits at every start. Run `umpire reconcile`, or `umpire retry` if a job is frozen: both bring it back. The vote reports this as `corosync_down`.',
-    see: ['reconcile.md#a-node-that-missed-a-change'],
+    see: ['how-to/nodes.md#a-node-missed-a-change'],
   },
   node_rejoins: {
     message: (subject: string, params: Versions) =>
@@ -101,7 +101,7 @@ export const CHANGED_CLUSTER = {
     message: (subject: string) =>
       `${subject} is the only node left, and its quorum depends on the device, so nothing is changed on it. Take the dead node out of corosync.conf before you add the new one (pvecm delnode, then pvecm add): with three nodes listed, it would lose quorum. Then run "umpire reconcile" again.`,
     remedy: 'Remove the dead node, add the new one, and run another job.',
-    see: ['reconcile.md#a-dead-node'],
+    see: ['how-to/nodes.md#a-node-is-dead'],
   },
   node_left: {
     message: (subject: string) =>
@@ -117,20 +117,20 @@ export const CHANGED_CLUSTER = {
     message: (subject: string, { addresses, name, runningName, next }: Rename) =>
       `corosync.conf names the cluster "${name}", but corosync on ${addresses.join(', ')} still runs as "${runningName}". ${RENAME_STEPS[next](subject)}, then run "umpire reconcile" again.`,
     remedy: 'Do the next step, which the message names.',
-    see: ['reconcile.md#renaming'],
+    see: ['how-to/nodes.md#rename-a-cluster'],
   },
   hand_over_too_slow: {
     message: (subject: string, { seconds }: { seconds: number }) =>
       `${subject} did not confirm within ${seconds} seconds that its device has ended. Check whether it is up and not overloaded, then try again.`,
     remedy:
       'The node did not confirm in time that its device has ended, so the hand-over was given up. Check that the node is up and not overloaded, then try again.',
-    see: ['hand-over.md'],
+    see: ['explanation/safety.md#the-hand-over'],
   },
   hand_over_superseded: {
     message: (subject: string) =>
       `Someone else keeps giving orders to the devices of ${subject} with umpire-device. Let them finish, then try again.`,
     remedy: 'Someone is finishing the hand-over by hand. Let them finish, then try again.',
-    see: ['hand-over.md#if-the-service-never-returns'],
+    see: ['how-to/jobs.md#finish-a-hand-over-without-umpire'],
   },
   hand_over_not_stored: {
     script: quoteScript,
@@ -141,7 +141,7 @@ export const CHANGED_CLUSTER = {
       `The previous qnetd (${host}, port ${port}) does not answer, so "${subject}" stays with the new one. Start the previous one again, or give this job up and run: umpire reconcile ${subject}.`,
     remedy:
       'The job cannot go back, because the qnetd that the cluster had before does not answer. The cluster keeps its vote at the new one. Start the previous qnetd and retry the job, or give the job up and run `umpire reconcile`.',
-    see: ['reconcile.md'],
+    see: ['how-to/nodes.md#after-the-cluster-has-changed'],
   },
   planned_by_earlier_version: {
     message: () =>

@@ -22,7 +22,7 @@ export const CONFORMANCE = {
   room_left: {
     title: 'qnetd has room for more nodes',
     remedy: 'The qnetd is nearly full. Raise its `LimitNOFILE`, or move clusters to another.',
-    see: ['failover.md#move-it'],
+    see: ['how-to/arbiters.md#move-to-another-one'],
   },
   qnetd_starts_at_boot: {
     title: 'qnetd would start after a reboot',
@@ -38,7 +38,7 @@ export const CONFORMANCE = {
     title: 'No former host with the same address could vote again',
     remedy:
       'Keep the host whose address was taken over off. Make the named clusters reachable over SSH, or run the CA rollover that the fix names.',
-    see: ['failover.md#to-the-same-address'],
+    see: ['how-to/lost-arbiter.md#if-the-new-host-takes-the-old-address'],
   },
   ...sharing(
     {
@@ -78,19 +78,19 @@ export const CONFORMANCE = {
     title: 'The firewall depends on no outside address that may change',
     remedy:
       'Nodes connect through an address translation, and would lose their vote if its address changed. Switch the firewall off with `--off`, or declare the address fixed with `--admit`.',
-    see: ['arbiter.md#a-firewall-for-its-port'],
+    see: ['how-to/arbiters.md#close-its-ports'],
   },
   port_open_to_nodes_only: {
     title: 'Only the nodes can reach the port',
     remedy:
       'The port has a firewall, but its rules are not as they should be. Run `umpire firewall`. The evidence lists who can reach the port and should not, and the nodes that cannot. If an address is legitimate, for example behind a translation, add it with `--admit`.',
-    see: ['arbiter.md#a-firewall-for-its-port', 'conformance.md#who-reaches-the-port'],
+    see: ['how-to/arbiters.md#close-its-ports', 'how-to/monitoring.md#check-how-hosts-are-set-up'],
   },
   no_customer_key: {
     title: 'No customer’s key can log in to the arbiter',
     remedy:
       'Delete the key as described. Anyone who had that node had access to the arbiter, so check what else was left behind. If the result is unknown: keys that no file names.',
-    see: ['conformance.md#keys-that-no-file-names'],
+    see: ['how-to/monitoring.md#check-how-hosts-are-set-up'],
   },
   no_other_qnetd: {
     title: 'No other qnetd runs on the arbiter',

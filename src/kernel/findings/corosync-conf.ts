@@ -11,7 +11,7 @@ export const COROSYNC_CONF = {
       `The name in corosync.conf is "${actual}", not "${subject}". Run "umpire reconcile", which takes the name from the cluster.`,
     remedy: "The cluster's name differs from the registration. Run `umpire reconcile`.",
     action: reconcile,
-    see: ['reconcile.md'],
+    see: ['how-to/nodes.md#after-the-cluster-has-changed'],
   },
   cluster_name_missing: {
     message: () => 'The file has no cluster name, which corosync-qdevice requires. Add totem.cluster_name.',
@@ -28,7 +28,7 @@ export const COROSYNC_CONF = {
       `corosync.conf lists ${configured} nodes, but ${registered} are registered. Run "umpire reconcile", which takes the nodes from the cluster.`,
     remedy: 'The nodelist differs from the registration. Run `umpire reconcile`.',
     action: reconcile,
-    see: ['reconcile.md'],
+    see: ['how-to/nodes.md#after-the-cluster-has-changed'],
   },
   nodelist_missing: {
     message: () => 'The file has no nodelist, which corosync-qdevice requires. Add one.',

@@ -30,7 +30,7 @@ export const FAILOVER = {
     message: () =>
       `qnetd on the old host is stopped for good just before the new one starts, and its clusters are without the vote in between. A move campaign would cost none.`,
     remedy: 'qnetd on the old host will be stopped for good. A move campaign would cost no vote.',
-    see: ['failover.md#move-it'],
+    see: ['how-to/arbiters.md#move-to-another-one'],
   },
   old_host_certificate_ends: {
     message: (
@@ -42,7 +42,7 @@ export const FAILOVER = {
         : `${cannotBeRefused(subject, validUntil)} That host could vote beside the new one. Switch it off, keep it off, and run "umpire reconcile ${quoted(cluster)} --old-host-is-off".`,
     remedy:
       'Nodes cannot refuse an expired certificate, so the old host could vote beside the new one. Switch it off, keep it off, and run `umpire reconcile --old-host-is-off`.',
-    see: ['security.md#replaced-arbiters'],
+    see: ['explanation/security.md#replaced-arbiters'],
   },
   new_host_certificate_ends: {
     message: (subject: string, { validUntil, qnetd }: { validUntil: string; qnetd: string }) =>
@@ -55,24 +55,24 @@ export const FAILOVER = {
       `Nodes dial ${address} for ${holder}. Choose another vote address.`,
     remedy:
       'Each host needs a vote address of its own, and so does a standby. To give an address to another host, promote the standby or rebuild the arbiter.',
-    see: ['reach.md#the-address-that-nodes-dial'],
+    see: ['how-to/arbiters.md#change-the-address-that-nodes-dial'],
   },
   rebuild_needed: {
     refusal: ({ address }: { address: string }) =>
       `With this host key, another machine would answer at ${address} while the old one may still vote. Rebuild the arbiter instead.`,
     remedy: 'Another machine takes over the vote address, so the old one has to be stopped. Rebuild the arbiter.',
-    see: ['failover.md#rebuild-it'],
+    see: ['how-to/lost-arbiter.md#rebuild-it'],
   },
   vote_address_unclear: {
     refusal: ({ address }: { address: string }) =>
       `Umpire cannot tell which host the vote address ${address} leads to. Repeat the promotion, and say whether you have given that address to the standby.`,
     remedy: 'Repeat the promotion, and say whether the standby has the vote address now.',
-    see: ['failover.md#keep-a-standby'],
+    see: ['how-to/lost-arbiter.md#keep-a-standby'],
   },
   no_standby: {
     message: (subject: string) => `"${subject}" has no standby. Register a second arbiter with --standby-for.`,
     remedy: 'Register a second arbiter with `umpire add arbiter --standby-for`, or rebuild instead.',
-    see: ['failover.md#rebuild-it'],
+    see: ['how-to/lost-arbiter.md#rebuild-it'],
   },
   standby_port_closed: {
     message: (
@@ -107,7 +107,7 @@ export const FAILOVER = {
     message: standbyInUse,
     remedy:
       'The named clusters have not left the host that is now the standby. Keep it running. Run `umpire reconcile` for each when all its nodes are online.',
-    see: ['failover.md#a-cluster-that-was-left-behind'],
+    see: ['how-to/lost-arbiter.md#a-cluster-was-left-behind'],
   },
   vote_path_closed: {
     message: (
@@ -117,19 +117,19 @@ export const FAILOVER = {
       `qnetd has decided the split, but ${nodes.join(', ')} cannot make a new connection to it at port ${port} of ${address}. A vote lasts only as long as its present connection.`,
     remedy:
       'Check that the vote address leads to the arbiter, that every firewall on the way admits the nodes, and that a redirect lists their present address. Then run `umpire test-arbiter`.',
-    see: ['failover.md#the-nightly-proof'],
+    see: ['how-to/arbiters.md#test-it'],
   },
   vote_path_unproven: {
     message: (_subject: string, { address, port }: { address: string; port: number }) =>
       `qnetd has decided the split. No node could test whether port ${port} of ${address} leads to it, so that is not proven.`,
     remedy: 'Run `umpire test-arbiter` again when this qnetd has a cluster whose nodes Umpire can reach.',
-    see: ['failover.md#the-nightly-proof'],
+    see: ['how-to/arbiters.md#test-it'],
   },
   proof_failed: {
     message: (_subject: string, { port, detail }: Detail & { port: number }) =>
       `qnetd on port ${port} ${detail}. Check its journal, and run "umpire test-arbiter" once it is fixed.`,
     remedy:
       'qnetd accepted the stand-in cluster, but did not give the vote to exactly one side. See its journal, restart it, and test it again.',
-    see: ['arbiter.md#restarting-it'],
+    see: ['how-to/arbiters.md#restart-it'],
   },
 } satisfies Declarations;

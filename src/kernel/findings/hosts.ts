@@ -8,7 +8,7 @@ export const HOSTS = {
     message: (subject: string) =>
       `The login on ${subject} cannot become root. Log in as root, or allow the user NOPASSWD sudo.`,
     remedy: 'The login cannot become root. Log in as root, or give the user sudo without a password.',
-    see: ['security.md#ssh'],
+    see: ['how-to/add-clusters.md#what-a-host-needs'],
   },
   clock_skew: {
     message: (subject: string, { seconds }: { seconds: number }) =>

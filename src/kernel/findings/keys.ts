@@ -19,7 +19,7 @@ export const KEYS = {
   ...sharing(
     {
       remedy: "The PKCS#11 token with the CA's key does not answer or failed. Test it by hand. Then retry the job.",
-      see: ['certificates.md#ca-keys-in-a-token-pkcs11'],
+      see: ['how-to/certificates.md#keep-ca-keys-in-a-hardware-token'],
     },
     {
       token_unreachable: {

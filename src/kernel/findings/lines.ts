@@ -1,6 +1,6 @@
 import type { Declarations } from './declaration.ts';
 
-const see = ['lines.md'];
+const see = ['how-to/incidents.md#a-bad-line'];
 
 export const LINES = {
   line_slow: {

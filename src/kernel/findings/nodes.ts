@@ -65,14 +65,14 @@ export const NODES = {
         ? `${subject} sees ${members} of ${registered} nodes. Bring all nodes online first. If one has left or is permanently dead, run "umpire reconcile".`
         : `${subject} sees ${members} nodes, but ${registered} are registered. Run "umpire reconcile", which takes the nodes from the cluster.`,
     remedy: 'Bring all nodes online. If nodes have joined, left or died, run `umpire reconcile`.',
-    see: ['reconcile.md'],
+    see: ['how-to/nodes.md#after-the-cluster-has-changed'],
   },
   not_one_cluster: {
     message: (_subject: string, { addresses: [member, other] }: { addresses: readonly [string, string] }) =>
       `${member} and ${other} are not in one running cluster: what ${member} sends to the ring addresses of its members does not arrive at ${other}. One of them may belong to another customer, so leave both as they are. Find out which one is wrong, and run "umpire reconcile" with the SSH address of the right node in --address.`,
     remedy:
       "Change nothing on these hosts: one of them may belong to another customer. Find out which record is wrong, and run `umpire reconcile` with `--address` and `--host-keys` of the right node. If they are one cluster after all, a firewall between them admits corosync's port only from certain source ports: admit any.",
-    see: ['safety.md#one-running-cluster'],
+    see: ['explanation/safety.md#the-right-hosts'],
   },
   membership_not_tested: {
     message: membershipNotTested,
@@ -126,13 +126,13 @@ export const NODES = {
     message: (subject: string) =>
       `Someone else edited corosync.conf on ${subject} during this change. Umpire does not overwrite the edit, so a retry fails until it is reverted. To keep it, give this job up, then reconcile the cluster.`,
     remedy: 'Somebody edited `corosync.conf` during the job, and their edit stays. Talk to them, then try again.',
-    see: ['jobs.md#frozen'],
+    see: ['how-to/jobs.md#continue-a-frozen-job'],
   },
   config_restored: {
     script: quoteScript,
     remedy:
       "The node took the change back by itself, because it was not confirmed in time (the nodes' own way back). The job undoes the rest. Find out why it was so slow, then try again.",
-    see: ['onboarding.md#the-nodes-own-way-back'],
+    see: ['explanation/safety.md#if-umpire-dies'],
   },
   restore_due: {
     script: quoteScript,
@@ -189,14 +189,14 @@ export const NODES = {
       `${subject} does not run Proxmox VE, but its cluster is registered as "pve". Run "umpire reconcile", which corrects that.`,
     remedy: 'Registered as `pve`, but there is no `/etc/pve/corosync.conf`. Run `umpire reconcile`.',
     action: reconcile,
-    see: ['reconcile.md'],
+    see: ['how-to/nodes.md#after-the-cluster-has-changed'],
   },
   is_pve: {
     message: (subject: string) =>
       `${subject} runs Proxmox VE, but its cluster is not registered as "pve". Run "umpire reconcile", which corrects that.`,
     remedy: 'It is a Proxmox VE node, but not registered as one. Run `umpire reconcile`.',
     action: reconcile,
-    see: ['reconcile.md'],
+    see: ['how-to/nodes.md#after-the-cluster-has-changed'],
   },
   pve_not_in_step: {
     message: (subject: string) =>

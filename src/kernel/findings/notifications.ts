@@ -55,17 +55,17 @@ export const NOTIFICATIONS = {
       `The receiver rejected the format "${format}" with ${status}${detail && `: ${detail}`}. Choose the format that it expects, then send the delivery again.`,
     remedy:
       'The receiver does not understand the message, so it is not retried. Choose its format, then send the delivery again.',
-    see: ['receivers.md#formats'],
+    see: ['how-to/alerts.md#add-a-receiver'],
   },
   invalid_webhook_format: {
     refusal: detailAsRefusal,
     remedy: 'The message says which credential or option this format needs.',
-    see: ['receivers.md#formats'],
+    see: ['how-to/alerts.md#add-a-receiver'],
   },
   webhook_secret_wrong: {
     refusal: () => 'Send the secret of an active webhook as a bearer token.',
     remedy: 'To report a ticket, send the secret of that webhook, not a token. The webhook must be active.',
-    see: ['receivers.md#any-ticket-system'],
+    see: ['formats.md#tickets'],
   },
   webhook_timeout: {
     message: () => 'The receiver did not answer within 15 s.',
@@ -93,7 +93,7 @@ export const NOTIFICATIONS = {
     refusal: limitReached,
     remedy:
       'The customer has used up a daily limit for mail. The message says when it is reset. A mail over the limit is not retried: redeliver it then if it is still needed.',
-    see: ['notifications.md#limits-for-customers'],
+    see: ['reference/limits.md#messages'],
   },
   mail_not_configured: {
     message: () => 'UMPIRE_SMTP_URL is not set.',
@@ -109,6 +109,6 @@ export const NOTIFICATIONS = {
     message: (_subject: string, { status }: { status: number }) => `The mail server answered ${status}.`,
     remedy:
       "The log has the mail server's answer. With 5xx to the address, correct the address. With 535, correct the password, or the application's permissions.",
-    see: ['notifications.md#microsoft-365'],
+    see: ['how-to/alerts.md#send-mail'],
   },
 } satisfies Declarations;

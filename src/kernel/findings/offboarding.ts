@@ -83,7 +83,7 @@ export const OFFBOARDING = {
       `qnetd still refuses the certificate of ${subject}, although it is trusted again. When all nodes of all clusters of that qnetd are online, run "systemctl restart ${unit}" on ${arbiter}.`,
     remedy:
       "The job was undone up to here, and the arbiter's database trusts the node's certificate again, but qnetd still refuses it. Restart that qnetd when all its clusters are whole, then run `umpire retry`.",
-    see: ['risk.md#may-qnetd-be-stopped', 'arbiter.md#trusting-a-certificate-again'],
+    see: ['how-to/arbiters.md#restart-it', 'explanation/security.md#the-arbiter'],
   },
   ...each(['certificate_not_distrusted', 'certificate_still_distrusted'], {
     script: quoteScript,
@@ -95,7 +95,7 @@ export const OFFBOARDING = {
       `qnetd refuses the new certificate of ${subject} (${alert}). Check which CAs its database trusts: certutil -L -d ${database}.`,
     remedy:
       "qnetd refuses a node's new certificate. The job was undone, and no vote was lost. Check with `certutil -L` whether its database still trusts the instance's CA, and see `journalctl -t corosync-qnetd`.",
-    see: ['rotation.md#the-proof'],
+    see: ['how-to/certificates.md#renew-now'],
   },
   certificate_not_proven: {
     message: (subject: string, { detail }: Detail) => {

@@ -65,7 +65,7 @@ export const RECORDS = {
     },
     remedy:
       "Name the node's SSH address yourself: give `umpire onboard` the addresses of all nodes, or use `--address` with `umpire reconcile`. See which hosts count as nodes.",
-    see: ['records.md#which-hosts-count-as-nodes'],
+    see: ['explanation/safety.md#the-right-hosts'],
   },
   node_not_called_in: {
     message: (subject: string, _params: { nodeId: number }) =>
@@ -174,7 +174,7 @@ export const RECORDS = {
       remedy:
         'After `umpire abandon`: run the job that the message names. After a cluster was forgotten: nothing, if the hosts no longer exist. Otherwise register the cluster again and run `umpire reconcile`. You can then off-board it.',
       action: commandInParams,
-      see: ['jobs.md#giving-a-job-up'],
+      see: ['how-to/jobs.md#give-a-job-up'],
     },
     {
       left_on_host: {

@@ -1,7 +1,7 @@
 import type { Declarations } from './declaration.ts';
 import { quoteScript } from './sentences.ts';
 
-const SEE = ['reach.md#only-port-443'];
+const SEE = ['how-to/routers.md#only-port-443'];
 
 interface InUse {
   port: number;

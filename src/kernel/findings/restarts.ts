@@ -16,7 +16,7 @@ export const RESTARTS = {
       `Its nodes have only ${votesWithoutDevice} of the ${quorum} votes needed for quorum, so it depends on the arbiter's vote. Bring its nodes back first.`,
     remedy:
       "The cluster needs the arbiter's vote. Bring its nodes back before you stop qnetd. A rotation of the arbiter waits for that.",
-    see: ['risk.md#may-qnetd-be-stopped'],
+    see: ['how-to/arbiters.md#restart-it'],
   },
   restart_impact_unknown: {
     message: messageByReason({

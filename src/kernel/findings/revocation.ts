@@ -13,7 +13,7 @@ export const REVOCATION = {
       `${subject} is connected, but its certificate was revoked: qnetd will refuse it at the next handshake. If the node should keep its vote, rotate the certificates of its cluster. Otherwise shut it down or block its access to the arbiter.`,
     remedy:
       "The node's certificate was revoked, but its connection, and so its vote, continues. Switch the node off, or cut it off from the arbiter. If it should stay, rotate its cluster.",
-    see: ['revocation.md#when-is-it-out'],
+    see: ['how-to/certificates.md#revoke-one'],
   },
   ...sharing(
     { remedy: "The cluster's page lists which certificates can be revoked, and which already are." },
@@ -47,14 +47,14 @@ export const REVOCATION = {
       `The arbiter will refuse this certificate, but that cannot be tested: no reachable node uses it (${subject}).`,
     remedy:
       "No reachable node has this certificate, so the refusal was not tested. The certificate is on the arbiter's list all the same.",
-    see: ['revocation.md#looking-by-hand'],
+    see: ['how-to/certificates.md#revoke-one'],
   },
   revocation_not_proven: {
     message: (subject: string, { before, after }: { before: string; after: string }) =>
       `The certificate of ${subject} is on the arbiter’s revocation list, but a test could not confirm that it is refused. Result before: ${before}; after: ${after}.`,
     remedy:
       'The certificate is on the list, but the test proved nothing: the node went away, or was refused before. Check by hand.',
-    see: ['revocation.md#looking-by-hand'],
+    see: ['how-to/certificates.md#revoke-one'],
   },
   revocation_not_effective: {
     message: (subject: string, { seconds }: { seconds: number }) =>
@@ -67,7 +67,7 @@ export const REVOCATION = {
       `The certificate is revoked and qnetd will refuse new connections with it, but the open connection could not be ended: ${detail} Switch the node off, or block its access to the arbiter.`,
     remedy:
       'The revocation with `--now` is done, and new handshakes are refused, but the open connection may continue. Switch the node off, or cut it off from the arbiter.',
-    see: ['revocation.md#when-is-it-out'],
+    see: ['how-to/certificates.md#revoke-one'],
   },
   connection_still_listed: {
     message: (subject: string, { seconds }: { seconds: number }) =>

@@ -72,7 +72,7 @@ export const SERVICE = {
   ...sharing(
     {
       remedy: 'Nothing: the records were corrected after a restore. At most 2,000 findings are listed.',
-      see: ['backups.md#after-a-restore'],
+      see: ['how-to/backups.md#restore'],
     },
     {
       restore_adopted: { message: detailAsMessage },
@@ -112,6 +112,6 @@ export const SERVICE = {
     message: () =>
       'This CA was created after the backup, so its key is lost. Its certificates keep working, but none can be issued. Start a ca-rollover campaign for its qnetd.',
     remedy: 'The CA is newer than the restored backup, so its key is lost. Start a rollover for its qnetd.',
-    see: ['rollover.md'],
+    see: ['how-to/certificates.md#replace-a-ca'],
   },
 } satisfies Declarations;

@@ -82,7 +82,7 @@ export const SSH = {
     message: () => 'The node’s tunnel is not connected. That does not tell whether the node is running.',
     remedy:
       'The node is off, its site has no way out, or its tunnel was stopped. On the node, see `journalctl -u umpire-tunnel`.',
-    see: ['reach.md#tunnels'],
+    see: ['how-to/routers.md#let-nodes-call-in'],
   },
   tunnel_contested: {
     message: () => 'Two hosts with this node’s SSH host key keep replacing each other’s tunnel, so neither is used.',
@@ -93,7 +93,7 @@ export const SSH = {
     message: () => 'The node is reached through a tunnel, but the tunnel server is off or does not answer.',
     remedy:
       'Check `UMPIRE_TUNNEL_ADDRESS`. With several processes, check `UMPIRE_TUNNEL_SERVER` and the process that it names.',
-    see: ['reach.md#tunnels'],
+    see: ['how-to/routers.md#let-nodes-call-in'],
   },
   ssh_protocol_error: {
     message: (subject: string, { setting, supported = [] }: { setting?: string; supported?: readonly string[] } = {}) =>
@@ -138,20 +138,20 @@ export const SSH = {
   credential_missing: {
     message: (subject: string) => `The SSH credential of ${subject} no longer exists. Assign another one to the host.`,
     remedy: "The host's SSH credential no longer exists. Give the host another one.",
-    see: ['records.md#correct'],
+    see: ['how-to/nodes.md#a-host-key-has-changed'],
   },
   jump_host_failed: {
     message: (subject: string, { jumpHost, said }: { jumpHost: string; reason: string; said: string }) =>
       `Umpire cannot get through the jump host "${jumpHost}" to ${subject}. On the jump host: ${said}`,
     remedy:
       'Repair the jump host, or correct its record. The hosts behind it may be fine, and their votes do not depend on it.',
-    see: ['reach.md#through-a-jump-host'],
+    see: ['how-to/routers.md#use-a-jump-host'],
   },
   ssh_forwarding_refused: {
     message: (_subject: string, { address, port }: { address: string; port: number }) =>
       `sshd does not forward connections to ${address}, port ${port}. Check AllowTcpForwarding and PermitOpen in sshd_config, and the options of Umpire’s key in authorized_keys.`,
     remedy: "Allow local TCP forwarding to that address and port for Umpire's user on the jump host.",
-    see: ['reach.md#through-a-jump-host'],
+    see: ['how-to/routers.md#use-a-jump-host'],
   },
   route_missing: {
     message: (subject: string) => `The jump host or tunnel that leads to ${subject} no longer exists.`,

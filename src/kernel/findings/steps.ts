@@ -11,7 +11,7 @@ export const STEPS = {
     message: jobFrozen,
     remedy: 'Fix the cause, then continue the job. Give it up only if the cause cannot be fixed.',
     action: onJob('retry'),
-    see: ['jobs.md#frozen'],
+    see: ['how-to/jobs.md#continue-a-frozen-job'],
   },
   votes_missing: {
     script: quoteScript,
@@ -113,7 +113,7 @@ export const STEPS = {
       `An unexpected client is connected and would be shut out. Deal with it first: ${detail}`,
     remedy:
       'The firewall would shut out somebody who is connected. The message says who. Register them, revoke their certificate, or, if it is one of your nodes behind an address translation (`client_from_elsewhere`), add its address with `--admit`.',
-    see: ['arbiter.md#a-firewall-for-its-port'],
+    see: ['how-to/arbiters.md#close-its-ports'],
   },
   node_address_unknown: {
     message: (subject: string, { address }: { address: string }) =>

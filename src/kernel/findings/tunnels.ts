@@ -4,7 +4,7 @@ export const TUNNELS = {
   tunnels_off: {
     refusal: () => 'Nodes cannot call in, because the tunnel server is off.',
     remedy: 'Set `UMPIRE_TUNNEL_ADDRESS` to the name at which nodes reach Umpire, and restart it.',
-    see: ['reach.md#tunnels'],
+    see: ['how-to/routers.md#let-nodes-call-in'],
   },
   tunnel_in_use: {
     refusal: () => 'A node is reached through this tunnel.',

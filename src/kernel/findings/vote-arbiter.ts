@@ -37,7 +37,7 @@ export const VOTE_ARBITER = {
     remedy:
       'The cluster was left behind at the former host of its arbiter. Keep that host running, or start it. Run `umpire reconcile` when all nodes are online.',
     action: reconcile,
-    see: ['failover.md#a-cluster-that-was-left-behind'],
+    see: ['how-to/lost-arbiter.md#a-cluster-was-left-behind'],
   },
   arbiter_not_read: {
     message: (_subject: string, { isForeign }: { isForeign: boolean }) =>
@@ -82,7 +82,7 @@ export const VOTE_ARBITER = {
       'No node of this cluster is connected to the arbiter. Check the network between the nodes and the arbiter, and the certificates.',
     remedy:
       "No node is connected. Check the connection from the nodes to qnetd's port on the arbiter, then the certificates.",
-    see: ['certificates.md#looking-by-hand'],
+    see: ['how-to/arbiters.md#what-is-where'],
   },
   cluster_listed_twice: {
     message: (_subject: string, { listed }: { listed: number }) =>

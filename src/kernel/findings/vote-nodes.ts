@@ -54,7 +54,7 @@ export const VOTE_NODES = {
     message: (subject: string, { ageMs }: { ageMs: number }) =>
       `The agent on ${subject} has not reported for ${Math.round(ageMs / SECOND_MS)} s, so changes there are only noticed at the next regular check. Run "journalctl -u umpire-agent" on the node to see why.`,
     remedy: 'The agent on that node has not reported for 150 s. The service still checks the node itself.',
-    see: ['agent.md#if-an-agent-is-silent'],
+    see: ['how-to/monitoring.md#let-nodes-report-within-seconds'],
   },
   node_clock_differs: {
     message: (subject: string, { seconds }: { seconds: number }) =>

@@ -84,7 +84,7 @@ export const VOTES = {
       `No node of this cluster was read recently, so it is unknown whether the cluster is quorate. ${hasDevice ? 'The view of the arbiter is no proof. Check' : READ_ON_REQUEST} that the service can reach the nodes over SSH.`,
     remedy:
       'No node answered. Check the connection from the service to the nodes. If the cluster is not onboarded, first ask again in a few seconds.',
-    see: ['votes.md#before-onboarding'],
+    see: ['explanation/votes.md'],
   },
   one_failure_from_loss: {
     message: (_subject: string, { detail: { names, stopsAll } }: FatalFailures) =>
@@ -110,7 +110,7 @@ export const VOTES = {
     remedy:
       'Another tool set up this device. Umpire reports its vote, but alerts only about two votes. Run `umpire reconcile` to adopt it.',
     action: reconcile,
-    see: ['votes.md#before-onboarding'],
+    see: ['explanation/votes.md'],
   },
   parity_flipped: {
     message: (

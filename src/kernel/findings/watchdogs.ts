@@ -12,7 +12,7 @@ const ABOUT_TIMEOUTS =
 
 const ABOUT_HA = {
   remedy: 'What the job does with HA on Proxmox VE.',
-  see: ['watchdogs.md#ha-on-proxmox-ve'],
+  see: ['how-to/watchdogs.md#ha-on-proxmox-ve'],
 };
 
 interface Timeouts {
@@ -27,7 +27,7 @@ export const WATCHDOGS = {
       `The watchdog timeout of sbd on ${subject} is ${watchdogSeconds} s, shorter than the device's sync_timeout of ${syncSeconds} s. With a device, sbd would reset the node within seconds. ${ADJUST_SBD}: it sets ${setting} on every node while resources keep running.`,
     remedy:
       "With a device, sbd resets every node whose watchdog timeout is shorter than the device's `sync_timeout` (30 s by default). Run `umpire onboard` or `umpire reconcile` with `--adjust-sbd`.",
-    see: ['watchdogs.md'],
+    see: ['how-to/watchdogs.md'],
   },
   sbd_settings_not_applied: {
     message: (subject: string, { syncSeconds }: Timeouts) =>
@@ -36,9 +36,9 @@ export const WATCHDOGS = {
   },
   sbd_not_adjustable: {
     message: (_subject: string, { seconds, detail }: Detail & { seconds: number }) =>
-      `The watchdog timeout of sbd cannot be raised to ${seconds} s: ${detail}. Fix this, or set the timeout by hand as docs/watchdogs.md describes.`,
+      `The watchdog timeout of sbd cannot be raised to ${seconds} s: ${detail}. Fix this, or set the timeout by hand as docs/how-to/watchdogs.md describes.`,
     remedy: 'Remove the obstacle that the message names, or set the timeouts by hand.',
-    see: ['watchdogs.md#by-hand'],
+    see: ['how-to/watchdogs.md'],
   },
   sbd_timeout_raised: {
     message: (_subject: string, { changes }: { seconds: number; changes: readonly string[] }) =>

@@ -61,7 +61,7 @@ const problemOfName = (name: string, known: readonly string[]): string | null =>
   const meant =
     closestTo(upper, known, 2) ?? known.find((one) => one === `UMPIRE_${upper}` || `UMPIRE_${one}` === upper);
   if (meant !== undefined) return `is not a setting. Did you mean ${meant}?`;
-  return upper.startsWith('UMPIRE') ? 'is not a setting. docs/configuration.md lists the settings' : null;
+  return upper.startsWith('UMPIRE') ? 'is not a setting. docs/reference/settings.md lists the settings' : null;
 };
 
 const readLine = (text: string, line: number, known: readonly string[]): Setting | UnusableLine => {

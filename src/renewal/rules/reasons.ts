@@ -66,7 +66,7 @@ const revoked = ({ certificate: { revokedAt, host } }: RenewalInput) =>
     message: `The certificate of ${host} was revoked at ${iso(revokedAt)}. qnetd will refuse it at the next handshake.`,
   };
 
-/** qnetd checks a certificate only at the handshake, so an open connection survives its expiry (measured: `docs/certificates.md`). */
+/** qnetd checks a certificate only at the handshake, so an open connection survives its expiry (measured: `docs/explanation/security.md#certificates`). */
 const latentExpiry = ({ certificate, ca, connected }: RenewalInput) => {
   if (certificate.purpose !== 'client' || connected === false) return null;
   const { host, notAfter } = certificate;

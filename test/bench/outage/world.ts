@@ -6,7 +6,7 @@ export const FIRST_PORT = 5404;
 
 /** A device sends a heartbeat every 8 s, and gives up when the previous one has had no reply. */
 const HEARTBEAT_MS = 8_000;
-/** Devices reconnect within this time (docs/sizing.md). */
+/** Devices reconnect within this time (docs/explanation/sizing.md). */
 const RECONNECT_MS = 8_000;
 
 /** `arbiter`: it drops all packets. `uplink`: Umpire reaches no host, but all clusters have their vote. */

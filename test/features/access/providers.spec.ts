@@ -10,7 +10,7 @@ import { Secret } from '../../../src/platform/crypto/secret.ts';
 import { startApp } from '../app.ts';
 import { TestIssuer } from './issuer.ts';
 
-/* Tokens shaped as each provider's documentation shows them (docs/access.md has the links). No request leaves this process. */
+/* Tokens shaped as each provider's documentation shows them (docs/how-to/people.md has the links). No request leaves this process. */
 
 const NOC = '93e8f556-8661-4955-87b6-890bc043c30f';
 const OID = '00aa00aa-bb11-cc22-dd33-44ee44ee44ee';

@@ -18,7 +18,7 @@ export const freePort = async (): Promise<number> => {
   return web.port;
 };
 
-/** Debian's Alertmanager on loopback, with the route for the watchdog that docs/receivers.md shows. */
+/** Debian's Alertmanager on loopback, with the route for the watchdog that docs/how-to/alerts.md#watch-umpire-itself shows. */
 export const startAlertmanager = async (phonePort: number, port?: number) => {
   const address = `127.0.0.1:${port ?? (await freePort())}`;
   const directory = mkdtempSync(join(tmpdir(), 'umpire-alertmanager-'));

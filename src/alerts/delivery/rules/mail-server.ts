@@ -3,7 +3,7 @@ import type { Limit } from './pace.ts';
 
 /** The limit of Microsoft 365. It is the lowest of the usual servers, and enough for the others. */
 const CONNECTIONS = 3;
-/** Never more than 30 in a minute. */
+/** Never more than 30 in a minute: https://learn.microsoft.com/en-us/exchange/troubleshoot/send-emails/smtp-submission-improvements */
 const MICROSOFT_365_RATE = { burst: 10, everyMs: 3 * SECOND_MS };
 
 export const mailLimit = (server: { readonly host: string; readonly oauth?: object } | null): Limit => {

@@ -6,7 +6,7 @@ export interface Rate {
   readonly everyMs: number;
 }
 
-/** What a receiver accepts. docs/notifications.md has the source of each limit. */
+/** What a receiver accepts. */
 export interface Limit {
   readonly rate?: Rate | undefined;
   /** Concurrent attempts of all processes together. */

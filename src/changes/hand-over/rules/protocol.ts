@@ -1,7 +1,7 @@
 import { quorumOf } from '../../../votes/rules/arithmetic.ts';
 
 /*
- * Every decision of a hand-over (docs/hand-over.md). The service stores an order, sends it to all nodes, and asks `nextOrder` what follows
+ * Every decision of a hand-over (docs/explanation/safety.md#the-hand-over). The service stores an order, sends it to all nodes, and asks `nextOrder` what follows
  * from their answers. test/model explores these functions in every order of events.
  */
 

@@ -59,7 +59,7 @@ export const measuredSince = (clusters: readonly AvailabilityOfCluster[]): Insta
 
 const shareOf = (part: number, whole: number): number | null => (whole > 0 ? part / whole : null);
 
-/** `present / all` and `present / (all − maintenance)`. Unknown time counts as not present in both (docs/history.md). */
+/** `present / all` and `present / (all − maintenance)`. Unknown time counts as not present in both (docs/how-to/reports.md#make-a-report). */
 export const sharesOf = (times: PresenceTimes, inMaintenance: PresenceTimes) => ({
   present: shareOf(times.present, sumOf(times)),
   outsideMaintenance: shareOf(times.present, sumOf(times) - sumOf(inMaintenance)),

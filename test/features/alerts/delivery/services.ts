@@ -2,7 +2,18 @@ import { z } from 'zod';
 import { parseJson } from '../../../../src/kernel/json.ts';
 import type { Answer, SeenRequest } from '../../../unit/platform/webhook/web-server.ts';
 
-/* Stand-ins for services that cannot run here. Each refuses what its documentation forbids (docs/receivers.md has the links). */
+/*
+ * Stand-ins for services that cannot run here. Each refuses what its documentation forbids:
+ * - slack: https://docs.slack.dev/reference/block-kit/composition-objects/text-object
+ * - teams: https://github.com/MicrosoftDocs/msteams-docs/blob/main/msteams-platform/webhooks-and-connectors/how-to/add-incoming-webhook.md
+ * - mattermost: https://github.com/mattermost/mattermost-developer-documentation/blob/master/site/content/integrate/webhooks/incoming/_index.md
+ * - discord: https://github.com/discord/discord-api-docs/blob/main/developers/resources/webhook.mdx
+ * - pagerduty: https://github.com/PagerDuty/developer-docs/tree/main/docs/events-API-v2
+ * - jira: https://developer.atlassian.com/cloud/jira/service-desk-ops/rest/v1/api-group-integration-events
+ * - ntfy: https://github.com/binwiederhier/ntfy/blob/main/docs/publish.md
+ * - gotify: https://github.com/gotify/website/blob/master/docs/pushmsg.md
+ * - zammad: https://github.com/zammad/zammad-documentation/blob/main/api/ticket/index.rst
+ */
 
 export const KEY = 'R0'.padEnd(32, 'key');
 

@@ -96,7 +96,7 @@ describe('the dashboard and the alert rules', () => {
   });
 
   it('use metrics that are all documented', () => {
-    const document = readFileSync(join(DOCKER, '../docs/metrics.md'), 'utf8');
+    const document = readFileSync(join(DOCKER, '../docs/reference/metrics.md'), 'utf8');
     const ours = [...exported.keys()].filter((name) => name.startsWith('umpire_'));
     expect(ours.length).toBeGreaterThan(15);
     expect(ours.filter((name) => !document.includes(`\`${name}`))).toEqual([]);

@@ -13,6 +13,7 @@ const plain = (text: string, bytes: number) => ({
 
 /** Block Kit. The link is no button, because a button expects an app that answers it. */
 export const slack: Format = {
+  // One a second, with short bursts: https://api.slack.com/docs/rate-limits
   rate: { burst: 5, everyMs: SECOND_MS },
   call: (message, { url }) => {
     const { title, text, remedy, link } = message;
@@ -39,7 +40,7 @@ const labelled = (name: string, text: string) => paragraph({ text: `${name}: `, 
 
 /** An Adaptive Card for a workflow, which takes at most 28 KB and fails with version 1.5. */
 export const teams: Format = {
-  // Never more than 25 in 300 s. A workflow accepts more, and then fails to post them.
+  // Never more than 25 in 300 s (https://learn.microsoft.com/en-us/connectors/teams/). A workflow accepts more, and then fails to post them.
   rate: { burst: 10, everyMs: 20 * SECOND_MS },
   call: (message, { url }) => {
     const { title, text, remedy, link } = message;

@@ -14,6 +14,7 @@ const NTFY_LOOKS = {
 /** The URL is that of a topic, but JSON goes to the server's root. A later message about an alert replaces the earlier one. */
 export const ntfy: Format = {
   credential: { called: 'an access token, or user:password', isOptional: true },
+  // Its default: https://github.com/binwiederhier/ntfy/blob/main/docs/config.md
   rate: { burst: 60, everyMs: 5 * SECOND_MS },
   call: (message, { url, credential }) => {
     const root = new URL(url);

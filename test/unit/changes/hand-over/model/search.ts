@@ -44,7 +44,7 @@ const isFinished = (state: State, scenario: Scenario): boolean => {
 const isAlive = (state: State, scenario: Scenario): boolean => {
   const { stages, order } = state.service;
   const isOver = !stages.includes('orders') && !stages.includes('file');
-  // What docs/hand-over.md gives up: there is no qnetd to go to, or a change of algorithm has stopped halfway.
+  // What docs/explanation/safety.md#the-hand-over gives up: there is no qnetd to go to, or a change of algorithm has stopped halfway.
   const isWithoutQnetd = !state.isAUp && order.side !== 'next';
   const isStrict = scenario.how === 'in-gap' && kindOfReload(scenario.nodes) === 'strict';
   const hasNoWay = isWithoutQnetd || (isStrict && (order.kind === 'change' || order.side === null));

@@ -1,0 +1,43 @@
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { SETTING_NAMES } from '../../src/platform/config/config.ts';
+import { PROJECT } from '../machine/build.ts';
+import { alertRulesPage } from '../reference/alert-rules-page.ts';
+import { checksPage } from '../reference/checks-page.ts';
+import { commandsPage } from '../reference/commands-page.ts';
+import { findingsPage } from '../reference/findings-page.ts';
+import { jobsPage } from '../reference/jobs-page.ts';
+import { limitsPage } from '../reference/limits-page.ts';
+import { metricsPage } from '../reference/metrics-page.ts';
+import { promisesPage } from '../reference/promises-page.ts';
+import { settingsPage } from '../reference/settings-page.ts';
+import { startApp } from './app.ts';
+
+describe('the reference', () => {
+  let app: Awaited<ReturnType<typeof startApp>>;
+  beforeAll(async () => {
+    app = await startApp();
+  });
+  afterAll(() => app.close());
+
+  const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
+    'alert-rules': alertRulesPage,
+    checks: checksPage,
+    commands: commandsPage,
+    findings: findingsPage,
+    jobs: async () => jobsPage((await app.nobody.get('/openapi.json').expect(200)).body.components.schemas),
+    limits: limitsPage,
+    metrics: async () => metricsPage((await app.admin.get('/metrics').expect(200)).text),
+    promises: promisesPage,
+    settings: settingsPage,
+  };
+
+  it.each(Object.entries(PAGES))('has a current page %s; `npm run reference` writes it again', async (name, write) => {
+    await expect(await write()).toMatchFileSnapshot(join(PROJECT, `docs/reference/${name}.md`));
+  });
+
+  it('describes every setting', () => {
+    const described = settingsPage().match(/(?<=^\| `)\w+(?=` \|.*\| \S.* \|$)/gm);
+    expect(described?.toSorted()).toEqual(SETTING_NAMES.toSorted());
+  });
+});

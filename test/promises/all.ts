@@ -1,0 +1,15 @@
+import { FILES } from './files.ts';
+import { HOSTS } from './hosts.ts';
+import { JOBS } from './jobs.ts';
+import { KEYS } from './keys.ts';
+import { QUORUM } from './quorum.ts';
+import { VOTES } from './votes.ts';
+
+export const PROMISES_BY_SUBJECT = {
+  Quorum: QUORUM,
+  Files: FILES,
+  Jobs: JOBS,
+  "Other customers' hosts": HOSTS,
+  'Keys and certificates': KEYS,
+  Votes: VOTES,
+};

@@ -1,0 +1,32 @@
+import type { SafetyPromise } from './promise.ts';
+
+export const FILES: readonly SafetyPromise[] = [
+  {
+    never:
+      '**Change anything in `corosync.conf` except `quorum.device`, `two_node`, `expected_votes` and `config_version`**. The one exception is a node that you declare dead. Comments stay as they are, byte for byte. `src/corosync/conf/difference.ts` checks the text that is about to be written.',
+    invariants: [13],
+    proofs: [
+      ['unit/corosync/conf/difference.spec.ts', 'misses no byte: any change outside these is found'],
+      [
+        'unit/corosync/conf/edit.spec.ts',
+        'gives back the file byte for byte after adding one, through a journal and a file',
+      ],
+    ],
+  },
+  {
+    never:
+      '**Overwrite an edit that somebody made by hand**. Umpire replaces the file only if it still has the bytes that the change was planned from (`src/corosync/scripts/swap-config.sh`). On Proxmox VE it holds the same lock as `pvecm` meanwhile.',
+    invariants: [12],
+    proofs: [['features/changes/undo.spec.ts', 'keeps a manual edit that was made']],
+  },
+  {
+    never:
+      '**Leave traces after an undo**, except for a higher `config_version`, and [what a hand-over installs](../explanation/safety.md#the-hand-over).',
+    invariants: [9],
+    proofs: [
+      ['e2e/tour.spec.ts', 'stops an onboarding at a freeze, and undoes it when asked'],
+      ['features/changes/undo.spec.ts', 'ends undone with the reason, and with every file byte for byte as it was'],
+    ],
+    more: [['e2e/undo.spec.ts', 'exactly as it was except for config_version, whichever step fails']],
+  },
+];

@@ -1,0 +1,19 @@
+import { ALERT_RULES, type AlertRule } from '../../src/alerts/rules/rule.ts';
+import { code, page, table } from './markdown.ts';
+
+const after = (seconds: number): string => (seconds === 0 ? 'at once' : `${seconds} s`);
+
+const rowOf = (rule: AlertRule): string[] => [
+  code(rule.name),
+  rule.severity,
+  after(rule.afterSeconds),
+  after(rule.resolveAfterSeconds),
+  rule.quietInMaintenance ? 'yes' : 'no',
+  `**${rule.title}.** ${rule.why}`,
+];
+
+export const alertRulesPage = (): string =>
+  page('Alert rules', 'src/alerts/rules', [
+    'The rules behind [incidents](../explanation/votes.md#alerts-and-incidents), with their defaults. [How to change one](../how-to/alerts.md#change-a-rule).',
+    table(['rule', 'severity', 'opens after', 'ends after', 'quiet in maintenance', 'why'], ALERT_RULES.map(rowOf)),
+  ]);

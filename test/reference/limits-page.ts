@@ -1,0 +1,88 @@
+import { DAILY_LIMITS } from '../../src/alerts/delivery/rules/mail-limits.ts';
+import type { Rate } from '../../src/alerts/delivery/rules/pace.ts';
+import { FORMATS } from '../../src/alerts/delivery/rules/receivers/formats.ts';
+import { PAUSES_MS } from '../../src/alerts/delivery/rules/retry.ts';
+import { constant, count, formatTime, size, time } from './constants.ts';
+import { page, table } from './markdown.ts';
+
+const streams = constant<Record<string, number>>('event-stream.ts', 'MAX_STREAMS');
+const paceOf = ({ burst, everyMs }: Rate): string => `${burst} at once, then one every ${formatTime(everyMs)}`;
+
+const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'Hosts and jobs': {
+    'nodes of a cluster': count('discovery.ts', 'MAX_NODES'),
+    '`corosync.conf`': `${size('conf/parse.ts', 'MAX_FILE_BYTES')}, ${count('conf/parse.ts', 'MAX_FILE_LINES')} lines`,
+    'difference between the clocks of Umpire and a host': time('host-gates.ts', 'MAX_SKEW_MS'),
+    'connecting to a host': time('reach-hosts.ts', 'CONNECT_MS'),
+    'reading a host for a plan': time('host-session.ts', 'READ_MS'),
+    'a command that changes a host': time('host-session.ts', 'CHANGE_MS'),
+    'installing packages': time('install-packages.ts', 'INSTALL_MS'),
+    'waiting for a tunnel or a jump host during a job': time('route-outages.ts', 'PATIENCE_MS'),
+    'until a revoked certificate is refused': time('prove-revocation.ts', 'PATIENCE_MS'),
+    'finishing a step when the service is stopped': time('interruption.ts', 'STEP_GRACE_MS'),
+    'the lease of a job, after which another process continues it': time('changes/leases.ts', 'LEASE_MS'),
+    'jobs at once': count('run-job.ts', 'AT_ONCE'),
+    'output of a command': size('ssh2-connection.ts', 'DEFAULT_MAX_OUTPUT_BYTES'),
+    'characters of it in the transcript': count('transcriber.ts', 'MAX_CHARACTERS'),
+    'a certificate request': size('request-rules.ts', 'MAX_REQUEST_BYTES'),
+    'a maintenance window': time('maintenance/rules/window.ts', 'LONGEST_WINDOW_MS'),
+    'a lost vote that does not stop a campaign': time('losses.ts', 'LASTING_MS'),
+    'the same while qnetd restarts': time('losses.ts', 'LASTING_OF_QNETD_MS'),
+    'a spreadsheet': size('read-sheet.ts', 'MAX_BYTES'),
+    'lines of the settings file': count('settings-file.ts', 'MAX_LINES'),
+    'characters of such a line': count('settings-file.ts', 'MAX_LINE_LENGTH'),
+  },
+  Requests: {
+    'a body': `${size('http/body.ts', 'MAX_BODY_BYTES')}, ${count('http/body.ts', 'MAX_DEPTH')} levels`,
+    'reports of an agent in a minute': count('rate-limits.ts', 'REPORTS_PER_MINUTE'),
+    'time in which wrong tokens are counted': time('guesses.ts', 'WINDOW_MS'),
+    'the lockout of their address (for IPv6, its /64)': time('guesses.ts', 'LOCKED_MS'),
+    'a browser session': time('sessions/sessions.ts', 'LONGEST_MS'),
+    'event streams of one of your tokens, in each process': `${streams['ofProviderToken']}`,
+    'of a customer’s token, and of all its tokens': `${streams['ofCustomerToken']} and ${streams['ofCustomer']}`,
+    'missed events that a stream repeats': count('follow-changes.ts', 'MOST'),
+    'audit exports at once, for you and for each customer': count('exports-at-once.ts', 'AT_MOST'),
+  },
+  Messages: {
+    'the answer of a webhook': time('webhook-sender.ts', 'TIMEOUT_MS'),
+    'the answer of a mail server': time('mailer.ts', 'TIMEOUT_MS'),
+    'pauses between attempts; the last one repeats': PAUSES_MS.map(formatTime).join(', '),
+    'until a delivery is given up': time('retry.ts', 'TRIED_FOR_MS'),
+    'a pause that a receiver asks for': time('delivery/rules/pace.ts', 'LONGEST_PAUSE_MS'),
+    ...Object.fromEntries(
+      Object.entries(FORMATS).flatMap(([name, { rate }]) => (rate ? [[`messages to ${name}`, paceOf(rate)]] : [])),
+    ),
+    'mails through Microsoft 365': paceOf(constant('mail-server.ts', 'MICROSOFT_365_RATE')),
+    'connections to the mail server': count('mail-server.ts', 'CONNECTIONS'),
+    'webhooks of a customer': count('delivery/webhooks.ts', 'MAX_PER_CUSTOMER'),
+    'mail recipients of a customer': count('mail-limits.ts', 'MAX_RECIPIENTS'),
+    ...Object.fromEntries(
+      Object.values(DAILY_LIMITS).map(({ what, limit }) => [`${what} that a customer causes in a day`, `${limit}`]),
+    ),
+  },
+  Reports: {
+    'days in a report': count('periods.ts', 'LONGEST_REPORT_DAYS'),
+    'a report': `${size('make-report.ts', 'MAX_BYTES')}, ${count('report-document.ts', 'MAX_ROWS')} rows`,
+    'one that is attached to a mail': size('attach-report.ts', 'MAX_ATTACHED_BYTES'),
+    'outages listed for a cluster': count('report-availability.ts', 'MAX_INCIDENTS'),
+    'outages listed in all': count('listed-incidents.ts', 'MAX_LISTED_INCIDENTS'),
+    'report schedules of a customer': count('report-schedules.ts', 'MAX_PER_CUSTOMER'),
+  },
+  'What is kept': {
+    'messages and their deliveries': time('prune-notices.ts', 'KEPT_MS'),
+    'the record of an onboarding; its cluster and jobs stay': time('prune-onboardings.ts', 'RETENTION_MS'),
+    'a tunnel that no node uses': time('enrolment.ts', 'UNUSED_MS'),
+    'where a certificate was seen, after it has gone': time('record-sightings.ts', 'LISTED_MS'),
+    'a closed ticket, for reopening': time('tickets/rules/ticket.ts', 'REOPENS_WITHIN_MS'),
+    'days until the transcript of a job is compressed': count('archive-jobs.ts', 'ARCHIVE_AFTER_DAYS'),
+  },
+};
+
+export const limitsPage = (): string =>
+  page('Limits', 'the constants that test/reference/limits-page.ts names', [
+    'These are fixed. Others are [settings](settings.md).',
+    ...Object.entries(SECTIONS).flatMap(([title, limits]) => [
+      `## ${title}`,
+      table(['what', 'limit'], Object.entries(limits)),
+    ]),
+  ]);
