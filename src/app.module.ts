@@ -62,7 +62,7 @@ const ROOMS = [
   ],
 ];
 
-/** How long a shutdown waits for jobs: a running step is aborted after 20 s (`src/changes/interruption.ts`) and needs a moment to stop. */
+/** How long a shutdown waits for jobs: a running step is aborted after 20 s (`src/changes/engine/hosts/interruption.ts`) and needs a moment to stop. */
 const SHUTDOWN_MS = 22_000;
 
 /** The whole service. */

@@ -4,7 +4,7 @@ import { Certificate } from '../certificates/certificate.entity.ts';
 import { ConformanceRow } from '../conformance/conformance.entity.ts';
 import type { AlertSubject } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';
-import { Job } from '../changes/job.entity.ts';
+import { Job } from '../changes/engine/records/job.entity.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { Renewal } from '../renewal/renewal.entity.ts';

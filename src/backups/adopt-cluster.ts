@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
-import { NO_DEVICE, recordDevice } from '../changes/steps/record-device.ts';
+import { NO_DEVICE, recordDevice } from '../changes/steps/device/record-device.ts';
 import type { ConfView } from '../corosync/conf/read.ts';
 import type { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';

@@ -4,7 +4,7 @@ import { CertificatesStore } from '../certificates/certificates.store.ts';
 import { caKeyMissing, readCaName } from '../certificates/rules/found-authority.ts';
 import type { SeenCertificate } from '../certificates/seen-certificates.ts';
 import { isIssuedBy } from '../certificates/x509/describe-certificate.ts';
-import { prepareCommand } from '../changes/prepare-arbiter/rules/command.ts';
+import { prepareCommand } from '../changes/kinds/prepare-arbiter/rules/command.ts';
 import { Nickname } from '../corosync/qnetd/nss.ts';
 import { isStandIn } from '../corosync/qnetd/voting.ts';
 import { CustomersStore } from '../customers/customers.store.ts';

@@ -6,8 +6,8 @@ import {
   type OnApplicationBootstrap,
 } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
-import { LeaseKeeper } from '../changes/lease-keeper.ts';
-import { Leases } from '../changes/leases.ts';
+import { LeaseKeeper } from '../changes/engine/hosts/lease-keeper.ts';
+import { Leases } from '../changes/engine/hosts/leases.ts';
 import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';

@@ -1,8 +1,8 @@
 import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
-import { AbandonJob } from '../changes/abandon-job.ts';
+import { AbandonJob } from '../changes/engine/run/abandon-job.ts';
 import { FreezeSwitch } from '../changes/freeze/freeze-switch.ts';
-import { JobsStore } from '../changes/jobs.store.ts';
+import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { THE_SERVICE, type Actor } from '../kernel/actor.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { conflict } from '../kernel/refusal.ts';

@@ -15,7 +15,7 @@ import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import type { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
-import { gatherFacts } from '../changes/gather-facts.ts';
+import { gatherFacts } from '../changes/engine/hosts/gather-facts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { fingerprintOfKey } from '../platform/crypto/ssh-keys.ts';
 import { Database } from '../platform/database/database.ts';

@@ -13,7 +13,7 @@ import { DatabaseDirectory } from '../corosync/qnetd/nss.ts';
 import type { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
-import { gatherFacts } from '../changes/gather-facts.ts';
+import { gatherFacts } from '../changes/engine/hosts/gather-facts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';

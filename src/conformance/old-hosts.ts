@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { qnetdArguments } from '../changes/former-hosts/rules/needs.ts';
-import { ServerCertificates } from '../changes/former-hosts/server-certificates.ts';
+import { qnetdArguments } from '../changes/steps/former-hosts/rules/needs.ts';
+import { ServerCertificates } from '../changes/steps/former-hosts/server-certificates.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';

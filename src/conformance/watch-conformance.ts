@@ -6,8 +6,8 @@ import {
   type OnApplicationBootstrap,
   type OnModuleInit,
 } from '@nestjs/common';
-import type { Job } from '../changes/job.entity.ts';
-import { JobEnds } from '../changes/job-ends.ts';
+import type { Job } from '../changes/engine/records/job.entity.ts';
+import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { MINUTE_MS, type Clock } from '../kernel/time.ts';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { Job } from '../changes/job.entity.ts';
+import { Job } from '../changes/engine/records/job.entity.ts';
 import { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
 import type { Session } from '../platform/database/database.ts';

@@ -1,6 +1,6 @@
 import { Body, Controller, Get, Inject, Param, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
-import { ProofsStore } from '../changes/prove-arbiter/proofs.store.ts';
+import { ProofsStore } from '../changes/engine/proofs/proofs.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
 import type { Caller } from '../kernel/caller.ts';

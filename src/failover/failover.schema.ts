@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { ProofSummary } from '../changes/prove-arbiter/rules/proof.ts';
+import type { ProofSummary } from '../changes/rules/jobs/proof.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { Need } from '../inventory/arbiters/dependencies.store.ts';
 import { addressField } from '../inventory/hosts/hosts.schema.ts';

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { oldHostUnconfirmed } from '../changes/former-hosts/rules/departure.ts';
-import { planStop } from '../changes/former-hosts/stop-old-host.ts';
+import { oldHostUnconfirmed } from '../changes/steps/former-hosts/rules/departure.ts';
+import { planStop } from '../changes/steps/former-hosts/stop-old-host.ts';
 import { section } from '../corosync/facts/sections.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import { qdeviceTool } from '../corosync/tools/qdevice-tool.ts';

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { stillNeeded } from '../changes/former-hosts/rules/needs.ts';
-import { arbiterHostFindings } from '../changes/prepare-arbiter/rules/obstacles.ts';
-import { probeArbiter } from '../changes/probe-hosts.ts';
+import { stillNeeded } from '../changes/steps/former-hosts/rules/needs.ts';
+import { arbiterHostFindings } from '../changes/kinds/prepare-arbiter/rules/obstacles.ts';
+import { probeArbiter } from '../changes/engine/hosts/probe-hosts.ts';
 import type { ArbiterFacts } from '../corosync/facts/arbiter-facts.ts';
 import { builderOf } from '../corosync/qnetd/nss.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';

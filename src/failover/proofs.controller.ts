@@ -1,6 +1,6 @@
 import { Controller, Get, Param, Query } from '@nestjs/common';
 import type { z } from 'zod';
-import { ProofsStore } from '../changes/prove-arbiter/proofs.store.ts';
+import { ProofsStore } from '../changes/engine/proofs/proofs.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { notFound } from '../kernel/refusal.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { Proof } from '../changes/prove-arbiter/proof.entity.ts';
-import { PROOF_OUTCOMES, TEST_KINDS } from '../changes/prove-arbiter/rules/proof.ts';
+import type { Proof } from '../changes/engine/proofs/proof.entity.ts';
+import { PROOF_OUTCOMES, TEST_KINDS } from '../changes/rules/jobs/proof.ts';
 import { instant, iso } from '../kernel/time.ts';
 import { invalidCursor, pageOf } from '../platform/http/paging.ts';
 import { resource } from '../platform/http/resource.ts';

@@ -5,9 +5,9 @@ import {
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
 } from '@nestjs/common';
-import { refuseServers, ServerCertificates } from '../changes/former-hosts/server-certificates.ts';
-import { HostWork, type Visit } from '../changes/host-work.ts';
-import { JobEnds } from '../changes/job-ends.ts';
+import { refuseServers, ServerCertificates } from '../changes/steps/former-hosts/server-certificates.ts';
+import { HostWork, type Visit } from '../changes/engine/hosts/host-work.ts';
+import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import { DatabaseDirectory } from '../corosync/qnetd/nss.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';

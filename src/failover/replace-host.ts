@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { ServerCertificates } from '../changes/former-hosts/server-certificates.ts';
+import { ServerCertificates } from '../changes/steps/former-hosts/server-certificates.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { refusedByFreeze } from '../changes/freeze/service-frozen.ts';
-import { noStandby } from '../changes/standby/sync-standby.ts';
+import { noStandby } from '../changes/kinds/sync-standby/sync-standby.ts';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';

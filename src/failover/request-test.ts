@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { instanceOptions } from '../changes/instance-of-job.ts';
-import { RequestJob, type PlannedJob } from '../changes/request-job.ts';
+import { instanceOptions } from '../changes/engine/plan/instance-of-job.ts';
+import { RequestJob, type PlannedJob } from '../changes/engine/plan/request-job.ts';
 import type { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { theServiceAsCaller } from '../kernel/caller.ts';
 import { Refusal } from '../kernel/refusal.ts';

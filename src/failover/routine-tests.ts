@@ -1,5 +1,5 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { ProveWithoutJob } from '../changes/prove-arbiter/prove-without-job.ts';
+import { ProveWithoutJob } from '../changes/proofs/prove-without-job.ts';
 import type { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { Database } from '../platform/database/database.ts';

@@ -7,11 +7,11 @@ import {
 } from '@nestjs/common';
 import { isInFuture } from '../kernel/clock-change.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
-import { JobEnds } from '../changes/job-ends.ts';
-import type { Job } from '../changes/job.entity.ts';
-import { JobsStore } from '../changes/jobs.store.ts';
-import { InstanceContents } from '../changes/prepare-arbiter/instance-contents.ts';
-import { isTestKind } from '../changes/prove-arbiter/rules/proof.ts';
+import { JobEnds } from '../changes/engine/records/job-ends.ts';
+import type { Job } from '../changes/engine/records/job.entity.ts';
+import { JobsStore } from '../changes/engine/records/jobs.store.ts';
+import { InstanceContents } from '../changes/steps/qnetd/instance-contents.ts';
+import { isTestKind } from '../changes/rules/jobs/proof.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';

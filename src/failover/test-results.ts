@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { Job } from '../changes/job.entity.ts';
-import { JobsStore } from '../changes/jobs.store.ts';
-import { isTestKind } from '../changes/prove-arbiter/rules/proof.ts';
+import type { Job } from '../changes/engine/records/job.entity.ts';
+import { JobsStore } from '../changes/engine/records/jobs.store.ts';
+import { isTestKind } from '../changes/rules/jobs/proof.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { instanceOptions } from '../changes/instance-of-job.ts';
-import { RequestJob } from '../changes/request-job.ts';
+import { instanceOptions } from '../changes/engine/plan/instance-of-job.ts';
+import { RequestJob } from '../changes/engine/plan/request-job.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Caller } from '../kernel/caller.ts';

@@ -1,5 +1,5 @@
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
-import type { presentPlan } from '../changes/jobs.schema.ts';
+import type { presentPlan } from '../changes/engine/records/jobs.schema.ts';
 import type { Place } from '../inventory/hosts/rules/place.ts';
 import type { Finding } from '../kernel/finding.ts';
 import type { Instant } from '../kernel/time.ts';

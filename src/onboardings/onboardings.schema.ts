@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { jobSchema, planSchema } from '../changes/jobs.schema.ts';
+import { jobSchema, planSchema } from '../changes/engine/records/jobs.schema.ts';
 import { newNode } from '../inventory/clusters/clusters.schema.ts';
 import { MAX_NODES } from '../inventory/clusters/rules/discovery.ts';
 import { fingerprintField, newCredential } from '../inventory/hosts/hosts.schema.ts';

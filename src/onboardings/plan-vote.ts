@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { presentPlan } from '../changes/jobs.schema.ts';
-import { RequestJob } from '../changes/request-job.ts';
+import { presentPlan } from '../changes/engine/records/jobs.schema.ts';
+import { RequestJob } from '../changes/engine/plan/request-job.ts';
 import type { Caller } from '../kernel/caller.ts';
 import type { Given, Planned } from './onboarding.entity.ts';
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import type { Job } from '../changes/job.entity.ts';
-import { JobsStore } from '../changes/jobs.store.ts';
+import type { Job } from '../changes/engine/records/job.entity.ts';
+import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { HostsStore } from '../inventory/hosts/hosts.store.ts';
 import type { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';

@@ -4,7 +4,7 @@ import { alertSchema } from '../alerts/alerts.schema.ts';
 import { incidentSchema } from '../alerts/incidents/incidents.schema.ts';
 import { auditEventSchema } from '../audit/audit.schema.ts';
 import { freezeSchema } from '../changes/freeze/freeze.schema.ts';
-import { jobSchema } from '../changes/jobs.schema.ts';
+import { jobSchema } from '../changes/engine/records/jobs.schema.ts';
 import { customerSchema } from '../customers/customers.schema.ts';
 import { arbiterSchema } from '../inventory/arbiters/arbiters.schema.ts';
 import { uuid } from '../platform/http/schemas.ts';

@@ -1,10 +1,10 @@
-import type { JobKindName } from '../changes/job-requests.schema.ts';
+import type { JobKindName } from '../changes/engine/records/job-requests.schema.ts';
 import { Injectable } from '@nestjs/common';
 import { In, Not } from 'typeorm';
 import { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { Certificate, CertificateAuthority, type CertificateState } from '../certificates/certificate.entity.ts';
 import { Cluster } from '../inventory/clusters/cluster.entity.ts';
-import { Job } from '../changes/job.entity.ts';
+import { Job } from '../changes/engine/records/job.entity.ts';
 import type { Session } from '../platform/database/database.ts';
 import { VoteStateRow } from '../votes/vote.entity.ts';
 import { Renewal } from './renewal.entity.ts';

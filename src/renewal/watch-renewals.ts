@@ -6,7 +6,7 @@ import { chooseNow, Flights } from './rules/choose.ts';
 import { NOTHING_REMEMBERED } from './rules/progress.ts';
 import { DAY_MS, MINUTE_MS, plus, type Clock, type Instant } from '../kernel/time.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
-import { JobEnds } from '../changes/job-ends.ts';
+import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';

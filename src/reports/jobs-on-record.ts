@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { ProofsStore } from '../changes/prove-arbiter/proofs.store.ts';
-import { TEST_KINDS } from '../changes/prove-arbiter/rules/proof.ts';
+import { ProofsStore } from '../changes/engine/proofs/proofs.store.ts';
+import { TEST_KINDS } from '../changes/rules/jobs/proof.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { Body } from './rules/document.ts';
 import type { JobInReport } from './rules/kinds/jobs.ts';

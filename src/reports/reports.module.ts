@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { ProofsStore } from '../changes/prove-arbiter/proofs.store.ts';
+import { ProofsStore } from '../changes/engine/proofs/proofs.store.ts';
 import { AvailabilityModule } from '../votes/availability/availability.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { AdviceModule } from '../changes/advice/advice.module.ts';

@@ -3,7 +3,7 @@ import { LONGEST_MS as SESSION_MS } from '../access/sessions/sessions.ts';
 import { LEASE_MS as ATTEMPT_LEASE_MS } from '../alerts/delivery/claim-deliveries.ts';
 import { LONGEST_PAUSE_MS as DELIVERY_PAUSE_MS } from '../alerts/delivery/rules/retry.ts';
 import { AGAIN_MS as SCAN_MS } from '../certificates/scan-host.ts';
-import { LEASE_MS as JOB_LEASE_MS } from '../changes/leases.ts';
+import { LEASE_MS as JOB_LEASE_MS } from '../changes/engine/hosts/leases.ts';
 import { EVERY_MS as CONFORMANCE_MS } from '../conformance/rules/judge.ts';
 import { INVITATION_MS } from '../inventory/tunnels/rules/enrolment.ts';
 import { POSTPONED_MS } from '../renewal/campaigns/begin-member.ts';

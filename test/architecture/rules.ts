@@ -63,7 +63,7 @@ const BOOT = ['src/main.ts', 'src/cli.ts', 'src/with-settings.ts', 'src/create-a
 /** Where TypeORM may be used besides entities and stores, and why. */
 const TYPEORM_TOO: Readonly<Record<string, string>> = {
   'src/entities.ts': 'foreign keys join the tables of two rooms, and an entity knows only its own',
-  'src/changes/leases.ts':
+  'src/changes/engine/hosts/leases.ts':
     'it is the store of the leases: each of its methods is one compare-and-swap with its meaning',
 };
 

@@ -1,4 +1,4 @@
-/** The moments of a step at which a fault strikes; see src/changes/step-watch.ts. */
+/** The moments of a step at which a fault strikes; see src/changes/engine/run/step-watch.ts. */
 export type Moment = 'intended' | 'effected' | 'recorded';
 
 /** Whether the step is being done or undone when the fault strikes. */

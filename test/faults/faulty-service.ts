@@ -1,7 +1,7 @@
 import 'reflect-metadata';
-import type { JobStep } from '../../src/changes/job.entity.ts';
-import type { StepMoment } from '../../src/changes/step-watch.ts';
-import type { AnyStep } from '../../src/changes/step.ts';
+import type { JobStep } from '../../src/changes/engine/records/job.entity.ts';
+import type { StepMoment } from '../../src/changes/engine/run/step-watch.ts';
+import type { AnyStep } from '../../src/changes/engine/step.ts';
 import type { Way } from './cell.ts';
 import type { Numbered, Order, Report } from './orders.ts';
 
@@ -9,11 +9,11 @@ import type { Numbered, Order, Report } from './orders.ts';
 const built = <T>(path: string): Promise<T> =>
   import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
 const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
-const { JobsStore } = await built<typeof import('../../src/changes/jobs.store.ts')>('changes/jobs.store.js');
-const { RunJob } = await built<typeof import('../../src/changes/run-job.ts')>('changes/run-job.js');
-const { StepWatch } = await built<typeof import('../../src/changes/step-watch.ts')>('changes/step-watch.js');
-const { Steps } = await built<typeof import('../../src/changes/steps.ts')>('changes/steps.js');
-const { RUN_JOB } = await built<typeof import('../../src/changes/waking.ts')>('changes/waking.js');
+const { JobsStore } = await built<typeof import('../../src/changes/engine/records/jobs.store.ts')>('changes/engine/records/jobs.store.js');
+const { RunJob } = await built<typeof import('../../src/changes/engine/run/run-job.ts')>('changes/engine/run/run-job.js');
+const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>('changes/engine/run/step-watch.js');
+const { Steps } = await built<typeof import('../../src/changes/engine/steps.ts')>('changes/engine/steps.js');
+const { RUN_JOB } = await built<typeof import('../../src/changes/engine/waking.ts')>('changes/engine/waking.js');
 const { readConfig } = await built<typeof import('../../src/platform/config/config.ts')>('platform/config/config.js');
 const { Database } = await built<typeof import('../../src/platform/database/database.ts')>(
   'platform/database/database.js',

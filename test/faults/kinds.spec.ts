@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { JOB_KINDS } from '../../src/changes/job-requests.schema.ts';
+import { JOB_KINDS } from '../../src/changes/engine/records/job-requests.schema.ts';
 import { KINDS, wayBetween, type Stage } from './kinds.ts';
 
 const kindsBetween = (from: Stage, to: Stage) => wayBetween(from, to)?.map(({ kind }) => kind) ?? null;

@@ -3,7 +3,7 @@ import type { ToolOutput } from '../../src/kernel/tool-output.ts';
 import type { Clock } from '../../src/kernel/time.ts';
 import type { HostAddress } from '../../src/kernel/names.ts';
 import { DatabaseDirectory } from '../../src/corosync/qnetd/nss.ts';
-import { clientLines } from '../../src/changes/rotate/rules/clients.ts';
+import { clientLines } from '../../src/changes/steps/qnetd/rules/clients.ts';
 import { within } from '../../src/platform/ssh/deadline.ts';
 import type { Payload, Script } from '../../src/platform/ssh/script.ts';
 import { SshFailure } from '../../src/platform/ssh/ssh-failure.ts';

@@ -8,7 +8,7 @@ import type { OpenAPIObject } from '@nestjs/swagger';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { FOR_AGENTS, OPEN_TO_ALL, REQUIRED_SCOPE } from '../../src/platform/http/requires.ts';
 import { startApp, type TestApp } from './app.ts';
-import { JOB_KINDS } from '../../src/changes/job-requests.schema.ts';
+import { JOB_KINDS } from '../../src/changes/engine/records/job-requests.schema.ts';
 import { MISSING } from '../../src/platform/http/openapi/examples.ts';
 import { nameIn } from '../../src/platform/http/openapi/json-schema.ts';
 import { PROJECT } from '../machine/build.ts';

@@ -5,7 +5,7 @@ import { jobSymptoms } from '../rules/job-symptoms.ts';
 import type { AlertRuleName } from '../rules/rule.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
-import type { Job } from '../../changes/job.entity.ts';
+import type { Job } from '../../changes/engine/records/job.entity.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { AlertSource, SubjectStatus } from '../alert-source.ts';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { SCRIPTS } from '../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../step.ts';
+import { planned, type Step, type StepWork } from '../engine/step.ts';
 
 interface QnetdInput {
   /** What the nodes have as `host:`. */

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { SCRIPTS } from '../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../step.ts';
+import { planned, type Step, type StepWork } from '../engine/step.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import type { Transaction } from '../../platform/database/session.ts';

@@ -4,7 +4,7 @@ import { theJob } from '../../kernel/actor.ts';
 import { Database } from '../../platform/database/database.ts';
 import { NewestViews } from '../../votes/newest-views.ts';
 import { VotesStore } from '../../votes/votes.store.ts';
-import { planned, type Step, type StepWork } from '../step.ts';
+import { planned, type Step, type StepWork } from '../engine/step.ts';
 
 interface Input {
   readonly clusterId: string;

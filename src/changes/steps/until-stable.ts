@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Finding } from '../../kernel/finding.ts';
-import { StepFailure } from '../step.ts';
+import { StepFailure } from '../engine/step.ts';
 
 /** Right after a change, a single check may catch a state that does not last (invariant 7). */
 const CHECKS_NEEDED = 2;

@@ -15,7 +15,7 @@ import { isWithin } from '../../kernel/ip-range.ts';
 import { portVerdict, type GuardedPort } from './port-check.ts';
 import { qnetdOptions } from './qnetd-arguments.ts';
 import { FIRST_NSS_THAT_REMEMBERS, isAtLeast, versionOf } from './versions.ts';
-import { mostClients } from '../../changes/onboard/rules/capacity.ts';
+import { mostClients } from '../../changes/rules/gates/capacity.ts';
 
 /** The input of the checks of a qnetd instance. */
 export interface InstanceSeen {

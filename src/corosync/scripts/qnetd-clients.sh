@@ -2,7 +2,7 @@
 # Functions for scripts that may restart qnetd. They need qnetd-instance.sh and qnetd-settings.sh.
 
 # A digest of the connected clients and the nodes each one sees, to verify that nothing has changed since the service checked.
-# src/changes/rotate/rules/clients.ts hashes the same lines.
+# src/changes/steps/qnetd/rules/clients.ts hashes the same lines.
 clients_digest() {
   listed=$(timeout -s KILL 5 corosync-qnetd-tool -p "$qnetd_socket" -l -v 2>/dev/null) || refuse qnetd_in_use 'qnetd runs, but does not answer when asked for its clients'
   printf '%s\n' "$listed" | grep -E '^Cluster |^ +Node ID |Membership node list:' | sha256sum | cut -d' ' -f1

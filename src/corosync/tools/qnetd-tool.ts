@@ -29,7 +29,7 @@ export const qnetdStatusTool: Tool<QnetdStatus> = strictTool({
 });
 
 /**
- * qnetd prints up to 14 lines and 1000 characters for each client, and has at most 4096 clients (`changes/onboard/rules/capacity.ts`). Parsing a
+ * qnetd prints up to 14 lines and 1000 characters for each client, and has at most 4096 clients (`changes/rules/gates/capacity.ts`). Parsing a
  * list of 2048 clusters with two nodes takes 100 ms.
  */
 export const LIST_OUTPUT_LIMIT: OutputLimit = { characters: 4 * 1024 * 1024, lines: 60_000 };

@@ -1,4 +1,4 @@
-import { qnetdArguments } from '../../changes/former-hosts/rules/needs.ts';
+import { qnetdArguments } from '../../changes/steps/former-hosts/rules/needs.ts';
 import { error, warning, type Finding } from '../../kernel/finding.ts';
 import { isAboutStandby, type TestKind, type TestResult } from './test-result.ts';
 

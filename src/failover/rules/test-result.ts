@@ -2,7 +2,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import type { Recurrence } from '../../kernel/schedule.ts';
 import { HOUR_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 
-export type { TestKind } from '../../changes/prove-arbiter/rules/proof.ts';
+export type { TestKind } from '../../changes/rules/jobs/proof.ts';
 
 export interface TestResult {
   /** null if it passed without a job, or if no job could begin. */

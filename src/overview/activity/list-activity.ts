@@ -7,7 +7,7 @@ import type { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import { presentAuditEvent } from '../../audit/audit.schema.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { AuditFilter } from '../../audit/event-pages.store.ts';
-import { JobsStore } from '../../changes/jobs.store.ts';
+import { JobsStore } from '../../changes/engine/records/jobs.store.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { PageRequest } from '../../platform/database/page.ts';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { Departure } from '../../changes/offboard/departure.ts';
+import { Departure } from '../../changes/steps/access/departure.ts';
 import { Nodes, type NodePath } from '../../inventory/clusters/nodes.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { conflict } from '../../kernel/refusal.ts';

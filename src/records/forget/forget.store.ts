@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { In, MoreThan } from 'typeorm';
 import { Certificate, type CertificateState } from '../../certificates/certificate.entity.ts';
-import { Job } from '../../changes/job.entity.ts';
+import { Job } from '../../changes/engine/records/job.entity.ts';
 import { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-window.entity.ts';
 import type { Instant } from '../../kernel/time.ts';

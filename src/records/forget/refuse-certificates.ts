@@ -20,7 +20,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Repeat } from '../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
-import { HostWork, type Visit } from '../../changes/host-work.ts';
+import { HostWork, type Visit } from '../../changes/engine/hosts/host-work.ts';
 import { ForgetStore } from './forget.store.ts';
 
 const AT_ONCE = 8;

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
-import { leaveHost } from '../../changes/fence-hosts.ts';
+import { leaveHost } from '../../changes/engine/hosts/fence-hosts.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
-import { HostWork, type SessionOf } from '../../changes/host-work.ts';
-import { Departure } from '../../changes/offboard/departure.ts';
-import { RemoveTunnel } from '../../changes/offboard/remove-tunnel.ts';
+import { HostWork, type SessionOf } from '../../changes/engine/hosts/host-work.ts';
+import { Departure } from '../../changes/steps/access/departure.ts';
+import { RemoveTunnel } from '../../changes/steps/access/remove-tunnel.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { Clusters } from '../../inventory/clusters/clusters.ts';

@@ -5,9 +5,9 @@ import type { KeyRotation, SshCredential } from '../../inventory/hosts/ssh-crede
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
-import type { Visit } from '../../changes/host-work.ts';
-import { accepts, AuthorizedKeys } from '../../changes/ssh-keys/authorized-keys.ts';
-import { KeyUsersStore, type KeyUser } from '../../changes/ssh-keys/key-users.store.ts';
+import type { Visit } from '../../changes/engine/hosts/host-work.ts';
+import { accepts, AuthorizedKeys } from '../../changes/steps/access/authorized-keys.ts';
+import { KeyUsersStore, type KeyUser } from '../../changes/steps/access/key-users.store.ts';
 import { ProveGroup } from './prove-group.ts';
 
 export type Rotating = SshCredential & { readonly rotation: KeyRotation };

@@ -24,9 +24,9 @@ import { Repeat } from '../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { generateSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
-import { HostWork, type Visit } from '../../changes/host-work.ts';
+import { HostWork, type Visit } from '../../changes/engine/hosts/host-work.ts';
 import { ExchangeKeys, type Rotating } from './exchange-keys.ts';
-import { KeyUsersStore } from '../../changes/ssh-keys/key-users.store.ts';
+import { KeyUsersStore } from '../../changes/steps/access/key-users.store.ts';
 
 const RETRY_MS = 5 * MINUTE_MS;
 const MAX_FINDINGS = 100;

@@ -1,8 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
-import { instanceOptions } from '../../changes/instance-of-job.ts';
-import type { NewJob } from '../../changes/job-requests.schema.ts';
-import { RequestJob } from '../../changes/request-job.ts';
+import { instanceOptions } from '../../changes/engine/plan/instance-of-job.ts';
+import type { NewJob } from '../../changes/engine/records/job-requests.schema.ts';
+import { RequestJob } from '../../changes/engine/plan/request-job.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { theServiceAsCaller } from '../../kernel/caller.ts';
 import type { Finding } from '../../kernel/finding.ts';
@@ -17,7 +17,7 @@ import { FlightsStore } from './flights.store.ts';
 import type { Rollover } from './rollover.entity.ts';
 import { RolloversStore } from './rollovers.store.ts';
 import type { MemberPhase, RelocationPhase, RolloverPhase } from './rules/campaign.ts';
-import { AbandonJob } from '../../changes/abandon-job.ts';
+import { AbandonJob } from '../../changes/engine/run/abandon-job.ts';
 
 /** These refusals are temporary, so the target is postponed. */
 const TEMPORARY = ['change_in_progress', 'service_frozen'];

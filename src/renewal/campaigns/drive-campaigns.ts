@@ -6,7 +6,7 @@ import {
   type OnApplicationBootstrap,
 } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
-import { JobEnds } from '../../changes/job-ends.ts';
+import { JobEnds } from '../../changes/engine/records/job-ends.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { SECOND_MS, type Clock } from '../../kernel/time.ts';

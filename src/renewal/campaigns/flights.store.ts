@@ -3,8 +3,8 @@ import { In } from 'typeorm';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import type { Pace } from './rules/campaign.ts';
 import { hasRoom, type InFlight } from './rules/in-flight.ts';
-import { Job } from '../../changes/job.entity.ts';
-import type { JobKindName } from '../../changes/job-requests.schema.ts';
+import { Job } from '../../changes/engine/records/job.entity.ts';
+import type { JobKindName } from '../../changes/engine/records/job-requests.schema.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { CampaignMember } from './campaign.entity.ts';
 

@@ -9,7 +9,7 @@ import { countsSince } from '../../votes/rules/state-now.ts';
 import { isFresh } from '../../votes/rules/views.ts';
 import type { State } from '../../votes/rules/vote-state.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
-import { Job } from '../../changes/job.entity.ts';
+import { Job } from '../../changes/engine/records/job.entity.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';

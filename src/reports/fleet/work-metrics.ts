@@ -1,7 +1,7 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { SECOND_MS } from '../../kernel/time.ts';
-import type { Job } from '../../changes/job.entity.ts';
-import { JobEnds } from '../../changes/job-ends.ts';
+import type { Job } from '../../changes/engine/records/job.entity.ts';
+import { JobEnds } from '../../changes/engine/records/job-ends.ts';
 import { GaugeFamily, labelText } from '../../platform/metrics/exposition.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
 import { LocalQueue } from '../../platform/queue/local-queue.ts';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { JobsStore } from '../../changes/jobs.store.ts';
+import { JobsStore } from '../../changes/engine/records/jobs.store.ts';
 import type { TokenActor } from '../../kernel/actor.ts';
 import type { Body } from '../rules/document.ts';
 import { accessBody, type SessionInReport, type TokenInReport } from '../rules/kinds/access.ts';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { get, type ClientRequest, type IncomingMessage } from 'node:http';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { Job } from '../../../src/changes/job.entity.ts';
+import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { startApp } from '../app.ts';
 import { patch, shown } from '../records/requests.ts';
 import { ROUTES } from './route-table.ts';

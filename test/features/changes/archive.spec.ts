@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { JobArchive } from '../../../src/changes/archive/job-archive.entity.ts';
-import { JobEvent, TranscriptEntry } from '../../../src/changes/job.entity.ts';
-import { ProbeQnetd } from '../../../src/changes/steps/probe-qnetd.ts';
+import { JobArchive } from '../../../src/changes/engine/archive/job-archive.entity.ts';
+import { JobEvent, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
+import { ProbeQnetd } from '../../../src/changes/steps/qnetd/probe-qnetd.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { PruneHistory } from '../../../src/votes/prune-history.ts';
 import { onEachDatabase } from '../each-database.ts';

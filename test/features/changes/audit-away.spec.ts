@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { RUN_JOB } from '../../../src/changes/waking.ts';
+import { RUN_JOB } from '../../../src/changes/engine/waking.ts';
 import { WorkQueue } from '../../../src/platform/queue/queue.ts';
 import { jobsOnRecord, startJobsApp, type JobsApp } from './jobs-app.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { JobContext } from '../../../src/changes/job-context.ts';
-import { RunJob } from '../../../src/changes/run-job.ts';
+import { JobContext } from '../../../src/changes/engine/plan/job-context.ts';
+import { RunJob } from '../../../src/changes/engine/run/run-job.ts';
 import { startJobsApp, type JobsApp } from './jobs-app.ts';
 
 let app: JobsApp;

@@ -1,8 +1,8 @@
 /** @module-tag thorough */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
-import { Leases } from '../../../src/changes/leases.ts';
-import { RunJob } from '../../../src/changes/run-job.ts';
+import { Leases } from '../../../src/changes/engine/hosts/leases.ts';
+import { RunJob } from '../../../src/changes/engine/run/run-job.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { expectOnce, startJobsApp, type JobsApp } from './jobs-app.ts';

@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Freeze } from '../../../src/changes/freeze/freeze.entity.ts';
 import { WorkQueue } from '../../../src/platform/queue/queue.ts';
-import { RUN_JOB } from '../../../src/changes/waking.ts';
+import { RUN_JOB } from '../../../src/changes/engine/waking.ts';
 import { versionIn } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { jobsOnRecord, startJobsApp, type JobsApp } from './jobs-app.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { JobStep } from '../../../src/changes/job.entity.ts';
-import type { ConfigChange } from '../../../src/changes/steps/config-change.ts';
+import { JobStep } from '../../../src/changes/engine/records/job.entity.ts';
+import type { ConfigChange } from '../../../src/changes/engine/config/config-change.ts';
 import { told, versionIn } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { created, startJobsApp, type JobsApp } from './jobs-app.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { expect } from 'vitest';
 import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
-import { Job, JobStep } from '../../../src/changes/job.entity.ts';
+import { Job, JobStep } from '../../../src/changes/engine/records/job.entity.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { startApp, type Agent, type TestApp, type TestOptions } from '../app.ts';
 import { addressOf, ARBITER_ADDRESS, CLUSTER_NAME } from '../fake-cluster.ts';

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { instant } from '../../../src/kernel/time.ts';
-import type { Lease } from '../../../src/changes/job.entity.ts';
-import { LeaseKeeper, type LeaseRows } from '../../../src/changes/lease-keeper.ts';
-import { LEASE_MS, LeaseLost, RENEW_MS } from '../../../src/changes/leases.ts';
+import type { Lease } from '../../../src/changes/engine/records/job.entity.ts';
+import { LeaseKeeper, type LeaseRows } from '../../../src/changes/engine/hosts/lease-keeper.ts';
+import { LEASE_MS, LeaseLost, RENEW_MS } from '../../../src/changes/engine/hosts/leases.ts';
 import type { Session } from '../../../src/platform/database/database.ts';
 
 const LEASE: Lease = { subject: 'cluster-1', jobId: 'j', holder: 'h', fence: 1, expiresAt: instant(0) };

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { instant } from '../../../src/kernel/time.ts';
-import { Lease } from '../../../src/changes/job.entity.ts';
-import { LEASE_MS } from '../../../src/changes/leases.ts';
-import { RUN_JOB } from '../../../src/changes/waking.ts';
+import { Lease } from '../../../src/changes/engine/records/job.entity.ts';
+import { LEASE_MS } from '../../../src/changes/engine/hosts/leases.ts';
+import { RUN_JOB } from '../../../src/changes/engine/waking.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import type { HostAddress } from '../../../src/kernel/names.ts';
 import { WorkQueue } from '../../../src/platform/queue/queue.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { STOCK_INSTANCE } from '../../../src/corosync/qnetd/instance-place.ts';
 import type { Trial } from '../../../src/corosync/qnetd/trial.ts';
-import type { StepWork } from '../../../src/changes/step.ts';
-import { ProveAcceptance } from '../../../src/changes/steps/try-certificate.ts';
+import type { StepWork } from '../../../src/changes/engine/step.ts';
+import { ProveAcceptance } from '../../../src/changes/steps/certificates/try-certificate.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 
 type Work = StepWork<{ address: string; port: number; clusterName: string }, Trial>;

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { SweepJobs } from '../../../src/changes/sweep-jobs.ts';
+import { SweepJobs } from '../../../src/changes/engine/run/sweep-jobs.ts';
 import { findRedis, RedisServer } from '../../unit/platform/queue/redis-server.ts';
 import { created, expectOnce, jobsOnRecord, startJobsApp, type JobsApp } from './jobs-app.ts';
 

@@ -5,7 +5,7 @@ import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { FoundRevocation } from '../../../src/certificates/found-revocation.entity.ts';
 import { RevocationListRow } from '../../../src/certificates/revocation-list.entity.ts';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
-import { Lease } from '../../../src/changes/job.entity.ts';
+import { Lease } from '../../../src/changes/engine/records/job.entity.ts';
 import { makeAuthority, must } from '../../unit/certificates/x509/authority.ts';
 import { readRevocationList } from '../../../src/certificates/rules/revocation-list-reading.ts';
 import { refusing } from '../fake-hosts.ts';

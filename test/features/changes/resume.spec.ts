@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { ResumeJobs } from '../../../src/changes/resume-jobs.ts';
+import { ResumeJobs } from '../../../src/changes/engine/run/resume-jobs.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { addressOf } from '../fake-cluster.ts';
 import { startJobsApp, type JobsApp } from './jobs-app.ts';

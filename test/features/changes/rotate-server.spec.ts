@@ -2,9 +2,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
-import { ProbeQnetd } from '../../../src/changes/steps/probe-qnetd.ts';
-import { StepWatch } from '../../../src/changes/step-watch.ts';
-import { StepFailure } from '../../../src/changes/step.ts';
+import { ProbeQnetd } from '../../../src/changes/steps/qnetd/probe-qnetd.ts';
+import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
+import { StepFailure } from '../../../src/changes/engine/step.ts';
 import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
 import { plus } from '../../../src/kernel/time.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';

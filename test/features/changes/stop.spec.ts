@@ -1,6 +1,6 @@
 /** @module-tag thorough */
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { Interruption, CutOff, STEP_GRACE_MS } from '../../../src/changes/interruption.ts';
+import { Interruption, CutOff, STEP_GRACE_MS } from '../../../src/changes/engine/hosts/interruption.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { eventually, startJobsApp, type JobsApp, type ShownJob } from './jobs-app.ts';
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { Job } from '../../../src/changes/job.entity.ts';
-import { RUN_JOB } from '../../../src/changes/waking.ts';
+import { Job } from '../../../src/changes/engine/records/job.entity.ts';
+import { RUN_JOB } from '../../../src/changes/engine/waking.ts';
 import { WorkQueue } from '../../../src/platform/queue/queue.ts';
 import { refusing } from '../fake-hosts.ts';
 import { startJobsApp, type JobsApp } from './jobs-app.ts';

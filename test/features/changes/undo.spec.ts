@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Job } from '../../../src/changes/job.entity.ts';
+import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { versionIn } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
-import { StepWatch } from '../../../src/changes/step-watch.ts';
-import { ProbeQnetd } from '../../../src/changes/steps/probe-qnetd.ts';
+import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
+import { ProbeQnetd } from '../../../src/changes/steps/qnetd/probe-qnetd.ts';
 import { CheckOldHosts } from '../../../src/conformance/old-hosts.ts';
 import { Arbiter, QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { DependenciesStore } from '../../../src/inventory/arbiters/dependencies.store.ts';

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { Proofs1764000072000 } from '../../../migrations/1764000072000-proofs.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
-import { Job, JobStep, TranscriptEntry } from '../../../src/changes/job.entity.ts';
-import { Proof } from '../../../src/changes/prove-arbiter/proof.entity.ts';
-import { ProveVote } from '../../../src/changes/prove-arbiter/prove-vote.ts';
+import { Job, JobStep, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
+import { Proof } from '../../../src/changes/engine/proofs/proof.entity.ts';
+import { ProveVote } from '../../../src/changes/steps/qnetd/prove-vote.ts';
 import { RoutineTests } from '../../../src/failover/routine-tests.ts';
 import { TestArbiters } from '../../../src/failover/test-arbiters.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { SendToMailbox } from '../../../src/alerts/delivery/send-to-mailbox.ts';
 import { SendToWebhook } from '../../../src/alerts/delivery/send-to-webhook.ts';
-import { JobArchive } from '../../../src/changes/archive/job-archive.entity.ts';
-import { Job } from '../../../src/changes/job.entity.ts';
+import { JobArchive } from '../../../src/changes/engine/archive/job-archive.entity.ts';
+import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { Repeat } from '../../../src/platform/clock/repeat.ts';
 import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { Job } from '../../../src/changes/job.entity.ts';
+import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
 import { eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';

@@ -3,7 +3,7 @@ import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { DAY_MS, HOUR_MS, iso, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
-import { Job } from '../../../src/changes/job.entity.ts';
+import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import type { Transaction } from '../../../src/platform/database/database.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS, iso, plus, type Instant } from '../../../src/kernel/time.ts';
-import { Job } from '../../../src/changes/job.entity.ts';
+import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { TestIssuer } from '../access/issuer.ts';
 import { TestClock, type Agent } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';

@@ -1,7 +1,7 @@
 /** @module-tag thorough */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { Job, TranscriptEntry } from '../../../src/changes/job.entity.ts';
-import { ProbeQnetd } from '../../../src/changes/steps/probe-qnetd.ts';
+import { Job, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
+import { ProbeQnetd } from '../../../src/changes/steps/qnetd/probe-qnetd.ts';
 import { DAY_MS, iso, plus, type Instant } from '../../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../src/platform/database/rows.ts';

@@ -1,4 +1,4 @@
-import { rejoinFacts, type RejoinFacts } from '../../../src/changes/rejoin/rules/decide.ts';
+import { rejoinFacts, type RejoinFacts } from '../../../src/changes/rules/jobs/rejoin.ts';
 import { arbiterFacts, type ArbiterFacts } from '../../../src/corosync/facts/arbiter-facts.ts';
 import { haState, type HaState } from '../../../src/corosync/facts/ha-state.ts';
 import type { HostFacts } from '../../../src/corosync/facts/host-facts.ts';

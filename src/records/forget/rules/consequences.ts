@@ -1,5 +1,5 @@
 import { error, info, warning, type Finding } from '../../../kernel/finding.ts';
-import { stillNeeded, type NamedNeed } from '../../../changes/former-hosts/rules/needs.ts';
+import { stillNeeded, type NamedNeed } from '../../../changes/steps/former-hosts/rules/needs.ts';
 import { abandoned } from '../../../changes/rules/jobs/frozen.ts';
 
 interface GoneNode {

@@ -1,4 +1,4 @@
-import type { ProofSummary, TestKind } from '../../../changes/prove-arbiter/rules/proof.ts';
+import type { ProofSummary, TestKind } from '../../../changes/rules/jobs/proof.ts';
 import { iso } from '../../../kernel/time.ts';
 import { writtenCount } from '../formats.ts';
 

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Approval } from '../../../../src/access/approvals/approval.entity.ts';
 import { RequestCampaign } from '../../../../src/renewal/campaigns/request-campaign.ts';
 import { DAY_MS } from '../../../../src/kernel/time.ts';
-import { Job } from '../../../../src/changes/job.entity.ts';
+import { Job } from '../../../../src/changes/engine/records/job.entity.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
 import type { Agent, IssuedToken } from '../../app.ts';
 import { startCampaignApp } from '../../renewal/campaigns/campaign-app.ts';

@@ -230,8 +230,8 @@ describe('outgoing connections', () => {
     );
     const dialling = files.filter((path) => DIALS.test(withoutComments(readFileSync(join(root, path), 'utf8'))));
     expect(dialling.toSorted()).toEqual([
-      'changes/steps/probe-qnetd.ts',
-      'changes/steps/probed-port.ts',
+      'changes/steps/qnetd/probe-qnetd.ts',
+      'changes/steps/qnetd/probed-port.ts',
       'corosync/probe/qnetd-probe.ts',
       'corosync/probe/split-stand-ins.ts',
       'inventory/hosts/host-keys.ts',

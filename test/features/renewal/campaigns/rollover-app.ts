@@ -8,8 +8,8 @@ import { Cluster, Node } from '../../../../src/inventory/clusters/cluster.entity
 import { THE_SERVICE } from '../../../../src/kernel/actor.ts';
 import { SERVER_COMMON_NAME } from '../../../../src/certificates/rules/subject.ts';
 import { DAY_MS, plus } from '../../../../src/kernel/time.ts';
-import { Job } from '../../../../src/changes/job.entity.ts';
-import { RequestJob } from '../../../../src/changes/request-job.ts';
+import { Job } from '../../../../src/changes/engine/records/job.entity.ts';
+import { RequestJob } from '../../../../src/changes/engine/plan/request-job.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { randomSerialNumber } from '../../../../src/certificates/x509/random-serial.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';

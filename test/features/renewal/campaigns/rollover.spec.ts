@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { QnetdInstance } from '../../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';
 import { HOUR_MS, MINUTE_MS, plus } from '../../../../src/kernel/time.ts';
-import { Job } from '../../../../src/changes/job.entity.ts';
+import { Job } from '../../../../src/changes/engine/records/job.entity.ts';
 import { Refusal, refused } from '../../../../src/kernel/refusal.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';

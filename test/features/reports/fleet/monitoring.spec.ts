@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { QnetdInstance } from '../../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Certificate } from '../../../../src/certificates/certificate.entity.ts';
 import type { HostAddress } from '../../../../src/kernel/names.ts';
-import { Job } from '../../../../src/changes/job.entity.ts';
+import { Job } from '../../../../src/changes/engine/records/job.entity.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';
 import { HOUR_MS, iso, plus } from '../../../../src/kernel/time.ts';
-import { Job } from '../../../../src/changes/job.entity.ts';
+import { Job } from '../../../../src/changes/engine/records/job.entity.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { anyError } from '../../../unit/any-finding.ts';

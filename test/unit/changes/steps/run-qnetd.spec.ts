@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { StepWork } from '../../../../src/changes/step.ts';
-import { StartQnetd, type RunInput } from '../../../../src/changes/steps/run-qnetd.ts';
+import type { StepWork } from '../../../../src/changes/engine/step.ts';
+import { StartQnetd, type RunInput } from '../../../../src/changes/steps/qnetd/run-qnetd.ts';
 import { placeOf } from '../../../../src/corosync/qnetd/instance-place.ts';
 import type { Script } from '../../../../src/platform/ssh/script.ts';
 

@@ -4,7 +4,7 @@ import {
   watchdogsWithDevice,
   watchdogsWithoutDevice,
   type WatchdogPlan,
-} from '../../../../src/changes/watchdogs/watchdogs.ts';
+} from '../../../../src/changes/steps/watchdogs/watchdogs.ts';
 import { nodeFacts } from '../../../../src/corosync/facts/node-facts.ts';
 import { readSections } from '../../../../src/corosync/facts/sections.ts';
 import { raisedSettings } from '../../../../src/corosync/sbd/raised-settings.ts';

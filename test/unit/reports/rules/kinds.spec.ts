@@ -9,7 +9,7 @@ import { AUDIT_KINDS } from '../../../../src/audit/rules/event.ts';
 import { FRAMEWORKS, REPORT_KINDS, REPORT_LANGUAGES } from '../../../../src/reports/rules/report-kind.ts';
 import { CHECK_NAMES } from '../../../../src/reports/rules/words/checks.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
-import { JOB_KINDS } from '../../../../src/changes/job-requests.schema.ts';
+import { JOB_KINDS } from '../../../../src/changes/engine/records/job-requests.schema.ts';
 import type { ReportDocument } from '../../../../src/reports/rules/document.ts';
 import { certificates, configuration, jobs, report, reports } from './world.ts';
 import { OLD_HOST_CHECK } from '../../../../src/conformance/rules/old-host-check.ts';

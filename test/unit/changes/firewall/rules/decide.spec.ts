@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideFirewall, type FirewallSituation } from '../../../../../src/changes/firewall/rules/decide.ts';
+import { decideFirewall, type FirewallSituation } from '../../../../../src/changes/steps/port/rules/decide-firewall.ts';
 import { anyError } from '../../../any-finding.ts';
 import { NODES, instanceSeen } from '../../../conformance/rules/seen.ts';
 

@@ -1,5 +1,5 @@
-import type { Answer, Order, Side } from '../../../../../src/changes/hand-over/rules/protocol.ts';
-import { sideOf, type QnetdAddress } from '../../../../../src/changes/hand-over/rules/sides.ts';
+import type { Answer, Order, Side } from '../../../../../src/changes/steps/hand-over/rules/protocol.ts';
+import { sideOf, type QnetdAddress } from '../../../../../src/changes/steps/hand-over/rules/sides.ts';
 import type { Node, Qnetd, Scenario, State } from './state.ts';
 import { startDevice } from './world.ts';
 

@@ -1,4 +1,4 @@
-import { kindOfReload } from '../../../../../src/changes/hand-over/rules/protocol.ts';
+import { kindOfReload } from '../../../../../src/changes/steps/hand-over/rules/protocol.ts';
 import { personEvents } from './person.ts';
 import { newJob, serviceEvents } from './service.ts';
 import { copy, keyOf, type Events, type Node, type Scenario, type State } from './state.ts';

@@ -7,7 +7,7 @@ import {
   type Order,
   type Outcome,
   type Side,
-} from '../../../../../src/changes/hand-over/rules/protocol.ts';
+} from '../../../../../src/changes/steps/hand-over/rules/protocol.ts';
 import { obey } from './node-orders.ts';
 import { at, type Events, type Scenario, type Service, type State } from './state.ts';
 import { isQuorate, isWhole, together, writeToPartition } from './world.ts';

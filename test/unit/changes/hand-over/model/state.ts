@@ -1,4 +1,4 @@
-import type { Answer, Order, Side } from '../../../../../src/changes/hand-over/rules/protocol.ts';
+import type { Answer, Order, Side } from '../../../../../src/changes/steps/hand-over/rules/protocol.ts';
 
 /*
  * A model of a hand-over, for an exhaustive search. It has no clock: whatever can happen may happen in any order, so nothing in it is safe

@@ -1,4 +1,4 @@
-import type { Side } from '../../../../../src/changes/hand-over/rules/protocol.ts';
+import type { Side } from '../../../../../src/changes/steps/hand-over/rules/protocol.ts';
 import { quorumOf } from '../../../../../src/votes/rules/arithmetic.ts';
 import { at, type Events, type Node, type Qnetd, type Scenario, type State } from './state.ts';
 

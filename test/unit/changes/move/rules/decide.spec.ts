@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideMove, type MovingSituation } from '../../../../../src/changes/move/rules/decide.ts';
+import { decideMove, type MovingSituation } from '../../../../../src/changes/kinds/move/rules/decide.ts';
 import { placeOf } from '../../../../../src/corosync/qnetd/instance-place.ts';
 import { quorumOf } from '../../../../../src/votes/rules/arithmetic.ts';
 import { anyError } from '../../../any-finding.ts';

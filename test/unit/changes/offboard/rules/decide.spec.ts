@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeFacts } from '../../../../../src/corosync/facts/node-facts.ts';
-import { decideOffboarding } from '../../../../../src/changes/offboard/rules/decide.ts';
+import { decideOffboarding } from '../../../../../src/changes/kinds/offboard/rules/decide.ts';
 import { quorumOf } from '../../../../../src/votes/rules/arithmetic.ts';
 import { hasError } from '../../../../../src/kernel/finding.ts';
 import { anyError } from '../../../any-finding.ts';

@@ -3,7 +3,7 @@ import {
   decideClearing,
   type LeftoverNode,
   type InspectedNode,
-} from '../../../../../src/changes/offboard/rules/leftovers.ts';
+} from '../../../../../src/changes/kinds/offboard/rules/leftovers.ts';
 import { type Leftovers } from '../../../../../src/inventory/clusters/rules/leftovers.ts';
 import { seenNodes } from '../../../../../src/changes/rules/gates/situation.ts';
 import { addressOf } from '../../../votes/rules/worlds.ts';

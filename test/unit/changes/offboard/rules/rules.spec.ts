@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isAlreadyRemoved } from '../../../../../src/changes/offboard/rules/rules.ts';
+import { isAlreadyRemoved } from '../../../../../src/changes/kinds/offboard/rules/rules.ts';
 import { healthy } from '../../onboard/rules/situations.ts';
 import { onboarded } from './situations.ts';
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { removeDevice, withConfigVersion } from '../../../../../src/corosync/conf/edit.ts';
 import { print } from '../../../../../src/corosync/conf/print.ts';
-import { decideOnboarding, type OnboardingDecision } from '../../../../../src/changes/onboard/rules/decide.ts';
+import { decideOnboarding, type OnboardingDecision } from '../../../../../src/changes/kinds/onboard/rules/decide.ts';
 import { parsed, valueOf } from '../../../corosync/conf/real-files.ts';
 import { configText, healthy, onArbiter, type Wish } from './situations.ts';
 

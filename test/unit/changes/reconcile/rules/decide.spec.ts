@@ -1,9 +1,9 @@
 import { idOf, onboarded, onEach, withText, type Break } from '../../offboard/rules/situations.ts';
 import { healthy } from '../../onboard/rules/situations.ts';
 import { describe, expect, it } from 'vitest';
-import type { OffboardingSituation } from '../../../../../src/changes/offboard/rules/situation.ts';
-import { decideReconciliation } from '../../../../../src/changes/reconcile/rules/decide.ts';
-import type { DeviceWork, ReconcilingSituation } from '../../../../../src/changes/reconcile/rules/situation.ts';
+import type { OffboardingSituation } from '../../../../../src/changes/kinds/offboard/rules/situation.ts';
+import { decideReconciliation } from '../../../../../src/changes/kinds/reconcile/rules/decide.ts';
+import type { DeviceWork, ReconcilingSituation } from '../../../../../src/changes/kinds/reconcile/rules/situation.ts';
 import { configOf } from '../../../../../src/changes/rules/gates/node-config.ts';
 import { seenNodes, type SeenNode } from '../../../../../src/changes/rules/gates/situation.ts';
 import type { QdeviceNet } from '../../../../../src/corosync/tools/qdevice-tool-net.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideRejoin, type RejoinFacts } from '../../../../../src/changes/rejoin/rules/decide.ts';
+import { decideRejoin, type RejoinFacts } from '../../../../../src/changes/rules/jobs/rejoin.ts';
 
 const file = (version: number, { name = 'duo', second = 'two', comment = '' } = {}): string =>
   btoa(`${comment}

@@ -8,7 +8,7 @@ import {
   missingClients,
   nodesWithoutVote,
   notedClients,
-} from '../../../../../src/changes/rotate/rules/clients.ts';
+} from '../../../../../src/changes/steps/qnetd/rules/clients.ts';
 import type { GlancedNode } from '../../../../../src/changes/rules/gates/step-gates.ts';
 import { sha256 } from '../../../../../src/platform/crypto/digest.ts';
 import { printQnetdList } from '../../../corosync/tools/print-qnetd-tool.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nodeVoteFinding } from '../../../../../src/changes/rotate/rules/node-vote.ts';
+import { nodeVoteFinding } from '../../../../../src/changes/kinds/rotate/rules/node-vote.ts';
 import {
   faults,
   readingOfNode,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RefusedClient } from '../../../../../src/certificates/rules/refusal.ts';
-import { refusedFindings } from '../../../../../src/changes/rotate/rules/refused.ts';
+import { refusedFindings } from '../../../../../src/changes/kinds/rotate/rules/refused.ts';
 import { instant } from '../../../../../src/kernel/time.ts';
 
 const NOON = instant(Date.parse('2026-03-01T12:00:00Z'));

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { GlancedNode } from '../../../../../src/changes/rules/gates/step-gates.ts';
 import { deviceFor, quorumOf } from '../../../../../src/votes/rules/arithmetic.ts';
-import { restartFindings } from '../../../../../src/changes/rotate/rules/restart.ts';
+import { restartFindings } from '../../../../../src/changes/steps/qnetd/rules/restart.ts';
 import { anyError } from '../../../any-finding.ts';
 import { known, world, type Condition } from '../../../votes/rules/worlds.ts';
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Finding } from '../../../../../src/kernel/finding.ts';
-import { decideMove } from '../../../../../src/changes/move/rules/decide.ts';
-import { decideOffboarding } from '../../../../../src/changes/offboard/rules/decide.ts';
-import { decideOnboarding } from '../../../../../src/changes/onboard/rules/decide.ts';
+import { decideMove } from '../../../../../src/changes/kinds/move/rules/decide.ts';
+import { decideOffboarding } from '../../../../../src/changes/kinds/offboard/rules/decide.ts';
+import { decideOnboarding } from '../../../../../src/changes/kinds/onboard/rules/decide.ts';
 import { placeOf } from '../../../../../src/corosync/qnetd/instance-place.ts';
-import { decideRotation } from '../../../../../src/changes/rotate/rules/decide.ts';
+import { decideRotation } from '../../../../../src/changes/kinds/rotate/rules/decide.ts';
 import { onboarded, onEach, withText } from '../../offboard/rules/situations.ts';
 import { healthy, onNodes } from '../../onboard/rules/situations.ts';
 import { onNodes as onRotated, whole } from '../../rotate/rules/situations.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideOnboarding } from '../../../../../src/changes/onboard/rules/decide.ts';
+import { decideOnboarding } from '../../../../../src/changes/kinds/onboard/rules/decide.ts';
 import { gateFindings } from '../../../../../src/changes/rules/gates/gates.ts';
 import { hardwareIdsOf } from '../../../../../src/corosync/facts/guests.ts';
 import { quorumtool } from '../../../../../src/corosync/tools/quorumtool.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { JOB_KINDS } from '../../../../../src/changes/job-requests.schema.ts';
+import { JOB_KINDS } from '../../../../../src/changes/engine/records/job-requests.schema.ts';
 import {
   actionsOf,
   EVENT_OF,

@@ -1,0 +1,88 @@
+import { Injectable } from '@nestjs/common';
+import type { ChangeOptions, HostSession } from '../../../inventory/hosts/host-session.ts';
+import { RESTORE, SCRIPTS } from '../../../corosync/scripts.ts';
+import { planned, type Step, type StepWork } from '../step.ts';
+import { configPathOf, votesToReload, type ConfigChange, type ConfigNode, type RestoreTimer } from './config-change.ts';
+
+/** What a node does when its timer fires; see restore.sh. */
+type Role = 'reloads' | 'follows' | 'writes' | 'waits';
+
+const isFirst = (change: ConfigChange, node: ConfigNode): boolean => change.nodes[0]?.hostId === node.hostId;
+
+const roleOf = (change: ConfigChange, node: ConfigNode): Role => {
+  if (change.master) return isFirst(change, node) ? 'writes' : 'waits';
+  return isFirst(change, node) ? 'reloads' : 'follows';
+};
+
+/**
+ * Starts the timer, then writes the new file if this node has to. Unless the change is confirmed in time, the node restores the
+ * configuration by itself, after the same checks as our own scripts (invariant 14). Refuses if someone else has changed corosync.conf.
+ */
+export const armAndWrite = (
+  session: HostSession,
+  change: ConfigChange,
+  restore: RestoreTimer,
+  node: ConfigNode,
+): Promise<string> => session.change(SCRIPTS.writeConfig, arming(change, restore, node));
+
+const arming = (change: ConfigChange, restore: RestoreTimer, node: ConfigNode): ChangeOptions => {
+  const { before, after, restored, nodes, votesRestored } = change;
+  const texts = [before, after, restored].flatMap(({ sha256, version }) => [sha256, version]);
+  const path = configPathOf(change);
+  return {
+    args: [
+      ...[restore.name, String(restore.afterSeconds), path, roleOf(change, node), ...texts],
+      ...[String(nodes.length), String(votesRestored), restore.device],
+      ...[path, before.sha256, after.sha256, votesToReload(change), String(nodes.length)],
+    ],
+    payload: {
+      PAYLOAD_BEFORE: before.base64,
+      PAYLOAD_RESTORED: restored.base64,
+      PAYLOAD_RESTORE: RESTORE.text,
+      PAYLOAD_CONFIG: after.base64,
+    },
+  };
+};
+
+/** Removes the timer and its files, but does not change the configuration. */
+export const disarm = async (session: HostSession, change: ConfigChange): Promise<void> => {
+  if (change.restore === null) return;
+  await session.change(SCRIPTS.disarmRestore, { args: [change.restore.name, configPathOf(change), '-', '-', '-'] });
+};
+
+/** Removes the timer, and puts the new file back if the timer has already replaced it. */
+export const keep = async (session: HostSession, change: ConfigChange): Promise<void> => {
+  const { after, restored, restore } = change;
+  if (restore === null) return;
+  await session.change(SCRIPTS.disarmRestore, {
+    args: [restore.name, configPathOf(change), after.sha256, after.version, restored.sha256],
+    payload: { PAYLOAD_KEPT: after.base64 },
+  });
+};
+
+interface Input {
+  readonly change: ConfigChange;
+}
+
+/**
+ * The stages that confirm a change. The node that would reload for all is confirmed first. After that, a node whose timer still fires can
+ * only write a file, which this step reverts.
+ */
+export const keepConfig = (change: ConfigChange) => {
+  const [first = [], others = []] = [change.nodes.slice(0, 1), change.nodes.slice(1)].map((nodes) =>
+    nodes.map((node) => planned('keep-config', node.subject, node.hostId, { change })),
+  );
+  return [first, others] as const;
+};
+
+/** Confirms the change on a node: removes its timer and makes sure that the file matches what corosync runs. */
+@Injectable()
+export class KeepConfig implements Step<Input> {
+  readonly name = 'keep-config';
+  /** See GuardConfig. */
+  readonly undo = null;
+
+  async do({ host, input: { change } }: StepWork<Input>): Promise<void> {
+    await keep(host(), change);
+  }
+}

@@ -1,0 +1,30 @@
+import type { Sections } from '../../../corosync/facts/sections.ts';
+import type { Found } from '../../rules/gates/situation.ts';
+import { instant, type Clock, type Instant } from '../../../kernel/time.ts';
+import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
+import type { Script } from '../../../platform/ssh/script.ts';
+import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
+
+/**
+ * Gathers facts from a host. If that fails, the result is a finding, not an error.
+ * @param args arguments of the script, in addition to those that every script gets
+ * @param read turns the output into facts; `askedAt` is the middle of the time that this took, for comparing clocks
+ */
+export const gatherFacts = async <Facts>(
+  session: HostSession,
+  script: Script,
+  clock: Clock,
+  read: (sections: Sections, askedAt: Instant) => Facts,
+  args: readonly string[] = [],
+): Promise<Found<Facts>> => {
+  try {
+    // Connect first, so that the time this takes does not count as clock difference.
+    await session.open();
+    const before = clock.now();
+    const sections = await session.read(script, { args });
+    return { facts: read(sections, instant(Math.round((before + clock.now()) / 2))) };
+  } catch (thrown) {
+    if (thrown instanceof SshFailure || thrown instanceof HostRefusal) return { unreachable: thrown.finding };
+    throw thrown;
+  }
+};

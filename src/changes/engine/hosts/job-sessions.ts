@@ -1,0 +1,88 @@
+import { Injectable } from '@nestjs/common';
+import { placeOf, type InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
+import { FreezeWatch } from '../../freeze/freeze-watch.ts';
+import { HostSession, type Permit } from '../../../inventory/hosts/host-session.ts';
+import { Installation } from '../../../inventory/hosts/installation.ts';
+import { ConnectionShelf } from './connection-shelf.ts';
+import { Interruption } from './interruption.ts';
+import { hostsOf, type JobTarget } from '../job-kind.ts';
+import { JobTools } from '../job-tools.ts';
+import type { Journal } from '../run/journal.ts';
+import type { LeaseKeeper } from './lease-keeper.ts';
+import type { GatedNode } from '../run/step-gates.ts';
+import { Transcriber } from '../records/transcriber.ts';
+import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
+import type { Plan } from '../../rules/jobs/plan.ts';
+
+/** The hosts of one running job. Disposing closes the connections. */
+export interface OpenSessions extends AsyncDisposable {
+  readonly of: (hostId: string) => HostSession;
+  /** Checked before each change on a host, and before a stage begins. */
+  readonly permit: Permit;
+  /** Aborted when all work on hosts has to stop. Its reason is `LeaseLost`, `ServiceFrozen` or `CutOff`. */
+  readonly signal: AbortSignal;
+  /** Empty for a job about an arbiter. */
+  readonly nodes: readonly GatedNode[];
+  /** Where the job's qnetd instance keeps its files. */
+  readonly qnetd: InstancePlace;
+}
+
+/** Opens the hosts of a job for changes that are guarded by its lease and recorded in its transcript. */
+@Injectable()
+export class JobSessions {
+  constructor(
+    private readonly shelf: ConnectionShelf,
+    private readonly transcriber: Transcriber,
+    private readonly tools: JobTools,
+    private readonly freezes: FreezeWatch,
+    private readonly installation: Installation,
+  ) {}
+
+  /** @param stop aborted when the service should stop */
+  async open(
+    journal: Pick<Journal, 'job' | 'currentStep'>,
+    target: JobTarget,
+    keeper: LeaseKeeper,
+    stop: AbortSignal,
+    observe = this.transcriber.live(journal.job.id, () => journal.currentStep),
+  ): Promise<OpenSessions> {
+    const nodes = nodesOf(journal.job.plan, target.cluster?.nodes ?? []);
+    const hosts = hostsOf(target, nodes);
+    const installation = await this.installation.id();
+    const connections = this.shelf.take(journal.job.id) ?? this.shelf.open(hosts, observe);
+    connections.observe(observe);
+    connections.waitForRoutes();
+    const interruption = new Interruption({ lost: keeper.signal, freeze: this.freezes.guard(), stop });
+    const { signal } = interruption;
+    // Closing a connection also ends what runs on the host (`scriptInput`), or a login that is still in progress.
+    signal.addEventListener('abort', () => void connections.hosts.closeAll(), { once: true });
+    const permit = this.permitUnder(keeper);
+    const addressOf = (hostId: string): string => hosts.find((host) => host.id === hostId)?.address ?? hostId;
+    return {
+      of: (hostId) => new HostSession(hostId, addressOf(hostId), connections.hosts, permit, signal, installation),
+      nodes,
+      qnetd: placeOf(target.instance),
+      permit,
+      signal,
+      [Symbol.asyncDispose]: async () => {
+        interruption[Symbol.dispose]();
+        await connections.hosts.closeAll();
+      },
+    };
+  }
+
+  private permitUnder(keeper: LeaseKeeper): Permit {
+    return {
+      subject: keeper.lease.subject,
+      fence: keeper.lease.fence,
+      demand: async () => {
+        await keeper.demand(this.tools.database.read);
+        await this.freezes.demandNone();
+      },
+    };
+  }
+}
+
+/** Once the job has recorded a node that its plan found, the record counts, because a person may have corrected it since. */
+export const nodesOf = ({ nodes: found }: Plan, recorded: readonly HostRef[]): readonly HostRef[] =>
+  found?.map((node) => recorded.find(({ hostKeyId }) => hostKeyId === node.hostKeyId) ?? node) ?? recorded;

@@ -1,0 +1,111 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { LessThan, MoreThan } from 'typeorm';
+import { plus, type Clock, instant } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
+import { Database, type Session, type Transaction } from '../../../platform/database/database.ts';
+import { Lease, type Job } from '../records/job.entity.ts';
+
+/** How long a lease lasts without renewal, and so how long the targets of a dead process stay locked. */
+export const LEASE_MS = 15_000;
+export const RENEW_MS = 5_000;
+
+/** The subject of the job's lease. It is also used as a file name on hosts. */
+export const leaseSubject = ({ clusterId, instanceId }: Pick<Job, 'clusterId' | 'instanceId'>): string =>
+  clusterId === null ? `instance-${instanceId}` : `cluster-${clusterId}`;
+
+/** Another runner took the lease, or it was not renewed in time. The previous holder must stop. */
+export class LeaseLost extends Error {
+  constructor(subject: string) {
+    super(`the lease on ${subject} is lost`);
+  }
+}
+
+@Injectable()
+export class Leases {
+  /** Identifies this process among all that share the database. */
+  private readonly holder = randomUUIDv7();
+
+  constructor(
+    private readonly database: Database,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /**
+   * Takes the lease on a subject with the next fencing number, or returns null while any runner holds it, even one in this process: a job
+   * that is delivered twice has two runners, and one of them is too many (invariant 6).
+   * The number is the current time, or the last number plus one if that is higher. So it always grows, and even after a backup was restored
+   * it is higher than any number that the hosts have seen.
+   */
+  async acquire(subject: string, jobId: string): Promise<Lease | null> {
+    return this.database.write(async (tx) => {
+      const before = (await tx.manager.findOneBy(Lease, { subject })) ?? (await this.begin(tx, subject, jobId));
+      const now = this.clock.now();
+      if (before.expiresAt > now) return null;
+      const { holder } = this;
+      const lease = { subject, jobId, holder, fence: Math.max(before.fence + 1, now), expiresAt: plus(now, LEASE_MS) };
+      const taken = await tx.manager.update(Lease, { subject, fence: before.fence }, lease);
+      return taken.affected === 1 ? lease : null;
+    });
+  }
+
+  /** Creates the row of a new subject. If two processes do so at the same time, only one row is created. */
+  private async begin(tx: Transaction, subject: string, jobId: string): Promise<Lease> {
+    const row = { subject, jobId, holder: this.holder, fence: 0, expiresAt: instant(0) };
+    await tx.manager.createQueryBuilder().insert().into(Lease).values(row).orIgnore().execute();
+    return row;
+  }
+
+  /** @throws LeaseLost */
+  async renew({ subject, fence }: Lease): Promise<void> {
+    await this.database.write(async (tx) => {
+      const now = this.clock.now();
+      const renewed = await tx.manager.update(
+        Lease,
+        { subject, fence, expiresAt: MoreThan(now) },
+        { expiresAt: plus(now, LEASE_MS) },
+      );
+      if (renewed.affected !== 1) throw new LeaseLost(subject);
+    });
+  }
+
+  /** Checks that the lease is held now, according to the committed data. @throws LeaseLost */
+  async demand({ manager }: Session, { subject, fence }: Lease): Promise<void> {
+    const held = await manager.findOneBy(Lease, { subject, fence });
+    if (!held || held.expiresAt <= this.clock.now()) throw new LeaseLost(subject);
+  }
+
+  /**
+   * Checks that the lease is held, and keeps it until this transaction ends. This writes the row, so on PostgreSQL nobody else can take the
+   * lease in the meantime, and this runner cannot write two journal entries at once.
+   * @throws LeaseLost
+   */
+  async hold({ manager }: Transaction, { subject, fence }: Lease): Promise<void> {
+    const held = await manager.update(Lease, { subject, fence, expiresAt: MoreThan(this.clock.now()) }, { fence });
+    if (held.affected !== 1) throw new LeaseLost(subject);
+  }
+
+  /** The row stays, because its number must keep growing whatever the clock says. */
+  async release({ subject, fence }: Lease): Promise<void> {
+    await this.database.write(async (tx) => {
+      await tx.manager.update(Lease, { subject, fence }, { expiresAt: instant(0) });
+    });
+  }
+
+  /** Continues from the numbers that hosts have seen, where the database has lower ones. @returns how many were raised */
+  async raise(tx: Transaction, fences: Iterable<readonly [subject: string, fence: number]>): Promise<number> {
+    let raised = 0;
+    for (const [subject, fence] of fences) {
+      await this.begin(tx, subject, '');
+      raised += (await tx.manager.update(Lease, { subject, fence: LessThan(fence) }, { fence })).affected ?? 0;
+    }
+    return raised;
+  }
+
+  /** For a process that has the database to itself: any previous holder is dead. */
+  async endAll(): Promise<void> {
+    await this.database.write(async (tx) => {
+      await tx.manager.update(Lease, { expiresAt: MoreThan(instant(0)) }, { expiresAt: instant(0) });
+    });
+  }
+}

@@ -1,0 +1,21 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { AuditStore } from '../../audit/audit.store.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { Database } from '../../platform/database/database.ts';
+import { JobBell } from './records/job-bell.ts';
+import { JobsStore } from './records/jobs.store.ts';
+import { Leases } from './hosts/leases.ts';
+
+/** The services that most classes around running jobs need. */
+@Injectable()
+export class JobTools {
+  constructor(
+    readonly database: Database,
+    readonly jobs: JobsStore,
+    readonly leases: Leases,
+    readonly audit: AuditStore,
+    readonly bell: JobBell,
+    @Inject(CLOCK) readonly clock: Clock,
+  ) {}
+}

@@ -1,0 +1,48 @@
+import { sha256 } from '../../../platform/crypto/digest.ts';
+import type { Finding } from '../../../kernel/finding.ts';
+import { requireConfirmed } from '../../../kernel/outline.ts';
+import type { Plan, PlannedStep, QuorumForecast } from '../../rules/jobs/plan.ts';
+import { configChangesIn } from '../config/config-diff.ts';
+
+const WARNING = 'warning ';
+
+const stageLines = (steps: readonly PlannedStep[]): string[] =>
+  [...Map.groupBy(steps, ({ stage, name, lasting }) => JSON.stringify([stage, name, lasting === true])).values()].map(
+    (alike) =>
+      `step ${alike[0]?.name} on ${alike.map(({ subject }) => subject).join(', ')}${alike[0]?.lasting ? ' (lasting)' : ''}`,
+  );
+
+const changeLines = (steps: readonly PlannedStep[]): string[] =>
+  configChangesIn(steps).map(({ path, diff }) => `change ${sha256(diff).slice(0, 16)} of ${path}`);
+
+const quorumLine = ({ now, after }: QuorumForecast): string =>
+  `quorum of ${after.quorum} of ${after.expectedVotes} votes, surviving ${after.nodeLossesSurvived} lost nodes instead of ${now.nodeLossesSurvived}`;
+
+const warningLines = (findings: readonly Finding[]): string[] => [
+  ...new Set(
+    findings
+      .filter(({ severity }) => severity === 'warning')
+      .map(({ code, subject }) => `${WARNING}${code} about ${subject}`),
+  ),
+];
+
+/**
+ * What a plan says, one statement a line. The inputs of its steps are left out: they contain the job's id, and nobody is shown them. So is
+ * the wording of findings, which may contain ages.
+ */
+export const outlineOf = ({ steps, quorum, findings }: Plan): string[] => [
+  ...stageLines(steps),
+  ...changeLines(steps),
+  ...(quorum ? [quorumLine(quorum)] : []),
+  ...warningLines(findings).toSorted(),
+];
+
+/**
+ * A job does what its confirmed plan said, or it does not start (invariant 36). A warning that has gone is no reason to ask again.
+ * @throws 409 `plan_changed`
+ */
+export const requireConfirmedPlan = (plan: Plan, confirmed: readonly string[], subject: string): void => {
+  const outline = outlineOf(plan);
+  const stillRelevant = confirmed.filter((line) => !line.startsWith(WARNING) || outline.includes(line));
+  requireConfirmed(outline, stillRelevant, subject);
+};

@@ -1,0 +1,119 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { z } from 'zod';
+import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import type { Certificate } from '../../../certificates/certificate.entity.ts';
+import { CertificatesStore } from '../../../certificates/certificates.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
+import { info } from '../../../kernel/finding.ts';
+import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
+import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
+import { decideMove, type MovingDecision } from './rules/decide.ts';
+import type { Clock } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
+import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
+import { probeArbiter, probeCluster } from '../../engine/hosts/probe-hosts.ts';
+import { restoreAfterSeconds } from '../../engine/config/config-change.ts';
+import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
+import { recordRotation } from '../../steps/certificates/record-rotation.ts';
+import { deviceFor } from '../../../votes/rules/arithmetic.ts';
+import { deviceStages } from '../../steps/device/device-stages.ts';
+import { noInstance } from '../reconcile/rules/rules.ts';
+import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../../steps/watchdogs/watchdogs.ts';
+
+const options = z.strictObject({
+  to: z
+    .enum(['own', 'shared'])
+    .default('own')
+    .describe('The customer’s own qnetd instance, or the shared one, on the same arbiter.'),
+  restoreAfterSeconds,
+  disarmHa: watchdogOptions.disarmHa,
+});
+type Options = z.output<typeof options>;
+
+interface Decided {
+  readonly decision: MovingDecision;
+  readonly nodes: readonly SeenNode[];
+  readonly to: QnetdInstance;
+  readonly certificates: readonly Certificate[];
+  readonly watchdogs: WatchdogPlan;
+}
+
+/** Moves a cluster to another qnetd instance of the same arbiter, under another CA. */
+@Injectable()
+export class Move implements JobKind<Options> {
+  readonly name = 'move';
+  readonly about = 'cluster';
+  readonly changes = true;
+  readonly options = options;
+
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly clusters: ClustersStore,
+    private readonly certificates: CertificatesStore,
+    private readonly port: CheckArbiterPort,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async plan(request: PlanRequest<Options>): Promise<Plan> {
+    const { target, options: asked, openHost } = request;
+    const cluster = clusterOf(target);
+    const owner = asked.to === 'own' ? cluster.customerId : null;
+    const to = await this.arbiters.instanceFor(this.database.read, target.arbiter.id, owner);
+    if (!to) return refusal([noInstance(target.arbiter, cluster, owner === null)]);
+    if (to.id === cluster.instanceId && cluster.state === 'onboarded')
+      return { steps: [], findings: [alreadyThere(cluster.name)], quorum: null };
+    const [situation, next] = await Promise.all([
+      probeCluster(request, cluster, this.clock),
+      probeArbiter(target.arbiter, to, openHost, this.clock),
+    ]);
+    const there = await this.clusters.namesAtInstance(this.database.read, EVERYTHING, to.id);
+    const namesThere = there.map(({ name }) => name);
+    const { decision, findings, quorum } = decideMove({ ...situation, to: next, namesThere });
+    if (!decision) return { steps: [], findings, quorum };
+    const certificates = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
+    const nodes = seenNodes(situation.nodes);
+    const watchdogs = watchdogsWithDevice({ ...request, cluster: cluster.name, nodes, changesConfig: true });
+    const decided = { decision, nodes, to, certificates, watchdogs };
+    const plan = {
+      steps: stepsFor(request, cluster, decided),
+      findings: [...findings, ...watchdogs.findings],
+      quorum,
+      toInstanceId: to.id,
+    };
+    const clients = { to: { arbiter: target.arbiter, instance: to }, nodes: asClients(nodes, cluster, openHost) };
+    return this.port.requireReachable(plan, request, clients);
+  }
+}
+
+const stepsFor = (
+  request: PlanRequest<Options>,
+  cluster: ClusterWithNodes,
+  { decision, nodes, to, certificates, watchdogs }: Decided,
+): PlannedStep[] => {
+  const { arbiter } = request.target;
+  const { votes, sides } = decision;
+  const device = cluster.device ?? deviceFor(nodes.length);
+  return inStages(
+    ...deviceStages(
+      { ...request, cluster, nodes, watchdogs, to: { arbiter, instance: to } },
+      {
+        device,
+        votes,
+        edit: { ...decision, how: 'follow', votesRestored: votes },
+        certify: nodes,
+        start: nodes,
+        stop: [],
+        sides,
+      },
+      [distrustCertificates(arbiter.name, arbiter.id, certificates)],
+      [recordRotation(cluster.name, { replacedIds: certificates.map(({ id }) => id), instanceId: null })],
+    ),
+  );
+};
+
+const alreadyThere = (cluster: string) => info('already_there', cluster);

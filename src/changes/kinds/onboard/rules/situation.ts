@@ -1,0 +1,5 @@
+import type { ClusterSituation } from '../../../rules/gates/situation.ts';
+
+export interface OnboardingSituation extends ClusterSituation {
+  readonly acceptOddNodeRisk: boolean;
+}

@@ -1,0 +1,115 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { z } from 'zod';
+import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
+import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
+import type { Arbiter } from '../../../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { awaitsNewHost } from '../../../inventory/arbiters/rules/former-host.ts';
+import { hasError, info, type Finding } from '../../../kernel/finding.ts';
+import type { Clock } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { PlanNewHost } from './plan-new-host.ts';
+import { customerOption } from '../../engine/plan/instance-of-job.ts';
+import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
+import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
+import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../../rules/jobs/plan.ts';
+import { enableQnetd } from '../../steps/enable-at-boot.ts';
+import { proveQnetd } from '../../steps/qnetd/probe-qnetd.ts';
+import { startQnetd } from '../../steps/qnetd/run-qnetd.ts';
+import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
+import { recordPreparation } from './record-preparation.ts';
+import { clientsOf, mayServeClusters, obstaclesOf, servesOurs, unknownCertificate } from './rules/obstacles.ts';
+import { probedPort } from '../../steps/qnetd/probed-port.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+
+const options = z.strictObject(customerOption);
+type Request = PlanRequest<z.output<typeof options>>;
+
+/**
+ * Turns a host into an arbiter: qnetd with a certificate of our CA, which requires TLS and runs unprivileged. On a host that replaces a lost
+ * one, it brings the instance back as it was.
+ */
+@Injectable()
+export class PrepareArbiter implements JobKind<z.output<typeof options>> {
+  readonly name = 'prepare-arbiter';
+  readonly about = 'arbiter';
+  readonly changes = true;
+  readonly options = options;
+
+  constructor(
+    private readonly database: Database,
+    private readonly contents: InstanceContents,
+    private readonly arbiters: ArbitersStore,
+    private readonly newHost: PlanNewHost,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async plan(request: Request): Promise<Plan> {
+    const { arbiter, instance } = request.target;
+    const seen = await probeArbiter(arbiter, instance, request.openHost, this.clock);
+    const { found } = seen;
+    if ('unreachable' in found) return refusal([found.unreachable]);
+    const findings = obstaclesOf(found.facts, seen);
+    if (hasError(findings)) return refusal(findings);
+    const isServing = seen.prepared && !awaitsNewHost(instance) && servesOurs(found.facts);
+    const isReady = isServing && !(await this.contents.standbyCertificate(found.facts));
+    if (!isReady) return this.planStart(request, found.facts, findings);
+    const unit = found.facts.units.get(seen.place.unit);
+    if (unit && unit.enabled !== 'enabled') return { steps: inStages(enabling(arbiter)), findings, quorum: null };
+    return { steps: [], findings: [...findings, info('already_prepared', arbiter.name)], quorum: null };
+  }
+
+  private async planStart(request: Request, facts: ArbiterFacts, findings: readonly Finding[]): Promise<Plan> {
+    const resumed = await this.newHost.resume(request, facts);
+    if (resumed) return { steps: resumed, findings, quorum: null };
+    const before = await this.newHost.beforeStart(request);
+    if (!before.ok) return refusal(before.findings);
+    const { stage, otherHost } = before.value;
+    const { arbiter, instance } = request.target;
+    const isServing = mayServeClusters(facts, placeOf(instance).unit);
+    const unrecorded = isServing ? await this.contents.standbyCertificate(facts) : null;
+    if (!unrecorded && clientsOf(facts) > 0) return refusal([unknownCertificate(arbiter.name)]);
+    const steps = await (unrecorded ? this.adopt(request, unrecorded.id, stage) : this.stepsFor(request, facts, stage));
+    return { steps, findings, quorum: null, otherHost };
+  }
+
+  /** A job that was given up, or that a restore has forgotten, has started this qnetd. It keeps running with its certificate. */
+  private async adopt(request: Request, keptCertificateId: string, beforeStart: Stage): Promise<PlannedStep[]> {
+    const { arbiter, instance } = request.target;
+    const { id, name } = arbiter;
+    const replacedId = instance.state === 'prepared' ? instance.serverCertificateId : null;
+    return inStages(
+      ...(await this.contents.revocationStages(instance, arbiter)),
+      ...(await this.contents.portStages(request, arbiter)),
+      beforeStart,
+      [proveQnetd(name, id, { ...probedPort(arbiter, instance), keptCertificateId })],
+      enabling(arbiter),
+      [recordPreparation(name, { instanceId: instance.id, keptCertificateId, replacedId })],
+    );
+  }
+
+  private async stepsFor(request: Request, facts: ArbiterFacts, beforeStart: Stage): Promise<PlannedStep[]> {
+    const { arbiter, instance } = request.target;
+    const { id, name } = arbiter;
+    const { packages, contents, tidying, keptCertificateId } = await this.contents.plan(request, arbiter, facts);
+    const unit = facts.units.get(placeOf(instance).unit);
+    const before = { wasEnabled: unit?.enabled === 'enabled', wasActive: unit?.active === 'active' };
+    const quietStock = (await this.arbiters.instanceFor(this.database.read, id, null)) === null;
+    const replacedId = instance.state === 'prepared' ? instance.serverCertificateId : null;
+    return inStages(
+      packages,
+      ...contents,
+      beforeStart,
+      unit?.enabled.startsWith('masked') ? enabling(arbiter) : [],
+      [startQnetd(name, id, { ...before, wasOurs: servesOurs(facts), quietStock, address: voteAddressOf(arbiter) })],
+      [proveQnetd(name, id, { ...probedPort(arbiter, instance), keptCertificateId })],
+      tidying,
+      [recordPreparation(name, { instanceId: instance.id, keptCertificateId, replacedId })],
+    );
+  }
+}
+
+const enabling = (arbiter: Arbiter): Stage => [
+  enableQnetd(arbiter.name, arbiter.id, { address: voteAddressOf(arbiter) }),
+];

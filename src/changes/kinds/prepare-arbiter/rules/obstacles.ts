@@ -1,0 +1,52 @@
+import type { ArbiterFacts } from '../../../../corosync/facts/arbiter-facts.ts';
+import { STOCK_INSTANCE } from '../../../../corosync/qnetd/instance-place.ts';
+import { error, type Finding } from '../../../../kernel/finding.ts';
+import { hostFindings } from '../../../rules/gates/host-gates.ts';
+import type { ArbiterFound } from '../../../rules/gates/situation.ts';
+
+/** Whether this service installed the database, and the daemon requires TLS. */
+export const servesOurs = ({ database, status }: ArbiterFacts): boolean =>
+  database.startsWith('link nssdb.umpire-') && status.kind === 'known' && status.value.tls === 'required';
+
+/** Why a host is not fit to be an arbiter. */
+export const arbiterHostFindings = (facts: ArbiterFacts, name: string): Finding[] => {
+  if (facts.lacking.length > 0) return [error('arbiter_system_unsupported', name, { lacking: facts.lacking })];
+  const findings = hostFindings(facts, name);
+  if (facts.units.get('corosync.service')?.active === 'active') {
+    findings.push(error('arbiter_is_a_node', name));
+  }
+  return findings;
+};
+
+export const clientsOf = ({ status }: ArbiterFacts): number =>
+  status.kind === 'known' ? status.value.connectedClients : 0;
+
+/** Whether clusters may depend on this qnetd, even if none is connected now. */
+export const mayServeClusters = (facts: ArbiterFacts, unit: string): boolean =>
+  servesOurs(facts) && (clientsOf(facts) > 0 || facts.units.get(unit)?.enabled === 'enabled');
+
+export const unknownCertificate = (name: string): Finding =>
+  error('arbiter_in_use', name, { reason: 'unknown-certificate' });
+
+/** The key of a customer's instance is its own port, whichever its nodes dial. */
+const wanted = ({ place: { key }, port }: ArbiterFound) =>
+  key === STOCK_INSTANCE.key ? { isShared: true, port } : { isShared: false, port: Number(key) };
+
+const neededByStockClusters = ({ certifiedByStockTools: clusters }: ArbiterFacts, found: ArbiterFound): Finding =>
+  error('arbiter_in_use', found.name, {
+    reason: 'stock-clusters',
+    clusters,
+    database: found.place.database,
+    ...wanted(found),
+  });
+
+/** Why an instance cannot be prepared now. */
+export const obstaclesOf = (facts: ArbiterFacts, found: ArbiterFound): Finding[] => {
+  const { name, prepared } = found;
+  const findings = arbiterHostFindings(facts, name);
+  const clients = clientsOf(facts);
+  if (clients > 0 && !(prepared && servesOurs(facts))) {
+    findings.push(error('arbiter_in_use', name, { reason: 'connected', clients, ...wanted(found) }));
+  } else if (facts.certifiedByStockTools.length > 0) findings.push(neededByStockClusters(facts, found));
+  return findings;
+};

@@ -1,0 +1,69 @@
+import { Injectable } from '@nestjs/common';
+import { z } from 'zod';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import type { Finding } from '../../../kernel/finding.ts';
+import { notPrepared } from '../firewall/firewall.ts';
+import { customerOption } from '../../engine/plan/instance-of-job.ts';
+import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
+import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.ts';
+import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import { admitNodes } from '../../steps/port/firewall.ts';
+import { nodesToTry } from '../../steps/qnetd/nodes-to-try.ts';
+import { proveVotePath } from './prove-vote-path.ts';
+import { proveVote } from '../../steps/qnetd/prove-vote.ts';
+import { probedPort } from '../../steps/qnetd/probed-port.ts';
+import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
+import { hasSeparateVoteAddress, voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+
+const options = z.strictObject(customerOption);
+
+/** Proves with a stand-in cluster that a qnetd would decide a split. No real cluster is touched, so their jobs may run meanwhile. */
+@Injectable()
+export class ProveArbiter implements JobKind<z.output<typeof options>> {
+  readonly name = 'prove-arbiter';
+  readonly about = 'arbiter';
+  readonly changes = false;
+  readonly options = options;
+
+  plan({ target }: PlanRequest<z.output<typeof options>>): Promise<Plan> {
+    const { arbiter, instance } = target;
+    const { id, name } = arbiter;
+    if (instance.state !== 'prepared') return Promise.resolve(refusal([notPrepared(name)]));
+    const steps = inStages(
+      [planned<Settings>('renew-settings', name, id, { address: voteAddressOf(arbiter) })],
+      admitNodes(arbiter, instance, []),
+      [proveVote(name, probedPort(arbiter, instance))],
+      pathStage(target),
+    );
+    return Promise.resolve({ steps, findings: [], quorum: null });
+  }
+}
+
+/** Needed if the stand-ins may come another way than the nodes: to the SSH address, through a jump host, or past a redirect. */
+const pathStage = (target: JobTarget): Stage => {
+  const { arbiter, instance } = target;
+  const dialled = { address: voteAddressOf(arbiter), port: votePortOf(instance) };
+  const isSameWay = !hasSeparateVoteAddress(arbiter) && arbiter.via === null && dialled.port === instance.port;
+  return isSameWay ? [] : [proveVotePath(arbiter.name, { ...dialled, nodes: nodesToTry(target) })];
+};
+
+interface Settings {
+  readonly address: string;
+}
+
+/** Gives instances of earlier releases, and of an arbiter with a new address, the present settings for their next start. */
+@Injectable()
+export class RenewSettings implements Step<Settings> {
+  readonly name = 'renew-settings';
+  /** The present settings are right whatever the job finds. */
+  readonly undo = null;
+
+  /** The proof needs no SSH. */
+  ifItFails(cause: Finding): Finding {
+    return { ...cause, severity: 'warning', params: {} };
+  }
+
+  async do({ host, qnetd, input }: StepWork<Settings>): Promise<void> {
+    await host().change(SCRIPTS.renewSettings, { args: [qnetd.key, input.address] });
+  }
+}

@@ -1,0 +1,137 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { Certificate } from '../../../certificates/certificate.entity.ts';
+import { CertificatesStore } from '../../../certificates/certificates.store.ts';
+import { seenCertificates } from '../../../certificates/seen-certificates.ts';
+import type { Sections } from '../../../corosync/facts/sections.ts';
+import { DatabaseDirectory, Nickname } from '../../../corosync/qnetd/nss.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
+import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
+import type { FoundCluster } from '../../../inventory/clusters/rules/found-cluster.ts';
+import { fail, succeed, type Result } from '../../../kernel/finding.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import type { Clock } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
+import { clusterOf, type Destination, type PlanRequest } from '../../engine/job-kind.ts';
+import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
+import { databaseObstacle } from '../../rules/gates/database-gates.ts';
+import { seenArbiter, type ArbiterFound } from '../../rules/gates/situation.ts';
+import { FindNodes } from './find-nodes.ts';
+import type { Member } from './node-records.ts';
+import type { ReconcileOptions } from './reconcile-options.ts';
+import { nameOf } from './rules/membership.ts';
+import type { ReconcilingSituation } from './rules/situation.ts';
+import type { ReadConfig } from '../../rules/gates/node-config.ts';
+import { portsOf } from '../../../inventory/arbiters/rules/redirect.ts';
+
+export interface Inspection {
+  readonly situation: ReconcilingSituation;
+  readonly found: FoundCluster;
+  readonly members: readonly Member[];
+  /** The certificates that are on record as installed, with the inventory id of the node that can still use each. */
+  readonly certificates: readonly { readonly certificate: Certificate; readonly holder: string | null }[];
+  /** Whether the cluster gets its vote from a qnetd on the arbiter that the stock tools have set up. */
+  readonly usesStockQnetd: boolean;
+}
+
+/** Gathers everything on which a reconciliation is decided. */
+@Injectable()
+export class InspectCluster {
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+    private readonly certificates: CertificatesStore,
+    private readonly nodes: FindNodes,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async run(request: PlanRequest<ReconcileOptions>, to: Destination): Promise<Result<Inspection>> {
+    const { target, options, openOther } = request;
+    const { instance } = to;
+    const cluster = clusterOf(target);
+    const census = await this.nodes.run(request, cluster);
+    if (!census.ok) return census;
+    const { config, members, dead } = census.value;
+    const name = config.view.clusterName;
+    const kind = members[0]?.facts.pve ? 'pve' : 'corosync';
+    const onboarded = cluster.state === 'onboarded';
+    const isNewThere = !onboarded || instance.id !== cluster.instanceId;
+    const [arbiter, before, certificates, there] = await Promise.all([
+      probeArbiter(to.arbiter, instance, () => openOther(to.arbiter), this.clock),
+      this.probeFormer(request, to, config),
+      this.certificatesOf(cluster, isNewThere ? [] : members, name),
+      this.clusters.namesAtInstance(this.database.read, EVERYTHING, instance.id),
+    ]);
+    // It has to refuse the old certificates.
+    if (onboarded && before && 'unreachable' in before.found) return fail(before.found.unreachable);
+    const connected = clientsOf(before ?? arbiter, name);
+    const situation: ReconcilingSituation = {
+      ...options,
+      cluster: { name, kind, onboarded },
+      nodes: members.map(({ id, address, record, facts }) => ({
+        id,
+        address,
+        isRouted: record.via !== null,
+        found: { facts },
+      })),
+      absent: dead.map((node) => ({ id: '', address: nameOf(node), nodeId: node.nodeId })),
+      arbiter: { ...arbiter, isNext: arbiter.id !== cluster.arbiterId },
+      config,
+      dead,
+      certified: certificates.flatMap(({ holder }) => holder ?? []),
+      isNewThere,
+      namesThere: there.filter(({ id }) => id !== cluster.id).map((other) => other.name),
+      connected,
+    };
+    const usesStockQnetd = before !== null && seenArbiter(before)?.database === 'database' && connected.length > 0;
+    const found: FoundCluster = { name, kind, nodes: members.map(({ record }) => record) };
+    return succeed({ situation, found, members, certificates, usesStockQnetd }, census.findings);
+  }
+
+  /** The qnetd on the recorded arbiter that the cluster is leaving; null if it stays where it is. Any unknown port may be the stock one. */
+  private async probeFormer(
+    { target: { arbiter, instance }, openHost }: PlanRequest<unknown>,
+    to: Destination,
+    { view }: ReadConfig,
+  ): Promise<ArbiterFound | null> {
+    const port = view.quorum.device?.net?.port ?? instance.port;
+    const isRecorded = portsOf(instance).includes(port);
+    if (to.instance.id === instance.id && isRecorded) return null;
+    return probeArbiter(arbiter, isRecorded ? instance : { ...instance, customerId: null, port }, openHost, this.clock);
+  }
+
+  private async certificatesOf(
+    { id }: Cluster,
+    members: readonly Member[],
+    name: string,
+  ): Promise<Inspection['certificates']> {
+    const installed = await this.certificates.installedOf(this.database.read, EVERYTHING, id);
+    return Promise.all(
+      installed.map(async (certificate) => {
+        const { nodeId, subject, notAfter } = certificate;
+        const member = members.find((candidate) => candidate.id === nodeId);
+        const isValid = subject === `CN=${name}` && (notAfter ?? 0) > this.clock.now();
+        return { certificate, holder: member && isValid && (await this.holds(member, certificate)) ? member.id : null };
+      }),
+    );
+  }
+
+  /** A database that cannot be read is as good as none. */
+  private async holds({ facts, session }: Member, { sha256 }: Certificate): Promise<boolean> {
+    if (databaseObstacle(facts.database, DatabaseDirectory.qdevice, '')) return false;
+    const read = (sections: Sections) => seenCertificates(sections, 'node') ?? [];
+    const found = await gatherFacts(session, SCRIPTS.gatherCertificates, this.clock, read, [
+      DatabaseDirectory.qdevice,
+      Nickname.clusterCert,
+    ]);
+    return 'facts' in found && found.facts.some(({ description }) => description.sha256 === sha256);
+  }
+}
+
+const clientsOf = (arbiter: ArbiterFound, cluster: string): number[] => {
+  const listed = seenArbiter(arbiter)?.clusters;
+  const own = listed?.kind === 'known' ? listed.value.find(({ name }) => name === cluster) : undefined;
+  return own?.clients.map(({ nodeId }) => nodeId) ?? [];
+};

@@ -1,0 +1,44 @@
+import type { NodeFacts } from '../../../corosync/facts/node-facts.ts';
+import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
+import type { FoundNode } from '../../../inventory/clusters/rules/found-cluster.ts';
+import type { HostSession } from '../../../inventory/hosts/host-session.ts';
+import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
+import { isSamePlace } from '../../../inventory/hosts/rules/place.ts';
+import type { SeenNode } from '../../rules/gates/situation.ts';
+
+export interface Reached extends SeenNode {
+  readonly host: HostRef;
+  readonly session: HostSession;
+}
+
+/** A node that was reached, with what its record should say. */
+export interface Member extends SeenNode {
+  readonly record: FoundNode;
+  /** Opens it for further reading. */
+  readonly session: HostSession;
+}
+
+export type KeysByNode = ReadonlyMap<Node, string | null>;
+
+/** A node keeps its record if it has kept its host key, or its address, port and route. */
+export const withRecords = (members: readonly Reached[], nodes: readonly Node[], keys: KeysByNode): Member[] => {
+  const free = new Set(nodes.filter(({ id }) => !members.some((member) => member.id === id)));
+  return members.map(({ host, facts, session }) => {
+    const { address, confirmedKey } = host;
+    const candidates = confirmedKey === undefined ? [] : [...free];
+    const before =
+      candidates.find((node) => keys.get(node) === confirmedKey) ?? candidates.find((node) => isSamePlace(node, host));
+    if (before) free.delete(before);
+    const id = before?.id ?? host.id;
+    return { id, address, facts, session, record: recordOf({ ...host, id }, facts) };
+  });
+};
+
+export const recordOf = (
+  { id, customerId, address, sshPort, via, credentialId, hostKeyId, confirmedKey }: HostRef,
+  { quorum, machineId }: NodeFacts,
+): FoundNode => {
+  const own = quorum.kind === 'known' ? quorum.value.members.find((member) => member.local) : undefined;
+  const { nodeId = null, name = null } = own ?? {};
+  return { id, customerId, address, sshPort, via, credentialId, hostKeyId, confirmedKey, nodeId, name, machineId };
+};

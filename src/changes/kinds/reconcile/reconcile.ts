@@ -1,0 +1,199 @@
+import { isDeepStrictEqual } from 'node:util';
+import { Injectable } from '@nestjs/common';
+import type { Certificate } from '../../../certificates/certificate.entity.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import type { Cluster, Node } from '../../../inventory/clusters/cluster.entity.ts';
+import { recordChanges, type FoundCluster } from '../../../inventory/clusters/rules/found-cluster.ts';
+import { fail, hasError, succeed, type Finding, type Result } from '../../../kernel/finding.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { adviceFor } from '../../../votes/rules/advice.ts';
+import { CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
+import { CheckDeparture } from './check-departure.ts';
+import { arrivalStage } from '../../steps/former-hosts/stages.ts';
+import { clusterOf, type Destination, type JobKind, type JobTarget, type PlanRequest } from '../../engine/job-kind.ts';
+import { Departure } from '../../steps/access/departure.ts';
+import { recordOnboarding } from '../../steps/device/record-onboarding.ts';
+import { planRejoin } from './rejoin-step.ts';
+import { gateFindings } from '../../rules/gates/gates.ts';
+import { seenNodes } from '../../rules/gates/situation.ts';
+import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.ts';
+import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
+import { enableQdevice } from '../../steps/enable-at-boot.ts';
+import { recordRotation } from '../../steps/certificates/record-rotation.ts';
+import { deviceStages } from '../../steps/device/device-stages.ts';
+import { InspectCluster, type Inspection } from './inspect-cluster.ts';
+import { reconcileOptions, type ReconcileOptions } from './reconcile-options.ts';
+import { recordNodes } from '../../steps/device/record-nodes.ts';
+import { recordReconciliation } from './record-reconciliation.ts';
+import { retireStockQnetd } from './retire-stock-qnetd.ts';
+import { nodesToEnable } from './rules/boot.ts';
+import { decideReconciliation } from './rules/decide.ts';
+import { noInstance, stillConnected } from './rules/rules.ts';
+import type { DeviceWork } from './rules/situation.ts';
+import { awaitsReplacement, nodeLeft, nothingToDo, summaryOf } from './rules/summary.ts';
+import { notFound } from '../../../kernel/refusal.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import { watchdogsWithDevice } from '../../steps/watchdogs/watchdogs.ts';
+
+/** Gives the cluster, as it is now, the device that it should have, and does only what that takes. */
+@Injectable()
+export class Reconcile implements JobKind<ReconcileOptions> {
+  readonly name = 'reconcile';
+  readonly about = 'cluster';
+  readonly changes = true;
+  readonly options = reconcileOptions;
+
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly inspect: InspectCluster,
+    private readonly port: CheckArbiterPort,
+    private readonly departure: CheckDeparture,
+    private readonly access: Departure,
+  ) {}
+
+  /** The records may be out of date, so `FindNodes` has the nodes that it finds prove it instead. */
+  nodesToProve(): readonly Node[] {
+    return [];
+  }
+
+  async plan(request: PlanRequest<ReconcileOptions>): Promise<Plan> {
+    const to = await this.destination(request);
+    if (!to.ok) return refusal(to.findings);
+    const inspected = await this.inspect.run(request, to.value);
+    if (!inspected.ok) return planAgainst(inspected.findings, request, to.value);
+    const { situation } = inspected.value;
+    if (situation.nodes.length === 1) return planForSurvivor(request.target, inspected.value);
+    const { decision, findings, quorum } = decideReconciliation(situation);
+    if (!decision) return refusal(findings, quorum);
+    const leaving = await this.departure.run(clusterOf(request.target), to.value, request.options.oldHostIsOff);
+    if (hasError(leaving)) return refusal(leaving, quorum);
+    const work = planWork(request, to.value, inspected.value, decision);
+    const left = hasError(work.findings) ? [] : await this.formerNodeFindings(request.target, inspected.value);
+    const all = [...work.findings, ...left, ...findings, ...inspected.findings, ...leaving];
+    const plan = { ...work, findings: all, quorum };
+    const nodes = inspected.value.members
+      .filter(({ id }) => decision.start.some((node) => node.id === id))
+      .map((member) => ({ ...member, name: member.record.name }));
+    return this.port.requireReachable(plan, request, { to: to.value, nodes });
+  }
+
+  /** Their records are about to go, so this is the last chance to say what stays on them. */
+  private async formerNodeFindings(target: JobTarget, { situation }: Inspection): Promise<Finding[]> {
+    const nodes = seenNodes(situation.nodes);
+    const former = clusterOf(target).nodes.filter(({ id }) => !nodes.some((node) => node.id === id));
+    const access = await this.access.untouched(former, { reason: 'not-a-member' });
+    return [...former.map(({ address }) => nodeLeft(address)), ...access];
+  }
+
+  private async destination({
+    target,
+    options: { to, toArbiterId = target.arbiter.id },
+  }: PlanRequest<ReconcileOptions>): Promise<Result<Destination>> {
+    if (to === undefined && toArbiterId === target.arbiter.id) return succeed(target);
+    // As in a registration, a customer's token can use an arbiter that it cannot read.
+    const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, toArbiterId);
+    if (!arbiter) throw notFound('arbiter');
+    const instanceOf = (customerId: string | null) =>
+      this.arbiters.instanceFor(this.database.read, arbiter.id, customerId);
+    const owner = to === 'shared' ? null : clusterOf(target).customerId;
+    const instance = (await instanceOf(owner)) ?? (to === undefined ? await instanceOf(null) : null);
+    return instance ? succeed({ arbiter, instance }) : fail(noInstance(arbiter, clusterOf(target), owner === null));
+  }
+}
+
+/** Of all obstacles, only nodes with an outdated file can be repaired. A request for a move must not end as done after just that. */
+const planAgainst = async (
+  obstacles: readonly Finding[],
+  request: PlanRequest<unknown>,
+  to: Destination,
+): Promise<Plan> => {
+  const isRepair =
+    to.instance.id === request.target.instance.id && obstacles.some(({ code }) => code === 'config_outdated');
+  return (isRepair ? await planRejoin(request) : null) ?? refusal(obstacles);
+};
+
+const planWork = (
+  request: PlanRequest<ReconcileOptions>,
+  to: Destination,
+  { situation, found, certificates, usesStockQnetd }: Inspection,
+  work: DeviceWork,
+): Omit<Plan, 'quorum'> => {
+  const { target, options } = request;
+  const cluster = clusterOf(target);
+  const records = recordChanges(cluster, found);
+  const unused = certificates
+    .filter(({ holder }) => holder === null || work.certify.some(({ id }) => id === holder))
+    .map(({ certificate }) => certificate);
+  const nodes = seenNodes(situation.nodes);
+  const watchdogs = watchdogsWithDevice({ ...request, cluster: found.name, nodes, changesConfig: work.edit !== null });
+  if (hasError(watchdogs.findings)) return refusal(watchdogs.findings);
+  const isRight =
+    isDeepStrictEqual(cluster.device, work.device) &&
+    [records, unused, work.start, work.stop, watchdogs.before, watchdogs.after.flat()].every(
+      ({ length }) => length === 0,
+    );
+  const enabling = nodesToEnable(nodes, work).map(({ address, id }) => enableQdevice(address, id));
+  if (isRight) {
+    const findings = enabling.length > 0 ? [] : [nothingToDo(found.name)];
+    return { steps: inStages(enabling, arrivalStage(target)), findings };
+  }
+  const scene = { ...request, cluster: { ...cluster, ...found }, nodes, to, watchdogs };
+  return {
+    steps: inStages(
+      records.length > 0 ? [recordNodes(found)] : [],
+      enabling,
+      ...deviceStages(scene, work, ...recordStages(target, found, work, unused)),
+      usesStockQnetd && !options.keepStockQnetd ? [retireStockQnetd(target.arbiter)] : [],
+    ),
+    findings: [...summaryOf(situation, work, records), ...watchdogs.findings],
+    toInstanceId: to.instance.id === cluster.instanceId ? undefined : to.instance.id,
+    toArbiterId: to.arbiter.id === cluster.arbiterId ? undefined : to.arbiter.id,
+    nodes: records.length > 0 ? found.nodes : undefined,
+  };
+};
+
+const recordStages = (
+  target: JobTarget,
+  found: FoundCluster,
+  { device, edit, certify }: DeviceWork,
+  unused: readonly Certificate[],
+): Stage[] => {
+  const { id: clusterId, state, setAside: kept } = clusterOf(target);
+  // An adopted cluster gets no two_node when it is off-boarded: only its administrator knows whether it has fencing.
+  const setAside = edit?.setAside ?? kept ?? { nodeCount: found.nodes.length, lines: [] };
+  if (state !== 'onboarded')
+    return [[recordOnboarding(found.name, { clusterId, device, setAside, nodes: found.nodes })]];
+  return [
+    ...revoking(target, unused, { device, setAside }),
+    certify.length > 0 ? [recordRotation(found.name, { replacedIds: [], instanceId: null })] : [],
+  ];
+};
+
+const revoking = (
+  target: JobTarget,
+  certificates: readonly Certificate[],
+  after?: Pick<Cluster, 'device' | 'setAside'>,
+): Stage[] => {
+  const { name, device, setAside } = clusterOf(target);
+  const before = { device, setAside };
+  return [
+    certificates.length > 0 ? [distrustCertificates(target.arbiter.name, target.arbiter.id, certificates)] : [],
+    [recordReconciliation(name, { before, after: after ?? before, revokedIds: certificates.map(({ id }) => id) })],
+  ];
+};
+
+/** The last node is quorate by the device alone, so only the certificates of the others are revoked (invariant 4). */
+const planForSurvivor = (target: JobTarget, { situation, certificates }: Inspection): Plan => {
+  const [survivor] = seenNodes(situation.nodes);
+  if (!survivor || !situation.cluster.onboarded) return refusal(adviceFor({ nodeCount: 1, acceptOddNodeRisk: false }));
+  const obstacles = [...gateFindings(situation, undefined, false), ...stillConnected(situation)];
+  if (hasError(obstacles)) return refusal(obstacles);
+  // If it has no record, any of the certificates may be the one that it votes with.
+  const isKnown = clusterOf(target).nodes.some(({ id }) => id === survivor.id);
+  const lost = certificates
+    .map(({ certificate }) => certificate)
+    .filter(({ nodeId }) => isKnown && nodeId !== survivor.id);
+  const steps = lost.length > 0 ? inStages(...revoking(target, lost)) : [];
+  return { steps, findings: [awaitsReplacement(survivor.address)], quorum: null };
+};

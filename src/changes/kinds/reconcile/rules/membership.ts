@@ -1,0 +1,90 @@
+import type { ConfNode } from '../../../../corosync/conf/read-nodes.ts';
+import type { QuorumStatus } from '../../../../corosync/tools/quorumtool.ts';
+import { error, type Finding } from '../../../../kernel/finding.ts';
+import type { ReadConfig } from '../../../rules/gates/config-gates.ts';
+import { configOf } from '../../../rules/gates/node-config.ts';
+import type { SeenNode } from '../../../rules/gates/situation.ts';
+
+/** Ways to name a node: by its name, an address, its node id or its inventory id. */
+export type NodeNames = readonly (string | number | null)[];
+
+export const isNamed = (given: NodeNames, own: NodeNames): boolean =>
+  own.some(
+    (name) => name !== null && given.some((other) => String(other).toLowerCase() === String(name).toLowerCase()),
+  );
+
+export const statusOf = ({ facts: { quorum } }: SeenNode): QuorumStatus | null =>
+  quorum.kind === 'known' ? quorum.value : null;
+
+/** The cluster according to the hosts that were reached. */
+export interface Membership<Host extends SeenNode> {
+  readonly witness: Host;
+  readonly config: ReadConfig;
+  /** The members that were reached, in the order of corosync.conf. */
+  readonly members: readonly Host[];
+  /** Members for which no host was reached. */
+  readonly unreached: readonly ConfNode[];
+  /** Nodes in corosync.conf that are not members. */
+  readonly absent: readonly ConfNode[];
+}
+
+/**
+ * Finds out which of these hosts form the cluster. A host that has left may still run corosync, alone or in another cluster, so the
+ * largest quorate partition counts, preferably one with the recorded name.
+ * @param hosts if several lead to the same node, the first is taken
+ * @returns null if none of them runs corosync with a readable file
+ */
+export const membershipOf = <Host extends SeenNode>(hosts: readonly Host[], name: string): Membership<Host> | null => {
+  const running = hosts.filter((host) => statusOf(host) !== null);
+  const sameName = running.filter(({ facts }) => facts.runningName === name);
+  const [witness] = (sameName.length > 0 ? sameName : running).toSorted((a, b) => weightOf(b) - weightOf(a));
+  const config = witness && configOf(witness);
+  if (!witness || !config?.ok) return null;
+  const hostOf = ({ nodeId }: ConfNode): Host | undefined =>
+    running.find((host) => statusOf(host)?.nodeId === nodeId && isBeside(host, witness));
+  const isMember = ({ nodeId }: ConfNode): boolean =>
+    statusOf(witness)?.members.some((member) => member.nodeId === nodeId) ?? false;
+  const { nodes } = config.value.view;
+  return {
+    witness,
+    config: config.value,
+    members: nodes.filter(isMember).flatMap((node) => hostOf(node) ?? []),
+    unreached: nodes.filter((node) => isMember(node) && !hostOf(node)),
+    absent: nodes.filter((node) => !isMember(node)),
+  };
+};
+
+const weightOf = (host: SeenNode): number => {
+  const status = statusOf(host);
+  return (status?.members.length ?? 0) + (status?.quorate ? 1_000 : 0);
+};
+
+/** Node ids repeat from cluster to cluster. If only one of these two agrees, the gates report the other. */
+const isBeside = (host: SeenNode, witness: SeenNode): boolean =>
+  host.facts.config === witness.facts.config || host.facts.runningName === witness.facts.runningName;
+
+export const namesOf = ({ name, addresses, nodeId }: ConfNode): NodeNames => [
+  name,
+  ...addresses.map(({ address }) => address),
+  nodeId,
+];
+
+export const nameOf = (node: ConfNode): string => String(namesOf(node).find((name) => name !== null));
+
+/** Why the nodes in corosync.conf are not exactly those that were reached and those that are dead. */
+export const membershipFindings = (
+  { config, unreached, absent }: Membership<SeenNode>,
+  dead: readonly ConfNode[],
+): Finding[] =>
+  config.view.nodes.flatMap((node) => {
+    const isDead = dead.includes(node);
+    if (absent.includes(node)) return isDead ? [] : nodeAbsent(nameOf(node));
+    if (isDead) return error('dead_node_online', nameOf(node), { seenBy: 'cluster' });
+    return unreached.includes(node) ? nodeNotFound(nameOf(node)) : [];
+  });
+
+const nodeAbsent = (node: string): Finding => {
+  return error('node_absent', node);
+};
+
+const nodeNotFound = (node: string): Finding => error('node_not_found', node);

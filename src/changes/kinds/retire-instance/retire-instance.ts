@@ -1,0 +1,70 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { z } from 'zod';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
+import { hasError } from '../../../kernel/finding.ts';
+import { needsOf, stillNeeded } from '../../steps/former-hosts/rules/needs.ts';
+import { arbiterLeftBehind, notGone } from '../../rules/gates/gone-arbiter.ts';
+import { hostFindings } from '../../rules/gates/host-gates.ts';
+import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
+import type { Clock } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { arbiterGone, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
+import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
+import { connectedFindings, stillUsed } from './rules/obstacles.ts';
+import { deleteInstance, recordRetirement, stopInstance } from './instance-retirement.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+
+const options = z.strictObject({
+  customerId: z.uuid().toLowerCase().describe('The customer whose qnetd instance on this arbiter is retired.'),
+  arbiterGone,
+});
+type Options = z.output<typeof options>;
+
+/** Removes a customer's own qnetd instance from an arbiter, once no cluster is registered for it any more. */
+@Injectable()
+export class RetireInstance implements JobKind<Options> {
+  readonly name = 'retire-instance';
+  readonly about = 'arbiter';
+  readonly changes = true;
+  readonly options = options;
+
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly dependencies: DependenciesStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async plan({ target, options: asked, openHost }: PlanRequest<Options>): Promise<Plan> {
+    const { arbiter, instance, served } = target;
+    const inUse = stillUsed(
+      arbiter.name,
+      served.map(({ name }) => name),
+    );
+    if (inUse) return refusal([inUse]);
+    const needs = needsOf(await this.dependencies.needs(this.database.read), instance.id);
+    if (needs.length > 0 && !asked.arbiterGone)
+      return refusal(stillNeeded('instance_in_use', arbiter.name, 'instance', needs));
+    const found = await probeArbiter(arbiter, instance, openHost, this.clock);
+    const { id, name } = arbiter;
+    const recorded = [recordRetirement(name, { instanceId: instance.id })];
+    if (asked.arbiterGone) {
+      const lives = notGone(found);
+      if (lives) return refusal([lives]);
+      return { steps: inStages(recorded), findings: [arbiterLeftBehind(found)], quorum: null };
+    }
+    if ('unreachable' in found.found) return refusal([found.found.unreachable]);
+    const findings = [...hostFindings(found.found.facts, name), ...connectedFindings(name, found.found.facts)];
+    if (hasError(findings)) return refusal(findings);
+    const shared = await this.arbiters.instanceFor(this.database.read, id, null);
+    const steps = inStages(
+      [stopInstance(name, id, { quietStock: shared === null, address: voteAddressOf(arbiter) })],
+      recorded,
+      // There is no way back from here.
+      [deleteInstance(name, id)],
+    );
+    return { steps, findings, quorum: null };
+  }
+}

@@ -1,0 +1,138 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { z } from 'zod';
+import type { Certificate } from '../../../certificates/certificate.entity.ts';
+import { CertificatesStore } from '../../../certificates/certificates.store.ts';
+import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
+import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
+import { error, hasError, warning, type Finding } from '../../../kernel/finding.ts';
+import { gateFindings } from '../../rules/gates/gates.ts';
+import { arbiterFindings, databaseFindings } from './rules/arbiter.ts';
+import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
+import { quorumOf } from '../../../votes/rules/arithmetic.ts';
+import { judgeRevocation } from '../../../certificates/rules/judge-revocation.ts';
+import type { Clock } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
+import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
+import { revocationOptions } from './revocation-options.ts';
+import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
+import { endConnection } from './end-connection.ts';
+import { proveRevocation } from './prove-revocation.ts';
+import { publishRevocations } from '../../steps/certificates/publish-revocations.ts';
+import { recordRevocation } from './record-revocation.ts';
+import { proveAcceptance, trialOf } from '../../steps/certificates/try-certificate.ts';
+
+const options = revocationOptions
+  .extend({
+    certificateId: z.uuid().toLowerCase().optional(),
+    nodeId: z.int().positive().optional().describe('Selects the certificate that the node with this Corosync id uses.'),
+  })
+  .refine(
+    ({ certificateId, nodeId }) => (certificateId === undefined) !== (nodeId === undefined),
+    'give either certificateId or nodeId',
+  );
+type Options = z.output<typeof options>;
+
+interface Decided {
+  readonly certificate: Certificate;
+  readonly cluster: ClusterWithNodes;
+  /** The node that uses this certificate and can test it; null if it cannot be reached. */
+  readonly witness: Node | null;
+}
+
+/** Has the arbiter refuse one certificate of a cluster, and verifies this from the node that uses it. */
+@Injectable()
+export class Revoke implements JobKind<Options> {
+  readonly name = 'revoke';
+  readonly about = 'cluster';
+  readonly changes = true;
+  readonly options = options;
+
+  constructor(
+    private readonly database: Database,
+    private readonly certificates: CertificatesStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** Without `now`, only the arbiter is changed, and nothing about the nodes may hold that up. */
+  nodesToProve({ nodes }: ClusterWithNodes, { now }: Options): readonly Node[] {
+    return now ? nodes : [];
+  }
+
+  async plan(request: PlanRequest<Options>): Promise<Plan> {
+    const cluster = clusterOf(request.target);
+    const certificate = await this.named(cluster, request.options);
+    if (!certificate) return refusal([notThere(cluster.name)]);
+    const verdict = judgeRevocation(certificate, this.clock.now());
+    if (verdict) return { steps: [], findings: [verdict], quorum: null };
+    const node = nodeOf(cluster, certificate);
+    const { findings, isReached } = await this.inspect(request, cluster, node);
+    if (hasError(findings)) return refusal(findings);
+    const witness = isReached ? node : null;
+    const reported = witness ? findings : [...findings, cannotBeTried(node?.address ?? cluster.name)];
+    return { steps: stepsFor(request, { certificate, cluster, witness }), findings: reported, quorum: null };
+  }
+
+  private async named(cluster: ClusterWithNodes, { certificateId, nodeId }: Options): Promise<Certificate | null> {
+    if (certificateId !== undefined) {
+      const found = await this.certificates.find(this.database.read, EVERYTHING, certificateId);
+      return found?.clusterId === cluster.id ? found : null;
+    }
+    const node = cluster.nodes.find((candidate) => candidate.nodeId === nodeId);
+    const shown = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
+    return shown.findLast((certificate) => certificate.nodeId === node?.id) ?? null;
+  }
+
+  /** Checks the arbiter and the node that is to test the certificate, or the whole cluster if a device is to be restarted. */
+  private async inspect(
+    request: PlanRequest<Options>,
+    cluster: ClusterWithNodes,
+    node: Node | null,
+  ): Promise<{ readonly findings: readonly Finding[]; readonly isReached: boolean }> {
+    const { now } = request.options;
+    const asked = now ? cluster.nodes : cluster.nodes.filter(({ id }) => id === node?.id);
+    const situation = await probeCluster(request, cluster, this.clock, asked);
+    const { nodes, arbiter } = situation;
+    const isReached = nodes.some((found) => found.id === node?.id && 'facts' in found.found);
+    if (!now) return { findings: arbiterFindings(arbiter), isReached };
+    if (!situation.cluster.onboarded || !node) return { findings: [noConnection(cluster.name)], isReached };
+    return { findings: [...gateFindings(situation), ...databaseFindings(arbiter)], isReached };
+  }
+}
+
+/** Nobody can test a certificate whose node was deleted, or that was already replaced. */
+const nodeOf = (cluster: ClusterWithNodes, { nodeId, state }: Certificate): Node | null =>
+  state === 'installed' ? (cluster.nodes.find(({ id }) => id === nodeId) ?? null) : null;
+
+const stepsFor = (
+  { target, options: { reason, now } }: PlanRequest<Options>,
+  { certificate, cluster, witness }: Decided,
+): PlannedStep[] => {
+  const { id: certificateId, caId, state } = certificate;
+  const { arbiter } = target;
+  const trial = trialOf(target);
+  const connection = {
+    votes: quorumOf(cluster.nodes.length),
+    arbiterId: arbiter.id,
+    clusterName: cluster.name,
+    nodeId: witness?.nodeId ?? null,
+  };
+  return inStages(
+    witness ? [proveAcceptance(witness.address, witness.id, trial)] : [],
+    [publishRevocations(arbiter.name, arbiter.id, { caId, revoke: { certificateId, reason } })],
+    // qnetd reads the revocation list only about once a minute, but checks trust at each handshake. Without this, the device could
+    // reconnect at once.
+    now ? [distrustCertificates(arbiter.name, arbiter.id, [certificate])] : [],
+    witness ? [proveRevocation(witness.address, witness.id, trial)] : [],
+    now && witness ? [endConnection(witness.address, witness.id, connection)] : [],
+    [recordRevocation(cluster.name, { certificateId, before: state })],
+  );
+};
+
+const notThere = (cluster: string): Finding => error('certificate_not_of_cluster', cluster);
+
+const noConnection = (cluster: string): Finding => error('no_connection_to_end', cluster);
+
+const cannotBeTried = (subject: string): Finding => warning('refusal_cannot_be_tried', subject);

@@ -1,0 +1,113 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { Injectable } from '@nestjs/common';
+import type { Finding } from '../../../kernel/finding.ts';
+import { restartFindings } from '../../steps/qnetd/rules/restart.ts';
+import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import type { Script } from '../../../platform/ssh/script.ts';
+import { ConnectedClients } from '../../steps/qnetd/connected-clients.ts';
+import { planned, StepFailure, type Step, type StepWork } from '../../engine/step.ts';
+import { sha256 } from '../../../platform/crypto/digest.ts';
+import { releaseHeldClients, restartInHandOver, type RestartProgress } from './restart-in-hand-over.ts';
+
+interface Input {
+  readonly instanceId: string;
+  /** The new database, and the link that will point to it. */
+  readonly stage: string;
+  readonly live: string;
+}
+
+type Work = StepWork<Input, RestartProgress>;
+
+/** A check may show a passing state while a membership forms or a client connects. */
+const TRIES = 3;
+const RECHECK_MS = 500;
+/** Matches no list of clients, so the host refuses unless qnetd has none. */
+const NOBODY_ASKED = 'none';
+const NO_CLIENTS = sha256('');
+
+export const replaceServerCertificate = (subject: string, hostId: string, input: Input) =>
+  planned('replace-server-certificate', subject, hostId, input);
+
+/**
+ * Swaps qnetd's database and restarts qnetd in one command. A few healthy clusters keep their votes, by a hand-over around the restart.
+ * Otherwise it costs every cluster its vote for seconds. So every node of every connected cluster is checked right before, and the host
+ * proceeds only if qnetd still has exactly these clients, which see exactly these nodes (invariants 4 and 5).
+ */
+@Injectable()
+export class ReplaceServerCertificate implements Step<Input, RestartProgress> {
+  readonly name = 'replace-server-certificate';
+
+  constructor(private readonly clients: ConnectedClients) {}
+
+  async do(work: Work): Promise<RestartProgress> {
+    await this.change(work, SCRIPTS.replaceQnetdDatabase);
+    return {};
+  }
+
+  async undo(work: Work): Promise<void> {
+    await this.change(work, SCRIPTS.restoreQnetdDatabase);
+  }
+
+  /** If qnetd has no clients or needs no restart, as in a second run, the clusters do not have to be checked. */
+  private async change(work: Work, script: Script): Promise<void> {
+    await releaseHeldClients(work);
+    try {
+      await send(work, script, NOBODY_ASKED);
+    } catch (thrown) {
+      if (!hasClientsToLose(thrown)) throw thrown;
+      if (!(await this.byHandOver(work, script))) await this.whileAffordable(work, script);
+    }
+  }
+
+  /** @returns false if the clusters do not allow a hand-over, or if it had to be given up before the restart */
+  private async byHandOver(work: Work, script: Script): Promise<boolean> {
+    const { instanceId } = work.input;
+    const reading = await this.clients.read(work, instanceId);
+    if (reading.kind !== 'known') return false;
+    const clients = await this.clients.readyForHandOver(work, instanceId, reading.value.connected);
+    return clients !== null && restartInHandOver(work, clients, () => send(work, script, NO_CLIENTS));
+  }
+
+  private async whileAffordable(work: Work, script: Script): Promise<void> {
+    for (let tries = 1; ; tries += 1) {
+      const { shut, digest } = await this.judge(work);
+      try {
+        if (shut) throw new StepFailure(shut);
+        return await send(work, script, digest);
+      } catch (thrown) {
+        const mayPass = thrown instanceof StepFailure || hasClientsToLose(thrown);
+        if (!mayPass || tries === TRIES) throw thrown;
+        await wait(RECHECK_MS, undefined, { signal: work.signal });
+      }
+    }
+  }
+
+  /** Why qnetd may not be restarted now, or null, and the digest of the clients that this is based on. */
+  private async judge(work: Work): Promise<{ shut: Finding | null; digest: string }> {
+    const reading = await this.clients.read(work, work.input.instanceId);
+    // A qnetd that is down has no clients. One that does not answer may have many.
+    if (reading.kind === 'down') return { shut: null, digest: NOBODY_ASKED };
+    if (reading.kind === 'unknown')
+      return { shut: { ...reading.finding, subject: work.subject }, digest: NOBODY_ASKED };
+    const [first, ...others] = restartFindings(reading.value.connected);
+    return { shut: first ? together(first, others) : null, digest: reading.value.digest };
+  }
+}
+
+/** qnetd has other clients than those that were checked, or does not list them. */
+const hasClientsToLose = (thrown: unknown): boolean =>
+  thrown instanceof HostRefusal && ['clients_changed', 'qnetd_in_use'].includes(thrown.finding.code);
+
+const together = (first: Finding, others: readonly Finding[]): Finding =>
+  others.length === 0
+    ? first
+    : {
+        ...first,
+        message: `${first.message} The same applies to ${others.length} more.`,
+        params: { ...first.params, clusters: [first, ...others].map(({ subject }) => subject).slice(0, 20) },
+      };
+
+const send = async ({ host, qnetd, input }: Work, script: Script, digest: string): Promise<void> => {
+  await host().change(script, { args: [input.stage, input.live, digest, qnetd.key] });
+};

@@ -1,0 +1,107 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { z } from 'zod';
+import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
+import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
+import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
+import { error, hasError, type Finding } from '../../../kernel/finding.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import type { Clock } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { notPrepared } from '../firewall/firewall.ts';
+import { needsOf, needsOfOthers, standbyInUse } from '../../steps/former-hosts/rules/needs.ts';
+import { customerOption } from '../../engine/plan/instance-of-job.ts';
+import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
+import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
+import { arbiterHostFindings } from '../prepare-arbiter/rules/obstacles.ts';
+import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
+import { nodesToTry } from '../../steps/qnetd/nodes-to-try.ts';
+import { proveVote } from '../../steps/qnetd/prove-vote.ts';
+import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
+import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
+import { parkInstance, reachStandby, recordStandby, tryInstance } from './standby-steps.ts';
+import { probedPort } from '../../steps/qnetd/probed-port.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
+
+const options = z.strictObject(customerOption);
+type Request = PlanRequest<z.output<typeof options>>;
+
+/**
+ * Brings the standby's copy of an instance up to date, and tests it. It locks nothing, so that a standby that fails never holds up the
+ * arbiter or its clusters.
+ */
+@Injectable()
+export class SyncStandby implements JobKind<z.output<typeof options>> {
+  readonly name = 'sync-standby';
+  readonly about = 'arbiter';
+  readonly changes = false;
+  readonly options = options;
+
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly dependencies: DependenciesStore,
+    private readonly contents: InstanceContents,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async plan(request: Request): Promise<Plan> {
+    const { arbiter, instance } = request.target;
+    const standby = await this.arbiters.standbyOf(this.database.read, arbiter.id);
+    if (!standby) return refusal([noStandby(arbiter.name)]);
+    if (instance.state !== 'prepared') return refusal([notPrepared(arbiter.name)]);
+    const all = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiter.id);
+    const needs = await this.dependencies.needsAt(this.database.read, standby);
+    const inUse = standbyInUse(standby.name, [...needsOf(needs, instance.id), ...needsOfOthers(needs, all)]);
+    if (inUse.length > 0) return refusal(inUse);
+    const { found } = await probeArbiter(standby, instance, () => request.openOther(standby), this.clock);
+    if ('unreachable' in found) return refusal([found.unreachable]);
+    const findings = [...arbiterHostFindings(found.facts, standby.name), ...hasClients(found.facts, standby.name)];
+    if (hasError(findings)) return refusal(findings);
+    return { ...(await this.planOn(standby, request, found.facts, all)), findings };
+  }
+
+  private async planOn(
+    standby: Arbiter,
+    request: Request,
+    facts: ArbiterFacts,
+    all: readonly QnetdInstance[],
+  ): Promise<Omit<Plan, 'findings'>> {
+    const { target } = request;
+    const { id, name, address, sshPort, via, credentialId, hostKeyId } = standby;
+    const { packages, contents, tidying, digest, keptCertificateId } = await this.contents.plan(
+      request,
+      standby,
+      facts,
+    );
+    const parked = { instances: all.map((instance) => placeOf(instance).key) };
+    const there = { address: voteAddressOf(standby), port: votePortOf(target.instance) };
+    const isNew = keptCertificateId === null;
+    const steps = inStages(
+      packages,
+      [parkInstance(name, id, parked)],
+      ...contents,
+      [tryInstance(name, id, parked)],
+      [proveVote(name, probedPort(standby, target.instance))],
+      [reachStandby(name, { ...there, firewalled: target.instance.firewalled, nodes: nodesToTry(target) })],
+      [parkInstance(name, id, parked)],
+      tidying,
+      isNew ? [deleteOldDatabases(name, id, { live: placeOf(target.instance).database })] : [],
+      isNew ? [recordStandby(name, { standbyId: id })] : [],
+    );
+    const { hostKey } = await this.dependencies.machineOf(this.database.read, standby);
+    const otherHost = { id, address, sshPort, via, credentialId, hostKeyId, confirmedKey: hostKey ?? '' };
+    return { steps, quorum: null, toArbiterId: id, otherHost, copyOf: digest };
+  }
+}
+
+export const noStandby = (arbiter: string): Finding => error('no_standby', arbiter);
+
+/** These are not on record, for example because a corosync.conf was edited by hand. */
+const hasClients = ({ status }: ArbiterFacts, standby: string): Finding[] => {
+  if (status.kind !== 'known' || status.value.connectedClients === 0) return [];
+  return [error('standby_in_use', standby, { reason: 'connected' })];
+};

@@ -1,0 +1,32 @@
+import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
+import type { HostSession } from '../../../inventory/hosts/host-session.ts';
+import type { Actor } from '../../../kernel/actor.ts';
+import type { Finding } from '../../../kernel/finding.ts';
+import type { WhyLeft } from '../../../kernel/findings/departure.ts';
+
+/** Who removes something from a node, and over which login. */
+export interface Attempt {
+  readonly actor: Actor;
+  readonly session: HostSession;
+  readonly signal: AbortSignal;
+}
+
+export interface AccessVerdict {
+  readonly isRemovable: boolean;
+  /** What stays even if the node answers. */
+  readonly left: Finding | null;
+}
+
+/** Something on a node that lets the service in. Each finding says what stays, and has the command that removes it. */
+export interface Access {
+  /** The step of a job that removes it. */
+  readonly step: 'remove-key' | 'remove-tunnel';
+  /** Decides by the records alone. */
+  evaluate(node: Node): Promise<AccessVerdict>;
+  /** What stays if nothing is removed from the node now. */
+  untouched(node: Node, why: WhyLeft): Promise<Finding | null>;
+  /** Repeating it does no harm. @returns what stays; null if nothing does */
+  remove(node: Node, attempt: Attempt): Promise<Finding | null>;
+  /** For a person to run on the node; null if the node has no such thing. */
+  commandFor(node: Node): Promise<string | null>;
+}

@@ -1,0 +1,113 @@
+import { Injectable } from '@nestjs/common';
+import { AuditStore } from '../../../audit/audit.store.ts';
+import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
+import { hostFailure } from '../../../inventory/hosts/host-session.ts';
+import { HostsStore } from '../../../inventory/hosts/hosts.store.ts';
+import { ReadHosts } from '../../../inventory/hosts/read-hosts.ts';
+import type { SshCredential } from '../../../inventory/hosts/ssh-credential.entity.ts';
+import type { Actor } from '../../../kernel/actor.ts';
+import type { Finding } from '../../../kernel/finding.ts';
+import type { WhyLeft } from '../../../kernel/findings/departure.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import { Database } from '../../../platform/database/database.ts';
+import type { Visit } from '../../engine/hosts/host-work.ts';
+import type { Access, AccessVerdict, Attempt } from './access.ts';
+import { accepts, AuthorizedKeys } from './authorized-keys.ts';
+import { KeyUsersStore } from './key-users.store.ts';
+import { keyLeft, keysOf, removalCommand, type KeyOnNode } from './rules/keys-on-node.ts';
+
+interface KeyVerdict extends AccessVerdict {
+  readonly credential: SshCredential;
+  readonly removable: readonly KeyOnNode[];
+}
+
+/**
+ * Takes the service's SSH key off a node for good. Callers log in to all nodes of the cluster first, and then let them take turns: the
+ * nodes of Proxmox VE share the file, so the first removal ends new logins to all of them.
+ */
+@Injectable()
+export class RemoveKey implements Access {
+  readonly step = 'remove-key';
+
+  constructor(
+    private readonly database: Database,
+    private readonly hosts: HostsStore,
+    private readonly users: KeyUsersStore,
+    private readonly authorized: AuthorizedKeys,
+    private readonly reader: ReadHosts,
+    private readonly audit: AuditStore,
+  ) {}
+
+  async evaluate(node: Node): Promise<KeyVerdict> {
+    const credential = await this.credentialOf(node);
+    const keys = keysOf(credential);
+    const leaving = (some: readonly KeyOnNode[], why: WhyLeft) =>
+      some.length > 0 ? keyLeft(node.address, credential, some, why) : null;
+    if (await this.users.isNeededByOthers(this.database.read, credential.id, node.clusterId))
+      return { credential, removable: [], isRemovable: false, left: leaving(keys, { reason: 'needed' }) };
+    const supplied = keys.filter(({ isOurs }) => !isOurs);
+    const removable = keys.filter(({ isOurs }) => isOurs);
+    return {
+      credential,
+      removable,
+      isRemovable: removable.length > 0,
+      left: leaving(supplied, { reason: 'supplied' }),
+    };
+  }
+
+  /** A refused login does not show that the key is gone: Proxmox VE refuses it while pve-cluster is stopped. */
+  async untouched(node: Node, why: WhyLeft): Promise<Finding | null> {
+    const { credential, removable, left } = await this.evaluate(node);
+    if (await this.users.wasLeft(this.database.read, node.id)) return null;
+    return removable.length === 0 ? left : keyLeft(node.address, credential, keysOf(credential), why);
+  }
+
+  async commandFor(node: Node): Promise<string> {
+    const credential = await this.credentialOf(node);
+    return removalCommand(credential.user, keysOf(credential));
+  }
+
+  async remove(node: Node, attempt: Attempt): Promise<Finding | null> {
+    const { actor, session, signal } = attempt;
+    const { credential, removable: keys, left } = await this.evaluate(node);
+    if (keys.length === 0) return left;
+    try {
+      await session.open();
+      await this.authorized.edit(session, { actor, host: node, credential, action: 'remove', own: credential, keys });
+      // A rotation that has begun meanwhile may have added its key.
+      const isComplete = keysOf(await this.credentialOf(node)).every(isAmong(keysOf(credential)));
+      if (!isComplete) return await this.remove(node, attempt);
+      if (await this.acceptsAny(node, keys, signal))
+        return keyLeft(node.address, credential, keys, { reason: 'still-accepted' });
+    } catch (thrown) {
+      signal.throwIfAborted();
+      return this.untouched(node, { reason: 'failed', detail: hostFailure(thrown).message });
+    }
+    if (!left) await this.record(node, actor);
+    return left;
+  }
+
+  /** sshd may get its keys from more than files. */
+  private async acceptsAny(node: Node, keys: readonly KeyOnNode[], signal: AbortSignal): Promise<boolean> {
+    const visit: Visit = (host, work) =>
+      this.reader.many([host], signal, (sessionOf) => work(sessionOf(host.id, host.address)));
+    for (const { isOther } of keys) if (await accepts(visit, { ...node, withOtherKey: isOther })) return true;
+    return false;
+  }
+
+  private async record({ id, clusterId, customerId, address }: Node, actor: Actor): Promise<void> {
+    const data = { clusterId, nodeId: id, address };
+    await this.database.write((tx) => this.audit.record(tx, actor, customerId, { kind: 'node.key-removed', data }));
+  }
+
+  private async credentialOf({ credentialId }: Node): Promise<SshCredential> {
+    const credential = await this.hosts.findCredential(this.database.read, EVERYTHING, credentialId);
+    if (!credential) throw new Error(`the credential ${credentialId} of a node does not exist`);
+    return credential;
+  }
+}
+
+const isAmong =
+  (keys: readonly KeyOnNode[]) =>
+  ({ fingerprint }: KeyOnNode): boolean =>
+    keys.some((key) => key.fingerprint === fingerprint);

@@ -1,0 +1,40 @@
+import { isGenerated } from '../../../../inventory/hosts/rules/default-credential.ts';
+import { warning, type Finding } from '../../../../kernel/finding.ts';
+import type { WhyLeft } from '../../../../kernel/findings/departure.ts';
+import { quoted } from '../../../../kernel/shell-word.ts';
+
+interface PublicKey {
+  readonly publicKey: string;
+  readonly fingerprint: string;
+}
+
+interface Credential extends PublicKey {
+  readonly id: string;
+  readonly user: string;
+  readonly rotation: PublicKey | null;
+}
+
+export interface KeyOnNode extends PublicKey {
+  /** The second key of a rotation. */
+  readonly isOther: boolean;
+  /** A key that a user supplied may be their own login too, so the service never removes it for good. */
+  readonly isOurs: boolean;
+}
+
+/** During a rotation, a node may have either key or both. */
+export const keysOf = ({ id, rotation, ...inUse }: Credential): KeyOnNode[] =>
+  (rotation ? [inUse, rotation] : [inUse]).map(({ publicKey, fingerprint }, at) => ({
+    publicKey,
+    fingerprint,
+    isOther: at > 0,
+    isOurs: isGenerated({ id, publicKey }),
+  }));
+
+/** Matches the key itself, whatever its options and its comment. On Proxmox VE the file is a link, and must stay one. */
+export const removalCommand = (user: string, keys: readonly PublicKey[]): string => {
+  const script = keys.map(({ publicKey }) => `\\|${publicKey.split(' ')[1] ?? publicKey}|d`).join('; ');
+  return `sed -i --follow-symlinks ${quoted(script)} ~${user}/.ssh/authorized_keys`;
+};
+
+export const keyLeft = (address: string, { user }: Credential, keys: readonly PublicKey[], why: WhyLeft): Finding =>
+  warning('key_left_on_node', address, { ...why, user, command: removalCommand(user, keys) });

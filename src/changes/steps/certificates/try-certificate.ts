@@ -1,0 +1,136 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { Injectable } from '@nestjs/common';
+import { error, warning } from '../../../kernel/finding.ts';
+import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
+import { readTrial, type Trial } from '../../../corosync/qnetd/trial.ts';
+import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import type { JobTarget } from '../../engine/job-kind.ts';
+import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
+import { passedOn, planned, StepFailure, type PassedOn, type Step, type StepWork } from '../../engine/step.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
+
+/** Where to test a certificate, and for which cluster. */
+export interface TrialInput {
+  readonly address: string;
+  readonly port: number;
+  readonly clusterName: string;
+  /** The database with the certificate. Defaults to the live one of the device. */
+  readonly database?: string;
+}
+type Input = TrialInput;
+
+/** Tests against the qnetd instance of the job. */
+export const trialOf = ({ arbiter, instance, cluster }: JobTarget): TrialInput => ({
+  address: voteAddressOf(arbiter),
+  port: votePortOf(instance),
+  clusterName: cluster?.name ?? '',
+});
+
+/** The script itself gives up after 10 s. */
+const TRIAL_MS = 15_000;
+/** qnetd is a single process for all its clusters and may be busy for a moment. */
+const TRIES = 3;
+const PAUSE_MS = 500;
+
+type TrialWork = Pick<StepWork<TrialInput, unknown>, 'host' | 'input' | 'signal'>;
+
+/** Tests a certificate of the node against qnetd, a few times if the result is not the expected one. */
+export const tryCertificate = async (work: TrialWork, isWanted: Trial['verdict']): Promise<Trial> => {
+  for (let tries = 1; ; tries += 1) {
+    const trial = await tryOnce(work);
+    if (trial.verdict === isWanted || tries === TRIES) return trial;
+    await wait(PAUSE_MS, undefined, { signal: work.signal });
+  }
+};
+
+const tryOnce = async ({ host, input }: Omit<TrialWork, 'signal'>): Promise<Trial> => {
+  const { database = DatabaseDirectory.qdevice, address, port, clusterName } = input;
+  const args = [database, address, String(port), clusterName];
+  return readTrial(await host().wait(SCRIPTS.tryCertificate, args, TRIAL_MS));
+};
+
+/** Tests once. If the node cannot be reached, the result is unclear. */
+export const tryIfReached = async (work: Omit<TrialWork, 'signal'>): Promise<Trial> => {
+  try {
+    return await tryOnce(work);
+  } catch (thrown) {
+    if (!(thrown instanceof SshFailure || thrown instanceof HostRefusal) || thrown.finding.code === 'ssh_aborted')
+      throw thrown;
+    return { verdict: 'unclear', why: thrown.finding.message };
+  }
+};
+
+export const proveAcceptance = (subject: string, hostId: string, input: Input) =>
+  planned('prove-acceptance', subject, hostId, input);
+
+/** A running qnetd may use a revocation list for about 60 s after it was withdrawn. The rest is for a busy arbiter. */
+const LIST_FORGOTTEN_MS = 90_000;
+const REFUSED_BY_LIST = 'SSL_ERROR_REVOKED_CERT_ALERT';
+
+/**
+ * The control for `prove-refusal`: if the certificate is accepted now, the revocation is what makes qnetd refuse it later. The node makes
+ * the handshake, because its key never leaves it.
+ */
+@Injectable()
+export class ProveAcceptance implements Step<Input, Trial> {
+  readonly name = 'prove-acceptance';
+
+  /** A certificate that is not accepted now can still be revoked. */
+  async do(work: StepWork<Input, Trial>): Promise<Trial> {
+    return tryCertificate(work, 'accepted');
+  }
+
+  /**
+   * By now the arbiter's database trusts the certificate again. This checks that qnetd really accepts it; otherwise the job would end
+   * successfully with a node that has lost its vote. An unclear result is no reason to freeze the job.
+   */
+  async undo(work: StepWork<Input, Trial>): Promise<void> {
+    if (work.output?.verdict !== 'accepted') return;
+    const until = performance.now() + LIST_FORGOTTEN_MS;
+    for (;;) {
+      const trial = await tryIfReached(work);
+      if (trial.verdict !== 'refused') return;
+      if (trial.alert !== REFUSED_BY_LIST || performance.now() > until)
+        throw new StepFailure(stillRefused(work, trial.alert));
+      await wait(PAUSE_MS, undefined, { signal: work.signal });
+    }
+  }
+}
+
+const stillRefused = ({ subject, input, qnetd }: StepWork<Input, unknown>, alert: string) =>
+  error('certificate_still_refused', subject, { alert, unit: qnetd.unit, arbiter: input.address });
+
+export const proveRefusal = (subject: string, hostId: string, input: Input) =>
+  planned('prove-refusal', subject, hostId, input);
+
+/** Tests that qnetd refuses the node's certificate (invariant 27). */
+@Injectable()
+export class ProveRefusal implements Step<Input, Trial & PassedOn> {
+  readonly name = 'prove-refusal';
+  readonly undo = null;
+
+  async do(work: StepWork<Input, Trial & PassedOn>): Promise<Trial & PassedOn> {
+    const { subject, hostId, outputOf } = work;
+    const trial = await tryCertificate(work, 'refused');
+    if (trial.verdict === 'accepted') throw new StepFailure(stillAccepted(subject));
+    const control = outputOf('prove-acceptance', hostId) as Trial | null;
+    const isProof = trial.verdict === 'refused' && control?.verdict === 'accepted';
+    return isProof ? trial : { ...trial, ...passedOn(notProven(subject, control, trial)) };
+  }
+}
+
+const stillAccepted = (subject: string) => {
+  return error('certificate_still_accepted', subject);
+};
+
+const wordsOf = (trial: Trial | null): string =>
+  trial === null || trial.verdict === 'accepted' ? '' : trial.verdict === 'refused' ? trial.alert : trial.why;
+
+const notProven = (subject: string, control: Trial | null, trial: Trial) =>
+  warning('refusal_not_proven', subject, {
+    before: control?.verdict ?? 'not tried',
+    after: trial.verdict,
+    detail: wordsOf(trial) || wordsOf(control),
+  });

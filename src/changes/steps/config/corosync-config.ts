@@ -1,0 +1,192 @@
+import { Injectable } from '@nestjs/common';
+import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { rejoinNodes } from '../../engine/config/rejoin-nodes.ts';
+import { planned, StepFailure, type Step, type StepWork } from '../../engine/step.ts';
+import {
+  changedByHand,
+  configPathOf,
+  configUnreadable,
+  isFromEarlierHandOver,
+  plannedEarlier,
+  votesToReload,
+  type ConfigChange,
+  type ConfigNode,
+  type ConfigText,
+} from '../../engine/config/config-change.ts';
+import { armAndWrite, disarm } from '../../engine/config/restore-timer.ts';
+import { configStateOf, ensureRunning, type ConfigState } from '../../engine/config/running-config.ts';
+
+/** The nodes on which a file is written: all of them, or only the first one if there is a master copy. */
+export const writtenOn = (change: ConfigChange): readonly ConfigNode[] =>
+  change.master ? change.nodes.slice(0, 1) : change.nodes;
+
+export const swap = (
+  session: HostSession,
+  change: ConfigChange,
+  from: string,
+  to: ConfigText,
+  votes: string,
+  timeoutMs?: number,
+): Promise<string> =>
+  session.change(SCRIPTS.swapConfig, {
+    // A node that misses a change cannot rejoin by itself. Only an undo goes ahead without it.
+    args: [
+      configPathOf(change),
+      from,
+      to.sha256,
+      votes,
+      String(to.sha256 === change.after.sha256 ? change.nodes.length : 0),
+    ],
+    payload: { PAYLOAD_CONFIG: to.base64 },
+    timeoutMs,
+  });
+
+/** The output once files may have been written. */
+export interface Guarded {
+  readonly guarded: true;
+}
+
+/** The output once the new text was written to the node. */
+interface Written {
+  readonly written: true;
+}
+
+export const guardConfig = (subject: string, change: ConfigChange) => planned('guard-config', subject, null, change);
+
+/**
+ * Comes before the change of corosync.conf and undoes all of it. This undo runs last, so it alone has to find out how far the change got:
+ * if no node runs the new version, the old bytes are restored; if any node does, the old text is restored with a higher version and
+ * reloaded.
+ * Before that reload, only the command itself checks the votes, on the node where it runs (`demand_votes` in reload.sh, and in swap-
+ * config.sh where writing reloads). A reload reaches only the members of that node's partition, and they all count the same votes. A check
+ * from here would be older than that one. It would also block the undo because of a node whose loss costs no quorum, although most undos
+ * only restore bytes and reload nothing.
+ */
+@Injectable()
+export class GuardConfig implements Step<ConfigChange, Guarded> {
+  readonly name = 'guard-config';
+
+  /** Records that files may be written from now on. */
+  do({ subject, input }: StepWork<ConfigChange, Guarded>): Promise<Guarded> {
+    if (isFromEarlierHandOver(input)) return Promise.reject(new StepFailure(plannedEarlier(subject)));
+    return Promise.resolve({ guarded: true });
+  }
+
+  async undo({ hostOf, input, output, outputOf }: StepWork<ConfigChange, Guarded>): Promise<void> {
+    // Nothing is written before this step is done, so any difference in the files is not ours.
+    if (output === null) return;
+    await restoreConfig({ hostOf, input, outputOf });
+    await everywhere(input, (node) => disarm(hostOf(node.hostId), input));
+  }
+}
+
+export const restoreConfig = async ({
+  hostOf,
+  input,
+  outputOf,
+}: Pick<StepWork<ConfigChange>, 'hostOf' | 'input' | 'outputOf'>): Promise<void> => {
+  const read = () => everywhere(input, async (node) => ({ node, state: await configStateOf(hostOf(node.hostId)) }));
+  const found = await read();
+  const isInStep = found.every(({ state }) => state.running !== null && state.running === found[0]?.state.running);
+  const states = isInStep ? found : await rejoinNodes(hostIdsOf(input), hostOf).then(read);
+  const spread = states.some(({ state }) => hasSpread(input, state));
+  const target = spread ? input.restored : input.before;
+  for (const { node, state } of states.filter(({ node }) => writtenOn(input).includes(node))) {
+    const isForeign = !isOurs(input, input.master ? state.master : state.file);
+    // Someone edited the file before we wrote it, and our version runs nowhere, so their edit stays.
+    if (isForeign && !spread && outputOf('write-config', node.hostId) === null) continue;
+    await putBack(hostOf(node.hostId), input, node, state, target);
+  }
+  if (!spread) return;
+  const reloadOn = ({ hostId }: ConfigNode): Promise<string> =>
+    hostOf(hostId).change(SCRIPTS.reload, {
+      args: [target.sha256, target.version, String(input.votesRestored), '0', '-'],
+    });
+  const [first] = input.nodes;
+  if (!input.master && first) await reloadOn(first);
+  await everywhere(input, (node) => ensureRunning(hostOf(node.hostId), target, () => reloadOn(node)));
+};
+
+/** Whether corosync runs anything but the old text on this node, or is about to. */
+const hasSpread = ({ before, master }: ConfigChange, state: ConfigState): boolean =>
+  state.running !== before.version || (master && state.master !== before.sha256);
+
+const everywhere = <T>({ nodes }: ConfigChange, work: (node: ConfigNode) => Promise<T>): Promise<T[]> =>
+  Promise.all(nodes.map(work));
+
+const hostIdsOf = ({ nodes }: ConfigChange): string[] => nodes.map(({ hostId }) => hostId);
+
+const isOurs = (change: ConfigChange, found: string | null): boolean =>
+  [change.before, change.after, change.restored].some((text) => text.sha256 === found);
+
+const putBack = async (
+  session: HostSession,
+  change: ConfigChange,
+  node: ConfigNode,
+  state: ConfigState,
+  target: ConfigText,
+): Promise<void> => {
+  const found = change.master ? state.master : state.file;
+  if (found === null) throw new HostRefusal(configUnreadable(change, node));
+  if (!isOurs(change, found)) throw new HostRefusal(changedByHand(node));
+  await swap(session, change, found, target, String(change.votesRestored));
+};
+
+export interface WriteInput {
+  readonly change: ConfigChange;
+}
+
+export const writeConfig = (change: ConfigChange) =>
+  (change.restore ? change.nodes : writtenOn(change)).map((node) =>
+    planned('write-config', node.subject, node.hostId, { change }),
+  );
+
+/**
+ * Replaces corosync.conf only if it is unchanged, so edits by others win. If the change has a timer, the node reverts it unless it is
+ * confirmed.
+ */
+@Injectable()
+export class WriteConfig implements Step<WriteInput, Written> {
+  readonly name = 'write-config';
+  /** See GuardConfig. */
+  readonly undo = null;
+
+  /** On Proxmox VE, writing the file makes corosync reload it. */
+  touchesQuorum(direction: 'do' | 'undo', { change }: WriteInput): boolean {
+    return direction === 'do' && change.master;
+  }
+
+  lowersQuorum({ change }: WriteInput): boolean {
+    return change.dropsNodes === true;
+  }
+
+  async do({ host, hostId, input: { change } }: StepWork<WriteInput, Written>): Promise<Written> {
+    const node = change.nodes.find((candidate) => candidate.hostId === hostId);
+    if (!node) throw new Error(`no node ${hostId} in this change`);
+    if (change.restore && !isFromEarlierHandOver(change)) await armAndWrite(host(), change, change.restore, node);
+    else if (writtenOn(change).includes(node))
+      await swap(host(), change, change.before.sha256, change.after, votesToReload(change));
+    return { written: true };
+  }
+}
+
+export const reload = (session: HostSession, change: ConfigChange, timeoutMs?: number): Promise<string> => {
+  const { after, nodes, restore } = change;
+  const args = [after.sha256, after.version, votesToReload(change), String(nodes.length), restore?.name ?? '-'];
+  return session.change(SCRIPTS.reload, { args, timeoutMs });
+};
+
+export const awaitConfig = (change: ConfigChange) =>
+  change.nodes.map((node) => planned('await-config', node.subject, node.hostId, { change }));
+
+/** Waits until corosync on the node runs the new configuration. */
+@Injectable()
+export class AwaitConfig implements Step<WriteInput> {
+  readonly name = 'await-config';
+  readonly undo = null;
+
+  async do({ host, input: { change } }: StepWork<WriteInput>): Promise<void> {
+    await ensureRunning(host(), change.after, () => reload(host(), change));
+  }
+}

@@ -1,0 +1,62 @@
+import { Injectable } from '@nestjs/common';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
+import { error, type Finding } from '../../../kernel/finding.ts';
+import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
+import { deviceFor, type Device } from '../../../votes/rules/arithmetic.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import { ReadVotes } from '../../../votes/read-votes.ts';
+import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import { untilStable } from '../until-stable.ts';
+
+interface Input {
+  readonly clusterId: string;
+  /** The device that the job gives the cluster; missing if it stays the recorded one. */
+  readonly device?: Device;
+}
+
+export const confirmVote = (subject: string, input: Input) => planned('confirm-vote', subject, null, input);
+
+/**
+ * Waits until every node casts the device's vote and qnetd acknowledges each of them. Votes settle within 6 s after the last device has
+ * started (measured); the wait also covers one lost connection of a device. The pauses grow because a host that refuses at once would
+ * otherwise be asked a hundred times a second.
+ */
+@Injectable()
+export class ConfirmVote implements Step<Input> {
+  readonly name = 'confirm-vote';
+  readonly undo = null;
+
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+    private readonly arbiters: ArbitersStore,
+    private readonly votes: ReadVotes,
+  ) {}
+
+  async do({ subject, input, hostOf, signal }: StepWork<Input>): Promise<void> {
+    const cluster = await this.clusters.find(this.database.read, EVERYTHING, input.clusterId);
+    const instance = cluster && (await this.arbiters.findInstance(this.database.read, cluster.instanceId));
+    if (!instance) throw new Error(`cluster ${input.clusterId} no longer exists`);
+    // After a move, this is not the instance that the job started with.
+    const qnetd = placeOf(instance);
+    const device = input.device ?? cluster.device ?? deviceFor(cluster.nodes.length);
+    const check = async () => {
+      const { state, findings } = await this.votes.readNow(cluster, { hostOf, qnetd }, device);
+      return state === 'ok' ? null : notConfirmed(subject, state, findings);
+    };
+    await untilStable(check, { patienceMs: 40_000, pauseMs: 10, longestPauseMs: 250, signal });
+  }
+}
+
+const notConfirmed = (subject: string, state: string, findings: readonly Finding[]): Finding =>
+  error('vote_not_confirmed', subject, {
+    reason: 'not-ok',
+    state,
+    codes: findings.map(({ code }) => code),
+    detail: findings
+      .slice(0, 3)
+      .map(({ message }) => message)
+      .join(' '),
+  });

@@ -1,0 +1,85 @@
+import { Injectable } from '@nestjs/common';
+import { readPortTest } from '../../../corosync/qnetd/port-test.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { error } from '../../../kernel/finding.ts';
+import { planned, StepFailure, type Step, type StepWork } from '../../engine/step.ts';
+import type { ConfigChange } from '../../engine/config/config-change.ts';
+import { restoreConfig } from '../config/corosync-config.ts';
+import { onEach } from '../on-each.ts';
+import { startDevice } from '../device/qdevice.ts';
+import { loadConfig } from './load-config.ts';
+import { sendOrder, type HandedNode } from './node-orders.ts';
+import type { Goal, Order, Side } from './rules/protocol.ts';
+import { changesQnetd, type Sides } from './rules/sides.ts';
+import { sendOrders } from './send-orders.ts';
+
+interface Input {
+  readonly nodes: readonly HandedNode[];
+  readonly sides: Sides;
+  /** New settings for the same qnetd, which corosync has to load while no device runs. */
+  readonly reload: { readonly change: ConfigChange; readonly kind: Goal['change'] } | null;
+}
+
+type Work = StepWork<Input, Order>;
+
+export const handOverDevices = (subject: string, input: Input) => planned('hand-over-devices', subject, null, input);
+
+/**
+ * Replaces all devices of a cluster without losing their vote (docs/explanation/safety.md#the-hand-over). It is a single step, so that neither a cancellation nor a
+ * shutdown of the service stops it halfway.
+ */
+@Injectable()
+export class HandOverDevices implements Step<Input, Order> {
+  readonly name = 'hand-over-devices';
+
+  /** Once it has begun, a closed gate must not keep the held devices from being released. Each hold checks the votes itself. */
+  touchesQuorum(direction: 'do' | 'undo', _: Input, stored: Order | null): boolean {
+    return direction === 'do' && stored === null;
+  }
+
+  async do(work: Work): Promise<Order> {
+    const last = await handOverTo('next', work);
+    await onEach(work.input.nodes, ({ hostId }) => startDevice(work.hostOf(hostId)));
+    return last;
+  }
+
+  async undo(work: Work): Promise<void> {
+    if (work.output === null) return;
+    await handOverTo('previous', work);
+    await onEach(work.input.nodes, async ({ hostId, was, votes }) => {
+      // In a split cluster, each attempt would wait in vain on the losing half.
+      if (was === 'voting') await startDevice(work.hostOf(hostId), votes);
+      if (was === 'stopped') await work.hostOf(hostId).change(SCRIPTS.stopQdevice, { args: [String(votes)] });
+    });
+  }
+}
+
+const handOverTo = (side: Side, work: Work): Promise<Order> => {
+  const { subject, input, hostOf } = work;
+  const { nodes, sides, reload } = input;
+  return sendOrders({
+    subject,
+    nodes,
+    goal: { side, change: reload?.kind ?? 'none' },
+    stored: work.output,
+    store: async (order) => {
+      if (side === 'previous' && order.kind === 'hold' && order.side === 'next') await requirePreviousQnetd(work);
+      await work.remember(order);
+    },
+    send: (node, order) => sendOrder(hostOf(node.hostId), node, sides, order),
+    change: async () => {
+      if (reload === null) return;
+      await (side === 'next' ? loadConfig(hostOf, reload.change) : restoreConfig({ ...work, input: reload.change }));
+    },
+  });
+};
+
+/** Going back to a qnetd that has died meanwhile would take away the vote that the cluster now has. */
+const requirePreviousQnetd = async ({ subject, input: { nodes, sides }, hostOf }: Work): Promise<void> => {
+  const [node] = nodes;
+  if (!node || !sides.previous || !changesQnetd(sides)) return;
+  const { host, port } = sides.previous;
+  const printed = await hostOf(node.hostId).wait(SCRIPTS.tryPort, [host, String(port)], 25_000);
+  if (readPortTest(printed).result === 'connected') return;
+  throw new StepFailure(error('previous_qnetd_away', subject, { host, port }));
+};

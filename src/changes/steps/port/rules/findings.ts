@@ -1,0 +1,43 @@
+import type { ConnectFailure } from '../../../../corosync/qnetd/port-test.ts';
+import { error, type Finding } from '../../../../kernel/finding.ts';
+
+/** A node, and the port to which it cannot connect. */
+export interface Attempt {
+  /** The node's address. */
+  readonly subject: string;
+  readonly name: string | null;
+  readonly address: string;
+  readonly port: number;
+}
+
+const called = ({ name, subject }: Attempt): string => (name && name !== subject ? `${name} (${subject})` : subject);
+
+/** @param reason null if the error is not a usual one; then its text is quoted */
+export const portClosed = (attempt: Attempt, reason: ConnectFailure | null, printed = ''): Finding => {
+  const { subject, address, port } = attempt;
+  return error(
+    'arbiter_port_closed',
+    { subject, called: called(attempt) },
+    { address, port, reason: reason ?? 'other', detail: printed },
+  );
+};
+
+/** The port is closed by Umpire's own firewall, or may be, as the given finding says. */
+export const portFirewalled = (attempt: Attempt, { message, params }: Finding): Finding => {
+  const { subject, address, port } = attempt;
+  return error(
+    'arbiter_port_closed',
+    { subject, called: called(attempt) },
+    { ...params, address, port, reason: 'umpire-firewall', detail: message },
+  );
+};
+
+export const loopbackAddress = (attempt: Attempt): Finding => {
+  const { subject, address, port } = attempt;
+  return error('arbiter_address_loopback', { subject, called: called(attempt) }, { address, port });
+};
+
+export const handshakeFailed = (attempt: Attempt, why: string): Finding => {
+  const { subject, address, port } = attempt;
+  return error('handshake_failed', { subject, called: called(attempt) }, { why, address, port });
+};

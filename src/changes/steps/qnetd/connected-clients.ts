@@ -1,0 +1,145 @@
+import { type ClusterWithNodes, ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
+import { qnetdListTool, type QnetdCluster } from '../../../corosync/tools/qnetd-tool.ts';
+import type { ToolReading } from '../../../corosync/tools/tool.ts';
+import { section, type Sections } from '../../../corosync/facts/sections.ts';
+import { nodeGlance, type GlancedNode } from '../../rules/gates/step-gates.ts';
+import { placeOf, type InstanceIdentity } from '../../../corosync/qnetd/instance-place.ts';
+import { clientLines } from './rules/clients.ts';
+import { allowsHandOver, type ConnectedCluster } from './rules/restart.ts';
+import type { Clock } from '../../../kernel/time.ts';
+import type { HostSession } from '../../../inventory/hosts/host-session.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { sha256 } from '../../../platform/crypto/digest.ts';
+import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
+import { Inject, Injectable } from '@nestjs/common';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { RefusedClients } from '../../../certificates/refused-clients.ts';
+import type { RefusedClient } from '../../../certificates/rules/refusal.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import type { StepWork } from '../../engine/step.ts';
+import type { HandedNode } from '../hand-over/node-orders.ts';
+import type { HeldClients } from '../../kinds/rotate/restart-in-hand-over.ts';
+import { trialOf, tryIfReached } from '../certificates/try-certificate.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
+
+type SessionOf = (hostId: string, subject: string) => HostSession;
+
+/** The clients of a qnetd instance, and the state of the nodes of all their clusters. */
+export interface ClientsProbe {
+  readonly clusters: readonly QnetdCluster[];
+  readonly connected: readonly ConnectedCluster[];
+  /** Covers who is connected and which nodes each client sees. The host compares it right before a restart. */
+  readonly digest: string;
+}
+
+/** Nodes are checked in parallel, each over a connection of its own. */
+const AT_ONCE = 24;
+
+/**
+ * Asks qnetd who is connected, and then checks every node of each of these clusters.
+ * @param served the clusters of the instance; only onboarded ones are known to be ours
+ */
+export const probeClients = async (
+  arbiter: { readonly id: string; readonly name: string; readonly instance: InstanceIdentity },
+  served: readonly ClusterWithNodes[],
+  session: SessionOf,
+  clock: Clock,
+): Promise<ToolReading<ClientsProbe>> => {
+  const read = (sections: Sections) => {
+    const printed = section(sections, 'clients');
+    return { printed: printed.stdout, reading: qnetdListTool.parse(printed, arbiter.name) };
+  };
+  const { key } = placeOf(arbiter.instance);
+  const found = await gatherFacts(session(arbiter.id, arbiter.name), SCRIPTS.lookClients, clock, read, [key]);
+  if ('unreachable' in found) return { kind: 'unknown', finding: found.unreachable };
+  const { printed, reading } = found.facts;
+  if (reading.kind !== 'known') return reading;
+  const connected = await checkNodes(reading.value, served, session, clock);
+  return { kind: 'known', value: { clusters: reading.value, connected, digest: sha256(clientLines(printed)) } };
+};
+
+const checkNodes = async (
+  clusters: readonly QnetdCluster[],
+  served: readonly ClusterWithNodes[],
+  session: SessionOf,
+  clock: Clock,
+): Promise<ConnectedCluster[]> => {
+  const ours = new Map(served.filter(({ state }) => state === 'onboarded').map((cluster) => [cluster.name, cluster]));
+  const nodes = clusters.flatMap(({ name }) => ours.get(name)?.nodes ?? []);
+  const glances = new Map<string, GlancedNode>();
+  const left = [...nodes];
+  const takeTurns = async (): Promise<void> => {
+    for (let node = left.shift(); node !== undefined; node = left.shift()) {
+      const { id, address } = node;
+      const found = await gatherFacts(session(id, address), SCRIPTS.lookGates, clock, (sections) =>
+        nodeGlance(sections, address),
+      );
+      glances.set(id, { id, address, found });
+    }
+  };
+  await Promise.all(Array.from({ length: Math.min(AT_ONCE, nodes.length) }, takeTurns));
+  return clusters.map(({ name }) => ({
+    name,
+    nodes: ours.get(name)?.nodes.flatMap(({ id }) => glances.get(id) ?? []) ?? null,
+  }));
+};
+
+/** The clients of a qnetd, for the steps of a job about its arbiter. */
+@Injectable()
+export class ConnectedClients {
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+    private readonly arbiters: ArbitersStore,
+    private readonly refusedClients: RefusedClients,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** Asks qnetd who is connected now, and checks all nodes of those clusters. */
+  async read(
+    { subject, hostId, hostOf }: Pick<StepWork<unknown, unknown>, 'subject' | 'hostId' | 'hostOf'>,
+    instanceId: string,
+  ): Promise<ToolReading<ClientsProbe>> {
+    const instance = await this.arbiters.findInstance(this.database.read, instanceId);
+    if (!instance) throw new Error(`qnetd instance ${instanceId} no longer exists`);
+    const served = await this.clusters.ofInstance(this.database.read, EVERYTHING, instanceId);
+    return probeClients({ id: hostId ?? '', name: subject, instance }, served, hostOf, this.clock);
+  }
+
+  /** The nodes of these clusters, if the certificate of each would be accepted from a new device; otherwise null. */
+  async readyForHandOver(
+    { job, hostOf }: Pick<StepWork<unknown>, 'job' | 'hostOf'>,
+    instanceId: string,
+    connected: readonly ConnectedCluster[],
+  ): Promise<HeldClients | null> {
+    const session = this.database.read;
+    const arbiter = await this.arbiters.find(session, EVERYTHING, job.arbiterId);
+    const instance = await this.arbiters.findInstance(session, instanceId);
+    if (!arbiter || !instance || !allowsHandOver(connected)) return null;
+    const served = await this.clusters.ofInstance(session, EVERYTHING, instanceId);
+    const tried = served
+      .filter((cluster) => connected.some(({ name }) => name === cluster.name))
+      .flatMap((cluster) =>
+        cluster.nodes.map(async ({ id: hostId, address: subject }): Promise<HandedNode | null> => {
+          const input = trialOf({ arbiter, instance, cluster, served });
+          const { verdict } = await tryIfReached({ host: () => hostOf(hostId), input });
+          const members = cluster.nodes.length;
+          return verdict === 'accepted'
+            ? { hostId, subject, members, votes: members, stage: null, was: 'voting' }
+            : null;
+        }),
+      );
+    const nodes = await Promise.all(tried);
+    const qnetd = { host: voteAddressOf(arbiter), port: votePortOf(instance), tls: 'required' } as const;
+    return nodes.length > 0 && nodes.every((node) => node !== null) ? { nodes, qnetd } : null;
+  }
+
+  /** The nodes that the instance will refuse at their next handshake. */
+  async refused(instanceId: string): Promise<RefusedClient[]> {
+    const session = this.database.read;
+    return this.refusedClients.of(session, await this.clusters.ofInstance(session, EVERYTHING, instanceId));
+  }
+}

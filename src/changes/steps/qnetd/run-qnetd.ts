@@ -1,0 +1,50 @@
+import { Injectable } from '@nestjs/common';
+import { STOCK_INSTANCE, type InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
+import type { HostSession } from '../../../inventory/hosts/host-session.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { planned, type Step, type StepWork } from '../../engine/step.ts';
+
+export interface RunInput {
+  /** The previous state of the unit, for the undo. */
+  readonly wasEnabled: boolean;
+  readonly wasActive: boolean;
+  /** Whether it already ran with the settings of this service. Missing in old jobs. */
+  readonly wasOurs?: boolean;
+  /** Whether to stop Debian's service, which nobody should use if all customers have instances of their own. */
+  readonly quietStock?: boolean;
+  /** What the nodes have as `host:`. Missing in old jobs. */
+  readonly address?: string;
+}
+
+const yes = (value: boolean): string => (value ? 'yes' : 'no');
+
+export const startQnetd = (subject: string, hostId: string, input: RunInput) =>
+  planned('start-qnetd', subject, hostId, input);
+
+/** Runs a customer's own instance, now and at boot. */
+export const startInstance = async (
+  host: HostSession,
+  { key }: InstancePlace,
+  { quietStock = false, address = '' }: Pick<RunInput, 'quietStock' | 'address'>,
+): Promise<void> => {
+  await host.change(SCRIPTS.startInstance, { args: [key, yes(quietStock), address] });
+};
+
+/** Makes qnetd require TLS and run unprivileged, now and at boot. */
+@Injectable()
+export class StartQnetd implements Step<RunInput> {
+  readonly name = 'start-qnetd';
+
+  async do({ host, qnetd, input }: StepWork<RunInput>): Promise<void> {
+    if (qnetd.key === STOCK_INSTANCE.key) await host().change(SCRIPTS.startQnetd, { args: [input.address ?? ''] });
+    else await startInstance(host(), qnetd, input);
+  }
+
+  /** Never stops a qnetd that ran before the job, because clusters may depend on it even if none is connected now. */
+  async undo({ host, qnetd, input }: StepWork<RunInput>): Promise<void> {
+    const isStock = qnetd.key === STOCK_INSTANCE.key;
+    if (input.wasActive && (input.wasOurs || !isStock)) return;
+    if (isStock) await host().change(SCRIPTS.stopQnetd, { args: [yes(input.wasEnabled), yes(input.wasActive)] });
+    else await host().change(SCRIPTS.stopInstance, { args: [qnetd.key] });
+  }
+}

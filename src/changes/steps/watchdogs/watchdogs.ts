@@ -1,0 +1,112 @@
+import { z } from 'zod';
+import { succeed, type Finding } from '../../../kernel/finding.ts';
+import type { ConfView } from '../../../corosync/conf/read.ts';
+import { configOf } from '../../rules/gates/node-config.ts';
+import type { SeenNode } from '../../rules/gates/situation.ts';
+import type { Stage } from '../../rules/jobs/plan.ts';
+import { restoreTimer } from '../../engine/config/config-change.ts';
+import { ArmHa, armHa, DisarmHa, disarmHa } from './ha-steps.ts';
+import { decideHa } from './rules/ha.ts';
+import { lowerSbd, raiseSbd, sbdNodes, twoNodeFindings } from './rules/sbd-change.ts';
+import {
+  PausePacemaker,
+  RefreshSbd,
+  refreshSbd,
+  ResumePacemaker,
+  sbdStages,
+  SetFencingTimeout,
+  SetSbdTimeout,
+} from './sbd-steps.ts';
+
+export const WATCHDOG_STEPS = [
+  PausePacemaker,
+  SetFencingTimeout,
+  SetSbdTimeout,
+  ResumePacemaker,
+  RefreshSbd,
+  DisarmHa,
+  ArmHa,
+] as const;
+
+export const watchdogOptions = {
+  adjustSbd: z
+    .boolean()
+    .optional()
+    .describe(
+      'Raise the timeouts of diskless sbd and Pacemaker if they are too short for a device. Both restart on one node at a time, and resources keep running.',
+    ),
+  disarmHa: z
+    .boolean()
+    .optional()
+    .describe('Disarm HA while corosync.conf changes, if Proxmox VE can. Defaults to true.'),
+};
+
+/** What a job adds to its plan so that no watchdog resets a node. */
+export interface WatchdogPlan {
+  readonly findings: readonly Finding[];
+  /** Before corosync.conf or a device is touched. */
+  readonly before: readonly Stage[];
+  /** Once the change is confirmed. */
+  readonly after: readonly Stage[];
+}
+
+interface Change {
+  readonly jobId: string;
+  readonly cluster: string;
+  readonly nodes: readonly SeenNode[];
+  readonly options: z.output<z.ZodObject<typeof watchdogOptions>> & { readonly restoreAfterSeconds?: number };
+  readonly changesConfig: boolean;
+}
+
+const viewOf = ({ nodes: [first] }: Change): ConfView | null => {
+  const config = first && configOf(first);
+  return config?.ok ? config.value.view : null;
+};
+
+/** Time for HA to disarm, and for the nodes to revert an unconfirmed change before they arm it. */
+const ARM_LATER_S = 180;
+
+const aroundHa = ({ jobId, cluster, nodes, options, changesConfig }: Change): WatchdogPlan => {
+  if (!changesConfig) return { findings: [], before: [], after: [] };
+  const { disarms, findings } = decideHa(cluster, nodes, options.disarmHa ?? true);
+  if (!disarms) return { findings, before: [], after: [] };
+  const restore = restoreTimer(jobId, nodes.length, { afterSeconds: options.restoreAfterSeconds, device: 'stops' });
+  const input = { hostIds: nodes.map(({ id }) => id), afterSeconds: restore.afterSeconds + ARM_LATER_S };
+  return { findings, before: [[disarmHa(cluster, input)]], after: [[armHa(cluster, input)]] };
+};
+
+/** For a change that adds or keeps a device. Without `adjustSbd`, KEPT_DEVICE_GATES refuse a timeout that is too short. */
+export const watchdogsWithDevice = (change: Change): WatchdogPlan => {
+  const nodes = sbdNodes(change.nodes);
+  const device = viewOf(change)?.quorum.device ?? null;
+  const raised = change.options.adjustSbd ? raiseSbd(change.cluster, nodes, device) : succeed(null);
+  const ha = aroundHa(change);
+  return {
+    findings: [...raised.findings, ...ha.findings],
+    before: [...(raised.ok && raised.value ? sbdStages(raised.value, 'raise') : []), ...ha.before],
+    // Nothing shows whether sbd needs a refresh after an earlier change, so `adjustSbd` always includes it.
+    after: [...(change.changesConfig || change.options.adjustSbd ? [refreshSbd(nodes)] : []), ...ha.after],
+  };
+};
+
+/** For a change that removes the device. `last` ends the job: with the short timeouts, no undo may bring the device back. */
+export const watchdogsWithoutDevice = (
+  change: Change,
+  restoresTwoNode: boolean,
+): WatchdogPlan & { readonly last: readonly Stage[] } => {
+  const nodes = sbdNodes(change.nodes);
+  const view = viewOf(change);
+  // If another tool has removed the device, no gate has checked this.
+  const isComplete =
+    change.nodes.filter(({ facts }) => facts.runningVersion === String(view?.configVersion)).length ===
+    view?.nodes.length;
+  const lowered = lowerSbd(change.cluster, nodes, isComplete);
+  const stages = lowered.change ? sbdStages(lowered.change, 'lower') : [];
+  const ha = aroundHa(change);
+  return {
+    findings: [...(restoresTwoNode ? twoNodeFindings(nodes, isComplete) : []), ...lowered.findings, ...ha.findings],
+    before: [restoresTwoNode ? refreshSbd(nodes) : [], ...ha.before],
+    after: ha.after,
+    last: stages.map((steps) => steps.map((step) => ({ ...step, lasting: true }))),
+  };
+};
