@@ -2,9 +2,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { houseFile, pathsIn, ROOT, theHouse } from './architecture/house.ts';
+import { JOB_RULES } from './architecture/job-rules.ts';
 import { HOUSE_RULES, LET_OFF } from './architecture/rules.ts';
 
 const house = theHouse();
+const RULES = [...HOUSE_RULES, ...JOB_RULES];
 
 describe('the source tree', () => {
   it('is read completely, and every internal import resolves', () => {
@@ -16,15 +18,16 @@ describe('the source tree', () => {
     expect(inside.filter(({ name }) => !paths.has(name))).toEqual([]);
   });
 
-  it.each(HOUSE_RULES)('$says', ({ breaches }) => {
+  it.each(RULES)('$says', ({ breaches }) => {
     expect(house.flatMap(breaches)).toEqual([]);
   });
 
-  it.each(
-    HOUSE_RULES.flatMap(({ says, breaches, wouldBreak }) => wouldBreak.map((file) => ({ says, breaches, ...file }))),
-  )('would be rejected with $text in $path, because: $says', ({ breaches, path, text }) => {
-    expect(breaches(houseFile(path, text)).length).toBeGreaterThan(0);
-  });
+  it.each(RULES.flatMap(({ says, breaches, wouldBreak }) => wouldBreak.map((file) => ({ says, breaches, ...file }))))(
+    'would be rejected with $text in $path, because: $says',
+    ({ breaches, path, text }) => {
+      expect(breaches(houseFile(path, text)).length).toBeGreaterThan(0);
+    },
+  );
 
   it('has no stale exemptions, and none without a reason', () => {
     const letOff = LET_OFF.flatMap((reasons) => Object.entries(reasons));

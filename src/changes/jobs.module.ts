@@ -1,66 +1,69 @@
 import { Module } from '@nestjs/common';
-import { ApprovalsModule } from '../access/approvals/approvals.module.ts';
 import { AccessModule } from '../access/access.module.ts';
-import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
+import { ApprovalsModule } from '../access/approvals/approvals.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
-import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
-import { CustomersModule } from '../customers/customers.module.ts';
 import { AdviceModule } from './advice/advice.module.ts';
-import { FreezeModule } from './freeze/freeze.module.ts';
-import { HostsModule } from '../inventory/hosts/hosts.module.ts';
-import { VotesModule } from '../votes/votes.module.ts';
-import { CheckArbiterPort } from './steps/port/check-arbiter-port.ts';
-import { SubmitJob } from './engine/plan/submit-job.ts';
-import { ConnectedClients } from './steps/qnetd/connected-clients.ts';
-import { ConnectionShelf } from './engine/hosts/connection-shelf.ts';
-import { JobBell } from './engine/records/job-bell.ts';
-import { JobEnds } from './engine/records/job-ends.ts';
-import { JobLeftovers } from './engine/run/job-leftovers.ts';
-import { JobControl } from './engine/run/job-control.ts';
-import { JobRecords } from './engine/records/job-records.ts';
-import { JobKinds, KIND_PROVIDERS } from './engine/job-kinds.ts';
-import { JobStream } from './engine/records/job-stream.ts';
-import { InstanceOfJob } from './engine/plan/instance-of-job.ts';
-import { JobContext } from './engine/plan/job-context.ts';
-import { JobSessions } from './engine/hosts/job-sessions.ts';
-import { JobTools } from './engine/job-tools.ts';
 import { JobsController } from './api/jobs.controller.ts';
-import { JobsStore } from './engine/records/jobs.store.ts';
-import { CaTrust } from './steps/certificates/ca-trust.ts';
-import { PlanClusterRotation } from './kinds/rotate/rotate-cluster.ts';
-import { PlanServerRotation } from './kinds/rotate/rotate-server.ts';
-import { Leases } from './engine/hosts/leases.ts';
-import { ProofsStore } from './engine/proofs/proofs.store.ts';
-import { ProveWithoutJob } from './proofs/prove-without-job.ts';
-import { RequestJob } from './engine/plan/request-job.ts';
 import { RevokeCertificateController } from './api/revoke-certificate.controller.ts';
-import { ResumeJobs } from './engine/run/resume-jobs.ts';
-import { RunJob } from './engine/run/run-job.ts';
-import type { Step } from './engine/step.ts';
-import { StepWatch } from './engine/run/step-watch.ts';
-import { FirewallRules } from './steps/port/firewall-rules.ts';
-import { STEP_PROVIDERS, Steps } from './engine/steps.ts';
-import { SweepJobs } from './engine/run/sweep-jobs.ts';
-import { Transcriber } from './engine/records/transcriber.ts';
-import { FollowCluster } from '../inventory/clusters/follow-cluster.ts';
-import { FindNodes } from './kinds/reconcile/find-nodes.ts';
-import { InspectCluster } from './kinds/reconcile/inspect-cluster.ts';
+import { STEP_PROVIDERS, KINDS } from './catalogue.ts';
 import { ArchiveJobs } from './engine/archive/archive-jobs.ts';
 import { JobArchivesStore } from './engine/archive/job-archives.store.ts';
-import { AbandonJob } from './engine/run/abandon-job.ts';
+import { ConnectionShelf } from './engine/hosts/connection-shelf.ts';
 import { HostWork } from './engine/hosts/host-work.ts';
-import { InstanceContents } from './steps/qnetd/instance-contents.ts';
-import { CheckDeparture } from './kinds/reconcile/check-departure.ts';
-import { PlanNewHost } from './kinds/prepare-arbiter/plan-new-host.ts';
+import { JobSessions } from './engine/hosts/job-sessions.ts';
+import { Leases } from './engine/hosts/leases.ts';
+import type { JobKind } from './engine/job-kind.ts';
+import { JobKinds } from './engine/job-kinds.ts';
+import { JobTools } from './engine/job-tools.ts';
+import { InstanceOfJob } from './engine/plan/instance-of-job.ts';
+import { JobContext } from './engine/plan/job-context.ts';
+import { RequestJob } from './engine/plan/request-job.ts';
+import { SubmitJob } from './engine/plan/submit-job.ts';
+import { ProofsStore } from './engine/proofs/proofs.store.ts';
+import { JobBell } from './engine/records/job-bell.ts';
+import { JobEnds } from './engine/records/job-ends.ts';
+import { JobRecords } from './engine/records/job-records.ts';
+import { JobStream } from './engine/records/job-stream.ts';
+import { JobsStore } from './engine/records/jobs.store.ts';
+import { Transcriber } from './engine/records/transcriber.ts';
+import { AbandonJob } from './engine/run/abandon-job.ts';
+import { JobControl } from './engine/run/job-control.ts';
+import { JobLeftovers } from './engine/run/job-leftovers.ts';
 import { RecordUnfinishedMove } from './engine/run/record-unfinished-move.ts';
-import { ServerCertificates } from './steps/former-hosts/server-certificates.ts';
-import { NamesModule } from '../inventory/names/names.module.ts';
-import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
-import { Departure } from './steps/access/departure.ts';
-import { RemoveTunnel } from './steps/access/remove-tunnel.ts';
+import { ResumeJobs } from './engine/run/resume-jobs.ts';
+import { RunJob } from './engine/run/run-job.ts';
+import { StepWatch } from './engine/run/step-watch.ts';
+import { SweepJobs } from './engine/run/sweep-jobs.ts';
+import type { Step } from './engine/step.ts';
+import { Steps } from './engine/steps.ts';
+import { FreezeModule } from './freeze/freeze.module.ts';
+import { PlanNewHost } from './kinds/prepare-arbiter/plan-new-host.ts';
+import { CheckDeparture } from './kinds/reconcile/check-departure.ts';
+import { FindNodes } from './kinds/reconcile/find-nodes.ts';
+import { InspectCluster } from './kinds/reconcile/inspect-cluster.ts';
+import { PlanClusterRotation } from './kinds/rotate/rotate-cluster.ts';
+import { PlanServerRotation } from './kinds/rotate/rotate-server.ts';
+import { ProveWithoutJob } from './proofs/prove-without-job.ts';
 import { AuthorizedKeys } from './steps/access/authorized-keys.ts';
+import { Departure } from './steps/access/departure.ts';
 import { KeyUsersStore } from './steps/access/key-users.store.ts';
 import { RemoveKey } from './steps/access/remove-key.ts';
+import { RemoveTunnel } from './steps/access/remove-tunnel.ts';
+import { CaTrust } from './steps/certificates/ca-trust.ts';
+import { ServerCertificates } from './steps/former-hosts/server-certificates.ts';
+import { CheckArbiterPort } from './steps/port/check-arbiter-port.ts';
+import { DecideAdmitted } from './steps/port/decide-admitted.ts';
+import { FirewallRules } from './steps/port/firewall-rules.ts';
+import { ConnectedClients } from './steps/qnetd/connected-clients.ts';
+import { InstanceContents } from './steps/qnetd/instance-contents.ts';
+import { CustomersModule } from '../customers/customers.module.ts';
+import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
+import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { FollowCluster } from '../inventory/clusters/follow-cluster.ts';
+import { HostsModule } from '../inventory/hosts/hosts.module.ts';
+import { NamesModule } from '../inventory/names/names.module.ts';
+import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
+import { VotesModule } from '../votes/votes.module.ts';
 
 const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveTunnel, Departure];
 
@@ -68,8 +71,16 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveTunnel, Dep
   imports: [
     NamesModule,
     AdviceModule,
-    ...[AccessModule, ApprovalsModule, CustomersModule, HostsModule, ArbitersModule, ClustersModule],
-    ...[CertificatesModule, VotesModule, FreezeModule, TunnelsModule],
+    AccessModule,
+    ApprovalsModule,
+    CustomersModule,
+    HostsModule,
+    ArbitersModule,
+    ClustersModule,
+    CertificatesModule,
+    VotesModule,
+    FreezeModule,
+    TunnelsModule,
   ],
   controllers: [JobsController, RevokeCertificateController],
   providers: [
@@ -89,13 +100,27 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveTunnel, Dep
     JobLeftovers,
     JobRecords,
     JobStream,
-    ...[JobArchivesStore, ArchiveJobs],
-    ...KIND_PROVIDERS,
-    ...[CaTrust, PlanClusterRotation, PlanServerRotation, ConnectedClients, InspectCluster, FindNodes, FollowCluster],
-    ...[InstanceContents, AbandonJob, HostWork, CheckArbiterPort],
-    ...[ServerCertificates, CheckDeparture, PlanNewHost, RecordUnfinishedMove],
+    JobArchivesStore,
+    ArchiveJobs,
+    ...Object.values(KINDS),
+    CaTrust,
+    PlanClusterRotation,
+    PlanServerRotation,
+    ConnectedClients,
+    InspectCluster,
+    FindNodes,
+    FollowCluster,
+    InstanceContents,
+    AbandonJob,
+    HostWork,
+    CheckArbiterPort,
+    ServerCertificates,
+    CheckDeparture,
+    PlanNewHost,
+    RecordUnfinishedMove,
     ...NODE_ACCESS,
-    JobKinds,
+    { provide: JobKinds, useFactory: (...kinds: JobKind[]) => new JobKinds(kinds), inject: Object.values(KINDS) },
+    DecideAdmitted,
     FirewallRules,
     ProofsStore,
     ProveWithoutJob,

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { stillNeeded } from '../changes/steps/former-hosts/rules/needs.ts';
-import { arbiterHostFindings } from '../changes/kinds/prepare-arbiter/rules/obstacles.ts';
+import { arbiterHostFindings } from '../changes/rules/gates/arbiter-gates.ts';
 import { probeArbiter } from '../changes/engine/hosts/probe-hosts.ts';
 import type { ArbiterFacts } from '../corosync/facts/arbiter-facts.ts';
 import { builderOf } from '../corosync/qnetd/nss.ts';

@@ -88,7 +88,7 @@ const isCorosyncKnowledge = (path: string): boolean => /^src\/corosync\/(conf|fa
 /** `src/changes/steps/x.ts` is in the room `changes`; files directly in `src` are in none. */
 const roomOf = (path: string): string | null => /^src\/([^/]+)\//.exec(path)?.[1] ?? null;
 
-const importsOf = (file: HouseFile, forbidden: (name: string) => boolean): string[] =>
+export const importsOf = (file: HouseFile, forbidden: (name: string) => boolean): string[] =>
   file.imports.filter(forbidden).map((name) => `${file.path} imports ${name}`);
 
 const places = (file: HouseFile, pattern: RegExp): string[] =>

@@ -7,7 +7,9 @@ import type { Reached } from './moment.ts';
 const built = <T>(path: string): Promise<T> =>
   import(pathToFileURL(join(process.env['CHAOS_DIST'] ?? '', 'src', path)).href) as Promise<T>;
 const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
-const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>('changes/engine/run/step-watch.js');
+const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>(
+  'changes/engine/run/step-watch.js',
+);
 const { readConfig } = await built<typeof import('../../src/platform/config/config.ts')>('platform/config/config.js');
 const { Ssh2Connection } = await built<typeof import('../../src/platform/ssh/ssh2-connection.ts')>(
   'platform/ssh/ssh2-connection.js',

@@ -4,7 +4,9 @@ import 'reflect-metadata';
 const built = <T>(path: string): Promise<T> =>
   import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
 const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
-const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>('changes/engine/run/step-watch.js');
+const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>(
+  'changes/engine/run/step-watch.js',
+);
 const { readConfig } = await built<typeof import('../../src/platform/config/config.ts')>('platform/config/config.js');
 
 /*

@@ -14,7 +14,9 @@ const { CertificatesSource } = await built<typeof import('../../src/alerts/sourc
 const { WatchCertificates } = await built<typeof import('../../src/certificates/watch-certificates.ts')>(
   'certificates/watch-certificates.js',
 );
-const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>('changes/engine/run/step-watch.js');
+const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>(
+  'changes/engine/run/step-watch.js',
+);
 const { instant } = await built<typeof import('../../src/kernel/time.ts')>('kernel/time.js');
 const { readConfig } = await built<typeof import('../../src/platform/config/config.ts')>('platform/config/config.js');
 const { WatchRenewals } =

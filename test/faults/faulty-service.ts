@@ -9,9 +9,15 @@ import type { Numbered, Order, Report } from './orders.ts';
 const built = <T>(path: string): Promise<T> =>
   import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
 const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
-const { JobsStore } = await built<typeof import('../../src/changes/engine/records/jobs.store.ts')>('changes/engine/records/jobs.store.js');
-const { RunJob } = await built<typeof import('../../src/changes/engine/run/run-job.ts')>('changes/engine/run/run-job.js');
-const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>('changes/engine/run/step-watch.js');
+const { JobsStore } = await built<typeof import('../../src/changes/engine/records/jobs.store.ts')>(
+  'changes/engine/records/jobs.store.js',
+);
+const { RunJob } = await built<typeof import('../../src/changes/engine/run/run-job.ts')>(
+  'changes/engine/run/run-job.js',
+);
+const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>(
+  'changes/engine/run/step-watch.js',
+);
 const { Steps } = await built<typeof import('../../src/changes/engine/steps.ts')>('changes/engine/steps.js');
 const { RUN_JOB } = await built<typeof import('../../src/changes/engine/waking.ts')>('changes/engine/waking.js');
 const { readConfig } = await built<typeof import('../../src/platform/config/config.ts')>('platform/config/config.js');

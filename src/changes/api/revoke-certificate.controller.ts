@@ -2,17 +2,17 @@ import { Body, Controller, Param, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
 import type { z } from 'zod';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
+import { newRevocation } from './revocation.schema.ts';
+import { RequestJob } from '../engine/plan/request-job.ts';
+import { jobSchema, planSchema, presentJob, presentPlan } from '../engine/records/jobs.schema.ts';
+import type { Caller } from '../../kernel/caller.ts';
 import { error } from '../../kernel/finding.ts';
+import { notFound, refused } from '../../kernel/refusal.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, MayAlsoAnswer, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
-import { type Caller } from '../../kernel/caller.ts';
-import { notFound, refused } from '../../kernel/refusal.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
-import { jobSchema, planSchema, presentJob, presentPlan } from '../engine/records/jobs.schema.ts';
-import { newRevocation } from '../engine/records/job-requests.schema.ts';
-import { RequestJob } from '../engine/plan/request-job.ts';
 
 @Controller('v1/certificates')
 export class RevokeCertificateController {

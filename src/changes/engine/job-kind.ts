@@ -1,11 +1,11 @@
 import { z } from 'zod';
+import type { Job } from './records/job.entity.ts';
+import type { Plan } from '../rules/jobs/plan.ts';
 import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
-import type { Job } from './records/job.entity.ts';
-import type { Plan } from '../rules/jobs/plan.ts';
-import type { HostRef } from '../../inventory/hosts/reach-hosts.ts';
 import type { HostSession } from '../../inventory/hosts/host-session.ts';
+import type { HostRef } from '../../inventory/hosts/reach-hosts.ts';
 import type { Scope } from '../../kernel/scope.ts';
 
 export interface JobTarget {
@@ -43,6 +43,8 @@ export const arbiterGone = z
 
 export interface JobKind<Options = unknown> {
   readonly name: string;
+  /** What it does, for the reference. */
+  readonly description: string;
   readonly about: 'arbiter' | 'cluster' | 'either';
   /** If true, no other job may change the same target at the same time. */
   readonly changes: boolean;
@@ -70,6 +72,6 @@ export const hostsOf = (
   nodes: readonly HostRef[] = cluster?.nodes ?? [],
 ): HostRef[] => [arbiter, ...(nextArbiter ? [nextArbiter] : []), ...nodes, ...served.flatMap((other) => other.nodes)];
 
-/** The ids of the nodes that the request declared dead (offboard/offboard.ts). */
+/** The ids of the nodes that the request declared dead (`kinds/offboard`). */
 export const absentNodesOf = ({ options: { absentNodes } }: Pick<Job, 'options'>): readonly unknown[] =>
   Array.isArray(absentNodes) ? absentNodes : [];

@@ -86,7 +86,14 @@ export const startRenewalApp = async (start: (options: TestOptions) => Promise<T
   const named = kinds.named.bind(kinds);
   vi.spyOn(kinds, 'named').mockImplementation((name) =>
     (name as string) === 'rotate'
-      ? { name: 'rotate', about: app.about, changes: true, options, plan: (request) => planOf(app, request) }
+      ? {
+          name: 'rotate',
+          description: '',
+          about: app.about,
+          changes: true,
+          options,
+          plan: (request) => planOf(app, request),
+        }
       : named(name),
   );
   return app;

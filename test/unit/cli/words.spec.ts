@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readEvents } from '../../../client/read-events.ts';
 import { STEP_WORDS } from '../../../src/changes/rules/jobs/step-words.ts';
-import { STEP_PROVIDERS } from '../../../src/changes/engine/steps.ts';
+import { STEP_PROVIDERS } from '../../../src/changes/catalogue.ts';
 import { configChangesIn } from '../../../src/changes/engine/config/config-diff.ts';
 import { milliseconds } from '../../../src/cli/command.ts';
 import { Stop } from '../../../src/cli/exit.ts';

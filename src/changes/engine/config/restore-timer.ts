@@ -1,8 +1,6 @@
-import { Injectable } from '@nestjs/common';
-import type { ChangeOptions, HostSession } from '../../../inventory/hosts/host-session.ts';
-import { RESTORE, SCRIPTS } from '../../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../step.ts';
 import { configPathOf, votesToReload, type ConfigChange, type ConfigNode, type RestoreTimer } from './config-change.ts';
+import { RESTORE, SCRIPTS } from '../../../corosync/scripts.ts';
+import type { ChangeOptions, HostSession } from '../../../inventory/hosts/host-session.ts';
 
 /** What a node does when its timer fires; see restore.sh. */
 type Role = 'reloads' | 'follows' | 'writes' | 'waits';
@@ -59,30 +57,3 @@ export const keep = async (session: HostSession, change: ConfigChange): Promise<
     payload: { PAYLOAD_KEPT: after.base64 },
   });
 };
-
-interface Input {
-  readonly change: ConfigChange;
-}
-
-/**
- * The stages that confirm a change. The node that would reload for all is confirmed first. After that, a node whose timer still fires can
- * only write a file, which this step reverts.
- */
-export const keepConfig = (change: ConfigChange) => {
-  const [first = [], others = []] = [change.nodes.slice(0, 1), change.nodes.slice(1)].map((nodes) =>
-    nodes.map((node) => planned('keep-config', node.subject, node.hostId, { change })),
-  );
-  return [first, others] as const;
-};
-
-/** Confirms the change on a node: removes its timer and makes sure that the file matches what corosync runs. */
-@Injectable()
-export class KeepConfig implements Step<Input> {
-  readonly name = 'keep-config';
-  /** See GuardConfig. */
-  readonly undo = null;
-
-  async do({ host, input: { change } }: StepWork<Input>): Promise<void> {
-    await keep(host(), change);
-  }
-}

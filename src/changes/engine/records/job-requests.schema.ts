@@ -1,7 +1,6 @@
 import { z } from 'zod';
-import { confirmed, uuid } from '../../../platform/http/schemas.ts';
 import type { JobKind } from '../job-kind.ts';
-import { revocationOptions } from '../../kinds/revoke/revocation-options.ts';
+import { confirmed, uuid } from '../../../platform/http/schemas.ts';
 
 export const JOB_KINDS = [
   'prepare-arbiter',
@@ -25,7 +24,7 @@ export const JOB_KINDS = [
 export type JobKindName = (typeof JOB_KINDS)[number];
 
 export const kind = z.enum(JOB_KINDS);
-const dryRun = z.boolean().default(false).describe('Answer with the plan (200), and change nothing.');
+export const dryRun = z.boolean().default(false).describe('Answer with the plan (200), and change nothing.');
 
 /** The options are checked later, by the kind of job. */
 export const newJob = z
@@ -42,14 +41,6 @@ export const newJob = z
     'give either clusterId or arbiterId',
   );
 export type NewJob = z.output<typeof newJob>;
-
-/** The body of POST /v1/certificates/{id}/revoke, where the path names the certificate. */
-export const newRevocation = revocationOptions
-  .extend({
-    dryRun,
-    confirmed,
-  })
-  .meta({ id: 'NewRevocation' });
 
 const TARGETS = {
   cluster: { clusterId: uuid },

@@ -1,24 +1,25 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
-import { hasError, type Finding } from '../../../kernel/finding.ts';
-import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
-import { TrustFlags } from '../../../corosync/qnetd/nss.ts';
 import { distrustObstacles } from '../../../certificates/rules/rollover-authority.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
-import { Database } from '../../../platform/database/database.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
 import { deleteAuthority, distrustAuthority } from './remove-authority.ts';
+import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
+import { CaTrust, caOptions, type CaOptions, type TrustSituation } from '../../steps/certificates/ca-trust.ts';
 import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
 import { proveHandshake } from '../../steps/certificates/prove-handshake.ts';
 import { trialOf } from '../../steps/certificates/try-certificate.ts';
-import { CaTrust, caOptions, type CaOptions, type TrustSituation } from '../../steps/certificates/ca-trust.ts';
+import { TrustFlags } from '../../../corosync/qnetd/nss.ts';
+import { hasError, type Finding } from '../../../kernel/finding.ts';
+import type { Clock } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Database } from '../../../platform/database/database.ts';
 
-/** Removes a CA generation from the nodes of a cluster, or from an arbiter, once nothing depends on it any more. */
 @Injectable()
 export class DistrustCa implements JobKind<CaOptions> {
   readonly name = 'distrust-ca';
+  readonly description =
+    'Removes a generation of the CA from the nodes of a cluster, or from an arbiter, once nothing depends on it.';
   readonly about = 'either';
   readonly changes = true;
   readonly options = caOptions;

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { Authorities } from '../../../certificates/authorities.ts';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { planned, type Step, type StepWork, type PassedOn } from '../../engine/step.ts';
 import { restoreDatabase, trustCa, type TrustPlace } from '../../steps/certificates/trust-authority.ts';
+import { deleteForGood } from '../../steps/delete-for-good.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { warning, type Finding } from '../../../kernel/finding.ts';
-import { deleteForGood } from '../../steps/certificates/delete-old-databases.ts';
 
 interface Input extends TrustPlace {
   readonly caId: string;

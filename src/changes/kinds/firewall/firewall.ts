@@ -1,34 +1,22 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
-import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
-import { ipRange, standardRanges } from '../../../kernel/ip-range.ts';
-import { error, hasError, info, warning, type Finding } from '../../../kernel/finding.ts';
+import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
+import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
+import { customerOption } from '../../engine/plan/instance-of-job.ts';
+import { notPrepared } from '../../rules/gates/arbiter-gates.ts';
 import { hostFindings } from '../../rules/gates/host-gates.ts';
-import { decideFirewall, type FirewallDecision, type FirewallSituation } from '../../steps/port/rules/decide-firewall.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
-import type { RegisteredCluster } from '../../../votes/rules/imposters.ts';
-import { EVERYTHING } from '../../../kernel/scope.ts';
+import { forgetPackages, installPackages } from '../../steps/install-packages.ts';
+import { DecideAdmitted } from '../../steps/port/decide-admitted.ts';
+import { dropFirewall, putFirewall, recordFirewall } from '../../steps/port/firewall.ts';
+import { MAX_NAMED, ranges } from '../../steps/port/ranges.ts';
+import type { FirewallDecision, FirewallSituation } from '../../steps/port/rules/decide-firewall.ts';
+import { error, hasError, info, warning, type Finding } from '../../../kernel/finding.ts';
+import { standardRanges } from '../../../kernel/ip-range.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
-import { Database } from '../../../platform/database/database.ts';
 import { PortFirewalls } from '../../../votes/firewall/port-firewalls.ts';
 import { findTranslation } from '../../../votes/firewall/rules/port-firewall.ts';
-import { NewestViews } from '../../../votes/newest-views.ts';
-import { needsOf } from '../../steps/former-hosts/rules/needs.ts';
-import { customerOption } from '../../engine/plan/instance-of-job.ts';
-import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
-import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
-import { dropFirewall, putFirewall, recordFirewall } from '../../steps/port/firewall.ts';
-import { forgetPackages, installPackages } from '../../steps/install-packages.ts';
-
-const MAX_NAMED = 100;
-const RANGE =
-  'write an IPv4 or IPv6 address, or a range by its first address and prefix length, such as 198.51.100.0/24';
-export const ranges = z
-  .array(z.string().refine((text) => ipRange(text) !== null, RANGE))
-  .max(MAX_NAMED)
-  .optional();
 
 const options = z.strictObject({
   ...customerOption,
@@ -40,19 +28,16 @@ const options = z.strictObject({
 });
 type Options = z.output<typeof options>;
 
-/** Restricts the port of a qnetd instance to the nodes of its clusters, or opens it to everyone again. */
 @Injectable()
 export class Firewall implements JobKind<Options> {
   readonly name = 'firewall';
+  readonly description = 'Restricts the port of a qnetd to the nodes of its clusters, or opens it to everyone again.';
   readonly about = 'arbiter';
   readonly changes = true;
   readonly options = options;
 
   constructor(
-    private readonly database: Database,
-    private readonly clusters: ClustersStore,
-    private readonly dependencies: DependenciesStore,
-    private readonly views: NewestViews,
+    private readonly admitted: DecideAdmitted,
     private readonly firewalls: PortFirewalls,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -66,7 +51,7 @@ export class Firewall implements JobKind<Options> {
     if ('unreachable' in found) return refusal([found.unreachable]);
     const named = standardRanges([...(asked.admit ?? instance.admit), ...(asked.alsoAdmit ?? [])]);
     if (asked.on && named.length > MAX_NAMED) return refusal([listFull(target)]);
-    const decision = await this.decide(target, { connected: found.facts.clusters, further: named });
+    const decision = await this.admitted.run(target, { connected: found.facts.clusters, further: named });
     // Unexpected clients are a reason not to shut others out, but no reason against opening the port.
     const findings = [...hostFindings(found.facts, arbiter.name), ...(asked.on ? decision.findings : [])];
     if (hasError(findings)) return refusal(findings);
@@ -85,34 +70,6 @@ export class Firewall implements JobKind<Options> {
     const firewall = await this.firewalls.of({ ...instance, admit });
     const translation = findTranslation(firewall, await this.firewalls.nodesOf(served, connected));
     return translation ? [warning('firewall_behind_nat', arbiter.name, translation)] : [];
-  }
-
-  async decide(
-    { arbiter, instance, served: registered }: JobTarget,
-    known: Pick<FirewallSituation, 'connected' | 'further'>,
-  ): Promise<FirewallDecision> {
-    const served = [...registered, ...(await this.halfMoved(instance))];
-    const clusters = await Promise.all(served.map((cluster) => this.withAddresses(cluster)));
-    const onboarded = served.filter(({ state }) => state === 'onboarded');
-    const waysIn = onboarded.flatMap(({ nodes }) => nodes.map(({ wayIn }) => wayIn));
-    return decideFirewall({ ...known, arbiter: arbiter.name, port: instance.port, clusters, waysIn });
-  }
-
-  /** The clusters that are on record elsewhere, but whose move was given up with nodes that may still use this qnetd. */
-  private async halfMoved({ id }: JobTarget['instance']): Promise<ClusterWithNodes[]> {
-    const needs = needsOf(await this.dependencies.needs(this.database.read), id);
-    const ids = needs.filter(({ cluster }) => cluster.instanceId !== id).map(({ cluster }) => cluster.id);
-    return this.clusters.findAll(this.database.read, EVERYTHING, ids);
-  }
-
-  /** A node may reach qnetd from any of its addresses. */
-  private async withAddresses({ name, nodes }: ClusterWithNodes): Promise<RegisteredCluster> {
-    const known = nodes.map(async (node) => ({
-      nodeId: node.nodeId,
-      addresses: [node.address, ...(await this.views.addressesOf(node))],
-      isRouted: node.via !== null,
-    }));
-    return { name, nodes: await Promise.all(known) };
   }
 }
 
@@ -140,8 +97,6 @@ const stepsToDrop = (
     [dropFirewall(arbiter.name, arbiter.id, { port: instance.port, admitted })],
     [recordFirewall(arbiter.name, { instanceId: instance.id, firewalled: false })],
   );
-
-export const notPrepared = (name: string): Finding => error('arbiter_not_prepared', name, { reason: 'no-qnetd' });
 
 const listFull = ({ arbiter, instance }: JobTarget): Finding =>
   error('firewall_list_full', arbiter.name, { most: MAX_NAMED, port: instance.port });

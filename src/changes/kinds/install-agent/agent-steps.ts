@@ -3,13 +3,12 @@ import { AgentTokensStore } from '../../../access/agent-tokens.store.ts';
 import { GrantAgentToken } from '../../../access/grant-agent-token.ts';
 import { RevokeAgentTokens } from '../../../access/revoke-agent-tokens.ts';
 import { mintToken } from '../../../access/token-text.ts';
-import { theJob } from '../../../kernel/actor.ts';
+import { planned, type Step, type StepWork, StepFailure } from '../../engine/step.ts';
 import { AGENT, SCRIPTS } from '../../../corosync/scripts.ts';
-import { Database } from '../../../platform/database/database.ts';
+import { theJob } from '../../../kernel/actor.ts';
+import { error } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { planned, type Step, type StepWork, StepFailure, type PassedOn } from '../../engine/step.ts';
-import { error, warning, type Finding } from '../../../kernel/finding.ts';
-import { deleteForGood } from '../../steps/certificates/delete-old-databases.ts';
+import { Database } from '../../../platform/database/database.ts';
 
 interface Input {
   readonly clusterId: string;
@@ -89,28 +88,3 @@ export class StartAgent implements Step<Nothing> {
 }
 
 const elsewhere = (subject: string) => error('agent_heard_elsewhere', subject);
-
-export const removeAgent = (subject: string, hostId: string) => ({
-  ...planned<Nothing>('remove-agent', subject, hostId, {}),
-  lasting: true,
-});
-
-/**
- * Removes the agent from a node. Its token is already revoked, so an agent that stays on an unreachable node does no harm: it only causes a
- * warning, and another job can remove it.
- */
-@Injectable()
-export class RemoveAgent implements Step<Nothing, PassedOn> {
-  readonly name = 'remove-agent';
-  readonly undo = null;
-
-  do({ host, subject }: StepWork<Nothing, PassedOn>): Promise<PassedOn> {
-    return deleteForGood(
-      () => host().change(SCRIPTS.removeAgent),
-      (cause) => left(subject, cause),
-    );
-  }
-}
-
-const left = (subject: string, cause: Finding): Finding =>
-  warning('agent_left_behind', subject, { cause: cause.code, detail: cause.message });

@@ -1,20 +1,20 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import { AgentTokensStore } from '../../../access/agent-tokens.store.ts';
-import { readingsUrl, reportTarget, type ReportTarget } from '../../../votes/rules/report-target.ts';
-import { error, hasError, type Finding } from '../../../kernel/finding.ts';
+import { probeNodes } from '../../engine/hosts/probe-hosts.ts';
+import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
+import { installAgent, startAgent } from './agent-steps.ts';
 import { hostFindings } from '../../rules/gates/host-gates.ts';
 import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
-import type { Clock } from '../../../kernel/time.ts';
+import { forgetPackages, installPackages } from '../../steps/install-packages.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
+import { error, hasError, type Finding } from '../../../kernel/finding.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { EVERYTHING } from '../../../kernel/scope.ts';
-import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
-import { probeNodes } from '../../engine/hosts/probe-hosts.ts';
-import { forgetPackages, installPackages } from '../../steps/install-packages.ts';
-import { installAgent, startAgent } from './agent-steps.ts';
+import { readingsUrl, reportTarget, type ReportTarget } from '../../../votes/rules/report-target.ts';
 
 const options = z.strictObject({
   reportTo: z
@@ -26,10 +26,11 @@ const options = z.strictObject({
 });
 type Options = z.output<typeof options>;
 
-/** Installs an agent on each node of a cluster, which reports changes of the vote at once. Does not affect quorum. */
 @Injectable()
 export class InstallAgentKind implements JobKind<Options> {
   readonly name = 'install-agent';
+  readonly description =
+    'Installs an agent on each node of a cluster, which reports changes of the vote at once. It does not affect quorum.';
   readonly about = 'cluster';
   readonly changes = true;
   readonly options = options;

@@ -1,28 +1,28 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
-import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
-import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
-import { info } from '../../../kernel/finding.ts';
+import { restoreAfterSeconds } from '../../engine/config/config-change.ts';
+import { probeArbiter, probeCluster } from '../../engine/hosts/probe-hosts.ts';
+import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
+import { decideMove, type MovingDecision } from './rules/decide.ts';
+import { noInstance } from '../../rules/gates/instance-rules.ts';
 import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
 import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
-import { decideMove, type MovingDecision } from './rules/decide.ts';
+import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
+import { recordRotation } from '../../steps/certificates/record-rotation.ts';
+import { deviceStages } from '../../steps/device/device-stages.ts';
+import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
+import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../../steps/watchdogs/watchdogs.ts';
+import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
+import { info } from '../../../kernel/finding.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { EVERYTHING } from '../../../kernel/scope.ts';
-import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
-import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
-import { probeArbiter, probeCluster } from '../../engine/hosts/probe-hosts.ts';
-import { restoreAfterSeconds } from '../../engine/config/config-change.ts';
-import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
-import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { deviceFor } from '../../../votes/rules/arithmetic.ts';
-import { deviceStages } from '../../steps/device/device-stages.ts';
-import { noInstance } from '../reconcile/rules/rules.ts';
-import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../../steps/watchdogs/watchdogs.ts';
 
 const options = z.strictObject({
   to: z
@@ -42,10 +42,10 @@ interface Decided {
   readonly watchdogs: WatchdogPlan;
 }
 
-/** Moves a cluster to another qnetd instance of the same arbiter, under another CA. */
 @Injectable()
 export class Move implements JobKind<Options> {
   readonly name = 'move';
+  readonly description = 'Moves a cluster to another qnetd of the same arbiter, under another CA.';
   readonly about = 'cluster';
   readonly changes = true;
   readonly options = options;

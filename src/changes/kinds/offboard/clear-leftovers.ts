@@ -1,16 +1,16 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../../audit/audit.store.ts';
-import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
-import { theJob } from '../../../kernel/actor.ts';
-import { warning, type Finding } from '../../../kernel/finding.ts';
-import type { Leftovers } from '../../../inventory/clusters/rules/leftovers.ts';
-import type { HostSession } from '../../../inventory/hosts/host-session.ts';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { Database } from '../../../platform/database/database.ts';
+import type { ConfigText } from '../../engine/config/config-change.ts';
 import type { Job } from '../../engine/records/job.entity.ts';
 import { planned, type PassedOn, type Step, type StepWork } from '../../engine/step.ts';
-import type { ConfigText } from '../../engine/config/config-change.ts';
-import { deleteForGood } from '../../steps/certificates/delete-old-databases.ts';
+import { deleteForGood } from '../../steps/delete-for-good.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
+import type { Leftovers } from '../../../inventory/clusters/rules/leftovers.ts';
+import type { HostSession } from '../../../inventory/hosts/host-session.ts';
+import { theJob } from '../../../kernel/actor.ts';
+import { warning, type Finding } from '../../../kernel/finding.ts';
+import { Database } from '../../../platform/database/database.ts';
 
 interface Input {
   readonly clusterId: string;

@@ -3,36 +3,41 @@ import { z } from 'zod';
 import { AgentTokensStore } from '../../../access/agent-tokens.store.ts';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
+import {
+  configChange,
+  restoreAfterSeconds,
+  restoreTimer,
+  type ConfigChange,
+} from '../../engine/config/config-change.ts';
+import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
+import { arbiterGone, clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
+import { clearLeftovers } from './clear-leftovers.ts';
+import { planClearing } from './plan-clearing.ts';
+import { recordOffboarding } from './record-offboarding.ts';
+import { decideCleanUp, decideOffboarding, type OffboardingDecision } from './rules/decide.ts';
+import { isAlreadyRemoved, isRenamed } from './rules/rules.ts';
+import type { OffboardingSituation } from './rules/situation.ts';
+import { setAsideDatabase } from './set-aside-database.ts';
+import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
+import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../../rules/jobs/plan.ts';
+import { Departure } from '../../steps/access/departure.ts';
+import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
+import { proveAcceptance, proveRefusal, trialOf } from '../../steps/certificates/try-certificate.ts';
+import { awaitConfig, guardConfig, writeConfig } from '../../steps/config/corosync-config.ts';
+import { keepConfig } from '../../steps/config/keep-config.ts';
+import { reloadConfig } from '../../steps/config/reload-config.ts';
+import { holdQdevice, stopQdevice } from '../../steps/device/qdevice.ts';
+import { revokeAgents } from '../../steps/revoke-agents.ts';
+import { watchdogOptions, watchdogsWithoutDevice } from '../../steps/watchdogs/watchdogs.ts';
+import { restoresTwoNode } from '../../../corosync/conf/edit.ts';
+import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
-import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
 import { error, hasError } from '../../../kernel/finding.ts';
-import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../../rules/jobs/plan.ts';
-import { decideCleanUp, decideOffboarding, type OffboardingDecision } from './rules/decide.ts';
-import type { OffboardingSituation } from './rules/situation.ts';
-import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
-import { restoresTwoNode } from '../../../corosync/conf/edit.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { EVERYTHING } from '../../../kernel/scope.ts';
-import { configChange, restoreAfterSeconds, restoreTimer, type ConfigChange } from '../../engine/config/config-change.ts';
-import { arbiterGone, clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
-import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
-import { planClearing } from './plan-clearing.ts';
-import { clearLeftovers } from './clear-leftovers.ts';
-import { awaitConfig, guardConfig, writeConfig } from '../../steps/config/corosync-config.ts';
-import { reloadConfig } from '../../steps/config/reload-config.ts';
-import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
-import { Departure } from '../../steps/access/departure.ts';
-import { recordOffboarding } from './record-offboarding.ts';
-import { keepConfig } from '../../engine/config/restore-timer.ts';
-import { revokeAgents } from '../../steps/revoke-agents.ts';
-import { setAsideDatabase } from './set-aside-database.ts';
-import { holdQdevice, stopQdevice } from '../../steps/device/qdevice.ts';
-import { proveAcceptance, proveRefusal, trialOf } from '../../steps/certificates/try-certificate.ts';
-import { isAlreadyRemoved, isRenamed } from './rules/rules.ts';
-import { watchdogOptions, watchdogsWithoutDevice } from '../../steps/watchdogs/watchdogs.ts';
 
 const options = z.strictObject({
   removePackages: z.boolean().default(false).describe('Also purge the packages that the onboarding installed.'),
@@ -67,10 +72,11 @@ interface Decided {
   readonly watchdogs: ReturnType<typeof watchdogsWithoutDevice>;
 }
 
-/** Removes a cluster's device. The nodes are then as they were before the onboarding, and the arbiter refuses their certificates. */
 @Injectable()
 export class Offboard implements JobKind<Options> {
   readonly name = 'offboard';
+  readonly description =
+    'Removes a cluster’s vote. The nodes are then as they were before the onboarding, and the arbiter refuses their certificates.';
   readonly about = 'cluster';
   readonly changes = true;
   readonly options = options;

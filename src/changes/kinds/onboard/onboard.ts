@@ -1,30 +1,29 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
-import { error, hasError, type Finding } from '../../../kernel/finding.ts';
-import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
-import { decideOnboarding, type OnboardingDecision } from './rules/decide.ts';
-import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
-import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
 import { restoreAfterSeconds } from '../../engine/config/config-change.ts';
 import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
 import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
+import { decideOnboarding, type OnboardingDecision } from './rules/decide.ts';
+import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
+import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
+import { acceptOddNodeRisk, deviceStages } from '../../steps/device/device-stages.ts';
+import { recordOf, recordNodes } from '../../steps/device/record-nodes.ts';
 import { recordOnboarding } from '../../steps/device/record-onboarding.ts';
-import { deviceStages } from '../../steps/device/device-stages.ts';
-import { recordOf } from '../reconcile/node-records.ts';
-import { acceptOddNodeRisk } from '../reconcile/reconcile-options.ts';
-import { recordNodes } from '../../steps/device/record-nodes.ts';
+import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
 import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../../steps/watchdogs/watchdogs.ts';
+import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
+import { error, hasError, type Finding } from '../../../kernel/finding.ts';
+import type { Clock } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
 
 const options = z.strictObject({ acceptOddNodeRisk, restoreAfterSeconds, ...watchdogOptions });
 type Options = z.output<typeof options>;
 
-/** Sets up a cluster's device: certificates on each node, corosync.conf, and a vote that is confirmed on every node and at qnetd. */
 @Injectable()
 export class Onboard implements JobKind<Options> {
   readonly name = 'onboard';
+  readonly description =
+    'Gives a cluster its vote: a certificate on each node, the device in corosync.conf, and a vote that is confirmed on every node and at qnetd.';
   readonly about = 'cluster';
   readonly changes = true;
   readonly options = options;

@@ -1,38 +1,36 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
+import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
+import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
+import { customerOption } from '../../engine/plan/instance-of-job.ts';
+import { PlanNewHost } from './plan-new-host.ts';
+import { recordPreparation } from './record-preparation.ts';
+import { clientsOf, mayServeClusters, obstaclesOf, servesOurs, unknownCertificate } from './rules/obstacles.ts';
+import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../../rules/jobs/plan.ts';
+import { enableQnetd } from '../../steps/enable-at-boot.ts';
+import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
+import { proveQnetd } from '../../steps/qnetd/probe-qnetd.ts';
+import { probedPort } from '../../steps/qnetd/probed-port.ts';
+import { startQnetd } from '../../steps/qnetd/run-qnetd.ts';
 import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import type { Arbiter } from '../../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { awaitsNewHost } from '../../../inventory/arbiters/rules/former-host.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { hasError, info, type Finding } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { PlanNewHost } from './plan-new-host.ts';
-import { customerOption } from '../../engine/plan/instance-of-job.ts';
-import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
-import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
-import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../../rules/jobs/plan.ts';
-import { enableQnetd } from '../../steps/enable-at-boot.ts';
-import { proveQnetd } from '../../steps/qnetd/probe-qnetd.ts';
-import { startQnetd } from '../../steps/qnetd/run-qnetd.ts';
-import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
-import { recordPreparation } from './record-preparation.ts';
-import { clientsOf, mayServeClusters, obstaclesOf, servesOurs, unknownCertificate } from './rules/obstacles.ts';
-import { probedPort } from '../../steps/qnetd/probed-port.ts';
-import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 
 const options = z.strictObject(customerOption);
 type Request = PlanRequest<z.output<typeof options>>;
 
-/**
- * Turns a host into an arbiter: qnetd with a certificate of our CA, which requires TLS and runs unprivileged. On a host that replaces a lost
- * one, it brings the instance back as it was.
- */
 @Injectable()
 export class PrepareArbiter implements JobKind<z.output<typeof options>> {
   readonly name = 'prepare-arbiter';
+  readonly description =
+    'Installs qnetd on an arbiter, with a certificate of Umpire’s CA. It requires TLS and runs unprivileged. On a host that replaces a lost one, it brings the qnetd back as it was.';
   readonly about = 'arbiter';
   readonly changes = true;
   readonly options = options;

@@ -1,26 +1,27 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
-import type { Finding } from '../../../kernel/finding.ts';
-import { notPrepared } from '../firewall/firewall.ts';
-import { customerOption } from '../../engine/plan/instance-of-job.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
-import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.ts';
+import { customerOption } from '../../engine/plan/instance-of-job.ts';
 import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import { proveVotePath } from './prove-vote-path.ts';
+import { notPrepared } from '../../rules/gates/arbiter-gates.ts';
+import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.ts';
 import { admitNodes } from '../../steps/port/firewall.ts';
 import { nodesToTry } from '../../steps/qnetd/nodes-to-try.ts';
-import { proveVotePath } from './prove-vote-path.ts';
-import { proveVote } from '../../steps/qnetd/prove-vote.ts';
 import { probedPort } from '../../steps/qnetd/probed-port.ts';
+import { proveVote } from '../../steps/qnetd/prove-vote.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
 import { hasSeparateVoteAddress, voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import type { Finding } from '../../../kernel/finding.ts';
 
 const options = z.strictObject(customerOption);
 
-/** Proves with a stand-in cluster that a qnetd would decide a split. No real cluster is touched, so their jobs may run meanwhile. */
 @Injectable()
 export class ProveArbiter implements JobKind<z.output<typeof options>> {
   readonly name = 'prove-arbiter';
+  readonly description =
+    'Proves with a stand-in cluster that a qnetd would decide a split. No real cluster is touched, so other jobs may run meanwhile.';
   readonly about = 'arbiter';
   readonly changes = false;
   readonly options = options;

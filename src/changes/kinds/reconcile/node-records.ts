@@ -1,10 +1,10 @@
-import type { NodeFacts } from '../../../corosync/facts/node-facts.ts';
+import type { SeenNode } from '../../rules/gates/situation.ts';
+import { recordOf } from '../../steps/device/record-nodes.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { FoundNode } from '../../../inventory/clusters/rules/found-cluster.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
 import { isSamePlace } from '../../../inventory/hosts/rules/place.ts';
-import type { SeenNode } from '../../rules/gates/situation.ts';
 
 export interface Reached extends SeenNode {
   readonly host: HostRef;
@@ -32,13 +32,4 @@ export const withRecords = (members: readonly Reached[], nodes: readonly Node[],
     const id = before?.id ?? host.id;
     return { id, address, facts, session, record: recordOf({ ...host, id }, facts) };
   });
-};
-
-export const recordOf = (
-  { id, customerId, address, sshPort, via, credentialId, hostKeyId, confirmedKey }: HostRef,
-  { quorum, machineId }: NodeFacts,
-): FoundNode => {
-  const own = quorum.kind === 'known' ? quorum.value.members.find((member) => member.local) : undefined;
-  const { nodeId = null, name = null } = own ?? {};
-  return { id, customerId, address, sshPort, via, credentialId, hostKeyId, confirmedKey, nodeId, name, machineId };
 };

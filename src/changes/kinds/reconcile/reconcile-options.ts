@@ -1,16 +1,12 @@
 import { z } from 'zod';
+import { restoreAfterSeconds } from '../../engine/config/config-change.ts';
+import { acceptOddNodeRisk } from '../../steps/device/device-stages.ts';
+import { watchdogOptions } from '../../steps/watchdogs/watchdogs.ts';
 import { newDiscovery } from '../../../inventory/clusters/clusters.schema.ts';
 import { named } from '../../../inventory/hosts/hosts.schema.ts';
 import { hostAddress, hostKeyFingerprint } from '../../../kernel/names.ts';
-import { restoreAfterSeconds } from '../../engine/config/config-change.ts';
-import { watchdogOptions } from '../../steps/watchdogs/watchdogs.ts';
 
 const MAX_NODES = 32;
-
-export const acceptOddNodeRisk = z
-  .boolean()
-  .default(false)
-  .describe('Confirms that you have read the warnings about odd numbers of nodes.');
 
 export const reconcileOptions = z.strictObject({
   deadNodes: z

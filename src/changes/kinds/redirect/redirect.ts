@@ -1,5 +1,15 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
+import { probeArbiter, probeNodes } from '../../engine/hosts/probe-hosts.ts';
+import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
+import { recordRedirect } from './record-redirect.ts';
+import { mayDial, missedNodes, takenSources } from './rules/decide.ts';
+import { notPrepared } from '../../rules/gates/arbiter-gates.ts';
+import { hostFindings } from '../../rules/gates/host-gates.ts';
+import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
+import { forgetPackages, installPackages } from '../../steps/install-packages.ts';
+import { ranges } from '../../steps/port/ranges.ts';
+import { setRedirect } from '../../steps/port/set-redirect.ts';
 import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
@@ -12,14 +22,6 @@ import { EVERYTHING } from '../../../kernel/scope.ts';
 import { SECOND_MS, type Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { notPrepared, ranges } from '../firewall/firewall.ts';
-import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
-import { probeArbiter, probeNodes } from '../../engine/hosts/probe-hosts.ts';
-import { hostFindings } from '../../rules/gates/host-gates.ts';
-import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
-import { forgetPackages, installPackages } from '../../steps/install-packages.ts';
-import { recordRedirect, setRedirect } from './record-redirect.ts';
-import { mayDial, missedNodes, takenSources } from './rules/decide.ts';
 
 const HTTPS_PORT = 443;
 /** Higher ports are left to the qnetds themselves. */
@@ -37,10 +39,11 @@ const options = z.strictObject({
 type Options = z.output<typeof options>;
 type Request = PlanRequest<Options>;
 
-/** Lets a customer's nodes reach their qnetd at another port. It changes no node: a reconcile job gives each cluster the port. */
 @Injectable()
 export class RedirectKind implements JobKind<Options> {
   readonly name = 'redirect';
+  readonly description =
+    'Lets a customer’s nodes reach their qnetd at another port. It changes no node: each cluster gets the port when it is reconciled.';
   readonly about = 'arbiter';
   readonly changes = true;
   readonly options = options;

@@ -1,20 +1,18 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import { inStages, type Plan } from '../../rules/jobs/plan.ts';
 import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
-import { removeAgent } from '../install-agent/agent-steps.ts';
+import { removeAgent } from './remove-agent-step.ts';
+import { inStages, type Plan } from '../../rules/jobs/plan.ts';
 import { revokeAgents } from '../../steps/revoke-agents.ts';
 
 const options = z.strictObject({});
 type Options = z.output<typeof options>;
 
-/**
- * Revokes the access of a cluster's agents and removes them from its nodes. This is allowed even if nodes are unreachable or have no
- * agent.
- */
 @Injectable()
 export class RemoveAgentKind implements JobKind<Options> {
   readonly name = 'remove-agent';
+  readonly description =
+    'Revokes the access of a cluster’s agents, and removes them from its nodes. This is allowed even if nodes are unreachable or have no agent.';
   readonly about = 'cluster';
   readonly changes = true;
   readonly options = options;

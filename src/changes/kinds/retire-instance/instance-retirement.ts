@@ -1,16 +1,16 @@
 import { Injectable } from '@nestjs/common';
-import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { AuditStore } from '../../../audit/audit.store.ts';
-import { theJob } from '../../../kernel/actor.ts';
-import { warning, type Finding } from '../../../kernel/finding.ts';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { Database } from '../../../platform/database/database.ts';
-import { planned, type PassedOn, type Step, type StepWork } from '../../engine/step.ts';
-import { startInstance, type RunInput } from '../../steps/qnetd/run-qnetd.ts';
-import { deleteForGood } from '../../steps/certificates/delete-old-databases.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
+import { planned, type PassedOn, type Step, type StepWork } from '../../engine/step.ts';
+import { deleteForGood } from '../../steps/delete-for-good.ts';
+import { startInstance, type RunInput } from '../../steps/qnetd/run-qnetd.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { theJob } from '../../../kernel/actor.ts';
+import { warning, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
+import { Database } from '../../../platform/database/database.ts';
 
 type Nothing = Readonly<Record<string, never>>;
 

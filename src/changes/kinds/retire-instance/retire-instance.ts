@@ -1,20 +1,20 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
-import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
-import { hasError } from '../../../kernel/finding.ts';
-import { needsOf, stillNeeded } from '../../steps/former-hosts/rules/needs.ts';
+import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
+import { arbiterGone, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
+import { deleteInstance, recordRetirement, stopInstance } from './instance-retirement.ts';
+import { connectedFindings, stillUsed } from './rules/obstacles.ts';
 import { arbiterLeftBehind, notGone } from '../../rules/gates/gone-arbiter.ts';
 import { hostFindings } from '../../rules/gates/host-gates.ts';
 import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
+import { needsOf, stillNeeded } from '../../steps/former-hosts/rules/needs.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import { hasError } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { arbiterGone, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
-import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
-import { connectedFindings, stillUsed } from './rules/obstacles.ts';
-import { deleteInstance, recordRetirement, stopInstance } from './instance-retirement.ts';
-import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 
 const options = z.strictObject({
   customerId: z.uuid().toLowerCase().describe('The customer whose qnetd instance on this arbiter is retired.'),
@@ -22,10 +22,10 @@ const options = z.strictObject({
 });
 type Options = z.output<typeof options>;
 
-/** Removes a customer's own qnetd instance from an arbiter, once no cluster is registered for it any more. */
 @Injectable()
 export class RetireInstance implements JobKind<Options> {
   readonly name = 'retire-instance';
+  readonly description = 'Removes a customer’s own qnetd from an arbiter, once no cluster is registered for it.';
   readonly about = 'arbiter';
   readonly changes = true;
   readonly options = options;

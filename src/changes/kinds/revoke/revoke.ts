@@ -2,27 +2,27 @@ import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
+import { judgeRevocation } from '../../../certificates/rules/judge-revocation.ts';
+import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
+import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
+import { endConnection } from './end-connection.ts';
+import { proveRevocation } from './prove-revocation.ts';
+import { recordRevocation } from './record-revocation.ts';
+import { revocationOptions } from './revocation-options.ts';
+import { arbiterFindings, databaseFindings } from './rules/arbiter.ts';
+import { gateFindings } from '../../rules/gates/gates.ts';
+import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
+import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
+import { publishRevocations } from '../../steps/certificates/publish-revocations.ts';
+import { proveAcceptance, trialOf } from '../../steps/certificates/try-certificate.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { error, hasError, warning, type Finding } from '../../../kernel/finding.ts';
-import { gateFindings } from '../../rules/gates/gates.ts';
-import { arbiterFindings, databaseFindings } from './rules/arbiter.ts';
-import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
-import { quorumOf } from '../../../votes/rules/arithmetic.ts';
-import { judgeRevocation } from '../../../certificates/rules/judge-revocation.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { EVERYTHING } from '../../../kernel/scope.ts';
-import { clusterOf, type JobKind, type PlanRequest } from '../../engine/job-kind.ts';
-import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
-import { revocationOptions } from './revocation-options.ts';
-import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
-import { endConnection } from './end-connection.ts';
-import { proveRevocation } from './prove-revocation.ts';
-import { publishRevocations } from '../../steps/certificates/publish-revocations.ts';
-import { recordRevocation } from './record-revocation.ts';
-import { proveAcceptance, trialOf } from '../../steps/certificates/try-certificate.ts';
+import { quorumOf } from '../../../votes/rules/arithmetic.ts';
 
 const options = revocationOptions
   .extend({
@@ -42,10 +42,11 @@ interface Decided {
   readonly witness: Node | null;
 }
 
-/** Has the arbiter refuse one certificate of a cluster, and verifies this from the node that uses it. */
 @Injectable()
 export class Revoke implements JobKind<Options> {
   readonly name = 'revoke';
+  readonly description =
+    'Makes the arbiter refuse one certificate of a cluster, and verifies this from the node that uses it.';
   readonly about = 'cluster';
   readonly changes = true;
   readonly options = options;

@@ -1,18 +1,12 @@
-import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { hostFailure } from '../../../inventory/hosts/host-session.ts';
+import { StepFailure, type StepWork } from '../../engine/step.ts';
+import { startDevice } from '../../steps/device/qdevice.ts';
 import { prepareNode, sendOrder, type HandedNode } from '../../steps/hand-over/node-orders.ts';
 import type { Order } from '../../steps/hand-over/rules/protocol.ts';
-import type { QnetdAddress } from '../../steps/hand-over/rules/sides.ts';
 import { sendOrders } from '../../steps/hand-over/send-orders.ts';
-import { StepFailure, type StepWork } from '../../engine/step.ts';
 import { onEach } from '../../steps/on-each.ts';
-import { startDevice } from '../../steps/device/qdevice.ts';
-
-/** The devices that are held while their qnetd restarts. */
-export interface HeldClients {
-  readonly nodes: readonly HandedNode[];
-  readonly qnetd: QnetdAddress;
-}
+import type { HeldClients } from '../../steps/qnetd/connected-clients.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { hostFailure } from '../../../inventory/hosts/host-session.ts';
 
 /** What the step stores while a device may be held. */
 export type RestartProgress = { readonly held?: HeldClients & { readonly order: Order } };

@@ -1,14 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
-import type { Plan } from '../../rules/jobs/plan.ts';
 import { PlanClusterRotation } from './rotate-cluster.ts';
 import { rotateOptions, type RotateOptions } from './rotate-options.ts';
 import { PlanServerRotation } from './rotate-server.ts';
+import type { Plan } from '../../rules/jobs/plan.ts';
 
-/** Replaces the keys and certificates of a cluster's nodes, or of an arbiter's qnetd. */
 @Injectable()
 export class Rotate implements JobKind<RotateOptions> {
   readonly name = 'rotate';
+  readonly description = 'Replaces the keys and certificates of a cluster’s nodes, or of an arbiter’s qnetd.';
   readonly about = 'either';
   readonly changes = true;
   readonly options = rotateOptions;

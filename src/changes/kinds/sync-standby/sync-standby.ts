@@ -1,41 +1,38 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
+import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
+import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
+import { customerOption } from '../../engine/plan/instance-of-job.ts';
+import { parkInstance, reachStandby, recordStandby, tryInstance } from './standby-steps.ts';
+import { arbiterHostFindings, notPrepared } from '../../rules/gates/arbiter-gates.ts';
+import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
+import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
+import { needsOf, needsOfOthers, standbyInUse } from '../../steps/former-hosts/rules/needs.ts';
+import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
+import { nodesToTry } from '../../steps/qnetd/nodes-to-try.ts';
+import { probedPort } from '../../steps/qnetd/probed-port.ts';
+import { proveVote } from '../../steps/qnetd/prove-vote.ts';
 import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
+import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { error, hasError, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { notPrepared } from '../firewall/firewall.ts';
-import { needsOf, needsOfOthers, standbyInUse } from '../../steps/former-hosts/rules/needs.ts';
-import { customerOption } from '../../engine/plan/instance-of-job.ts';
-import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
-import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
-import { arbiterHostFindings } from '../prepare-arbiter/rules/obstacles.ts';
-import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
-import { nodesToTry } from '../../steps/qnetd/nodes-to-try.ts';
-import { proveVote } from '../../steps/qnetd/prove-vote.ts';
-import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
-import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
-import { parkInstance, reachStandby, recordStandby, tryInstance } from './standby-steps.ts';
-import { probedPort } from '../../steps/qnetd/probed-port.ts';
-import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
-import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
 
 const options = z.strictObject(customerOption);
 type Request = PlanRequest<z.output<typeof options>>;
 
-/**
- * Brings the standby's copy of an instance up to date, and tests it. It locks nothing, so that a standby that fails never holds up the
- * arbiter or its clusters.
- */
 @Injectable()
 export class SyncStandby implements JobKind<z.output<typeof options>> {
   readonly name = 'sync-standby';
+  readonly description =
+    'Brings the standby’s copy of a qnetd up to date, and tests it. It locks nothing, so a standby that fails never holds up the arbiter or its clusters.';
   readonly about = 'arbiter';
   readonly changes = false;
   readonly options = options;

@@ -1,18 +1,19 @@
 import { Injectable } from '@nestjs/common';
-import { hasError } from '../../../kernel/finding.ts';
-import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
 import { trustObstacles } from '../../../certificates/rules/rollover-authority.ts';
 import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
+import { inStages, refusal, type Plan, type PlannedStep } from '../../rules/jobs/plan.ts';
+import { CaTrust, caOptions, type CaOptions, type TrustSituation } from '../../steps/certificates/ca-trust.ts';
 import { deleteOldDatabases } from '../../steps/certificates/delete-old-databases.ts';
 import { proveHandshake } from '../../steps/certificates/prove-handshake.ts';
-import { trialOf } from '../../steps/certificates/try-certificate.ts';
 import { trustAuthority } from '../../steps/certificates/trust-authority.ts';
-import { CaTrust, caOptions, type CaOptions, type TrustSituation } from '../../steps/certificates/ca-trust.ts';
+import { trialOf } from '../../steps/certificates/try-certificate.ts';
+import { hasError } from '../../../kernel/finding.ts';
 
-/** Has the nodes of a cluster, or an arbiter, trust another CA generation as well. This costs no vote and needs no restart. */
 @Injectable()
 export class TrustCa implements JobKind<CaOptions> {
   readonly name = 'trust-ca';
+  readonly description =
+    'Makes the nodes of a cluster, or an arbiter, trust another generation of the CA as well. This costs no vote and needs no restart.';
   readonly about = 'either';
   readonly changes = true;
   readonly options = caOptions;

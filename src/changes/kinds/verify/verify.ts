@@ -1,16 +1,17 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
-import { error } from '../../../kernel/finding.ts';
-import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
+import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { confirmVote } from '../../steps/device/confirm-vote.ts';
+import { error } from '../../../kernel/finding.ts';
 
 const options = z.strictObject({});
 
-/** Looks at an onboarded cluster now: done when its vote is cast on every node and acknowledged at qnetd, twice in a row. */
 @Injectable()
 export class Verify implements JobKind<z.output<typeof options>> {
   readonly name = 'verify';
+  readonly description =
+    'Checks the vote of a cluster now. It is done when every node casts the vote and qnetd acknowledges it, twice in a row.';
   readonly about = 'cluster';
   readonly changes = false;
   readonly options = options;

@@ -1,11 +1,19 @@
-import { error, type Finding } from '../../../kernel/finding.ts';
+import { CLUSTER_GATES } from './cluster-gates.ts';
+import { CONFIG_GATES } from './config-gates.ts';
 import { NO_FINDINGS, withoutNulls, type Gate } from './gate.ts';
-import { seenArbiter, type SeenNode } from './situation.ts';
-import type { DatabaseSituation } from '../../kinds/rotate/rules/situation.ts';
+import { gateFindings } from './gates.ts';
+import { hostFindings } from './host-gates.ts';
+import { KEPT_DEVICE_GATES } from './kept-device-gates.ts';
+import { configOf } from './node-config.ts';
+import { deviceFindings } from './own-device.ts';
+import { seenArbiter, type SeenNode, type DeviceSituation, seenNodes, type ArbiterFound } from './situation.ts';
+import type { QuorumForecast } from '../jobs/plan.ts';
 import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
+import { error, type Finding } from '../../../kernel/finding.ts';
+import { figures, quorumOf } from '../../../votes/rules/arithmetic.ts';
 
 /** Conditions for replacing a cluster's certificates, in addition to the gates of every change. */
-export const ROTATION_RULES: readonly Gate<[situation: DatabaseSituation]>[] = [
+export const ROTATION_RULES: readonly Gate<[situation: DeviceSituation]>[] = [
   {
     because:
       'this service replaces only certificates that it issued; a cluster that was set up by hand has those of other tools',
@@ -39,3 +47,55 @@ export const databaseObstacle = (database: string, directory: string, subject: s
 /** Conditions for each node. The device does not have to cast its vote, because a new certificate may be what it needs. */
 export const nodeObstacles = ({ address, facts }: SeenNode, directory: string): Finding[] =>
   withoutNulls([databaseObstacle(facts.database, directory, address)]);
+
+/** Why the NSS databases of a cluster's nodes cannot be changed now. */
+export const databaseFindings = (situation: DeviceSituation): Finding[] => [
+  ...gateFindings(situation, (node) => nodeObstacles(node, DatabaseDirectory.qdevice)),
+  ...ROTATION_RULES.flatMap((rule) => rule.check(situation)),
+  ...configFindings(situation),
+];
+
+/** Node votes that must be online, so that the cluster keeps quorum whatever the devices do. */
+export const votesWithoutDevices = ({ nodes, device }: DeviceSituation): number =>
+  quorumOf(nodes.length + (device?.votes ?? 0));
+
+/** corosync.conf is not changed, but it tells which nodes there are, and whether the device still uses our qnetd. */
+const configFindings = (situation: DeviceSituation): readonly Finding[] => {
+  const first = seenNodes(situation.nodes)[0];
+  const config = first ? configOf(first) : null;
+  if (!config?.ok) return config?.findings ?? [];
+  return [
+    ...[...CONFIG_GATES, ...KEPT_DEVICE_GATES].flatMap((gate) => gate.check(config.value, situation)),
+    ...deviceFindings(config.value, situation),
+  ];
+};
+
+/** The votes do not change. */
+export const forecastOf = ({ nodes, device }: DeviceSituation): QuorumForecast | null => {
+  if (device === null || nodes.length === 0) return null;
+  const shape = { nodeCount: nodes.length, device, twoNode: false };
+  const now = figures({ ...shape, arbiter: 'up' });
+  return { now, after: now, afterWithoutQdevice: figures({ ...shape, arbiter: 'down' }) };
+};
+
+/** Why the NSS database of an arbiter's qnetd cannot be changed now. */
+export const qnetdFindings = (arbiter: ArbiterFound): Finding[] =>
+  'unreachable' in arbiter.found
+    ? [arbiter.found.unreachable]
+    : [...hostFindings(arbiter.found.facts, arbiter.name), ...ofQnetd(arbiter)];
+
+const ofQnetd = (arbiter: ArbiterFound): Finding[] => {
+  const { name } = arbiter;
+  const facts = seenArbiter(arbiter);
+  if (!arbiter.prepared) return [error('arbiter_not_prepared', name, { reason: 'no-qnetd' })];
+  if (facts === null) return [];
+  // Without nodes, only the gates about the arbiter can report anything.
+  const gates = CLUSTER_GATES.flatMap((gate) =>
+    gate.check({ cluster: { name, kind: 'corosync', onboarded: false }, nodes: [], arbiter }),
+  );
+  const foreign = databaseObstacle(facts.database, arbiter.place.database, name);
+  const readings = [facts.status, facts.clusters].flatMap((reading) =>
+    reading.kind === 'known' ? [] : [{ ...reading.finding, subject: name }],
+  );
+  return [...gates, ...(foreign ? [foreign] : []), ...readings.slice(0, 1)];
+};

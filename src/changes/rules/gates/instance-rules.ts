@@ -1,14 +1,14 @@
+import { mostClients } from './capacity.ts';
+import { NO_FINDINGS, type Gate } from './gate.ts';
+import { seenArbiter, type ArbiterFound, type ClusterSituation } from './situation.ts';
+import { STOCK_INSTANCE } from '../../../corosync/qnetd/instance-place.ts';
 import { listContradictsStatus } from '../../../corosync/tools/qnetd-list.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
-import { NO_FINDINGS, type Gate } from './gate.ts';
-import { seenArbiter, type ArbiterFound } from './situation.ts';
-import { STOCK_INSTANCE } from '../../../corosync/qnetd/instance-place.ts';
+import { sameClusterName, type ClusterName } from '../../../kernel/names.ts';
 import { arbiterUnreadable } from '../../../votes/rules/sight-rules.ts';
-import { mostClients } from './capacity.ts';
-import type { OnboardingSituation } from '../../kinds/onboard/rules/situation.ts';
 
 /** Conditions for the instance that will serve a cluster, whether the cluster is new or comes from another instance. */
-export const INSTANCE_RULES: readonly Gate<[situation: Pick<OnboardingSituation, 'cluster' | 'arbiter'>]>[] = [
+export const INSTANCE_RULES: readonly Gate<[situation: Pick<ClusterSituation, 'cluster' | 'arbiter'>]>[] = [
   {
     because: 'the device would find no qnetd, or one that votes for anyone',
     check: ({ arbiter }) => {
@@ -56,3 +56,15 @@ const unreadableList = ({ name, place }: ArbiterFound, finding: Finding): Findin
   place.key === STOCK_INSTANCE.key
     ? { ...arbiterUnreadable(finding), severity: 'error', subject: name }
     : { ...finding, subject: name };
+
+/** The other cluster may belong to another customer, so the message must not say more about it. */
+export const nameFindings = (name: string, namesThere: readonly string[]): readonly Finding[] => {
+  if (!namesThere.some((other) => sameClusterName(other as ClusterName, name as ClusterName))) return NO_FINDINGS;
+  return [error('name_taken', name, { reason: 'at-target' })];
+};
+
+export const noInstance = (
+  arbiter: { readonly id: string; readonly name: string },
+  { id: clusterId, customerId }: { readonly id: string; readonly customerId: string },
+  isShared: boolean,
+): Finding => error('instance_not_there', arbiter.name, { isShared, clusterId, arbiterId: arbiter.id, customerId });

@@ -1,7 +1,8 @@
-import type { Finding } from '../../../kernel/finding.ts';
-import type { InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
 import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
 import type { NodeFacts } from '../../../corosync/facts/node-facts.ts';
+import type { InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
+import type { Finding } from '../../../kernel/finding.ts';
+import type { Device } from '../../../votes/rules/arithmetic.ts';
 
 /** The facts about a host, or why it could not be checked. */
 export type Found<Facts> = { readonly facts: Facts } | { readonly unreachable: Finding };
@@ -68,3 +69,9 @@ export const seenArbiter = ({ found }: Pick<ArbiterFound, 'found'>): ArbiterFact
 
 export const whyUnreachable = ({ found }: { readonly found: Found<unknown> }): Finding[] =>
   'unreachable' in found ? [found.unreachable] : [];
+
+/** The facts on which a change of a cluster that already has its device is decided. */
+export interface DeviceSituation extends ClusterSituation {
+  /** The device that this service set up, or null. */
+  readonly device: Device | null;
+}

@@ -2,20 +2,19 @@ import { Inject, Injectable } from '@nestjs/common';
 import { z } from 'zod';
 import type { CertificateAuthority } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
-import type { Finding } from '../../../kernel/finding.ts';
+import type { CaStanding } from '../../../certificates/rules/rollover-authority.ts';
+import { probeCaTrust, probeArbiter, probeCluster } from '../../engine/hosts/probe-hosts.ts';
+import { clusterOf, type PlanRequest } from '../../engine/job-kind.ts';
+import { customerOption } from '../../engine/plan/instance-of-job.ts';
+import { qnetdFindings, databaseFindings, forecastOf, votesWithoutDevices } from '../../rules/gates/database-gates.ts';
 import { seenNodes } from '../../rules/gates/situation.ts';
 import type { QuorumForecast } from '../../rules/jobs/plan.ts';
-import { databaseFindings, forecastOf, votesWithoutDevices } from '../../kinds/rotate/rules/decide.ts';
-import { qnetdFindings } from '../../kinds/rotate/rules/decide-server.ts';
-import type { CaStanding } from '../../../certificates/rules/rollover-authority.ts';
+import { instancePlace, nodePlace } from './nss-places.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
+import type { Finding } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { customerOption } from '../../engine/plan/instance-of-job.ts';
-import { clusterOf, type PlanRequest } from '../../engine/job-kind.ts';
-import { probeCaTrust, probeArbiter, probeCluster } from '../../engine/hosts/probe-hosts.ts';
-import { instancePlace, nodePlace } from './nss-places.ts';
 
 export const caOptions = z.strictObject({
   caId: z.uuid().toLowerCase().describe('The id of the CA generation, from GET /v1/authorities.'),

@@ -1,27 +1,8 @@
-import { type Finding, warning } from '../../../kernel/finding.ts';
-import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
-import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
-import { passedOn, type PassedOn, planned, type Step, type StepWork } from '../../engine/step.ts';
 import { Injectable } from '@nestjs/common';
+import { type PassedOn, planned, type Step, type StepWork } from '../../engine/step.ts';
+import { deleteForGood } from '../delete-for-good.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-
-/**
- * Deletes something on a host in a lasting step. The job cannot turn back any more, so a failure is reported as a warning and the job
- * continues.
- * @param toWarning makes the warning from the cause of the failure
- */
-export const deleteForGood = async (
-  deletion: () => Promise<unknown>,
-  toWarning: (cause: Finding) => Finding,
-): Promise<PassedOn> => {
-  try {
-    await deletion();
-    return {};
-  } catch (thrown) {
-    if (thrown instanceof HostRefusal || thrown instanceof SshFailure) return passedOn(toWarning(thrown.finding));
-    throw thrown;
-  }
-};
+import { type Finding, warning } from '../../../kernel/finding.ts';
 
 interface Input {
   readonly live: string;

@@ -1,19 +1,9 @@
-import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
-import { arrivalStage, refusalStages } from '../former-hosts/stages.ts';
-import { handOverStages } from '../hand-over/hand-over-stages.ts';
-import { clearHandOver } from '../hand-over/prepare-device.ts';
-import { isInHandOver, type Sides } from '../hand-over/rules/sides.ts';
+import { z } from 'zod';
+import { configChange, restoreTimer, type ConfigChange } from '../../engine/config/config-change.ts';
 import type { Destination, PlanRequest } from '../../engine/job-kind.ts';
-import { recordMove } from './record-move.ts';
-import { nodePlace } from '../certificates/nss-places.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';
-import { configChange, restoreTimer, type ConfigChange } from '../../engine/config/config-change.ts';
-import { confirmVote } from './confirm-vote.ts';
-import { awaitConfig, guardConfig, writeConfig } from '../config/corosync-config.ts';
-import { reloadConfig } from '../config/reload-config.ts';
 import { deleteOldDatabases } from '../certificates/delete-old-databases.ts';
-import { admitNodes } from '../port/firewall.ts';
 import {
   buildDatabase,
   installCertificate,
@@ -21,14 +11,25 @@ import {
   requestKey,
   type NssPlace,
 } from '../certificates/host-certificate.ts';
-import { forgetPackages, installPackages } from '../install-packages.ts';
-import { holdQdevice, startQdevice, stopQdevice } from './qdevice.ts';
-import { keepConfig } from '../../engine/config/restore-timer.ts';
+import { nodePlace } from '../certificates/nss-places.ts';
 import { proveHandshake } from '../certificates/prove-handshake.ts';
-import type { ConfigEdit, DeviceWork } from '../../kinds/reconcile/rules/situation.ts';
+import { awaitConfig, guardConfig, writeConfig } from '../config/corosync-config.ts';
+import { keepConfig } from '../config/keep-config.ts';
+import { reloadConfig } from '../config/reload-config.ts';
+import { confirmVote } from './confirm-vote.ts';
+import { holdQdevice, startQdevice, stopQdevice } from './qdevice.ts';
+import { recordMove } from './record-move.ts';
+import type { ConfigEdit, DeviceWork } from './rules/device-work.ts';
+import { arrivalStage, refusalStages } from '../former-hosts/stages.ts';
+import { handOverStages } from '../hand-over/hand-over-stages.ts';
+import { clearHandOver } from '../hand-over/prepare-device.ts';
+import { isInHandOver, type Sides } from '../hand-over/rules/sides.ts';
+import { forgetPackages, installPackages } from '../install-packages.ts';
+import { admitNodes } from '../port/firewall.ts';
 import type { WatchdogPlan } from '../watchdogs/watchdogs.ts';
-import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
 
 /** The cluster and the instance that is to serve it. */
 export interface Scene extends PlanRequest<{ readonly restoreAfterSeconds?: number }> {
@@ -150,3 +151,9 @@ const hasDatabase = ({ facts }: SeenNode): boolean => facts.database !== 'absent
 
 const missingOn = ({ facts }: SeenNode): string[] =>
   ['corosync-qdevice', 'libnss3-tools'].filter((needed) => !facts.packages.has(needed));
+
+/** An option of the jobs that may give a cluster its first device. */
+export const acceptOddNodeRisk = z
+  .boolean()
+  .default(false)
+  .describe('Confirms that you have read the warnings about odd numbers of nodes.');

@@ -1,10 +1,12 @@
 import { Injectable } from '@nestjs/common';
+import { SightingsStore } from '../../../certificates/sightings.store.ts';
+import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import type { NodeFacts } from '../../../corosync/facts/node-facts.ts';
 import { FollowCluster } from '../../../inventory/clusters/follow-cluster.ts';
-import type { FoundCluster } from '../../../inventory/clusters/rules/found-cluster.ts';
+import type { FoundCluster, FoundNode } from '../../../inventory/clusters/rules/found-cluster.ts';
+import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
-import { SightingsStore } from '../../../certificates/sightings.store.ts';
 
 export const recordNodes = (found: FoundCluster) => planned('record-nodes', found.name, null, found);
 
@@ -30,3 +32,12 @@ export class RecordNodes implements Step<FoundCluster> {
     });
   }
 }
+
+export const recordOf = (
+  { id, customerId, address, sshPort, via, credentialId, hostKeyId, confirmedKey }: HostRef,
+  { quorum, machineId }: NodeFacts,
+): FoundNode => {
+  const own = quorum.kind === 'known' ? quorum.value.members.find((member) => member.local) : undefined;
+  const { nodeId = null, name = null } = own ?? {};
+  return { id, customerId, address, sshPort, via, credentialId, hostKeyId, confirmedKey, nodeId, name, machineId };
+};

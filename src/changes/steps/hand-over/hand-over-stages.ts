@@ -1,10 +1,11 @@
 import { basename } from 'node:path';
-import { deviceStateOf, type ConfigEdit } from '../../kinds/reconcile/rules/situation.ts';
+import type { ConfigChange } from '../../engine/config/config-change.ts';
+import { deviceStateOf } from '../../rules/gates/own-device.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';
-import type { ConfigChange } from '../../engine/config/config-change.ts';
 import { awaitConfig, guardConfig, writeConfig } from '../config/corosync-config.ts';
 import { reloadConfig } from '../config/reload-config.ts';
+import type { ConfigEdit } from '../device/rules/device-work.ts';
 import { handOverDevices } from './hand-over-devices.ts';
 import type { HandedNode } from './node-orders.ts';
 import { finishDevice, prepareDevice } from './prepare-device.ts';

@@ -1,29 +1,29 @@
-import { type ClusterWithNodes, ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
-import { qnetdListTool, type QnetdCluster } from '../../../corosync/tools/qnetd-tool.ts';
-import type { ToolReading } from '../../../corosync/tools/tool.ts';
-import { section, type Sections } from '../../../corosync/facts/sections.ts';
-import { nodeGlance, type GlancedNode } from '../../rules/gates/step-gates.ts';
-import { placeOf, type InstanceIdentity } from '../../../corosync/qnetd/instance-place.ts';
-import { clientLines } from './rules/clients.ts';
-import { allowsHandOver, type ConnectedCluster } from './rules/restart.ts';
-import type { Clock } from '../../../kernel/time.ts';
-import type { HostSession } from '../../../inventory/hosts/host-session.ts';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { sha256 } from '../../../platform/crypto/digest.ts';
-import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
 import { Inject, Injectable } from '@nestjs/common';
-import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { RefusedClients } from '../../../certificates/refused-clients.ts';
 import type { RefusedClient } from '../../../certificates/rules/refusal.ts';
-import { CLOCK } from '../../../platform/clock/clock.ts';
-import { Database } from '../../../platform/database/database.ts';
-import { EVERYTHING } from '../../../kernel/scope.ts';
+import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
 import type { StepWork } from '../../engine/step.ts';
-import type { HandedNode } from '../hand-over/node-orders.ts';
-import type { HeldClients } from '../../kinds/rotate/restart-in-hand-over.ts';
+import { nodeGlance, type GlancedNode } from '../../rules/gates/step-gates.ts';
 import { trialOf, tryIfReached } from '../certificates/try-certificate.ts';
-import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import type { HandedNode } from '../hand-over/node-orders.ts';
+import type { QnetdAddress } from '../hand-over/rules/sides.ts';
+import { clientLines } from './rules/clients.ts';
+import { allowsHandOver, type ConnectedCluster } from './rules/restart.ts';
+import { section, type Sections } from '../../../corosync/facts/sections.ts';
+import { placeOf, type InstanceIdentity } from '../../../corosync/qnetd/instance-place.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { qnetdListTool, type QnetdCluster } from '../../../corosync/tools/qnetd-tool.ts';
+import type { ToolReading } from '../../../corosync/tools/tool.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import { type ClusterWithNodes, ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
+import type { HostSession } from '../../../inventory/hosts/host-session.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import type { Clock } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { sha256 } from '../../../platform/crypto/digest.ts';
+import { Database } from '../../../platform/database/database.ts';
 
 type SessionOf = (hostId: string, subject: string) => HostSession;
 
@@ -142,4 +142,10 @@ export class ConnectedClients {
     const session = this.database.read;
     return this.refusedClients.of(session, await this.clusters.ofInstance(session, EVERYTHING, instanceId));
   }
+}
+
+/** The devices that are held while their qnetd restarts. */
+export interface HeldClients {
+  readonly nodes: readonly HandedNode[];
+  readonly qnetd: QnetdAddress;
 }

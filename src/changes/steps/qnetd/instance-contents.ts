@@ -4,6 +4,17 @@ import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { Revocations } from '../../../certificates/revocations.ts';
 import { SERVER_COMMON_NAME } from '../../../certificates/rules/subject.ts';
 import { lifeStage } from '../../../certificates/rules/validity.ts';
+import type { PlanRequest } from '../../engine/job-kind.ts';
+import { JobsStore } from '../../engine/records/jobs.store.ts';
+import type { Stage } from '../../rules/jobs/plan.ts';
+import { distrustCertificates } from '../certificates/distrust-certificates.ts';
+import { installCertificate, issueCertificate, requestKey } from '../certificates/host-certificate.ts';
+import { instancePlace } from '../certificates/nss-places.ts';
+import { publishRevocations } from '../certificates/publish-revocations.ts';
+import { forgetPackages, installPackages } from '../install-packages.ts';
+import { DecideAdmitted } from '../port/decide-admitted.ts';
+import { putFirewall } from '../port/firewall.ts';
+import { setRedirect } from '../port/set-redirect.ts';
 import type { ArbiterFacts } from '../../../corosync/facts/arbiter-facts.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import { builderOf } from '../../../corosync/qnetd/nss.ts';
@@ -14,17 +25,6 @@ import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { sha256 } from '../../../platform/crypto/digest.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { Firewall } from '../../kinds/firewall/firewall.ts';
-import type { PlanRequest } from '../../engine/job-kind.ts';
-import { JobsStore } from '../../engine/records/jobs.store.ts';
-import { instancePlace } from '../certificates/nss-places.ts';
-import type { Stage } from '../../rules/jobs/plan.ts';
-import { distrustCertificates } from '../certificates/distrust-certificates.ts';
-import { putFirewall } from '../port/firewall.ts';
-import { installCertificate, issueCertificate, requestKey } from '../certificates/host-certificate.ts';
-import { forgetPackages, installPackages } from '../install-packages.ts';
-import { publishRevocations } from '../certificates/publish-revocations.ts';
-import { setRedirect } from '../../kinds/redirect/record-redirect.ts';
 
 /** What it takes to give a host an instance, up to the start of its qnetd. */
 export interface InstanceStages {
@@ -45,7 +45,7 @@ export class InstanceContents {
     private readonly revocations: Revocations,
     private readonly clusters: ClustersStore,
     private readonly jobs: JobsStore,
-    private readonly firewall: Firewall,
+    private readonly admitted: DecideAdmitted,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -136,7 +136,7 @@ export class InstanceContents {
     const { firewalled, port, admit, serviceAddresses } = target.instance;
     if (!firewalled) return [];
     const further = [...admit, ...serviceAddresses];
-    const { admitted, keepsOthers } = await this.firewall.decide(target, {
+    const { admitted, keepsOthers } = await this.admitted.run(target, {
       connected: { kind: 'known', value: [] },
       further,
     });

@@ -1,21 +1,19 @@
-import { textsOfChange, type ConfTexts } from '../../../../corosync/conf/change.ts';
-import { withDevicePort } from '../../../../corosync/conf/edit.ts';
-import { error, succeed, type Finding, type Result } from '../../../../kernel/finding.ts';
 import { CONFIG_GATES, type ReadConfig } from '../../../rules/gates/config-gates.ts';
+import { forecastOf, nodeObstacles } from '../../../rules/gates/database-gates.ts';
 import { decideConfig } from '../../../rules/gates/decide-config.ts';
 import { withoutNulls } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
+import { nameFindings, INSTANCE_RULES } from '../../../rules/gates/instance-rules.ts';
 import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
+import { deviceFindings, nodeObstacle } from '../../../rules/gates/own-device.ts';
 import { seenNodes, type ArbiterFound, type ClusterSituation } from '../../../rules/gates/situation.ts';
 import type { Verdict } from '../../../rules/jobs/plan.ts';
-import { deviceFindings, nodeObstacle } from '../../offboard/rules/rules.ts';
-import { INSTANCE_RULES } from '../../../rules/gates/instance-rules.ts';
+import { handOverObstacles, commonQnetd, type Sides } from '../../../steps/hand-over/rules/sides.ts';
+import { textsOfChange, type ConfTexts } from '../../../../corosync/conf/change.ts';
+import { withDevicePort } from '../../../../corosync/conf/edit.ts';
 import { DatabaseDirectory } from '../../../../corosync/qnetd/nss.ts';
+import { error, succeed, type Finding, type Result } from '../../../../kernel/finding.ts';
 import { quorumOf, type Device } from '../../../../votes/rules/arithmetic.ts';
-import { commonQnetd, type Sides } from '../../../steps/hand-over/rules/sides.ts';
-import { forecastOf } from '../../rotate/rules/decide.ts';
-import { nodeObstacles } from '../../../rules/gates/database-gates.ts';
-import { handOverObstacles, nameFindings } from '../../reconcile/rules/rules.ts';
 
 export interface MovingSituation extends ClusterSituation {
   readonly device: Device | null;

@@ -1,15 +1,16 @@
-import { textsOfChange, type ConfTexts } from '../../../../corosync/conf/change.ts';
-import { removeDevice, restoresTwoNode } from '../../../../corosync/conf/edit.ts';
-import { info, succeed, warning, type Finding, type Result } from '../../../../kernel/finding.ts';
+import { isBeingRenamed, OFFBOARDING_RULES, votesNeeded } from './rules.ts';
+import type { OffboardingSituation } from './situation.ts';
 import { CONFIG_GATES, type ReadConfig } from '../../../rules/gates/config-gates.ts';
 import { decideConfig } from '../../../rules/gates/decide-config.ts';
 import { withoutNulls } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
 import { arbiterLeftBehind, notGone } from '../../../rules/gates/gone-arbiter.ts';
+import { deviceFindings, nodeObstacle } from '../../../rules/gates/own-device.ts';
 import type { QuorumForecast, Verdict } from '../../../rules/jobs/plan.ts';
+import { textsOfChange, type ConfTexts } from '../../../../corosync/conf/change.ts';
+import { removeDevice, restoresTwoNode } from '../../../../corosync/conf/edit.ts';
+import { info, succeed, warning, type Finding, type Result } from '../../../../kernel/finding.ts';
 import { figures, type Device } from '../../../../votes/rules/arithmetic.ts';
-import { deviceFindings, isBeingRenamed, nodeObstacle, OFFBOARDING_RULES, votesNeeded } from './rules.ts';
-import type { OffboardingSituation } from './situation.ts';
 
 export interface OffboardingDecision extends ConfTexts {
   /** Node votes needed for quorum without the device, and with it once an undo has restored it. */

@@ -1,16 +1,11 @@
-import { netDevice } from '../../../../corosync/conf/net-device.ts';
-import { signOf } from '../../../../corosync/facts/signs.ts';
-import { error, type Finding } from '../../../../kernel/finding.ts';
-import type { ReadConfig } from '../../../rules/gates/config-gates.ts';
+import type { OffboardingSituation } from './situation.ts';
 import { NO_FINDINGS, withoutNulls, type Gate } from '../../../rules/gates/gate.ts';
 import { notGone } from '../../../rules/gates/gone-arbiter.ts';
-import { seenNodes, type SeenNode } from '../../../rules/gates/situation.ts';
-import type { HostAddress } from '../../../../kernel/names.ts';
-import { quorumOf } from '../../../../votes/rules/arithmetic.ts';
-import type { OffboardingSituation } from './situation.ts';
-import { hasSettingsOf } from '../../../../corosync/conf/converge.ts';
 import { configOf } from '../../../rules/gates/node-config.ts';
-import { deviceStateOf } from '../../reconcile/rules/situation.ts';
+import { deviceStateOf } from '../../../rules/gates/own-device.ts';
+import { seenNodes, type SeenNode } from '../../../rules/gates/situation.ts';
+import { error } from '../../../../kernel/finding.ts';
+import { quorumOf } from '../../../../votes/rules/arithmetic.ts';
 
 /** Node votes needed for quorum with and without the device. The change always needs the greater of the two. */
 export const votesNeeded = ({ nodes, absent, device }: OffboardingSituation) => {
@@ -54,36 +49,6 @@ export const OFFBOARDING_RULES: readonly Gate<[situation: OffboardingSituation]>
     check: ({ arbiter, nodes }) => withoutNulls([arbiter.isGone ? notGone(arbiter, nodes) : null]),
   },
 ];
-
-/** A condition for each online node. */
-export const nodeObstacle = ({ address, facts }: SeenNode): Finding | null =>
-  // An undo has to start the device again and see its vote, so a device whose tool does not answer has to be fixed first. The gates cover
-  // one that is down or hangs (device-gates.ts).
-  facts.device.kind === 'unknown' && !signOf(facts.signs, 'hung', 'qdevice')
-    ? { ...facts.device.finding, subject: address }
-    : null;
-
-/** Why the device in corosync.conf is not the expected one. */
-export const deviceFindings = (
-  { view }: ReadConfig,
-  { cluster, arbiter, device }: Pick<OffboardingSituation, 'cluster' | 'arbiter' | 'device'>,
-): readonly Finding[] => {
-  if (device === null) return NO_FINDINGS;
-  const found = view.quorum.device;
-  if (found === null) return [error('device_not_there', cluster.name, { wasExpected: true })];
-  const ours = netDevice(arbiter.address as HostAddress, device.algorithm === 'lms' ? 'lms' : 'ffsplit', arbiter.port);
-  if (!ours.ok) return ours.findings;
-  if (hasSettingsOf(found, ours.value)) return NO_FINDINGS;
-  const { host = '', algorithm = '' } = found.net ?? {};
-  return [
-    error('device_differs', cluster.name, {
-      host,
-      algorithm,
-      expectedHost: arbiter.address,
-      expectedAlgorithm: device.algorithm,
-    }),
-  ];
-};
 
 /** Whether corosync runs under another name than the certificates have, so that the device of this node cannot vote. */
 export const isRenamed = ({ facts: { runningName } }: SeenNode, name: string): boolean =>

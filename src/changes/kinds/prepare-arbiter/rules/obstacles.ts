@@ -1,22 +1,12 @@
+import { arbiterHostFindings } from '../../../rules/gates/arbiter-gates.ts';
+import type { ArbiterFound } from '../../../rules/gates/situation.ts';
 import type { ArbiterFacts } from '../../../../corosync/facts/arbiter-facts.ts';
 import { STOCK_INSTANCE } from '../../../../corosync/qnetd/instance-place.ts';
 import { error, type Finding } from '../../../../kernel/finding.ts';
-import { hostFindings } from '../../../rules/gates/host-gates.ts';
-import type { ArbiterFound } from '../../../rules/gates/situation.ts';
 
 /** Whether this service installed the database, and the daemon requires TLS. */
 export const servesOurs = ({ database, status }: ArbiterFacts): boolean =>
   database.startsWith('link nssdb.umpire-') && status.kind === 'known' && status.value.tls === 'required';
-
-/** Why a host is not fit to be an arbiter. */
-export const arbiterHostFindings = (facts: ArbiterFacts, name: string): Finding[] => {
-  if (facts.lacking.length > 0) return [error('arbiter_system_unsupported', name, { lacking: facts.lacking })];
-  const findings = hostFindings(facts, name);
-  if (facts.units.get('corosync.service')?.active === 'active') {
-    findings.push(error('arbiter_is_a_node', name));
-  }
-  return findings;
-};
 
 export const clientsOf = ({ status }: ArbiterFacts): number =>
   status.kind === 'known' ? status.value.connectedClients : 0;

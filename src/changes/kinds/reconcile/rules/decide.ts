@@ -1,3 +1,22 @@
+import { notRenamed } from './rename.ts';
+import { RECONCILE_RULES } from './rules.ts';
+import type { ReconcilingSituation } from './situation.ts';
+import { CONFIG_GATES } from '../../../rules/gates/config-gates.ts';
+import { decideConfig } from '../../../rules/gates/decide-config.ts';
+import { NO_FINDINGS } from '../../../rules/gates/gate.ts';
+import { gateFindings } from '../../../rules/gates/gates.ts';
+import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
+import { deviceStateOf } from '../../../rules/gates/own-device.ts';
+import { seenNodes, type SeenNode } from '../../../rules/gates/situation.ts';
+import type { QuorumForecast, Verdict } from '../../../rules/jobs/plan.ts';
+import type { ConfigEdit, DeviceWork } from '../../../steps/device/rules/device-work.ts';
+import {
+  handOverObstacles,
+  changesQnetd,
+  commonQnetd,
+  isInHandOver,
+  type Sides,
+} from '../../../steps/hand-over/rules/sides.ts';
 import { textsOfChange } from '../../../../corosync/conf/change.ts';
 import { deviceObstacles } from '../../../../corosync/conf/check.ts';
 import { withSettingsOf } from '../../../../corosync/conf/converge.ts';
@@ -7,23 +26,12 @@ import { withoutNodes } from '../../../../corosync/conf/nodelist.ts';
 import { print } from '../../../../corosync/conf/print.ts';
 import type { ConfDevice } from '../../../../corosync/conf/read-device.ts';
 import type { ConfView } from '../../../../corosync/conf/read.ts';
-import { isWithin, type CorosyncConf } from '../../../../corosync/conf/tree.ts';
 import { without } from '../../../../corosync/conf/rewrite.ts';
+import { isWithin, type CorosyncConf } from '../../../../corosync/conf/tree.ts';
 import { fail, succeed, warning, type Finding, type Result } from '../../../../kernel/finding.ts';
 import type { HostAddress } from '../../../../kernel/names.ts';
 import { adviceFor } from '../../../../votes/rules/advice.ts';
 import { deviceFor, figures, quorumOf, type Device } from '../../../../votes/rules/arithmetic.ts';
-import { changesQnetd, commonQnetd, isInHandOver, type Sides } from '../../../steps/hand-over/rules/sides.ts';
-import { CONFIG_GATES } from '../../../rules/gates/config-gates.ts';
-import { decideConfig } from '../../../rules/gates/decide-config.ts';
-import { NO_FINDINGS } from '../../../rules/gates/gate.ts';
-import { gateFindings } from '../../../rules/gates/gates.ts';
-import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
-import { seenNodes, type SeenNode } from '../../../rules/gates/situation.ts';
-import type { QuorumForecast, Verdict } from '../../../rules/jobs/plan.ts';
-import { notRenamed } from './rename.ts';
-import { handOverObstacles, RECONCILE_RULES } from './rules.ts';
-import { deviceStateOf, type ConfigEdit, type DeviceWork, type ReconcilingSituation } from './situation.ts';
 
 /** Decides what a cluster lacks, or why it cannot be changed now. */
 export const decideReconciliation = (situation: ReconcilingSituation): Verdict<DeviceWork> => {

@@ -1,11 +1,10 @@
-import { error, type Finding } from '../../../../kernel/finding.ts';
-import { sameClusterName, type ClusterName } from '../../../../kernel/names.ts';
-import { INSTANCE_RULES } from '../../../rules/gates/instance-rules.ts';
-import { NO_FINDINGS, type Gate } from '../../../rules/gates/gate.ts';
-import { seenNodes, type ArbiterFound, type SeenNode } from '../../../rules/gates/situation.ts';
 import { nameOf } from './membership.ts';
 import { renameFindings } from './rename.ts';
 import type { ReconcilingSituation } from './situation.ts';
+import type { Gate } from '../../../rules/gates/gate.ts';
+import { INSTANCE_RULES, nameFindings } from '../../../rules/gates/instance-rules.ts';
+import { seenNodes, type ArbiterFound, type SeenNode } from '../../../rules/gates/situation.ts';
+import { error, type Finding } from '../../../../kernel/finding.ts';
 
 /** Conditions for reconciling a cluster, in addition to the gates of every change. */
 export const RECONCILE_RULES: readonly Gate<[situation: ReconcilingSituation]>[] = [
@@ -39,24 +38,3 @@ export const stillConnected = ({ dead, connected }: ReconcilingSituation): Findi
   dead
     .filter(({ nodeId }) => connected.includes(nodeId))
     .map((node) => error('dead_node_online', nameOf(node), { seenBy: 'arbiter' }));
-
-/** The other cluster may belong to another customer, so the message must not say more about it. */
-export const nameFindings = (name: string, namesThere: readonly string[]): readonly Finding[] => {
-  if (!namesThere.some((other) => sameClusterName(other as ClusterName, name as ClusterName))) return NO_FINDINGS;
-  return [error('name_taken', name, { reason: 'at-target' })];
-};
-
-/** The vote of a killed device lasts for half of quorum.device.timeout, and a hand-over counts on five seconds. */
-const MIN_TIMEOUT_MS = 10_000;
-
-export const handOverObstacles = (nodes: readonly SeenNode[]): Finding[] =>
-  nodes.flatMap(({ address, facts: { device } }) => {
-    if (device.kind !== 'known' || device.value.heartbeatMs >= MIN_TIMEOUT_MS) return [];
-    return error('device_timeout_too_short', address, { timeoutMs: device.value.heartbeatMs });
-  });
-
-export const noInstance = (
-  arbiter: { readonly id: string; readonly name: string },
-  { id: clusterId, customerId }: { readonly id: string; readonly customerId: string },
-  isShared: boolean,
-): Finding => error('instance_not_there', arbiter.name, { isShared, clusterId, arbiterId: arbiter.id, customerId });

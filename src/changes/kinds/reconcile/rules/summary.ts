@@ -1,8 +1,9 @@
+import { nameOf } from './membership.ts';
+import type { ReconcilingSituation } from './situation.ts';
+import type { SeenNode } from '../../../rules/gates/situation.ts';
+import type { DeviceWork } from '../../../steps/device/rules/device-work.ts';
 import { info, warning, type Finding } from '../../../../kernel/finding.ts';
 import type { PlannedChange } from '../../../../kernel/findings/planned-changes.ts';
-import type { SeenNode } from '../../../rules/gates/situation.ts';
-import { nameOf } from './membership.ts';
-import type { DeviceWork, ReconcilingSituation } from './situation.ts';
 
 /** What a reconcile job is about to do, for the person who reads its plan. */
 export const summaryOf = (

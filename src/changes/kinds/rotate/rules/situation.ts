@@ -1,12 +1,6 @@
-import type { ClusterSituation } from '../../../rules/gates/situation.ts';
-import type { Device } from '../../../../votes/rules/arithmetic.ts';
 import type { ProofOption } from './proof.ts';
+import type { DeviceSituation } from '../../../rules/gates/situation.ts';
 
-export interface DatabaseSituation extends ClusterSituation {
-  /** The device that this service set up, or null. */
-  readonly device: Device | null;
-}
-
-export interface RotationSituation extends DatabaseSituation {
+export interface RotationSituation extends DeviceSituation {
   readonly proof: ProofOption;
 }

@@ -1,7 +1,8 @@
-import type { DeviceNet } from '../../../../corosync/conf/read-device.ts';
-import type { DeviceStatus } from '../../../../corosync/tools/umpire-device.ts';
 import type { SeenNode } from '../../../rules/gates/situation.ts';
 import type { Side } from './protocol.ts';
+import type { DeviceNet } from '../../../../corosync/conf/read-device.ts';
+import type { DeviceStatus } from '../../../../corosync/tools/umpire-device.ts';
+import { error, type Finding } from '../../../../kernel/finding.ts';
 
 /** Where a device connects, and how. */
 export type QnetdAddress = Pick<DeviceNet, 'host' | 'port' | 'tls'>;
@@ -54,3 +55,12 @@ export const sideOf = (
   if (expected === null) return null;
   return status.address === null || isSameQnetd({ ...expected, ...status.address }, expected) ? side : null;
 };
+
+/** The vote of a killed device lasts for half of quorum.device.timeout, and a hand-over counts on five seconds. */
+const MIN_TIMEOUT_MS = 10_000;
+
+export const handOverObstacles = (nodes: readonly SeenNode[]): Finding[] =>
+  nodes.flatMap(({ address, facts: { device } }) => {
+    if (device.kind !== 'known' || device.value.heartbeatMs >= MIN_TIMEOUT_MS) return [];
+    return error('device_timeout_too_short', address, { timeoutMs: device.value.heartbeatMs });
+  });

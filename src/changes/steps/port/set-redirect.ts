@@ -1,0 +1,43 @@
+import { isDeepStrictEqual } from 'node:util';
+import { Injectable } from '@nestjs/common';
+import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
+import type { Redirect } from '../../../inventory/arbiters/rules/redirect.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+
+export interface RedirectChange {
+  readonly before: Redirect | null;
+  readonly after: Redirect | null;
+}
+
+interface OnHost extends RedirectChange {
+  readonly address: string;
+  readonly port: number;
+}
+
+export const setRedirect = (host: Arbiter, { port, redirect: before }: QnetdInstance, after: Redirect | null) =>
+  planned<OnHost>('set-redirect', host.name, host.id, { address: voteAddressOf(host), port, before, after });
+
+const apply = async ({ host, input }: StepWork<OnHost>, redirect: Redirect | null): Promise<void> => {
+  await host().change(SCRIPTS.setRedirect, {
+    args: [String(input.port), input.address, redirect ? String(redirect.port) : ''],
+    payload: { PAYLOAD_SOURCES: redirect?.sources.join('\n') ?? '' },
+  });
+};
+
+/** Loads or removes the redirect of a qnetd, now and at boot. */
+@Injectable()
+export class SetRedirect implements Step<OnHost> {
+  readonly name = 'set-redirect';
+
+  do(work: StepWork<OnHost>): Promise<void> {
+    return apply(work, work.input.after);
+  }
+
+  /** Rules that were only loaded again stay: whatever has made the step fail would make its undo fail too. */
+  async undo(work: StepWork<OnHost>): Promise<void> {
+    const { before, after } = work.input;
+    if (!isDeepStrictEqual(before, after)) await apply(work, before);
+  }
+}
