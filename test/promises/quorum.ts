@@ -50,7 +50,7 @@ export const QUORUM: readonly SafetyPromise[] = [
   },
   {
     never:
-      '**Restart a qnetd that a cluster needs**. A new server certificate needs a restart, which waits until every connected cluster has quorum without the arbiter (`src/changes/rotate/rules/restart.ts`).',
+      '**Restart a qnetd that a cluster needs**. A new server certificate needs a restart, which waits until every connected cluster has quorum without the arbiter (`src/changes/steps/qnetd/rules/restart.ts`).',
     invariants: [5],
     proofs: [
       [

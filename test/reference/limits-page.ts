@@ -20,7 +20,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'waiting for a tunnel or a jump host during a job': time('route-outages.ts', 'PATIENCE_MS'),
     'until a revoked certificate is refused': time('prove-revocation.ts', 'PATIENCE_MS'),
     'finishing a step when the service is stopped': time('interruption.ts', 'STEP_GRACE_MS'),
-    'the lease of a job, after which another process continues it': time('changes/leases.ts', 'LEASE_MS'),
+    'the lease of a job, after which another process continues it': time('changes/engine/hosts/leases.ts', 'LEASE_MS'),
     'jobs at once': count('run-job.ts', 'AT_ONCE'),
     'output of a command': size('ssh2-connection.ts', 'DEFAULT_MAX_OUTPUT_BYTES'),
     'characters of it in the transcript': count('transcriber.ts', 'MAX_CHARACTERS'),
