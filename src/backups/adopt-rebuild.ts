@@ -49,7 +49,7 @@ export class AdoptRebuild {
     const key = await this.hostKeys.read({ customerId: null, address, port: host.sshPort, via: host.via });
     if (!standby || key === null || key !== (await this.reach.confirmedKeyOf(standby)) || address !== host.address)
       return unknownHost(host, address, key);
-    const promote = `umpire api POST arbiters/${host.id}/promote-standby oldHostIsOff:=true`;
+    const promote = `umpire promote ${host.id} --old-host-is-off`;
     const what = `${address} leads to its standby, which does not serve yet. Make sure that the old host is off. After the release, run "${promote}".`;
     return differs(host.name, what);
   }

@@ -2,7 +2,7 @@ import type { Cluster, Hit } from '../../client/umpire.ts';
 import { closestTo } from '../kernel/closest.ts';
 import { exactHits } from '../kernel/exact-hits.ts';
 import { folded } from '../kernel/folded.ts';
-import { EXIT, Stop } from './exit.ts';
+import { EXIT, Stop, wrongUsage } from './exit.ts';
 import type { Session } from './session.ts';
 
 export type Kind = Hit['type'];
@@ -20,11 +20,23 @@ const search = async ({ umpire }: Session, q: string, kinds: readonly Kind[]): P
  * The one thing that a person means by a name, `customer/name`, a unique beginning, an address, a reference or an id.
  * With `--yes` a beginning is not enough, because tomorrow it may fit another cluster.
  */
-export const find = async (session: Session, text: string, ...kinds: Kind[]): Promise<Hit> => {
+export const find = (session: Session, text: string, ...kinds: Kind[]): Promise<Hit> =>
+  findPreferring(session, text, kinds, []);
+
+/** As `find`. One of the other kinds is meant only if none of the preferred kinds fits the whole text. */
+export const findPreferring = async (
+  session: Session,
+  text: string,
+  preferred: readonly Kind[],
+  otherKinds: readonly Kind[],
+): Promise<Hit> => {
+  const kinds = [...preferred, ...otherKinds];
+  if (text.trim() === '') throw wrongUsage(`The name of the ${kinds.join(' or ')} is empty.`);
   const hits = await search(session, text, kinds);
+  const ofPreferred = exactHits(hits).filter(({ type }) => preferred.includes(type));
   // "10.0.0.1" is not short for "10.0.0.12", nor is "psa:47" for "psa:4711".
   const begun = hits.filter(({ match, by }) => match === 'prefix' && by === 'name' && !session.flags.yes);
-  const [one, ...others] = [exactHits(hits), begun].find(({ length }) => length > 0) ?? [];
+  const [one, ...others] = [ofPreferred, exactHits(hits), begun].find(({ length }) => length > 0) ?? [];
   if (one && others.length === 0) return one;
   if (!one)
     throw new Stop(

@@ -3,44 +3,52 @@ import { VERSION } from '../platform/version.ts';
 import { addAlerts } from './commands/alerts.ts';
 import { addApi } from './commands/api.ts';
 import { addApprovals } from './commands/approvals.ts';
+import { addArbiterJobs } from './commands/arbiter-jobs.ts';
 import { addAudit } from './commands/audit.ts';
 import { addCampaign } from './commands/campaign.ts';
 import { addCertificates } from './commands/certificates.ts';
-import { addChanges } from './commands/changes.ts';
 import { addCheck } from './commands/check.ts';
+import { addCertificateJobs, addClusterJobs } from './commands/cluster-jobs.ts';
 import { addCompletion } from './commands/completion.ts';
+import { addConformance } from './commands/conformance.ts';
 import { addFleet } from './commands/fleet.ts';
 import { addFreeze } from './commands/freeze.ts';
 import { addInvite } from './commands/invite.ts';
 import { addJobs } from './commands/jobs.ts';
 import { addProofs } from './commands/proofs.ts';
 import { addLogin } from './commands/login.ts';
+import { addMaintenance } from './commands/maintenance.ts';
 import { addNotify } from './commands/notify.ts';
 import { addOnboard } from './commands/onboard.ts';
 import { addRecords } from './commands/records.ts';
 import { addRemove } from './commands/remove.ts';
+import { addRename } from './commands/rename.ts';
+import { addReplaceArbiter } from './commands/replace-arbiter.ts';
 import { addReport } from './commands/report.ts';
+import { addReportSchedules } from './commands/report-schedules.ts';
+import { addStatusPage } from './commands/status-page.ts';
 import { addStatus } from './commands/status.ts';
 import { addTunnels } from './commands/tunnels.ts';
 import { addVote } from './commands/vote.ts';
 import { addWait } from './commands/wait.ts';
+import { addHelp, everydayHelp } from './help.ts';
 import { addLocal } from './local.ts';
 import { addVoteAddress } from './commands/vote-address.ts';
 
+/** The headings of `umpire help all`, each with what adds its commands. */
 const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
-  'See what is going on:': [addStatus, addVote, addCheck, addWait, addCertificates],
-  'Add clusters:': [addInvite, addOnboard, addFleet, addRecords, addTunnels, addVoteAddress],
-  'Change clusters:': [addChanges, addRemove, addCampaign, addJobs, addProofs, addApprovals, addFreeze],
-  'On call:': [addAlerts, addNotify],
-  'Evidence:': [addReport, addAudit],
+  'See what is going on:': [addStatus, addVote, addConformance, addCheck, addWait],
+  'Be on call:': [addAlerts, addMaintenance, addNotify],
+  'Add clusters:': [addInvite, addOnboard, addFleet],
+  'Look after clusters:': [addClusterJobs, addCampaign],
+  'Look after arbiters:': [addArbiterJobs, addVoteAddress, addProofs, addReplaceArbiter],
+  'Look after certificates:': [addCertificates, addCertificateJobs],
+  'Follow and steer jobs:': [addJobs, addApprovals, addFreeze],
+  'Keep the records:': [addRecords, addTunnels, addRename, addRemove],
+  'Report:': [addReport, addReportSchedules, addStatusPage, addAudit],
   'Run the service:': [addLocal],
-  'Sign in, and more:': [addLogin, addApi, addCompletion],
+  'Sign in, and more:': [addLogin, addApi, addCompletion, addHelp],
 };
-
-const EPILOGUE = `
-A cluster can be named by its name, customer/name, a unique beginning, the address of a node, or a reference such as psa:4711.
-
-Exit codes: 0 yes or done, 1 no or refused, 2 wrong usage, 3 no answer or not signed in, 4 a person has to decide.`;
 
 export const makeProgram = (): Command => {
   const program = new Command('umpire')
@@ -53,11 +61,12 @@ export const makeProgram = (): Command => {
     .option('--context <name>', 'use this service')
     .configureHelp({ showGlobalOptions: true })
     .helpCommand(false)
-    .addHelpText('after', EPILOGUE)
     .exitOverride();
   for (const [heading, adders] of Object.entries(GROUPS)) {
     program.commandsGroup(heading);
     for (const add of adders) add(program);
   }
+  // Only now, because a command takes over the settings that the program has when the command is added.
+  program.configureHelp({ formatHelp: everydayHelp });
   return program;
 };

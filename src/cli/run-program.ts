@@ -9,11 +9,7 @@ import { makeProgram } from './program.ts';
 const run = async (args: readonly string[]): Promise<void> => {
   if (args[0] === '__complete') return complete(makeProgram(), args.slice(1));
   if (isLocal(args)) process.exitCode = await runLocal(args);
-  else
-    await makeProgram().parseAsync(
-      args.length === 0 ? ['--help'] : args[0] === 'help' ? [...args.slice(1), '--help'] : args,
-      { from: 'user' },
-    );
+  else await makeProgram().parseAsync(args.length === 0 ? ['--help'] : args, { from: 'user' });
 };
 
 /** `--context` is the only global option with a value. */

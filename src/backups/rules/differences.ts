@@ -36,7 +36,7 @@ export const unknownHost = (
 export const otherVoteAddress = ({ id, name }: { id: string; name: string }, address: string): Finding =>
   differs(
     name,
-    `Nodes now reach "${name}" at ${address}. If that is its new vote address, run "umpire api PATCH arbiters/${id} voteAddress=${quoted(address)}" and ${COMPARE_AGAIN}. This changes no host.`,
+    `Nodes now reach "${name}" at ${address}. If that is its new vote address, run "umpire vote-address ${id} ${quoted(address)}" and ${COMPARE_AGAIN}. This changes no host.`,
   );
 
 /** The vote address does not tell where a rebuilt arbiter answers on SSH. */

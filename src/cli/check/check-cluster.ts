@@ -12,8 +12,8 @@ const findVote = async (login: ServiceLogin, q: string): Promise<NamedVote> => {
     // This is `votes.find`, without loading the rest of the client.
     return await new Connection(login.settings).json('GET', '/v1/search/vote', { query: { q } });
   } catch (thrown) {
-    if (!(thrown instanceof UmpireError) || thrown.status !== 404) throw thrown;
-    // Either the name does not fit one cluster, or the service is 0.6 or older.
+    if (!(thrown instanceof UmpireError) || (thrown.status !== 404 && thrown.status !== 400)) throw thrown;
+    // Either the name is empty or does not fit one cluster, or the service is 0.6 or older.
     const { searchVote } = await import('./search.ts');
     return searchVote(login, q);
   }

@@ -1,6 +1,8 @@
 import type { VoteState } from '../../../client/umpire.ts';
 import { collect } from '../command.ts';
 import { idOf } from '../find.ts';
+import { isAboutLowDisk, readinessTrouble } from '../service-trouble.ts';
+import type { Session } from '../session.ts';
 import type { ServiceLogin } from '../sign-in/service-login.ts';
 import { counted, fullName } from '../terminal/text.ts';
 import { urgencyOf, type Checked } from './plugin.ts';
@@ -14,6 +16,15 @@ export interface Selection {
   readonly customer?: string;
 }
 
+/** Without room on its disk, Umpire stores no readings, and its word about the votes gets old. */
+const troubleOfService = async (session: Session): Promise<string[]> => {
+  const [unready, incidents] = await Promise.all([
+    readinessTrouble(session),
+    collect(session.umpire.incidents.all({ state: 'open', limit: 500 })),
+  ]);
+  return unready.length > 0 ? unready : incidents.filter(isAboutLowDisk).map(({ diagnosis }) => diagnosis.what);
+};
+
 export const checkFleet = async (login: ServiceLogin, { arbiter, customer }: Selection): Promise<Checked> => {
   const session = sessionOfCheck(login);
   const filter = {
@@ -24,12 +35,16 @@ export const checkFleet = async (login: ServiceLogin, { arbiter, customer }: Sel
   const items = await collect(session.umpire.clusters.all({ ...filter, state: 'not-ok', sort: 'trouble', limit: 500 }));
   const count = (state: VoteState): number => items.filter(({ vote }) => vote?.state === state).length;
   const found = WORST_FIRST.filter((state) => count(state) > 0);
+  const trouble = arbiter === undefined && customer === undefined ? await troubleOfService(session) : [];
+  const urgencies = items.flatMap(({ vote }) => (vote ? urgencyOf(vote) : []));
+  if (trouble.length > 0) urgencies.push('at-risk');
+  const votes =
+    found.length === 0
+      ? `${counted(total, 'cluster')} ok`
+      : `${found.map((state) => `${count(state)} ${state.replace('-', ' ')}`).join(', ')} of ${counted(total, 'cluster')}`;
   return {
-    state: WORST_FIRST.find((state) => items.some(({ vote }) => vote && urgencyOf(vote) === state)) ?? 'ok',
-    summary:
-      found.length === 0
-        ? `${counted(total, 'cluster')} ok`
-        : `${found.map((state) => `${count(state)} ${state.replace('-', ' ')}`).join(', ')} of ${counted(total, 'cluster')}`,
+    state: WORST_FIRST.find((state) => urgencies.includes(state)) ?? 'ok',
+    summary: [...trouble, votes].join(' '),
     figures: [
       `ok=${total - items.length};;;0;${total}`,
       `at_risk=${count('at-risk')};0;;0;${total}`,

@@ -34,8 +34,8 @@ const EXITS: Readonly<Record<Campaign['state'], ExitCode>> = {
   stopped: EXIT.person,
 };
 
-const progressOf = ({ kind, state, progress: { members } }: Campaign): string =>
-  `The ${kind} campaign is ${state}: ${Object.entries(members)
+const progressOf = ({ kind, state, progress: { members } }: Campaign, name = `${kind} campaign`): string =>
+  `The ${name} is ${state}: ${Object.entries(members)
     .flatMap(([word, count]) => (count > 0 ? [`${count} ${word.replace('-', ' ')}`] : []))
     .join(', ')}.`;
 
@@ -44,7 +44,13 @@ const refusalText = ({ clusterName, arbiterName, customerName, finding }: Campai
   return `${target} was not changed:\n${findingsText(finding ? [finding] : [])}`;
 };
 
-const follow = async ({ umpire, terminal }: Session, started: Campaign, { detach }: JobFlags): Promise<ExitCode> => {
+/** @param name what the user has asked for, if that is not a campaign */
+export const followCampaign = async (
+  { umpire, terminal }: Session,
+  started: Campaign,
+  { detach }: JobFlags,
+  name?: string,
+): Promise<ExitCode> => {
   let [campaign, said] = [started, ''];
   process.once('SIGINT', () => {
     terminal.say(
@@ -53,14 +59,14 @@ const follow = async ({ umpire, terminal }: Session, started: Campaign, { detach
     process.exit(130);
   });
   while (campaign.state === 'running' && !detach) {
-    if (progressOf(campaign) !== said) terminal.say((said = progressOf(campaign)));
+    if (progressOf(campaign, name) !== said) terminal.say((said = progressOf(campaign, name)));
     await pause(SECOND_MS);
     campaign = await umpire.campaigns.get(campaign);
   }
   const { state, stoppedBecause } = campaign;
   const refused = state === 'running' ? [] : await collect(umpire.campaigns.allMembers(campaign, { state: 'refused' }));
   const reasons = [...(stoppedBecause ? [findingsText([stoppedBecause])] : []), ...refused.map(refusalText)];
-  terminal.done([progressOf(campaign), ...reasons].join('\n'), campaign);
+  terminal.done([progressOf(campaign, name), ...reasons].join('\n'), campaign);
   return state === 'done' && refused.length > 0 ? EXIT.no : EXITS[state];
 };
 
@@ -107,7 +113,7 @@ const start = async (
   );
   const started = await umpire.campaigns.create({ ...request, confirmed: plan.outline });
   if ('digest' in started) throw new AwaitsApproval(started);
-  return follow(session, started as Campaign, flags);
+  return followCampaign(session, started as Campaign, flags);
 };
 
 /** The one campaign that is not over, or the one whose kind, reason or id is given. */
@@ -144,7 +150,9 @@ const list = async ({ umpire, terminal }: Session): Promise<void> => {
 };
 
 export const addCampaign = (program: Command): void => {
-  const campaign = program.command('campaign').description('change many clusters in waves, canaries first');
+  const campaign = program
+    .command('campaign')
+    .description('run one kind of job on many clusters in waves, canaries first');
   campaign.command('list', { isDefault: true }).description('the latest campaigns').action(action(list));
   const starter = (usage: string, description: string): Command =>
     campaign
@@ -173,7 +181,7 @@ export const addCampaign = (program: Command): void => {
     .description('follow it')
     .action(
       action(async (session, text?: string) =>
-        follow(session, await session.umpire.campaigns.get(await current(session, text)), {}),
+        followCampaign(session, await session.umpire.campaigns.get(await current(session, text)), {}),
       ),
     );
   for (const [verb, description] of [

@@ -5,7 +5,7 @@ import { findingsText } from '../terminal/terminal.ts';
 export const addFreeze = (program: Command): void => {
   program
     .command('freeze <reason...>')
-    .description('stop all changes on hosts at once; the votes continue')
+    .description('stop all jobs at once; the votes continue')
     .action(
       action(async ({ umpire, terminal }, words: string[]) => {
         const freeze = await umpire.freeze.set({ reason: words.join(' ') });
@@ -14,7 +14,7 @@ export const addFreeze = (program: Command): void => {
     );
   program
     .command('unfreeze')
-    .description('allow changes again')
+    .description('allow jobs again')
     .action(
       action(async (session) => {
         const { umpire, terminal } = session;
@@ -28,7 +28,7 @@ export const addFreeze = (program: Command): void => {
         }
         await umpire.freeze.release();
         terminal.done(
-          'Changes are allowed again. Frozen jobs wait for you: "umpire jobs --state frozen" says how to end each.',
+          'Jobs are allowed again. Frozen ones wait for you: "umpire jobs --state frozen" says how to end each.',
           await umpire.freeze.get(),
         );
       }),

@@ -1,11 +1,12 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { Onboarding } from '../../../client/umpire.ts';
 import { action, collect } from '../command.ts';
-import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
-import { idOf } from '../find.ts';
+import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
+import { find, idOf, pathOf, quoted } from '../find.ts';
 import { Trust } from '../hosts/trust.ts';
 import { awaitJob } from '../jobs/run-job.ts';
 import { awaitCalls, showLines } from '../onboarding/await-calls.ts';
+import { unfinishedInvitations } from '../onboarding/invitations.ts';
 import { inviteNode, type LineFlags } from '../onboarding/invite-node.ts';
 import { Records } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
@@ -16,6 +17,7 @@ interface InviteFlags extends LineFlags {
   readonly cluster?: string;
   readonly arbiter?: string;
   readonly new?: boolean;
+  readonly cancel?: boolean;
 }
 
 const aCount = (text: string): number => {
@@ -32,7 +34,7 @@ const begin = async (session: Session, flags: InviteFlags): Promise<Onboarding> 
   const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
   const customer = (await Records.of(umpire)).customer(name);
   const earlier = customer && !flags.new ? await collect(umpire.onboardings.all({ customerId: customer.id })) : [];
-  const unfinished = earlier.find(({ invited, stage }) => invited && stage !== 'done' && stage !== 'removed');
+  const unfinished = unfinishedInvitations(earlier)[0];
   if (!unfinished) {
     const whose = customer ? { customerId: customer.id } : { customer: name };
     const created = await umpire.onboardings.create({ ...whose, arbiterId, invitation: { nodes, proxy } });
@@ -47,9 +49,28 @@ const begin = async (session: Session, flags: InviteFlags): Promise<Onboarding> 
   return current.missingNodes > 0 ? umpire.onboardings.invite(current, { proxy }) : current;
 };
 
+const leftoversOf = ({ clusterName, customerName, unusedLines }: Onboarding): string[] => [
+  ...(unusedLines > 0 ? ['Its unused lines still work for up to an hour.'] : []),
+  clusterName === null
+    ? `Nodes that have called in keep Umpire's key and their tunnel. See: umpire tunnels ${quoted(customerName ?? '')}`
+    : `Its cluster stays registered. To remove it: umpire remove ${quoted(pathOf({ name: clusterName, customerName }))}`,
+];
+
+const cancel = async (session: Session, customerName: string | undefined): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  if (customerName === undefined) throw wrongUsage('Say with --customer whose invitation this is.');
+  const { id: customerId, name } = await find(session, customerName, 'customer');
+  const [latest] = unfinishedInvitations(await collect(umpire.onboardings.all({ customerId })));
+  if (!latest) throw new Stop(EXIT.no, 'no_invitation', `${name} has no unfinished invitation.`);
+  await umpire.onboardings.delete(latest);
+  terminal.done([`Gave up the invitation of ${latest.name ?? name}.`, ...leftoversOf(latest)].join('\n'), latest);
+  return EXIT.yes;
+};
+
 const invite = async (session: Session, flags: InviteFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   const { customer, cluster } = flags;
+  if (flags.cancel) return cancel(session, customer);
   if (cluster !== undefined) return inviteNode(session, customer ? `${customer}/${cluster}` : cluster, flags);
   const begun = await begin(session, flags);
   showLines(session, begun);
@@ -86,6 +107,9 @@ export const addInvite = (program: Command): void => {
     .option('--nodes <count>', 'how many lines to print at first; by default 2, or 1 with --cluster', aCount)
     .option('--proxy <url>', 'the HTTP proxy that the nodes have to call through')
     .option('--new', 'invite another cluster, instead of continuing with an unfinished one')
+    .addOption(
+      new Option('--cancel', "give up the customer's unfinished invitation").conflicts(['cluster', 'new', 'plan']),
+    )
     .option('--no-wait', 'only print the lines')
     .addHelpText('after', '\nExample:\n  umpire invite --customer "ACME GmbH"')
     .action(action(invite));

@@ -5,6 +5,7 @@ import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import { find, subjectOf } from '../find.ts';
+import { jobName } from '../jobs/job-name.ts';
 import { awaitJob, exitCodeOfJob, jobOf, outcomeOf, type JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { age, indented } from '../terminal/text.ts';
@@ -22,7 +23,7 @@ const list = async (
     rows: page.items,
     columns: {
       state: (job) => job.state,
-      kind: ({ kind }) => kind,
+      kind: (job) => (session.terminal.format === 'csv' ? job.kind : jobName(job)),
       name: ({ clusterId, clusterName, arbiterName }) => (clusterId ? clusterName : arbiterName),
       customer: ({ customerName }) => customerName,
       started: ({ createdAt }) => (session.terminal.format === 'csv' ? createdAt : `${age(createdAt)} ago`),
@@ -110,11 +111,11 @@ export const addJobs = (program: Command): void => {
     .action(action(async (session, name: string) => awaitJob(session, await jobOf(session, name))));
   program
     .command('log <name>')
-    .description('every command of that job, with its output')
+    .description('every command of its latest job, with the output')
     .option('-f, --follow', 'until the job ends')
     .action(action(log));
   for (const [usage, verb, description] of [
-    ['stop', 'cancel', 'stop that job, and undo what it did'],
+    ['stop', 'cancel', 'stop a running job, and undo what it did'],
     ['retry', 'retry', 'continue a frozen job'],
     ['undo', 'undo', 'undo a frozen job'],
   ] as const)

@@ -217,7 +217,7 @@ export const addRecords = (program: Command): void => {
     .action(
       action(async ({ umpire, terminal }) => {
         const items = await collect(umpire.arbiters.all());
-        const instances = ({ instances: all }: Arbiter) => all.filter(({ state }) => state === 'prepared').length;
+        const qnetds = ({ instances }: Arbiter) => instances.filter(({ state }) => state === 'prepared').length;
         terminal.show({
           json: { items },
           rows: items,
@@ -225,7 +225,8 @@ export const addRecords = (program: Command): void => {
             name: ({ name }) => name,
             address: hostLabel,
             'vote address': ({ voteAddress }) => voteAddress,
-            instances,
+            // Released as the heading of a CSV column.
+            [terminal.format === 'csv' ? 'instances' : 'qnetds']: qnetds,
             'standby for': ({ standbyForName }) => standbyForName,
           },
         });

@@ -1,27 +1,164 @@
 import type { Command } from 'commander';
-import { action } from '../command.ts';
-import { find } from '../find.ts';
-import { fullName } from '../terminal/text.ts';
+import { AwaitsApproval, type Arbiter, type Cluster, type Hit, type Removal } from '../../../client/umpire.ts';
+import { action, collect } from '../command.ts';
+import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
+import { find, findPreferring, pathOf, quoted } from '../find.ts';
+import { completeJob, showPlan } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
+import { counted, fullName, oneLine } from '../terminal/text.ts';
+import { retirement } from './arbiter-jobs.ts';
+import { offboarding, withOffboardFlags, type OffboardFlags } from './cluster-jobs.ts';
 
-const remove = async (session: Session, name: string, { keepKey }: { keepKey?: boolean }): Promise<void> => {
+/* The commands that delete a cluster, an arbiter or a customer. */
+
+interface RemoveFlags extends OffboardFlags {
+  readonly keepKey?: boolean;
+}
+
+const showRemoval = ({ terminal }: Session, headline: string, removal: Removal): void =>
+  terminal.done([headline, findingsText(removal.findings)].filter(Boolean).join('\n'), removal);
+
+const removeCluster = async (session: Session, cluster: Cluster, flags: RemoveFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
-  const cluster = await find(session, name, 'cluster');
-  // Nobody should be asked about what would be refused.
-  await umpire.clusters.remove(cluster.id, { keepKey, dryRun: true });
-  await session.confirm(
-    `Delete ${fullName(cluster)}${keepKey ? '' : ", and remove Umpire's SSH key and any tunnel from its nodes"}?`,
-  );
+  const { keepKey } = flags;
+  const name = fullName(cluster);
+  const deletion = `${name}${keepKey ? '' : ", and remove Umpire's SSH key and any tunnel from its nodes"}`;
+  if (cluster.state === 'onboarded') {
+    const request = offboarding(cluster, flags);
+    if (flags.plan) return showPlan(session, name, await umpire.jobs.plan(request));
+    await completeJob(session, name, request, `Take its vote away, delete ${deletion}?`);
+  } else {
+    // Nobody should be asked about what would be refused.
+    const plan = await umpire.clusters.remove(cluster.id, { keepKey, dryRun: true });
+    if (flags.plan) return (showRemoval(session, `This would delete ${deletion}.`, plan), EXIT.yes);
+    await session.confirm(`Delete ${deletion}?`);
+  }
   const removal = await umpire.clusters.remove(cluster.id, { keepKey });
   const left = findingsText(removal.findings) || 'Umpire can no longer log in to its nodes.';
-  terminal.done(`Deleted ${fullName(cluster)}.\n${left}`, removal);
+  terminal.done(`Deleted ${name}.\n${left}`, removal);
+  return EXIT.yes;
 };
 
+const requireNoClusters = async (session: Session, { type, id, name }: Hit, advice: string): Promise<void> => {
+  const { items, total } = await session.umpire.clusters.list({ [`${type}Id`]: id, limit: 5 });
+  if (items.length === 0) return;
+  const names = `${items.map(pathOf).join(', ')}${total > items.length ? ', …' : ''}`;
+  throw new Stop(EXIT.no, 'has_clusters', `${name} still has ${counted(total, 'cluster')}: ${names}\n${advice}`);
+};
+
+const runningQnetds = ({ instances }: Arbiter) => instances.filter(({ state }) => state === 'prepared');
+
+const retire = (session: Session, arbiter: Arbiter, customer: Pick<Hit, 'id' | 'name'>, arbiterGone?: boolean) =>
+  completeJob(
+    session,
+    `The qnetd of ${oneLine(customer.name)} on ${arbiter.name}`,
+    retirement(arbiter.id, customer.id, arbiterGone),
+    'Stop it, and delete its key?',
+  );
+
+const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const name = quoted(hit.name);
+  await requireNoClusters(
+    session,
+    hit,
+    `Move them first: umpire campaign move --arbiter ${name} --to OTHER --reason WHY`,
+  );
+  const arbiter = await umpire.arbiters.get(hit.id);
+  const qnetds = runningQnetds(arbiter);
+  if (qnetds.some(({ customerId }) => customerId === null))
+    throw new Stop(EXIT.no, 'arbiter_not_empty', `Umpire cannot stop a shared qnetd. Run: umpire forget ${name}`);
+  const work = `stop ${counted(qnetds.length, 'qnetd')} on ${arbiter.name}, and delete this arbiter`;
+  if (flags.plan) return (terminal.done(`This would ${work}.`, arbiter), EXIT.yes);
+  for (const { customerId, customerName } of qnetds)
+    await retire(session, arbiter, { id: customerId ?? '', name: customerName ?? '' }, flags.arbiterGone);
+  await session.confirm(`Delete the arbiter ${arbiter.name}?`);
+  await umpire.arbiters.delete(arbiter.id, { ifMatch: '*' });
+  terminal.done(`Deleted the arbiter ${arbiter.name}. Umpire's SSH key stays in its authorized_keys.`, arbiter);
+  return EXIT.yes;
+};
+
+const remove = async (session: Session, name: string, flags: RemoveFlags): Promise<ExitCode> => {
+  const hit = await findPreferring(session, name, ['cluster'], ['arbiter']);
+  return hit.type === 'arbiter'
+    ? removeArbiter(session, hit, flags)
+    : removeCluster(session, await session.umpire.clusters.get(hit.id), flags);
+};
+
+interface ForgetFlags {
+  readonly plan?: boolean;
+  readonly force?: boolean;
+  readonly withClusters?: boolean;
+}
+
+const forget = async (session: Session, text: string, flags: ForgetFlags): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const { force, withClusters } = flags;
+  const hit = await find(session, text, 'cluster', 'arbiter');
+  const name = fullName(hit);
+  if (withClusters && hit.type === 'cluster')
+    throw wrongUsage(`--with-clusters is for arbiters. ${name} is a cluster.`);
+  const request = async (dryRun: boolean): Promise<Removal> => {
+    const answer = await (hit.type === 'cluster'
+      ? umpire.clusters.forget(hit.id, { force, dryRun })
+      : umpire.arbiters.forget(hit.id, { force, withClusters, dryRun }));
+    if ('digest' in answer) throw new AwaitsApproval(answer);
+    return answer;
+  };
+  const plan = await request(true);
+  const clusters = hit.type === 'arbiter' ? ` with ${counted(plan.clusterIds.length, 'cluster')}` : '';
+  const work = `${name}${clusters}, and revoke ${counted(plan.certificateIds.length, 'certificate')}`;
+  if (flags.plan || !plan.allowed) {
+    showRemoval(session, plan.allowed ? `This would forget ${work}.` : `${name}: Refused.`, plan);
+    return yesIf(plan.allowed);
+  }
+  if (plan.findings.length > 0) terminal.say(findingsText(plan.findings));
+  await session.confirm(`Forget ${work}? There is no way back.`);
+  terminal.done(`Forgot ${name}${clusters}.`, await request(false));
+  return EXIT.yes;
+};
+
+const erase = async (session: Session, text: string, flags: { arbiterGone?: boolean }): Promise<void> => {
+  const { umpire, terminal } = session;
+  const customer = await find(session, text, 'customer');
+  const name = oneLine(customer.name);
+  await requireNoClusters(session, customer, 'Remove each first: umpire remove CLUSTER');
+  for (const arbiter of await collect(umpire.arbiters.all()))
+    if (runningQnetds(arbiter).some(({ customerId }) => customerId === customer.id))
+      await retire(session, arbiter, customer, flags.arbiterGone);
+  await session.confirm(`Erase ${name} with all its history? Only a backup can bring it back.`);
+  const erasure = await umpire.customers.erase(customer.id, { name: customer.name });
+  const kept = erasure.kept.map(({ table, because }) => `  ${table}: ${because}`);
+  terminal.done([`Erased ${name}. This is kept:`, ...kept].join('\n'), erasure);
+};
+
+const REMOVE_DESCRIPTION = `For a cluster: takes its vote away if it has one, removes Umpire's SSH key and any tunnel from its nodes, and deletes its record. If it stops halfway, run it again.
+For an arbiter without clusters: stops the qnetd of each customer, and deletes its record.`;
+
 export const addRemove = (program: Command): void => {
-  program
-    .command('remove <cluster>')
-    .description("delete an off-boarded cluster, and remove Umpire's SSH key and any tunnel from its nodes")
-    .option('--keep-key', 'change no node')
+  withOffboardFlags(program.command('remove <name>'))
+    .summary("take a cluster's vote away and delete it, or delete an empty arbiter")
+    .description(REMOVE_DESCRIPTION)
+    .option('--keep-key', "leave Umpire's SSH key and any tunnel on the nodes")
+    .option('--plan', 'only show the plan')
     .action(action(remove));
+  program
+    .command('forget <name>')
+    .summary('delete a cluster or an arbiter that no longer exists')
+    .description(
+      'Deletes the record of a cluster or an arbiter that no longer exists, and revokes its certificates. It does not log in to it. If it still exists, use "umpire remove".',
+    )
+    .option('--with-clusters', "also forget the arbiter's clusters")
+    .option('--force', 'also if the vote is still in use; this can cost a cluster its quorum')
+    .option('--plan', 'only show the plan')
+    .action(action(forget));
+  program
+    .command('erase <customer>')
+    .summary('erase a customer that has left, with its history')
+    .description(
+      'Stops the qnetd of a customer without clusters, and erases the customer with its history. The audit log is kept. If it is interrupted, run it again.',
+    )
+    .option('--arbiter-gone', 'the arbiter of its qnetd is dead for good')
+    .action(action(erase));
 };

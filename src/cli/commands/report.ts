@@ -3,10 +3,12 @@ import { basename, extname } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Argument, InvalidArgumentError, Option, type Command } from 'commander';
 import type { NewReport } from '../../../client/umpire.ts';
+import { LANGUAGES } from '../../kernel/language.ts';
 import { instant, iso, monthName, monthOf, type Period } from '../../kernel/time.ts';
-import { action } from '../command.ts';
+import { action, several } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { idOf } from '../find.ts';
+import { serviceNow } from '../service-time.ts';
 import type { Session } from '../session.ts';
 
 const KINDS: readonly NewReport['kind'][] = [
@@ -32,9 +34,35 @@ const aMonth = (text: string): Period => {
   return month;
 };
 
-const lastMonth = (): Period => aMonth(monthName(instant(aMonth(monthName(instant(Date.now()))).from - 1)));
+const monthAt = (time: number): Period => aMonth(monthName(instant(time)));
 
-interface ReportFlags extends Partial<Pick<NewReport, 'format' | 'language'>> {
+/** The last month. Whoever has just begun would not expect that, and would get an empty report. */
+const defaultMonth = ({ terminal }: Session, kind: NewReport['kind'], now: number): Period => {
+  const month = monthAt(monthAt(now).from - 1);
+  const [last, current] = [month.from, instant(now)].map(monthName);
+  if (kind !== 'exposure') terminal.say(`This report is about ${last}. For this month so far, add --month ${current}.`);
+  return month;
+};
+
+export const reportKind = (): Argument =>
+  new Argument('<kind>', 'what the report is about').choices(KINDS).argParser((text) => {
+    const kind = KINDS.find((one) => one === (text === 'digest' ? 'summary' : text));
+    if (!kind) throw new InvalidArgumentError(`Allowed choices are ${KINDS.join(', ')}.`);
+    return kind;
+  });
+
+export interface ContentFlags {
+  readonly language?: NewReport['language'];
+  readonly framework?: NewReport['frameworks'];
+}
+
+export const withContentFlags = (command: Command): Command =>
+  command
+    .option('--language <code>', `one of ${LANGUAGES.join(', ')}`)
+    .option('--framework <names>', 'list the requirements that it supports: iso27001, soc2, nis2', several);
+
+interface ReportFlags extends ContentFlags {
+  readonly format?: NewReport['format'];
   readonly customer?: string;
   readonly month?: Period;
   readonly output?: string;
@@ -43,17 +71,19 @@ interface ReportFlags extends Partial<Pick<NewReport, 'format' | 'language'>> {
 const report = async (
   session: Session,
   kind: NewReport['kind'],
-  { month = lastMonth(), output, language, ...flags }: ReportFlags,
+  { output, language, framework: frameworks, ...flags }: ReportFlags,
 ): Promise<void> => {
   const { umpire, terminal } = session;
   const format = flags.format ?? FORMATS.find((one) => `.${one}` === extname(output ?? '').toLowerCase()) ?? 'pdf';
   // The current month ends now, by the clock of the service.
-  const now = Date.parse((await umpire.connection.send('GET', '/healthz')).headers.get('Date') ?? '') || Date.now();
+  const now = await serviceNow(session);
+  const month = flags.month ?? defaultMonth(session, kind, now);
   const period = { from: iso(month.from), to: iso(month.from < now && now < month.to ? instant(now) : month.to) };
   let made = await umpire.reports.create({
     kind,
     format,
     language,
+    frameworks,
     customerId: await idOf(session, flags.customer, 'customer'),
     ...period,
   });
@@ -69,13 +99,11 @@ const report = async (
 };
 
 export const addReport = (program: Command): void => {
-  program
-    .command('report')
+  withContentFlags(program.command('report'))
     .description('make a report, and download it')
-    .addArgument(new Argument('<kind>').choices(KINDS))
+    .addArgument(reportKind())
     .option('--customer <name>', 'only of this customer')
     .option('--month <month>', 'such as 2026-11; by default the last one', aMonth)
-    .option('--language <code>', 'en, fr or de')
     .addOption(new Option('--format <format>', 'by default that of the file name, or pdf').choices(FORMATS))
     .option('-o, --output <file>', 'where to save it; - for standard output')
     .action(action(report));

@@ -1,6 +1,5 @@
 import { Option, type Command } from 'commander';
 import {
-  UmpireError,
   type ClustersListData,
   type ClusterWithVote,
   type FleetSummary,
@@ -11,6 +10,8 @@ import { action, collect } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
 import { silenceLines } from '../receivers/receivers.ts';
+import { invitationText, unfinishedInvitations } from '../onboarding/invitations.ts';
+import { isAboutLowDisk, readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
 import { handlingOf, incidentText, troubleText } from '../terminal/incidents.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
@@ -40,28 +41,20 @@ const headline = (troubled: number, { clusters: { onboarded } }: FleetSummary): 
 
 /** What has no incident yet, or none at all. */
 const otherTrouble = ({ arbiters, jobs }: FleetSummary, freeze: Freeze, keys: ReadonlySet<string>): string[] => [
-  ...(freeze.frozen ? [`All changes are frozen: ${freeze.reason ?? ''}`] : []),
+  ...(freeze.frozen ? [`All jobs are frozen: ${freeze.reason ?? ''}`] : []),
   ...(arbiters?.notOk ?? [])
     .filter(({ arbiterId }) => !keys.has(`arbiter:${arbiterId}`) && !keys.has('umpire'))
     .map(({ arbiter, instance, state }) => `The qnetd "${instance}" on ${arbiter} is ${state}.`),
   ...(jobs.frozen > 0 ? [`Frozen: ${counted(jobs.frozen, 'job')}. See "umpire jobs --state frozen".`] : []),
 ];
 
-/** A service that cannot store anything opens no incident about that. A proxy may not pass this request on. */
-const readinessTrouble = async ({ umpire }: Session): Promise<string[]> => {
-  try {
-    await umpire.service.readiness();
-    return [];
-  } catch (thrown) {
-    const findings = thrown instanceof UmpireError ? thrown.findings : [];
-    return findings.map(({ message }) => `Umpire is not ready. ${message}`);
-  }
-};
-
 const SEVERITIES: readonly Incident['severity'][] = ['critical', 'error', 'warning', 'info'];
 
 const urgencyOf = ({ severity, clearedAt }: Incident): number =>
   clearedAt === null ? SEVERITIES.indexOf(severity) : SEVERITIES.length;
+
+/** The service works out the stage of each, and there are thousands after an import. */
+const RECENT_ONBOARDINGS = 50;
 
 const NOT_HANDLED = { takenBy: null, ticket: null, mutedUntil: null };
 
@@ -69,12 +62,13 @@ const keyOf = ({ id, vote }: ClusterWithVote): string => vote?.diagnosis?.key ??
 
 const status = async (session: Session): Promise<ExitCode> => {
   const { umpire, terminal } = session;
-  const [summary, freeze, clusters, open, unready] = await Promise.all([
+  const [summary, freeze, clusters, open, unready, onboardings] = await Promise.all([
     umpire.fleet.summary(),
     umpire.freeze.get(),
     collect(umpire.clusters.all({ state: 'not-ok', sort: 'trouble', limit: 500 })),
     collect(umpire.incidents.all({ state: 'open', limit: 500 })),
     readinessTrouble(session),
+    umpire.onboardings.list({ limit: RECENT_ONBOARDINGS }),
   ]);
   const incidents = open.toSorted((a, b) => urgencyOf(a) - urgencyOf(b));
   const lasting = new Map(incidents.filter(({ clearedAt }) => clearedAt === null).map((one) => [one.key, one]));
@@ -88,10 +82,19 @@ const status = async (session: Session): Promise<ExitCode> => {
     why: ({ vote }: ClusterWithVote) => vote?.diagnosis?.what,
   };
   const blocks = [...unready, headline(clusters.length, summary), ...incidents.map(incidentText), ...withoutIncident];
-  const text = [blocks.join('\n\n'), ...others, ...silenceLines(summary)].join('\n');
-  terminal.show({ json: { summary, freeze, clusters, incidents }, rows: clusters, columns, nameOf: pathOf, text });
+  const invitations = unfinishedInvitations(onboardings.items);
+  const text = [blocks.join('\n\n'), ...others, ...invitations.map(invitationText), ...silenceLines(summary)].join(
+    '\n',
+  );
+  terminal.show({
+    json: { summary, freeze, clusters, incidents, invitations },
+    rows: clusters,
+    columns,
+    nameOf: pathOf,
+    text,
+  });
   const hasArbiterTrouble = (summary.arbiters?.notOk.length ?? 0) > 0;
-  const isDiskLow = [...lasting.values()].some(({ diagnosis }) => diagnosis.cause === 'umpire_disk_low');
+  const isDiskLow = open.some(isAboutLowDisk);
   return yesIf(clusters.length + others.length + unready.length === 0 && !hasArbiterTrouble && !isDiskLow);
 };
 

@@ -5,6 +5,7 @@ import { MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
 import { action, milliseconds } from '../command.ts';
 import { EXIT, Stop, type ExitCode } from '../exit.ts';
 import { find } from '../find.ts';
+import { jobName } from '../jobs/job-name.ts';
 import { exitCodeOfJob, jobOf, outcomeOf } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { duration, fullName } from '../terminal/text.ts';
@@ -33,7 +34,7 @@ const CONDITIONS = {
       const isOver = json.state !== 'queued' && json.state !== 'running';
       return isOver
         ? { exitCode: exitCodeOfJob(json), text: outcomeOf(json), json }
-        : { text: `The ${json.kind} job is ${json.state}.` };
+        : { text: `The ${jobName(json)} job is ${json.state}.` };
     };
   },
   'restart-safe': async (session: Session, name: string) => {

@@ -1,5 +1,6 @@
 import type { Customer } from '../../../client/umpire.ts';
 import { wrongUsage } from '../exit.ts';
+import { quoted } from '../find.ts';
 import { pathOf } from '../find.ts';
 import { nameKey } from '../onboarding/records.ts';
 import type { Fleet } from './fleet-file.ts';
@@ -78,7 +79,7 @@ export const requireDistinctArbiters = ({ arbiters, lineOf }: Fleet, { records }
     const twin = records.arbiters.find((one) => one.address === address && one.sshPort === sshPort);
     if (twin)
       throw wrongUsage(
-        `line ${lineOf('arbiters', at)}: the arbiter at ${address} is called "${twin.name}", not "${name}".`,
+        `line ${lineOf('arbiters', at)}: the arbiter at ${address} is called "${twin.name}", not "${name}". To rename it: umpire rename ${quoted(twin.name)} ${quoted(name)}`,
       );
     const first = firstWith(`${address} ${sshPort}`, at);
     if (first !== at)

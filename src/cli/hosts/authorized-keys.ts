@@ -80,7 +80,7 @@ const saidIn = ({ exitCode, stdout, stderr }: SshOutput, { identity }: SshFlags)
 const run = async (host: PinnedHost, script: string, manner: Manner, attempt = 0): Promise<KeyOutcome> => {
   const { flags, mayAsk, say } = manner;
   if (flags.ssh === false) return { state: 'failed', said: '' };
-  const args = (knownHosts: string): string[] => pinnedTo(knownHosts, 'pinned', host.publicKey);
+  const args = (knownHosts: string): string[] => pinnedTo(knownHosts, host.address, host.publicKey);
   const output = await callSsh(host, { flags, mayAsk, args, script });
   const state = OUTCOME.exec(output.stdout)?.[1] as 'added' | 'present' | 'removed' | undefined;
   if (state) return { state };

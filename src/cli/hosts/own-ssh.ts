@@ -79,16 +79,16 @@ const loginArguments = (login: JumpLogin | PinnedHost, { flags: { identity }, ma
   ...['-p', String(login.sshPort), '-l', login.user, '--', login.alias ?? login.address],
 ];
 
-/** Accepts only the key that is in the file under this name. */
-export const pinnedTo = (knownHosts: string, name: string, publicKey: string): string[] =>
+/** Accepts only the key in this file. The name in the file is the address, because ssh shows it when it asks for a password. */
+export const pinnedTo = (knownHosts: string, address: string, publicKey: string): string[] =>
   asOptions(
-    ...[`UserKnownHostsFile="${knownHosts}"`, 'GlobalKnownHostsFile=/dev/null', `HostKeyAlias=${name}`],
+    ...[`UserKnownHostsFile="${knownHosts}"`, 'GlobalKnownHostsFile=/dev/null', `HostKeyAlias=${address}`],
     ...['StrictHostKeyChecking=yes', `HostKeyAlgorithms=${algorithmsOf(publicKey).join()}`],
   );
 
 /** Unlike `ProxyJump`, this passes the user's key and our options on to the jump host. */
 const through = (jump: JumpLogin, knownHosts: string, call: Call): string[] => {
-  const pin = jump.publicKey ? pinnedTo(knownHosts, 'jump', jump.publicKey) : [];
+  const pin = jump.publicKey ? pinnedTo(knownHosts, jump.address, jump.publicKey) : [];
   const words = [...pin, ...loginArguments(jump, call)].map((word) => shellWord(word).replaceAll('%', '%%'));
   return asOptions(`ProxyCommand=ssh -W '[%h]:%p' ${words.join(' ')}`);
 };
@@ -112,9 +112,13 @@ const outputOf = (args: readonly string[], { script, mayAsk }: Call): Promise<Ss
 export const callSsh = async (host: PinnedHost, call: Call): Promise<SshOutput> => {
   const directory = await mkdtemp(join(tmpdir(), 'umpire-'));
   try {
-    const [knownHosts, { jump }] = [join(directory, 'known_hosts'), host];
-    await writeFile(knownHosts, `pinned ${host.publicKey}\n${jump?.publicKey ? `jump ${jump.publicKey}\n` : ''}`);
-    const proxy = jump ? through(jump, knownHosts, call) : [];
+    const { jump } = host;
+    // A file for each, because the two hosts may have the same address.
+    const knownHosts = join(directory, 'known_hosts');
+    const knownJumpHosts = join(directory, 'known_jump_hosts');
+    await writeFile(knownHosts, `${host.address} ${host.publicKey}\n`);
+    if (jump?.publicKey) await writeFile(knownJumpHosts, `${jump.address} ${jump.publicKey}\n`);
+    const proxy = jump ? through(jump, knownJumpHosts, call) : [];
     const args = [...call.args(knownHosts), ...plainSession(host), ...proxy, ...loginArguments(host, call), 'sh'];
     return await outputOf(args, call);
   } finally {

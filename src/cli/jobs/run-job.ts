@@ -13,6 +13,7 @@ import { find, pathOf, quoted, subjectOf } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
+import { jobName } from './job-name.ts';
 import { planDetails, planSummary, STEP_COLUMNS } from './plan-text.ts';
 
 export interface JobFlags {
@@ -42,6 +43,21 @@ export const showPlan = ({ terminal }: Session, name: string, plan: Plan): ExitC
   return plan.allowed ? EXIT.yes : EXIT.no;
 };
 
+const confirmPlan = (session: Session, question: string, plan: Plan): Promise<void> =>
+  session.confirm(question, { label: 'the steps and the diff', text: planDetails(plan) });
+
+/** As `runJob`, for a job that is only the first part of a command. @throws Stop unless it ends done */
+export const completeJob = async (session: Session, name: string, request: NewJob, question: string): Promise<void> => {
+  const { umpire, terminal } = session;
+  const plan = await umpire.jobs.plan(request);
+  if (!plan.allowed) throw new Stop(EXIT.no, 'refused', planSummary(name, plan), plan.findings);
+  terminal.say(planSummary(name, plan));
+  await confirmPlan(session, question, plan);
+  const job = await followJob(session, await umpire.jobs.start({ ...request, confirmed: plan.outline }));
+  if (job.state !== 'done') throw new Stop(exitCodeOfJob(job), `job_${job.state}`, outcomeOf(job));
+  terminal.say(outcomeOf(job));
+};
+
 /** Shows the plan, asks, starts the job and follows it. */
 export const runJob = async (session: Session, name: string, asked: NewJob, flags: JobFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
@@ -53,8 +69,7 @@ export const runJob = async (session: Session, name: string, asked: NewJob, flag
   if (plan.steps.length === 0) return (terminal.done(`${name} needs no change.`, plan), EXIT.yes);
   const keyStays = plan.findings.find(({ code }) => code === 'key_not_removed');
   if (keyStays) terminal.say(`${keyStays.message} To remove it too: ${keyStays.action?.command ?? ''}`);
-  if (request.kind !== 'verify')
-    await session.confirm('Continue?', { label: 'the steps and the diff', text: planDetails(plan) });
+  if (request.kind !== 'verify') await confirmPlan(session, 'Continue?', plan);
   return awaitJob(session, await umpire.jobs.start({ ...request, confirmed: plan.outline }), flags);
 };
 
@@ -103,7 +118,7 @@ export const outcomeOf = (job: JobSummary & Partial<Pick<Job, 'steps'>>): string
     frozen: 'is frozen',
   }[job.state];
   const warnings = (job.steps ?? []).flatMap(({ finding }) => (job.state === 'done' && finding ? [finding] : []));
-  return [`${fullName(targetOf(job))}: ${job.kind} ${words}.`, findingsText(job.finding ? [job.finding] : warnings)]
+  return [`${fullName(targetOf(job))}: ${jobName(job)} ${words}.`, findingsText(job.finding ? [job.finding] : warnings)]
     .join('\n')
     .trimEnd();
 };

@@ -12,6 +12,7 @@ export interface ReceiverFlags {
   readonly name?: string;
   readonly customer?: string;
   readonly language?: NewMailRecipient['language'];
+  readonly reportsOnly?: boolean;
   readonly format?: Format;
   readonly credentialFile?: string;
   readonly group?: string;
@@ -50,6 +51,8 @@ const storeMailRecipient = async ({ umpire }: Session, wanted: NewMailRecipient)
   const known = all.find(
     (one) => one.address.toLowerCase() === address.toLowerCase() && one.customerId === (customerId ?? null),
   );
+  if (known && wanted.events && known.events?.join() !== wanted.events.join())
+    throw wrongUsage(`${known.address} already gets more than reports. Remove it first with "umpire notify remove".`);
   return { receiver: known ?? (await umpire.mailRecipients.create(wanted)), isNew: !known };
 };
 
@@ -106,16 +109,22 @@ const storeReceiver = async (session: Session, given: string | undefined, flags:
   const ask = askIn(session);
   const customerId = await idOf(session, flags.customer, 'customer');
   const target = given ?? (await ask('Where should alerts go? A URL or an e-mail address (it is not shown):'));
-  const { customer: _, language, ...ofWebhooks } = flags;
+  const { customer: _, language, reportsOnly, ...ofWebhooks } = flags;
   if (/^https?:\/\//i.test(target) && URL.canParse(target)) {
     if (language !== undefined) throw wrongUsage('Only an e-mail address takes --language.');
+    if (reportsOnly) throw wrongUsage('Only an e-mail address takes --reports-only.');
     return storeWebhook(session, new URL(target), customerId, flags, ask);
   }
   const [, address] = /^(?:mailto:)?([^\s/:]+@[^\s/:]+)$/.exec(target) ?? [];
   if (address === undefined) throw wrongUsage('Give a URL that begins with https://, or an e-mail address.');
   if (Object.keys(ofWebhooks).length > 0)
-    throw wrongUsage('An e-mail address takes only the options --customer and --language.');
-  return storeMailRecipient(session, { address, customerId, language });
+    throw wrongUsage('An e-mail address takes only the options --customer, --language and --reports-only.');
+  return storeMailRecipient(session, {
+    address,
+    customerId,
+    language,
+    events: reportsOnly ? ['report.ready'] : undefined,
+  });
 };
 
 /** Sets up a receiver and sends it a test. A new one that fails the test is removed, so that the command can simply be repeated. */

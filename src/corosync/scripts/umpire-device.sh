@@ -127,11 +127,14 @@ release() {
     refuse qdevice_not_started 'systemctl start corosync-qdevice failed'
 }
 
+# The service reads the output, and gets no such line.
+tell_person() { [ -n "${UMPIRE_CLAIM:-}" ] || echo "$1"; }
+
 case ${1:-status}.$# in
 status.[01]) status && { [ ! -e "$home/umpire-note" ] || cat "$home/umpire-note"; } ;;
 claim.2) admit "$2" claim && status ;;
-hold.3) admit "$2" && hold "$3" ;;
-release.[56]) admit "$2" && shift 2 && release "$@" ;;
+hold.3) admit "$2" && hold "$3" && tell_person 'The device is held. Release this node only after every node has said this.' ;;
+release.[56]) admit "$2" && shift 2 && release "$@" && tell_person 'The device is released, and has started.' ;;
 set-address.1) set_address ;;
 *) usage >&2 && exit 64 ;;
 esac

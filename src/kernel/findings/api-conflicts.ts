@@ -103,7 +103,7 @@ export const API_CONFLICTS = {
     refusal: (change: OnboardedChange) =>
       change.reason === 'rename'
         ? 'Its name is part of its certificates. Rename it on its nodes and run "umpire reconcile", or off-board it first.'
-        : `Its nodes still have the quorum device. Off-board the cluster first. If it no longer exists, run "umpire api POST clusters/${change.id}/forget".`,
+        : `Its nodes still have the quorum device. Off-board the cluster first. If it no longer exists, run "umpire forget ${change.id}".`,
     remedy:
       "The cluster's name is in its certificates, and its nodes have the device. Off-board it first. If it no longer exists, forget it.",
     see: ['how-to/remove.md', 'how-to/remove.md#forget-what-no-longer-exists'],

@@ -193,14 +193,14 @@ export const ARBITER = {
   },
   cluster_still_there: {
     message: (subject: string) =>
-      `Off-board the cluster "${subject}", then delete it. If it no longer exists, forget it.`,
+      `Remove the cluster "${subject}" with "umpire remove". If it no longer exists, use "umpire forget".`,
     ...REMOVE_BEFORE_ERASURE,
   },
   instance_still_there: {
     message: (_subject: string, { instances }: { instances?: number } = {}) =>
       instances === undefined
-        ? 'The customer’s own qnetd keeps running without a cluster. "Retire a qnetd" on the arbiter’s page removes it.'
-        : 'This customer has its own qnetd instance. Remove it with "Retire a qnetd" on the arbiter’s page.',
+        ? 'The customer’s own qnetd keeps running without a cluster. "umpire retire" removes it.'
+        : 'This customer has its own qnetd. Remove it with "umpire retire".',
     ...REMOVE_BEFORE_ERASURE,
   },
   job_still_there: {

@@ -18,7 +18,7 @@ export const FAILOVER = {
     message: (_subject: string, { detail }: Detail) =>
       `Umpire cannot make sure that the old host is not voting (${detail}). Switch it off, keep it off, and repeat the request with the confirmation that it is off. If SSH still reaches it at another address, give that address instead.`,
     remedy:
-      'The new host takes the address of the old one, which must not vote any more. Switch it off, keep it off, and repeat the request with the confirmation that it is off (`--old-host-is-off`). If SSH still reaches it at another address, give that address instead.',
+      'The new host takes the address of the old one, which must not vote any more. Switch it off, keep it off, and repeat the request with the confirmation that it is off (`--old-host-is-off`). If SSH still reaches it at another address, give that address instead (`--old-host-address`).',
   },
   old_host_still_votes: {
     message: (_subject: string, { node }: { node: string }) =>
@@ -60,18 +60,20 @@ export const FAILOVER = {
   rebuild_needed: {
     refusal: ({ address }: { address: string }) =>
       `With this host key, another machine would answer at ${address} while the old one may still vote. Rebuild the arbiter instead.`,
-    remedy: 'Another machine takes over the vote address, so the old one has to be stopped. Rebuild the arbiter.',
+    remedy:
+      'Another machine takes over the vote address, so the old one has to be stopped. Rebuild the arbiter with `umpire rebuild`.',
     see: ['how-to/lost-arbiter.md#rebuild-it'],
   },
   vote_address_unclear: {
     refusal: ({ address }: { address: string }) =>
       `Umpire cannot tell which host the vote address ${address} leads to. Repeat the promotion, and say whether you have given that address to the standby.`,
-    remedy: 'Repeat the promotion, and say whether the standby has the vote address now.',
+    remedy:
+      'Repeat the promotion, and say whether the standby has the vote address now: `umpire promote --takes-vote-address`, or `--no-takes-vote-address`.',
     see: ['how-to/lost-arbiter.md#keep-a-standby'],
   },
   no_standby: {
     message: (subject: string) => `"${subject}" has no standby. Register a second arbiter with --standby-for.`,
-    remedy: 'Register a second arbiter with `umpire add arbiter --standby-for`, or rebuild instead.',
+    remedy: 'Register a second arbiter with `umpire add arbiter --standby-for`, or use `umpire rebuild` instead.',
     see: ['how-to/lost-arbiter.md#rebuild-it'],
   },
   standby_port_closed: {
@@ -100,7 +102,7 @@ export const FAILOVER = {
         : `${problem} Repair that, and run "umpire test-standby ${qnetd}", which does not need the arbiter. To promote it as it is, choose to ignore the failed tests.`;
     },
     remedy:
-      'The message says why the standby failed its last test. Repair that, and run `umpire test-standby`, which works while the arbiter is dead. To promote it as it is, choose to ignore the failed tests.',
+      'The message says why the standby failed its last test. Repair that, and run `umpire test-standby`, which works while the arbiter is dead. To promote it as it is, choose to ignore the failed tests: `umpire promote --ignore-failed-tests`.',
   },
   standby_in_use: {
     script: quoteScript,

@@ -152,11 +152,11 @@ export const RECORDS = {
     {
       arbiter_not_empty: {
         refusal: ({ id }: { id: string }) =>
-          `This arbiter has clusters, a prepared qnetd or an unfinished job. If it is out of service, run "umpire api POST arbiters/${id}/forget".`,
+          `This arbiter has clusters, a prepared qnetd or an unfinished job. If it is out of service, run "umpire forget ${id}".`,
       },
       arbiter_has_clusters: {
         message: (subject: string, _params: { clusters: readonly string[] }) =>
-          `"${subject}" still has clusters. Move them to another arbiter with "umpire move", or forget them too by adding withClusters:=true.`,
+          `"${subject}" still has clusters. Move them to another arbiter with "umpire move", or forget them too by adding --with-clusters.`,
       },
     },
   ),
@@ -164,7 +164,7 @@ export const RECORDS = {
     message: (subject: string, { force }: { force: boolean }) =>
       force
         ? `The vote of "${subject}" is still in use. It will end without an alert, which can cost a cluster its quorum.`
-        : `The vote of "${subject}" is still in use. Off-board instead. If that is impossible, add force:=true.`,
+        : `The vote of "${subject}" is still in use. Off-board instead. If that is impossible, add --force.`,
     refusal: ({ address }: { address: string }) =>
       `${address} is still connected to the arbiter. Take it out of its cluster first. If only its address is wrong, correct that instead.`,
     remedy: 'Off-board the cluster, or take the node out of it. If it has only just died, try again in a minute.',

@@ -26,8 +26,8 @@ export const ERASURE: Chapter = {
   ask: allOf(answerTo(...erasure('Lever')), answerTo(...erasure('Leaver'))),
   advice: {
     name_not_confirmed: 'give its name exactly',
-    cluster_still_there: /Off-board the cluster "life", then delete it/,
-    instance_still_there: /with "Retire a qnetd"/,
+    cluster_still_there: /Remove the cluster "life" with "umpire remove"/,
+    instance_still_there: /with "umpire retire"/,
     job_still_there: 'first remove what the finding names',
   },
   follow: inTurn(

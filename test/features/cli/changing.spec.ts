@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Job } from '../../../client/umpire.ts';
 import { User } from '../../cli/user.ts';
 import { ADMIN_TOKEN } from '../app.ts';
@@ -133,4 +133,22 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
     });
     await app.admin.get(`/v1/clusters/${app.clusterId}`).expect(404);
   });
+});
+
+it('umpire remove takes a cluster with its vote out of Umpire, after one question', async () => {
+  const app = await startJobsApp();
+  onTestFinished(() => app.close());
+  using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+  await app.ended(await app.onboard());
+  expect(await user.run('remove', 'north', '--yes')).toMatchObject({
+    exitCode: 1,
+    err: expect.stringContaining('still has 1 cluster'),
+  });
+  const removing = user.type('remove', DUO);
+  await removing.answer(/Take its vote away, delete .* SSH key/, 'y');
+  expect(await removing.ended()).toMatchObject({
+    exitCode: 0,
+    out: expect.stringMatching(/offboard is done[^]*Deleted/),
+  });
+  await app.admin.get(`/v1/clusters/${app.clusterId}`).expect(404);
 });

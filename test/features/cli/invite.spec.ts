@@ -53,6 +53,17 @@ describe('umpire invite', () => {
     expect((await shown(app.admin, '/v1/onboardings')).items).toMatchObject([{ stage: 'done' }]);
   });
 
+  it('is shown by status until it is finished or given up', async () => {
+    app = await startUnregistered();
+    using user = aUser();
+    await user.run(...INVITE, '--no-wait');
+    expect((await user.run('status')).out).toMatch(
+      /invitation of ACME GmbH .* waits for 2 nodes\.\nTo continue: umpire invite --customer 'ACME GmbH'/,
+    );
+    expect((await user.run(...INVITE, '--cancel')).exitCode).toBe(0);
+    expect((await user.run('status')).out).not.toContain('invitation');
+  });
+
   it('prints further lines for a larger cluster, and stops when they have expired', async () => {
     app = await startUnregistered({ nodeCount: 4 });
     using user = aUser();

@@ -94,6 +94,7 @@ describe('the umpire command on a small fleet', () => {
   it.each([
     ['lager', /No cluster is called "lager".* Did you mean Spedition Krüger\/lager-nord/],
     ['pve', /"pve" fits several/],
+    ['', /The name of the cluster is empty/],
   ])('check %s does not guess a cluster', async (name, why) => {
     expect(await user.run('check', name)).toMatchObject({ exitCode: 3, out: expect.stringMatching(why) });
   });
@@ -204,8 +205,11 @@ describe('the umpire command on a small fleet', () => {
     expect(await user.json('audit', '--by', 'night shift')).toEqual({ items: [] });
   });
 
-  it('report makes one and saves it', async () => {
-    expect((await user.run('report', 'changes', '--customer', 'bäck', '-o', 'changes.pdf')).out).toBe('changes.pdf\n');
+  it('report makes one, saves it, and says which month it has taken', async () => {
+    expect(await user.run('report', 'changes', '--customer', 'bäck', '-o', 'changes.pdf')).toMatchObject({
+      out: 'changes.pdf\n',
+      err: expect.stringMatching(/about \d{4}-\d\d\. For this month so far, add --month \d{4}-\d\d\./),
+    });
     expect(readFileSync(join(user.home, 'changes.pdf'), 'latin1')).toMatch(/^%PDF-/);
   });
 
@@ -248,5 +252,60 @@ describe('the umpire command on a small fleet', () => {
     expect((await downloader.run('--version')).out).toBe(`${VERSION}\n`);
     expect((await downloader.run('status')).out).toContain('need attention');
     expect(await downloader.run('serve')).toMatchObject({ exitCode: 2, err: expect.stringContaining('whole package') });
+  });
+
+  it('maintenance is announced by the name of a node, listed, and cancelled', async () => {
+    expect((await user.run('maintenance', '10.0.2.1', '30m', 'kernel', 'update')).out).toMatch(
+      /^Maintenance of lager-nord \(Spedition Krüger\) from [^]*umpire what-if 'Spedition Krüger\/lager-nord'/,
+    );
+    const later = await user.json<{ id: string }>('maintenance', 'lager-nord', '2h', '--at', '2099-01-09 22:00Z');
+    expect(later).toMatchObject({ from: '2099-01-09T22:00:00.000Z', to: '2099-01-10T00:00:00.000Z' });
+    expect((await user.run('maintenance', 'list')).out).toMatch(/lager-nord .* kernel update\n.*lager-nord +2099-/);
+    expect(await user.run('maintenance', 'cancel', 'lager-nord')).toMatchObject({
+      exitCode: 2,
+      err: expect.stringContaining(later.id),
+    });
+    for (const name of [later.id, 'lager-nord'])
+      expect((await user.run('maintenance', 'cancel', name)).exitCode).toBe(0);
+    expect(await user.json('maintenance')).toEqual({ items: [] });
+  });
+
+  it('rename gives an arbiter and a customer another name, but not a cluster that has its vote', async () => {
+    expect((await user.run('rename', '192.0.2.2', 'north')).out).toBe('The arbiter arb-fra-1 is now called north.\n');
+    expect(await user.json('rename', '100% Straße', 'Lane')).toMatchObject({ id: app.id('100% Straße'), name: 'Lane' });
+    expect(await user.run('rename', 'lager-nord', 'x')).toMatchObject({
+      exitCode: 1,
+      err: expect.stringContaining('umpire reconcile'),
+    });
+  });
+
+  it('schedules has a monthly report only once', async () => {
+    const add = ['schedules', 'add', 'digest', '--each-customer'];
+    expect(await user.json(...add)).toMatchObject({ kind: 'summary', covers: 'month', forEachCustomer: true });
+    expect((await user.run(...add)).exitCode).toBe(1);
+    expect((await user.run('schedules')).out).toMatch(/^summary +each customer +month/m);
+    expect((await user.run('schedules', 'remove', 'summary', '--yes')).exitCode).toBe(0);
+    expect((await app.admin.get('/v1/report-schedules')).body.items).toEqual([]);
+  });
+
+  it('status-page asks before it ends links that are in use', async () => {
+    expect((await user.run('status-page', 'Lane')).out).toMatch(/^Page: .*\/status\?/);
+    expect((await user.run('status-page', 'Lane')).exitCode).toBe(2);
+    expect((await user.run('status-page', 'Lane', '--off', '--yes')).exitCode).toBe(0);
+    expect((await app.admin.get(`/v1/customers/${app.id('100% Straße')}/status-page`)).body.sharedAt).toBeNull();
+  });
+
+  it('erases a customer only after its clusters are gone', async () => {
+    expect(await user.run('erase', 'Lane', '--yes')).toMatchObject({
+      exitCode: 1,
+      err: expect.stringContaining('still has 1 cluster: Lane/pve'),
+    });
+    expect(await user.run('forget', 'Lane/pve', '--yes')).toMatchObject({
+      exitCode: 1,
+      out: expect.stringContaining('add --force'),
+    });
+    expect((await user.run('forget', 'Lane/pve', '--force', '--yes')).out).toBe('Forgot pve (Lane).\n');
+    expect((await user.run('erase', 'Lane', '--yes')).out).toMatch(/^Erased Lane\./);
+    await app.admin.get(`/v1/customers/${app.id('100% Straße')}`).expect(404);
   });
 });

@@ -21,14 +21,16 @@ it('the umpire command takes an alert, links its ticket and mutes it', async () 
   for (const args of [
     ['take', 'duo', 'on', 'my', 'way'],
     ['ticket', 'duo', 'PSA:T-2042'],
-    ['mute', 'psa:T-2042', '1h30m'],
+    ['mute', 'psa:T-2042', '1h30m', 'parts', 'ordered'],
   ])
     expect(await user.run(...args)).toMatchObject({ exitCode: 0 });
   expect(await user.run('alerts', 'duo')).toMatchObject({
     exitCode: 1,
     out: expect.stringMatching(/^critical +duo +Bakery .* of a test, T-2042, muted /m),
   });
-  expect((await user.run('status')).out).toMatch(/\(taken by .*of a test, T-2042, muted\)/);
+  expect((await user.run('status')).out).toMatch(
+    /\(taken by .*of a test, T-2042, muted\)[^]*Note: on my way \(muted: parts ordered\)\n/,
+  );
   expect((await user.run('mute', 'duo', '2')).exitCode).toBe(2);
   expect(await user.json('mute', 'duo', 'off')).toMatchObject({
     items: expect.arrayContaining([expect.objectContaining({ mutedUntil: null, note: 'on my way' })]),

@@ -95,7 +95,7 @@ onEachDatabase('The nightly proof', (start) => {
     await app.admin.get(`/v1/arbiters/${app.arbiterId}/proofs?cursor=nonsense`).expect(400);
     using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
     expect(await user.run('proofs', 'north')).toMatchObject({
-      out: expect.stringMatching(/^passed\s+arbiter\s+5403/m),
+      out: expect.stringMatching(/CUSTOMER\npassed\s+arbiter\s+5403/),
       err: expect.stringContaining('2 of 2 proofs passed in 365 days'),
     });
     app.clock.advance(1_000);

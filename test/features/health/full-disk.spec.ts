@@ -92,6 +92,10 @@ describe('a disk that fills up', () => {
       exitCode: 1,
       out: expect.stringContaining('disk of the database is full'),
     });
+    expect(await user.run('check')).toMatchObject({
+      exitCode: 1,
+      out: expect.stringMatching(/^UMPIRE WARNING - .*disk of the database is full/),
+    });
     // SQLite answers as on a full disk, and never sets this limit below the present size.
     await app.database.write((tx) => tx.manager.query('PRAGMA max_page_count = 1'));
     let answer = await app.admin.post('/v1/customers').send({ name: 'Customer 0' });

@@ -46,7 +46,7 @@ const greet = (target: PinnedHost): Promise<SshOutput> =>
   callSsh(target, {
     flags: { identity },
     mayAsk: false,
-    args: (knownHosts) => pinnedTo(knownHosts, 'pinned', target.publicKey),
+    args: (knownHosts) => pinnedTo(knownHosts, target.address, target.publicKey),
     script: 'echo hello',
   });
 

@@ -52,6 +52,13 @@ describe('umpire-device (invariant 32)', () => {
     expect(await log()).toEqual(['STOP while held', 'runtime.members.', 'KILL while held', 'stop while held']);
   });
 
+  it('tells a person what it has done, and prints nothing for the service', async () => {
+    await order(1, 'claim', 1);
+    expect(await order(1, 'hold', 2, 2)).toMatchObject({ exitCode: 0, stdout: '' });
+    expect((await order(null, 'hold', 3, 2)).stdout).toMatch(/^The device is held/);
+    expect((await order(null, 'release', 4, ...NEW)).stdout).toMatch(/^The device is released/);
+  });
+
   it('lets the device run on if a node is missing, even if the others are quorate on their own', async () => {
     const { exitCode, stderr } = await order(null, 'hold', 1, 3);
     expect([exitCode, stderr]).toEqual([70, expect.stringContaining('umpire: membership_differs: ')]);

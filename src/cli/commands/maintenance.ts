@@ -1,0 +1,127 @@
+import type { Command } from 'commander';
+import type { Hit, MaintenanceWindow } from '../../../client/umpire.ts';
+import { MINUTE_MS } from '../../kernel/time.ts';
+import { action, collect, milliseconds } from '../command.ts';
+import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { findPreferring, pathOf, quoted, subjectOf } from '../find.ts';
+import { localTime, parseTime } from '../parse-time.ts';
+import { serviceNow } from '../service-time.ts';
+import type { Session } from '../session.ts';
+import { fullName, oneLine } from '../terminal/text.ts';
+
+/** A cluster may be named after its customer, and is then meant. */
+const findSubject = (session: Session, name: string): Promise<Hit> =>
+  findPreferring(session, name, ['cluster', 'arbiter'], ['customer']);
+
+const nameOf = ({ clusterName, arbiterName, customerName }: MaintenanceWindow): string =>
+  clusterName ? pathOf({ name: clusterName, customerName }) : (arbiterName ?? customerName ?? '');
+
+const periodOf = ({ from, to }: MaintenanceWindow): string => `from ${localTime(from)} to ${localTime(to)}`;
+
+const subjectText = (hit: Hit): string =>
+  hit.type === 'cluster' ? fullName(hit) : `the ${hit.type} ${oneLine(hit.name)} with all its clusters`;
+
+/** Silence does not make a restart safe. */
+const precautionFor = (hit: Hit): string[] => {
+  const name = quoted(pathOf(hit));
+  if (hit.type === 'arbiter') return [`Just before you restart it: umpire restart-safe ${name}`];
+  return hit.type === 'cluster' ? [`Just before you restart a node: umpire what-if ${name} --down NODE`] : [];
+};
+
+const beginning = (at: string | undefined, now: number): number => {
+  const from = at === undefined ? now : parseTime(at, now);
+  if (from === null) throw wrongUsage('Write --at like 22:00, or like "2027-01-09 22:00".');
+  if (from < now - MINUTE_MS) throw wrongUsage(`${localTime(from)} is in the past. Leave out --at to begin now.`);
+  return from;
+};
+
+const announce = async (session: Session, name: string, time: string, words: string[], at: string | undefined) => {
+  const ms = milliseconds(time);
+  const from = beginning(at, await serviceNow(session));
+  const hit = await findSubject(session, name);
+  const window = await session.umpire.maintenanceWindows.create({
+    ...subjectOf(hit),
+    from: new Date(from).toISOString(),
+    to: new Date(from + ms).toISOString(),
+    reason: words.join(' ') || 'Maintenance',
+  });
+  const lines = [
+    `Maintenance of ${subjectText(hit)} ${periodOf(window)}.`,
+    'A vote that fails in that time alerts nobody, unless it is still missing at the end.',
+    ...precautionFor(hit),
+  ];
+  session.terminal.done(lines.join('\n'), window);
+};
+
+/** Those that are not over, the earliest first. */
+const windowsOf = async (session: Session, hit: Hit | null, now: number): Promise<MaintenanceWindow[]> => {
+  const all = await collect(session.umpire.maintenanceWindows.all({ ...(hit && subjectOf(hit)), limit: 500 }));
+  // The time of the service is known only to the second, and a window may have been ended within it.
+  const isOver = ({ to }: MaintenanceWindow): boolean => Date.parse(to) < now + 1_000;
+  return all.filter((window) => !isOver(window)).toSorted((a, b) => Date.parse(a.from) - Date.parse(b.from));
+};
+
+const list = async (session: Session, name: string | undefined): Promise<void> => {
+  const hit = name === undefined ? null : await findSubject(session, name);
+  const items = await windowsOf(session, hit, await serviceNow(session));
+  const timeText = session.terminal.format === 'csv' ? String : localTime;
+  session.terminal.show({
+    json: { items },
+    rows: items,
+    columns: {
+      name: nameOf,
+      from: ({ from }) => timeText(from),
+      to: ({ to }) => timeText(to),
+      reason: ({ reason }) => reason,
+    },
+    none: 'No maintenance is announced.',
+  });
+};
+
+const windowCalled = async (session: Session, text: string): Promise<MaintenanceWindow> => {
+  const all = await windowsOf(session, null, await serviceNow(session));
+  const named = all.find(({ id }) => id === text);
+  if (named) return named;
+  const hit = await findSubject(session, text);
+  const own = all.filter(({ clusterId, arbiterId, customerId }) => (clusterId ?? arbiterId ?? customerId) === hit.id);
+  const [window, another] = own;
+  if (!window) throw new Stop(EXIT.no, 'no_maintenance', `No maintenance is announced for ${fullName(hit)} itself.`);
+  if (!another) return window;
+  const lines = own.map((one) => `  ${one.id}  ${periodOf(one)}  ${oneLine(one.reason)}`);
+  throw new Stop(EXIT.usage, 'ambiguous', `${fullName(hit)} has several. Give the id of one:\n${lines.join('\n')}`);
+};
+
+const cancel = async (session: Session, text: string): Promise<void> => {
+  const window = await windowCalled(session, text);
+  await session.umpire.maintenanceWindows.delete(window);
+  session.terminal.done(`Cancelled the maintenance of ${oneLine(nameOf(window))} ${periodOf(window)}.`, window);
+};
+
+const DESCRIPTION = `Announces work on a cluster, or on an arbiter or a customer with all its clusters. Votes that fail in that time alert nobody, and reports count the time as maintenance. Announce it first: it does not excuse what has already begun.
+Without a duration, it lists what is announced.`;
+
+const EXAMPLES = `
+Examples:
+  umpire maintenance acme-pve 30m kernel update
+  umpire maintenance arbiter-1 2h new disks --at 22:00`;
+
+export const addMaintenance = (program: Command): void => {
+  const maintenance = program
+    .command('maintenance [name] [duration] [reason...]')
+    .summary('announce a reboot or other work, so that nobody is alerted')
+    .description(DESCRIPTION)
+    .option('--at <time>', 'when it begins, in your time zone: 22:00, or "2027-01-09 22:00"; by default now')
+    .addHelpText('after', EXAMPLES)
+    .action(
+      action((session, name: string | undefined, time: string | undefined, words: string[], flags: { at?: string }) => {
+        if (name !== undefined && time !== undefined) return announce(session, name, time, words, flags.at);
+        if (flags.at !== undefined) throw wrongUsage('Say what it is for and how long it takes, such as: acme-pve 30m');
+        return list(session, name);
+      }),
+    );
+  maintenance.command('list [name]').description('list what is announced, and not over').action(action(list));
+  maintenance
+    .command('cancel <name>')
+    .description('end it now, or call it off if it has not begun')
+    .action(action(cancel));
+};

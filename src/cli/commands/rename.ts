@@ -1,0 +1,24 @@
+import type { Command } from 'commander';
+import { action } from '../command.ts';
+import { findPreferring } from '../find.ts';
+import type { Session } from '../session.ts';
+import { oneLine } from '../terminal/text.ts';
+
+const rename = async (session: Session, text: string, name: string): Promise<void> => {
+  const hit = await findPreferring(session, text, ['arbiter', 'customer'], ['cluster']);
+  const renamed = await session.umpire[`${hit.type}s`].update(hit.id, { name }, { ifMatch: '*' });
+  const warnings = renamed.findings.map(({ message }) => message);
+  for (const warning of warnings) session.terminal.say(warning);
+  session.terminal.done(`The ${hit.type} ${oneLine(hit.name)} is now called ${renamed.name}.`, renamed);
+};
+
+export const addRename = (program: Command): void => {
+  program
+    .command('rename <name> <new-name>')
+    .summary('rename an arbiter or a customer')
+    .description(
+      'Renames an arbiter or a customer, and changes no host. A cluster has the name in its corosync.conf: its record can be corrected only while it has no vote.',
+    )
+    .addHelpText('after', '\nExample:\n  umpire rename 192.0.2.2 arbiter-1')
+    .action(action(rename));
+};

@@ -1,0 +1,101 @@
+import { Option, type Command } from 'commander';
+import type { NewReport, ReportSchedule } from '../../../client/umpire.ts';
+import { action, collect } from '../command.ts';
+import { EXIT, Stop } from '../exit.ts';
+import { idOf } from '../find.ts';
+import { localTime } from '../parse-time.ts';
+import type { Session } from '../session.ts';
+import { reportKind, withContentFlags, type ContentFlags } from './report.ts';
+
+/** Months are those of UTC, so the last one is over by then. */
+const MONTHLY = { covers: 'month', cron: '0 6 1 * *', timeZone: 'UTC' } as const;
+
+interface AudienceFlags {
+  readonly customer?: string;
+  readonly eachCustomer?: boolean;
+}
+
+const audienceOf = ({ customerName, forEachCustomer }: ReportSchedule): string =>
+  customerName ?? (forEachCustomer ? 'each customer' : 'all customers together');
+
+const nameOf = (schedule: ReportSchedule): string => `the ${schedule.kind} report for ${audienceOf(schedule)}`;
+
+const allSchedules = ({ umpire }: Session): Promise<ReportSchedule[]> =>
+  collect(umpire.reportSchedules.all({ limit: 500 }));
+
+const list = async (session: Session): Promise<void> => {
+  const items = await allSchedules(session);
+  session.terminal.show({
+    json: { items },
+    rows: items,
+    columns: {
+      kind: ({ kind }) => kind,
+      for: audienceOf,
+      covers: ({ covers }) => covers,
+      format: ({ format }) => format,
+      language: ({ language }) => language,
+      next: ({ nextAt }) => nextAt && (session.terminal.format === 'csv' ? nextAt : localTime(nextAt)),
+    },
+    none: 'No report is scheduled. Add one with: umpire schedules add summary --each-customer',
+  });
+};
+
+const add = async (session: Session, kind: NewReport['kind'], flags: AudienceFlags & ContentFlags): Promise<void> => {
+  const { language, framework: frameworks, eachCustomer: forEachCustomer = false } = flags;
+  const customerId = await idOf(session, flags.customer, 'customer');
+  const twin = (await allSchedules(session)).find(
+    (one) =>
+      one.kind === kind &&
+      one.covers === MONTHLY.covers &&
+      one.customerId === (customerId ?? null) &&
+      one.forEachCustomer === forEachCustomer,
+  );
+  if (twin) throw new Stop(EXIT.no, 'already_scheduled', `There is already a schedule of ${nameOf(twin)}.`);
+  const schedule = await session.umpire.reportSchedules.create({
+    ...MONTHLY,
+    kind,
+    format: 'pdf',
+    language,
+    frameworks,
+    customerId,
+    forEachCustomer,
+    deliver: ['mail', 'webhook'],
+  });
+  const lines = [
+    `Umpire sends ${nameOf(schedule)} on the first of each month.`,
+    `To add a recipient: umpire notify ADDRESS --reports-only${customerId || forEachCustomer ? ' --customer NAME' : ''}`,
+  ];
+  session.terminal.done(lines.join('\n'), schedule);
+};
+
+const remove = async (session: Session, kind: NewReport['kind'], flags: AudienceFlags): Promise<void> => {
+  const customerId = (await idOf(session, flags.customer, 'customer')) ?? null;
+  const items = (await allSchedules(session)).filter(
+    (one) => one.kind === kind && one.customerId === customerId && (one.forEachCustomer || !flags.eachCustomer),
+  );
+  if (items.length === 0) throw new Stop(EXIT.usage, 'not_found', 'No schedule fits. "umpire schedules" lists them.');
+  const names = items.map((one) => `${nameOf(one)} (each ${one.covers})`).join(', and ');
+  await session.confirm(`Stop sending ${names}?`);
+  for (const schedule of items) await session.umpire.reportSchedules.delete(schedule);
+  session.terminal.done(`Umpire no longer sends ${names}.`, { items });
+};
+
+const withAudience = (command: Command): Command =>
+  command
+    .addArgument(reportKind())
+    .option('--customer <name>', 'only about this customer')
+    .addOption(
+      new Option('--each-customer', "one report for each customer, sent only to that customer's recipients").conflicts(
+        'customer',
+      ),
+    );
+
+export const addReportSchedules = (program: Command): void => {
+  const schedules = program.command('schedules').description('reports that are sent every month');
+  schedules.command('list', { isDefault: true }).description('list them').action(action(list));
+  withContentFlags(withAudience(schedules.command('add')))
+    .summary('send a report every month')
+    .description('Sends a PDF about the last month to the receivers, on the first of each month at 06:00 UTC.')
+    .action(action(add));
+  withAudience(schedules.command('remove')).description('stop sending it').action(action(remove));
+};

@@ -1,0 +1,16 @@
+import { UmpireError, type Incident } from '../../client/umpire.ts';
+import type { Session } from './session.ts';
+
+/** A service that cannot store anything opens no incident about that. A proxy may not pass this request on. */
+export const readinessTrouble = async ({ umpire }: Session): Promise<string[]> => {
+  try {
+    await umpire.service.readiness();
+    return [];
+  } catch (thrown) {
+    const findings = thrown instanceof UmpireError ? thrown.findings : [];
+    return findings.map(({ message }) => `Umpire is not ready. ${message}`);
+  }
+};
+
+export const isAboutLowDisk = ({ diagnosis, clearedAt }: Incident): boolean =>
+  clearedAt === null && diagnosis.cause === 'umpire_disk_low';

@@ -1,0 +1,48 @@
+import type { Command } from 'commander';
+import { describe, expect, it } from 'vitest';
+import { EVERYDAY, fullHelp } from '../../../src/cli/help.ts';
+import { makeProgram } from '../../../src/cli/program.ts';
+
+const pathsBelow = (parent: Command): string[][] =>
+  parent.commands.flatMap((command) => [[], ...pathsBelow(command)].map((rest) => [command.name(), ...rest]));
+
+const printedBy = async (args: readonly string[]): Promise<string> => {
+  let printed = '';
+  const capture = (command: Command): void => {
+    command.configureOutput({ writeOut: (text) => (printed += text) });
+    command.commands.forEach(capture);
+  };
+  const program = makeProgram();
+  capture(program);
+  await expect(program.parseAsync(args, { from: 'user' })).rejects.toMatchObject({ exitCode: 0 });
+  return printed;
+};
+
+describe('the help of the umpire command', () => {
+  const program = makeProgram();
+  const names = program.commands.map((command) => command.name());
+
+  it('fits on one screen, above the next prompt', async () => {
+    const lines = (await printedBy(['--help'])).split('\n');
+    expect(lines.length).toBeLessThanOrEqual(24);
+    expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+    expect(lines.join('\n')).toContain('umpire help all');
+  });
+
+  it.each(Object.keys(EVERYDAY))('shows "%s", which exists', (usage) => {
+    const [name, ...words] = usage.split(' ');
+    const flags = program.commands.find((command) => command.name() === name)?.options.map(({ long }) => long);
+    expect(flags).toEqual(expect.arrayContaining(words.filter((word) => word.startsWith('--'))));
+  });
+
+  it('lists every command, with a summary, under "help all"', () => {
+    const help = fullHelp(program);
+    expect(names.filter((name) => !new RegExp(`^  ${name} {2,}\\S`, 'm').test(help))).toEqual([]);
+    expect(program.commands.filter((command) => command.helpGroup() === '')).toEqual([]);
+  });
+
+  it('explains every command, also one that lacks a required argument or option', async () => {
+    for (const path of pathsBelow(program))
+      expect(await printedBy([...path, '--help'])).toContain(`Usage: umpire ${path.join(' ')} `);
+  });
+});
