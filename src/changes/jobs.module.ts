@@ -5,7 +5,7 @@ import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { AdviceModule } from './advice/advice.module.ts';
 import { JobsController } from './api/jobs.controller.ts';
 import { RevokeCertificateController } from './api/revoke-certificate.controller.ts';
-import { STEP_PROVIDERS, KINDS } from './catalogue.ts';
+import { KINDS, STEPS } from './catalogue.ts';
 import { ArchiveJobs } from './engine/archive/archive-jobs.ts';
 import { JobArchivesStore } from './engine/archive/job-archives.store.ts';
 import { ConnectionShelf } from './engine/hosts/connection-shelf.ts';
@@ -34,8 +34,7 @@ import { ResumeJobs } from './engine/run/resume-jobs.ts';
 import { RunJob } from './engine/run/run-job.ts';
 import { StepWatch } from './engine/run/step-watch.ts';
 import { SweepJobs } from './engine/run/sweep-jobs.ts';
-import type { Step } from './engine/step.ts';
-import { Steps } from './engine/steps.ts';
+import { provideSteps } from './engine/steps.ts';
 import { FreezeModule } from './freeze/freeze.module.ts';
 import { PlanNewHost } from './kinds/prepare-arbiter/plan-new-host.ts';
 import { CheckDeparture } from './kinds/reconcile/check-departure.ts';
@@ -44,6 +43,7 @@ import { InspectCluster } from './kinds/reconcile/inspect-cluster.ts';
 import { PlanClusterRotation } from './kinds/rotate/rotate-cluster.ts';
 import { PlanServerRotation } from './kinds/rotate/rotate-server.ts';
 import { ProveWithoutJob } from './proofs/prove-without-job.ts';
+import { RoutineVoteProof } from './proofs/routine-vote-proof.ts';
 import { AuthorizedKeys } from './steps/access/authorized-keys.ts';
 import { Departure } from './steps/access/departure.ts';
 import { KeyUsersStore } from './steps/access/key-users.store.ts';
@@ -124,12 +124,8 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveTunnel, Dep
     FirewallRules,
     ProofsStore,
     ProveWithoutJob,
-    ...STEP_PROVIDERS,
-    {
-      provide: Steps,
-      useFactory: (watch: StepWatch, ...steps: Step[]) => new Steps(steps, watch),
-      inject: [StepWatch, ...STEP_PROVIDERS],
-    },
+    RoutineVoteProof,
+    provideSteps(STEPS),
     StepWatch,
     RunJob,
     SweepJobs,

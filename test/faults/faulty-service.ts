@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import type { JobStep } from '../../src/changes/engine/records/job.entity.ts';
 import type { StepMoment } from '../../src/changes/engine/run/step-watch.ts';
-import type { AnyStep } from '../../src/changes/engine/step.ts';
+import type { Step } from '../../src/changes/engine/step.ts';
 import type { Way } from './cell.ts';
 import type { Numbered, Order, Report } from './orders.ts';
 
@@ -71,25 +71,24 @@ app.get(StepWatch).observe(async (moment, step, way) => {
     throw new Error('made to fail by a test');
 });
 
-const doubled: { readonly step: AnyStep; readonly way: Way }[] = [];
+const doubled: { readonly step: Step; readonly way: Way; readonly once: Step[Way] }[] = [];
 
-/** Sets an own property on the instance, which shadows the method of its class. */
-const runTwice = (step: AnyStep, way: Way): void => {
+const runTwice = (step: Step, way: Way): void => {
+  const once = step[way];
   // A step without an undo has nothing to run twice.
-  if (step[way] === null) return;
-  const work = step[way].bind(step) as (work: unknown) => Promise<unknown>;
-  const twice = async (given: unknown): Promise<unknown> => {
-    await work(given);
-    return work(given);
+  if (once === null) return;
+  const twice: Step['do'] = async (work) => {
+    await once(work);
+    return once(work);
   };
-  Object.defineProperty(step, way, { value: twice, configurable: true });
-  doubled.push({ step, way });
+  Object.assign(step, { [way]: twice });
+  doubled.unshift({ step, way, once });
 };
 
 const forget = (): void => {
   stop = null;
   failsLast = false;
-  for (const { step, way } of doubled.splice(0)) Reflect.deleteProperty(step, way);
+  for (const { step, way, once } of doubled.splice(0)) Object.assign(step, { [way]: once });
 };
 
 const deliverTwice = async (jobId: string): Promise<void> => {

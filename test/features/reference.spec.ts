@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { STEPS } from '../../src/changes/catalogue.ts';
 import { SETTING_NAMES } from '../../src/platform/config/config.ts';
 import { PROJECT } from '../machine/build.ts';
 import { alertRulesPage } from '../reference/alert-rules-page.ts';
@@ -34,6 +35,11 @@ describe('the reference', () => {
 
   it.each(Object.entries(PAGES))('has a current page %s; `npm run reference` writes it again', async (name, write) => {
     await expect(await write()).toMatchFileSnapshot(join(PROJECT, `docs/reference/${name}.md`));
+  });
+
+  it('gives the dashboard the titles of the steps', async () => {
+    const titles = JSON.stringify(Object.fromEntries(STEPS.map(({ name, title }) => [name, title])), null, 2);
+    await expect(`${titles}\n`).toMatchFileSnapshot(join(PROJECT, 'web/words/service/steps.json'));
   });
 
   it('describes every setting', () => {

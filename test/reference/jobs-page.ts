@@ -1,4 +1,4 @@
-import { STEP_WORDS } from '../../src/changes/rules/jobs/step-words.ts';
+import { STEPS } from '../../src/changes/catalogue.ts';
 import { code, page, propertyTable, table, type Schema } from './markdown.ts';
 
 const sectionOf = ({ properties = {}, description }: Schema): (string | undefined)[] => [
@@ -10,9 +10,7 @@ const sectionOf = ({ properties = {}, description }: Schema): (string | undefine
 const stepTable = (): string =>
   table(
     ['step', 'what it does', 'its undo'],
-    Object.entries(STEP_WORDS)
-      .toSorted(([one], [other]) => one.localeCompare(other, 'en'))
-      .map(([name, [title, undo = '']]) => [code(name), title, undo]),
+    STEPS.map(({ name, title, undoTitle = '' }) => [code(name), title, undoTitle]),
   );
 
 /** @param schemas those of the API document */

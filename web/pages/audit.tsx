@@ -1,5 +1,4 @@
 import { useState } from 'preact/hooks';
-import { STEP_WORDS } from '../../src/changes/rules/jobs/step-words.ts';
 import { go, link, query, type Query } from '../frame/address.ts';
 import { Action } from '../parts/action.tsx';
 import { Terminal } from '../parts/command.tsx';
@@ -14,6 +13,7 @@ import { useLive } from '../service/live.ts';
 import { umpire, type Activity, type AuditEvent, type AuditListData } from '../service/umpire.ts';
 import { dayAndTime, exactClock, nameOf } from '../words/format.ts';
 import { say } from '../words/service/say.ts';
+import STEP_TITLES from '../words/service/steps.json' with { type: 'json' };
 import { ALERT_TITLES, CHANGE_KINDS, STATES, type Tone } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
 import { EVENT_WORDS } from '../words/service/events.ts';
@@ -51,7 +51,7 @@ const DETAILS: Readonly<Record<string, ReadonlyMap<string, string>>> = {
   approvalKind: namesOf(CHANGE_KINDS, String),
   state: STATE_NAMES,
   to: STATE_NAMES,
-  step: namesOf(STEP_WORDS, ([title]) => title),
+  step: namesOf(STEP_TITLES, String),
 };
 
 const muteOf = (kind: AuditEvent['kind'], { until }: AuditEvent['data']): string =>

@@ -1,15 +1,15 @@
 import { Injectable, type CallHandler, type ExecutionContext, type NestInterceptor } from '@nestjs/common';
 import { catchError, mergeMap, type Observable } from 'rxjs';
+import { CommandNamesStore } from './command-names.store.ts';
+import { partsOf, placeIn, type Advice, type Place, type PlacedAdvice } from './rules/advice-in-answer.ts';
+import { nameAt, nodesMeant, withNodeNames, type NamedNode } from './rules/node-names.ts';
+import { UseNames } from './use-names.ts';
 import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { actionFor } from '../../kernel/findings/catalogue.ts';
 import { Refusal } from '../../kernel/refusal.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Authenticated } from '../../platform/http/caller.ts';
-import { CommandNamesStore } from './command-names.store.ts';
-import { partsOf, placeIn, type Advice, type Place, type PlacedAdvice } from './rules/advice-in-answer.ts';
-import { nameAt, nodesMeant, withNodeNames, type NamedNode } from './rules/node-names.ts';
-import { UseNames } from './use-names.ts';
 
 export const NOWHERE: Place = { clusterId: null, arbiterId: null, jobId: null };
 const PATH = /^\/v1\/(?:clusters\/(?<clusterId>[^/?]+)|arbiters\/(?<arbiterId>[^/?]+))/;
@@ -45,8 +45,8 @@ export class AdviceInterceptor implements NestInterceptor {
     const { advice: found, steps } = partsOf(answer, place);
     const clusterIds = new Set([...found, ...steps].flatMap(({ clusterId }) => clusterId ?? []));
     const nodes = await this.names.nodesOf(session, scope, [...clusterIds]);
-    for (const { step, clusterId } of steps) step.subjectName = nameAt(step.subject, nodes.get(clusterId ?? '') ?? []);
-    for (const placed of found) completeFinding(placed, nodes.get(placed.clusterId ?? '') ?? []);
+    for (const { step, clusterId } of steps) step.subjectName = nameAt(step.subject, nodes.get(clusterId) ?? []);
+    for (const placed of found) completeFinding(placed, nodes.get(placed.clusterId) ?? []);
     const texts = found.flatMap(({ advice }) => textsOf(advice));
     const named = await this.useNames.inCommands(session, scope, texts);
     for (const { advice } of found) {

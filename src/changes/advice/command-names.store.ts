@@ -66,7 +66,11 @@ export class CommandNamesStore {
   }
 
   /** By the id of their cluster. */
-  async nodesOf(session: Session, scope: Scope, clusterIds: readonly string[]): Promise<Map<string, NodeRow[]>> {
+  async nodesOf(
+    session: Session,
+    scope: Scope,
+    clusterIds: readonly string[],
+  ): Promise<ReadonlyMap<string | null, NodeRow[]>> {
     return Map.groupBy(await rowsOf<NodeRow>(session, scope, NODES, clusterIds), ({ id }) => id);
   }
 }

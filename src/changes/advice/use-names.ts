@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import type { Finding } from '../../kernel/finding.ts';
-import type { Scope } from '../../kernel/scope.ts';
-import type { Session } from '../../platform/database/database.ts';
 import { CommandNamesStore } from './command-names.store.ts';
 import { idsInCommands, withNamesInCommands } from './rules/advice-in-answer.ts';
 import { nodesMeant, withNodeNames } from './rules/node-names.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import type { Scope } from '../../kernel/scope.ts';
+import type { Session } from '../../platform/database/database.ts';
 
 /** Puts names into texts that leave the service, as far as the reader's scope covers them. */
 @Injectable()
@@ -27,7 +27,7 @@ export class UseNames {
     const messages = findings.map(({ message }) => message);
     const named = await this.inCommands(session, scope, messages);
     const nodes = await this.names.nodesOf(session, scope, clusterId === null ? [] : [clusterId]);
-    const own = nodes.get(clusterId ?? '') ?? [];
+    const own = nodes.get(clusterId) ?? [];
     return findings.map((finding) => ({
       ...finding,
       message: named(withNodeNames(finding.message, nodesMeant(own, finding.params))),

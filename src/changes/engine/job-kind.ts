@@ -66,6 +66,18 @@ export const clusterOf = ({ cluster }: JobTarget): ClusterWithNodes => {
   return cluster;
 };
 
+/** The cluster of a job whose kind is about clusters. */
+export const clusterIdOf = ({ id, clusterId }: Job): string => {
+  if (clusterId === null) throw new Error(`job ${id} is not about a cluster`);
+  return clusterId;
+};
+
+/** The qnetd instance of a job that has its target. */
+export const instanceIdOf = ({ id, instanceId }: Job): string => {
+  if (instanceId === null) throw new Error(`the qnetd instance of job ${id} no longer exists`);
+  return instanceId;
+};
+
 /** Every host that the job may need. */
 export const hostsOf = (
   { arbiter, nextArbiter, cluster, served }: JobTarget,

@@ -1,27 +1,53 @@
-import { Injectable } from '@nestjs/common';
-import type { StepWatch } from './run/step-watch.ts';
-import type { AnyStep, Step } from './step.ts';
+import type { FactoryProvider } from '@nestjs/common';
+import type { AnyDeclaration, ServicesOf, Tokens } from './declare-step.ts';
+import { StepWatch } from './run/step-watch.ts';
+import type { Step } from './step.ts';
 
 /** The steps by the names that plans and the journal use for them. */
-@Injectable()
 export class Steps {
-  private readonly byName: ReadonlyMap<string, AnyStep>;
+  private readonly byName: ReadonlyMap<string, Step>;
 
-  readonly watch: StepWatch;
-
-  constructor(steps: readonly Step[], watch: StepWatch) {
-    this.watch = watch;
-    this.byName = new Map(steps.map((step) => [step.name, step as AnyStep]));
+  constructor(
+    steps: readonly Step[],
+    readonly watch: StepWatch,
+  ) {
+    this.byName = new Map(steps.map((step) => [step.name, step]));
   }
 
   /** The same steps, with this one in place of that of its name. */
-  with(step: Step): Steps {
-    return new Steps([...this.byName.values(), step], this.watch);
+  with<Input, Output>(step: Step<Input, Output>): Steps {
+    return new Steps([...this.byName.values(), step as Step], this.watch);
   }
 
-  named(name: string): AnyStep {
+  named(name: string): Step {
     const step = this.byName.get(name);
     if (!step) throw new Error(`no step is named "${name}"`);
     return step;
   }
 }
+
+/** Gives the steps the services that they use. If one of those is missing, the application does not start. */
+export const provideSteps = (declarations: readonly AnyDeclaration[]): FactoryProvider<Steps> => {
+  const tokens = [...new Set(declarations.flatMap(({ uses = {} }) => Object.values(uses)))];
+  return {
+    provide: Steps,
+    inject: [StepWatch, ...tokens],
+    useFactory: (watch: StepWatch, ...injected: unknown[]) => {
+      const steps = declarations.map((declaration) =>
+        withServices(declaration, (token) => injected[tokens.indexOf(token)]),
+      );
+      return new Steps(steps, watch);
+    },
+  };
+};
+
+const withServices = (declaration: AnyDeclaration, serviceOf: (token: Tokens[string]) => unknown): Step => {
+  const { uses = {}, undo } = declaration;
+  const named = Object.entries(uses).map(([name, token]) => [name, serviceOf(token)]);
+  const services = Object.fromEntries(named) as ServicesOf<Tokens>;
+  return {
+    ...declaration,
+    do: (work) => declaration.do(work, services),
+    undo: undo && ((work) => undo(work, services)),
+  };
+};

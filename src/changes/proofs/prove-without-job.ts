@@ -2,23 +2,23 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import type { SerialNumber } from '../../certificates/rules/serial.ts';
 import { randomSerialNumber } from '../../certificates/x509/random-serial.ts';
-import { SECOND_MS } from '../../kernel/time.ts';
 import { ConnectionShelf } from '../engine/hosts/connection-shelf.ts';
-import { JobContext } from '../engine/plan/job-context.ts';
 import { JobSessions, type OpenSessions } from '../engine/hosts/job-sessions.ts';
-import { JobTools } from '../engine/job-tools.ts';
-import type { Job } from '../engine/records/job.entity.ts';
 import { LeaseKeeper } from '../engine/hosts/lease-keeper.ts';
 import { leaseSubject } from '../engine/hosts/leases.ts';
+import { JobTools } from '../engine/job-tools.ts';
+import { JobContext } from '../engine/plan/job-context.ts';
 import type { PlannedJob } from '../engine/plan/request-job.ts';
+import { ProofsStore } from '../engine/proofs/proofs.store.ts';
+import type { Job } from '../engine/records/job.entity.ts';
 import { StepGates } from '../engine/run/step-gates.ts';
 import { StepRunner } from '../engine/run/step-runner.ts';
 import { Steps } from '../engine/steps.ts';
 import { MemoryJournal } from './memory-journal.ts';
 import { ProofSeries } from './proof-series.ts';
-import { ProofsStore } from '../engine/proofs/proofs.store.ts';
-import { ProveVote } from '../steps/qnetd/prove-vote.ts';
+import { RoutineVoteProof } from './routine-vote-proof.ts';
 import { causeOf, ROUTINE_STEPS, type TestKind } from '../rules/jobs/proof.ts';
+import { SECOND_MS } from '../../kernel/time.ts';
 
 const LEASE_TRIES = 30;
 
@@ -38,7 +38,7 @@ export class ProveWithoutJob {
     private readonly sessions: JobSessions,
     private readonly shelf: ConnectionShelf,
     private readonly steps: Steps,
-    private readonly proveVote: ProveVote,
+    private readonly voteProof: RoutineVoteProof,
   ) {}
 
   series(arbiterId: string, jobKind: TestKind): ProofSeries {
@@ -85,7 +85,7 @@ export class ProveWithoutJob {
     await using sessions = await this.sessions.open(journal, target, keeper, stop, observe);
     const serial = await this.recordStart(job, series, keeper);
     const gates = new StepGates([], sessions.of, this.tools.clock);
-    const runner = new StepRunner(journal, this.steps.with(this.proveVote.withSerial(serial)), sessions, gates);
+    const runner = new StepRunner(journal, this.steps.with(this.voteProof.withSerial(serial)), sessions, gates);
     if (!(await runStages(journal, runner, sessions))) return 'postponed';
     const hasPassed = journal.steps.every(({ state }) => state === 'done');
     const cause = causeOf(journal.steps);

@@ -1,37 +1,34 @@
-import { Injectable } from '@nestjs/common';
+import { hostStep } from '../engine/declare-step.ts';
+import type { HostStepWork } from '../engine/step.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../engine/step.ts';
 
 interface QnetdInput {
   /** What the nodes have as `host:`. */
   readonly address: string;
 }
 
-export const enableQnetd = (subject: string, hostId: string, input: QnetdInput) =>
-  planned('enable-qnetd', subject, hostId, input);
-
 /** Makes a qnetd start at boot, without touching its process. */
-@Injectable()
-export class EnableQnetd implements Step<QnetdInput> {
-  readonly name = 'enable-qnetd';
-  /** The clusters of this qnetd need that, however the job ends. */
-  readonly undo = null;
+export const enableQnetd = hostStep({
+  name: 'enable-qnetd',
+  title: 'Make qnetd start at boot',
 
-  async do({ host, qnetd, input }: StepWork<QnetdInput>): Promise<void> {
+  async do({ host, qnetd, input }: HostStepWork<QnetdInput>): Promise<void> {
     await host().change(SCRIPTS.enableQnetd, { args: [qnetd.key, input.address] });
-  }
-}
+  },
 
-export const enableQdevice = (subject: string, hostId: string) => planned('enable-qdevice', subject, hostId, {});
+  /** The clusters of this qnetd need that, however the job ends. */
+  undo: null,
+});
 
 /** Makes a node's device start at boot, without touching its process. */
-@Injectable()
-export class EnableQdevice implements Step<object> {
-  readonly name = 'enable-qdevice';
-  /** The node needs that, however the job ends. */
-  readonly undo = null;
+export const enableQdevice = hostStep({
+  name: 'enable-qdevice',
+  title: 'Make corosync-qdevice start at boot',
 
-  async do({ host }: StepWork<object>): Promise<void> {
+  async do({ host }: HostStepWork<object>): Promise<void> {
     await host().change(SCRIPTS.enableQdevice);
-  }
-}
+  },
+
+  /** The node needs that, however the job ends. */
+  undo: null,
+});

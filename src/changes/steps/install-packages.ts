@@ -1,6 +1,6 @@
-import { Injectable } from '@nestjs/common';
+import { hostStep } from '../engine/declare-step.ts';
+import type { HostStepWork, StepWork } from '../engine/step.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../engine/step.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import type { Transaction } from '../../platform/database/session.ts';
@@ -19,42 +19,38 @@ interface Output {
 /** apt-get may have to fetch from slow mirrors. */
 const INSTALL_MS = 300_000;
 
-export const installPackages = (subject: string, hostId: string, input: Input) =>
-  planned('install-packages', subject, hostId, input);
-
 /** Installs missing packages from Debian. The undo removes only what was installed with them, and only if nothing else needs it. */
-@Injectable()
-export class InstallPackages implements Step<Input, Output> {
-  readonly name = 'install-packages';
+export const installPackages = hostStep({
+  name: 'install-packages',
+  title: 'Install missing packages',
+  undoTitle: 'Remove them again',
 
-  async do({ host, input }: StepWork<Input, Output>): Promise<Output> {
+  async do({ host, input }: HostStepWork<Input, Output>): Promise<Output> {
     const printed = await host().change(SCRIPTS.installPackages, {
       args: [input.record, ...input.packages],
       timeoutMs: INSTALL_MS,
     });
     return { brought: printed.split('\n').filter((name) => name !== '') };
-  }
+  },
 
-  async undo({ host, input }: StepWork<Input, Output>): Promise<void> {
+  async undo({ host, input }: HostStepWork<Input, Output>): Promise<void> {
     await host().change(SCRIPTS.removePackages, { args: [input.record], timeoutMs: INSTALL_MS });
-  }
-}
-
-export const forgetPackages = (subject: string, hostId: string, input: Pick<Input, 'record'>) =>
-  planned('forget-packages', subject, hostId, input);
+  },
+});
 
 /** Deletes the list on the host, which only an undo needs. The database keeps its own. */
-@Injectable()
-export class ForgetPackages implements Step<Pick<Input, 'record'>, null> {
-  readonly name = 'forget-packages';
-  /** No later step can fail, so no undo will need the list again. */
-  readonly undo = null;
+export const forgetPackages = hostStep({
+  name: 'forget-packages',
+  title: 'Keep the installed packages',
 
-  async do({ host, input }: StepWork<Pick<Input, 'record'>, null>): Promise<null> {
+  async do({ host, input }: HostStepWork<Pick<Input, 'record'>, null>): Promise<null> {
     await host().change(SCRIPTS.forgetPackages, { args: [input.record] });
     return null;
-  }
-}
+  },
+
+  /** No later step can fail, so no undo will need the list again. */
+  undo: null,
+});
 
 /** Adds the packages that this job installed to those that an offboarding may remove. */
 export const recordBrought = async (
@@ -64,7 +60,7 @@ export const recordBrought = async (
   outputOf: StepWork<unknown>['outputOf'],
 ): Promise<void> => {
   for (const { id, brought } of nodes) {
-    const installed = outputOf('install-packages', id) as Output | null;
+    const installed = outputOf(installPackages, id);
     if (installed)
       await clusters.updateNodeCleanup(tx, id, { brought: [...new Set([...(brought ?? []), ...installed.brought])] });
   }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { JobArchive } from '../../../src/changes/engine/archive/job-archive.entity.ts';
 import { JobEvent, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
-import { ProbeQnetd } from '../../../src/changes/steps/qnetd/probe-qnetd.ts';
+import { Steps } from '../../../src/changes/engine/steps.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { PruneHistory } from '../../../src/votes/prune-history.ts';
 import { onEachDatabase } from '../each-database.ts';
@@ -20,7 +20,7 @@ onEachDatabase('the archive of old jobs', (start) => {
     };
     const onboarding = await run(await app.onboard());
     // Nothing listens on the arbiter's qnetd port.
-    vi.spyOn(app.umpire.app.get(ProbeQnetd, { strict: false }), 'do').mockResolvedValue(null);
+    vi.spyOn(app.umpire.app.get(Steps, { strict: false }).named('probe-qnetd'), 'do').mockResolvedValue(null);
     const ofArbiter = await run(await app.rotateServer());
     ids = { onboarding, ofArbiter, offboarding: await run(await app.offboard()) };
   });

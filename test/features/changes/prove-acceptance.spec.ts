@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { STOCK_INSTANCE } from '../../../src/corosync/qnetd/instance-place.ts';
 import type { Trial } from '../../../src/corosync/qnetd/trial.ts';
-import type { StepWork } from '../../../src/changes/engine/step.ts';
-import { ProveAcceptance } from '../../../src/changes/steps/certificates/try-certificate.ts';
+import type { HostStepWork } from '../../../src/changes/engine/step.ts';
+import { proveAcceptance } from '../../../src/changes/steps/certificates/try-certificate.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 
-type Work = StepWork<{ address: string; port: number; clusterName: string }, Trial>;
+type Work = HostStepWork<{ address: string; port: number; clusterName: string }, Trial>;
 
 /** Undoes the proof on a node whose attempts have these outcomes, in order. @returns the number of attempts */
 const undo = async (before: Trial | null, ...printed: readonly (string | Error)[]): Promise<number> => {
@@ -23,7 +23,7 @@ const undo = async (before: Trial | null, ...printed: readonly (string | Error)[
     host: () => ({ wait }),
     signal: new AbortController().signal,
   };
-  await new ProveAcceptance().undo(work as unknown as Work);
+  await proveAcceptance.declaration.undo?.(work as unknown as Work, {});
   return tries;
 };
 

@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
-import { ProbeQnetd } from '../../../src/changes/steps/qnetd/probe-qnetd.ts';
+import { Steps } from '../../../src/changes/engine/steps.ts';
 import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
 import { StepFailure } from '../../../src/changes/engine/step.ts';
 import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
@@ -22,7 +22,7 @@ const onboarded = async (wishes: Wishes = {}) => {
   app = await startJobsApp(wishes);
   expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
   app.hosts.calls.length = 0;
-  return vi.spyOn(app.umpire.app.get(ProbeQnetd, { strict: false }), 'do').mockResolvedValue(null);
+  return vi.spyOn(app.umpire.app.get(Steps, { strict: false }).named('probe-qnetd'), 'do').mockResolvedValue(null);
 };
 
 const instance = async () =>

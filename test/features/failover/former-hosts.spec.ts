@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
-import { ProbeQnetd } from '../../../src/changes/steps/qnetd/probe-qnetd.ts';
+import { Steps } from '../../../src/changes/engine/steps.ts';
 import { CheckOldHosts } from '../../../src/conformance/old-hosts.ts';
 import { Arbiter, QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { DependenciesStore } from '../../../src/inventory/arbiters/dependencies.store.ts';
@@ -20,7 +20,7 @@ beforeEach(async () => {
   app = await startJobsApp();
   await done(app.onboard());
   // No real qnetd is listening.
-  vi.spyOn(app.umpire.app.get(ProbeQnetd, { strict: false }), 'do').mockResolvedValue(null);
+  vi.spyOn(app.umpire.app.get(Steps, { strict: false }).named('probe-qnetd'), 'do').mockResolvedValue(null);
   // Certificates have to come close to their end.
   vi.spyOn(app.umpire.app.get(RequestRotation, { strict: false }), 'run').mockResolvedValue();
 });

@@ -3,7 +3,7 @@ import { Proofs1764000072000 } from '../../../migrations/1764000072000-proofs.ts
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { Job, JobStep, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
 import { Proof } from '../../../src/changes/engine/proofs/proof.entity.ts';
-import { ProveVote } from '../../../src/changes/steps/qnetd/prove-vote.ts';
+import { RoutineVoteProof } from '../../../src/changes/proofs/routine-vote-proof.ts';
 import { RoutineTests } from '../../../src/failover/routine-tests.ts';
 import { TestArbiters } from '../../../src/failover/test-arbiters.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
@@ -45,7 +45,7 @@ onEachDatabase('The nightly proof', (start) => {
   const get = async (path: string) => (await app.admin.get(path).expect(200)).body;
   const proofs = async (): Promise<ShownProof[]> => (await get(`/v1/arbiters/${app.arbiterId}/proofs`)).items;
   const decideSplits = (decide = () => Promise.resolve({ winner: 1 })): void =>
-    void vi.spyOn(part(ProveVote), 'withSerial').mockReturnValue({ name: 'prove-vote', do: decide, undo: null });
+    void vi.spyOn(part(RoutineVoteProof), 'withSerial').mockReturnValue({ name: 'prove-vote', do: decide, undo: null });
   const runDue = async (): Promise<void> => {
     await part(TestArbiters).testDue();
     await part(RoutineTests).ended();

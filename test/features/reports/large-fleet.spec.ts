@@ -1,7 +1,7 @@
 /** @module-tag thorough */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Job, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
-import { ProbeQnetd } from '../../../src/changes/steps/qnetd/probe-qnetd.ts';
+import { Steps } from '../../../src/changes/engine/steps.ts';
 import { DAY_MS, iso, plus, type Instant } from '../../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../src/platform/database/rows.ts';
@@ -45,7 +45,7 @@ const repeat = (id: string, count: number): Promise<void> =>
 beforeAll(async () => {
   closeVotePorts();
   app = await startJobsApp();
-  vi.spyOn(app.umpire.app.get(ProbeQnetd, { strict: false }), 'do').mockResolvedValue(null);
+  vi.spyOn(app.umpire.app.get(Steps, { strict: false }).named('probe-qnetd'), 'do').mockResolvedValue(null);
   from = plus(app.clock.now(), -(DAYS + 1) * DAY_MS);
   to = plus(from, DAYS * DAY_MS);
   const ids = new Map<string, number>();

@@ -1,8 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readEvents } from '../../../client/read-events.ts';
-import { STEP_WORDS } from '../../../src/changes/rules/jobs/step-words.ts';
-import { STEP_PROVIDERS } from '../../../src/changes/catalogue.ts';
 import { configChangesIn } from '../../../src/changes/engine/config/config-diff.ts';
 import { milliseconds } from '../../../src/cli/command.ts';
 import { Stop } from '../../../src/cli/exit.ts';
@@ -36,11 +34,6 @@ describe('a duration', () => {
 });
 
 describe('a plan', () => {
-  it('has words for every step, and for no other', () => {
-    const names = STEP_PROVIDERS.map((Step) => new (Step as new () => { name: string })().name);
-    expect(Object.keys(STEP_WORDS).toSorted()).toEqual(names.toSorted());
-  });
-
   it('does not show the key of the cluster', () => {
     const text = (version: number) => ({
       base64: Buffer.from(`totem {\n  key: top-secret\n  config_version: ${version}\n}\n`).toString('base64'),

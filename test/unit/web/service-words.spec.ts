@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ALERT_RULES } from '../../../src/alerts/rules/rule.ts';
-import { STEP_WORDS } from '../../../src/changes/rules/jobs/step-words.ts';
+import { STEPS } from '../../../src/changes/catalogue.ts';
 import { LINES } from '../../../src/kernel/findings/lines.ts';
 import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
 import { MINOR_EVENTS } from '../../../web/words/service/events.ts';
@@ -11,7 +11,7 @@ import { read } from '../../architecture/house.ts';
 const ODD_RISKS = ['qdevice_single_point_of_failure', 'last_node_overload', 'ceph_stops_without_majority'];
 
 const texts = new Set([
-  ...Object.values(STEP_WORDS).flat(),
+  ...STEPS.flatMap(({ title, undoTitle }) => (undoTitle ? [title, undoTitle] : [title])),
   ...Object.values(MINOR_EVENTS),
   ...ALERT_RULES.map(({ why }) => why),
 ]);

@@ -1,8 +1,8 @@
-import { Injectable } from '@nestjs/common';
-import { planned, type Step, type StepWork } from '../step.ts';
 import type { ConfigChange } from './config-change.ts';
-import { configStateOf } from './running-config.ts';
 import { disarm, keep } from './restore-timer.ts';
+import { configStateOf } from './running-config.ts';
+import { hostStep } from '../declare-step.ts';
+import type { HostStepWork } from '../step.ts';
 
 export interface TimerInput {
   /** The job that set the timer, and its change. */
@@ -10,20 +10,18 @@ export interface TimerInput {
   readonly change: ConfigChange;
 }
 
-export const cancelTimer = (subject: string, hostId: string, input: TimerInput) =>
-  planned('cancel-timer', subject, hostId, input);
-
 /** Removes the restore timer of a job that was given up, which would otherwise revert corosync.conf during or after this job. */
-@Injectable()
-export class CancelTimer implements Step<TimerInput> {
-  readonly name = 'cancel-timer';
-  /** The plan found the same configuration running on all nodes, so the timer has nothing left to repair. */
-  readonly undo = null;
+export const cancelTimer = hostStep({
+  name: 'cancel-timer',
+  title: 'Remove the restore timer of a job that was given up',
 
-  async do({ host, input: { change } }: StepWork<TimerInput>): Promise<void> {
+  async do({ host, input: { change } }: HostStepWork<TimerInput>): Promise<void> {
     const { running, file, master } = await configStateOf(host());
     // The timer may have fired since the plan was made, and put the old text in place without reloading it.
     const isHalfRestored = running === change.after.version && (master ?? file) === change.restored.sha256;
     await (isHalfRestored ? keep : disarm)(host(), change);
-  }
-}
+  },
+
+  /** The plan found the same configuration running on all nodes, so the timer has nothing left to repair. */
+  undo: null,
+});

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { ClusterKind } from '../../../inventory/clusters/cluster.entity.ts';
+import type { SeenNode } from '../../rules/gates/situation.ts';
 import { bytesOf } from '../../../corosync/conf/bytes.ts';
 import type { ConfigVersion, ConfTexts } from '../../../corosync/conf/change.ts';
-import type { SeenNode } from '../../rules/gates/situation.ts';
+import type { ClusterKind } from '../../../inventory/clusters/cluster.entity.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { sha256 } from '../../../platform/crypto/digest.ts';
 
@@ -52,9 +52,7 @@ export const votesToReload = ({ votesAfter, dropsNodes }: ConfigChange): string 
 /** Versions up to 0.3 changed the file before a hand-over, under a timer that could start a device at the wrong qnetd. */
 export const isFromEarlierHandOver = ({ restore }: ConfigChange): boolean => restore?.device === 'returns';
 
-export const plannedEarlier = (subject: string): Finding => {
-  return error('planned_by_earlier_version', subject);
-};
+export const plannedEarlier = (subject: string): Finding => error('planned_by_earlier_version', subject);
 
 export const LOCAL = '/etc/corosync/corosync.conf';
 const MASTER = '/etc/pve/corosync.conf';

@@ -1,6 +1,6 @@
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
-import type { PlannedStep } from '../../rules/jobs/plan.ts';
 import { configPathOf, type ConfigChange, type ConfigText } from './config-change.ts';
+import type { PlannedStep } from '../../rules/jobs/plan.ts';
 
 export interface FileChange {
   readonly path: string;
@@ -21,7 +21,9 @@ export const configChangesIn = (steps: readonly Pick<PlannedStep, 'name' | 'inpu
     .filter(({ name, input }) => name === 'guard-config' && 'after' in input)
     .map(({ input }) => {
       const change = input as unknown as ConfigChange;
-      const [path, before, after] = [configPathOf(change), shown(change.before), shown(change.after)];
+      const path = configPathOf(change);
+      const before = shown(change.before);
+      const after = shown(change.after);
       const diff = createTwoFilesPatch(path, path, before, after, undefined, undefined, {
         context: 3,
         headerOptions: FILE_HEADERS_ONLY,

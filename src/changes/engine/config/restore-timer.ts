@@ -27,12 +27,20 @@ const arming = (change: ConfigChange, restore: RestoreTimer, node: ConfigNode): 
   const { before, after, restored, nodes, votesRestored } = change;
   const texts = [before, after, restored].flatMap(({ sha256, version }) => [sha256, version]);
   const path = configPathOf(change);
+  const nodeCount = String(nodes.length);
+  const ofTimer = [
+    restore.name,
+    String(restore.afterSeconds),
+    path,
+    roleOf(change, node),
+    ...texts,
+    nodeCount,
+    String(votesRestored),
+    restore.device,
+  ];
+  const ofSwap = [path, before.sha256, after.sha256, votesToReload(change), nodeCount];
   return {
-    args: [
-      ...[restore.name, String(restore.afterSeconds), path, roleOf(change, node), ...texts],
-      ...[String(nodes.length), String(votesRestored), restore.device],
-      ...[path, before.sha256, after.sha256, votesToReload(change), String(nodes.length)],
-    ],
+    args: [...ofTimer, ...ofSwap],
     payload: {
       PAYLOAD_BEFORE: before.base64,
       PAYLOAD_RESTORED: restored.base64,

@@ -1,8 +1,9 @@
-import { Injectable } from '@nestjs/common';
 import { addAbortListener, setMaxListeners } from 'node:events';
-import { FreezeWatch } from '../../freeze/freeze-watch.ts';
+import { Injectable } from '@nestjs/common';
 import { LeaseKeeper } from './lease-keeper.ts';
 import { Leases } from './leases.ts';
+import { permitUnder } from './permit.ts';
+import { FreezeWatch } from '../../freeze/freeze-watch.ts';
 import { HostSession, type Permit } from '../../../inventory/hosts/host-session.ts';
 import { Installation } from '../../../inventory/hosts/installation.ts';
 import { ReachHosts, type HostRef } from '../../../inventory/hosts/reach-hosts.ts';
@@ -70,19 +71,11 @@ export class HostWork {
       signal = AbortSignal.any([stop, freeze.signal, keeper.signal]);
       // One listener for each host that is being visited.
       setMaxListeners(0, signal);
-      return await work(this.permitUnder(keeper), signal);
+      return await work(permitUnder(keeper, this.database, this.freezes), signal);
     } catch (thrown) {
       if (!signal.aborted) throw thrown;
       return null;
     }
-  }
-
-  private permitUnder(keeper: LeaseKeeper): Permit {
-    const demand = async () => {
-      await keeper.demand(this.database.read);
-      await this.freezes.demandNone();
-    };
-    return { ...keeper.lease, demand };
   }
 
   private async connected<T>(

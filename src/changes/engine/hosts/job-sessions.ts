@@ -1,18 +1,19 @@
 import { Injectable } from '@nestjs/common';
-import { placeOf, type InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
-import { FreezeWatch } from '../../freeze/freeze-watch.ts';
-import { HostSession, type Permit } from '../../../inventory/hosts/host-session.ts';
-import { Installation } from '../../../inventory/hosts/installation.ts';
 import { ConnectionShelf } from './connection-shelf.ts';
 import { Interruption } from './interruption.ts';
+import type { LeaseKeeper } from './lease-keeper.ts';
+import { permitUnder } from './permit.ts';
 import { hostsOf, type JobTarget } from '../job-kind.ts';
 import { JobTools } from '../job-tools.ts';
-import type { Journal } from '../run/journal.ts';
-import type { LeaseKeeper } from './lease-keeper.ts';
-import type { GatedNode } from '../run/step-gates.ts';
 import { Transcriber } from '../records/transcriber.ts';
-import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
+import type { Journal } from '../run/journal.ts';
+import type { GatedNode } from '../run/step-gates.ts';
+import { FreezeWatch } from '../../freeze/freeze-watch.ts';
 import type { Plan } from '../../rules/jobs/plan.ts';
+import { placeOf, type InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
+import { HostSession, type Permit } from '../../../inventory/hosts/host-session.ts';
+import { Installation } from '../../../inventory/hosts/installation.ts';
+import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
 
 /** The hosts of one running job. Disposing closes the connections. */
 export interface OpenSessions extends AsyncDisposable {
@@ -23,7 +24,8 @@ export interface OpenSessions extends AsyncDisposable {
   readonly signal: AbortSignal;
   /** Empty for a job about an arbiter. */
   readonly nodes: readonly GatedNode[];
-  /** Where the job's qnetd instance keeps its files. */
+  /** The job's qnetd instance, and where it keeps its files. */
+  readonly instanceId: string;
   readonly qnetd: InstancePlace;
 }
 
@@ -56,28 +58,18 @@ export class JobSessions {
     const { signal } = interruption;
     // Closing a connection also ends what runs on the host (`scriptInput`), or a login that is still in progress.
     signal.addEventListener('abort', () => void connections.hosts.closeAll(), { once: true });
-    const permit = this.permitUnder(keeper);
+    const permit = permitUnder(keeper, this.tools.database, this.freezes);
     const addressOf = (hostId: string): string => hosts.find((host) => host.id === hostId)?.address ?? hostId;
     return {
       of: (hostId) => new HostSession(hostId, addressOf(hostId), connections.hosts, permit, signal, installation),
       nodes,
+      instanceId: target.instance.id,
       qnetd: placeOf(target.instance),
       permit,
       signal,
       [Symbol.asyncDispose]: async () => {
         interruption[Symbol.dispose]();
         await connections.hosts.closeAll();
-      },
-    };
-  }
-
-  private permitUnder(keeper: LeaseKeeper): Permit {
-    return {
-      subject: keeper.lease.subject,
-      fence: keeper.lease.fence,
-      demand: async () => {
-        await keeper.demand(this.tools.database.read);
-        await this.freezes.demandNone();
       },
     };
   }

@@ -1,25 +1,25 @@
 import { Injectable } from '@nestjs/common';
-import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
-import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { AuditStore } from '../../../audit/audit.store.ts';
-import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
-import { error, type Finding } from '../../../kernel/finding.ts';
-import { Database, type Session, type Transaction } from '../../../platform/database/database.ts';
+import type { JobKind, JobTarget } from '../job-kind.ts';
+import { InstanceOfJob } from './instance-of-job.ts';
+import { ProofsStore } from '../proofs/proofs.store.ts';
+import type { NewJob } from '../records/job-requests.schema.ts';
+import type { Job, JobStep } from '../records/job.entity.ts';
+import { presentJob } from '../records/jobs.schema.ts';
+import { JobsStore } from '../records/jobs.store.ts';
 import { FreezeStore } from '../../freeze/freeze.store.ts';
 import { refusedByFreeze } from '../../freeze/service-frozen.ts';
-import { covers, EVERYTHING, type Scope } from '../../../kernel/scope.ts';
-import { DuplicatesStore } from '../../../inventory/clusters/duplicates.store.ts';
-import { jobInTheWay } from '../../rules/jobs/actions.ts';
 import { nodeOfAnother } from '../../rules/gates/one-cluster.ts';
+import { jobInTheWay } from '../../rules/jobs/actions.ts';
+import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
+import { DuplicatesStore } from '../../../inventory/clusters/duplicates.store.ts';
 import { findFromEarlierAttempt, type Caller } from '../../../kernel/caller.ts';
+import { error, type Finding } from '../../../kernel/finding.ts';
 import { invalid, conflict, notFound } from '../../../kernel/refusal.ts';
-import type { JobKind, JobTarget } from '../job-kind.ts';
-import type { Job, JobStep } from '../records/job.entity.ts';
-import { InstanceOfJob } from './instance-of-job.ts';
-import { presentJob } from '../records/jobs.schema.ts';
-import type { NewJob } from '../records/job-requests.schema.ts';
-import { JobsStore } from '../records/jobs.store.ts';
-import { ProofsStore } from '../proofs/proofs.store.ts';
+import { covers, EVERYTHING, type Scope } from '../../../kernel/scope.ts';
+import { Database, type Session, type Transaction } from '../../../platform/database/database.ts';
 
 /** Finds the target of a job within the caller's scope, and locks it for the job. */
 @Injectable()
@@ -51,9 +51,8 @@ export class JobContext {
     const cluster = asked.clusterId === undefined ? null : await this.clusters.find(session, scope, asked.clusterId);
     if (asked.clusterId !== undefined && !cluster) throw notFound('cluster');
     // A customer's token may use the arbiter of its own cluster, even though it cannot read that arbiter.
-    const arbiter = cluster
-      ? await this.arbiters.find(session, EVERYTHING, cluster.arbiterId)
-      : await this.arbiters.find(session, scope, asked.arbiterId ?? '');
+    const arbiterId = cluster?.arbiterId ?? asked.arbiterId;
+    const arbiter = arbiterId && (await this.arbiters.find(session, cluster ? EVERYTHING : scope, arbiterId));
     if (!arbiter) throw notFound('arbiter');
     const instance = cluster
       ? await this.arbiters.findInstance(session, cluster.instanceId)
@@ -112,7 +111,7 @@ export class JobContext {
     const session = this.database.read;
     const cluster = job.clusterId === null ? null : await this.clusters.find(session, EVERYTHING, job.clusterId);
     const arbiter = await this.arbiters.find(session, EVERYTHING, job.arbiterId);
-    const instance = await this.arbiters.findInstance(session, job.instanceId ?? '');
+    const instance = job.instanceId === null ? null : await this.arbiters.findInstance(session, job.instanceId);
     if (!arbiter || !instance || (job.clusterId !== null && !cluster)) return null;
     const { toArbiterId, otherHost } = job.plan;
     const nextArbiter =
@@ -155,8 +154,9 @@ export class JobContext {
   }
 
   /** Only one job may change a cluster at a time, and none while its qnetd instance is being changed, or vice versa. */
-  private async occupy(tx: Transaction, scope: Scope, job: Job, { cluster }: JobTarget): Promise<void> {
-    const instanceId = job.instanceId ?? '';
+  private async occupy(tx: Transaction, scope: Scope, job: Job, target: JobTarget): Promise<void> {
+    const { cluster } = target;
+    const instanceId = target.instance.id;
     if (!cluster) {
       if (!(await this.arbiters.occupy(tx, instanceId, job.id))) await this.requireFree(tx, ANOTHER, 'this qnetd');
       // This check comes last. A job that takes a cluster locks the row of its instance first, so it is visible by the time this job has

@@ -1,15 +1,16 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { leaseSubject } from '../hosts/leases.ts';
+import { instanceIdOf } from '../job-kind.ts';
+import { Proof } from './proof.entity.ts';
+import type { Job, JobStep } from '../records/job.entity.ts';
+import type { JobState } from '../../rules/jobs/progress.ts';
+import { addUp, causeOf, isTestKind, NO_PROOFS, type ProofSummary, type TestKind } from '../../rules/jobs/proof.ts';
 import { DAY_MS, instant, type Clock, type Period } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { EventLoopYielder } from '../../../platform/clock/event-loop-yielder.ts';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../../../platform/database/plain-rows.ts';
 import { insertRows, updateRow } from '../../../platform/database/rows.ts';
-import type { Job, JobStep } from '../records/job.entity.ts';
-import { leaseSubject } from '../hosts/leases.ts';
-import type { JobState } from '../../rules/jobs/progress.ts';
-import { Proof } from './proof.entity.ts';
-import { addUp, causeOf, isTestKind, NO_PROOFS, type ProofSummary, type TestKind } from '../../rules/jobs/proof.ts';
 
 /** PostgreSQL returns 64-bit numbers as text. */
 interface Counted extends PlainRow {
@@ -109,7 +110,7 @@ const keyOf = ({ arbiterId, createdAt: at, id }: Job) => ({ arbiterId, at, id })
 
 const rowOf = (job: Job): Proof => ({
   ...keyOf(job),
-  instanceId: job.instanceId ?? '',
+  instanceId: instanceIdOf(job),
   kind: job.kind as TestKind,
   outcome: 'unfinished',
   cause: null,

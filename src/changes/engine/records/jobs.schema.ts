@@ -1,17 +1,16 @@
 import { z } from 'zod';
-import type { Plan } from '../../rules/jobs/plan.ts';
-import { isAllowed } from '../../rules/jobs/plan.ts';
+import { actorSchema } from '../../../audit/audit.schema.ts';
+import { configChangesIn } from '../config/config-diff.ts';
+import { wordsFor } from '../declare-step.ts';
+import { outlineOf } from '../plan/plan-outline.ts';
+import { kind } from './job-requests.schema.ts';
+import type { Job, JobStep, TranscriptEntry } from './job.entity.ts';
+import { actionsOf, JOB_ACTIONS } from '../../rules/jobs/actions.ts';
+import { type Plan, isAllowed } from '../../rules/jobs/plan.ts';
 import { iso, isoOrNull } from '../../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../../platform/http/paging.ts';
-import { findingSchema, outline, subjectName, time, uuid } from '../../../platform/http/schemas.ts';
-import type { Job, JobStep, TranscriptEntry } from './job.entity.ts';
-import { kind } from './job-requests.schema.ts';
-import { outlineOf } from '../plan/plan-outline.ts';
-import { configChangesIn } from '../config/config-diff.ts';
-import { actionsOf, JOB_ACTIONS } from '../../rules/jobs/actions.ts';
-import { wordsFor } from '../../rules/jobs/step-words.ts';
-import { actorSchema } from '../../../audit/audit.schema.ts';
 import { resource } from '../../../platform/http/resource.ts';
+import { findingSchema, outline, subjectName, time, uuid } from '../../../platform/http/schemas.ts';
 
 const state = z.enum(['queued', 'running', 'done', 'undone', 'frozen', 'cancelled']);
 

@@ -2,19 +2,20 @@ import { Injectable } from '@nestjs/common';
 import type { CertificateState } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
+import { wordsFor } from '../declare-step.ts';
+import { JobTools } from '../job-tools.ts';
+import { JobContext } from '../plan/job-context.ts';
+import type { Job, JobStep } from '../records/job.entity.ts';
+import { presentJob } from '../records/jobs.schema.ts';
+import { RecordUnfinishedMove } from './record-unfinished-move.ts';
+import { abandoned } from '../../rules/jobs/frozen.ts';
+import { givenUp, mayHaveInstalledCertificates } from '../../rules/jobs/given-up.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { Actor } from '../../../kernel/actor.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Transaction } from '../../../platform/database/database.ts';
-import { RecordUnfinishedMove } from './record-unfinished-move.ts';
-import { JobTools } from '../job-tools.ts';
-import { JobContext } from '../plan/job-context.ts';
-import type { Job, JobStep } from '../records/job.entity.ts';
-import { presentJob } from '../records/jobs.schema.ts';
-import { abandoned } from '../../rules/jobs/frozen.ts';
-import { givenUp, mayHaveInstalledCertificates } from '../../rules/jobs/given-up.ts';
 
 /** Ends jobs without continuing or undoing them. No host is touched. */
 @Injectable()
@@ -31,7 +32,7 @@ export class AbandonJob {
 
   /** For a person who gives up a frozen job. Its hosts stay in use, so a certificate that one of them may present stays on record. */
   async onRequest(tx: Transaction, actor: Actor, frozen: Job, steps: readonly JobStep[]): Promise<Job> {
-    const job = await this.end(tx, frozen, givenUp({ ...frozen, steps }));
+    const job = await this.end(tx, frozen, givenUp({ ...frozen, steps }, wordsFor));
     await this.discard(tx, job, mayHaveInstalledCertificates(steps) ? ['reserved'] : ['reserved', 'issued']);
     await this.context.release(tx, job);
     const data = { jobId: job.id, jobKind: job.kind };

@@ -2,14 +2,15 @@ import { Injectable } from '@nestjs/common';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
-import { theJob } from '../../../kernel/actor.ts';
-import { EVERYTHING } from '../../../kernel/scope.ts';
-import type { Transaction } from '../../../platform/database/database.ts';
+import { cancelTimer, type TimerInput } from '../config/cancel-timer.ts';
+import { instanceIdOf } from '../job-kind.ts';
 import { JobTools } from '../job-tools.ts';
 import type { Job, JobStep } from '../records/job.entity.ts';
 import { begunSteps } from '../../rules/jobs/frozen.ts';
 import { isAllowed, type Plan } from '../../rules/jobs/plan.ts';
-import { cancelTimer, type TimerInput } from '../config/cancel-timer.ts';
+import { theJob } from '../../../kernel/actor.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import type { Transaction } from '../../../platform/database/database.ts';
 
 /** The kinds that change or rely on corosync.conf. They are allowed only if the nodes agree on it. */
 const ABOUT_CONFIG: readonly string[] = ['onboard', 'reconcile', 'move', 'offboard'];
@@ -56,12 +57,12 @@ export class JobLeftovers {
     }
   }
 
-  private async unrecordedBefore(tx: Transaction, { instanceId }: Job, made: Certificate): Promise<Certificate[]> {
+  private async unrecordedBefore(tx: Transaction, job: Job, made: Certificate): Promise<Certificate[]> {
     if (made.clusterId !== null) {
       const unrecorded = await this.certificates.unrecordedOf(tx, EVERYTHING, made.clusterId);
       return unrecorded.filter(({ nodeId }) => nodeId === made.nodeId);
     }
-    const caIds = (await this.certificates.generationsOf(tx, instanceId ?? '')).map(({ id }) => id);
+    const caIds = (await this.certificates.generationsOf(tx, instanceIdOf(job))).map(({ id }) => id);
     return this.certificates.notInstalledOn(tx, made.arbiterId, caIds);
   }
 }

@@ -1,16 +1,24 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
-import { error, type Finding } from '../../../kernel/finding.ts';
-import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
-import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
-import type { JobStep } from '../records/job.entity.ts';
-import type { OpenSessions } from '../hosts/job-sessions.ts';
-import type { Journal } from './journal.ts';
 import { leaveHosts } from '../hosts/fence-hosts.ts';
+import type { OpenSessions } from '../hosts/job-sessions.ts';
 import { LeaseLost } from '../hosts/leases.ts';
-import { passedOn, StepFailure, type AnyStep, type PassedOn, type StepWork } from '../step.ts';
+import type { JobStep } from '../records/job.entity.ts';
+import type { Journal } from './journal.ts';
 import type { StepGates } from './step-gates.ts';
+import {
+  passedOn,
+  StepFailure,
+  type Step,
+  type PassedOn,
+  type StepWork,
+  type HostStepWork,
+  type StepWithOutput,
+} from '../step.ts';
 import type { Steps } from '../steps.ts';
+import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
+import { error, type Finding } from '../../../kernel/finding.ts';
+import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
 
 /** Connection problems may be gone at the next attempt. A refusal by the host will not be. */
 const TRANSIENT = new Set([
@@ -30,7 +38,7 @@ const DO_AGAIN_MS: readonly number[] = [1_000];
 const UNDO_AGAIN_MS: readonly number[] = [500, 1_000, 2_000, 4_000, 8_000];
 
 export type StepJournal = Pick<Journal, 'job' | 'steps' | 'step' | 'begin' | 'tryAgain' | 'remember' | 'settle'>;
-type Hosts = Pick<OpenSessions, 'of' | 'signal' | 'qnetd'>;
+type Hosts = Pick<OpenSessions, 'of' | 'signal' | 'instanceId' | 'qnetd'>;
 type Outcome<T> = { readonly value: T } | { readonly finding: Finding };
 
 /** Runs the steps of one stage in parallel. Each is recorded as begun, then takes effect, then its outcome is recorded. */
@@ -127,32 +135,32 @@ export class StepRunner {
     return error('step_crashed', step.subject, { step: step.name });
   }
 
-  private workOf(step: JobStep): StepWork<unknown, unknown> {
-    const { name, subject, hostId, input, output } = this.journal.step(step.position);
-    return {
+  private workOf({ position }: JobStep): StepWork<unknown, unknown> | HostStepWork<unknown, unknown> {
+    const { subject, hostId, input, output } = this.journal.step(position);
+    const { of: hostOf, instanceId, qnetd, signal } = this.sessions;
+    const work: StepWork<unknown, unknown> = {
       job: this.journal.job,
       subject,
-      hostId,
       input,
       output,
-      remember: (soFar) => this.journal.remember(step.position, soFar),
-      host: () => this.sessions.of(hostIdOf(hostId, name)),
-      hostOf: this.sessions.of,
-      qnetd: this.sessions.qnetd,
-      outputOf: (other, id) =>
-        this.journal.steps.find((candidate) => candidate.name === other && candidate.hostId === id)?.output ?? null,
-      signal: this.sessions.signal,
+      remember: (soFar) => this.journal.remember(position, soFar as JobStep['output']),
+      hostOf,
+      instanceId,
+      qnetd,
+      outputOf: (other, id) => this.outputOf(other, id),
+      signal,
     };
+    return hostId === null ? work : { ...work, hostId, host: () => hostOf(hostId) };
+  }
+
+  private outputOf<Output>({ declaration }: StepWithOutput<Output>, hostId: string): Output | null {
+    const step = this.journal.steps.find((one) => one.name === declaration.name && one.hostId === hostId);
+    return (step?.output ?? null) as Output | null;
   }
 }
 
-const withFailureAsWarning = (step: AnyStep, tried: Outcome<unknown>): Outcome<unknown> =>
+const withFailureAsWarning = (step: Step, tried: Outcome<unknown>): Outcome<unknown> =>
   'finding' in tried && step.ifItFails ? { value: passedOn(step.ifItFails(tried.finding)) } : tried;
 
 const isTransient = (finding: Finding): boolean => TRANSIENT.has(finding.code);
 const always = (): boolean => true;
-
-const hostIdOf = (hostId: string | null, step: string): string => {
-  if (hostId === null) throw new Error(`the step "${step}" works on no host`);
-  return hostId;
-};

@@ -1,8 +1,8 @@
-import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../../audit/audit.store.ts';
 import type { ConfigText } from '../../engine/config/config-change.ts';
+import { hostStep, type ServicesOf } from '../../engine/declare-step.ts';
 import type { Job } from '../../engine/records/job.entity.ts';
-import { planned, type PassedOn, type Step, type StepWork } from '../../engine/step.ts';
+import type { PassedOn, HostStepWork } from '../../engine/step.ts';
 import { deleteForGood } from '../../steps/delete-for-good.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
@@ -23,45 +23,46 @@ const LOCAL = '/etc/corosync/corosync.conf';
 /** apt-get may wait for another apt-get. */
 const PURGE_MS = 300_000;
 
-export const clearLeftovers = (subject: string, hostId: string, input: Input) => ({
-  ...planned('clear-leftovers', subject, hostId, input),
-  lasting: true,
-});
+const USES = { database: Database, clusters: ClustersStore, audit: AuditStore };
+type Services = ServicesOf<typeof USES>;
 
 /**
  * Removes what an offboarding leaves on a node. If the host refuses something, the step warns, the node keeps its leftovers on record, and
  * another offboard job can remove them.
  */
-@Injectable()
-export class ClearLeftovers implements Step<Input, PassedOn> {
-  readonly name = 'clear-leftovers';
-  readonly undo = null;
+export const clearLeftovers = hostStep({
+  name: 'clear-leftovers',
+  title: 'Delete what is left of the device',
+  lasting: true,
+  uses: USES,
 
-  constructor(
-    private readonly database: Database,
-    private readonly clusters: ClustersStore,
-    private readonly audit: AuditStore,
-  ) {}
-
-  do({ job, host, hostId, subject, input }: StepWork<Input, PassedOn>): Promise<PassedOn> {
+  do({ job, host, hostId, subject, input }: HostStepWork<Input, PassedOn>, services): Promise<PassedOn> {
     const clearing = async () => {
       await clear(host(), input);
-      await this.record(job, hostId ?? '', subject, input);
+      await recordCleared(services, job, hostId, subject, input);
     };
     return deleteForGood(clearing, (cause) => kept(subject, cause));
-  }
+  },
 
-  private async record(job: Job, nodeId: string, address: string, { clusterId, leftovers }: Input): Promise<void> {
-    await this.database.write(async (tx) => {
-      const noPackages = leftovers.packages.length > 0 ? { brought: null } : {};
-      await this.clusters.updateNodeCleanup(tx, nodeId, { leftovers: null, ...noPackages });
-      await this.audit.record(tx, theJob(job.id), job.customerId, {
-        kind: 'node.leftovers-cleared',
-        data: { clusterId, nodeId, address },
-      });
+  undo: null,
+});
+
+const recordCleared = async (
+  { database, clusters, audit }: Services,
+  job: Job,
+  nodeId: string,
+  address: string,
+  { clusterId, leftovers }: Input,
+): Promise<void> => {
+  await database.write(async (tx) => {
+    const noPackages = leftovers.packages.length > 0 ? { brought: null } : {};
+    await clusters.updateNodeCleanup(tx, nodeId, { leftovers: null, ...noPackages });
+    await audit.record(tx, theJob(job.id), job.customerId, {
+      kind: 'node.leftovers-cleared',
+      data: { clusterId, nodeId, address },
     });
-  }
-}
+  });
+};
 
 /** corosync.conf is replaced first, so that nothing can start corosync with the old one. Each part does only what is still missing. */
 const clear = async (session: HostSession, { leftovers, config }: Input): Promise<void> => {

@@ -1,21 +1,20 @@
-import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../../audit/audit.store.ts';
 import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
-import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
-import { theJob } from '../../../kernel/actor.ts';
+import { jobStep, type ServicesOf } from '../../engine/declare-step.ts';
+import type { StepWork } from '../../engine/step.ts';
+import { NO_DEVICE, recordDevice } from '../../steps/device/record-device.ts';
 import type { SetAside } from '../../../corosync/conf/edit.ts';
+import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { Leftovers } from '../../../inventory/clusters/rules/leftovers.ts';
-import type { Device } from '../../../votes/rules/arithmetic.ts';
-import type { Clock } from '../../../kernel/time.ts';
+import { theJob } from '../../../kernel/actor.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database, type Transaction } from '../../../platform/database/database.ts';
-import { EVERYTHING } from '../../../kernel/scope.ts';
 import { KeepStates } from '../../../votes/keep-states.ts';
+import type { Device } from '../../../votes/rules/arithmetic.ts';
 import { WatchRegistered } from '../../../votes/watch-registered.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
-import { NO_DEVICE, recordDevice } from '../../steps/device/record-device.ts';
 
 interface Input {
   readonly clusterId: string;
@@ -31,68 +30,72 @@ interface Input {
   readonly presentIds?: readonly string[];
 }
 
-export const recordOffboarding = (subject: string, input: Input) => planned('record-offboarding', subject, null, input);
+const USES = {
+  database: Database,
+  clusters: ClustersStore,
+  certificates: CertificatesStore,
+  audit: AuditStore,
+  votes: KeepStates,
+  registered: WatchRegistered,
+  clock: CLOCK,
+} as const;
+type Services = ServicesOf<typeof USES>;
 
 /** Records that the cluster has no device any more. Its votes are no longer monitored, and its certificates are revoked. */
-@Injectable()
-export class RecordOffboarding implements Step<Input> {
-  readonly name = 'record-offboarding';
+export const recordOffboarding = jobStep({
+  name: 'record-offboarding',
+  title: 'Record the off-boarding',
+  undoTitle: 'Restore the previous record',
+  uses: USES,
 
-  constructor(
-    private readonly database: Database,
-    private readonly clusters: ClustersStore,
-    private readonly certificates: CertificatesStore,
-    private readonly audit: AuditStore,
-    private readonly votes: KeepStates,
-    private readonly registered: WatchRegistered,
-    @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
-
-  async do({ job, input }: StepWork<Input>): Promise<void> {
-    await this.database.write(async (tx) => {
-      const changed = await recordDevice(tx, this.clusters, input.clusterId, NO_DEVICE, this.clock.now());
+  async do({ job, input }: StepWork<Input>, services): Promise<void> {
+    const { database, clusters, clock, votes, audit, registered } = services;
+    await database.write(async (tx) => {
+      const changed = await recordDevice(tx, clusters, input.clusterId, NO_DEVICE, clock.now());
       if (!changed) return;
-      for (const { id, leftovers } of input.nodes) await this.clusters.updateNodeCleanup(tx, id, { leftovers });
+      for (const { id, leftovers } of input.nodes) await clusters.updateNodeCleanup(tx, id, { leftovers });
       const ids = [...input.certificateIds, ...(input.unrecordedIds ?? [])];
-      await this.turn(tx, ids, job.id, { state: 'revoked', revokedAt: this.clock.now() });
-      await this.votes.forget(tx, [input.clusterId]);
-      await this.audit.record(tx, theJob(job.id), job.customerId, {
+      await setCertificates(services, tx, ids, job.id, { state: 'revoked', revokedAt: clock.now() });
+      await votes.forget(tx, [input.clusterId]);
+      await audit.record(tx, theJob(job.id), job.customerId, {
         kind: 'cluster.offboarded',
         data: { clusterId: changed.id, name: changed.name },
       });
     });
     // Earlier readings no longer count, so its votes would be unknown until the next ones.
-    await this.registered.readNow(input.clusterId, input.presentIds ?? []);
-  }
+    await registered.readNow(input.clusterId, input.presentIds ?? []);
+  },
 
-  async undo({ job, input }: StepWork<Input>): Promise<void> {
-    await this.database.write(async (tx) => {
+  async undo({ job, input }: StepWork<Input>, services): Promise<void> {
+    const { database, clock, clusters, certificates, audit } = services;
+    await database.write(async (tx) => {
       const { clusterId, device, setAside } = input;
-      const now = this.clock.now();
-      const changed = await recordDevice(tx, this.clusters, clusterId, { state: 'onboarded', device, setAside }, now);
+      const now = clock.now();
+      const changed = await recordDevice(tx, clusters, clusterId, { state: 'onboarded', device, setAside }, now);
       if (!changed) return;
-      for (const { id } of input.nodes) await this.clusters.updateNodeCleanup(tx, id, { leftovers: null });
-      await this.turn(tx, input.certificateIds, job.id, { state: 'installed', revokedAt: null });
+      for (const { id } of input.nodes) await clusters.updateNodeCleanup(tx, id, { leftovers: null });
+      await setCertificates(services, tx, input.certificateIds, job.id, { state: 'installed', revokedAt: null });
       for (const id of input.unrecordedIds ?? [])
-        await this.certificates.change(tx, id, { state: 'issued', revokedAt: null });
-      await this.audit.record(tx, theJob(job.id), job.customerId, {
+        await certificates.change(tx, id, { state: 'issued', revokedAt: null });
+      await audit.record(tx, theJob(job.id), job.customerId, {
         kind: 'cluster.device-restored',
         data: { clusterId: changed.id, name: changed.name },
       });
     });
-  }
+  },
+});
 
-  private async turn(
-    tx: Transaction,
-    certificateIds: readonly string[],
-    jobId: string,
-    to: Pick<Certificate, 'revokedAt'> & { readonly state: 'revoked' | 'installed' },
-  ): Promise<void> {
-    for (const certificateId of certificateIds) {
-      const certificate = await this.certificates.find(tx, EVERYTHING, certificateId);
-      if (!certificate) continue;
-      await this.certificates.change(tx, certificateId, to);
-      await this.audit.record(tx, theJob(jobId), certificate.customerId, lifeEvent(to.state, certificate));
-    }
+const setCertificates = async (
+  { certificates, audit }: Services,
+  tx: Transaction,
+  certificateIds: readonly string[],
+  jobId: string,
+  to: Pick<Certificate, 'revokedAt'> & { readonly state: 'revoked' | 'installed' },
+): Promise<void> => {
+  for (const certificateId of certificateIds) {
+    const certificate = await certificates.find(tx, EVERYTHING, certificateId);
+    if (!certificate) continue;
+    await certificates.change(tx, certificateId, to);
+    await audit.record(tx, theJob(jobId), certificate.customerId, lifeEvent(to.state, certificate));
   }
-}
+};

@@ -66,7 +66,7 @@ const stepsFor = (
   // The cluster may have been rebuilt since it was last onboarded.
   const hasNewIds = cluster.nodes.some(({ nodeId }, at) => nodeId !== null && nodeId !== found[at]?.nodeId);
   return inStages(
-    hasNewIds ? [recordNodes({ name, kind, nodes: found })] : [],
+    hasNewIds ? [recordNodes(name, { name, kind, nodes: found })] : [],
     ...deviceStages(
       { ...request, cluster, nodes, watchdogs, to: request.target },
       { device, votes, edit: { ...decision, how: 'add' }, certify: nodes, start: nodes, stop: [], sides: null },

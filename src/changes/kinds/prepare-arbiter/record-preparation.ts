@@ -1,12 +1,12 @@
-import { Injectable } from '@nestjs/common';
-import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { AuditStore } from '../../../audit/audit.store.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
+import { jobStep, type ServicesOf } from '../../engine/declare-step.ts';
+import type { StepWork } from '../../engine/step.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { theJob } from '../../../kernel/actor.ts';
-import { Database, type Transaction } from '../../../platform/database/database.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import { Database, type Transaction } from '../../../platform/database/database.ts';
 
 interface Input {
   readonly instanceId: string;
@@ -16,37 +16,34 @@ interface Input {
   readonly replacedId?: string | null;
 }
 
-export const recordPreparation = (subject: string, input: Input) => planned('record-preparation', subject, null, input);
+const USES = { database: Database, arbiters: ArbitersStore, certificates: CertificatesStore, audit: AuditStore };
+type Services = ServicesOf<typeof USES>;
 
 /** Records that the instance is ready. From now on clusters can be onboarded to it, and its view of the votes is monitored. */
-@Injectable()
-export class RecordPreparation implements Step<Input> {
-  readonly name = 'record-preparation';
+export const recordPreparation = jobStep({
+  name: 'record-preparation',
+  title: 'Record the qnetd instance',
+  undoTitle: 'Restore the previous record',
+  uses: USES,
 
-  constructor(
-    private readonly database: Database,
-    private readonly arbiters: ArbitersStore,
-    private readonly certificates: CertificatesStore,
-    private readonly audit: AuditStore,
-  ) {}
-
-  async do({ job, input }: StepWork<Input>): Promise<void> {
-    await this.database.write(async (tx) => {
-      const instance = await this.arbiters.findInstance(tx, input.instanceId);
-      const certificate = await this.certificateOf(tx, job.id, input);
+  async do({ job, input }: StepWork<Input>, services): Promise<void> {
+    const { database, arbiters, certificates, audit } = services;
+    await database.write(async (tx) => {
+      const instance = await arbiters.findInstance(tx, input.instanceId);
+      const certificate = await certificateOf(services, tx, job.id, input);
       if (!instance || !certificate || certificate.state === 'installed') return;
       const { arbiterId } = instance;
-      await this.certificates.change(tx, certificate.id, { state: 'installed', arbiterId, nodeId: arbiterId });
-      await this.turnReplaced(tx, job.id, input, 'installed', 'superseded');
-      await this.arbiters.updateInstance(tx, {
+      await certificates.change(tx, certificate.id, { state: 'installed', arbiterId, nodeId: arbiterId });
+      await setReplaced(services, tx, job.id, input, 'installed', 'superseded');
+      await arbiters.updateInstance(tx, {
         ...instance,
         state: 'prepared',
         firewalled: instance.state === 'prepared' && instance.firewalled,
         caId: certificate.caId,
         serverCertificateId: certificate.id,
       });
-      await this.audit.record(tx, theJob(job.id), null, lifeEvent('installed', certificate));
-      await this.audit.record(tx, theJob(job.id), null, {
+      await audit.record(tx, theJob(job.id), null, lifeEvent('installed', certificate));
+      await audit.record(tx, theJob(job.id), null, {
         kind: 'instance.prepared',
         data: {
           instanceId: instance.id,
@@ -56,36 +53,49 @@ export class RecordPreparation implements Step<Input> {
         },
       });
     });
-  }
+  },
 
-  async undo({ job, input }: StepWork<Input>): Promise<void> {
-    await this.database.write(async (tx) => {
-      const instance = await this.arbiters.findInstance(tx, input.instanceId);
+  async undo({ job, input }: StepWork<Input>, services): Promise<void> {
+    const { database, arbiters, certificates, audit } = services;
+    await database.write(async (tx) => {
+      const instance = await arbiters.findInstance(tx, input.instanceId);
       if (instance?.state !== 'prepared') return;
       if (input.replacedId) {
-        if (input.keptCertificateId) await this.certificates.change(tx, input.keptCertificateId, { state: 'issued' });
-        await this.turnReplaced(tx, job.id, input, 'superseded', 'installed');
-        return this.arbiters.updateInstance(tx, { ...instance, serverCertificateId: input.replacedId });
+        if (input.keptCertificateId) await certificates.change(tx, input.keptCertificateId, { state: 'issued' });
+        await setReplaced(services, tx, job.id, input, 'superseded', 'installed');
+        return arbiters.updateInstance(tx, { ...instance, serverCertificateId: input.replacedId });
       }
-      await this.arbiters.updateInstance(tx, { ...instance, state: 'unprepared', serverCertificateId: null });
-      await this.audit.record(tx, theJob(job.id), null, {
+      await arbiters.updateInstance(tx, { ...instance, state: 'unprepared', serverCertificateId: null });
+      await audit.record(tx, theJob(job.id), null, {
         kind: 'instance.unprepared',
         data: { instanceId: instance.id, arbiterId: instance.arbiterId },
       });
     });
-  }
+  },
+});
 
-  private async certificateOf(tx: Transaction, jobId: string, { keptCertificateId }: Input) {
-    if (keptCertificateId) return this.certificates.find(tx, EVERYTHING, keptCertificateId);
-    return (await this.certificates.allOfJob(tx, EVERYTHING, jobId))[0];
-  }
+const certificateOf = async (
+  { certificates }: Services,
+  tx: Transaction,
+  jobId: string,
+  { keptCertificateId }: Input,
+) => {
+  if (keptCertificateId) return certificates.find(tx, EVERYTHING, keptCertificateId);
+  return (await certificates.allOfJob(tx, EVERYTHING, jobId))[0];
+};
 
-  private async turnReplaced(tx: Transaction, jobId: string, { replacedId }: Input, from: Use, to: Use): Promise<void> {
-    const replaced = await this.certificates.find(tx, EVERYTHING, replacedId ?? '');
-    if (replaced?.state !== from) return;
-    await this.certificates.change(tx, replaced.id, { state: to });
-    await this.audit.record(tx, theJob(jobId), null, lifeEvent(to, replaced));
-  }
-}
+const setReplaced = async (
+  { certificates, audit }: Services,
+  tx: Transaction,
+  jobId: string,
+  { replacedId }: Input,
+  from: Use,
+  to: Use,
+): Promise<void> => {
+  const replaced = replacedId ? await certificates.find(tx, EVERYTHING, replacedId) : null;
+  if (replaced?.state !== from) return;
+  await certificates.change(tx, replaced.id, { state: to });
+  await audit.record(tx, theJob(jobId), null, lifeEvent(to, replaced));
+};
 
 type Use = 'installed' | 'superseded';

@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { z } from 'zod';
+import { hostStep } from '../../engine/declare-step.ts';
 import type { JobKind, JobTarget, PlanRequest } from '../../engine/job-kind.ts';
 import { customerOption } from '../../engine/plan/instance-of-job.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import type { HostStepWork } from '../../engine/step.ts';
 import { proveVotePath } from './prove-vote-path.ts';
 import { notPrepared } from '../../rules/gates/arbiter-gates.ts';
 import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.ts';
@@ -13,7 +14,6 @@ import { proveVote } from '../../steps/qnetd/prove-vote.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
 import { hasSeparateVoteAddress, voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
-import type { Finding } from '../../../kernel/finding.ts';
 
 const options = z.strictObject(customerOption);
 
@@ -31,7 +31,7 @@ export class ProveArbiter implements JobKind<z.output<typeof options>> {
     const { id, name } = arbiter;
     if (instance.state !== 'prepared') return Promise.resolve(refusal([notPrepared(name)]));
     const steps = inStages(
-      [planned<Settings>('renew-settings', name, id, { address: voteAddressOf(arbiter) })],
+      [renewSettings(name, id, { address: voteAddressOf(arbiter) })],
       admitNodes(arbiter, instance, []),
       [proveVote(name, probedPort(arbiter, instance))],
       pathStage(target),
@@ -53,18 +53,16 @@ interface Settings {
 }
 
 /** Gives instances of earlier releases, and of an arbiter with a new address, the present settings for their next start. */
-@Injectable()
-export class RenewSettings implements Step<Settings> {
-  readonly name = 'renew-settings';
-  /** The present settings are right whatever the job finds. */
-  readonly undo = null;
-
+const renewSettings = hostStep({
+  name: 'renew-settings',
+  title: 'Update the settings of qnetd',
   /** The proof needs no SSH. */
-  ifItFails(cause: Finding): Finding {
-    return { ...cause, severity: 'warning', params: {} };
-  }
+  ifItFails: (cause) => ({ ...cause, severity: 'warning', params: {} }),
 
-  async do({ host, qnetd, input }: StepWork<Settings>): Promise<void> {
+  async do({ host, qnetd, input }: HostStepWork<Settings>): Promise<void> {
     await host().change(SCRIPTS.renewSettings, { args: [qnetd.key, input.address] });
-  }
-}
+  },
+
+  /** The present settings are right whatever the job finds. */
+  undo: null,
+});

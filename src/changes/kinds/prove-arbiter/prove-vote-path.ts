@@ -1,9 +1,9 @@
-import { Injectable } from '@nestjs/common';
-import { missedQnetd, type Trial } from '../../../corosync/qnetd/trial.ts';
-import { error, warning } from '../../../kernel/finding.ts';
-import { passedOn, planned, StepFailure, type PassedOn, type Step, type StepWork } from '../../engine/step.ts';
+import { jobStep } from '../../engine/declare-step.ts';
+import { passedOn, StepFailure, type PassedOn, type StepWork } from '../../engine/step.ts';
 import { tryIfReached } from '../../steps/certificates/try-certificate.ts';
 import type { NodeToTry } from '../../steps/qnetd/nodes-to-try.ts';
+import { missedQnetd, type Trial } from '../../../corosync/qnetd/trial.ts';
+import { error, warning } from '../../../kernel/finding.ts';
 
 interface Input {
   /** What nodes dial. */
@@ -12,16 +12,13 @@ interface Input {
   readonly nodes: readonly NodeToTry[];
 }
 
-export const proveVotePath = (subject: string, input: Input) => planned('prove-vote-path', subject, null, input);
-
 /**
  * Has real nodes make a test handshake, which shows that the address and port that they dial lead to this qnetd. Their open connections
  * do not show that, because they outlast a redirect or a firewall rule.
  */
-@Injectable()
-export class ProveVotePath implements Step<Input, PassedOn> {
-  readonly name = 'prove-vote-path';
-  readonly undo = null;
+export const proveVotePath = jobStep({
+  name: 'prove-vote-path',
+  title: 'Check that the nodes can reach qnetd',
 
   async do({ subject, hostOf, input: { address, port, nodes } }: StepWork<Input, PassedOn>): Promise<PassedOn> {
     const trials = await Promise.all(
@@ -38,5 +35,7 @@ export class ProveVotePath implements Step<Input, PassedOn> {
     // If others get through, the fault is that of one site and not of the arbiter.
     if (isProven) return passedOn(warning('vote_path_closed', subject, closed));
     throw new StepFailure(error('vote_path_closed', subject, closed));
-  }
-}
+  },
+
+  undo: null,
+});

@@ -143,10 +143,10 @@ const planWork = (
   const scene = { ...request, cluster: { ...cluster, ...found }, nodes, to, watchdogs };
   return {
     steps: inStages(
-      records.length > 0 ? [recordNodes(found)] : [],
+      records.length > 0 ? [recordNodes(found.name, found)] : [],
       enabling,
       ...deviceStages(scene, work, ...recordStages(target, found, work, unused)),
-      usesStockQnetd && !options.keepStockQnetd ? [retireStockQnetd(target.arbiter)] : [],
+      usesStockQnetd && !options.keepStockQnetd ? [retireStockQnetd(target.arbiter.name, target.arbiter.id)] : [],
     ),
     findings: [...summaryOf(situation, work, records), ...watchdogs.findings],
     toInstanceId: to.instance.id === cluster.instanceId ? undefined : to.instance.id,

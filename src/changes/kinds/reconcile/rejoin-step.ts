@@ -1,10 +1,10 @@
-import { Injectable } from '@nestjs/common';
-import { info } from '../../../kernel/finding.ts';
-import { clusterOf, type PlanRequest } from '../../engine/job-kind.ts';
-import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
-import { planned, StepFailure, type Step, type StepWork } from '../../engine/step.ts';
 import { findOutdatedNodes, rejoinNode } from '../../engine/config/rejoin-nodes.ts';
+import { hostStep } from '../../engine/declare-step.ts';
+import { clusterOf, type PlanRequest } from '../../engine/job-kind.ts';
+import { StepFailure, type HostStepWork } from '../../engine/step.ts';
+import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { cannotRejoin } from '../../rules/jobs/rejoin.ts';
+import { info } from '../../../kernel/finding.ts';
 
 interface Input {
   /** All nodes of the cluster. */
@@ -27,26 +27,25 @@ export const planRejoin = async ({ target, openHost }: PlanRequest<unknown>): Pr
   });
   if (obstacles.length > 0) return refusal(obstacles);
   return {
-    steps: inStages(
-      ...outdated.map(({ hostId }) => [planned<Input>('rejoin-node', addressOf(hostId), hostId, { hostIds })]),
-    ),
+    steps: inStages(...outdated.map(({ hostId }) => [rejoinNodeStep(addressOf(hostId), hostId, { hostIds })])),
     findings: outdated.map(({ hostId, exit }) => info('node_rejoins', addressOf(hostId), { ...exit })),
     quorum: null,
   };
 };
 
 /** Gives a node the members' corosync.conf, and starts its corosync. */
-@Injectable()
-export class RejoinNode implements Step<Input> {
-  readonly name = 'rejoin-node';
-  /** Nobody wants the node out of the cluster again. */
-  readonly undo = null;
+const rejoinNodeStep = hostStep({
+  name: 'rejoin-node',
+  title: 'Give the node the current corosync.conf, and start corosync',
 
-  async do({ host, hostId, hostOf, subject, input }: StepWork<Input>): Promise<void> {
+  async do({ host, hostId, hostOf, subject, input }: HostStepWork<Input>): Promise<void> {
     const node = (await findOutdatedNodes(input.hostIds, hostOf)).find((outdated) => outdated.hostId === hostId);
     // A node that cannot be reached must not count as repaired.
     if (!node) return host().open();
     if (typeof node.repair === 'string') throw new StepFailure(cannotRejoin(subject, node.exit, node.repair));
     await rejoinNode(host(), node.repair);
-  }
-}
+  },
+
+  /** Nobody wants the node out of the cluster again. */
+  undo: null,
+});

@@ -1,10 +1,10 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Injectable } from '@nestjs/common';
-import { qnetdListTool } from '../../../corosync/tools/qnetd-tool.ts';
+import { hostStep } from '../../engine/declare-step.ts';
+import { StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { section } from '../../../corosync/facts/sections.ts';
-import { error, warning, type Finding } from '../../../kernel/finding.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { planned, StepFailure, type Step, type StepWork } from '../../engine/step.ts';
+import { qnetdListTool } from '../../../corosync/tools/qnetd-tool.ts';
+import { error, warning, type Finding } from '../../../kernel/finding.ts';
 
 interface Input {
   /** Node votes that must be online, so that the cluster keeps quorum whatever the device does. */
@@ -19,40 +19,32 @@ interface Input {
 const PATIENCE_MS = 15_000;
 const PAUSE_MS = 250;
 
-export const endConnection = (subject: string, hostId: string, input: Input) =>
-  planned('end-connection', subject, hostId, input);
-
 /**
  * Ends a node's connection to qnetd by restarting qdevice on that node only, never qnetd, which serves other clusters too. qnetd checks
  * certificates only during the handshake, so an open connection would survive a revocation (invariants 4, 7).
  */
-@Injectable()
-export class EndConnection implements Step<Input> {
-  readonly name = 'end-connection';
-  /** The device is running, and connects by itself as soon as its certificate is accepted again. */
-  readonly undo = null;
-
-  touchesQuorum(direction: 'do' | 'undo'): boolean {
-    return direction === 'do';
-  }
-
+export const endConnection = hostStep({
+  name: 'end-connection',
+  title: 'End the connection that uses the certificate',
+  touchesQuorum: (direction) => direction === 'do',
   /** If a stolen node is unplugged now, that must not undo the revocation of its certificate. */
-  ifItFails(cause: Finding): Finding {
-    return leftOpen(cause);
-  }
+  ifItFails: (cause) => leftOpen(cause),
 
-  async do(work: StepWork<Input>): Promise<void> {
+  async do(work: HostStepWork<Input>): Promise<void> {
     await work.host().change(SCRIPTS.endConnection, { args: [String(work.input.votes)] });
     const until = performance.now() + PATIENCE_MS;
     while (await isConnected(work)) {
       if (performance.now() > until) throw new StepFailure(stillConnected(work.subject));
       await wait(PAUSE_MS, undefined, { signal: work.signal });
     }
-  }
-}
+  },
+
+  /** The device is running, and connects by itself as soon as its certificate is accepted again. */
+  undo: null,
+});
 
 /** Whether qnetd still lists the connection. If qnetd cannot tell, assume that it does. */
-const isConnected = async ({ hostOf, qnetd, subject, input }: StepWork<Input>): Promise<boolean> => {
+const isConnected = async ({ hostOf, qnetd, subject, input }: HostStepWork<Input>): Promise<boolean> => {
   const { arbiterId, clusterName, nodeId } = input;
   const sections = await hostOf(arbiterId).read(SCRIPTS.lookArbiter, { args: [qnetd.key] });
   const clusters = qnetdListTool.parse(section(sections, `clients.${qnetd.key}`), 'arbiter');

@@ -1,9 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Injectable } from '@nestjs/common';
-import { error, warning } from '../../../kernel/finding.ts';
+import { hostStep } from '../../engine/declare-step.ts';
+import { passedOn, StepFailure, type PassedOn, type HostStepWork } from '../../engine/step.ts';
+import { tryIfReached, proveAcceptance } from '../../steps/certificates/try-certificate.ts';
 import type { Trial } from '../../../corosync/qnetd/trial.ts';
-import { passedOn, planned, StepFailure, type PassedOn, type Step, type StepWork } from '../../engine/step.ts';
-import { tryIfReached } from '../../steps/certificates/try-certificate.ts';
+import { error, warning } from '../../../kernel/finding.ts';
 
 interface Input {
   readonly address: string;
@@ -11,33 +11,33 @@ interface Input {
   readonly clusterName: string;
 }
 
+type Work = HostStepWork<Input, Trial & PassedOn>;
+
 /** A running qnetd reads a new list about every 60 s (53 s measured). The rest is for a busy arbiter. */
 const PATIENCE_MS = 120_000;
 const PAUSE_MS = 1_000;
-
-export const proveRevocation = (subject: string, hostId: string, input: Input) =>
-  planned('prove-revocation', subject, hostId, input);
 
 /**
  * Waits until qnetd refuses the node's certificate. If the node is unreachable by now, that is no reason to undo the revocation: the step
  * only warns that it could not be verified.
  */
-@Injectable()
-export class ProveRevocation implements Step<Input, Trial & PassedOn> {
-  readonly name = 'prove-revocation';
-  readonly undo = null;
+export const proveRevocation = hostStep({
+  name: 'prove-revocation',
+  title: 'Wait until qnetd refuses the certificate',
 
-  async do(work: StepWork<Input, Trial & PassedOn>): Promise<Trial & PassedOn> {
+  async do(work: Work): Promise<Trial & PassedOn> {
     const { subject, hostId, outputOf } = work;
     const trial = await refusedInTime(work);
     if (trial.verdict === 'accepted') throw new StepFailure(stillAccepted(subject));
-    const control = outputOf('prove-acceptance', hostId) as Trial | null;
+    const control = outputOf(proveAcceptance, hostId);
     const isProof = trial.verdict === 'refused' && control?.verdict === 'accepted';
     return isProof ? trial : { ...trial, ...passedOn(notProven(subject, control, trial)) };
-  }
-}
+  },
 
-const refusedInTime = async (work: StepWork<Input, unknown>): Promise<Trial> => {
+  undo: null,
+});
+
+const refusedInTime = async (work: Work): Promise<Trial> => {
   const until = performance.now() + PATIENCE_MS;
   for (;;) {
     const trial = await tryIfReached(work);

@@ -1,12 +1,12 @@
-import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../../audit/audit.store.ts';
 import type { CertificateState } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../../certificates/life-event.ts';
+import { jobStep, type ServicesOf } from '../../engine/declare-step.ts';
+import type { StepWork } from '../../engine/step.ts';
 import { theJob } from '../../../kernel/actor.ts';
-import { Database } from '../../../platform/database/database.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import { Database } from '../../../platform/database/database.ts';
 
 interface Input {
   readonly certificateId: string;
@@ -14,35 +14,37 @@ interface Input {
   readonly before: CertificateState;
 }
 
-export const recordRevocation = (subject: string, input: Input) => planned('record-revocation', subject, null, input);
+const USES = { database: Database, certificates: CertificatesStore, audit: AuditStore };
+type Services = ServicesOf<typeof USES>;
 
 /** Records that the arbiter refuses the certificate. */
-@Injectable()
-export class RecordRevocation implements Step<Input> {
-  readonly name = 'record-revocation';
+export const recordRevocation = jobStep({
+  name: 'record-revocation',
+  title: 'Record the revocation',
+  undoTitle: 'Restore the previous record',
+  uses: USES,
 
-  constructor(
-    private readonly database: Database,
-    private readonly certificates: CertificatesStore,
-    private readonly audit: AuditStore,
-  ) {}
-
-  async do({ job, input }: StepWork<Input>): Promise<void> {
-    await this.turn(input, 'revoked', job.id);
-  }
+  async do({ job, input }: StepWork<Input>, services): Promise<void> {
+    await storeState(services, input, 'revoked', job.id);
+  },
 
   /** The undo of `publish-revocations` takes the certificate off the list. */
-  async undo({ job, input }: StepWork<Input>): Promise<void> {
-    await this.turn(input, input.before, job.id);
-  }
+  async undo({ job, input }: StepWork<Input>, services): Promise<void> {
+    await storeState(services, input, input.before, job.id);
+  },
+});
 
-  private async turn({ certificateId }: Input, state: CertificateState, jobId: string): Promise<void> {
-    await this.database.write(async (tx) => {
-      const certificate = await this.certificates.find(tx, EVERYTHING, certificateId);
-      if (!certificate || certificate.state === state) return;
-      await this.certificates.change(tx, certificateId, { state });
-      if (state !== 'revoked') return;
-      await this.audit.record(tx, theJob(jobId), certificate.customerId, lifeEvent('revoked', certificate));
-    });
-  }
-}
+const storeState = async (
+  { database, certificates, audit }: Services,
+  { certificateId }: Input,
+  state: CertificateState,
+  jobId: string,
+): Promise<void> => {
+  await database.write(async (tx) => {
+    const certificate = await certificates.find(tx, EVERYTHING, certificateId);
+    if (!certificate || certificate.state === state) return;
+    await certificates.change(tx, certificateId, { state });
+    if (state !== 'revoked') return;
+    await audit.record(tx, theJob(jobId), certificate.customerId, lifeEvent('revoked', certificate));
+  });
+};

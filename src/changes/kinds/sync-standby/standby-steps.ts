@@ -1,6 +1,7 @@
-import { Injectable } from '@nestjs/common';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
+import { hostStep, jobStep } from '../../engine/declare-step.ts';
+import { StepFailure, type StepWork, type HostStepWork } from '../../engine/step.ts';
 import { STOCK_INSTANCE } from '../../../corosync/qnetd/instance-place.ts';
 import { QNETD_PORT } from '../../../corosync/qnetd/nss.ts';
 import type { PortTest } from '../../../corosync/qnetd/port-test.ts';
@@ -9,43 +10,38 @@ import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { error } from '../../../kernel/finding.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { testPort } from '../../../votes/firewall/test-port.ts';
-import { planned, StepFailure, type Step, type StepWork } from '../../engine/step.ts';
 
 interface Parked {
   /** The keys of all instances of the arbiter. */
   readonly instances: readonly string[];
 }
 
-export const parkInstance = (subject: string, hostId: string, input: Parked) =>
-  planned('park-instance', subject, hostId, input);
-
-const park = async ({ host, qnetd, input }: StepWork<Parked>): Promise<void> => {
+const park = async ({ host, qnetd, input }: HostStepWork<Parked>): Promise<void> => {
   await host().change(SCRIPTS.parkInstance, { args: [qnetd.key, ...input.instances] });
 };
 
 /** Makes sure that the standby's qnetd is stopped, and stays so after a boot. */
-@Injectable()
-export class ParkInstance implements Step<Parked> {
-  readonly name = 'park-instance';
+export const parkInstance = hostStep({
+  name: 'park-instance',
+  title: 'Keep qnetd stopped on the standby',
+  do: park,
   /** It must not run there, whatever became of the job. */
-  readonly undo = null;
-  readonly do = park;
-}
-
-export const tryInstance = (subject: string, hostId: string, input: Parked) =>
-  planned('try-instance', subject, hostId, input);
+  undo: null,
+});
 
 /** Runs the standby's qnetd for a test. Only the job's stand-in cluster can connect to it (invariant 32). */
-@Injectable()
-export class TryInstance implements Step<Parked> {
-  readonly name = 'try-instance';
-  readonly undo = park;
+export const tryInstance = hostStep({
+  name: 'try-instance',
+  title: 'Test qnetd on the standby',
+  undoTitle: 'Stop it',
 
-  async do({ job, host, qnetd }: StepWork<Parked>): Promise<void> {
+  async do({ job, host, qnetd }: HostStepWork<Parked>): Promise<void> {
     const port = qnetd.key === STOCK_INSTANCE.key ? String(QNETD_PORT) : qnetd.key;
     await host().change(SCRIPTS.tryInstance, { args: [qnetd.key, port, standInName(job.id)] });
-  }
-}
+  },
+
+  undo: park,
+});
 
 interface Reached {
   readonly address: string;
@@ -55,16 +51,13 @@ interface Reached {
   readonly nodes: readonly { readonly id: string; readonly address: string }[];
 }
 
-export const reachStandby = (subject: string, input: Reached) => planned('reach-standby', subject, null, input);
-
 const hasFailed = (test: PortTest | null | undefined): boolean =>
   !['connected', 'unclear'].includes(test?.result ?? 'unclear');
 
 /** Has real nodes connect to the port. One that is away says nothing about the standby. */
-@Injectable()
-export class ReachStandby implements Step<Reached> {
-  readonly name = 'reach-standby';
-  readonly undo = null;
+export const reachStandby = jobStep({
+  name: 'reach-standby',
+  title: 'Check that the node can reach the standby',
 
   async do({ subject, hostOf, input, signal }: StepWork<Reached>): Promise<void> {
     const { address, port, nodes, firewalled } = input;
@@ -75,33 +68,29 @@ export class ReachStandby implements Step<Reached> {
     throw new StepFailure(
       error('standby_port_closed', subject, { address, port, nodes: cutOff, firewalled: Boolean(firewalled) }),
     );
-  }
-}
+  },
+
+  undo: null,
+});
 
 interface Recorded {
   readonly standbyId: string;
 }
 
-export const recordStandby = (subject: string, input: Recorded) => planned('record-standby', subject, null, input);
-
 /** Records that the certificates of earlier copies are gone. */
-@Injectable()
-export class RecordStandby implements Step<Recorded> {
-  readonly name = 'record-standby';
-  /** It follows a step that cannot be undone. */
-  readonly undo = null;
+export const recordStandby = jobStep({
+  name: 'record-standby',
+  title: 'Record that the standby is ready',
+  uses: { database: Database, store: CertificatesStore, certificates: IssueCertificate },
 
-  constructor(
-    private readonly database: Database,
-    private readonly store: CertificatesStore,
-    private readonly certificates: IssueCertificate,
-  ) {}
-
-  do({ job, input }: StepWork<Recorded>): Promise<void> {
-    return this.database.write(async (tx) => {
-      const caIds = (await this.store.generationsOf(tx, job.instanceId ?? '')).map(({ id }) => id);
-      for (const certificate of await this.store.notInstalledOn(tx, input.standbyId, caIds))
-        if (certificate.jobId !== job.id) await this.certificates.drop(tx, certificate);
+  do({ job, instanceId, input }: StepWork<Recorded>, { database, store, certificates }): Promise<void> {
+    return database.write(async (tx) => {
+      const caIds = (await store.generationsOf(tx, instanceId)).map(({ id }) => id);
+      for (const certificate of await store.notInstalledOn(tx, input.standbyId, caIds))
+        if (certificate.jobId !== job.id) await certificates.drop(tx, certificate);
     });
-  }
-}
+  },
+
+  /** It follows a step that cannot be undone. */
+  undo: null,
+});

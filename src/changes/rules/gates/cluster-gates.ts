@@ -1,9 +1,9 @@
-import { error, type Finding } from '../../../kernel/finding.ts';
-import { SECOND_MS } from '../../../kernel/time.ts';
-import { signOf } from '../../../corosync/facts/signs.ts';
 import { NO_FINDINGS, type Gate } from './gate.ts';
 import { guestArbiterFindings } from './guest-arbiter.ts';
 import { seenArbiter, seenNodes, type ClusterSituation } from './situation.ts';
+import { signOf } from '../../../corosync/facts/signs.ts';
+import { error, type Finding } from '../../../kernel/finding.ts';
+import { SECOND_MS } from '../../../kernel/time.ts';
 
 /** Conditions for changing a cluster, about the cluster as a whole and its arbiter. */
 export type ClusterGate = Gate<[situation: ClusterSituation]>;
@@ -49,9 +49,7 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
     check: ({ nodes }) =>
       shared(seenNodes(nodes).map(({ facts, address }) => [facts.machineId, address] as const))
         .filter(([machineId]) => machineId !== null)
-        .map(([, who]) => {
-          return error('same_machine', who[0] ?? '', { addresses: who });
-        }),
+        .map(([, who]) => error('same_machine', who[0] ?? '', { addresses: who })),
   },
   {
     because: 'qnetd identifies nodes by their id and locks out the second one with the same id (error 17)',
@@ -59,9 +57,7 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
       const ids = seenNodes(nodes).flatMap(({ facts: { quorum }, address }) =>
         quorum.kind === 'known' ? [[quorum.value.nodeId, address] as const] : [],
       );
-      return shared(ids).map(([nodeId, who]) => {
-        return error('same_node_id', who[0] ?? '', { nodeId, addresses: who });
-      });
+      return shared(ids).map(([nodeId, who]) => error('same_node_id', who[0] ?? '', { nodeId, addresses: who }));
     },
   },
   {

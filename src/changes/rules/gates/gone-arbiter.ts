@@ -1,5 +1,5 @@
-import { error, warning, type Finding } from '../../../kernel/finding.ts';
 import { seenArbiter, seenNodes, type ArbiterFound, type NodeFound } from './situation.ts';
+import { error, warning, type Finding } from '../../../kernel/finding.ts';
 
 /** Checks a claim that an arbiter is dead. Returns an error if it answers this service or the devices of these nodes. */
 export const notGone = (arbiter: ArbiterFound, nodes: readonly NodeFound[] = []): Finding | null => {
@@ -11,6 +11,5 @@ export const notGone = (arbiter: ArbiterFound, nodes: readonly NodeFound[] = [])
 };
 
 /** A warning about an arbiter on which nothing was done. */
-export const arbiterLeftBehind = ({ name, place }: ArbiterFound): Finding => {
-  return warning('arbiter_left_behind', name, { database: place.database });
-};
+export const arbiterLeftBehind = ({ name, place }: ArbiterFound): Finding =>
+  warning('arbiter_left_behind', name, { database: place.database });

@@ -1,6 +1,6 @@
-import { warning, type Finding } from '../../../kernel/finding.ts';
 import { begunSteps, type ReportedJob, type ReportedStep } from './frozen.ts';
-import { wordsFor } from './step-words.ts';
+import type { StepWords } from './plan.ts';
+import { warning, type Finding } from '../../../kernel/finding.ts';
 
 export interface GivenUpJob extends ReportedJob {
   readonly kind: string;
@@ -65,8 +65,10 @@ const isPacemakerPaused = (steps: readonly ReportedStep[]): boolean => {
 const PACEMAKER_PAUSED =
   'Pacemaker may still be in maintenance mode. End it with "crm_attribute --name maintenance-mode --delete" on a node.';
 
+type WordsFor = (step: string) => StepWords;
+
 /** The steps that change something, each with its hosts. */
-const changesOf = (steps: readonly ReportedStep[]): string[] => {
+const changesOf = (steps: readonly ReportedStep[], wordsFor: WordsFor): string[] => {
   const changing = begunSteps(steps).filter(({ name, lasting }) => lasting === true || wordsFor(name).undo !== null);
   return [...Map.groupBy(changing, ({ name }) => name)].map(
     ([name, same]) => `${wordsFor(name).title}: ${[...new Set(same.map(({ subject }) => subject))].join(', ')}`,
@@ -74,8 +76,8 @@ const changesOf = (steps: readonly ReportedStep[]): string[] => {
 };
 
 /** What a job that a person gives up may have left on its hosts, and how to repair that. */
-export const givenUp = (job: GivenUpJob): Finding => {
-  const changes = changesOf(job.steps);
+export const givenUp = (job: GivenUpJob, wordsFor: WordsFor): Finding => {
+  const changes = changesOf(job.steps, wordsFor);
   const repair = repairOf(job);
   const sentences = [
     'The job was given up without touching any host.',

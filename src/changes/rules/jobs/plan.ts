@@ -1,7 +1,7 @@
-import { hasError, type Finding } from '../../../kernel/finding.ts';
-import type { QuorumFigures } from '../../../votes/rules/arithmetic.ts';
 import type { SshAccess } from '../../../inventory/arbiters/rules/former-host.ts';
 import type { FoundNode } from '../../../inventory/clusters/rules/found-cluster.ts';
+import { hasError, type Finding } from '../../../kernel/finding.ts';
+import type { QuorumFigures } from '../../../votes/rules/arithmetic.ts';
 
 /** A step with everything that it needs to know. */
 export interface PlannedStep {
@@ -16,6 +16,12 @@ export interface PlannedStep {
   readonly lasting?: boolean;
   /** Never contains a secret. */
   readonly input: Readonly<Record<string, unknown>>;
+}
+
+/** What a step does and how it is undone, for people. */
+export interface StepWords {
+  readonly title: string;
+  readonly undo: string | null;
 }
 
 /** The votes now, after the change, and after the change if the arbiter fails. */
@@ -64,8 +70,10 @@ export const refusal = (findings: readonly Finding[], quorum: QuorumForecast | n
   quorum,
 });
 
+export type UnstagedStep = Omit<PlannedStep, 'stage'>;
+
 /** Steps that run in parallel. */
-export type Stage = readonly Omit<PlannedStep, 'stage'>[];
+export type Stage = readonly UnstagedStep[];
 
 /** Numbers the stages. Empty ones are left out. */
 export const inStages = (...stages: readonly Stage[]): PlannedStep[] =>

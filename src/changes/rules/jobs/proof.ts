@@ -16,8 +16,15 @@ export const isTestKind = (kind: string): kind is TestKind => TEST_KINDS.some((t
  * `try-instance` starts admits no node, and ends by itself within a minute.
  */
 export const ROUTINE_STEPS: readonly string[] = [
-  ...['renew-settings', 'admit-nodes', 'prove-vote', 'prove-vote-path'],
-  ...['park-instance', 'put-firewall', 'set-redirect', 'try-instance', 'reach-standby'],
+  'renew-settings',
+  'admit-nodes',
+  'prove-vote',
+  'prove-vote-path',
+  'park-instance',
+  'put-firewall',
+  'set-redirect',
+  'try-instance',
+  'reach-standby',
 ];
 
 /** The code of the last finding. That is the failure if there was one, because no step follows it. */

@@ -42,7 +42,8 @@ export const decideRejoin = (node: RejoinFacts, others: readonly RejoinFacts[]):
   const members = others.filter(({ runningVersion, versionExit }) => runningVersion !== null && versionExit === null);
   const [member] = members;
   if (!member) return 'no member of the cluster can be read';
-  const [own, current] = [viewOf(node), viewOf(member)];
+  const own = viewOf(node);
+  const current = viewOf(member);
   if (node.config === null || member.config === null || !own || !current) return 'a corosync.conf cannot be read';
   const version = String(current.configVersion);
   if (members.some(({ config, runningVersion }) => config !== member.config || runningVersion !== version))

@@ -19,8 +19,6 @@ export interface AccessVerdict {
 
 /** Something on a node that lets the service in. Each finding says what stays, and has the command that removes it. */
 export interface Access {
-  /** The step of a job that removes it. */
-  readonly step: 'remove-key' | 'remove-tunnel';
   /** Decides by the records alone. */
   evaluate(node: Node): Promise<AccessVerdict>;
   /** What stays if nothing is removed from the node now. */

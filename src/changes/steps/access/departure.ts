@@ -1,13 +1,13 @@
 import { Injectable } from '@nestjs/common';
+import { inStages, isAllowed, type Plan } from '../../rules/jobs/plan.ts';
+import type { Access } from './access.ts';
+import { removeKeyStep, removeTunnelStep } from './remove-access-steps.ts';
+import { RemoveKey } from './remove-key.ts';
+import { RemoveTunnel } from './remove-tunnel.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { info, type Finding } from '../../../kernel/finding.ts';
 import type { WhyLeft } from '../../../kernel/findings/departure.ts';
-import { inStages, isAllowed, type Plan } from '../../rules/jobs/plan.ts';
-import { RemoveKey } from './remove-key.ts';
-import type { Access } from './access.ts';
-import { removeAccess } from './remove-access-steps.ts';
-import { RemoveTunnel } from './remove-tunnel.ts';
 
 interface Options {
   readonly removeKey?: boolean;
@@ -68,7 +68,10 @@ export class Departure {
     // An absent node is cleaned up when it is back, which takes a login to it and to the others.
     if (absentNodes.length > 0) return adding(await this.untouched(cluster.nodes, { reason: 'leftovers' }));
     const { removable, left } = await this.evaluate(cluster.nodes);
-    const stages = removable.map(({ access, node }) => [removeAccess(access.step, node)]);
+    const stages = removable.map(({ access, node: { address, id, clusterId } }) => {
+      const step = access === this.keys ? removeKeyStep : removeTunnelStep;
+      return [step(address, id, { clusterId })];
+    });
     const next = (plan.steps.at(-1)?.stage ?? -1) + 1;
     const last = inStages(...stages).map((step) => ({ ...step, stage: step.stage + next }));
     return { ...adding(left), steps: [...plan.steps, ...last] };

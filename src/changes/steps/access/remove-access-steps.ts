@@ -1,24 +1,19 @@
-import { Injectable } from '@nestjs/common';
+import { hostStep } from '../../engine/declare-step.ts';
+import { passedOn, type PassedOn, type HostStepWork } from '../../engine/step.ts';
+import type { Access } from './access.ts';
+import { RemoveKey } from './remove-key.ts';
+import { RemoveTunnel } from './remove-tunnel.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { RemoveKey } from './remove-key.ts';
-import { passedOn, planned, type PassedOn, type Step, type StepWork } from '../../engine/step.ts';
-import type { Access } from './access.ts';
-import { RemoveTunnel } from './remove-tunnel.ts';
 
 interface Input {
   readonly clusterId: string;
 }
 
-type Work = StepWork<Input, PassedOn>;
-
-export const removeAccess = (step: Access['step'], { id, address, clusterId }: Node) => ({
-  ...planned<Input>(step, address, id, { clusterId }),
-  lasting: true,
-});
+type Work = HostStepWork<Input, PassedOn>;
 
 /** What stays is only a warning, because the cluster is off-boarded anyway. */
 const removeFrom = async (nodes: readonly Node[], access: Access, work: Work): Promise<PassedOn> => {
@@ -30,38 +25,32 @@ const removeFrom = async (nodes: readonly Node[], access: Access, work: Work): P
   return left ? passedOn(left) : {};
 };
 
-@Injectable()
-export class RemoveKeyStep implements Step<Input, PassedOn> {
-  readonly name = 'remove-key';
-  readonly undo = null;
+export const removeKeyStep = hostStep({
+  name: 'remove-key',
+  title: 'Remove the SSH key of Umpire',
+  lasting: true,
+  uses: { database: Database, clusters: ClustersStore, keys: RemoveKey },
 
-  constructor(
-    private readonly database: Database,
-    private readonly clusters: ClustersStore,
-    private readonly keys: RemoveKey,
-  ) {}
-
-  async do(work: Work): Promise<PassedOn> {
-    const { nodes } = await this.clusters.demand(this.database.read, EVERYTHING, work.input.clusterId);
+  async do(work: Work, { database, clusters, keys }): Promise<PassedOn> {
+    const { nodes } = await clusters.demand(database.read, EVERYTHING, work.input.clusterId);
     // Afterwards, the other nodes may refuse a new login too.
     await Promise.allSettled(nodes.filter(({ id }) => id !== work.hostId).map(({ id }) => work.hostOf(id).open()));
-    return removeFrom(nodes, this.keys, work);
-  }
-}
+    return removeFrom(nodes, keys, work);
+  },
 
-@Injectable()
-export class RemoveTunnelStep implements Step<Input, PassedOn> {
-  readonly name = 'remove-tunnel';
-  readonly undo = null;
+  undo: null,
+});
 
-  constructor(
-    private readonly database: Database,
-    private readonly clusters: ClustersStore,
-    private readonly tunnels: RemoveTunnel,
-  ) {}
+export const removeTunnelStep = hostStep({
+  name: 'remove-tunnel',
+  title: 'Remove the tunnel to Umpire',
+  lasting: true,
+  uses: { database: Database, clusters: ClustersStore, tunnels: RemoveTunnel },
 
-  async do(work: Work): Promise<PassedOn> {
-    const { nodes } = await this.clusters.demand(this.database.read, EVERYTHING, work.input.clusterId);
-    return removeFrom(nodes, this.tunnels, work);
-  }
-}
+  async do(work: Work, { database, clusters, tunnels }): Promise<PassedOn> {
+    const { nodes } = await clusters.demand(database.read, EVERYTHING, work.input.clusterId);
+    return removeFrom(nodes, tunnels, work);
+  },
+
+  undo: null,
+});

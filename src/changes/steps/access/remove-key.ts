@@ -1,5 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../../audit/audit.store.ts';
+import type { Visit } from '../../engine/hosts/host-work.ts';
+import type { Access, AccessVerdict, Attempt } from './access.ts';
+import { accepts, AuthorizedKeys } from './authorized-keys.ts';
+import { KeyUsersStore } from './key-users.store.ts';
+import { keyLeft, keysOf, removalCommand, type KeyOnNode } from './rules/keys-on-node.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import { hostFailure } from '../../../inventory/hosts/host-session.ts';
 import { HostsStore } from '../../../inventory/hosts/hosts.store.ts';
@@ -10,11 +15,6 @@ import type { Finding } from '../../../kernel/finding.ts';
 import type { WhyLeft } from '../../../kernel/findings/departure.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
-import type { Visit } from '../../engine/hosts/host-work.ts';
-import type { Access, AccessVerdict, Attempt } from './access.ts';
-import { accepts, AuthorizedKeys } from './authorized-keys.ts';
-import { KeyUsersStore } from './key-users.store.ts';
-import { keyLeft, keysOf, removalCommand, type KeyOnNode } from './rules/keys-on-node.ts';
 
 interface KeyVerdict extends AccessVerdict {
   readonly credential: SshCredential;
@@ -27,8 +27,6 @@ interface KeyVerdict extends AccessVerdict {
  */
 @Injectable()
 export class RemoveKey implements Access {
-  readonly step = 'remove-key';
-
   constructor(
     private readonly database: Database,
     private readonly hosts: HostsStore,

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import type { Access, AccessVerdict, Attempt } from './access.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import { hostFailure } from '../../../inventory/hosts/host-session.ts';
@@ -10,15 +11,12 @@ import { warning, type Finding } from '../../../kernel/finding.ts';
 import type { WhyLeft } from '../../../kernel/findings/departure.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database, type Session, type Transaction } from '../../../platform/database/database.ts';
-import type { Access, AccessVerdict, Attempt } from './access.ts';
 
 const COMMAND = 'sh /etc/umpire-tunnel/remove';
 
 /** Takes a node's tunnel away, first on the node and then in the records. That cuts the way back, so it comes last. */
 @Injectable()
 export class RemoveTunnel implements Access {
-  readonly step = 'remove-tunnel';
-
   constructor(
     private readonly database: Database,
     private readonly store: TunnelsStore,

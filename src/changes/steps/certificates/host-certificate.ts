@@ -1,9 +1,9 @@
-import { Injectable } from '@nestjs/common';
 import { IssueCertificate, type IssuedPem } from '../../../certificates/issue-certificate.ts';
-import type { ChangeOptions, HostSession } from '../../../inventory/hosts/host-session.ts';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import { hostStep } from '../../engine/declare-step.ts';
+import { type HostStepWork, requireOutput } from '../../engine/step.ts';
 import { trustCa } from './trust-authority.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import type { ChangeOptions, HostSession } from '../../../inventory/hosts/host-session.ts';
 
 /** Where a host's NSS database is and what it has to contain. Nodes and arbiters use the same steps. */
 export interface NssPlace {
@@ -28,25 +28,23 @@ interface Requested {
   readonly request: string;
 }
 
-export const requestKey = (subject: string, hostId: string, place: NssPlace) =>
-  planned('request-key', subject, hostId, place);
-
 /** Creates the key and the request on the host itself, so no private key ever leaves it. */
-@Injectable()
-export class RequestKey implements Step<NssPlace, Requested> {
-  readonly name = 'request-key';
+export const requestKey = hostStep({
+  name: 'request-key',
+  title: 'Create a private key on the host',
+  undoTitle: 'Delete it',
 
-  async do({ host, input }: StepWork<NssPlace, Requested>): Promise<Requested> {
+  async do({ host, input }: HostStepWork<NssPlace, Requested>): Promise<Requested> {
     const { stage, commonName, live, nickname } = input;
     const from = input.inherits ? [live, nickname] : [];
     const printed = await host().change(SCRIPTS.requestKey, { args: [stage, commonName, ...from] });
     return { request: printed.trim() };
-  }
+  },
 
-  async undo({ host, input }: StepWork<NssPlace, Requested>): Promise<void> {
+  async undo({ host, input }: HostStepWork<NssPlace, Requested>): Promise<void> {
     await host().change(SCRIPTS.removeCertificates, { args: [input.stage, input.live] });
-  }
-}
+  },
+});
 
 interface IssueInput {
   readonly purpose: 'server' | 'client';
@@ -56,39 +54,34 @@ interface IssueInput {
   readonly commonName: string;
 }
 
-export interface Issued {
+interface Issued {
   readonly certificateId: string;
 }
 
-export const issueCertificate = (subject: string, hostId: string, input: IssueInput) =>
-  planned('issue-certificate', subject, hostId, input);
-
 /** Issues a certificate for the host's key. Its serial number is recorded before anything is signed. */
-@Injectable()
-export class IssueHostCertificate implements Step<IssueInput, Issued> {
-  readonly name = 'issue-certificate';
+export const issueCertificate = hostStep({
+  name: 'issue-certificate',
+  title: 'Sign a certificate',
+  undoTitle: 'Discard it',
+  uses: { certificates: IssueCertificate },
 
-  constructor(private readonly certificates: IssueCertificate) {}
-
-  async do({ job, hostId, subject, input, outputOf }: StepWork<IssueInput, Issued>): Promise<Issued> {
-    const { request } = outputOf('request-key', hostId) as Requested;
+  async do(work: HostStepWork<IssueInput, Issued>, { certificates }): Promise<Issued> {
+    const { job, hostId, subject, input } = work;
+    const { request } = requireOutput(requestKey, work);
     const { id: jobId, customerId, clusterId, arbiterId } = job;
     const order = { jobId, customerId, clusterId, arbiterId, hostId, subject, ...input };
-    return { certificateId: await this.certificates.issue(order, request) };
-  }
+    return { certificateId: await certificates.issue(order, request) };
+  },
 
-  async undo({ job, hostId }: StepWork<IssueInput, Issued>): Promise<void> {
-    await this.certificates.discard(job.id, hostId);
-  }
-}
+  async undo({ job, hostId }: HostStepWork<IssueInput, Issued>, { certificates }): Promise<void> {
+    await certificates.discard(job.id, hostId);
+  },
+});
 
 /** While the CA is being replaced, each side has to trust both generations, because the other side may use either. */
 const trustOthers = async (host: HostSession, { stage, caTrust }: NssPlace, { otherCas }: IssuedPem): Promise<void> => {
   for (const ca of otherCas) await trustCa(host, { database: stage, trust: caTrust, stage: null }, ca);
 };
-
-export const installCertificate = (subject: string, hostId: string, place: NssPlace) =>
-  planned('install-certificate', subject, hostId, place);
 
 /** The arguments of the scripts that complete a database. */
 const completion = (
@@ -100,47 +93,47 @@ const completion = (
 });
 
 /** Completes the new NSS database, has NSS verify it, and swaps it in. */
-@Injectable()
-export class InstallCertificate implements Step<NssPlace> {
-  readonly name = 'install-certificate';
+export const installCertificate = hostStep({
+  name: 'install-certificate',
+  title: 'Install the certificate',
+  undoTitle: 'Remove it',
+  uses: { certificates: IssueCertificate },
 
-  constructor(private readonly certificates: IssueCertificate) {}
-
-  async do({ host, hostId, input, outputOf }: StepWork<NssPlace>): Promise<void> {
-    const { certificateId } = outputOf('issue-certificate', hostId) as Issued;
-    const issued = await this.certificates.issued(certificateId);
+  async do(work: HostStepWork<NssPlace>, { certificates }): Promise<void> {
+    const { host, input } = work;
+    const { certificateId } = requireOutput(issueCertificate, work);
+    const issued = await certificates.issued(certificateId);
     await host().change(
       input.replaces ? SCRIPTS.completeDatabase : SCRIPTS.installCertificates,
       completion(input, issued),
     );
     if (input.replaces) await host().change(SCRIPTS.swapDatabase, { args: [input.stage, input.live] });
     await trustOthers(host(), input, issued);
-  }
+  },
 
   /** Restores the previous database. The undo of `request-key` does the same again and deletes the key. */
-  async undo({ host, input }: StepWork<NssPlace>): Promise<void> {
+  async undo({ host, input }: HostStepWork<NssPlace>): Promise<void> {
     await host().change(SCRIPTS.removeCertificates, { args: [input.stage, input.live] });
-  }
-}
-
-export const buildDatabase = (subject: string, hostId: string, place: NssPlace) =>
-  planned('build-database', subject, hostId, place);
+  },
+});
 
 /**
  * Completes the new database and has NSS verify it, but does not swap it in. A copy must also contain everything that the live one does.
  */
-@Injectable()
-export class BuildDatabase implements Step<NssPlace> {
-  readonly name = 'build-database';
-  /** Nothing uses the new database. The undo of `request-key` deletes it. */
-  readonly undo = null;
+export const buildDatabase = hostStep({
+  name: 'build-database',
+  title: 'Put the certificate into a spare NSS database',
+  undoTitle: 'Delete that database',
+  uses: { certificates: IssueCertificate },
 
-  constructor(private readonly certificates: IssueCertificate) {}
-
-  async do({ host, hostId, input, outputOf }: StepWork<NssPlace>): Promise<void> {
-    const { certificateId } = outputOf('issue-certificate', hostId) as Issued;
-    const issued = await this.certificates.issued(certificateId);
+  async do(work: HostStepWork<NssPlace>, { certificates }): Promise<void> {
+    const { host, input } = work;
+    const { certificateId } = requireOutput(issueCertificate, work);
+    const issued = await certificates.issued(certificateId);
     await host().change(input.inherits ? SCRIPTS.buildDatabase : SCRIPTS.completeDatabase, completion(input, issued));
     await trustOthers(host(), input, issued);
-  }
-}
+  },
+
+  /** Nothing uses the new database. The undo of `request-key` deletes it. */
+  undo: null,
+});

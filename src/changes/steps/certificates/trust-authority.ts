@@ -1,8 +1,8 @@
-import { Injectable } from '@nestjs/common';
 import { Authorities, type CaPem } from '../../../certificates/authorities.ts';
-import type { HostSession } from '../../../inventory/hosts/host-session.ts';
+import { hostStep } from '../../engine/declare-step.ts';
+import type { HostStepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 
 /** A database, and the flags of `certutil -t` with which it should trust a CA. */
 export interface TrustPlace {
@@ -34,24 +34,21 @@ interface Input extends TrustPlace {
   readonly caId: string;
 }
 
-export const trustAuthority = (subject: string, hostId: string, input: Input) =>
-  planned('trust-authority', subject, hostId, input);
-
 /** Makes one host trust another CA generation in its live database. Existing trust stays. */
-@Injectable()
-export class TrustAuthority implements Step<Input> {
-  readonly name = 'trust-authority';
+export const trustAuthority = hostStep({
+  name: 'trust-authority',
+  title: 'Trust the CA',
+  undoTitle: 'Remove that trust',
+  uses: { authorities: Authorities },
 
-  constructor(private readonly authorities: Authorities) {}
-
-  async do({ host, input }: StepWork<Input>): Promise<void> {
-    await trustCa(host(), input, await this.authorities.pemOf(input.caId));
-  }
+  async do({ host, input }: HostStepWork<Input>, { authorities }): Promise<void> {
+    await trustCa(host(), input, await authorities.pemOf(input.caId));
+  },
 
   /** On an arbiter, this step is planned only if the CA was not trusted. */
-  async undo({ host, input: { caId, database, stage } }: StepWork<Input>): Promise<void> {
+  async undo({ host, input: { caId, database, stage } }: HostStepWork<Input>, { authorities }): Promise<void> {
     if (stage !== null) return restoreDatabase(host(), stage, database);
-    const { nickname, sha256 } = await this.authorities.pemOf(caId);
+    const { nickname, sha256 } = await authorities.pemOf(caId);
     await host().change(SCRIPTS.withdrawCa, { args: [database, nickname, sha256] });
-  }
-}
+  },
+});

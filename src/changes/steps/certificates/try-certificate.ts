@@ -1,15 +1,15 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Injectable } from '@nestjs/common';
-import { error, warning } from '../../../kernel/finding.ts';
+import { hostStep } from '../../engine/declare-step.ts';
+import type { JobTarget } from '../../engine/job-kind.ts';
+import { passedOn, StepFailure, type PassedOn, type HostStepWork } from '../../engine/step.ts';
 import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
 import { readTrial, type Trial } from '../../../corosync/qnetd/trial.ts';
-import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import type { JobTarget } from '../../engine/job-kind.ts';
-import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
-import { passedOn, planned, StepFailure, type PassedOn, type Step, type StepWork } from '../../engine/step.ts';
-import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
+import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
+import { error, warning } from '../../../kernel/finding.ts';
+import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
 
 /** Where to test a certificate, and for which cluster. */
 export interface TrialInput {
@@ -34,7 +34,7 @@ const TRIAL_MS = 15_000;
 const TRIES = 3;
 const PAUSE_MS = 500;
 
-type TrialWork = Pick<StepWork<TrialInput, unknown>, 'host' | 'input' | 'signal'>;
+type TrialWork = Pick<HostStepWork<TrialInput>, 'host' | 'input' | 'signal'>;
 
 /** Tests a certificate of the node against qnetd, a few times if the result is not the expected one. */
 export const tryCertificate = async (work: TrialWork, isWanted: Trial['verdict']): Promise<Trial> => {
@@ -62,9 +62,6 @@ export const tryIfReached = async (work: Omit<TrialWork, 'signal'>): Promise<Tri
   }
 };
 
-export const proveAcceptance = (subject: string, hostId: string, input: Input) =>
-  planned('prove-acceptance', subject, hostId, input);
-
 /** A running qnetd may use a revocation list for about 60 s after it was withdrawn. The rest is for a busy arbiter. */
 const LIST_FORGOTTEN_MS = 90_000;
 const REFUSED_BY_LIST = 'SSL_ERROR_REVOKED_CERT_ALERT';
@@ -73,20 +70,20 @@ const REFUSED_BY_LIST = 'SSL_ERROR_REVOKED_CERT_ALERT';
  * The control for `prove-refusal`: if the certificate is accepted now, the revocation is what makes qnetd refuse it later. The node makes
  * the handshake, because its key never leaves it.
  */
-@Injectable()
-export class ProveAcceptance implements Step<Input, Trial> {
-  readonly name = 'prove-acceptance';
+export const proveAcceptance = hostStep({
+  name: 'prove-acceptance',
+  title: 'Check that qnetd still accepts the certificate',
 
   /** A certificate that is not accepted now can still be revoked. */
-  async do(work: StepWork<Input, Trial>): Promise<Trial> {
+  async do(work: HostStepWork<Input, Trial>): Promise<Trial> {
     return tryCertificate(work, 'accepted');
-  }
+  },
 
   /**
    * By now the arbiter's database trusts the certificate again. This checks that qnetd really accepts it; otherwise the job would end
    * successfully with a node that has lost its vote. An unclear result is no reason to freeze the job.
    */
-  async undo(work: StepWork<Input, Trial>): Promise<void> {
+  async undo(work: HostStepWork<Input, Trial>): Promise<void> {
     if (work.output?.verdict !== 'accepted') return;
     const until = performance.now() + LIST_FORGOTTEN_MS;
     for (;;) {
@@ -96,34 +93,30 @@ export class ProveAcceptance implements Step<Input, Trial> {
         throw new StepFailure(stillRefused(work, trial.alert));
       await wait(PAUSE_MS, undefined, { signal: work.signal });
     }
-  }
-}
+  },
+});
 
-const stillRefused = ({ subject, input, qnetd }: StepWork<Input, unknown>, alert: string) =>
+const stillRefused = ({ subject, input, qnetd }: HostStepWork<Input, Trial>, alert: string) =>
   error('certificate_still_refused', subject, { alert, unit: qnetd.unit, arbiter: input.address });
 
-export const proveRefusal = (subject: string, hostId: string, input: Input) =>
-  planned('prove-refusal', subject, hostId, input);
-
 /** Tests that qnetd refuses the node's certificate (invariant 27). */
-@Injectable()
-export class ProveRefusal implements Step<Input, Trial & PassedOn> {
-  readonly name = 'prove-refusal';
-  readonly undo = null;
+export const proveRefusal = hostStep({
+  name: 'prove-refusal',
+  title: 'Check that qnetd refuses the certificate',
 
-  async do(work: StepWork<Input, Trial & PassedOn>): Promise<Trial & PassedOn> {
+  async do(work: HostStepWork<Input, Trial & PassedOn>): Promise<Trial & PassedOn> {
     const { subject, hostId, outputOf } = work;
     const trial = await tryCertificate(work, 'refused');
     if (trial.verdict === 'accepted') throw new StepFailure(stillAccepted(subject));
-    const control = outputOf('prove-acceptance', hostId) as Trial | null;
+    const control = outputOf(proveAcceptance, hostId);
     const isProof = trial.verdict === 'refused' && control?.verdict === 'accepted';
     return isProof ? trial : { ...trial, ...passedOn(notProven(subject, control, trial)) };
-  }
-}
+  },
 
-const stillAccepted = (subject: string) => {
-  return error('certificate_still_accepted', subject);
-};
+  undo: null,
+});
+
+const stillAccepted = (subject: string) => error('certificate_still_accepted', subject);
 
 const wordsOf = (trial: Trial | null): string =>
   trial === null || trial.verdict === 'accepted' ? '' : trial.verdict === 'refused' ? trial.alert : trial.why;

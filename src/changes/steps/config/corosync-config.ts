@@ -1,8 +1,3 @@
-import { Injectable } from '@nestjs/common';
-import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { rejoinNodes } from '../../engine/config/rejoin-nodes.ts';
-import { planned, StepFailure, type Step, type StepWork } from '../../engine/step.ts';
 import {
   changedByHand,
   configPathOf,
@@ -14,8 +9,13 @@ import {
   type ConfigNode,
   type ConfigText,
 } from '../../engine/config/config-change.ts';
+import { rejoinNodes } from '../../engine/config/rejoin-nodes.ts';
 import { armAndWrite, disarm } from '../../engine/config/restore-timer.ts';
 import { configStateOf, ensureRunning, type ConfigState } from '../../engine/config/running-config.ts';
+import { hostStep, jobStep } from '../../engine/declare-step.ts';
+import { StepFailure, type StepWork, type HostStepWork } from '../../engine/step.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
 
 /** The nodes on which a file is written: all of them, or only the first one if there is a master copy. */
 export const writtenOn = (change: ConfigChange): readonly ConfigNode[] =>
@@ -52,7 +52,23 @@ interface Written {
   readonly written: true;
 }
 
-export const guardConfig = (subject: string, change: ConfigChange) => planned('guard-config', subject, null, change);
+/** Records that files may be written from now on. */
+export const beginGuard = ({ subject, input }: StepWork<ConfigChange, Guarded>): Promise<Guarded> => {
+  if (isFromEarlierHandOver(input)) return Promise.reject(new StepFailure(plannedEarlier(subject)));
+  return Promise.resolve({ guarded: true });
+};
+
+export const undoGuarded = async ({
+  hostOf,
+  input,
+  output,
+  outputOf,
+}: StepWork<ConfigChange, Guarded>): Promise<void> => {
+  // Nothing is written before this step is done, so any difference in the files is not ours.
+  if (output === null) return;
+  await restoreConfig({ hostOf, input, outputOf });
+  await everywhere(input, (node) => disarm(hostOf(node.hostId), input));
+};
 
 /**
  * Comes before the change of corosync.conf and undoes all of it. This undo runs last, so it alone has to find out how far the change got:
@@ -63,23 +79,14 @@ export const guardConfig = (subject: string, change: ConfigChange) => planned('g
  * from here would be older than that one. It would also block the undo because of a node whose loss costs no quorum, although most undos
  * only restore bytes and reload nothing.
  */
-@Injectable()
-export class GuardConfig implements Step<ConfigChange, Guarded> {
-  readonly name = 'guard-config';
+export const guardConfig = jobStep({
+  name: 'guard-config',
+  title: 'Keep the current corosync.conf',
+  undoTitle: 'Restore it on every node',
 
-  /** Records that files may be written from now on. */
-  do({ subject, input }: StepWork<ConfigChange, Guarded>): Promise<Guarded> {
-    if (isFromEarlierHandOver(input)) return Promise.reject(new StepFailure(plannedEarlier(subject)));
-    return Promise.resolve({ guarded: true });
-  }
-
-  async undo({ hostOf, input, output, outputOf }: StepWork<ConfigChange, Guarded>): Promise<void> {
-    // Nothing is written before this step is done, so any difference in the files is not ours.
-    if (output === null) return;
-    await restoreConfig({ hostOf, input, outputOf });
-    await everywhere(input, (node) => disarm(hostOf(node.hostId), input));
-  }
-}
+  do: beginGuard,
+  undo: undoGuarded,
+});
 
 export const restoreConfig = async ({
   hostOf,
@@ -95,7 +102,7 @@ export const restoreConfig = async ({
   for (const { node, state } of states.filter(({ node }) => writtenOn(input).includes(node))) {
     const isForeign = !isOurs(input, input.master ? state.master : state.file);
     // Someone edited the file before we wrote it, and our version runs nowhere, so their edit stays.
-    if (isForeign && !spread && outputOf('write-config', node.hostId) === null) continue;
+    if (isForeign && !spread && outputOf(writeConfigStep, node.hostId) === null) continue;
     await putBack(hostOf(node.hostId), input, node, state, target);
   }
   if (!spread) return;
@@ -139,37 +146,33 @@ export interface WriteInput {
 
 export const writeConfig = (change: ConfigChange) =>
   (change.restore ? change.nodes : writtenOn(change)).map((node) =>
-    planned('write-config', node.subject, node.hostId, { change }),
+    writeConfigStep(node.subject, node.hostId, { change }),
   );
 
 /**
  * Replaces corosync.conf only if it is unchanged, so edits by others win. If the change has a timer, the node reverts it unless it is
  * confirmed.
  */
-@Injectable()
-export class WriteConfig implements Step<WriteInput, Written> {
-  readonly name = 'write-config';
-  /** See GuardConfig. */
-  readonly undo = null;
-
+const writeConfigStep = hostStep({
+  name: 'write-config',
+  title: 'Write the new corosync.conf',
+  undoTitle: 'Restore the previous text',
   /** On Proxmox VE, writing the file makes corosync reload it. */
-  touchesQuorum(direction: 'do' | 'undo', { change }: WriteInput): boolean {
-    return direction === 'do' && change.master;
-  }
+  touchesQuorum: (direction, { change }: WriteInput) => direction === 'do' && change.master,
+  lowersQuorum: ({ change }: WriteInput) => change.dropsNodes === true,
 
-  lowersQuorum({ change }: WriteInput): boolean {
-    return change.dropsNodes === true;
-  }
-
-  async do({ host, hostId, input: { change } }: StepWork<WriteInput, Written>): Promise<Written> {
+  async do({ host, hostId, input: { change } }: HostStepWork<WriteInput, Written>): Promise<Written> {
     const node = change.nodes.find((candidate) => candidate.hostId === hostId);
     if (!node) throw new Error(`no node ${hostId} in this change`);
     if (change.restore && !isFromEarlierHandOver(change)) await armAndWrite(host(), change, change.restore, node);
     else if (writtenOn(change).includes(node))
       await swap(host(), change, change.before.sha256, change.after, votesToReload(change));
     return { written: true };
-  }
-}
+  },
+
+  /** See `guard-config`. */
+  undo: null,
+});
 
 export const reload = (session: HostSession, change: ConfigChange, timeoutMs?: number): Promise<string> => {
   const { after, nodes, restore } = change;
@@ -178,15 +181,16 @@ export const reload = (session: HostSession, change: ConfigChange, timeoutMs?: n
 };
 
 export const awaitConfig = (change: ConfigChange) =>
-  change.nodes.map((node) => planned('await-config', node.subject, node.hostId, { change }));
+  change.nodes.map((node) => awaitConfigStep(node.subject, node.hostId, { change }));
 
 /** Waits until corosync on the node runs the new configuration. */
-@Injectable()
-export class AwaitConfig implements Step<WriteInput> {
-  readonly name = 'await-config';
-  readonly undo = null;
+const awaitConfigStep = hostStep({
+  name: 'await-config',
+  title: 'Wait until corosync runs the new file',
 
-  async do({ host, input: { change } }: StepWork<WriteInput>): Promise<void> {
+  async do({ host, input: { change } }: HostStepWork<WriteInput>): Promise<void> {
     await ensureRunning(host(), change.after, () => reload(host(), change));
-  }
-}
+  },
+
+  undo: null,
+});

@@ -1,29 +1,25 @@
-import { Injectable } from '@nestjs/common';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
 import type { ConfigChange } from '../../engine/config/config-change.ts';
+import { hostStep } from '../../engine/declare-step.ts';
+import type { HostStepWork } from '../../engine/step.ts';
 import { reload, type WriteInput } from './corosync-config.ts';
 
 export const reloadConfig = (change: ConfigChange) => {
   const first = change.nodes[0];
-  return change.master || !first ? [] : [planned('reload', first.subject, first.hostId, { change })];
+  return change.master || !first ? [] : [reloadStep(first.subject, first.hostId, { change })];
 };
 
 /** Makes corosync read the new configuration. One command reloads it on all nodes. */
-@Injectable()
-export class ReloadConfig implements Step<WriteInput> {
-  readonly name = 'reload';
-  /** See GuardConfig. */
-  readonly undo = null;
+const reloadStep = hostStep({
+  name: 'reload',
+  title: 'Reload corosync.conf',
+  undoTitle: 'Reload the previous text',
+  touchesQuorum: (direction) => direction === 'do',
+  lowersQuorum: ({ change }: WriteInput) => change.dropsNodes === true,
 
-  touchesQuorum(direction: 'do' | 'undo'): boolean {
-    return direction === 'do';
-  }
-
-  lowersQuorum({ change }: WriteInput): boolean {
-    return change.dropsNodes === true;
-  }
-
-  async do({ host, input: { change } }: StepWork<WriteInput>): Promise<void> {
+  async do({ host, input: { change } }: HostStepWork<WriteInput>): Promise<void> {
     await reload(host(), change);
-  }
-}
+  },
+
+  /** See `guard-config`. */
+  undo: null,
+});

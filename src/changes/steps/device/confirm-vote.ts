@@ -1,14 +1,14 @@
-import { Injectable } from '@nestjs/common';
+import { jobStep } from '../../engine/declare-step.ts';
+import type { StepWork } from '../../engine/step.ts';
+import { untilStable } from '../until-stable.ts';
+import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
-import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
-import { deviceFor, type Device } from '../../../votes/rules/arithmetic.ts';
-import { Database } from '../../../platform/database/database.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
+import { Database } from '../../../platform/database/database.ts';
 import { ReadVotes } from '../../../votes/read-votes.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
-import { untilStable } from '../until-stable.ts';
+import { deviceFor, type Device } from '../../../votes/rules/arithmetic.ts';
 
 interface Input {
   readonly clusterId: string;
@@ -16,39 +16,35 @@ interface Input {
   readonly device?: Device;
 }
 
-export const confirmVote = (subject: string, input: Input) => planned('confirm-vote', subject, null, input);
-
 /**
  * Waits until every node casts the device's vote and qnetd acknowledges each of them. Votes settle within 6 s after the last device has
  * started (measured); the wait also covers one lost connection of a device. The pauses grow because a host that refuses at once would
  * otherwise be asked a hundred times a second.
  */
-@Injectable()
-export class ConfirmVote implements Step<Input> {
-  readonly name = 'confirm-vote';
-  readonly undo = null;
+export const confirmVote = jobStep({
+  name: 'confirm-vote',
+  title: 'Check the vote on the nodes and on the arbiter',
+  uses: { database: Database, clusters: ClustersStore, arbiters: ArbitersStore, votes: ReadVotes },
 
-  constructor(
-    private readonly database: Database,
-    private readonly clusters: ClustersStore,
-    private readonly arbiters: ArbitersStore,
-    private readonly votes: ReadVotes,
-  ) {}
-
-  async do({ subject, input, hostOf, signal }: StepWork<Input>): Promise<void> {
-    const cluster = await this.clusters.find(this.database.read, EVERYTHING, input.clusterId);
-    const instance = cluster && (await this.arbiters.findInstance(this.database.read, cluster.instanceId));
+  async do(
+    { subject, input, hostOf, signal }: StepWork<Input>,
+    { database, clusters, arbiters, votes },
+  ): Promise<void> {
+    const cluster = await clusters.find(database.read, EVERYTHING, input.clusterId);
+    const instance = cluster && (await arbiters.findInstance(database.read, cluster.instanceId));
     if (!instance) throw new Error(`cluster ${input.clusterId} no longer exists`);
     // After a move, this is not the instance that the job started with.
     const qnetd = placeOf(instance);
     const device = input.device ?? cluster.device ?? deviceFor(cluster.nodes.length);
     const check = async () => {
-      const { state, findings } = await this.votes.readNow(cluster, { hostOf, qnetd }, device);
+      const { state, findings } = await votes.readNow(cluster, { hostOf, qnetd }, device);
       return state === 'ok' ? null : notConfirmed(subject, state, findings);
     };
     await untilStable(check, { patienceMs: 40_000, pauseMs: 10, longestPauseMs: 250, signal });
-  }
-}
+  },
+
+  undo: null,
+});
 
 const notConfirmed = (subject: string, state: string, findings: readonly Finding[]): Finding =>
   error('vote_not_confirmed', subject, {

@@ -1,7 +1,7 @@
-import { Injectable } from '@nestjs/common';
-import { type HostSession, HostRefusal } from '../../../inventory/hosts/host-session.ts';
+import { hostStep } from '../../engine/declare-step.ts';
+import type { HostStepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import { type HostSession, HostRefusal } from '../../../inventory/hosts/host-session.ts';
 
 interface Input {
   /** Node votes that must be online, so that the cluster keeps quorum whatever the device does. */
@@ -20,50 +20,43 @@ export const startDevice = async (host: HostSession, votes?: number): Promise<vo
   await host.change(SCRIPTS.startQdevice, { args, timeoutMs: (VOTE_S + 15) * 1000 });
 };
 
-export const startQdevice = (subject: string, hostId: string, input: Input) =>
-  planned('start-qdevice', subject, hostId, input);
-
 /** Starts the device on one node and waits until it has cast its vote twice in a row. */
-@Injectable()
-export class StartQdevice implements Step<Input> {
-  readonly name = 'start-qdevice';
-
+export const startQdevice = hostStep({
+  name: 'start-qdevice',
+  title: 'Start corosync-qdevice',
+  undoTitle: 'Stop it, if the cluster has quorum without it',
   /** Starting a device only adds a vote, which may even restore quorum. Stopping it removes one. */
-  touchesQuorum(direction: 'do' | 'undo'): boolean {
-    return direction === 'undo';
-  }
+  touchesQuorum: (direction) => direction === 'undo',
 
-  async do({ host }: StepWork<Input>): Promise<void> {
+  async do({ host }: HostStepWork<Input>): Promise<void> {
     await startDevice(host());
-  }
+  },
 
-  async undo({ host, input }: StepWork<Input>): Promise<void> {
+  async undo({ host, input }: HostStepWork<Input>): Promise<void> {
     await host().change(SCRIPTS.stopQdevice, { args: [String(input.votes)] });
-  }
-}
+  },
+});
 
 interface HoldInput {
   /** If true, the device cannot cast a vote when it runs again. */
   readonly arbiterGone?: boolean;
 }
 
-export const holdQdevice = (subject: string, hostId: string, input: HoldInput) =>
-  planned('hold-qdevice', subject, hostId, input);
-
 /**
  * Comes before the change of corosync.conf that removes the device, and starts the device again in an undo. qdevice can start only when its
  * section is in the file again, so this has to happen after the undo of that change.
  */
-@Injectable()
-export class HoldQdevice implements Step<HoldInput> {
-  readonly name = 'hold-qdevice';
+export const holdQdevice = hostStep({
+  name: 'hold-qdevice',
+  title: 'Keep corosync-qdevice from restarting',
+  undoTitle: 'Start it again',
 
-  async do({ host }: StepWork<HoldInput>): Promise<void> {
+  async do({ host }: HostStepWork<HoldInput>): Promise<void> {
     await host().change(SCRIPTS.holdQdevice);
-  }
+  },
 
   /** If the device never stopped, this only checks its vote. */
-  async undo({ host, input }: StepWork<HoldInput>): Promise<void> {
+  async undo({ host, input }: HostStepWork<HoldInput>): Promise<void> {
     await host().change(SCRIPTS.releaseQdevice);
     try {
       await startDevice(host());
@@ -71,30 +64,26 @@ export class HoldQdevice implements Step<HoldInput> {
       const isVoteless = thrown instanceof HostRefusal && thrown.finding.code === 'vote_not_cast';
       if (!(input.arbiterGone && isVoteless)) throw thrown;
     }
-  }
-}
+  },
+});
 
 interface StopInput {
   /** Node votes that must be online, so that the cluster keeps quorum whatever the device does. */
   readonly votes: number;
 }
 
-export const stopQdevice = (subject: string, hostId: string, input: StopInput) =>
-  planned('stop-qdevice', subject, hostId, input);
-
 /** Stops the device on one node, now and at boot, once corosync no longer uses it. */
-@Injectable()
-export class StopQdevice implements Step<StopInput> {
-  readonly name = 'stop-qdevice';
-  /** See HoldQdevice. */
-  readonly undo = null;
+export const stopQdevice = hostStep({
+  name: 'stop-qdevice',
+  title: 'Stop corosync-qdevice',
+  undoTitle: 'Start it again',
+  touchesQuorum: (direction) => direction === 'do',
 
-  touchesQuorum(direction: 'do' | 'undo'): boolean {
-    return direction === 'do';
-  }
-
-  async do({ host, input }: StepWork<StopInput>): Promise<void> {
+  async do({ host, input }: HostStepWork<StopInput>): Promise<void> {
     await host().change(SCRIPTS.stopQdevice, { args: [String(input.votes)] });
     await host().change(SCRIPTS.releaseQdevice);
-  }
-}
+  },
+
+  /** See `hold-qdevice`. */
+  undo: null,
+});

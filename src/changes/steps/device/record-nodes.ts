@@ -1,6 +1,7 @@
-import { Injectable } from '@nestjs/common';
 import { SightingsStore } from '../../../certificates/sightings.store.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import { jobStep } from '../../engine/declare-step.ts';
+import { clusterIdOf } from '../../engine/job-kind.ts';
+import type { StepWork } from '../../engine/step.ts';
 import type { NodeFacts } from '../../../corosync/facts/node-facts.ts';
 import { FollowCluster } from '../../../inventory/clusters/follow-cluster.ts';
 import type { FoundCluster, FoundNode } from '../../../inventory/clusters/rules/found-cluster.ts';
@@ -8,30 +9,24 @@ import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { Database } from '../../../platform/database/database.ts';
 
-export const recordNodes = (found: FoundCluster) => planned('record-nodes', found.name, null, found);
-
 /** Records the name, the kind and the nodes that the cluster was found to have. */
-@Injectable()
-export class RecordNodes implements Step<FoundCluster> {
-  readonly name = 'record-nodes';
-  /** They are true whatever becomes of the job. */
-  readonly undo = null;
+export const recordNodes = jobStep({
+  name: 'record-nodes',
+  title: 'Record the nodes as they were found',
+  uses: { database: Database, follow: FollowCluster, sightings: SightingsStore },
 
-  constructor(
-    private readonly database: Database,
-    private readonly follow: FollowCluster,
-    private readonly sightings: SightingsStore,
-  ) {}
-
-  async do({ job, input }: StepWork<FoundCluster>): Promise<void> {
+  async do({ job, input }: StepWork<FoundCluster>, { database, follow, sightings }): Promise<void> {
     // The requester confirmed the new host keys, so the audit log names them.
     const actor = job.askedBy ?? theJob(job.id);
-    await this.database.write(async (tx) => {
-      const left = await this.follow.run(tx, actor, job.clusterId ?? '', input);
-      for (const { id } of left) await this.sightings.forgetHost(tx, id);
+    await database.write(async (tx) => {
+      const left = await follow.run(tx, actor, clusterIdOf(job), input);
+      for (const { id } of left) await sightings.forgetHost(tx, id);
     });
-  }
-}
+  },
+
+  /** They are true whatever becomes of the job. */
+  undo: null,
+});
 
 export const recordOf = (
   { id, customerId, address, sshPort, via, credentialId, hostKeyId, confirmedKey }: HostRef,

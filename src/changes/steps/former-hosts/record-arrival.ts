@@ -1,7 +1,7 @@
-import { Injectable } from '@nestjs/common';
+import { jobStep } from '../../engine/declare-step.ts';
+import type { StepWork } from '../../engine/step.ts';
 import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
 
 interface Input {
   readonly clusterId: string;
@@ -9,24 +9,17 @@ interface Input {
   readonly dependencyIds: readonly string[];
 }
 
-/** The other qnetds may be stopped afterwards, so the job cannot go back to them. */
-export const recordArrival = (subject: string, input: Input) => ({
-  ...planned('record-arrival', subject, null, input),
-  lasting: true,
-});
-
 /** Records that the devices and corosync.conf of a cluster need no qnetd but the one on its record. */
-@Injectable()
-export class RecordArrival implements Step<Input> {
-  readonly name = 'record-arrival';
-  readonly undo = null;
+export const recordArrival = jobStep({
+  name: 'record-arrival',
+  title: 'Record that the cluster needs no other qnetd',
+  /** The other qnetds may be stopped afterwards, so the job cannot go back to them. */
+  lasting: true,
+  uses: { database: Database, dependencies: DependenciesStore },
 
-  constructor(
-    private readonly database: Database,
-    private readonly dependencies: DependenciesStore,
-  ) {}
+  do({ input }: StepWork<Input>, { database, dependencies }): Promise<void> {
+    return database.write((tx) => dependencies.remove(tx, input.clusterId, input.dependencyIds));
+  },
 
-  do({ input }: StepWork<Input>): Promise<void> {
-    return this.database.write((tx) => this.dependencies.remove(tx, input.clusterId, input.dependencyIds));
-  }
-}
+  undo: null,
+});

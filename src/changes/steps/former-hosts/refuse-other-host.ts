@@ -1,11 +1,11 @@
-import { Injectable } from '@nestjs/common';
 import { databaseUnreadable, readCertificates } from '../../../certificates/seen-certificates.ts';
+import { hostStep, type ServicesOf } from '../../engine/declare-step.ts';
+import { StepFailure, type HostStepWork } from '../../engine/step.ts';
+import { refuseServers, ServerCertificates } from './server-certificates.ts';
 import { revokedNickname, TrustFlags } from '../../../corosync/qnetd/nss.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { planned, StepFailure, type Step, type StepWork } from '../../engine/step.ts';
-import { refuseServers, ServerCertificates } from './server-certificates.ts';
 
 interface FormerInput {
   /** The node's new database. */
@@ -13,28 +13,21 @@ interface FormerInput {
   readonly instanceId: string;
 }
 
-export const refuseFormerHosts = (subject: string, hostId: string, input: FormerInput) =>
-  planned('refuse-former-hosts', subject, hostId, input);
-
 /** Makes a node's new database accept only the present host of its instance (invariant 32). */
-@Injectable()
-export class RefuseFormerHosts implements Step<FormerInput> {
-  readonly name = 'refuse-former-hosts';
-  /** The undo of `request-key` deletes the database. */
-  readonly undo = null;
+export const refuseFormerHosts = hostStep({
+  name: 'refuse-former-hosts',
+  title: 'Make the new NSS database refuse the former hosts of qnetd',
+  uses: { database: Database, arbiters: ArbitersStore, servers: ServerCertificates },
 
-  constructor(
-    private readonly database: Database,
-    private readonly arbiters: ArbitersStore,
-    private readonly servers: ServerCertificates,
-  ) {}
-
-  async do({ host, input }: StepWork<FormerInput>): Promise<void> {
-    const instance = await this.arbiters.findInstance(this.database.read, input.instanceId);
+  async do({ host, input }: HostStepWork<FormerInput>, { database, arbiters, servers }): Promise<void> {
+    const instance = await arbiters.findInstance(database.read, input.instanceId);
     if (!instance) throw new Error(`qnetd instance ${input.instanceId} no longer exists`);
-    await refuseServers(host(), input.database, await this.servers.ofFormerHosts(instance));
-  }
-}
+    await refuseServers(host(), input.database, await servers.ofFormerHosts(instance));
+  },
+
+  /** The undo of `request-key` deletes the database. */
+  undo: null,
+});
 
 interface NewInput {
   /** The node's live database. */
@@ -50,40 +43,43 @@ interface Added {
   readonly nicknames: readonly string[];
 }
 
-export const refuseNewHost = (subject: string, hostId: string, input: NewInput) =>
-  planned('refuse-new-host', subject, hostId, input);
+const USES = { servers: ServerCertificates };
+type Services = ServicesOf<typeof USES>;
 
 /** Keeps a node from getting the new host's vote before the hand-over gives it the new database (invariant 32). */
-@Injectable()
-export class RefuseNewHost implements Step<NewInput, Added> {
-  readonly name = 'refuse-new-host';
+export const refuseNewHost = hostStep({
+  name: 'refuse-new-host',
+  title: 'Make the present NSS database refuse the new host of qnetd',
+  undoTitle: 'Take that back',
+  uses: USES,
 
-  constructor(private readonly servers: ServerCertificates) {}
-
-  async do(work: StepWork<NewInput, Added>): Promise<Added> {
+  async do(work: HostStepWork<NewInput, Added>, services): Promise<Added> {
     const { host, input, output, remember } = work;
-    const nicknames = output?.nicknames ?? (await this.missing(work));
+    const nicknames = output?.nicknames ?? (await missingEntries(services, work));
     await remember({ nicknames });
     if (nicknames.length > 0)
-      await refuseServers(host(), input.database, await this.servers.withIds([input.certificateId]));
+      await refuseServers(host(), input.database, await services.servers.withIds([input.certificateId]));
     return { nicknames };
-  }
+  },
 
-  async undo({ host, input, output }: StepWork<NewInput, Added>): Promise<void> {
+  async undo({ host, input, output }: HostStepWork<NewInput, Added>): Promise<void> {
     for (const nickname of output?.nicknames ?? [])
       await host().change(SCRIPTS.trustCertificate, { args: [input.database, nickname] });
-  }
+  },
+});
 
-  private async missing({ host, subject, input }: StepWork<NewInput, Added>): Promise<string[]> {
-    const seen = await readCertificates(host(), 'node', input.database);
-    if (!seen) throw new StepFailure(databaseUnreadable(subject));
-    const refused = seen.filter(({ trust }) => trust === TrustFlags.blockedCertificate).map(({ nickname }) => nickname);
-    const accepted = async (ids: readonly (string | null)[]): Promise<string[]> =>
-      (await this.servers.withIds(ids))
-        .map(({ serial }) => revokedNickname(serial))
-        .filter((nickname) => !refused.includes(nickname));
-    // A job that was given up has already handed this node over.
-    if ((await accepted(input.formerIds)).length === 0) return [];
-    return accepted([input.certificateId]);
-  }
-}
+const missingEntries = async (
+  { servers }: Services,
+  { host, subject, input }: HostStepWork<NewInput, Added>,
+): Promise<string[]> => {
+  const seen = await readCertificates(host(), 'node', input.database);
+  if (!seen) throw new StepFailure(databaseUnreadable(subject));
+  const refused = seen.filter(({ trust }) => trust === TrustFlags.blockedCertificate).map(({ nickname }) => nickname);
+  const accepted = async (ids: readonly (string | null)[]): Promise<string[]> =>
+    (await servers.withIds(ids))
+      .map(({ serial }) => revokedNickname(serial))
+      .filter((nickname) => !refused.includes(nickname));
+  // A job that was given up has already handed this node over.
+  if ((await accepted(input.formerIds)).length === 0) return [];
+  return accepted([input.certificateId]);
+};

@@ -53,7 +53,8 @@ export class ServerCertificates {
   }
 
   async withIds(ids: readonly (string | null)[]): Promise<Certificate[]> {
-    const found = await Promise.all(ids.map((id) => this.certificates.find(this.database.read, EVERYTHING, id ?? '')));
+    const known = ids.filter((id) => id !== null);
+    const found = await Promise.all(known.map((id) => this.certificates.find(this.database.read, EVERYTHING, id)));
     return found.filter((certificate) => certificate !== null);
   }
 }

@@ -1,4 +1,9 @@
-import { Injectable } from '@nestjs/common';
+import { hostStep } from '../../engine/declare-step.ts';
+import type { HostStepWork } from '../../engine/step.ts';
+import type { UnstagedStep } from '../../rules/jobs/plan.ts';
+import { oldHostUnconfirmed } from './rules/departure.ts';
+import { probeClients } from '../qnetd/connected-clients.ts';
+import { restartFindings } from '../qnetd/rules/restart.ts';
 import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
@@ -7,10 +12,6 @@ import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
 import { fail, succeed, type Result } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';
-import { probeClients } from '../qnetd/connected-clients.ts';
-import { restartFindings } from '../qnetd/rules/restart.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
-import { oldHostUnconfirmed } from './rules/departure.ts';
 
 interface Input {
   /** The argument of `stop-arbiter.sh`: the instance, and the digest of its clients. */
@@ -28,23 +29,24 @@ export const planStop = async (
   { host: { id, address }, instance, served }: OldQnetd,
   sessionOf: (hostId: string, subject: string) => HostSession,
   clock: Clock,
-): Promise<Result<ReturnType<typeof planned>>> => {
+): Promise<Result<UnstagedStep>> => {
   const probe = await probeClients({ id, name: address, instance }, served, sessionOf, clock);
   if (probe.kind !== 'known' && probe.kind !== 'down') return fail(oldHostUnconfirmed(address, probe.finding.code));
   const obstacles = probe.kind === 'known' ? restartFindings(probe.value.connected) : [];
   if (obstacles.length > 0) return fail(...obstacles);
   const digest = probe.kind === 'known' ? probe.value.digest : '';
-  return succeed(planned<Input>('stop-old-host', address, id, { instance: `${placeOf(instance).key}=${digest}` }));
+  return succeed(stopOldHost(address, id, { instance: `${placeOf(instance).key}=${digest}` }));
 };
 
 /** Stops qnetd, also after a boot, on a host whose address another one has taken. Its devices then connect to the new host. */
-@Injectable()
-export class StopOldHost implements Step<Input> {
-  readonly name = 'stop-old-host';
-  /** Nodes may have reached the new host by then, so it must not vote again. */
-  readonly undo = null;
+const stopOldHost = hostStep({
+  name: 'stop-old-host',
+  title: 'Stop qnetd on the old host for good',
 
-  async do({ host, input }: StepWork<Input>): Promise<void> {
+  async do({ host, input }: HostStepWork<Input>): Promise<void> {
     await host().change(SCRIPTS.stopArbiter, { args: [input.instance] });
-  }
-}
+  },
+
+  /** Nodes may have reached the new host by then, so it must not vote again. */
+  undo: null,
+});

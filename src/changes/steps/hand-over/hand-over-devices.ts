@@ -1,17 +1,17 @@
-import { Injectable } from '@nestjs/common';
-import { readPortTest } from '../../../corosync/qnetd/port-test.ts';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { error } from '../../../kernel/finding.ts';
-import { planned, StepFailure, type Step, type StepWork } from '../../engine/step.ts';
 import type { ConfigChange } from '../../engine/config/config-change.ts';
+import { jobStep } from '../../engine/declare-step.ts';
+import { StepFailure, type StepWork } from '../../engine/step.ts';
 import { restoreConfig } from '../config/corosync-config.ts';
-import { onEach } from '../on-each.ts';
 import { startDevice } from '../device/qdevice.ts';
 import { loadConfig } from './load-config.ts';
 import { sendOrder, type HandedNode } from './node-orders.ts';
 import type { Goal, Order, Side } from './rules/protocol.ts';
 import { changesQnetd, type Sides } from './rules/sides.ts';
 import { sendOrders } from './send-orders.ts';
+import { onEach } from '../on-each.ts';
+import { readPortTest } from '../../../corosync/qnetd/port-test.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { error } from '../../../kernel/finding.ts';
 
 interface Input {
   readonly nodes: readonly HandedNode[];
@@ -22,26 +22,22 @@ interface Input {
 
 type Work = StepWork<Input, Order>;
 
-export const handOverDevices = (subject: string, input: Input) => planned('hand-over-devices', subject, null, input);
-
 /**
  * Replaces all devices of a cluster without losing their vote (docs/explanation/safety.md#the-hand-over). It is a single step, so that neither a cancellation nor a
  * shutdown of the service stops it halfway.
  */
-@Injectable()
-export class HandOverDevices implements Step<Input, Order> {
-  readonly name = 'hand-over-devices';
-
+export const handOverDevices = jobStep({
+  name: 'hand-over-devices',
+  title: 'Hand the vote over to the new devices',
+  undoTitle: 'Hand it back',
   /** Once it has begun, a closed gate must not keep the held devices from being released. Each hold checks the votes itself. */
-  touchesQuorum(direction: 'do' | 'undo', _: Input, stored: Order | null): boolean {
-    return direction === 'do' && stored === null;
-  }
+  touchesQuorum: (direction, _: Input, stored: Order | null) => direction === 'do' && stored === null,
 
   async do(work: Work): Promise<Order> {
     const last = await handOverTo('next', work);
     await onEach(work.input.nodes, ({ hostId }) => startDevice(work.hostOf(hostId)));
     return last;
-  }
+  },
 
   async undo(work: Work): Promise<void> {
     if (work.output === null) return;
@@ -51,8 +47,8 @@ export class HandOverDevices implements Step<Input, Order> {
       if (was === 'voting') await startDevice(work.hostOf(hostId), votes);
       if (was === 'stopped') await work.hostOf(hostId).change(SCRIPTS.stopQdevice, { args: [String(votes)] });
     });
-  }
-}
+  },
+});
 
 const handOverTo = (side: Side, work: Work): Promise<Order> => {
   const { subject, input, hostOf } = work;

@@ -42,13 +42,13 @@ export const handOverStages = (plan: HandOverPlan): Stage[] => {
         ]
       : [];
   return [
-    inputs.map(prepareDevice),
+    inputs.map((input) => prepareDevice(input.node.subject, input.node.hostId, input)),
     // With dead nodes on the list, quorum may depend on the devices, so the shorter list is reloaded while they run.
     ...changingFile('shorten'),
     plan.beforeRelease,
     ...handOvers(plan),
     ...changingFile('follow'),
-    inputs.map(finishDevice),
+    inputs.map((input) => finishDevice(input.node.subject, input.node.hostId, input)),
   ];
 };
 

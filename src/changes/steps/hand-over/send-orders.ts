@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { hostFailure } from '../../../inventory/hosts/host-session.ts';
-import { error, type Finding } from '../../../kernel/finding.ts';
 import { StepFailure } from '../../engine/step.ts';
 import { FIRST_ORDER, nextOrder, type Answer, type Goal, type Order } from './rules/protocol.ts';
+import { hostFailure } from '../../../inventory/hosts/host-session.ts';
+import { error, type Finding } from '../../../kernel/finding.ts';
 
 /** One direction of a hand-over, as the step that runs it describes it. */
 export interface HandOver<Node extends { readonly subject: string }> {
@@ -88,6 +88,4 @@ const within = async (ms: number, subject: string, answer: Promise<Answer>): Pro
   return Promise.race([answer, timedOut]).finally(() => answered.abort());
 };
 
-const superseded = (subject: string): Finding => {
-  return error('hand_over_superseded', subject);
-};
+const superseded = (subject: string): Finding => error('hand_over_superseded', subject);

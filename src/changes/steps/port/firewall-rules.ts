@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
+import type { HostStepWork } from '../../engine/step.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { ipAddress } from '../../../kernel/ip-address.ts';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { Database } from '../../../platform/database/database.ts';
-import type { StepWork } from '../../engine/step.ts';
 
 export interface Port {
   readonly port: number;
@@ -11,7 +11,7 @@ export interface Port {
   readonly admitted: readonly string[];
 }
 
-type Work = Pick<StepWork<Port>, 'host' | 'hostId' | 'qnetd' | 'input'>;
+type Work = Pick<HostStepWork<Port>, 'host' | 'hostId' | 'qnetd' | 'input'>;
 
 /**
  * Changes the firewall of a port on the arbiter and records which addresses it admits besides nodes. Only the arbiter sees the address from
@@ -59,7 +59,7 @@ export class FirewallRules {
 }
 
 const payloadOf = ({ admitted }: Port) => ({ PAYLOAD_ADMITTED: admitted.join('\n') });
-const portOf = (hostId: string | null, { port }: Port) => ({ arbiterId: hostId ?? '', port });
+const portOf = (arbiterId: string, { port }: Port) => ({ arbiterId, port });
 
 /** The address from which this service connected, as printed by the script. */
 const serviceIn = (output: string): readonly string[] => {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Injectable } from '@nestjs/common';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import { hostStep } from '../../engine/declare-step.ts';
+import type { HostStepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
 import type { Redirect } from '../../../inventory/arbiters/rules/redirect.ts';
@@ -17,9 +17,9 @@ interface OnHost extends RedirectChange {
 }
 
 export const setRedirect = (host: Arbiter, { port, redirect: before }: QnetdInstance, after: Redirect | null) =>
-  planned<OnHost>('set-redirect', host.name, host.id, { address: voteAddressOf(host), port, before, after });
+  setRedirectStep(host.name, host.id, { address: voteAddressOf(host), port, before, after });
 
-const apply = async ({ host, input }: StepWork<OnHost>, redirect: Redirect | null): Promise<void> => {
+const apply = async ({ host, input }: HostStepWork<OnHost>, redirect: Redirect | null): Promise<void> => {
   await host().change(SCRIPTS.setRedirect, {
     args: [String(input.port), input.address, redirect ? String(redirect.port) : ''],
     payload: { PAYLOAD_SOURCES: redirect?.sources.join('\n') ?? '' },
@@ -27,17 +27,18 @@ const apply = async ({ host, input }: StepWork<OnHost>, redirect: Redirect | nul
 };
 
 /** Loads or removes the redirect of a qnetd, now and at boot. */
-@Injectable()
-export class SetRedirect implements Step<OnHost> {
-  readonly name = 'set-redirect';
+const setRedirectStep = hostStep({
+  name: 'set-redirect',
+  title: 'Set the redirect of the port',
+  undoTitle: 'Restore the previous rules',
 
-  do(work: StepWork<OnHost>): Promise<void> {
+  do(work: HostStepWork<OnHost>): Promise<void> {
     return apply(work, work.input.after);
-  }
+  },
 
   /** Rules that were only loaded again stay: whatever has made the step fail would make its undo fail too. */
-  async undo(work: StepWork<OnHost>): Promise<void> {
+  async undo(work: HostStepWork<OnHost>): Promise<void> {
     const { before, after } = work.input;
     if (!isDeepStrictEqual(before, after)) await apply(work, before);
-  }
-}
+  },
+});

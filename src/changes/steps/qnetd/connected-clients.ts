@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { RefusedClients } from '../../../certificates/refused-clients.ts';
 import type { RefusedClient } from '../../../certificates/rules/refusal.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
-import type { StepWork } from '../../engine/step.ts';
+import type { StepWork, HostStepWork } from '../../engine/step.ts';
 import { nodeGlance, type GlancedNode } from '../../rules/gates/step-gates.ts';
 import { trialOf, tryIfReached } from '../certificates/try-certificate.ts';
 import type { HandedNode } from '../hand-over/node-orders.ts';
@@ -100,13 +100,13 @@ export class ConnectedClients {
 
   /** Asks qnetd who is connected now, and checks all nodes of those clusters. */
   async read(
-    { subject, hostId, hostOf }: Pick<StepWork<unknown, unknown>, 'subject' | 'hostId' | 'hostOf'>,
+    { subject, hostId, hostOf }: Pick<HostStepWork<unknown>, 'subject' | 'hostId' | 'hostOf'>,
     instanceId: string,
   ): Promise<ToolReading<ClientsProbe>> {
     const instance = await this.arbiters.findInstance(this.database.read, instanceId);
     if (!instance) throw new Error(`qnetd instance ${instanceId} no longer exists`);
     const served = await this.clusters.ofInstance(this.database.read, EVERYTHING, instanceId);
-    return probeClients({ id: hostId ?? '', name: subject, instance }, served, hostOf, this.clock);
+    return probeClients({ id: hostId, name: subject, instance }, served, hostOf, this.clock);
   }
 
   /** The nodes of these clusters, if the certificate of each would be accepted from a new device; otherwise null. */

@@ -64,7 +64,8 @@ export class InstanceContents {
 
   /** The certificate in the host's database, if it is not on record as installed: that of a standby, or of a job that was given up. */
   async standbyCertificate({ database }: ArbiterFacts): Promise<Certificate | null> {
-    const built = await this.certificates.allOfJob(this.database.read, EVERYTHING, builderOf(database) ?? '');
+    const jobId = builderOf(database);
+    const built = jobId ? await this.certificates.allOfJob(this.database.read, EVERYTHING, jobId) : [];
     return built.find(({ purpose, state }) => purpose === 'server' && state === 'issued') ?? null;
   }
 

@@ -1,39 +1,30 @@
-import { Injectable } from '@nestjs/common';
 import { unwrap } from '../../../certificates/authorities.ts';
-import { IssueCertificate, type BriefCredentials } from '../../../certificates/issue-certificate.ts';
-import type { SerialNumber } from '../../../certificates/rules/serial.ts';
-import { Routes } from '../../../inventory/hosts/routes.ts';
+import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
+import { jobStep } from '../../engine/declare-step.ts';
+import type { StepWork } from '../../engine/step.ts';
+import { chooseTarget, type ProbedPort } from './probed-port.ts';
 import { splitStandIns } from '../../../corosync/probe/split-stand-ins.ts';
 import { standInName } from '../../../corosync/qnetd/voting.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
-import { chooseTarget, type ProbedPort } from './probed-port.ts';
+import { Routes } from '../../../inventory/hosts/routes.ts';
 
-type Input = ProbedPort;
-
-interface Output {
+export interface Split {
   /** The stand-in node that kept the vote after the split. */
   readonly winner: number;
 }
 
-export const proveVote = (subject: string, input: Input) => planned('prove-vote', subject, null, input);
-
 /** Splits a stand-in cluster, and checks that exactly one side keeps the vote. */
-@Injectable()
-export class ProveVote implements Step<Input, Output> {
-  readonly name = 'prove-vote';
+export const proveVote = jobStep({
+  name: 'prove-vote',
+  title: 'Have qnetd decide the split of a stand-in cluster',
+  undoTitle: 'Remove the stand-in cluster',
+  uses: { certificates: IssueCertificate, routes: Routes },
 
-  constructor(
-    private readonly certificates: IssueCertificate,
-    private readonly routes: Routes,
-  ) {}
-
-  async do(work: StepWork<Input, Output>): Promise<Output> {
-    const { job, subject, input } = work;
+  async do({ job, subject, instanceId, input }: StepWork<ProbedPort, Split>, { certificates, routes }): Promise<Split> {
     const name = standInName(job.id);
-    const { pem, privateKey, caPem, otherCas } = await this.certificates.issueBriefly({
+    const { pem, privateKey, caPem, otherCas } = await certificates.issueBriefly({
       purpose: 'client',
       commonName: name,
-      instanceId: job.instanceId ?? '',
+      instanceId,
       arbiterId: job.arbiterId,
       jobId: job.id,
       customerId: null,
@@ -42,26 +33,13 @@ export class ProveVote implements Step<Input, Output> {
       subject,
     });
     const cluster = { name, certificate: pem, privateKey, trustedCas: [caPem, ...otherCas.map((ca) => ca.pem)] };
-    const outcome = await splitStandIns(await chooseTarget(input, this.routes), cluster);
-    await this.undo(work);
+    const outcome = await splitStandIns(await chooseTarget(input, routes), cluster);
+    await certificates.discard(job.id, null);
     return { winner: unwrap(outcome) };
-  }
-
-  /** The step for a proof that has recorded this serial. It adds nothing to the list of certificates. */
-  withSerial(serial: SerialNumber): Step<Input, Output> {
-    let signed: Promise<BriefCredentials> | undefined;
-    const prove = async ({ job, input }: StepWork<Input, Output>): Promise<Output> => {
-      const name = standInName(job.id);
-      // A second attempt must not sign another key with the same serial.
-      signed ??= this.certificates.signBriefly(job.instanceId ?? '', name, serial);
-      const cluster = { name, ...(await signed) };
-      return { winner: unwrap(await splitStandIns(await chooseTarget(input, this.routes), cluster)) };
-    };
-    return { name: this.name, do: prove, undo: null };
-  }
+  },
 
   /** Its key is gone. */
-  async undo({ job }: StepWork<Input, Output>): Promise<void> {
-    await this.certificates.discard(job.id, null);
-  }
-}
+  async undo({ job }: StepWork<ProbedPort, Split>, { certificates }): Promise<void> {
+    await certificates.discard(job.id, null);
+  },
+});

@@ -1,8 +1,8 @@
-import { Injectable } from '@nestjs/common';
+import { hostStep } from '../../engine/declare-step.ts';
+import type { HostStepWork } from '../../engine/step.ts';
 import { STOCK_INSTANCE, type InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
-import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 
 export interface RunInput {
   /** The previous state of the unit, for the undo. */
@@ -18,9 +18,6 @@ export interface RunInput {
 
 const yes = (value: boolean): string => (value ? 'yes' : 'no');
 
-export const startQnetd = (subject: string, hostId: string, input: RunInput) =>
-  planned('start-qnetd', subject, hostId, input);
-
 /** Runs a customer's own instance, now and at boot. */
 export const startInstance = async (
   host: HostSession,
@@ -31,20 +28,21 @@ export const startInstance = async (
 };
 
 /** Makes qnetd require TLS and run unprivileged, now and at boot. */
-@Injectable()
-export class StartQnetd implements Step<RunInput> {
-  readonly name = 'start-qnetd';
+export const startQnetd = hostStep({
+  name: 'start-qnetd',
+  title: 'Start qnetd',
+  undoTitle: 'Stop it, if it was not running before',
 
-  async do({ host, qnetd, input }: StepWork<RunInput>): Promise<void> {
+  async do({ host, qnetd, input }: HostStepWork<RunInput>): Promise<void> {
     if (qnetd.key === STOCK_INSTANCE.key) await host().change(SCRIPTS.startQnetd, { args: [input.address ?? ''] });
     else await startInstance(host(), qnetd, input);
-  }
+  },
 
   /** Never stops a qnetd that ran before the job, because clusters may depend on it even if none is connected now. */
-  async undo({ host, qnetd, input }: StepWork<RunInput>): Promise<void> {
+  async undo({ host, qnetd, input }: HostStepWork<RunInput>): Promise<void> {
     const isStock = qnetd.key === STOCK_INSTANCE.key;
     if (input.wasActive && (input.wasOurs || !isStock)) return;
     if (isStock) await host().change(SCRIPTS.stopQnetd, { args: [yes(input.wasEnabled), yes(input.wasActive)] });
     else await host().change(SCRIPTS.stopInstance, { args: [qnetd.key] });
-  }
-}
+  },
+});

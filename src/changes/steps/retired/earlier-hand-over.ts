@@ -1,18 +1,18 @@
 import { basename } from 'node:path';
-import { Injectable } from '@nestjs/common';
-import { parse } from '../../../corosync/conf/parse.ts';
-import { readConf } from '../../../corosync/conf/read.ts';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
-import { StepFailure, type Step, type StepWork } from '../../engine/step.ts';
 import { plannedEarlier, type ConfigChange, type ConfigText } from '../../engine/config/config-change.ts';
-import { restoreConfig } from '../config/corosync-config.ts';
-import { onEach } from '../on-each.ts';
-import { startDevice } from '../device/qdevice.ts';
 import { disarm } from '../../engine/config/restore-timer.ts';
+import { jobStep } from '../../engine/declare-step.ts';
+import { StepFailure, type StepWork } from '../../engine/step.ts';
+import { restoreConfig } from '../config/corosync-config.ts';
+import { startDevice } from '../device/qdevice.ts';
 import { prepareNode, sendOrder, type HandedNode } from '../hand-over/node-orders.ts';
 import type { Order } from '../hand-over/rules/protocol.ts';
 import type { QnetdAddress } from '../hand-over/rules/sides.ts';
 import { sendOrders } from '../hand-over/send-orders.ts';
+import { onEach } from '../on-each.ts';
+import { parse } from '../../../corosync/conf/parse.ts';
+import { readConf } from '../../../corosync/conf/read.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
 
 interface Input {
   readonly nodes: readonly (Omit<HandedNode, 'stage'> & { readonly swaps: boolean })[];
@@ -29,13 +29,15 @@ type Output = Order | { readonly database: string };
  * They wrote corosync.conf first, so any node may be on either qnetd. The step therefore only goes back, and starts no device before all
  * have ended and the previous configuration runs.
  */
-@Injectable()
-export class EarlierHandOver implements Step<Input, Output> {
-  readonly name = 'hand-over';
+jobStep({
+  name: 'hand-over',
+  title: 'Hand the vote over to the new device',
+  undoTitle: 'Hand it back',
+  retired: true,
 
   do({ subject }: StepWork<Input, Output>): Promise<Output> {
     return Promise.reject(new StepFailure(plannedEarlier(subject)));
-  }
+  },
 
   async undo(work: StepWork<Input, Output>): Promise<void> {
     const { subject, input, output, hostOf } = work;
@@ -67,8 +69,8 @@ export class EarlierHandOver implements Step<Input, Output> {
       if (was === 'voting') await startDevice(hostOf(hostId));
       if (was === 'stopped') await hostOf(hostId).change(SCRIPTS.stopQdevice, { args: [String(votes)] });
     });
-  }
-}
+  },
+});
 
 const qnetdIn = ({ base64 }: ConfigText): QnetdAddress | null => {
   const conf = parse(atob(base64));

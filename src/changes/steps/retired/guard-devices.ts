@@ -1,8 +1,8 @@
-import { Injectable } from '@nestjs/common';
-import type { Step, StepWork } from '../../engine/step.ts';
 import type { ConfigChange } from '../../engine/config/config-change.ts';
-import { GuardConfig, type Guarded } from '../config/corosync-config.ts';
 import { runningVersion } from '../../engine/config/running-config.ts';
+import { jobStep } from '../../engine/declare-step.ts';
+import type { StepWork } from '../../engine/step.ts';
+import { type Guarded, beginGuard, undoGuarded } from '../config/corosync-config.ts';
 import { startDevice } from '../device/qdevice.ts';
 
 /**
@@ -12,15 +12,13 @@ import { startDevice } from '../device/qdevice.ts';
  * devices where their qnetd is. A node that died in the meantime prevents the undo of corosync.conf, but must not keep the other nodes from
  * getting the arbiter's vote back, which their quorum may depend on. So where the new configuration never ran, the device is started first.
  */
-@Injectable()
-export class GuardDevices implements Step<ConfigChange, Guarded> {
-  readonly name = 'guard-devices';
+jobStep({
+  name: 'guard-devices',
+  title: 'Note which qnetd each node uses',
+  undoTitle: 'Return every node to it',
+  retired: true,
 
-  constructor(private readonly config: GuardConfig) {}
-
-  do(work: StepWork<ConfigChange, Guarded>): Promise<Guarded> {
-    return this.config.do(work);
-  }
+  do: beginGuard,
 
   async undo(work: StepWork<ConfigChange, Guarded>): Promise<void> {
     const { hostOf, input: change } = work;
@@ -30,7 +28,7 @@ export class GuardDevices implements Step<ConfigChange, Guarded> {
         if ((await runningVersion(host)) !== change.after.version) await startDevice(host);
       }),
     );
-    await this.config.undo(work);
+    await undoGuarded(work);
     await Promise.all(hosts.map(startDevice));
-  }
-}
+  },
+});

@@ -1,10 +1,10 @@
-import { Injectable } from '@nestjs/common';
-import { SCRIPTS } from '../../../corosync/scripts.ts';
-import type { Step, StepWork } from '../../engine/step.ts';
 import type { ConfigText } from '../../engine/config/config-change.ts';
 import { awaitRunning } from '../../engine/config/running-config.ts';
+import { hostStep } from '../../engine/declare-step.ts';
+import type { HostStepWork } from '../../engine/step.ts';
 import type { NssPlace } from '../certificates/host-certificate.ts';
-import { StartQdevice } from '../device/qdevice.ts';
+import { startDevice } from '../device/qdevice.ts';
+import { SCRIPTS } from '../../../corosync/scripts.ts';
 
 interface Input extends Pick<NssPlace, 'stage' | 'live'> {
   /** The configuration that corosync has to run first, because it tells the device where qnetd is. */
@@ -19,26 +19,23 @@ interface Input extends Pick<NssPlace, 'stage' | 'live'> {
  * Connects the stopped device of one node to its new qnetd instance, with the key and certificate that were prepared for it. This is a
  * single step for each node, so that no node waits for another one, which may have died.
  */
-@Injectable()
-export class JoinInstance implements Step<Input> {
-  readonly name = 'join-instance';
+hostStep({
+  name: 'join-instance',
+  title: 'Connect the node to the new qnetd',
+  undoTitle: 'Connect it to the old one',
+  retired: true,
+  touchesQuorum: (direction) => direction === 'undo',
 
-  constructor(private readonly device: StartQdevice) {}
-
-  touchesQuorum(direction: 'do' | 'undo'): boolean {
-    return this.device.touchesQuorum(direction);
-  }
-
-  async do(work: StepWork<Input>): Promise<void> {
+  async do(work: HostStepWork<Input>): Promise<void> {
     const { stage, live, config } = work.input;
     await awaitRunning(work.host(), config);
     await work.host().change(SCRIPTS.swapDatabase, { args: [stage, live] });
-    return this.device.do(work);
-  }
+    await startDevice(work.host());
+  },
 
-  async undo(work: StepWork<Input>): Promise<void> {
-    const { stage, live } = work.input;
-    await this.device.undo(work);
+  async undo(work: HostStepWork<Input>): Promise<void> {
+    const { stage, live, votes } = work.input;
+    await work.host().change(SCRIPTS.stopQdevice, { args: [String(votes)] });
     await work.host().change(SCRIPTS.removeCertificates, { args: [stage, live] });
-  }
-}
+  },
+});

@@ -1,7 +1,7 @@
-import { Injectable } from '@nestjs/common';
-import { warning, type Finding } from '../../../kernel/finding.ts';
+import { jobStep } from '../../engine/declare-step.ts';
+import type { StepWork } from '../../engine/step.ts';
 import { REARM_HA, SCRIPTS } from '../../../corosync/scripts.ts';
-import { planned, type Step, type StepWork } from '../../engine/step.ts';
+import { warning } from '../../../kernel/finding.ts';
 
 interface Input {
   readonly hostIds: readonly string[];
@@ -35,27 +35,22 @@ const arm = async (work: StepWork<Input>): Promise<void> => {
   if (failures.length === tried.length) throw failures[0]?.reason;
 };
 
-export const disarmHa = (subject: string, input: Input) => planned('disarm-ha', subject, null, input);
-
 /** Makes Proxmox VE release its watchdogs. */
-@Injectable()
-export class DisarmHa implements Step<Input> {
-  readonly name = 'disarm-ha';
-  readonly do = disarm;
-  readonly undo = arm;
-}
-
-export const armHa = (subject: string, input: Input) => planned('arm-ha', subject, null, input);
+export const disarmHa = jobStep({
+  name: 'disarm-ha',
+  title: 'Disarm the HA watchdogs',
+  undoTitle: 'Arm them again',
+  do: disarm,
+  undo: arm,
+});
 
 /** Arms HA again, if this job has disarmed it. */
-@Injectable()
-export class ArmHa implements Step<Input> {
-  readonly name = 'arm-ha';
-  readonly do = arm;
-  readonly undo = disarm;
-
+export const armHa = jobStep({
+  name: 'arm-ha',
+  title: 'Arm the HA watchdogs',
+  undoTitle: 'Disarm them',
   /** An undo of the job would only keep HA disarmed for longer. */
-  ifItFails({ subject, message }: Finding): Finding {
-    return warning('ha_not_armed', subject, { detail: message });
-  }
-}
+  ifItFails: ({ subject, message }) => warning('ha_not_armed', subject, { detail: message }),
+  do: arm,
+  undo: disarm,
+});

@@ -1,32 +1,14 @@
 import { z } from 'zod';
-import { succeed, type Finding } from '../../../kernel/finding.ts';
-import type { ConfView } from '../../../corosync/conf/read.ts';
+import { restoreTimer } from '../../engine/config/config-change.ts';
 import { configOf } from '../../rules/gates/node-config.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import type { Stage } from '../../rules/jobs/plan.ts';
-import { restoreTimer } from '../../engine/config/config-change.ts';
-import { ArmHa, armHa, DisarmHa, disarmHa } from './ha-steps.ts';
+import { armHa, disarmHa } from './ha-steps.ts';
 import { decideHa } from './rules/ha.ts';
 import { lowerSbd, raiseSbd, sbdNodes, twoNodeFindings } from './rules/sbd-change.ts';
-import {
-  PausePacemaker,
-  RefreshSbd,
-  refreshSbd,
-  ResumePacemaker,
-  sbdStages,
-  SetFencingTimeout,
-  SetSbdTimeout,
-} from './sbd-steps.ts';
-
-export const WATCHDOG_STEPS = [
-  PausePacemaker,
-  SetFencingTimeout,
-  SetSbdTimeout,
-  ResumePacemaker,
-  RefreshSbd,
-  DisarmHa,
-  ArmHa,
-] as const;
+import { refreshSbd, sbdStages } from './sbd-steps.ts';
+import type { ConfView } from '../../../corosync/conf/read.ts';
+import { succeed, type Finding } from '../../../kernel/finding.ts';
 
 export const watchdogOptions = {
   adjustSbd: z

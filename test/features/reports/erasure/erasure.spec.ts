@@ -9,7 +9,7 @@ import { ErasureStore } from '../../../../src/reports/erasure/erasure.store.ts';
 import { ERASURE_RULES } from '../../../../src/reports/erasure/rules/erasure-rules.ts';
 import { SshCredential } from '../../../../src/inventory/hosts/ssh-credential.entity.ts';
 import { Job, JobStep, TranscriptEntry } from '../../../../src/changes/engine/records/job.entity.ts';
-import { ProbeQnetd } from '../../../../src/changes/steps/qnetd/probe-qnetd.ts';
+import { Steps } from '../../../../src/changes/engine/steps.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { VoteTransition } from '../../../../src/votes/vote.entity.ts';
@@ -46,7 +46,7 @@ onEachDatabase('the erasure of a customer', (start) => {
     app = await startJobsApp({ start, app: { config: { access: { ...GENEROUS, requireApproval: ['campaigns'] } } } });
     await app.ended(await app.onboard());
     // Nothing listens on the arbiter's qnetd port.
-    vi.spyOn(app.umpire.app.get(ProbeQnetd, { strict: false }), 'do').mockResolvedValue(null);
+    vi.spyOn(app.umpire.app.get(Steps, { strict: false }).named('probe-qnetd'), 'do').mockResolvedValue(null);
     rotation = await app.rotateServer();
     expect(await app.ended(rotation)).toMatchObject({ state: 'done' });
     const { customerId } = app;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { StepWork } from '../../../../src/changes/engine/step.ts';
-import { StartQnetd, type RunInput } from '../../../../src/changes/steps/qnetd/run-qnetd.ts';
+import type { HostStepWork } from '../../../../src/changes/engine/step.ts';
+import { startQnetd, type RunInput } from '../../../../src/changes/steps/qnetd/run-qnetd.ts';
 import { placeOf } from '../../../../src/corosync/qnetd/instance-place.ts';
 import type { Script } from '../../../../src/platform/ssh/script.ts';
 
@@ -13,6 +13,6 @@ it.each([
   const ran: string[] = [];
   const host = () => ({ change: ({ name }: Script) => Promise.resolve(ran.push(name)) });
   const work = { host, qnetd: placeOf({ customerId, port: 5410 }), input: { wasEnabled: true, ...before } };
-  await new StartQnetd().undo(work as unknown as StepWork<RunInput>);
+  await startQnetd.declaration.undo?.(work as unknown as HostStepWork<RunInput>, {});
   expect(ran).toEqual(expected);
 });

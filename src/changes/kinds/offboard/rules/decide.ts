@@ -75,6 +75,4 @@ const forecastOf = ({ nodes, absent, device, setAside }: OffboardingSituation): 
   return { now: figures({ ...shape(device), arbiter: 'up' }), after, afterWithoutQdevice: after };
 };
 
-const leftBehind = (address: string): Finding => {
-  return warning('node_left_behind', address);
-};
+const leftBehind = (address: string): Finding => warning('node_left_behind', address);

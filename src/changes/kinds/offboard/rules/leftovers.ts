@@ -1,8 +1,8 @@
-import { error, hasError, info, type Finding } from '../../../../kernel/finding.ts';
-import type { Leftovers } from '../../../../inventory/clusters/rules/leftovers.ts';
 import { hostFindings } from '../../../rules/gates/host-gates.ts';
 import { configOf } from '../../../rules/gates/node-config.ts';
 import type { SeenNode } from '../../../rules/gates/situation.ts';
+import type { Leftovers } from '../../../../inventory/clusters/rules/leftovers.ts';
+import { error, hasError, info, type Finding } from '../../../../kernel/finding.ts';
 
 /** A node that was reached, and the SHA-256 of its corosync.conf. */
 export interface InspectedNode {
@@ -81,15 +81,7 @@ const clearingOf = ({ node, configSha256, leftovers }: LeftoverNode, reference: 
   return { id, address, leftovers, config };
 };
 
-const noReference = (name: string): Finding => {
-  return error('no_whole_node', name);
-};
-const apart = (address: string): Finding => {
-  return error('node_apart', address);
-};
-const foreign = (address: string): Finding => {
-  return error('leftover_config_differs', address);
-};
-const startIt = (address: string): Finding => {
-  return info('corosync_to_be_started', address);
-};
+const noReference = (name: string): Finding => error('no_whole_node', name);
+const apart = (address: string): Finding => error('node_apart', address);
+const foreign = (address: string): Finding => error('leftover_config_differs', address);
+const startIt = (address: string): Finding => info('corosync_to_be_started', address);

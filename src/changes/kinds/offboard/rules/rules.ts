@@ -39,9 +39,7 @@ export const OFFBOARDING_RULES: readonly Gate<[situation: OffboardingSituation]>
         ),
       );
       const online = absent.filter(({ nodeId }) => nodeId !== null && members.has(nodeId));
-      return online.map(({ address }) => {
-        return error('absent_node_online', address);
-      });
+      return online.map(({ address }) => error('absent_node_online', address));
     },
   },
   {

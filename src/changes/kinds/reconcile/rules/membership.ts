@@ -1,9 +1,9 @@
-import type { ConfNode } from '../../../../corosync/conf/read-nodes.ts';
-import type { QuorumStatus } from '../../../../corosync/tools/quorumtool.ts';
-import { error, type Finding } from '../../../../kernel/finding.ts';
 import type { ReadConfig } from '../../../rules/gates/config-gates.ts';
 import { configOf } from '../../../rules/gates/node-config.ts';
 import type { SeenNode } from '../../../rules/gates/situation.ts';
+import type { ConfNode } from '../../../../corosync/conf/read-nodes.ts';
+import type { QuorumStatus } from '../../../../corosync/tools/quorumtool.ts';
+import { error, type Finding } from '../../../../kernel/finding.ts';
 
 /** Ways to name a node: by its name, an address, its node id or its inventory id. */
 export type NodeNames = readonly (string | number | null)[];
@@ -83,8 +83,6 @@ export const membershipFindings = (
     return unreached.includes(node) ? nodeNotFound(nameOf(node)) : [];
   });
 
-const nodeAbsent = (node: string): Finding => {
-  return error('node_absent', node);
-};
+const nodeAbsent = (node: string): Finding => error('node_absent', node);
 
 const nodeNotFound = (node: string): Finding => error('node_not_found', node);

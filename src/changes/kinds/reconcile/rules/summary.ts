@@ -25,11 +25,7 @@ export const summaryOf = (
 
 export const nothingToDo = (cluster: string): Finding => info('nothing_to_do', cluster);
 
-export const nodeLeft = (address: string): Finding => {
-  return warning('node_left', address);
-};
+export const nodeLeft = (address: string): Finding => warning('node_left', address);
 
 /** ffsplit votes for half of the listed nodes, but not for a third of them. */
-export const awaitsReplacement = (survivor: string): Finding => {
-  return warning('awaiting_replacement', survivor);
-};
+export const awaitsReplacement = (survivor: string): Finding => warning('awaiting_replacement', survivor);

@@ -1,10 +1,10 @@
+import { configOf } from '../../../rules/gates/node-config.ts';
+import type { NodeFound } from '../../../rules/gates/situation.ts';
 import type { QnetdCluster } from '../../../../corosync/tools/qnetd-list.ts';
 import type { Redirect } from '../../../../inventory/arbiters/rules/redirect.ts';
 import { error, type Finding } from '../../../../kernel/finding.ts';
 import { isWithin, overlaps } from '../../../../kernel/ip-range.ts';
 import { plainAddress } from '../../../../votes/rules/addresses.ts';
-import { configOf } from '../../../rules/gates/node-config.ts';
-import type { NodeFound } from '../../../rules/gates/situation.ts';
 
 interface Redirected {
   readonly id: string;
@@ -30,7 +30,8 @@ export const missedNodes = (arbiter: string, { sources }: Redirect, connected: r
 /** Whether a node dials this port now or after a reboot. One that cannot be read may. */
 export const mayDial = (port: number, { found }: NodeFound): boolean => {
   if (!('facts' in found)) return true;
-  const [config, { device }] = [configOf(found), found.facts];
+  const config = configOf(found);
+  const { device } = found.facts;
   if (!config?.ok || config.value.view.quorum.device?.net?.port === port) return true;
   return device.kind === 'known' && device.value.net.port === port;
 };

@@ -20,6 +20,5 @@ const wouldLoseVote = ({ cluster, address, cause, since }: RefusedClient): Findi
   return error('client_certificate_ended', cluster, { address, since: at, hasExpired: cause === 'ended' });
 };
 
-const leftOut = ({ cluster, address }: RefusedClient): Finding => {
-  return warning('revoked_client_connected', cluster, { address });
-};
+const leftOut = ({ cluster, address }: RefusedClient): Finding =>
+  warning('revoked_client_connected', cluster, { address });

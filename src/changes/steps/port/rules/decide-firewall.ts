@@ -1,7 +1,7 @@
 import type { QnetdCluster } from '../../../../corosync/tools/qnetd-tool.ts';
 import type { ToolReading } from '../../../../corosync/tools/tool.ts';
-import { isWithin, standardRanges } from '../../../../kernel/ip-range.ts';
 import { error, info, type Finding } from '../../../../kernel/finding.ts';
+import { isWithin, standardRanges } from '../../../../kernel/ip-range.ts';
 import { sourceAddresses } from '../../../../votes/firewall/rules/source-addresses.ts';
 import { numericAddresses } from '../../../../votes/rules/addresses.ts';
 import { unauthorisedClients, type RegisteredCluster } from '../../../../votes/rules/imposters.ts';
@@ -63,6 +63,4 @@ const shutsOut = (arbiter: string, strangers: readonly Finding[]): Finding =>
 const withoutAddress = ({ name, nodes }: RegisteredCluster): Finding[] =>
   nodes
     .filter(({ addresses }) => numericAddresses(addresses).length === 0)
-    .map(({ addresses: [address = ''] }) => {
-      return error('node_address_unknown', name, { address });
-    });
+    .map(({ addresses: [address = ''] }) => error('node_address_unknown', name, { address }));

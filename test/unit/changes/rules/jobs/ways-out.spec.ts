@@ -10,6 +10,8 @@ import {
   type JobAction,
 } from '../../../../../src/changes/rules/jobs/actions.ts';
 import { stoppedByFreeze, stuck, targetGone } from '../../../../../src/changes/rules/jobs/frozen.ts';
+import '../../../../../src/changes/catalogue.ts';
+import { wordsFor } from '../../../../../src/changes/engine/declare-step.ts';
 import { givenUp, type GivenUpJob } from '../../../../../src/changes/rules/jobs/given-up.ts';
 import { advance, type Progress } from '../../../../../src/changes/rules/jobs/progress.ts';
 import { isRetryDue, PAUSES_MS } from '../../../../../src/changes/rules/jobs/resumption.ts';
@@ -114,7 +116,7 @@ describe('in the random lives of jobs of every kind', () => {
     for (const one of FROZEN) {
       const hasBegun = one.steps.some(({ state }) => state !== 'pending' && state !== 'undone');
       const needsRepair = hasBegun && one.kind !== 'verify' && one.finding?.code !== 'job_target_gone';
-      const { params, message } = givenUp(one);
+      const { params, message } = givenUp(one, wordsFor);
       expect(JOB_KINDS.some((kind) => kind === params['repair'])).toBe(needsRepair);
       expect(message.includes('Install the certificate: pve1')).toBe(hasBegun);
     }

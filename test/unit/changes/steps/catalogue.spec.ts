@@ -1,0 +1,38 @@
+import { describe, expect, it } from 'vitest';
+import { STEPS } from '../../../../src/changes/catalogue.ts';
+import { jobStep, wordsFor } from '../../../../src/changes/engine/declare-step.ts';
+import { deleteOldDatabases } from '../../../../src/changes/steps/certificates/delete-old-databases.ts';
+import { confirmVote } from '../../../../src/changes/steps/device/confirm-vote.ts';
+import { enableQdevice } from '../../../../src/changes/steps/enable-at-boot.ts';
+import { pathsIn, read } from '../../../architecture/house.ts';
+
+describe('the catalogue', () => {
+  it('has every step that is declared, also those that only jobs of earlier versions have', () => {
+    const declared = pathsIn('src', '.ts').flatMap(
+      (path) => read(path).match(/(?<=(host|job)Step\(\{\s+name: ')[a-z-]+/g) ?? [],
+    );
+    expect(STEPS.map(({ name }) => name).toSorted()).toEqual(declared.toSorted());
+    expect(declared).toEqual(expect.arrayContaining(['guard-devices', 'join-instance', 'hand-over']));
+  });
+});
+
+describe('a declared step', () => {
+  it('is planned in the form that the digests of approvals cover', () => {
+    expect([
+      confirmVote('duo', { clusterId: 'c' }),
+      enableQdevice('one', 'h'),
+      deleteOldDatabases('one', 'h', { live: '/db' }),
+    ]).toStrictEqual([
+      { name: 'confirm-vote', subject: 'duo', hostId: null, input: { clusterId: 'c' } },
+      { name: 'enable-qdevice', subject: 'one', hostId: 'h', input: {} },
+      { name: 'delete-old-databases', subject: 'one', hostId: 'h', input: { live: '/db' }, lasting: true },
+    ]);
+  });
+
+  it('cannot take the name of another', () => {
+    expect(() =>
+      jobStep({ name: 'reload', title: 'Do something else', do: () => Promise.resolve(), undo: null }),
+    ).toThrow('two steps are named "reload"');
+    expect(wordsFor('reload')).toEqual({ title: 'Reload corosync.conf', undo: 'Reload the previous text' });
+  });
+});
