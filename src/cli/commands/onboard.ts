@@ -1,4 +1,3 @@
-import { statSync } from 'node:fs';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { Cluster } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
@@ -12,12 +11,13 @@ import { enrol } from '../onboarding/enrol.ts';
 import { GiveVotes, type OnboardFlags } from '../onboarding/give-votes.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Wanted } from '../onboarding/survey.ts';
-import { readInput } from '../read-input.ts';
 import { warnOfSilence } from '../receivers/receivers.ts';
 import type { Session } from '../session.ts';
+import type { Chosen } from '../spreadsheet/columns.ts';
 import { FIELDS, headingKey } from '../spreadsheet/headings.ts';
-import { MAX_BYTES, readSheet, type Chosen } from '../spreadsheet/read-sheet.ts';
-import { wantedClusters, type Defaults } from '../spreadsheet/wanted-clusters.ts';
+import { readClusters } from '../spreadsheet/read-clusters.ts';
+import type { SheetFlags } from '../spreadsheet/read-sheet.ts';
+import type { Defaults } from '../spreadsheet/wanted-in-row.ts';
 import { table } from '../terminal/terminal.ts';
 import { counted, fullName } from '../terminal/text.ts';
 
@@ -130,7 +130,7 @@ const aColumn = (text: string, earlier: Chosen = new Map()): Chosen => {
   return new Map([...earlier, [headingKey(heading), field]]);
 };
 
-type ImportFlags = ClusterFlags & OnboardFlags & Defaults & { column?: Chosen; check?: boolean };
+type ImportFlags = ClusterFlags & OnboardFlags & Defaults & SheetFlags & { check?: boolean };
 
 const READ_COLUMNS = {
   from: ({ where }: Wanted) => where,
@@ -149,13 +149,7 @@ const READ_COLUMNS = {
 
 const importSheet = async (session: Session, file: string, flags: ImportFlags): Promise<ExitCode> => {
   const { terminal } = session;
-  if (file !== '-' && statSync(file).size > MAX_BYTES) throw wrongUsage('The file is larger than 5 MiB. Split it.');
-  const sheet = readSheet(readInput(file), flags.column);
-  const named = sheet.columns.filter(({ heading }) => heading !== '');
-  terminal.say(
-    `Columns: ${named.map(({ heading, field }) => `"${heading}" ${field ? `is the ${field}` : 'is ignored'}`).join(', ')}.`,
-  );
-  const wanted = wantedClusters(sheet, flags);
+  const wanted = await readClusters(terminal, file, flags);
   const columns = wanted.some(({ via }) => via) ? { ...READ_COLUMNS, via: ({ via }: Wanted) => via } : READ_COLUMNS;
   if (flags.check)
     return (
@@ -194,8 +188,12 @@ export const addOnboard = (program: Command): void => {
     .action(action(onboard));
   withOnboardFlags(withClusterFlags(program.command('import <file>')))
     .summary('onboard the clusters in a spreadsheet')
-    .description('Onboards the clusters in a CSV file. Each row needs a customer and the address of one node.')
-    .option('--column <field=heading>', 'what a column means, if its heading is not recognised', aColumn)
+    .description(
+      'Onboards the clusters in an Excel workbook (.xlsx) or a CSV file of up to 5 MiB. Each row needs a customer and the address of one node. Rows that are hidden, struck through or begin with # are left out. If anything is unclear, nothing is imported.',
+    )
+    .option('--column <field=heading>', `what a column means: ${FIELDS.join(', ')} or ignore`, aColumn)
+    .option('--sheet <name>', 'the worksheet, if several have a list')
+    .option('--encoding <name>', 'of a CSV file that is not Unicode, such as windows-1250, macintosh or cp850')
     .option('--ref-system <name>', "the system that the customers' numbers come from", 'psa')
     .option('--check', 'only read the file, and show what was understood')
     .action(action(importSheet));

@@ -46,13 +46,71 @@ const HEADINGS: readonly (readonly [Field, string])[] = [
   ['address', `(?=\\D)(?:first|erster|premier)?(?:${NODE}\\d*${ADDRESS}|${ADDRESS}(?:(?:du|des|of)?${NODE})?)\\d*`],
 ];
 
-export const headingKey = (heading: string): string =>
-  folded(heading)
-    .replaceAll('œ', 'oe')
-    .replace(/\(.*?\)/g, '')
-    .replace(/[^a-z0-9]/g, '');
+const PATTERNS = HEADINGS.map(([field, pattern]) => [field, new RegExp(`^(?:${pattern})$`)] as const);
 
-export const fieldOf = (heading: string): Field | undefined => {
+/** Other things that have an address, a port or a user. */
+const OTHER_THING = new RegExp(
+  `^(?:${[
+    'ilo|idrac|drac|ipmi|bmc|imm|irmc|xcc|cimc|ilom|oob|lom|kvm|redfish|console|konsole',
+    'switch|switchport|router|gateway|gw|firewall|fw|ups|usv|pdu|printer|drucker',
+    'backup|pbs|nas|san|storage|ceph|iscsi|nfs|corosync|ring|link|migration|vm|vms',
+    'web|webui|gui|ui|api|snmp|rdp|vnc|smtp|mail|email|billing|postal|rechnung|contact|kontakt|ansprechpartner',
+    'old|former|previous|alt|alte|alter|ancien|ancienne',
+  ].join('|')})\\d*$`,
+);
+
+/** Words in brackets that leave a heading its meaning. */
+const REMARK = new RegExp(
+  `^(?:${[
+    `${NODE}|${CUSTOMER}|proxmox|ssh|management|mgmt|ipv?[46]?|v[46]|fqdn|dns|name|nom|hostname|address|adresse|sha`,
+    'lan|wan|intern|internal|interne|extern|external|externe|public|private|primary|first|root',
+    'optional|required|pflicht|pflichtfeld|obligatoire|facultatif|default|standard|or|oder|ou|[a-z]?',
+  ].join('|')})\\d*$`,
+);
+
+const BRACKETS = /\([^()]*\)|\[[^[\]]*\]/g;
+const MAX_LENGTH = 100;
+
+const wordsOf = (text: string): string[] =>
+  folded(text)
+    .replaceAll('œ', 'oe')
+    .match(/[\p{L}\d]+/gu) ?? [];
+
+export const headingKey = (heading: string): string => wordsOf(heading).join('');
+
+export const withoutBrackets = (text: string): string => text.replace(BRACKETS, ' ');
+
+/** Whether a text speaks of something other than the SSH login of a node: "iLO", "Switch", "old". */
+export const namesOtherThing = (text: string): boolean => wordsOf(text).some((word) => OTHER_THING.test(word));
+
+export const isOnlyOtherThing = (text: string): boolean =>
+  namesOtherThing(text) && wordsOf(text).every((word) => OTHER_THING.test(word));
+
+export interface Meaning {
+  readonly field: Field;
+  /** Why the column may hold something else, as the end of a sentence about it. */
+  readonly doubt?: string;
+}
+
+const fieldOf = (heading: string): Field | undefined => {
   const key = headingKey(heading);
-  return key.length > 60 ? undefined : HEADINGS.find(([, pattern]) => new RegExp(`^(?:${pattern})$`).test(key))?.[0];
+  return PATTERNS.find(([, pattern]) => pattern.test(key))?.[0];
+};
+
+/** @returns undefined for a column that is not about anything that is imported */
+export const meaningOf = (heading: string): Meaning | undefined => {
+  if (heading.length > MAX_LENGTH) return undefined;
+  const whole = fieldOf(heading);
+  if (whole) return { field: whole };
+  const field = fieldOf(withoutBrackets(heading));
+  const remarks = heading.match(BRACKETS)?.join(' ') ?? '';
+  if (!field || namesOtherThing(remarks)) return undefined;
+  const isPlain = wordsOf(remarks).every((word) => REMARK.test(word));
+  return isPlain ? { field } : { field, doubt: `says ${remarks}` };
+};
+
+/** Which node of its row a column of addresses is about: "Node 2" and "IP 2" are about the same one. */
+export const nodeNumberOf = (heading: string): string | undefined => {
+  const last = wordsOf(heading).findLast((word) => /^[a-h]$|\d$/.test(word) && !/^(ip)?v[46]$/.test(word));
+  return last?.replace(/^\D*0*(?=\d)/, '');
 };

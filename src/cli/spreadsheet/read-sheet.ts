@@ -1,104 +1,119 @@
-import { CsvError, parse } from 'csv-parse/sync';
-import { savedText } from '../../kernel/saved-text.ts';
-import { wrongUsage } from '../exit.ts';
-import { fieldOf, headingKey, type Field } from './headings.ts';
-
-export interface Column {
-  readonly heading: string;
-  /** undefined if the column is ignored. */
-  readonly field: Field | undefined;
-}
-
-export interface Row {
-  readonly line: number;
-  readonly cells: readonly string[];
-}
+import { nameKey } from '../../kernel/folded.ts';
+import { wrongUsage, type Stop } from '../exit.ts';
+import {
+  headingsOf,
+  requireChosenColumns,
+  score,
+  TITLE_ROWS,
+  type Chosen,
+  type Column,
+  type Headings,
+} from './columns.ts';
+import { csvTable, delimitersIn, linesOf } from './csv.ts';
+import { decoded, isWestern, unknownEncoding } from './encodings.ts';
+import { isZip, requireReadableKind, requireSmallFile } from './file-kinds.ts';
+import type { Row, Table } from './table.ts';
+import type { Tab } from './workbook.ts';
 
 export interface Sheet {
+  readonly unit: Table['unit'];
   readonly columns: readonly Column[];
+  /** Those below the headings. */
   readonly rows: readonly Row[];
+  /** What was decided while reading, for the user to see. */
+  readonly notes: readonly string[];
 }
 
-/** By their heading, the columns whose meaning the user has given. null ignores one. */
-export type Chosen = ReadonlyMap<string, Field | null>;
+/** What the user has said about the file. */
+export interface SheetFlags {
+  readonly column?: Chosen;
+  readonly sheet?: string;
+  readonly encoding?: string;
+}
 
-export const MAX_BYTES = 5 * 1024 * 1024;
-const DELIMITERS = [',', ';', '\t', '|'];
-/** How far down the headings are looked for. */
-const TITLE_ROWS = 50;
+/** Each is read by itself, which takes a while. */
+const MAX_TABS = 100;
 
-/** Without the invisible characters and the no-break spaces that come with pasted text. */
-const clean = (cell: string): string =>
-  cell
-    .normalize('NFC')
-    .replace(/[\u200b\u200e\u200f\u2060\ufeff]/g, '')
-    .replace(/[^\S\n]+/g, ' ')
-    .trim();
+const noHeadings = (): Stop =>
+  wrongUsage(
+    'No row has a heading for the addresses of the nodes, such as "Address", "IP" or "Node 1". Add one, or name the column with --column address=HEADING.',
+  );
 
-const rowsIn = (text: string, delimiter: string, to?: number): Row[] => {
-  const rows: Row[] = [];
-  let end = 0;
-  const keep = (cells: string[], { lines }: { lines: number }): null => {
-    rows.push({ line: end + 1, cells: cells.map(clean) });
-    end = lines;
-    return null;
-  };
-  // A quote inside a cell is text. One at its beginning has to be closed.
-  const options = {
-    delimiter,
-    record_delimiter: '\n',
-    relax_column_count: true,
-    relax_quotes: true,
-    ltrim: delimiter !== '\t',
-  };
-  parse(text, { ...options, on_record: keep, to_line: to, skip_records_with_error: to !== undefined });
-  return rows.filter(({ cells }) => cells.some(Boolean));
+const sheetOf = ({ unit, rows }: Table, headings: Headings, chosen: Chosen, notes: readonly string[]): Sheet => {
+  requireChosenColumns(headings, chosen);
+  return { unit, columns: headings.columns, rows: rows.filter(({ line }) => line > headings.row.line), notes };
 };
 
-const columnsOf = ({ cells }: Row, chosen: Chosen): Column[] =>
-  cells.map((heading) => {
-    const field = chosen.get(headingKey(heading));
-    const isReplaced = (guess: Field | undefined): boolean =>
-      [...chosen.values()].includes(guess ?? null) && guess !== undefined;
-    return {
-      heading,
-      field: field === undefined ? [fieldOf(heading)].find((guess) => !isReplaced(guess)) : (field ?? undefined),
-    };
-  });
+/** Accepts Windows-1252 only if the headings and all that is imported read well in it. @returns a note with an example */
+const confirmWestern = ({ rows }: Table, { row: headingRow, columns }: Headings): string[] => {
+  const cells = rows
+    .filter(({ line }) => line >= headingRow.line)
+    .flatMap(({ line, cells: all }) =>
+      all.filter((_, at) => line === headingRow.line || columns[at]?.field).map(({ raw = '' }) => ({ line, raw })),
+    )
+    .filter(({ raw }) => /[^\0-\x7f]/.test(raw));
+  const odd = cells.find(({ raw }) => !isWestern(raw));
+  if (odd) throw unknownEncoding(odd.raw, `line ${odd.line}`);
+  const example = cells.at(-1)?.raw.trim();
+  return example
+    ? [`The file is not UTF-8. It is read as Windows-1252: "${example}". If that is wrong, add --encoding.`]
+    : [];
+};
 
-const score = (columns: readonly Column[]): number =>
-  columns.some(({ field }) => field === 'address') ? new Set(columns.flatMap(({ field }) => field ?? [])).size : 0;
-
-/** Finds the encoding, the separator and the row with the headings. */
-export const readSheet = (bytes: Uint8Array, chosen: Chosen = new Map()): Sheet => {
-  if (bytes.length > MAX_BYTES) throw wrongUsage('The file is larger than 5 MiB. Split it.');
-  if (/^(PK\x03\x04|\xd0\xcf\x11\xe0)/.test(String.fromCharCode(...bytes.subarray(0, 4))))
-    throw wrongUsage('This is a workbook. Open it, and save the sheet as "CSV UTF-8".');
-  const text = savedText(bytes)
-    .replace(/\r\n?/g, '\n')
-    .replace(/\x1a\s*$/, '');
-  const candidates = DELIMITERS.flatMap((delimiter) =>
-    rowsIn(text, delimiter, TITLE_ROWS).map((row) => ({ delimiter, row, columns: columnsOf(row, chosen) })),
-  );
-  const [best] = candidates.toSorted(
-    (a, b) => score(b.columns) - score(a.columns) || a.row.line - b.row.line || b.columns.length - a.columns.length,
-  );
-  if (!best || score(best.columns) === 0)
-    throw wrongUsage(
-      'No row has a heading for the addresses of the nodes, such as "Address", "IP" or "Node 1". Add one, or name the column with --column address=HEADING.',
+const readText = (bytes: Uint8Array, { column: chosen = new Map(), sheet, encoding }: SheetFlags): Sheet => {
+  if (sheet !== undefined) throw wrongUsage('--sheet is for workbooks, but this is a text file.');
+  const { text, isAssumed } = decoded(bytes, encoding);
+  const lines = linesOf(text);
+  const beginning = lines.slice(0, TITLE_ROWS);
+  const [best] = delimitersIn(beginning)
+    .flatMap((delimiter) => {
+      const headings = headingsOf(csvTable(beginning, delimiter, { isPreview: true }), chosen);
+      return headings ? [{ ...headings, delimiter }] : [];
+    })
+    .toSorted(
+      (a, b) => score(b.columns) - score(a.columns) || a.row.line - b.row.line || b.columns.length - a.columns.length,
     );
-  const missing = [...chosen.keys()].find((key) => !best.columns.some(({ heading }) => headingKey(heading) === key));
-  if (missing !== undefined)
-    throw wrongUsage(`--column names "${missing}", but the headings are: ${best.row.cells.join(', ')}`);
-  try {
-    const isHeadings = ({ cells }: Row): boolean => cells.join() === best.row.cells.join();
-    return {
-      columns: best.columns,
-      rows: rowsIn(text, best.delimiter).filter((row) => row.line > best.row.line && !isHeadings(row)),
-    };
-  } catch (thrown) {
-    if (thrown instanceof CsvError)
-      throw wrongUsage('A cell begins with a quote that is never closed. Save the file again from the spreadsheet.');
-    throw thrown;
+  if (!best) throw noHeadings();
+  const table = csvTable(lines, best.delimiter);
+  return sheetOf(table, best, chosen, isAssumed ? confirmWestern(table, best) : []);
+};
+
+const namesOf = (tabs: readonly Tab[]): string => tabs.map(({ name }) => `"${name}"`).join(', ');
+
+const tabsToSearch = (tabs: readonly Tab[], sheet: string | undefined): Tab[] => {
+  const found = tabs.filter(({ name, isHidden }) =>
+    sheet === undefined ? !isHidden : nameKey(name) === nameKey(sheet),
+  );
+  if (sheet !== undefined && found.length === 0)
+    throw wrongUsage(`No worksheet is called "${sheet}". There are ${namesOf(tabs)}.`);
+  if (found.length > MAX_TABS) throw wrongUsage('The workbook has more than 100 worksheets. Choose one with --sheet.');
+  return found;
+};
+
+const readWorkbook = async (bytes: Uint8Array, { column: chosen = new Map(), sheet }: SheetFlags): Promise<Sheet> => {
+  // No other command should pay for loading the reader.
+  const { Workbook } = await import('./workbook.ts');
+  const workbook = await Workbook.open(bytes);
+  const lists: Tab[] = [];
+  let first: { table: Table; headings: Headings; tab: Tab } | undefined;
+  for (const tab of tabsToSearch(workbook.tabs, sheet)) {
+    const table = await workbook.tableOf(tab);
+    const headings = headingsOf(table, chosen);
+    if (!headings) continue;
+    lists.push(tab);
+    first ??= { table, headings, tab };
   }
+  if (!first) throw noHeadings();
+  if (lists.length > 1)
+    throw wrongUsage(`The worksheets ${namesOf(lists)} could each be the list. Choose one with --sheet NAME.`);
+  const others = workbook.tabs.filter((tab) => !lists.includes(tab));
+  const notes = others.length > 0 ? [`Worksheet: "${first.tab.name}". Not read: ${namesOf(others)}.`] : [];
+  return sheetOf(first.table, first.headings, chosen, notes);
+};
+
+/** Finds the kind of file, its encoding and separator or its worksheet, and the row with the headings. */
+export const readSheet = async (bytes: Uint8Array, flags: SheetFlags = {}): Promise<Sheet> => {
+  requireSmallFile(bytes.length);
+  requireReadableKind(bytes);
+  return isZip(bytes) ? readWorkbook(bytes, flags) : readText(bytes, flags);
 };

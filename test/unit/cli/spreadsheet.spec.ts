@@ -1,19 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Stop } from '../../../src/cli/exit.ts';
-import { fieldOf } from '../../../src/cli/spreadsheet/headings.ts';
-import { readSheet, type Chosen } from '../../../src/cli/spreadsheet/read-sheet.ts';
-import { wantedClusters, type Defaults } from '../../../src/cli/spreadsheet/wanted-clusters.ts';
-
-const read = (file: string | Uint8Array, defaults: Partial<Defaults> = {}, chosen?: Chosen): string[] =>
-  wantedClusters(readSheet(typeof file === 'string' ? Buffer.from(file) : file, chosen), {
-    refSystem: 'psa',
-    ...defaults,
-  }).map(({ customer, reference, name, nodes }) =>
-    [customer, reference?.id, name, ...nodes.map(({ user, address, sshPort }) => `${user ?? ''}@${address}:${sshPort}`)]
-      .filter(Boolean)
-      .join(' | '),
-  );
+import { meaningOf } from '../../../src/cli/spreadsheet/headings.ts';
+import { linesOf, read, understood } from './sheets.ts';
 
 const ROWS = [
   ['Bäckerei Hansen', '0123', 'hansen-pve', '192.168.100.101'],
@@ -47,21 +36,20 @@ const ENCODINGS: ((text: string) => Buffer)[] = [
 describe('a list of clusters', () => {
   it.each(['Jump host', 'Via', 'Jump host IP', 'Bastion', 'Sprungserver', 'Serveur de rebond'])(
     'may have one address at several customers, behind the jump hosts in "%s"',
-    (heading) => {
+    async (heading) => {
       const rows = [`Customer,Address,${heading}`, 'A,192.168.1.11,root@a.example:2222', 'B,192.168.1.11,bastion'];
-      const wanted = wantedClusters(readSheet(Buffer.from(rows.join('\n'))), { refSystem: 'psa' });
+      const { wanted } = await understood(rows.join('\n'));
       expect(wanted.map(({ via }) => via)).toEqual(['root@a.example:2222', 'bastion']);
-      expect(() => read('Customer,Address\nA,192.168.1.11\nB,192.168.1.11')).toThrow(/belongs to/);
+      await expect(read('Customer,Address\nA,192.168.1.11\nB,192.168.1.11')).rejects.toThrow(/belongs to/);
     },
   );
 
-  it('may say that a row has no jump host, whatever the default is', () => {
-    const sheet = readSheet(Buffer.from('Customer,Address,Via\nA,192.0.2.11,Direct\nB,192.0.2.21,'));
-    const wanted = wantedClusters(sheet, { refSystem: 'psa', via: 'bastion' });
+  it('may say that a row has no jump host, whatever the default is', async () => {
+    const { wanted } = await understood('Customer,Address,Via\nA,192.0.2.11,Direct\nB,192.0.2.21,', { via: 'bastion' });
     expect(wanted.map(({ via }) => via)).toEqual([undefined, 'bastion']);
   });
 
-  it('is read the same however it was saved', () => {
+  it('is read the same however it was saved', async () => {
     const ways = fc.record({
       headings: fc.constantFrom(...HEADINGS),
       order: fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 5 }),
@@ -75,10 +63,22 @@ describe('a list of clusters', () => {
       hasGaps: fc.boolean(),
       namesSeparator: fc.boolean(),
     });
-    fc.assert(
-      fc.property(
+    await fc.assert(
+      fc.asyncProperty(
         ways,
-        ({ headings, order, separator, lineEnd, encode, title, footer, pad, quotesAll, hasGaps, namesSeparator }) => {
+        async ({
+          headings,
+          order,
+          separator,
+          lineEnd,
+          encode,
+          title,
+          footer,
+          pad,
+          quotesAll,
+          hasGaps,
+          namesSeparator,
+        }) => {
           const cell = (text: string): string =>
             quotesAll || text.includes(separator) || text.includes('"')
               ? `"${text.replaceAll('"', '""')}"`
@@ -91,7 +91,7 @@ describe('a list of clusters', () => {
           const lines = [...title, ordered(headings, 'Bemerkung'), ...body, ...footer].map((row) =>
             row.map(cell).join(separator),
           );
-          expect(read(encode([...(namesSeparator ? [`sep=${separator}`] : []), ...lines].join(lineEnd)))).toEqual(
+          expect(await read(encode([...(namesSeparator ? [`sep=${separator}`] : []), ...lines].join(lineEnd)))).toEqual(
             EXPECTED,
           );
         },
@@ -118,7 +118,7 @@ describe('a list of clusters', () => {
     ['a reference with decimals', 'Kunde;Kundennr.;IP\nA;4711,00;10.0.0.1', 'A | 4711 | @10.0.0.1:22'],
     ['repeated headings', 'customer,ip\n\ncustomer,ip\nA,10.0.0.1', 'A | @10.0.0.1:22'],
     ['a customer that sounds like a total', 'customer,ip\nTotal SA,10.0.0.1', 'Total SA | @10.0.0.1:22'],
-  ])('can have %s', (_, file, expected) => expect(read(file)).toEqual([expected]));
+  ])('can have %s', async (_, file, expected) => expect(await read(file)).toEqual([expected]));
 
   it.each([
     ['an address that became a number', 'Kunde;IP\nA;192168100101', /^line 2: .*turned it into a number/],
@@ -147,45 +147,45 @@ describe('a list of clusters', () => {
     ['no headings', 'A;10.0.0.1', /No row has a heading/],
     ['no rows', 'Kunde;IP\n;\n', /no rows/],
     ['an MD5 fingerprint', 'customer,ip,fingerprint\nA,10.0.0.1,MD5:aa:bb', /not a SHA256/],
-    ['the form of a workbook', 'PK\x03\x04…', /CSV UTF-8/],
+    ['a line of a million separators', `customer,ip\nA${','.repeat(1e6)}B`, /Split it/],
+    ['a million empty lines between rows', `customer,ip${'\n'.repeat(1e6)}A,10.0.0.1`, /Split it/],
+    ['a second table', 'Kunde;IP\nA;10.0.0.1\n\nHost;Firma\npve1;B', /^line 4: .*another table/],
     ['more than 5 MiB', 'x'.repeat(6e6), /Split it/],
-  ])('is refused with %s', (_, file, message) => expect(() => read(file)).toThrow(message));
+  ])('is refused with %s', (_, file, message) => expect(read(file)).rejects.toThrow(message));
 
-  it('takes the meaning of a column, and what no column says, from the user', () => {
+  it('takes the meaning of a column, and what no column says, from the user', async () => {
     expect(
-      read(
-        'Kunde;Firma;Mgmt-Netz;IP\nA;B;10.0.0.1;10.9.9.9',
-        {},
-        new Map([
+      await read('Kunde;Firma;Mgmt-Netz;IP\nA;B;10.0.0.1;10.9.9.9', {
+        column: new Map([
           ['firma', 'customer'],
           ['mgmtnetz', 'address'],
         ]),
-      ),
+      }),
     ).toEqual(['B | @10.0.0.1:22']);
-    expect(read('IP\n10.0.0.1', { customer: 'A' })).toEqual(['A | @10.0.0.1:22']);
+    expect(await read('IP\n10.0.0.1', { customer: 'A' })).toEqual(['A | @10.0.0.1:22']);
   });
 
   it.each(['Name', 'Nr.', '1', 'IPMI', 'iLO IP', 'Gateway', 'E-Mail-Adresse', 'Anzahl Knoten', ''])(
     'ignores a column "%s"',
     (heading) => {
-      expect(fieldOf(heading)).toBeUndefined();
+      expect(meaningOf(heading)).toBeUndefined();
     },
   );
 
-  it('is refused with a message if it is damaged, or has only what was in the file', () => {
+  it('is refused with a message if it is damaged, or has only what was in the file', async () => {
     const clean = Buffer.from(
       [HEADINGS[1] ?? [], ROWS[0] ?? [], ROWS[2] ?? []].map((row) => row.join(';')).join('\r\n'),
     );
     const damage = fc.array(
-      fc.tuple(fc.nat(clean.length - 1), fc.oneof(fc.nat(255), fc.constantFrom(...Buffer.from('";,\n\t@:/')))),
+      fc.tuple(fc.nat(clean.length - 1), fc.oneof(fc.nat(255), fc.constantFrom(...Buffer.from('";,\n\t@:/#()[] ')))),
       { maxLength: 6 },
     );
-    fc.assert(
-      fc.property(damage, (bytes) => {
+    await fc.assert(
+      fc.asyncProperty(damage, async (bytes) => {
         const file = Buffer.from(clean);
         for (const [at, byte] of bytes) file[at] = byte;
         try {
-          for (const line of read(file))
+          for (const line of await read(file))
             for (const [address] of line.matchAll(/(?<=\| @)\d+(\.\d+){3}(?=:)/g))
               expect(file.includes(address)).toBe(true);
         } catch (thrown) {
@@ -194,5 +194,208 @@ describe('a list of clusters', () => {
       }),
       { numRuns: 5_000 },
     );
+  });
+});
+
+const ONLY_A = ['A | @10.0.0.1:22'];
+
+describe('a file that is not Unicode', () => {
+  const fileOf = (name: string): Buffer => Buffer.from(`Kunde;IP\n${name};10.0.0.1`, 'latin1');
+
+  it.each([
+    ['macintosh', 'Bäckerei Müller', 'B\x8ackerei M\x9fller'],
+    ['macintosh', 'Café', 'Caf\x8e'],
+    ['macintosh', 'Groß', 'Gro\xa7'],
+    ['macintosh', 'Ärztehaus', '\x80rztehaus'],
+    ['macintosh', 'Muñoz', 'Mu\x96oz'],
+    ['macintosh', 'García', 'Garc\x92a'],
+    ['cp850', 'Bäckerei', 'B\x84ckerei'],
+    ['cp850', 'Weiß AG', 'Wei\xe1 AG'],
+    ['cp850', 'Malmö', 'Malm\x94'],
+    ['cp850', 'González', 'Gonz\xa0lez'],
+    ['windows-1250', 'Dvořák', 'Dvo\xf8\xe1k'],
+    ['windows-1250', 'Kovač', 'Kova\xe8'],
+    ['windows-1250', 'Gdańsk', 'Gda\xf1sk'],
+    ['windows-1250', 'Petrović', 'Petrovi\xe6'],
+    ['windows-1250', 'Győr', 'Gy\xf5r'],
+    ['windows-1254', 'Yılmaz', 'Y\xfdlmaz'],
+    ['windows-1251', 'Везезде', '\xc2\xe5\xe7\xe5\xe7\xe4\xe5'],
+  ])('in %s is refused with the option that reads %s', async (encoding, name, bytes) => {
+    await expect(read(fileOf(bytes))).rejects.toThrow(new RegExp(`^line 2: .*--encoding ${encoding} +${name}\n`, 's'));
+    expect(await read(fileOf(bytes), { encoding })).toEqual([`${name} | @10.0.0.1:22`]);
+  });
+
+  it.each([
+    'Größe & Söhne',
+    'MÜLLER',
+    'Frères Lefèvre',
+    'Forêt à Noël',
+    'Muñoz García',
+    'São João',
+    'Sørensen',
+    '« Été »',
+  ])('is read as Windows-1252 if it says "%s", and the user is told', async (name) => {
+    const result = await understood(fileOf(name));
+    expect(linesOf(result)).toEqual([`${name} | @10.0.0.1:22`]);
+    expect(result.remarks).toEqual([expect.stringContaining(`Windows-1252: "${name}"`)]);
+  });
+
+  it.each(['BŠckerei', 'MŸller', 'M√ºller', 'M├╝ller', 'B„ckerei', 'M?ller', 'M&uuml;ller', 'M\ufffdller'])(
+    'is noticed in "%s" after it was saved as UTF-8',
+    (name) => expect(read(`Kunde,IP\n${name},10.0.0.1`)).rejects.toThrow(/wrong encoding/),
+  );
+
+  it('needs an encoding that exists', () =>
+    expect(read(fileOf('A'), { encoding: 'ansi' })).rejects.toThrow(/not a known encoding/));
+});
+
+describe('a row that is commented out', () => {
+  it.each([
+    '#B;10.0.1.1',
+    '# B;10.0.1.1',
+    '  ##B;10.0.1.1',
+    '"#B";10.0.1.1',
+    '//B;10.0.1.1',
+    '-- B;10.0.1.1',
+    'B;#10.0.1.1',
+    '# a remark; with; separators',
+  ])('as in %s is left out, and the user is told', async (row) => {
+    const result = await understood(`Kunde;IP\n${row}\nA;10.0.0.1`);
+    expect([linesOf(result), result.remarks]).toEqual([ONLY_A, ['line 2: left out (commented out).']]);
+  });
+
+  it.each(['!B', '*B', '~~B~~', '(B)', 'REM B', '/* B', '<!-- B', ';B', '#1 Pizza', 'B # gone'])(
+    'perhaps, as in %s, is refused',
+    (name) => expect(read(`Kunde,IP\nA,10.0.0.1\n${name},10.0.1.1`)).rejects.toThrow(/^line 3: .*may be a comment/),
+  );
+
+  it('is told from a row with a number', async () => {
+    expect(await read('#;Kunde;IP\n#1;A;10.0.0.1')).toEqual(ONLY_A);
+    expect(await read('Nr;Kunde;IP\n1;A;10.0.0.1\n#2;B;10.0.1.1')).toEqual(ONLY_A);
+  });
+});
+
+describe('a ditto mark', () => {
+  it.each([
+    '""""',
+    '"',
+    "''",
+    '”',
+    '〃',
+    '-"-',
+    '- „ -',
+    '-//-',
+    '^',
+    'dito',
+    'Ditto',
+    'dto.',
+    's. o.',
+    'idem',
+    'same as above',
+  ])('such as %s stands for the cell above, and the user is told', async (mark) => {
+    const result = await understood(`Kunde;IP;User\nA;10.0.0.1;ops\n${mark};10.0.1.1;${mark}\n${mark};10.0.2.1;`);
+    expect(linesOf(result)).toEqual(['A | ops@10.0.0.1:22', 'A | ops@10.0.1.1:22', 'A | @10.0.2.1:22']);
+    expect(result.remarks[0]).toBe('lines 3, 4: the ditto mark in "Kunde" stands for the cell above.');
+  });
+
+  it.each([
+    ['in the first row', 'Kunde;IP\ndito;10.0.0.1', /^line 2: .*ditto mark/],
+    ['below a row that is left out', 'Kunde;IP\nA;10.0.0.1\n#B;10.0.1.1\ndito;10.0.2.1', /^line 4: .*ditto mark/],
+    ['between real quotes', 'Ort;Kunde;IP\n"x";A;10.0.0.1\n";B;10.0.1.1\n";C;10.0.2.1', /^line 3: .*ditto mark/],
+    ['of an unknown form', 'Kunde;IP\nA;10.0.0.1\n…;10.0.1.1', /^line 3: .*not the name of a customer/],
+  ])('%s is refused', (_, file, message) => expect(read(file)).rejects.toThrow(message));
+});
+
+describe('a name beside an address', () => {
+  it.each([
+    ['Hostname;IP', 'pve1;10.0.0.1'],
+    ['IP;FQDN', '10.0.0.1;pve1.a.example'],
+    ['Server;IP-Adresse', 'Dell R640 (Keller);10.0.0.1'],
+    ['Adresse;IP', 'Hauptstr. 5, 12345 Ulm;10.0.0.1'],
+    ['Nodes;IP', '2;10.0.0.1'],
+    ['Node 1;Node 2;IP', 'pve1;pve2;10.0.0.1'],
+    ['URL;IP', 'https://10.0.0.1:8006;10.0.0.1'],
+    ['Host', 'pve1 (10.0.0.1)'],
+    ['Host', 'pve1.a.example [10.0.0.1]'],
+    ['Host', '10.0.0.1 - pve1'],
+    ['Host', 'pve1: 10.0.0.1'],
+    ['Host', 'pve1/10.0.0.1'],
+    ['Host', 'pve1 / 10.0.0.1'],
+  ])('is only a label in %s: %s', async (headings, cells) => {
+    const result = await understood(`Kunde;${headings}\nA;${cells}`);
+    expect([linesOf(result), result.remarks[0]]).toEqual([ONLY_A, expect.stringContaining('only a label')]);
+  });
+
+  it.each([
+    ['Node 1;IP;Node 2;IP', 'pve1;10.0.0.1;pve2;10.0.0.2', '@10.0.0.1:22 | @10.0.0.2:22'],
+    ['IP (Node A);IP (Node B)', '10.0.0.1;10.0.0.2', '@10.0.0.1:22 | @10.0.0.2:22'],
+    ['Node 1;Node 2', '10.0.0.1;pve2.a.example', '@10.0.0.1:22 | @pve2.a.example:22'],
+    ['Hostname;IP', 'pve1.a.example;', '@pve1.a.example:22'],
+    ['Hostname;FQDN', 'pve1;pve1.a.example', '@pve1.a.example:22'],
+    ['Hostname;IP', 'pve1;2001:db8::1', '@2001:db8::1:22'],
+    ['Host', 'pve1', '@pve1:22'],
+  ])('leaves the right nodes in %s: %s', async (headings, cells, nodes) =>
+    expect(await read(`Kunde;${headings}\nA;${cells}`)).toEqual([`A | ${nodes}`]),
+  );
+
+  it('may be the same at two customers', async () =>
+    expect(await read('Kunde;Hostname;IP\nA;pve1;10.0.0.1\nB;pve1;10.0.1.1')).toEqual([...ONLY_A, 'B | @10.0.1.1:22']));
+
+  it.each([
+    ['Hostname;IP', 'pve1;', /only the name "pve1"/],
+    ['Hostname;IP', 'pve1.a.example;10.0.0.311', /"10.0.0.311" is not an address/],
+    ['Hostname;IP', 'pve1.a.example;192168100101', /into a number/],
+    ['Hostname;URL', 'pve1;https://www.a.example', /could each be the node/],
+    ['IP;Management IP', '10.0.0.1;10.0.9.1', /--column address="IP" or --column address="Management IP"/],
+    ['IP', '10.0.0.1, 10.0.9.1 (iLO)', /says "iLO"/],
+  ])('is refused in %s: %s', (headings, cells, message) =>
+    expect(read(`Kunde;${headings}\nA;${cells}`)).rejects.toThrow(message),
+  );
+});
+
+describe('a column that only looks like one to import', () => {
+  it.each([
+    ['IP (iLO)', '10.0.9.1'],
+    ['IP [iDRAC 9]', '10.0.9.1'],
+    ['Host (Backup)', '10.0.9.1'],
+    ['IP (alt)', '10.0.9.1'],
+    ['Port (Switch)', '2224'],
+    ['User (IPMI)', 'ADMIN'],
+    ['Kunde (Ansprechpartner)', 'Frau B'],
+  ])('is ignored if it is called %s', async (heading, cell) =>
+    expect(await read(`Kunde;${heading};IP (Mgmt)\nA;${cell};10.0.0.1`)).toEqual(ONLY_A),
+  );
+
+  it('is ignored below the name of another thing', async () =>
+    expect(await read(';iLO;Node\nKunde;IP;IP\nA;10.0.9.1;10.0.0.1')).toEqual(ONLY_A));
+
+  it.each([
+    ['IP (Netz 7b)', '10.0.9.1', /Add --column address="IP \(Netz 7b\)" or --column ignore=/],
+    ['Switch;Port', 'sw1;22', /"Port" may belong to "Switch"/],
+    ['iLO;User', '10.0.9.1;Administrator', /"User" may belong to "iLO"/],
+    ['Port', '17', /17 is unusual for SSH/],
+    ['Port', '443', /443 is unusual for SSH/],
+    ['User', 'admin@pve', /not for SSH/],
+    ['User', 'root@pam!monitoring', /not for SSH/],
+    ['QDevice', 'ja', /--column ignore="QDevice"/],
+  ])('is asked about in %s: %s', (headings, cells, message) =>
+    expect(read(`Kunde;IP;${headings}\nA;10.0.0.1;${cells}`)).rejects.toThrow(message),
+  );
+
+  it('is imported if the user says so', async () => {
+    const file = 'Клиент;IP (iLO);IP (Netz 7b);Port\nA;10.0.9.1;10.0.0.1;443';
+    const column = new Map([
+      ['клиент', 'customer'],
+      ['ipnetz7b', 'address'],
+      ['port', 'port'],
+    ] as const);
+    expect(await read(file, { column })).toEqual(['A | @10.0.0.1:443']);
+    expect(await read('Kunde;Netz (neu)\nA;10.0.0.1', { column: new Map([['netz', 'address']]) })).toEqual(ONLY_A);
+  });
+
+  it("may have the login for Proxmox's web interface", async () => {
+    const result = await understood('Kunde;Host;Port;User\nA;10.0.0.1;8006;root@pam\nB;ops@pam@10.0.1.1;;');
+    expect(linesOf(result)).toEqual(['A | root@10.0.0.1:22', 'B | ops@10.0.1.1:22']);
+    expect(result.remarks.join('\n')).toMatch(/^line 2: 8006 .* SSH uses 22.\nline 2: .* SSH uses "root"/);
   });
 });

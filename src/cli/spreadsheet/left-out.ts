@@ -1,0 +1,72 @@
+import { wrongUsage } from '../exit.ts';
+import { score } from './columns.ts';
+import { headingKey, meaningOf, type Field } from './headings.ts';
+import type { Sheet } from './read-sheet.ts';
+import { textsOf, type Cell, type Row } from './table.ts';
+
+const COMMENT = /^(#|\/\/|--+\s*[\p{L}\d]|```)/u;
+/** These also begin names, or comment out the rows below as well. */
+const PERHAPS_COMMENT = /^(\/\*|<!--|;\s*[\p{L}\d])/u;
+const PERHAPS_COMMENTED_NAME = /^([!%*~<>-]+\s*["\p{L}\d]|#\d|rem\s|\(.*\)$|\[.*\]$)|\s(#|\/\/)\s*\p{L}/iu;
+const FOOTER = /^(total|sum|summe|gesamt|gesamtergebnis|anzahl|stand|count|nombre|exported|exportiert|exporté)\b/i;
+
+export const SPREADSHEET_ERROR =
+  /^(#(N\/?[AV]|#+|(REF|NAME|NOM|NOMBRE|WERT|VALUE|VALEUR|BEZUG|NULL|NUM|ZAHL|DIV\/0|SPILL|CALC|ERROR)[!?]?)|Err:\d+)$/i;
+
+const cellsOf = (field: Field, { cells }: Row, { columns }: Sheet): Cell[] =>
+  cells.filter(({ text }, at) => columns[at]?.field === field && text !== '');
+
+const isComment = (text: string): boolean => COMMENT.test(text) && !SPREADSHEET_ERROR.test(text);
+
+/** "#1", "#2" and so on in every row of the first column. */
+const isNumbering = (text: string, { rows }: Sheet): boolean =>
+  /^#\d+$/.test(text) && rows.slice(0, 100).every(({ cells }) => !/^\d/.test(cells[0]?.text ?? ''));
+
+const isCommentedOut = (row: Row, sheet: Sheet): boolean => {
+  const first = textsOf(row).find(Boolean) ?? '';
+  const customer = cellsOf('customer', row, sheet)[0]?.text ?? '';
+  const addresses = cellsOf('address', row, sheet);
+  if (/^#\d/.test(customer)) return false;
+  return (
+    (isComment(first) && !isNumbering(first, sheet)) ||
+    isComment(customer) ||
+    (addresses.length > 0 && addresses.every(({ text }) => isComment(text)))
+  );
+};
+
+const isStruckThrough = (row: Row, sheet: Sheet): boolean => {
+  const addresses = cellsOf('address', row, sheet);
+  const telling = addresses.length > 0 ? addresses : row.cells.filter(({ text }) => text !== '');
+  return telling.every(({ isStruck }) => isStruck);
+};
+
+const isFooter = (row: Row, sheet: Sheet): boolean =>
+  row === sheet.rows.at(-1) &&
+  FOOTER.test(textsOf(row).find(Boolean) ?? '') &&
+  cellsOf('address', row, sheet).every(({ text }) => /^\d{0,5}$/.test(text) || FOOTER.test(text));
+
+const repeatsHeadings = ({ cells }: Row, { columns }: Sheet): boolean =>
+  columns.every(({ field, heading }, at) => !field || headingKey(cells[at]?.text ?? '') === headingKey(heading));
+
+/** @returns why a row is not imported; undefined if it is */
+export const whyLeftOut = (row: Row, sheet: Sheet): string | undefined => {
+  if (row.isHidden) return 'hidden, or filtered out';
+  if (isStruckThrough(row, sheet)) return 'struck through';
+  if (repeatsHeadings(row, sheet)) return 'the headings again';
+  if (isFooter(row, sheet)) return 'a total';
+  return isCommentedOut(row, sheet) ? 'commented out' : undefined;
+};
+
+/** Refuses a row that may not be meant as a cluster. */
+export const requireMeant = (row: Row, sheet: Sheet): void => {
+  const first = textsOf(row).find(Boolean) ?? '';
+  const customer = cellsOf('customer', row, sheet)[0]?.text ?? '';
+  if (PERHAPS_COMMENT.test(first) || PERHAPS_COMMENT.test(customer) || PERHAPS_COMMENTED_NAME.test(customer))
+    throw wrongUsage(
+      `"${PERHAPS_COMMENT.test(first) ? first : customer}" may be a comment. To leave a row out, begin it with "# ". Otherwise remove the mark.`,
+    );
+
+  const hasAddress = cellsOf('address', row, sheet).some(({ text }) => /\w[.:]\w/.test(text));
+  if (!hasAddress && score(textsOf(row).flatMap((text) => meaningOf(text) ?? [])) > 1)
+    throw wrongUsage('It has the headings of another table. Give each table a file or a worksheet of its own.');
+};

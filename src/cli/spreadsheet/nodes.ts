@@ -1,0 +1,114 @@
+import { wrongUsage } from '../exit.ts';
+import { loginIn, partsIn, type Login } from '../hosts/login.ts';
+import { columnOption, type Column } from './columns.ts';
+import { namesOtherThing, nodeNumberOf } from './headings.ts';
+import type { Remark } from './remarks.ts';
+
+/** A cell in a column of addresses. Its text is empty if it has no value. */
+export interface AddressCell {
+  readonly column: Column;
+  readonly text: string;
+}
+
+/** How well a text says where a node is. Where two speak of the same node, the lower one is only a label. */
+const RANK = { nothing: 0, bareName: 1, fullName: 2, address: 3 } as const;
+
+const NUMBER = /^[\d.,]+(e\+?\d+)?$/i;
+/** Also a mistyped one, which must be refused and not passed over. */
+const IP_ADDRESS = /(?<![\w.-])\d+([.,]\d+){2}|^[\d., ]{7,}$|^[\d.,]+e\+?\d+$|::|(:[\da-f]{1,4}){7}/i;
+const SSH_LOGIN = /^ssh:|\S@\S|^[^\s:]+:(?!8006)\d+$/i;
+
+const rankOf = (text: string): number => {
+  if (IP_ADDRESS.test(text) || SSH_LOGIN.test(text)) return RANK.address;
+  if (/[\p{L}\d]\.\p{L}/u.test(text)) return RANK.fullName;
+  return text === '' ? RANK.nothing : RANK.bareName;
+};
+
+const highestRank = (texts: readonly string[]): number => Math.max(RANK.nothing, ...texts.map(rankOf));
+
+const loginOf = (text: string): Login => {
+  const login = loginIn(text);
+  if (!login) throw wrongUsage(`"${text}" is not an address or a host name.`);
+  return login;
+};
+
+/** "pve1 (192.0.2.11)", "pve1: 192.0.2.11" or "192.0.2.11 192.0.2.12". Brackets that are left belong to an IPv6 address. */
+const wordsIn = (entry: string): string[] =>
+  entry
+    .split(/[\s()=]+|(?<![:\d]{2}|:):\s|\[(?![^\]]*:)|(?<!:[^[]*)\]|(?<=^[\w.-]+)\/(?=\d+\.|[a-z])/i)
+    .filter((word) => /[^-–>:]/.test(word));
+
+const nodesInCell = (cell: string, remark: Remark): Login[] => {
+  if (NUMBER.test(cell) && cell.split(',').some((part) => !loginIn(part)))
+    throw wrongUsage(
+      `"${cell}" is not an address. The spreadsheet may have turned it into a number or a date: format the column as text, and type it again.`,
+    );
+  const entries = cell.split(/[,;|\n]|\s[/&+]\s/).map(wordsIn);
+  const hasMoreThanNames = highestRank(entries.flat()) > RANK.bareName;
+  return entries.flatMap((words) => {
+    const needed = Math.max(highestRank(words), hasMoreThanNames ? RANK.fullName : RANK.bareName);
+    const labels = words.filter((word) => rankOf(word) < needed);
+    const other = labels.find(namesOtherThing);
+    if (other)
+      throw wrongUsage(`"${cell}" says "${other}", so it may not be a node. Leave only the nodes in the cell.`);
+    if (labels.length > 0) remark('a name beside an address is only a label.');
+    return words.filter((word) => !labels.includes(word)).map(loginOf);
+  });
+};
+
+/** Cells that are about the same node: "Hostname" and "IP", but not "Node 1" and "Node 2", or "IP" and a second "IP". */
+const byNode = (cells: readonly AddressCell[]): AddressCell[][] => {
+  const nodes = new Map<string, AddressCell[]>();
+  const seen = new Map<string, number>();
+  for (const cell of cells) {
+    const { heading, isChosen } = cell.column;
+    const repetition = (seen.get(heading) ?? 0) + 1;
+    seen.set(heading, repetition);
+    const node = isChosen ? `${heading} ${repetition}` : (nodeNumberOf(heading) ?? String(repetition));
+    nodes.set(node, [...(nodes.get(node) ?? []), cell]);
+  }
+  return [...nodes.values()];
+};
+
+const hostOf = ({ text }: AddressCell): string => partsIn(text).address.toLowerCase();
+
+/** Whether the second says nothing against the first. */
+const agrees = (best: AddressCell, other: AddressCell): boolean => {
+  const rank = rankOf(other.text);
+  if (rank === RANK.nothing || hostOf(other) === hostOf(best)) return true;
+  if (rank === rankOf(best.text)) return false;
+  // Beside "pve1", "www.example.com" is more likely the customer's web site than the node.
+  return rankOf(best.text) === RANK.address || hostOf(best).startsWith(`${hostOf(other)}.`);
+};
+
+const bestOf = (cells: readonly AddressCell[]): AddressCell[] => {
+  const [best, ...others] = cells.toSorted(
+    (a, b) => rankOf(b.text) - rankOf(a.text) || Number(SSH_LOGIN.test(b.text)) - Number(SSH_LOGIN.test(a.text)),
+  );
+  if (!best?.text) return [];
+  const rival = others.find((other) => !agrees(best, other));
+  if (rival)
+    throw wrongUsage(
+      `"${best.text}" and "${rival.text}" could each be the node. Choose with ${columnOption('address', best.column)} or ${columnOption('address', rival.column)}.`,
+    );
+  return [best];
+};
+
+/** The nodes that a row names, each once. */
+export const nodesIn = (cells: readonly AddressCell[], remark: Remark): Login[] => {
+  const rank = highestRank(cells.map(({ text }) => text));
+  const groups = byNode(cells);
+  const used = groups.flatMap(bestOf).filter(({ text }) => rank === RANK.bareName || rankOf(text) > RANK.bareName);
+  const [first] = used;
+  if (!first) throw wrongUsage('It has no address of a node.');
+  const missing = groups.find((group) => group.includes(first))?.find(({ text }) => text === '');
+  if (rank === RANK.bareName && missing)
+    throw wrongUsage(
+      `It has only the name "${first.text}", and nothing in "${missing.column.heading}". Fill that in, or use the names with ${columnOption('address', first.column)}.`,
+    );
+  for (const { column, text } of cells.filter((cell) => !used.includes(cell)))
+    if (text !== '') remark(`"${column.heading}" is only a label, because another column has the address.`);
+  const nodes = used.flatMap(({ text }) => nodesInCell(text, remark));
+  if (nodes.length === 0) throw wrongUsage('It has no address of a node.');
+  return [...new Map(nodes.map((node) => [`${node.address} ${node.sshPort}`, node])).values()];
+};

@@ -1,0 +1,37 @@
+export interface Cell {
+  readonly text: string;
+  /** As a text file has it, where even a blank can be a letter of another encoding. */
+  readonly raw?: string;
+  /** Why the text cannot be used, as the end of a sentence about the cell. */
+  readonly flaw?: string;
+  readonly isStruck?: boolean;
+  /** It only repeats the cell to its left, with which it is merged. */
+  readonly isContinued?: boolean;
+}
+
+export interface Row {
+  readonly line: number;
+  readonly cells: readonly Cell[];
+  readonly isHidden?: boolean;
+}
+
+/** The cells of a text file or of a worksheet, before they have a meaning. */
+export interface Table {
+  /** What the user's editor counts. */
+  readonly unit: 'line' | 'row';
+  /** Without the empty ones. */
+  readonly rows: readonly Row[];
+  readonly hiddenColumns?: ReadonlySet<number>;
+}
+
+/** Without the invisible characters and the no-break spaces that come with pasted text. */
+export const clean = (text: string): string =>
+  text
+    .normalize('NFC')
+    .replace(/[\u00ad\u200b\u200e\u200f\u2060\ufeff]/g, '')
+    .replace(/[^\S\n]+/g, ' ')
+    .trim();
+
+export const textsOf = ({ cells }: Row): string[] => cells.map(({ text }) => text);
+
+export const isFilled = ({ cells }: Row): boolean => cells.some(({ text }) => text !== '');

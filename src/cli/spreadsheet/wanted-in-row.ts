@@ -1,0 +1,113 @@
+import { flawInName } from '../../kernel/one-line.ts';
+import { wrongUsage } from '../exit.ts';
+import { fingerprintsIn } from '../hosts/fingerprints.ts';
+import type { Login } from '../hosts/login.ts';
+import { referenceIn } from '../onboarding/records.ts';
+import type { Wanted } from '../onboarding/survey.ts';
+import { columnOption, type Column } from './columns.ts';
+import { isGarbled } from './encodings.ts';
+import type { Field } from './headings.ts';
+import { SPREADSHEET_ERROR } from './left-out.ts';
+import { nodesIn } from './nodes.ts';
+import type { Sheet } from './read-sheet.ts';
+import type { Remark } from './remarks.ts';
+import { sshPortIn, sshUserIn } from './ssh-login.ts';
+import type { Cell, Row } from './table.ts';
+
+/** For what the sheet has no column for. */
+export interface Defaults {
+  readonly customer?: string;
+  readonly arbiter?: string;
+  readonly credential?: string;
+  readonly via?: string;
+  /** The system that the numbers of customers belong to. */
+  readonly refSystem: string;
+}
+
+/** The cell of a column that is imported. Its text is empty if it has no value. */
+interface Value {
+  readonly column: Column;
+  readonly text: string;
+}
+
+/** What people write into a cell that has no value. */
+const NOTHING = /^([-–—?]*|n\/?a|null|none|k\.? ?a\.?|tbd|todo|dhcp|unknown|unbekannt|inconnu)$/i;
+const NO_JUMP_HOST = /^(dire[ck]t|no|nein|non)$/i;
+const YES_OR_NO = /^(yes|no|ja|nein|oui|non|true|false|wahr|falsch|vrai|faux|[x✓✔✗])$/i;
+const MAX_CELL_LENGTH = 2_000;
+
+const textOf = ({ text, flaw, isStruck, isContinued }: Cell, column: Column): string => {
+  const { field, heading } = column;
+  if (isContinued) return '';
+  if (text.length > MAX_CELL_LENGTH) throw wrongUsage(`"${heading}" has more than 2,000 characters.`);
+  if (flaw) throw wrongUsage(`"${text}" in "${heading}" ${flaw}.`);
+  if (/^=./.test(text)) throw wrongUsage(`"${text}" is a formula. Write its result.`);
+  if (isStruck) throw wrongUsage(`"${text}" is struck through, but not the whole row. Delete what no longer holds.`);
+  if (/[\x00-\x09\x0b-\x1f]/.test(text))
+    throw wrongUsage('It contains an invisible control character. Type the row again.');
+  if (field !== 'address' && isGarbled(text))
+    throw wrongUsage(`"${text}" is garbled by a wrong encoding. Correct it, and save the sheet as "CSV UTF-8".`);
+  if (SPREADSHEET_ERROR.test(text))
+    throw wrongUsage(`"${heading}" is "${text}", which is an error of the spreadsheet.`);
+  if (field !== 'address' && field !== 'hostKey' && text.includes('\n'))
+    throw wrongUsage(`The ${field ?? ''} has more than one line.`);
+  if ((field === 'arbiter' || field === 'name') && !column.isChosen && YES_OR_NO.test(text))
+    throw wrongUsage(`"${heading}" says "${text}", which is not a name. Add ${columnOption('ignore', column)}.`);
+  return NOTHING.test(text) ? '' : text;
+};
+
+const customerOf = (name: string | undefined): string => {
+  if (!name) throw wrongUsage('It has no customer. Fill in every row, including those of merged cells.');
+  const flaw = flawInName(name);
+  if (flaw !== null) throw wrongUsage(`The customer ${flaw}. Type it again.`);
+  if (!/[\p{L}\d]/u.test(name)) throw wrongUsage(`"${name}" is not the name of a customer.`);
+  return name;
+};
+
+const referenceOf = (cell: string, { refSystem }: Defaults): Wanted['reference'] => {
+  if (/^\d+([.,]\d+)?e\+\d+$|^\d{1,3}([., '’]\d{3})+([.,]0+)?$/i.test(cell))
+    throw wrongUsage(
+      `The spreadsheet may have formatted the reference "${cell}" as a number. Format the column as text, or write it as ${refSystem}:${cell}`,
+    );
+  return referenceIn(cell.includes(':') ? cell : `${refSystem}:${cell.replace(/^(\d+)[.,]0{1,2}$/, '$1')}`);
+};
+
+const hostKeysIn = ({ text }: Value): string[] => {
+  const fingerprints = fingerprintsIn(text);
+  if (text !== '' && fingerprints.length === 0) throw wrongUsage(`"${text}" is not a SHA256 fingerprint.`);
+  return fingerprints;
+};
+
+export const wantedInRow = ({ line, cells }: Row, sheet: Sheet, defaults: Defaults, remark: Remark): Wanted => {
+  const { unit, columns } = sheet;
+  // In a workbook, that is only a note beside the table.
+  if (unit === 'line' && cells.slice(columns.length).some(({ text }) => text !== ''))
+    throw wrongUsage('It has more cells than there are headings. A cell with the separator in it needs quotes.');
+  const values = columns.flatMap((column, at) =>
+    column.field ? [{ column, text: textOf(cells[at] ?? { text: '' }, column) }] : [],
+  );
+  const all = (field: Field): Value[] => values.filter(({ column }) => column.field === field);
+  const one = (field: Field): string | undefined => all(field)[0]?.text || undefined;
+
+  const customer = customerOf(one('customer') ?? defaults.customer);
+  const [port] = all('port');
+  const sshPort = port?.text ? sshPortIn(port.text, port.column, remark) : 22;
+  const withLogin = ({ user = one('user'), ...node }: Login): Login => ({
+    ...(user ? { user: sshUserIn(user, remark) } : {}),
+    ...node,
+    sshPort: node.sshPort === 22 ? sshPort : node.sshPort,
+  });
+  const reference = one('reference');
+  const via = one('via') ?? defaults.via;
+  return {
+    where: `${unit} ${line}`,
+    customer,
+    reference: reference === undefined ? undefined : referenceOf(reference, defaults),
+    arbiter: one('arbiter') ?? defaults.arbiter,
+    credential: one('credential') ?? defaults.credential,
+    via: NO_JUMP_HOST.test(via ?? '') ? undefined : via,
+    name: one('name'),
+    nodes: nodesIn(all('address'), remark).map(withLogin),
+    hostKeys: all('hostKey').flatMap(hostKeysIn),
+  };
+};
