@@ -59,6 +59,8 @@ export default defineConfig({
         test: {
           name: 'e2e',
           include: ['test/e2e/**/*.spec.ts'],
+          // Many a question starts a process on a host.
+          expect: { poll: { ...patient.poll, interval: 250 } },
           // Generous, because several suites share the machine.
           testTimeout: 600_000,
           hookTimeout: 300_000,

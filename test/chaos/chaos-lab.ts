@@ -7,20 +7,14 @@ import { CLUSTER } from './site.ts';
 
 const WORKER = new URL('./worker.ts', import.meta.url).pathname;
 
-export interface Directories {
-  /** The build of the service. */
-  readonly dist: string;
-  readonly evidence: string;
-}
-
 /** A lab for rounds of one shape, with a process in its network that runs them. */
 export class ChaosLab implements AsyncDisposable {
   readonly #lab: Lab;
   readonly #worker: ChildProcess;
   readonly #exit: Promise<unknown>;
 
-  private constructor(lab: Lab, { dist, evidence }: Directories) {
-    const [program = '', ...args] = lab.network.inController([process.execPath, WORKER, dist, evidence]);
+  private constructor(lab: Lab, evidence: string) {
+    const [program = '', ...args] = lab.network.inController([process.execPath, WORKER, evidence]);
     this.#lab = lab;
     // Detached, so that a terminal's Ctrl-C does not reach the service in the middle of a round.
     this.#worker = spawn(program, args, {
@@ -31,9 +25,10 @@ export class ChaosLab implements AsyncDisposable {
     this.#exit = once(this.#worker, 'exit');
   }
 
-  static async up(name: string, { nodes, pve }: Shape, directories: Directories): Promise<ChaosLab> {
+  /** @param evidence the directory for rounds that do not pass */
+  static async up(name: string, { nodes, pve }: Shape, evidence: string): Promise<ChaosLab> {
     const clusters = [`${CLUSTER}:${nodes}${pve ? ':pve' : ''}`];
-    return new ChaosLab(await Lab.up({ name, clusters, spareArbiter: true }), directories);
+    return new ChaosLab(await Lab.up({ name, clusters, spareArbiter: true }), evidence);
   }
 
   /** @throws Error if the worker dies */

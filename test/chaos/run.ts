@@ -1,6 +1,7 @@
 import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
+import { bundleService } from '../e2e/bundle.ts';
 import { labObstacle } from '../lab/lab.ts';
 import { PROJECT } from '../machine/build.ts';
 import { ChaosLab } from './chaos-lab.ts';
@@ -25,11 +26,10 @@ const flags = new Command('chaos')
   )
   .option('--rounds <number>', 'for each seed', positive, 1)
   .option('--labs <number>', 'that run side by side', positive, 1)
-  .option('--dist <directory>', 'the build of the service', join(PROJECT, 'dist'))
   .option('--out <directory>', 'for results.jsonl and the evidence', join(PROJECT, 'test-results', 'chaos'))
   .option('--summary', 'runs nothing, and summarises results.jsonl; the last line of a seed counts')
   .parse()
-  .opts<{ seed?: number[]; rounds: number; labs: number; dist: string; out: string; summary?: boolean }>();
+  .opts<{ seed?: number[]; rounds: number; labs: number; out: string; summary?: boolean }>();
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 const file = resolve(flags.out, 'results.jsonl');
@@ -66,7 +66,7 @@ const record = (result: Result): void => {
 const runLab = async (name: string, first: Round): Promise<void> => {
   let round: Round | undefined = first;
   try {
-    await using lab = await ChaosLab.up(name, first.shape, { dist: resolve(flags.dist), evidence: resolve(flags.out) });
+    await using lab = await ChaosLab.up(name, first.shape, resolve(flags.out));
     while (round) {
       const result = await lab.run(round);
       record(result);
@@ -85,6 +85,7 @@ const runLabs = async (name: string): Promise<void> => {
     await runLab(name, first);
 };
 
+await bundleService();
 mkdirSync(flags.out, { recursive: true });
 await Promise.all(
   Array.from({ length: flags.labs }, (_, index) => runLabs(`chaos${process.pid}l${index.toString(36)}`)),

@@ -25,14 +25,11 @@ export class Site {
   readonly lab: Lab;
   /** The service waits at each moment until this has resolved. */
   onMoment: (moment: Moment) => Promise<void> = () => Promise.resolve();
-  readonly #dist: string;
   #service: Service | null = null;
   #bootedAt = 0;
 
-  /** @param dist the build of the service */
-  constructor(lab: Lab, dist: string) {
+  constructor(lab: Lab) {
     this.lab = lab;
-    this.#dist = dist;
   }
 
   get nodes(): LabHost[] {
@@ -57,7 +54,7 @@ export class Site {
     service = await Service.start({
       main: MAIN,
       dataDirectory: this.#data,
-      env: { CHAOS_DIST: this.#dist, UMPIRE_START_FROZEN: 'no', UMPIRE_RESUME_JOBS: 'yes' },
+      env: { UMPIRE_START_FROZEN: 'no', UMPIRE_RESUME_JOBS: 'yes' },
       listener: (report) => (service ? answer(report as Reached) : void early.push(report as Reached)),
     });
     this.#service = service;

@@ -1,19 +1,7 @@
-import 'reflect-metadata';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { loadService } from '../e2e/bundle.ts';
 import type { Reached } from './moment.ts';
 
-/** The modules of the build that CHAOS_DIST names, with the types of their sources. */
-const built = <T>(path: string): Promise<T> =>
-  import(pathToFileURL(join(process.env['CHAOS_DIST'] ?? '', 'src', path)).href) as Promise<T>;
-const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
-const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>(
-  'changes/engine/run/step-watch.js',
-);
-const { readConfig } = await built<typeof import('../../src/platform/config/config.ts')>('platform/config/config.js');
-const { Ssh2Connection } = await built<typeof import('../../src/platform/ssh/ssh2-connection.ts')>(
-  'platform/ssh/ssh2-connection.js',
-);
+const { createApp, readConfig, Ssh2Connection, StepWatch } = await loadService();
 
 /*
  * The built service, which reports each moment (moment.ts) and waits there for an answer. It waits after the lease was checked, so a

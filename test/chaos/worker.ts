@@ -5,10 +5,10 @@ import { runRound } from './run-round.ts';
 import { Site } from './site.ts';
 import { Stages } from './stages.ts';
 
-/* Runs the rounds that its parent sends, inside the network of one lab: `worker.ts DIST EVIDENCE`. All of them have the same shape. */
-const [dist = '', evidence = ''] = process.argv.slice(2);
+/* Runs the rounds that its parent sends, inside the network of one lab: `worker.ts EVIDENCE`. All of them have the same shape. */
+const [evidence = ''] = process.argv.slice(2);
 const messages = on(process, 'message', { close: ['disconnect'] }) as AsyncIterable<[Round]>;
-const site = new Site(await Lab.attach(), dist);
+const site = new Site(await Lab.attach());
 let stages: Stages | undefined;
 for await (const [round] of messages) {
   stages ??= new Stages(site, round.shape);

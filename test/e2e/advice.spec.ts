@@ -39,7 +39,9 @@ describeWorld('A cluster whose operator follows the findings', { env }, (world) 
     expect(codesOf(await ofVote())).toEqual(['unexpected_device', 'arbiter_accepts_plaintext']);
 
     await lab.refuse('arbiter', 22);
-    await voteBecomes({ state: 'unknown', arbiter: { vote: 'unknown' }, ...figures });
+    // Nothing is promised about a vote that only the nodes report (invariant 35).
+    const lossesSurvived = { withArbiter: null, withoutArbiter: 0 };
+    await voteBecomes({ state: 'unknown', arbiter: { vote: 'unknown' }, votes: figures.votes, lossesSurvived });
     await lab.heal();
 
     await operator.cluster.last.host.run('systemctl stop corosync-qdevice');

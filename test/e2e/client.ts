@@ -1,3 +1,6 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { pauseAfter } from '../lab/waiting.ts';
+
 /** A small client of the service's API, for tests, the demo and benchmarks. It knows the wire format, not the code behind it. */
 export interface Answer<T = Record<string, unknown>> {
   readonly status: number;
@@ -125,17 +128,20 @@ export class Client {
   }
 
   /** Waits for a job to end, even across a service outage. */
-  async jobEnd(id: string, { timeoutMs = 120_000, everyMs = 100 } = {}): Promise<JobView> {
-    const until = performance.now() + timeoutMs;
+  async jobEnd(
+    id: string,
+    { timeoutMs = 120_000, everyMs }: { timeoutMs?: number; everyMs?: number } = {},
+  ): Promise<JobView> {
+    const begun = performance.now();
     for (;;) {
       const job = await this.job(id).catch((thrown: unknown) => {
         if (thrown instanceof UnexpectedAnswer) throw thrown;
         return null;
       });
       if (job && ENDED.includes(job.state)) return job;
-      if (performance.now() > until)
-        throw new Error(`job ${id} did not end in ${timeoutMs} ms: ${JSON.stringify(job)}`);
-      await new Promise((resolve) => setTimeout(resolve, everyMs));
+      const waitedMs = performance.now() - begun;
+      if (waitedMs > timeoutMs) throw new Error(`job ${id} did not end in ${timeoutMs} ms: ${JSON.stringify(job)}`);
+      await pause(everyMs ?? pauseAfter(waitedMs));
     }
   }
 

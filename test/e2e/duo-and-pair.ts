@@ -30,12 +30,10 @@ export const expectSplitDecided = async (lab: Lab): Promise<void> => {
   const record = await sampler.stop();
   await lab.heal();
   await untilVoted(nodesOf(lab));
-  // While it forms a membership, corosync already counts the other node as dead, but keeps the previous vote until the
-  // device polls (`votequorum_sync_init`). A sample can fall into that moment. The verdict comes after it, and is final.
   for (const name of CLUSTERS) {
     const quorums = record.samples(`${name}-2`).map(({ quorum }) => quorum);
     const alone = quorums.filter((quorum) => quorum !== null && quorum.totalVotes - quorum.deviceVotes === 1);
-    expect(alone.map((quorum) => (quorum?.quorate ? 'q' : '-')).join('')).toMatch(/^q{0,10}-+$/);
+    expect(alone.map((quorum) => (quorum?.quorate ? 'q' : '-')).join('')).toMatch(/^-+$/);
   }
 };
 

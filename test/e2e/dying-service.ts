@@ -1,13 +1,6 @@
-import 'reflect-metadata';
+import { loadService } from './bundle.ts';
 
-/** The built service's modules, with the types of their sources. */
-const built = <T>(path: string): Promise<T> =>
-  import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
-const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
-const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>(
-  'changes/engine/run/step-watch.js',
-);
-const { readConfig } = await built<typeof import('../../src/platform/config/config.ts')>('platform/config/config.js');
+const { createApp, readConfig, StepWatch } = await loadService();
 
 /*
  * The built service, but one that dies by kill -9 at the moment that DIE_AT names: `MOMENT STEP SUBJECT-OR-* [do|undo]`.

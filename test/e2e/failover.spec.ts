@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { command } from '../lab/command.ts';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
@@ -420,7 +420,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
     const { client } = world();
     done(await run('retire-instance', own));
     // The last reading may still show its clients.
-    await expect.poll(async () => (await client.ask('POST', path('/forget'), {})).status, SOON).toBe(200);
+    await vi.waitFor(() => client.post(path('/forget')), SOON);
     expect(await client.ask('GET', path())).toMatchObject({ status: 404 });
     await untilVoted(nodes());
   });

@@ -18,7 +18,8 @@ import { CONTROLLER } from '../lab/network.ts';
 import { BASTION_PORT } from '../lab/site.ts';
 import { printedKeysOf } from './arbiter-life.ts';
 
-const PATIENTLY = { timeout: 150_000, interval: 500 };
+/** Each question starts the command, which costs a quarter of a second. */
+const PATIENTLY = { timeout: 150_000, interval: 3_000 };
 const CUSTOMERS = { open: 'ACME GmbH', shut: "O'Neill & Co" };
 const [OPEN, SHUT] = [`${CUSTOMERS.open}/office`, `${CUSTOMERS.shut}/office`];
 const SCANNER = '10.77.7.7';

@@ -170,15 +170,6 @@ describeWorld('Onboarding', {}, (world) => {
     expect(await second?.readFile('/etc/corosync/corosync.conf')).toBe(master);
   });
 
-  it('changes nothing on a cluster that is already onboarded', async () => {
-    const { client } = world();
-    const before = await treesOf(world(), 'duo');
-    const answer = await client.ask<Problem>('POST', '/v1/jobs', { kind: 'onboard', clusterId: ids['duo'] });
-    expect(answer.status).toBe(409);
-    expect(codesOf(answer.body.findings)).toEqual(['already_onboarded']);
-    expect(await treesOf(world(), 'duo')).toEqual(before);
-  });
-
   it('sees a node die, while the vote keeps the other one quorate', async () => {
     const { lab, client } = world();
     const id = ids['duo'] ?? '';
@@ -215,18 +206,6 @@ describeWorld('Onboarding', {}, (world) => {
     // In between, only the returning node's view may be missing, which makes the state briefly unknown.
     const known = history.items.map(({ to }) => to).filter((to) => to !== 'unknown');
     expect(known.slice(0, 2)).toEqual(['ok', 'at-risk']);
-  });
-
-  it('votes go on while the service is dead (invariant 30)', async () => {
-    const { service } = world();
-    await service.kill();
-    const { record } = await watched(
-      world(),
-      ['duo', 'quad', 'trio', 'pve'],
-      () => new Promise((resolve) => setTimeout(resolve, 3_000)),
-    );
-    expect(record.withoutDeviceVote()).toEqual([]);
-    await service.restart();
   });
 });
 

@@ -1,113 +1,108 @@
 import { spawn } from 'node:child_process';
-import { readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { addAbortListener, once } from 'node:events';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { unpackOn } from '../lab/packages.ts';
 import { RELEASES } from '../lab/plan.ts';
-import { spokenProgress } from '../lab/progress.ts';
-import { failedOnlyForLateness } from '../runner/lateness.ts';
-import { sideBySide, type Room } from '../runner/side-by-side.ts';
+import { COMPILE_CACHE, PROJECT } from '../machine/build.ts';
 import { runsEverything, SELECTION } from '../runner/selection.ts';
-import { nodesOf, onRelease, PATIENT, QUICK, WORLDS } from './worlds.ts';
+import { sideBySide, type Room } from '../runner/side-by-side.ts';
+import { bundleService } from './bundle.ts';
+import { nodesOf, onRelease, QUICK, WORLDS, type WorldPlan } from './worlds.ts';
 
 /*
  * Runs the end-to-end suites, each in a lab of its own and from inside its controller's network:
- * `node test/e2e/run.ts [--trixie] [SUITE…]`. Named suites include their `thorough` tests. With `--trixie`, the hosts run
- * Debian 13. Exits with 1 if any suite fails.
+ * `node test/e2e/run.ts [--trixie] [--quick] [SUITE…]`. Named suites include their `thorough` tests, except with `--quick`. With
+ * `--trixie`, the hosts run Debian 13. Exits with 1 if any suite fails.
  */
+const VITEST = join(PROJECT, 'node_modules/vitest/vitest.mjs');
+/** A suite waits for daemons most of the time, and needs about a quarter of a core. One with many nodes needs more. */
+const ROOM: Room = { works: 5, size: 36 };
+
+const say = (line: string): void => void process.stdout.write(`${line}\n`);
+
 const obstacle = labObstacle();
 if (obstacle !== null) {
-  process.stdout.write(`end-to-end suites skipped: ${obstacle}\n`);
+  say(`end-to-end suites skipped: ${obstacle}`);
   // In CI a skipped suite counts as failed.
   process.exit(process.env['CI'] ? 1 : 0);
 }
 
+const all = Object.keys(WORLDS);
 const release = RELEASES.find((name) => process.argv.includes(`--${name}`));
-const wanted = process.argv.slice(2).filter((word) => word !== `--${release}`);
+const wanted = process.argv.slice(2).filter((word) => word !== `--${release}` && word !== '--quick');
 const unknown = wanted.filter((suite) => !(suite in WORLDS));
 if (unknown.length > 0) {
-  process.stderr.write(`no suite ${unknown.join(', ')}; there are ${Object.keys(WORLDS).join(', ')}\n`);
+  process.stderr.write(`no suite ${unknown.join(', ')}; there are ${all.join(', ')}\n`);
   process.exit(64);
 }
+const suites = wanted.length > 0 ? [...new Set(wanted)] : runsEverything ? all : QUICK;
+const selection = wanted.length === 0 || process.argv.includes('--quick') ? SELECTION : [];
 
-type Result = 'passed' | 'failed' | 'late';
+const stop = new AbortController();
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
 
-/** @returns whether it passed, and all that it printed */
-const run = (argv: readonly string[], lab: string, isAlone: boolean): Promise<{ passed: boolean; output: string }> =>
-  new Promise((resolve) => {
-    const beside = isAlone ? {} : { UMPIRE_BESIDE_OTHERS: 'yes' };
-    const child = spawn(process.execPath, argv, {
-      env: { ...process.env, ...beside, UMPIRE_LAB: lab, UMPIRE_LAB_RELEASE: release ?? '' },
-    });
-    let output = '';
-    for (const stream of [child.stdout, child.stderr])
-      stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
-    child.on('close', (code) => resolve({ passed: code === 0, output }));
+/** Prints the suite's output when it has ended. @returns whether it passed */
+const runVitest = async (suite: string, lab: Lab): Promise<boolean> => {
+  const vitest = [process.execPath, VITEST, 'run', '--project', 'e2e', ...selection, `test/e2e/${suite}.spec.ts`];
+  const [program = '', ...args] = lab.network.inController(vitest);
+  // In a session of its own, it gets a share of the processors of its own (sched(7), "autogroup").
+  const child = spawn(program, args, {
+    cwd: PROJECT,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    env: {
+      ...process.env,
+      NODE_COMPILE_CACHE: COMPILE_CACHE,
+      UMPIRE_LAB: lab.paths.lab,
+      UMPIRE_LAB_RELEASE: release ?? '',
+      UMPIRE_BESIDE_OTHERS: suites.length > 1 ? 'yes' : undefined,
+    },
   });
+  using _ = addAbortListener(stop.signal, () => child.pid && process.kill(-child.pid, 'SIGKILL'));
+  const [out, err] = await Promise.all([
+    text(child.stdout),
+    text(child.stderr),
+    once(child, 'close'),
+    child.pid && lab.include(child.pid),
+  ]);
+  say(out + err);
+  return child.exitCode === 0;
+};
 
-const runSuite = async (suite: string, number: number, isAlone: boolean): Promise<Result> => {
-  const name = `e2e${process.pid}l${number.toString(36)}`;
-  const report = join(tmpdir(), `${name}.json`);
-  const world = WORLDS[suite];
-  if (!world) return 'failed';
+const runInLab = async (suite: string, world: WorldPlan): Promise<boolean> => {
   const begun = performance.now();
-  const lab = await Lab.up({ name, ...(release ? onRelease(world, release) : world), progress: spokenProgress() });
+  const name = `e2e${process.pid}l${suites.indexOf(suite).toString(36)}`;
+  const lab = await Lab.up({ name, ...(release ? onRelease(world, release) : world) });
   try {
-    for (const [name, hosts] of Object.entries(world.extraPackages ?? {}))
-      await unpackOn(
-        hosts.map((host) => lab.host(host)),
-        name,
-      );
-    const cli = new URL('../lab/cli.ts', import.meta.url).pathname;
-    const vitest = new URL('../../node_modules/vitest/vitest.mjs', import.meta.url).pathname;
-    const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-    const spec = ['--project', 'e2e', `test/e2e/${suite}.spec.ts`];
-    const selection = wanted.length === 0 ? SELECTION : [];
-    const argv = [cli, 'run', '--', process.execPath, vitest, 'run', ...reporters, ...selection, ...spec];
-    const { passed, output } = await run(argv, name, isAlone);
+    for (const [debianPackage, names] of Object.entries(world.extraPackages ?? {})) {
+      const hosts = names.map((host) => lab.host(host));
+      await unpackOn(hosts, debianPackage);
+    }
+    const passed = await runVitest(suite, lab);
     const seconds = Math.round((performance.now() - begun) / 1000);
-    process.stdout.write(`${output}\nend to end, ${suite}: ${passed ? 'passed' : 'FAILED'} in ${seconds} s\n`);
-    if (passed) return 'passed';
-    return failedOnlyForLateness(await readFile(report, 'utf8').catch(() => '')) ? 'late' : 'failed';
+    const used = Math.round(await lab.processorSeconds());
+    say(`end to end, ${suite}: ${passed ? 'passed' : 'FAILED'} in ${seconds} s, with ${used} s of processor time`);
+    return passed;
   } finally {
-    await rm(report, { force: true });
     await lab.down();
   }
 };
 
-/**
- * As many suites and nodes as two cores can serve in time. One suite of ten clusters keeps both busy: with three at a time, each took
- * 2.4 times as long and missed its deadlines.
- */
-const ROOM: Room = { works: 2, size: 30 };
-/** A suite that mostly waits runs alongside them. */
-const BESIDE: Room = { works: 1, size: 4 };
-
-let labs = 0;
-/** A suite fails if its lab does not start. */
-const resultOf = (suite: string, isAlone: boolean): Promise<Result> =>
-  runSuite(suite, ++labs, isAlone).catch((thrown: unknown) => {
-    process.stdout.write(`end to end, ${suite}: FAILED: ${String(thrown)}\n`);
-    return 'failed';
+/** A suite also fails if its lab does not start. */
+const runSuite = async (suite: string): Promise<boolean> => {
+  const world = WORLDS[suite];
+  if (!world || stop.signal.aborted) return false;
+  return runInLab(suite, world).catch((thrown: unknown) => {
+    say(`end to end, ${suite}: FAILED: ${String(thrown)}`);
+    return false;
   });
+};
 
-const all = Object.keys(WORLDS);
-const suites = wanted.length > 0 ? all.filter((suite) => wanted.includes(suite)) : runsEverything ? all : QUICK;
-const isAlone = suites.length === 1;
-const results = new Map<string, Result>();
-const runAll = (some: readonly string[], room: Room): Promise<unknown> =>
-  sideBySide(some, room, nodesOf, async (suite) => results.set(suite, await resultOf(suite, isAlone)));
-const { working = [], patient = [] } = Object.groupBy(suites, (suite) =>
-  PATIENT.includes(suite) ? 'patient' : 'working',
-);
-await Promise.all([runAll(working, ROOM), runAll(patient, BESIDE)]);
-const having = (result: Result): string[] => suites.filter((suite) => results.get(suite) === result);
-const late = isAlone ? [] : having('late');
-let failed = having('failed').length > 0 || (isAlone && having('late').length > 0);
-// A suite that only missed deadlines while sharing the machine must meet them alone.
-for (const suite of late) {
-  process.stdout.write(`end to end, ${suite}: was late beside others; once more, alone\n`);
-  if ((await resultOf(suite, true)) !== 'passed') failed = true;
-}
-process.exit(failed ? 1 : 0);
+await bundleService();
+const passed = await sideBySide(suites, ROOM, nodesOf, runSuite);
+if (stop.signal.aborted) process.exit(130);
+const failed = suites.filter((_, index) => !passed[index]);
+say(failed.length === 0 ? `${suites.length} suites passed` : `FAILED: ${failed.join(', ')}`);
+process.exit(failed.length === 0 ? 0 : 1);

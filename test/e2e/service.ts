@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { Client } from './client.ts';
 import { COMPILE_CACHE } from '../machine/build.ts';
 
-const MAIN = new URL('../../dist/src/main.js', import.meta.url).pathname;
+const MAIN = new URL('./plain-service.ts', import.meta.url).pathname;
 export const TOKEN = 'an-admin-token-for-tests-only-0123456789';
 /** Startup takes a second or two, but much longer on a busy machine. */
 const READY_MS = 60_000;
@@ -24,7 +24,7 @@ export interface ServiceOptions {
   readonly listener?: (report: unknown) => void;
 }
 
-/** The built service in a separate process, as `npm start` runs it, on a data directory that outlives it. */
+/** The built service in a separate process, on a data directory that outlives it. */
 export class Service {
   readonly client: Client;
   readonly #options: ServiceOptions;

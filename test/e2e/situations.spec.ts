@@ -213,8 +213,6 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
   });
 
   const tagsOf = ({ quick }: Situation): string[] => (quick ? [] : ['thorough']);
-  /** Other suites run concurrently and may explain one late result; late twice means slow. */
-  const retry = 1;
 
   // One concurrent lane per cluster, each running a third of the situations that affect only one cluster.
   describe.concurrent.each(CLUSTERS.map((name, lane) => ({ name, lane })))(
@@ -222,7 +220,7 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
     ({ name, lane }) => {
       const own = OF_A_CLUSTER.filter((_, at) => at % CLUSTERS.length === lane);
       for (const situation of own)
-        it(`${situation.name} (invariant 21)`, { concurrent: false, retry, tags: tagsOf(situation) }, () =>
+        it(`${situation.name} (invariant 21)`, { concurrent: false, tags: tagsOf(situation) }, () =>
           meet(situation, name),
         );
     },
@@ -230,7 +228,7 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
 
   describe('for the arbiter:', () => {
     for (const [at, situation] of OF_THE_ARBITER.entries())
-      it(`${situation.name} (invariant 21)`, { retry, tags: tagsOf(situation) }, () =>
+      it(`${situation.name} (invariant 21)`, { tags: tagsOf(situation) }, () =>
         meet(situation, CLUSTERS[at % CLUSTERS.length] ?? 'duo'),
       );
   });

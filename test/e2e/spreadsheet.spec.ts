@@ -13,7 +13,7 @@ describe.skipIf(labObstacle() !== null)('A spreadsheet with a whole fleet', () =
 
   it('is onboarded by one command with two questions', async () => {
     const lab = await Lab.attach();
-    const rows = lab.clusters.map(({ name, nodes }, at) => `Société ${at % 20};${name};${nodes[0]?.address}`);
+    const rows = lab.clusters.map(({ name, nodes }, at) => `Société ${at % 6};${name};${nodes[0]?.address}`);
     const file = user.file(
       'parc.csv',
       Buffer.from(['Parc 2026', '', 'Client;Nom du cluster;Adresse IP', ...rows].join('\r\n'), 'latin1'),
@@ -21,7 +21,7 @@ describe.skipIf(labObstacle() !== null)('A spreadsheet with a whole fleet', () =
     await service.says(/listening on/);
     const importing = user.type('import', file, '--arbiter', lab.arbiter.address, '--identity', lab.privateKey);
     await importing.answer(/right host keys\?/, printedKeysOf(lab.allHosts));
-    await importing.answer(/Onboard 40 clusters\?/, 'y');
+    await importing.answer(/Onboard 12 clusters\?/, 'y');
     const { exitCode, out } = await importing.ended();
     expect([exitCode, out.match(/\[y\/N/g)?.length], out).toEqual([0, 2]);
     for (const node of lab.clusters.flatMap(({ nodes }) => nodes)) expect(await hasVote(node), node.name).toBe(true);

@@ -1,26 +1,11 @@
 import { once } from 'node:events';
-import 'reflect-metadata';
 import type { Clock } from '../../src/kernel/time.ts';
+import { loadService } from './bundle.ts';
 import type { TimeOrder } from './moved-time.ts';
 import type { PauseOrder } from './step-pauses.ts';
 
-/** The built service's modules, with the types of their sources. */
-const built = <T>(path: string): Promise<T> =>
-  import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
-const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
-const { CertificatesSource } = await built<typeof import('../../src/alerts/sources/certificates.ts')>(
-  'alerts/sources/certificates.js',
-);
-const { WatchCertificates } = await built<typeof import('../../src/certificates/watch-certificates.ts')>(
-  'certificates/watch-certificates.js',
-);
-const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>(
-  'changes/engine/run/step-watch.js',
-);
-const { instant } = await built<typeof import('../../src/kernel/time.ts')>('kernel/time.js');
-const { readConfig } = await built<typeof import('../../src/platform/config/config.ts')>('platform/config/config.js');
-const { WatchRenewals } =
-  await built<typeof import('../../src/renewal/watch-renewals.ts')>('renewal/watch-renewals.js');
+const { CertificatesSource, createApp, instant, readConfig, StepWatch, WatchCertificates, WatchRenewals } =
+  await loadService();
 
 /*
  * The built service on a clock that is moved over its channel. Its timers keep real time, so the periodic scan of the hosts and

@@ -35,6 +35,7 @@ export const FAULTS: readonly Fault[] = [
   {
     name: 'delivered-twice',
     moments: { do: ['effected'], undo: [] },
+    ofQueue: true,
     stop: 'wait',
     strike: async ({ service, jobId }) => {
       await service.order({ kind: 'deliver-twice', jobId });
@@ -50,6 +51,7 @@ export const FAULTS: readonly Fault[] = [
   {
     name: 'redis-flushed',
     moments: { do: ['effected'], undo: [] },
+    ofQueue: true,
     stop: 'wait',
     redis: true,
     strike: async ({ service, redis }) => {

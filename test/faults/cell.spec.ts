@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FAULTS } from './catalogue.ts';
-import { cellsOf, idOf, partOf, subjectOf, type FaultKind, type KindPlan } from './cell.ts';
+import { cellsOf, idOf, partOf, subjectOf, withoutRepeats, type FaultKind, type KindPlan } from './cell.ts';
 
 const plan = (changes: Partial<KindPlan> = {}): KindPlan => ({
   kind: 'onboard',
@@ -44,6 +44,18 @@ describe('The cells', () => {
   it('try a step that runs on both nodes on each of them by turns', () => {
     const rows = ['node-1', 'node-2'].map((part) => ({ step: 'write', part }));
     expect(cellsOf([plan({ rows })], [fault()]).map(({ part }) => part)).toEqual(['node-1', 'node-2', 'node-1']);
+  });
+
+  it('can share a step out among the kinds that have it, with one fault of the queue for each kind', () => {
+    const moments = { do: ['effected'], undo: [] } as const;
+    const faults = [fault({ moments }), fault({ name: 'flushed', moments, ofQueue: true })];
+    const cells = cellsOf([plan(), plan({ kind: 'offboard' })], faults);
+    expect(withoutRepeats(cells, faults).map(({ kind, step, fault }) => `${kind} ${step} ${fault}`)).toEqual([
+      'onboard write kill-9',
+      'offboard confirm kill-9',
+      'onboard write flushed',
+      'offboard confirm flushed',
+    ]);
   });
 
   it('have unique names', () => {

@@ -23,6 +23,8 @@ export interface KindPlan {
 export interface FaultKind {
   readonly name: string;
   readonly moments: Readonly<Record<Way, readonly Moment[]>>;
+  /** Whether it strikes the queue of work, and not the step. */
+  readonly ofQueue?: boolean;
 }
 
 /** One experiment: this fault at this moment of this step of a job of this kind. */
@@ -46,9 +48,23 @@ export const idOf = ({ kind, shape, way, step, part, moment, fault }: Cell): str
  */
 export const cellsOf = (plans: readonly KindPlan[], faults: readonly FaultKind[]): Cell[] => {
   const all = plans.flatMap((plan) => faults.flatMap((fault) => WAYS.flatMap((way) => cellsOn(plan, fault, way))));
-  const experiments = Map.groupBy(all, (cell) => idOf({ ...cell, part: '' }));
-  return [...experiments.values()].flatMap((parts, index) => parts.slice(index % parts.length).slice(0, 1));
+  return byTurns(all, (cell) => idOf({ ...cell, part: '' }));
 };
+
+/**
+ * Leaves out what proves the same thing again. A step that several kinds of job share meets each fault in one of them, and a fault of
+ * the queue, which no step notices, strikes each kind once.
+ */
+export const withoutRepeats = (cells: readonly Cell[], faults: readonly FaultKind[]): Cell[] => {
+  const ofQueue = faults.filter(({ ofQueue }) => ofQueue).map(({ name }) => name);
+  return byTurns(cells, (cell) =>
+    ofQueue.includes(cell.fault) ? `${cell.kind}/${cell.fault}` : idOf({ ...cell, kind: '', part: '' }),
+  );
+};
+
+/** One of each group of cells with the same key: the first of the first group, the second of the second, and so on. */
+const byTurns = (cells: readonly Cell[], keyOf: (cell: Cell) => string): Cell[] =>
+  [...Map.groupBy(cells, keyOf).values()].flatMap((group, index) => group.slice(index % group.length).slice(0, 1));
 
 const WAYS: readonly Way[] = ['do', 'undo'];
 

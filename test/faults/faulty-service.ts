@@ -1,30 +1,12 @@
-import 'reflect-metadata';
 import type { JobStep } from '../../src/changes/engine/records/job.entity.ts';
 import type { StepMoment } from '../../src/changes/engine/run/step-watch.ts';
 import type { Step } from '../../src/changes/engine/step.ts';
+import { loadService } from '../e2e/bundle.ts';
 import type { Way } from './cell.ts';
 import type { Numbered, Order, Report } from './orders.ts';
 
-/** The built service's modules, with the types of their sources. */
-const built = <T>(path: string): Promise<T> =>
-  import(new URL(`../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
-const { createApp } = await built<typeof import('../../src/create-app.ts')>('create-app.js');
-const { JobsStore } = await built<typeof import('../../src/changes/engine/records/jobs.store.ts')>(
-  'changes/engine/records/jobs.store.js',
-);
-const { RunJob } = await built<typeof import('../../src/changes/engine/run/run-job.ts')>(
-  'changes/engine/run/run-job.js',
-);
-const { StepWatch } = await built<typeof import('../../src/changes/engine/run/step-watch.ts')>(
-  'changes/engine/run/step-watch.js',
-);
-const { Steps } = await built<typeof import('../../src/changes/engine/steps.ts')>('changes/engine/steps.js');
-const { RUN_JOB } = await built<typeof import('../../src/changes/engine/waking.ts')>('changes/engine/waking.js');
-const { readConfig } = await built<typeof import('../../src/platform/config/config.ts')>('platform/config/config.js');
-const { Database } = await built<typeof import('../../src/platform/database/database.ts')>(
-  'platform/database/database.js',
-);
-const { WorkQueue } = await built<typeof import('../../src/platform/queue/queue.ts')>('platform/queue/queue.js');
+const { createApp, Database, JobsStore, readConfig, RUN_JOB, RunJob, Steps, StepWatch, WorkQueue } =
+  await loadService();
 
 /*
  * The built service, with a hook at each moment of each step that obeys the orders of a fault test (orders.ts): it stops

@@ -1,7 +1,7 @@
 import { Lab } from '../lab/lab.ts';
 import { makeBase, makeSpareBase } from './base.ts';
 import { FAULTS } from './catalogue.ts';
-import { cellsOf, idOf, type Cell, type KindPlan } from './cell.ts';
+import { cellsOf, idOf, withoutRepeats, type Cell, type KindPlan } from './cell.ts';
 import { runCells } from './crew.ts';
 import { formatDuration, timeLeft } from './estimate.ts';
 import { ARBITER, DUO } from './kinds.ts';
@@ -14,6 +14,8 @@ export interface MatrixOptions {
   readonly isChosen: (cell: Cell) => boolean;
   /** The kinds of jobs that are planned; all of them if undefined. */
   readonly kinds: readonly string[] | undefined;
+  /** Whether a step that several kinds share is tried in each of them; see `withoutRepeats`. */
+  readonly repeats: boolean;
   readonly results: string;
   /** Whether to skip cells that already have a result. */
   readonly goOn: boolean;
@@ -50,9 +52,10 @@ export const runMatrix = async (options: MatrixOptions): Promise<boolean> => {
 };
 
 /** The selected cells that have no result yet. */
-const chosenOf = ({ isChosen, goOn, results }: MatrixOptions, plans: readonly KindPlan[]): Cell[] => {
+const chosenOf = ({ isChosen, repeats, goOn, results }: MatrixOptions, plans: readonly KindPlan[]): Cell[] => {
   const ran = new Set(goOn ? readResults(results).map(({ id }) => id) : []);
-  return cellsOf(plans, FAULTS).filter((cell) => isChosen(cell) && !ran.has(idOf(cell)));
+  const all = cellsOf(plans, FAULTS);
+  return (repeats ? all : withoutRepeats(all, FAULTS)).filter((cell) => isChosen(cell) && !ran.has(idOf(cell)));
 };
 
 const runSome = async (options: MatrixOptions, lanes: readonly Lane[], cells: readonly Cell[]) => {

@@ -117,7 +117,7 @@ const reached = async (
 };
 
 const endOf = (lane: Lane, jobId: string): Promise<JobView | null> =>
-  lane.client.jobEnd(jobId, { timeoutMs: END_MS, everyMs: 50 }).catch(() => null);
+  lane.client.jobEnd(jobId, { timeoutMs: END_MS }).catch(() => null);
 
 /** What an operator does with a frozen job once the fault is over. */
 const thaw = async (lane: Lane, jobId: string): Promise<JobEnd | null> => {

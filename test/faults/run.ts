@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { bundleService } from '../e2e/bundle.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { runInPlace } from '../lab/passthrough.ts';
 import { spokenProgress } from '../lab/progress.ts';
@@ -41,6 +42,7 @@ interface MatrixFlags {
   readonly only?: string;
   readonly continue?: string;
   readonly lanes: string;
+  readonly repeats?: boolean;
 }
 
 const matrix = async (flags: MatrixFlags, kinds?: readonly string[]): Promise<number> => {
@@ -49,6 +51,7 @@ const matrix = async (flags: MatrixFlags, kinds?: readonly string[]): Promise<nu
   const passed = await runMatrix({
     isChosen,
     kinds,
+    repeats: flags.repeats ?? false,
     say,
     stop: stop.signal,
     results: flags.continue ?? RESULTS,
@@ -74,6 +77,7 @@ program
   .command('matrix', { isDefault: true })
   .description('faults at each step of each kind of job')
   .option('--only <text>', 'the cells whose id contains all of these comma-separated texts')
+  .option('--repeats', 'each fault at each step of each kind, also where kinds share a step')
   .option('--continue <file>', 'skips the cells in this results file, and appends to it')
   .option('--lanes <number>', 'of clusters on which cells run side by side', '2')
   .action(async (flags: MatrixFlags) => {
@@ -82,7 +86,7 @@ program
 
 program
   .command('ci')
-  .description('what npm test runs: kills at each step of an onboarding and under load; in test:all the whole matrix')
+  .description('what npm test runs: kills at each step of an onboarding and under load; in test:all the matrix')
   .action(async () => {
     const cells = runsEverything
       ? matrix({ lanes: '4' })
@@ -100,6 +104,7 @@ program
     process.exitCode = await durability(flags);
   });
 
+await bundleService();
 await program.parseAsync().catch((failure: unknown) => {
   process.stderr.write(`${failure instanceof Error ? (failure.stack ?? failure.message) : String(failure)}\n`);
   process.exitCode = 1;

@@ -1,4 +1,5 @@
-import { mkdir, rm } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 
 import { command } from './command.ts';
 import { untilFormed } from './formation.ts';
@@ -166,6 +167,19 @@ export class Lab {
   /** The SSH key file that logs in to every host as root, umpire (a sudoer) and nosudo. */
   get privateKey(): string {
     return this.paths.privateKey;
+  }
+
+  /** Makes a process, and those that it starts, part of the lab: `down` ends them, and `processorSeconds` counts them. */
+  async include(pid: number): Promise<void> {
+    const cgroup = join(this.paths.cgroup, 'controller');
+    await mkdir(cgroup, { recursive: true });
+    await writeFile(join(cgroup, 'cgroup.procs'), String(pid));
+  }
+
+  /** What the lab's processes have used, including those that have ended (`cpu.stat` in cgroup-v2.rst). */
+  async processorSeconds(): Promise<number> {
+    const statistics = await readFile(join(this.paths.cgroup, 'cpu.stat'), 'utf8');
+    return Number(/^usage_usec (\d+)$/m.exec(statistics)?.[1]) / 1e6;
   }
 
   /** Separates two groups of hosts; `controller` is the machine from which the product works. */

@@ -25,8 +25,8 @@ export class LabPaths {
   readonly run: string;
 
   constructor(lab: string) {
-    if (!/^[a-z][a-z0-9]{0,11}$/.test(lab)) {
-      throw new Error(`"${lab}" is not a valid lab name: at most 12 of a-z and 0-9, a letter first`);
+    if (!/^[a-z][a-z0-9]{0,15}$/.test(lab)) {
+      throw new Error(`"${lab}" is not a valid lab name: at most 16 of a-z and 0-9, a letter first`);
     }
     this.lab = lab;
     this.run = join(LABS_DIRECTORY, lab);

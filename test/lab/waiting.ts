@@ -1,18 +1,22 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
+/** How long to pause between two questions: a twentieth of the wait so far, from 0.1 to 1 s. Each question costs processor time. */
+export const pauseAfter = (waitedMs: number): number => Math.min(Math.max(waitedMs / 20, 100), 1_000);
+
 /**
- * Polls every `everyMs` until `look` returns true.
+ * Polls until `look` returns true: every `everyMs`, or by default less and less often.
  * @throws Error that names `what` after `withinMs`
  */
 export async function until(
   what: string,
   look: () => boolean | Promise<boolean>,
-  { withinMs = 30_000, everyMs = 100 }: { withinMs?: number; everyMs?: number } = {},
+  { withinMs = 30_000, everyMs }: { withinMs?: number; everyMs?: number } = {},
 ): Promise<void> {
-  const deadline = performance.now() + withinMs;
+  const begun = performance.now();
   while (!(await look())) {
-    if (performance.now() > deadline) throw new Error(`waited ${withinMs / 1000} s in vain: ${what}`);
-    await pause(everyMs);
+    const waitedMs = performance.now() - begun;
+    if (waitedMs > withinMs) throw new Error(`waited ${withinMs / 1000} s in vain: ${what}`);
+    await pause(everyMs ?? pauseAfter(waitedMs));
   }
 }
 

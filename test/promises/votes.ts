@@ -24,6 +24,5 @@ export const VOTES: readonly SafetyPromise[] = [
     never: '**Stop votes when the service stops**. Nodes and arbiter talk to each other directly.',
     invariants: [30],
     proofs: [['e2e/tour.spec.ts', 'keeps its votes while the service is dead']],
-    more: [['e2e/onboarding.spec.ts', 'votes go on while the service is dead (invariant 30)']],
   },
 ];

@@ -3,7 +3,7 @@ import { Lab } from '../lab/lab.ts';
 import { labsThatAreUp } from '../machine/packages.ts';
 
 /** Suites name their labs after themselves and their process (lab/own-lab.ts, e2e/run.ts, faults/run.ts, chaos/run.ts, run-part.ts). */
-const OWNED = /^(?:spec|e2e|once|faults|chaos)(?<pid>\d+)(?:l[\da-z])?$/;
+const OWNED = /^(?:spec|e2e|once|faults|chaos)(?<pid>\d+)(?:l[\da-z]+)?$/;
 
 /** The labs whose suite was killed before it could remove them. */
 export const orphansAmong = (labs: readonly string[], isAlive: (pid: number) => boolean): string[] =>

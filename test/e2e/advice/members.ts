@@ -151,7 +151,7 @@ export const MEMBERS: readonly Chapter[] = [
         ),
       ),
     ask: planOf(clusterJob('reconcile')),
-    advice: { cluster_not_found: /in --address/ },
+    advice: { cluster_not_found: /repeat the request .* with --address/ },
     follow: (operator) => operator.reconcile({ addresses: MANAGEMENT }),
   },
 ];

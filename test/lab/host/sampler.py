@@ -15,28 +15,31 @@ from votequorum import Corosync, CorosyncDown  # noqa: E402
 INTERVAL_SECONDS = 0.05
 
 
-def look(corosync):
+def look(corosync, previous):
     """One sample of corosync: the fields after the time."""
     try:
         quorate, own = corosync.quorate(), corosync.own()
+        votes = f"{own.highest_expected} {own.total_votes} {own.quorum} {own.device_votes()} {own.flags}"
+        # A new membership may have begun between the two questions. While corosync forms it, it tells the new votes but holds back
+        # its verdict (exec/ipc_glue.c), so the first answer would belong to the old one.
+        if quorate and previous != f"1 {votes}":
+            quorate = corosync.quorate()
     except CorosyncDown:
         return "down"
-    return (
-        f"{int(quorate)} {own.highest_expected} {own.total_votes} {own.quorum} {own.device_votes()} {own.flags}"
-    )
+    return f"{int(quorate)} {votes}"
 
 
 def main(flag):
     with open(flag, encoding="ascii") as lines:
         target = os.path.join(os.path.dirname(flag), lines.read().strip())
     corosync = Corosync()
-    due = time.monotonic()
+    due, fields = time.monotonic(), None
     with open(target, "ab", buffering=0) as samples:
         # A power cut may have truncated the previous sampler's last line. End it here, so that it is recognised as incomplete.
         if samples.tell() > 0:
             samples.write(b"\n")
         while True:
-            fields = look(corosync)
+            fields = look(corosync, fields)
             epoch, steady = time.time_ns() // 1_000_000, time.monotonic_ns() // 1_000_000
             samples.write(f"{epoch} {steady} {fields}\n".encode("ascii"))
             # Samples missed while corosync blocked are not made up for: the gap must be visible.

@@ -1,4 +1,4 @@
-"""Imitates the Proxmox cluster file system on one node. docs/lab.md says what it does, and where it differs."""
+"""Imitates the Proxmox cluster file system on one node. test/lab/README.md says what it does, and where it differs."""
 
 import os
 import socket

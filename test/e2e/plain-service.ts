@@ -1,0 +1,4 @@
+import { loadService } from './bundle.ts';
+
+/* The built service, with nothing changed. */
+await (await loadService()).main();
