@@ -35,7 +35,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.Alert>('PATCH', '/v1/alerts/{id}', { ...options, refs: [id], body }),
   },
   approvals: {
-    /** Approve a change. The job or campaign gets the id of the approval. Needs the scope `operate`. */
+    /** Approve a job. The job or campaign gets the id of the approval. Needs the scope `operate`. */
     approve: (id: Ref, options?: CallOptions) =>
       connection.json<T.Approval>('POST', '/v1/approvals/{id}/approve', { ...options, refs: [id] }),
     /** Get an approval. Shows who asked for what, and the plan that would run. Needs the scope `read`. */
@@ -47,7 +47,7 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.ApprovalsListData['query'], options?: CallOptions) =>
       connection.all<T.ApprovalPage['items'][number]>('/v1/approvals', { ...options, query }),
-    /** Reject a change. Nothing is changed on any host. Needs the scope `operate`. */
+    /** Reject a job. Nothing is changed on any host. Needs the scope `operate`. */
     reject: (id: Ref, body: T.Rejection, options?: CallOptions) =>
       connection.json<T.Approval>('POST', '/v1/approvals/{id}/reject', { ...options, refs: [id], body }),
   },
@@ -67,10 +67,10 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the diagnosis of an arbiter. It covers all qnetds of the arbiter. Needs the scope `read`. */
     diagnosis: (id: Ref, options?: CallOptions) =>
       connection.json<T.ArbiterDiagnosis>('GET', '/v1/arbiters/{id}/diagnosis', { ...options, refs: [id] }),
-    /** Forget an arbiter that no longer exists. For a host whose qnetd instances cannot be retired. Needs the scope `admin`. */
+    /** Forget an arbiter that no longer exists. For a host whose qnetds cannot be retired. Needs the scope `admin`. */
     forget: (id: Ref, body: T.ForgetArbiter = {}, options?: CallOptions) =>
       connection.json<T.Removal | T.Approval>('POST', '/v1/arbiters/{id}/forget', { ...options, refs: [id], body }),
-    /** Get an arbiter. Includes its qnetd instances and their ports. Needs the scope `read`. */
+    /** Get an arbiter. Includes its qnetds and their ports. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.Arbiter>('GET', '/v1/arbiters/{id}', { ...options, refs: [id] }),
     /** List arbiters. A customer's token sees none. Needs the scope `read`. */
@@ -88,7 +88,7 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `proofs`. */
     allProofs: (id: Ref, query?: T.ArbitersProofsData['query'], options?: CallOptions) =>
       connection.all<T.ProofPage['items'][number]>('/v1/arbiters/{id}/proofs', { ...options, refs: [id], query }),
-    /** Rebuild a lost arbiter. Recreates its qnetd instances on a fresh host. If the address stays the same, the devices reconnect by themselves. Needs the scope `admin`. */
+    /** Rebuild a lost arbiter. Recreates its qnetds on a fresh host. If the address stays the same, the devices reconnect by themselves. Needs the scope `admin`. */
     rebuild: (id: Ref, body: T.Rebuild = {}, options?: CallOptions) =>
       connection.json<T.Replacement | T.Replacement>('POST', '/v1/arbiters/{id}/rebuild', { ...options, refs: [id], body }),
     /** Ask whether an arbiter may be restarted. Check this before each reboot. A cluster whose state is unknown counts as unsafe. Needs the scope `read`. */
@@ -123,7 +123,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the key of the audit log. Keep it outside the service. `umpire audit verify` needs it. Needs the scope `read`. */
     key: (options?: CallOptions) =>
       connection.json<T.AuditKey>('GET', '/v1/audit/key', { ...options }),
-    /** List audit events. Who did what, and when. Each change is recorded in the transaction that makes it. Needs the scope `read`. */
+    /** List audit events. Who did what, and when. Each event is recorded in the transaction that makes it. Needs the scope `read`. */
     list: (query?: T.AuditListData['query'], options?: CallOptions) =>
       connection.json<T.AuditEventPage>('GET', '/v1/audit/events', { ...options, query }),
     /** The items of all pages of `list`. */
@@ -137,7 +137,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.InclusionProof>('GET', '/v1/audit/proofs/inclusion', { ...options, query }),
   },
   authorities: {
-    /** List certificate authorities. Each qnetd instance has its own. A rollover adds a generation. Needs the scope `read`. */
+    /** List certificate authorities. Each qnetd has its own. A rollover adds a generation. Needs the scope `read`. */
     list: (query?: T.AuthoritiesListData['query'], options?: CallOptions) =>
       connection.json<T.AuthorityPage>('GET', '/v1/authorities', { ...options, query }),
     /** The items of all pages of `list`. */
@@ -346,7 +346,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Release the freeze. Cancel the queued jobs that you no longer want first. Needs the scope `admin`. */
     release: (options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/freeze', { ...options }),
-    /** Stop all changes on hosts. The emergency stop. Votes continue, and are still watched. Needs the scope `admin`. */
+    /** Stop all jobs. The emergency stop. Votes continue, and are still watched. Needs the scope `admin`. */
     set: (body: T.NewFreeze, options?: CallOptions) =>
       connection.json<T.Freeze>('POST', '/v1/freeze', { ...options, body }),
   },

@@ -688,7 +688,7 @@ export type NewArbiter = {
      */
     isolation?: 'shared' | 'per-customer';
     /**
-     * Makes this host the standby of that arbiter. Its copies of the instances are then set up automatically.
+     * Makes this host the standby of that arbiter. Its copies of the qnetds are then set up automatically.
      */
     standbyFor?: string;
 };
@@ -729,7 +729,7 @@ export type Arbiter = {
 export type Instance = {
     id: string;
     /**
-     * The customer whose clusters it serves; null for the shared instance.
+     * The customer whose clusters it serves; null for the shared qnetd.
      */
     customerId: string | null;
     /**
@@ -743,7 +743,7 @@ export type Instance = {
      */
     votePort: number;
     /**
-     * Another port that leads to this instance, as configured by the last `redirect` job.
+     * Another port that leads to this qnetd, as configured by the last `redirect` job.
      */
     redirect: {
         port: number;
@@ -1076,7 +1076,7 @@ export type Cluster = {
      */
     arbiterName: string | null;
     /**
-     * The qnetd instance of that arbiter which serves it.
+     * The qnetd of that arbiter which serves it.
      */
     instanceId: string;
     name: string;
@@ -1865,7 +1865,7 @@ export type Approval = {
      */
     digest: string;
     /**
-     * `refused`: approved, but the change could not begin, for example because the plan has changed. `expired`: nobody decided in time.
+     * `refused`: approved, but the job could not begin, for example because the plan has changed. `expired`: nobody decided in time.
      */
     state: 'awaiting' | 'approved' | 'rejected' | 'refused' | 'expired';
     askedBy: Party;
@@ -1899,7 +1899,7 @@ export type Party = {
 
 export type Rejection = {
     /**
-     * Why, for the person who requested the change.
+     * Why, for the person who requested the job.
      */
     reason: string;
 };
@@ -1911,7 +1911,7 @@ export type PrepareArbiterJob = {
     arbiterId: string;
     options?: {
         /**
-         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         * For a job about an arbiter: the customer whose qnetd is meant. Defaults to the shared qnetd.
          */
         customerId?: string;
     };
@@ -1930,7 +1930,7 @@ export type RetireInstanceJob = {
     arbiterId: string;
     options?: {
         /**
-         * The customer whose qnetd instance on this arbiter is retired.
+         * The customer whose qnetd on this arbiter is retired.
          */
         customerId: string;
         /**
@@ -1953,7 +1953,7 @@ export type FirewallJob = {
     arbiterId: string;
     options?: {
         /**
-         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         * For a job about an arbiter: the customer whose qnetd is meant. Defaults to the shared qnetd.
          */
         customerId?: string;
         /**
@@ -2015,7 +2015,7 @@ export type ProveArbiterJob = {
     arbiterId: string;
     options?: {
         /**
-         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         * For a job about an arbiter: the customer whose qnetd is meant. Defaults to the shared qnetd.
          */
         customerId?: string;
     };
@@ -2034,7 +2034,7 @@ export type SyncStandbyJob = {
     arbiterId: string;
     options?: {
         /**
-         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         * For a job about an arbiter: the customer whose qnetd is meant. Defaults to the shared qnetd.
          */
         customerId?: string;
     };
@@ -2114,11 +2114,11 @@ export type ReconcileJob = {
          */
         nodesWillChange?: boolean;
         /**
-         * Also moves the cluster to the customer’s own qnetd instance, or to the shared one.
+         * Also moves the cluster to the customer’s own qnetd, or to the shared one.
          */
         to?: 'own' | 'shared';
         /**
-         * Also moves the cluster to this arbiter: to the customer’s own instance there, if it has one.
+         * Also moves the cluster to this arbiter: to the customer’s own qnetd there, if it has one.
          */
         toArbiterId?: string;
         /**
@@ -2200,7 +2200,7 @@ export type MoveJob = {
     clusterId: string;
     options?: {
         /**
-         * The customer’s own qnetd instance, or the shared one, on the same arbiter.
+         * The customer’s own qnetd, or the shared one, on the same arbiter.
          */
         to?: 'own' | 'shared';
         /**
@@ -2228,7 +2228,7 @@ export type RotateJob = {
     arbiterId?: string;
     options?: {
         /**
-         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         * For a job about an arbiter: the customer whose qnetd is meant. Defaults to the shared qnetd.
          */
         customerId?: string;
         /**
@@ -2335,7 +2335,7 @@ export type TrustCaJob = {
          */
         caId: string;
         /**
-         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         * For a job about an arbiter: the customer whose qnetd is meant. Defaults to the shared qnetd.
          */
         customerId?: string;
     };
@@ -2359,7 +2359,7 @@ export type DistrustCaJob = {
          */
         caId: string;
         /**
-         * For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.
+         * For a job about an arbiter: the customer whose qnetd is meant. Defaults to the shared qnetd.
          */
         customerId?: string;
     };
@@ -2976,11 +2976,11 @@ export type NewCampaign = {
         growth?: number;
         largestWave?: number;
         /**
-         * How many changes run at once on one arbiter.
+         * How many jobs run at once on one arbiter.
          */
         perArbiter?: number;
         /**
-         * How many changes run at once for one customer.
+         * How many jobs run at once for one customer.
          */
         perCustomer?: number;
     };
@@ -3000,12 +3000,12 @@ export type NewCampaign = {
     confirmed?: Array<string>;
 } | {
     /**
-     * The next generation of the CA for a qnetd instance and all of its clusters, in phases.
+     * The next generation of the CA for a qnetd and all of its clusters, in phases.
      */
     kind: 'ca-rollover';
     arbiterId: string;
     /**
-     * The customer whose own qnetd instance is meant; without it, the shared instance.
+     * The customer whose own qnetd is meant; without it, the shared qnetd.
      */
     customerId?: string;
     /**
@@ -3031,11 +3031,11 @@ export type NewCampaign = {
         growth?: number;
         largestWave?: number;
         /**
-         * How many changes run at once on one arbiter.
+         * How many jobs run at once on one arbiter.
          */
         perArbiter?: number;
         /**
-         * How many changes run at once for one customer.
+         * How many jobs run at once for one customer.
          */
         perCustomer?: number;
     };
@@ -3071,7 +3071,7 @@ export type NewCampaign = {
         everything?: true;
     };
     /**
-     * Missing instances are prepared there first. Without it, each cluster goes to the present address of its own arbiter.
+     * Missing qnetds are prepared there first. Without it, each cluster goes to the present address of its own arbiter.
      */
     toArbiterId?: string;
     /**
@@ -3089,11 +3089,11 @@ export type NewCampaign = {
         growth?: number;
         largestWave?: number;
         /**
-         * How many changes run at once on one arbiter.
+         * How many jobs run at once on one arbiter.
          */
         perArbiter?: number;
         /**
-         * How many changes run at once for one customer.
+         * How many jobs run at once for one customer.
          */
         perCustomer?: number;
     };
@@ -3288,7 +3288,7 @@ export type CampaignMember = {
      */
     finding: Finding | null;
     /**
-     * Until when it is postponed because of another change.
+     * Until when it is postponed because of another job.
      */
     notBefore: string | null;
     begunAt: string | null;
@@ -3305,7 +3305,7 @@ export type RenewalPage = {
 
 export type Renewal = {
     /**
-     * The id of the cluster or of the qnetd instance.
+     * The id of the cluster or of the qnetd.
      */
     id: string;
     subject: {
@@ -3313,7 +3313,7 @@ export type Renewal = {
         id: string;
     };
     /**
-     * null for a qnetd instance.
+     * null for a qnetd.
      */
     clusterId: string | null;
     /**
@@ -3536,7 +3536,7 @@ export type ArbiterTests = {
         id: string;
         name: string;
         /**
-         * Whether every instance has passed its latest test there, and no cluster needs it.
+         * Whether every qnetd has passed its latest test there, and no cluster needs it.
          */
         ready: boolean;
         /**
@@ -3551,7 +3551,7 @@ export type ArbiterTests = {
         }>;
     } | null;
     /**
-     * The proofs of all its instances in the last 365 days.
+     * The proofs of all its qnetds in the last 365 days.
      */
     proofs: {
         passedCount: number;
@@ -3662,7 +3662,7 @@ export type Check = {
      */
     result: 'met' | 'failed' | 'unknown';
     /**
-     * The host, or the qnetd instance as host:port.
+     * The host, or the qnetd as host:port.
      */
     subject: string;
     /**
@@ -4104,7 +4104,7 @@ export type Alert = {
     summary: string;
     findings: Array<Finding>;
     /**
-     * Data about the vote, instance, certificates or job, depending on the rule.
+     * Data about the vote, qnetd, certificates or job, depending on the rule.
      */
     details: {
         [key: string]: unknown;
@@ -4464,7 +4464,7 @@ export type FleetSummary = {
      */
     worst: Array<ClusterInTrouble>;
     /**
-     * All active qnetd instances; null for a customer’s token.
+     * All active qnetds; null for a customer’s token.
      */
     arbiters: {
         byState: {
@@ -4857,7 +4857,7 @@ export type ClusterWithVote = {
      */
     arbiterName: string | null;
     /**
-     * The qnetd instance of that arbiter which serves it.
+     * The qnetd of that arbiter which serves it.
      */
     instanceId: string;
     name: string;
@@ -5747,7 +5747,7 @@ export type RenewalsListData = {
         customerId?: string;
         clusterId?: string;
         /**
-         * The qnetd instances of this arbiter, and every cluster that they serve.
+         * The qnetds of this arbiter, and every cluster that they serve.
          */
         arbiterId?: string;
         reason?: 'revoked' | 'latent_expiry' | 'ca_retiring' | 'key_too_weak' | 'profile_changed' | 'renewal_due';

@@ -64,7 +64,7 @@ export const alertSchema = resource('Alert', {
   findings: z.array(findingSchema),
   details: z
     .record(z.string(), z.unknown())
-    .describe('Data about the vote, instance, certificates or job, depending on the rule.'),
+    .describe('Data about the vote, qnetd, certificates or job, depending on the rule.'),
   since: time.describe('When the problem began. The alert was opened after the delay of its rule.'),
   openedAt: time,
   updatedAt: time,

@@ -124,9 +124,7 @@ export class AdoptInstances {
     } as const;
     const { certificate } = (await this.certificates.one(tx, instanceId, server, place)) ?? {};
     if (!certificate)
-      return [
-        differs(subject, 'No CA of this instance has signed the certificate of this qnetd. Find out who installed it.'),
-      ];
+      return [differs(subject, 'No CA of this qnetd has signed its certificate. Find out who installed it.')];
     if (certificate.id === before && instance.state === 'prepared') return [];
     const { id: serverCertificateId, caId } = certificate;
     await this.certificates.supersede(tx, await this.store.find(tx, EVERYTHING, before ?? ''));

@@ -62,7 +62,7 @@ export class CertificatesController {
   @Operation(
     'authorities.list',
     'List certificate authorities',
-    'Each qnetd instance has its own. A rollover adds a generation.',
+    'Each qnetd has its own. A rollover adds a generation.',
   )
   @Requires('read')
   @Answers(

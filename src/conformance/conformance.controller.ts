@@ -14,7 +14,7 @@ export class ConformanceController {
   @Get('arbiters/:id/conformance')
   @Operation('conformance.ofArbiter', 'Get the conformance of an arbiter', 'Each failed check says how to fix it.')
   @Requires('read')
-  @Answers(200, 'The last result of each check of an arbiter and its qnetd instances.', conformanceSchema)
+  @Answers(200, 'The last result of each check of an arbiter and its qnetds.', conformanceSchema)
   async ofArbiter(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     return presentConformance(await this.checks.latest(caller, { kind: 'arbiter', id }));
   }

@@ -13,7 +13,7 @@ const checkSchema = resource('Check', {
   code: z.string().describe('Stable. Describes what is true if the check is met.'),
   title: z.string(),
   result: z.enum(CHECK_RESULTS).describe('unknown: it could not be checked.'),
-  subject: z.string().describe('The host, or the qnetd instance as host:port.'),
+  subject: z.string().describe('The host, or the qnetd as host:port.'),
   evidence: z.record(z.string(), z.unknown()).describe('The values that were found. Never contains secrets.'),
   mend: z
     .string()

@@ -41,10 +41,10 @@ export class FailoverController {
   @Operation(
     'arbiters.rebuild',
     'Rebuild a lost arbiter',
-    'Recreates its qnetd instances on a fresh host. If the address stays the same, the devices reconnect by themselves.',
+    'Recreates its qnetds on a fresh host. If the address stays the same, the devices reconnect by themselves.',
   )
   @Requires('admin')
-  @Answers(202, 'The arbiter has the new host, and a campaign is starting its instances there.', replacementSchema)
+  @Answers(202, 'The arbiter has the new host, and a campaign is starting its qnetds there.', replacementSchema)
   @Answers(200, 'With `dryRun`: the plan.', replacementSchema)
   async rebuild(
     @TheCaller() caller: Caller,
@@ -62,7 +62,7 @@ export class FailoverController {
     'The old host keeps serving until its clusters have left. Refused if the standby has failed its last test.',
   )
   @Requires('admin')
-  @Answers(202, 'The standby is the arbiter’s host now, and a campaign is starting its instances.', replacementSchema)
+  @Answers(202, 'The standby is the arbiter’s host now, and a campaign is starting its qnetds.', replacementSchema)
   @Answers(200, 'With `dryRun`: the plan.', replacementSchema)
   async promote(
     @TheCaller() caller: Caller,
@@ -80,7 +80,7 @@ export class FailoverController {
     'Every night each qnetd has to decide the split of a stand-in cluster.',
   )
   @Requires('read')
-  @Answers(200, 'The latest proof of each instance, and whether the standby would work.', testsSchema)
+  @Answers(200, 'The latest proof of each qnetd, and whether the standby would work.', testsSchema)
   async results(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const session = this.database.read;
     if (!(await this.arbiters.find(session, scope, id))) throw notFound('arbiter');

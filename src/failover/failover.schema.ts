@@ -62,7 +62,7 @@ export const testsSchema = resource('ArbiterTests', {
     .object({
       id: uuid,
       name: z.string(),
-      ready: z.boolean().describe('Whether every instance has passed its latest test there, and no cluster needs it.'),
+      ready: z.boolean().describe('Whether every qnetd has passed its latest test there, and no cluster needs it.'),
       neededBy: z
         .array(withNames({ clusterId: uuid }))
         .describe(
@@ -72,7 +72,7 @@ export const testsSchema = resource('ArbiterTests', {
     .nullable(),
   proofs: z
     .object({ passedCount: z.int(), total: z.int(), lastPassedAt: time.nullable() })
-    .describe('The proofs of all its instances in the last 365 days.'),
+    .describe('The proofs of all its qnetds in the last 365 days.'),
   instances: z.array(
     z.object({ id: uuid, customerId: uuid.nullable(), port: z.int(), proof: testSchema, standby: testSchema }),
   ),

@@ -23,7 +23,7 @@ export class ProofsController {
   @Get()
   @Operation('arbiters.proofs', 'List the proofs of an arbiter', 'A scheduled proof that passes is listed only here.')
   @Requires('read')
-  @Answers(200, 'The proofs of its instances and the tests of its standby, newest first.', proofPageSchema)
+  @Answers(200, 'The proofs of its qnetds and the tests of its standby, newest first.', proofPageSchema)
   async list(
     @TheCaller() { scope }: Caller,
     @Param({ schema: idParam }) { id }: { id: string },

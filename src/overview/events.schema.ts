@@ -39,7 +39,7 @@ export const eventSchema = z
     event('vote', listedClusterSchema, 'The state, the count or the reasons of a vote have changed.'),
     event('cluster', listedClusterSchema, 'The record of a cluster has changed.'),
     event('customer', customerSchema, 'A customer was added or changed.'),
-    event('arbiter', arbiterSchema, 'An arbiter or one of its instances has changed.'),
+    event('arbiter', arbiterSchema, 'An arbiter or one of its qnetds has changed.'),
     event('job', jobSchema, 'A job was requested, began a step or ended.'),
     event('alert', alertSchema, 'An alert was opened, changed or resolved.'),
     event('incident', incidentSchema, 'An incident was opened, changed or resolved.'),

@@ -31,7 +31,7 @@ export class RenewalsController {
   @Requires('read')
   @Answers(
     200,
-    'Which certificates will be renewed, when and why, and what that waits for: one entry per cluster and qnetd instance.',
+    'Which certificates will be renewed, when and why, and what that waits for: one entry per cluster and qnetd.',
     renewalPageSchema,
   )
   async list(@TheCaller() { scope }: Caller, @Query({ schema: renewalQuery }) query: z.output<typeof renewalQuery>) {
@@ -55,7 +55,7 @@ export class RenewalsController {
   @Get(':id')
   @Operation('renewals.get', 'Get a renewal', 'Says what the renewal waits for, if it is due.')
   @Requires('read')
-  @Answers(200, 'The renewal of one cluster or qnetd instance.', renewalSchema)
+  @Answers(200, 'The renewal of one cluster or qnetd.', renewalSchema)
   async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const renewal = await this.renewals.find(this.database.read, scope, id);
     if (!renewal) throw notFound('renewal');

@@ -12,7 +12,7 @@ const state = z.enum(['resting', 'due', 'asked']);
 export const renewalQuery = pageQuery.extend({
   customerId: uuid.optional(),
   clusterId: uuid.optional(),
-  arbiterId: uuid.optional().describe('The qnetd instances of this arbiter, and every cluster that they serve.'),
+  arbiterId: uuid.optional().describe('The qnetds of this arbiter, and every cluster that they serve.'),
   reason: reason.optional(),
   state: state
     .optional()
@@ -31,9 +31,9 @@ export const weeksSchema = resource('RenewalWeeks', {
 });
 
 export const renewalSchema = resource('Renewal', {
-  id: uuid.describe('The id of the cluster or of the qnetd instance.'),
+  id: uuid.describe('The id of the cluster or of the qnetd.'),
   subject: z.object({ kind: z.enum(['cluster', 'instance']), id: uuid }),
-  clusterId: uuid.nullable().describe('null for a qnetd instance.'),
+  clusterId: uuid.nullable().describe('null for a qnetd.'),
   customerId: uuid.nullable(),
   arbiterId: uuid,
   state,

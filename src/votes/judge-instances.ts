@@ -65,7 +65,7 @@ export class JudgeInstances {
   private async judge(source: InstanceSource): Promise<InstanceStateRow | null> {
     const session = this.database.read;
     const view = await this.views.of(source);
-    if (!view) throw new Error(`instance ${source.instanceId} has never been read`);
+    if (!view) throw new Error(`qnetd ${source.instanceId} has never been read`);
     const registered = await this.registeredAt(source, view.sight);
     const unit = await this.stopped.unitOf(source.instanceId, view.sight);
     const { state, findings, clients } = instanceState(view.sight, registered, unit);

@@ -8,7 +8,7 @@ export const openMenus = async (
   inspect: (name: string) => Promise<void>,
 ): Promise<void> => {
   await admin.open(clusterPage);
-  await admin.click('Plan a change…');
+  await admin.click('Plan a job…');
   await admin.sees('Install the agent');
   expect(await admin.page.getByText('Remove the agent').count()).toBe(0);
   await inspect('choose-change');

@@ -20,10 +20,10 @@ export const rehearseChanges = async (
     return text;
   };
   expect(await planOf('/certificates', 'Revoke')).toContain('to confirm');
-  expect(await planOf(pages.cluster, 'Plan a change…', 'Forget')).toContain('is still in use');
-  expect(await planOf(pages.arbiter, 'Plan a change…', 'Forget')).toMatch(/cluster/);
-  expect(await planOf(pages.arbiter, 'Plan a change…', 'Switch to the standby')).toMatch(/no standby/i);
-  expect(await planOf(pages.arbiter, 'Plan a change…', 'Replace the host')).toMatch(/host/);
+  expect(await planOf(pages.cluster, 'Plan a job…', 'Forget')).toContain('is still in use');
+  expect(await planOf(pages.arbiter, 'Plan a job…', 'Forget')).toMatch(/cluster/);
+  expect(await planOf(pages.arbiter, 'Plan a job…', 'Switch to the standby')).toMatch(/no standby/i);
+  expect(await planOf(pages.arbiter, 'Plan a job…', 'Replace the host')).toMatch(/host/);
   await admin.open(pages.arbiter);
   await admin.page
     .getByRole('row', { name: /Hansen/ })
@@ -37,7 +37,7 @@ export const rehearseChanges = async (
   await admin.fill('Name', 'Gone Ltd');
   await admin.click('Save');
   await admin.heading('Gone Ltd');
-  for (const name of ['Plan a change…', 'Erase']) await admin.click(name);
+  for (const name of ['Plan a job…', 'Erase']) await admin.click(name);
   await admin.fill('to confirm', 'Gone Ltd');
   await admin.click('Erase');
   await admin.heading('Customers');

@@ -369,7 +369,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
       await customer.open(path);
       expect(await customer.page.locator('.failure').allInnerTexts(), path).toEqual([]);
       expect(await customer.page.locator('body').innerText(), path).not.toMatch(
-        /lager|Ms Hansen|Arbiters|Plan a change|Onboard a|Take it|\bEdit\b/,
+        /lager|Ms Hansen|Arbiters|Plan a job|Onboard a|Take it|\bEdit\b/,
       );
     }
     await customer.page.context().close();
@@ -404,7 +404,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
 
   it('takes a vote away only when a second person approves', async () => {
     await admin.open(paths.cluster);
-    await admin.click('Plan a change…');
+    await admin.click('Plan a job…');
     await admin.click('Take the vote away');
     await admin.fill('to confirm', 'hansen-pve');
     await admin.click('Take the vote away: hansen-pve');

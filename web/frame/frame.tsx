@@ -28,13 +28,13 @@ const Freeze = () => {
   if (!freeze?.frozen) return null;
   return (
     <div class="sheet call risk bar">
-      <strong>{t('All changes are frozen.')}</strong>
+      <strong>{t('All jobs are frozen.')}</strong>
       {[freeze.since && dayAndTime(freeze.since), freeze.by && nameOf({ kind: 'token', ...freeze.by }), freeze.reason]
         .filter(Boolean)
         .join(' · ')}
       {isMsp() && (
         <Action needs="admin" class="end" run={() => umpire.freeze.release()}>
-          {t('Allow changes again')}
+          {t('Allow jobs again')}
         </Action>
       )}
     </div>

@@ -29,6 +29,7 @@ const FleetEntries = () => {
     on: ['approval'],
     everyMs: 60_000,
   });
+  const awaiting = approvals.value?.items.length ?? 0;
   return (
     <>
       <Entry to="/" name={t('Now')} count={incidents?.filter(isOpen).length} />
@@ -38,7 +39,7 @@ const FleetEntries = () => {
       <hr />
       <Entry to="/incidents" name={t('Incidents')} />
       <Entry to="/jobs" name={t('Jobs')} count={fleet && sum(fleet.jobs)} />
-      <Entry to="/approvals" name={t('Approvals')} count={approvals.value?.items.length} />
+      {awaiting > 0 && <Entry to="/approvals" name={t('Approvals')} count={awaiting} />}
       <Entry to="/certificates" name={t('Certificates')} />
       <hr />
     </>

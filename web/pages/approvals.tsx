@@ -18,20 +18,17 @@ import { Effects, Steps } from './jobs/steps.tsx';
 
 export const ApprovalsPage = () => (
   <>
-    <Heading title={t('Approvals')} lead={t('Some changes need a second person. They wait here.')} />
+    <Heading title={t('Approvals')} lead={t('Some jobs need a second person. They wait here.')} />
     <div class="sheet section">
       <Chips name="state" options={{ '': t('All'), awaiting: t('waiting') }} />
       <List
         read={(page) => umpire.approvals.list({ state: query()['state'] as Approval['state'], ...page })}
         keys={[query()]}
-        empty={t('No change is waiting for a second person.')}
+        empty={t('No job is waiting for a second person.')}
         on={['approval']}
         columns={[
           [t('State'), ({ state }) => <State is={state} />],
-          [
-            t('Change'),
-            ({ id, kind, subject }) => <a href={`/approvals/${id}`}>{`${CHANGE_KINDS[kind]}: ${subject}`}</a>,
-          ],
+          [t('Job'), ({ id, kind, subject }) => <a href={`/approvals/${id}`}>{`${CHANGE_KINDS[kind]}: ${subject}`}</a>],
           [t('Who'), ({ askedBy }) => nameOf(askedBy), 'wide'],
           [t('When'), ({ askedAt }) => <When at={askedAt} />, 'wide'],
         ]}

@@ -154,7 +154,7 @@ const chooseCustomerChange = (customer: Customer): void => {
             </Action>
           ) : (
             <Action run={() => umpire.customers.update(customer, { requiresApproval: true }).then(closeDialog)}>
-              {t('Require a second person for dangerous changes')}
+              {t('Require a second person for dangerous jobs')}
             </Action>
           )}
           {isMsp() && (
@@ -176,7 +176,7 @@ export const CustomerPage = ({ id: customerId }: { id: string }) => {
     on: ['customer'],
   });
   if (!customer) return <Waiting error={error} />;
-  const lead = customer.requiresApproval && t('Dangerous changes need a second person.');
+  const lead = customer.requiresApproval && t('Dangerous jobs need a second person.');
   return (
     <>
       <Heading title={customer.name} lead={lead}>
@@ -191,7 +191,7 @@ export const CustomerPage = ({ id: customerId }: { id: string }) => {
           {t('Edit')}
         </Action>
         <Action needs="operate" opens={() => chooseCustomerChange(customer)}>
-          {t('Plan a change…')}
+          {t('Plan a job…')}
         </Action>
       </Heading>
       <Findings of={customer.findings} />

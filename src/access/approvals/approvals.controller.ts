@@ -46,11 +46,11 @@ export class ApprovalsController {
   }
 
   @Post(':id/approve')
-  @Operation('approvals.approve', 'Approve a change', 'The job or campaign gets the id of the approval.')
+  @Operation('approvals.approve', 'Approve a job', 'The job or campaign gets the id of the approval.')
   @Requires('operate')
   @Answers(
     200,
-    'The change was approved and has begun. 403 if you requested it yourself; 409 `plan_changed` if the plan has changed, and then nothing is done.',
+    'The job was approved and has begun. 403 if you requested it yourself; 409 `plan_changed` if the plan has changed, and then nothing is done.',
     approvalSchema,
   )
   async approve(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
@@ -58,9 +58,9 @@ export class ApprovalsController {
   }
 
   @Post(':id/reject')
-  @Operation('approvals.reject', 'Reject a change', 'Nothing is changed on any host.')
+  @Operation('approvals.reject', 'Reject a job', 'Nothing is changed on any host.')
   @Requires('operate')
-  @Answers(200, 'The change was rejected. The person who requested it can also reject it.', approvalSchema)
+  @Answers(200, 'The job was rejected. The person who requested it can also reject it.', approvalSchema)
   async reject(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },

@@ -12,7 +12,7 @@ export const approvalQuery = pageQuery.extend({ state: state.optional(), custome
 
 export const rejection = z
   .strictObject({
-    reason: z.string().trim().min(1).max(500).describe('Why, for the person who requested the change.'),
+    reason: z.string().trim().min(1).max(500).describe('Why, for the person who requested the job.'),
   })
   .meta({ id: 'Rejection' });
 
@@ -33,7 +33,7 @@ export const approvalSchema = resource('Approval', {
   plan: z.record(z.string(), z.unknown()).describe('The result of the dry run.'),
   digest: z.string().describe('SHA-256 of the plan. An approval is only valid for this plan.'),
   state: state.describe(
-    '`refused`: approved, but the change could not begin, for example because the plan has changed. `expired`: nobody decided in time.',
+    '`refused`: approved, but the job could not begin, for example because the plan has changed. `expired`: nobody decided in time.',
   ),
   askedBy: party,
   askedAt: time,

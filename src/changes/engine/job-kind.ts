@@ -74,7 +74,7 @@ export const clusterIdOf = ({ id, clusterId }: Job): string => {
 
 /** The qnetd instance of a job that has its target. */
 export const instanceIdOf = ({ id, instanceId }: Job): string => {
-  if (instanceId === null) throw new Error(`the qnetd instance of job ${id} no longer exists`);
+  if (instanceId === null) throw new Error(`the qnetd of job ${id} no longer exists`);
   return instanceId;
 };
 

@@ -19,11 +19,11 @@ export class FreezeController {
   ) {}
 
   @Post()
-  @Operation('freeze.set', 'Stop all changes on hosts', 'The emergency stop. Votes continue, and are still watched.')
+  @Operation('freeze.set', 'Stop all jobs', 'The emergency stop. Votes continue, and are still watched.')
   @Requires('admin')
   @Answers(
     200,
-    'Frozen: within a second, no instance works on any host any more. If it was already frozen, nothing changes.',
+    'Frozen: within a second, no process of the service works on any host any more. If it was already frozen, nothing changes.',
     freezeSchema,
   )
   async freeze(

@@ -82,7 +82,7 @@ const change = async (session: Session, name: string, { body, note = {}, done, t
   const affecting = hit?.type === 'cluster' ? await collect(incidents.all({ state: 'open', clusterId: hit.id })) : [];
   const wider = affecting.filter(({ clusterId }) => clusterId === null).map((one) => widerIncidentText(one, typed));
   if (own.length + ownAlerts.length === 0)
-    throw new Stop(EXIT.no, 'no_alert', [`${subject} has no open alert.`, ...wider].join('\n'));
+    throw new Stop(EXIT.no, 'no_alert', [`${subject} has no open incident.`, ...wider].join('\n'));
   // The service changes what is open all the time, and none of those changes conflicts with this one.
   const bodyFor = (one: Alert | Incident): AlertChange => ({ ...body, note: noteWith(one.note, note) });
   const items: Alert[] = [];

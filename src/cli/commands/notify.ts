@@ -73,16 +73,16 @@ const switchRule = async (
   await warnOfSilence(session);
 };
 
-const DESCRIPTION = `Sets up a receiver for alerts, and sends it a test.
+const DESCRIPTION = `Sets up a receiver for incidents, and sends it a test.
 Without an argument it asks for the URL, so that a secret in it stays out of your shell's history. It asks for a key in the same way. Without a terminal, it reads each from a line of standard input.`;
 
 export const addNotify = (program: Command): void => {
   const notify = program
     .command('notify [url-or-address]')
-    .summary('set up who gets alerts')
+    .summary('set up who hears of incidents')
     .description(DESCRIPTION)
     .option('--name <name>', 'what to call it')
-    .option('--customer <name>', 'only alerts about this customer')
+    .option('--customer <name>', 'only incidents of this customer')
     .addOption(
       new Option('--language <code>', 'for a new e-mail address: the language of its mails').choices(LANGUAGES),
     )

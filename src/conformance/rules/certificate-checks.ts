@@ -75,7 +75,7 @@ export const ownCertificate = (
   return metIf(shown.length > 0 && shown.every(good), fix, {
     database: path,
     shown: shown.map(line),
-    origin: shown.map(({ origin, belongs }) => (belongs ? 'ours' : origin === 'ours' ? 'of another instance' : origin)),
+    origin: shown.map(({ origin, belongs }) => (belongs ? 'ours' : origin === 'ours' ? 'of another qnetd' : origin)),
     ends: shown.map(({ validity }) => (validity ? iso(validity.notAfter) : 'unreadable')),
     revoked: shown.some(({ revoked }) => revoked),
   });

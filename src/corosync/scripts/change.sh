@@ -17,7 +17,7 @@ remember() {
 # Only one change at a time per host, also between installations. The script and the programs that it starts hold the lock until it ends.
 [ -d /run/umpire ] || mkdir -p /run/umpire
 exec 9>>/run/umpire/lock
-flock -w 20 9 || refuse change_in_progress 'another change has been running on this host for more than 20 seconds'
+flock -w 20 9 || refuse change_in_progress 'another job has been running on this host for more than 20 seconds'
 
 # The highest fencing number that this host has seen wins: a runner that was paused and wakes up after its lease was taken over is
 # refused here.

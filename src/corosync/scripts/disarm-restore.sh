@@ -8,7 +8,7 @@ path=$2
 [ ! -L "$path" ] || path=$(readlink -f "$path")
 if [ "$3" != - ] && [ "$(sha256sum <"$path")" != "$3  -" ]; then
   [ -e "$path" ] || refuse config_unreadable "$path cannot be read"
-  [ "$(sha256sum <"$path")" = "$5  -" ] || refuse config_changed "$path was edited by another person or program during this change"
+  [ "$(sha256sum <"$path")" = "$5  -" ] || refuse config_changed "$path was edited by another person or program during this job"
   case $(corosync-cmapctl -g totem.config_version 2>/dev/null) in
   *" = $4") ;;
   *) refuse config_restored 'the node has undone the change, because it was not confirmed in time' ;;

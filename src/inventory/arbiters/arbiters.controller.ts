@@ -60,7 +60,7 @@ export class ArbitersController {
   }
 
   @Get(':id')
-  @Operation('arbiters.get', 'Get an arbiter', 'Includes its qnetd instances and their ports.')
+  @Operation('arbiters.get', 'Get an arbiter', 'Includes its qnetds and their ports.')
   @Requires('read')
   @Answers(200, 'The arbiter.', arbiterSchema)
   async one(

@@ -29,9 +29,7 @@ export const newArbiter = z
       .describe('per-customer: each customer gets a qnetd process with its own port, CA and database.'),
     standbyFor: uuid
       .optional()
-      .describe(
-        'Makes this host the standby of that arbiter. Its copies of the instances are then set up automatically.',
-      ),
+      .describe('Makes this host the standby of that arbiter. Its copies of the qnetds are then set up automatically.'),
   })
   .meta({ id: 'NewArbiter' });
 export type NewArbiter = z.output<typeof newArbiter>;
@@ -44,7 +42,7 @@ export type ArbiterChange = z.output<typeof arbiterChange>;
 
 const instanceSchema = resource('Instance', {
   id: uuid,
-  customerId: uuid.nullable().describe('The customer whose clusters it serves; null for the shared instance.'),
+  customerId: uuid.nullable().describe('The customer whose clusters it serves; null for the shared qnetd.'),
   name: z.string(),
   port: z.int(),
   votePort: z.int().describe('The port that nodes are to dial: `port`, or that of its redirect.'),
@@ -55,7 +53,7 @@ const instanceSchema = resource('Instance', {
       isEnding: z.boolean().describe('Whether it stays only for clusters that have not gone back to `port` yet.'),
     })
     .nullable()
-    .describe('Another port that leads to this instance, as configured by the last `redirect` job.'),
+    .describe('Another port that leads to this qnetd, as configured by the last `redirect` job.'),
   unit: z.string().describe('Its systemd unit on the arbiter.'),
   state: z.enum(['unprepared', 'prepared']),
   firewalled: z.boolean().describe('Whether a firewall restricts its port to the nodes of its clusters.'),

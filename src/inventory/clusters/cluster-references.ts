@@ -68,7 +68,7 @@ export class ClusterReferences {
     const own = await this.arbiters.instanceFor(tx, arbiter.id, customerId);
     if (own?.state === 'prepared') return own;
     const shared = await this.arbiters.instanceFor(tx, arbiter.id, null);
-    if (!shared) throw new Error(`arbiter ${arbiter.id} has no shared instance`);
+    if (!shared) throw new Error(`arbiter ${arbiter.id} has no shared qnetd`);
     return shared;
   }
 }

@@ -94,7 +94,7 @@ export const clusterSchema = resource('Cluster', {
   id: uuid,
   customerId: uuid,
   arbiterId: uuid,
-  instanceId: uuid.describe('The qnetd instance of that arbiter which serves it.'),
+  instanceId: uuid.describe('The qnetd of that arbiter which serves it.'),
   name: z.string(),
   kind,
   state: z.enum(['registered', 'onboarded']),

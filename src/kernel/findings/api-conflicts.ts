@@ -37,7 +37,7 @@ export const API_CONFLICTS = {
   customer_in_use: {
     refusal: refusalByReason({
       'not-deletable':
-        'This customer still has clusters, a qnetd instance, jump hosts, SSH credentials, tokens, webhooks, mail recipients or report schedules. Delete them first.',
+        'This customer still has clusters, a qnetd, jump hosts, SSH credentials, tokens, webhooks, mail recipients or report schedules. Delete them first.',
       'not-erasable': 'This customer still has resources in use. Remove them first.',
       'in-use-again':
         'New resources were created for this customer after its erasure began, and part of its history is already erased. Remove them, then repeat the request.',
@@ -70,8 +70,8 @@ export const API_CONFLICTS = {
             ? 'Somebody else has just decided this approval. Read it again.'
             : `This approval has already been decided: it is ${state}.`,
       },
-      approval_expired: { refusal: () => 'This approval has expired. Request the change again.' },
-      asker_gone: { refusal: () => 'The person who requested this no longer has access. Request the change again.' },
+      approval_expired: { refusal: () => 'This approval has expired. Request the job again.' },
+      asker_gone: { refusal: () => 'The person who requested this no longer has access. Request the job again.' },
     },
   ),
   approvals_required: {

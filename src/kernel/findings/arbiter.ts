@@ -220,12 +220,12 @@ export const ARBITER = {
   },
   instance_kept: {
     message: (subject: string, { database, detail }: Caused & { database: string }) =>
-      `${database} on ${subject} could not be deleted. It contains the key of a qnetd instance that no longer runs. ${detail}`,
+      `${database} on ${subject} could not be deleted. It contains the key of a qnetd that no longer runs. ${detail}`,
     remedy:
       'The job is done, but the directory still exists. Delete it by hand: it holds the key of a qnetd that no longer runs.',
   },
   already_there: {
-    message: (subject: string) => `"${subject}" is already served by this qnetd instance, so there is nothing to do.`,
+    message: (subject: string) => `"${subject}" is already served by this qnetd, so there is nothing to do.`,
     remedy: 'Nothing to do: that qnetd already serves the cluster.',
   },
   no_port_left: {

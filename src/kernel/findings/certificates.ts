@@ -71,7 +71,7 @@ export const CERTIFICATES = {
     message: (subject: string, { why, address, port }: { why: string; address: string; port: number }) =>
       `A test of the TLS handshake between ${subject} and port ${port} of the arbiter (${address}) failed (${why}). No existing connection was affected, and the job undoes its changes.`,
     remedy:
-      'Node and arbiter did not accept each other in a test, and the change was undone. Compare `certutil -L` on both.',
+      'Node and arbiter did not accept each other in a test, and the job was undone. Compare `certutil -L` on both.',
     see: ['how-to/certificates.md#replace-a-ca'],
   },
   old_ca_kept: {
@@ -192,7 +192,7 @@ export const CERTIFICATES = {
       },
       invalid_ca_name: {
         message: (_subject: string, _params: { generation: number }) =>
-          'The name of a CA needs the UUID of an instance and a generation from 1 to 9999.',
+          'The name of a CA needs the UUID of a qnetd and a generation from 1 to 9999.',
       },
     },
   ),

@@ -34,7 +34,7 @@ export const clientNotVerified = (subject: string, params: ListedClient | Partia
 };
 
 export const clientOfUnknownCluster = (_subject: string, client: ListedClient): string =>
-  `${isConnectedAs(client)}, a cluster that is not registered on this instance. Register the cluster, or find out whose it is and revoke its certificate.`;
+  `${isConnectedAs(client)}, a cluster that is not registered on this qnetd. Register the cluster, or find out whose it is and revoke its certificate.`;
 
 export const unexpectedClient = (
   _subject: string,

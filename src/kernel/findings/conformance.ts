@@ -47,7 +47,7 @@ export const CONFORMANCE = {
     },
     {
       split_decided: { title: 'qnetd has voted for exactly one half of a split stand-in cluster' },
-      standby_ready: { title: 'The standby can take over this instance' },
+      standby_ready: { title: 'The standby can take over this qnetd' },
     },
   ),
   clients_verified: {

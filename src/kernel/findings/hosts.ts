@@ -21,7 +21,7 @@ export const HOSTS = {
   },
   disk_full: {
     message: (subject: string, { freeKiB, neededKiB }: { freeKiB: number; neededKiB: number }) =>
-      `${subject} has only ${freeKiB} KiB of free disk space; a change needs ${neededKiB} KiB. Make room.`,
+      `${subject} has only ${freeKiB} KiB of free disk space; a job needs ${neededKiB} KiB. Make room.`,
     remedy: 'Free some space: 50 MiB are needed for `/etc/corosync` and `/var/lib`.',
   },
   machine_id_missing: {

@@ -10,15 +10,15 @@ export const MISSING_INSTANCES = {
     message: (_subject: string, { kind, arbiter }: { kind: string; arbiter: string }) => {
       const verb = qnetdCommandOf(kind);
       const command = verb ? `: umpire ${verb} ${quoted(arbiter)} --customer NAME` : '.';
-      return `"${arbiter}" has no shared qnetd instance, only one for each customer. Select one with --customer${command}`;
+      return `"${arbiter}" has no shared qnetd, only one for each customer. Select one with --customer${command}`;
     },
     remedy: 'This arbiter has a qnetd for each customer. Name one with `--customer`.',
   },
   instance_not_there: {
     message: (subject: string, { isShared, clusterId, arbiterId, customerId }: MissingInstance) =>
       isShared
-        ? `"${subject}" has no shared qnetd instance. To use another arbiter, run: umpire move ${clusterId} --to ARBITER`
-        : `This customer has no qnetd instance of its own on "${subject}". First run: umpire prepare ${arbiterId} --customer ${customerId}`,
+        ? `"${subject}" has no shared qnetd. To use another arbiter, run: umpire move ${clusterId} --to ARBITER`
+        : `This customer has no qnetd of its own on "${subject}". First run: umpire prepare ${arbiterId} --customer ${customerId}`,
     remedy:
       "Move the cluster to a qnetd that exists. A customer's own qnetd can be added to an arbiter; a shared one cannot.",
   },

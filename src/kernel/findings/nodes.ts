@@ -124,7 +124,7 @@ export const NODES = {
   config_changed: {
     script: quoteScript,
     message: (subject: string) =>
-      `Someone else edited corosync.conf on ${subject} during this change. Umpire does not overwrite the edit, so a retry fails until it is reverted. To keep it, give this job up, then reconcile the cluster.`,
+      `Someone else edited corosync.conf on ${subject} during this job. Umpire does not overwrite the edit, so a retry fails until it is reverted. To keep it, give this job up, then reconcile the cluster.`,
     remedy: 'Somebody edited `corosync.conf` during the job, and their edit stays. Talk to them, then try again.',
     see: ['how-to/jobs.md#continue-a-frozen-job'],
   },

@@ -94,7 +94,7 @@ export const OFFBOARDING = {
     message: (subject: string, { alert, database }: { alert: string; database: string }) =>
       `qnetd refuses the new certificate of ${subject} (${alert}). Check which CAs its database trusts: certutil -L -d ${database}.`,
     remedy:
-      "qnetd refuses a node's new certificate. The job was undone, and no vote was lost. Check with `certutil -L` whether its database still trusts the instance's CA, and see `journalctl -t corosync-qnetd`.",
+      "qnetd refuses a node's new certificate. The job was undone, and no vote was lost. Check with `certutil -L` whether its database still trusts the qnetd's CA, and see `journalctl -t corosync-qnetd`.",
     see: ['how-to/certificates.md#renew-now'],
   },
   certificate_not_proven: {

@@ -7,14 +7,14 @@ const notPrepared = (arbiter: string): string =>
 export const arbiterNotPrepared = messageByReason({
   'no-qnetd': notPrepared,
   'no-own-qnetd': (subject) =>
-    `${notPrepared(subject)} Use --customer, because this customer has a qnetd instance of its own there.`,
+    `${notPrepared(subject)} Use --customer, because this customer has a qnetd of its own there.`,
   'new-host': (_subject, { qnetd }: { qnetd: string }) =>
     `The new host of the arbiter does not serve yet. Run "umpire prepare ${qnetd}" first.`,
   'foreign-database': (subject) =>
     `The NSS database of "${subject}" was not created by this service: run "umpire prepare" first.`,
   'nothing-to-check': (subject) => `The arbiter "${subject}" is not prepared. Run "umpire prepare" first.`,
   'nothing-to-rebuild': (subject) =>
-    `The arbiter "${subject}" has no prepared instance: correct its entry, and run "umpire prepare".`,
+    `The arbiter "${subject}" has no prepared qnetd: correct its entry, and run "umpire prepare".`,
 });
 
 /** The qnetd that was to be prepared. */
@@ -40,7 +40,7 @@ export const arbiterInUse = messageByReason({
 const MAX_NAMED = 5;
 
 const NEEDED_QNETDS = {
-  instance: () => 'this qnetd instance',
+  instance: () => 'this qnetd',
   'this-host': () => 'qnetd on this host',
   'new-host': () => 'qnetd on the new host',
   arbiter: (name: string) => `qnetd on "${name}"`,
@@ -65,9 +65,9 @@ const stillNeeded = (subject: string, { detail: { qnetd, clusters } }: Dependant
 export const instanceInUse = messageByReason({
   needed: stillNeeded,
   registered: (subject, { clusters }: { clusters: readonly string[] }) =>
-    `This qnetd instance of "${subject}" still has clusters: ${clusters.slice(0, MAX_NAMED).join(', ')}${clusters.length > MAX_NAMED ? ' …' : ''}. First offboard and delete them, or move them.`,
+    `This qnetd of "${subject}" still has clusters: ${clusters.slice(0, MAX_NAMED).join(', ')}${clusters.length > MAX_NAMED ? ' …' : ''}. First offboard and delete them, or move them.`,
   connected: (subject, { clients }: { clients: number }) =>
-    `${clients} clients are still connected to this qnetd instance of "${subject}". "umpire restart-safe" lists their clusters.`,
+    `${clients} clients are still connected to this qnetd of "${subject}". "umpire restart-safe" lists their clusters.`,
 });
 
 export const standbyInUse = messageByReason({
@@ -80,7 +80,7 @@ export const nameTaken = messageByReason({
   connected: (_subject, { name }: { name: string }) =>
     `A cluster named "${name}" is already connected to the arbiter. Names must differ in more than letter case.`,
   'at-target': (subject) =>
-    `The target qnetd instance already has a cluster named "${subject}", possibly in another letter case. qnetd would merge the two. Rename or delete one of them.`,
+    `The target qnetd already has a cluster named "${subject}", possibly in another letter case. qnetd would merge the two. Rename or delete one of them.`,
   registered: (_subject, { name }: { name: string }) =>
     `A cluster named "${name}" (ignoring upper and lower case) already uses this arbiter, and qnetd would treat both as one cluster. Rename one, or use another arbiter.`,
 });

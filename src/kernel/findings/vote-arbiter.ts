@@ -118,7 +118,7 @@ export const VOTE_ARBITER = {
   client_of_unknown_cluster: {
     message: clientOfUnknownCluster,
     remedy:
-      'On an arbiter: a cluster is connected that is not registered on this instance. Register it, or revoke its certificate.',
+      'On an arbiter: a cluster is connected that is not registered on this qnetd. Register it, or revoke its certificate.',
   },
   client_appears_twice: {
     message: clientAppearsTwice,

@@ -65,7 +65,7 @@ export const VOTES = {
     message: (_subject: string, { reason }: { reason: SplitSign }) =>
       `${SPLIT_SIGNS[reason]} The nodes were read at different moments, so this may never have been true of both. Wait for the second reading.`,
     remedy:
-      'One reading suggests a split brain, or two qnetds. Nodes are read at different moments, so this can appear during any change. Umpire reads them again at once: wait for the result.',
+      'One reading suggests a split brain, or two qnetds. Nodes are read at different moments, so this can appear during any job. Umpire reads them again at once: wait for the result.',
   },
   quorum_lost: {
     message: (_subject: string, _params: { quorum: number }) =>

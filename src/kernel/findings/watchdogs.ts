@@ -79,7 +79,7 @@ export const WATCHDOGS = {
   ha_stays_armed: {
     message: (_subject: string, { mayDisarm }: { mayDisarm: boolean }) => {
       const why = mayDisarm ? 'disarming needs Proxmox VE 9.2 on all nodes' : '"disarmHa" is false';
-      return `HA is not disarmed during the change, because ${why}. The job keeps quorum, but HA resets a node that loses it for a minute through another failure.`;
+      return `HA is not disarmed during the job, because ${why}. The job keeps quorum, but HA resets a node that loses it for a minute through another failure.`;
     },
     ...ABOUT_HA,
   },

@@ -87,11 +87,7 @@ export class ForgetController {
   }
 
   @Post('arbiters/:id/forget')
-  @Operation(
-    'arbiters.forget',
-    'Forget an arbiter that no longer exists',
-    'For a host whose qnetd instances cannot be retired.',
-  )
+  @Operation('arbiters.forget', 'Forget an arbiter that no longer exists', 'For a host whose qnetds cannot be retired.')
   @Requires('admin')
   @Answers(200, 'The arbiter was removed from the records, unless this is a dry run.', removalSchema)
   @MayAlsoAnswer(201, 'A second person must approve; nothing was changed yet.', approvalSchema)

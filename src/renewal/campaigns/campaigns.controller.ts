@@ -113,7 +113,7 @@ export class CampaignsController {
   @Post(':id/pause')
   @Operation('campaigns.pause', 'Pause a campaign', 'No further job begins until you resume it.')
   @Requires('operate')
-  @Answers(200, 'The campaign is paused. Changes under way are completed.', campaignSchema)
+  @Answers(200, 'The campaign is paused. Jobs under way are completed.', campaignSchema)
   pause(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     return this.order(caller, id, 'pause');
   }
@@ -129,7 +129,7 @@ export class CampaignsController {
   @Post(':id/abort')
   @Operation('campaigns.abort', 'Abort a campaign', 'What it has already changed stays changed.')
   @Requires('operate')
-  @Answers(200, 'The campaign is over. Changes under way are completed.', campaignSchema)
+  @Answers(200, 'The campaign is over. Jobs under way are completed.', campaignSchema)
   abort(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     return this.order(caller, id, 'abort');
   }

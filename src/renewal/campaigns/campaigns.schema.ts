@@ -48,8 +48,8 @@ const pace = z
       .default(USUAL_PACE.growth)
       .describe('How much larger each wave is than the one before.'),
     largestWave: upTo(1_000, USUAL_PACE.largestWave),
-    perArbiter: upTo(20, USUAL_PACE.perArbiter).describe('How many changes run at once on one arbiter.'),
-    perCustomer: upTo(20, USUAL_PACE.perCustomer).describe('How many changes run at once for one customer.'),
+    perArbiter: upTo(20, USUAL_PACE.perArbiter).describe('How many jobs run at once on one arbiter.'),
+    perCustomer: upTo(20, USUAL_PACE.perCustomer).describe('How many jobs run at once for one customer.'),
   })
   .prefault({});
 
@@ -73,7 +73,7 @@ const newMove = z.strictObject({
   toArbiterId: uuid
     .optional()
     .describe(
-      'Missing instances are prepared there first. Without it, each cluster goes to the present address of its own arbiter.',
+      'Missing qnetds are prepared there first. Without it, each cluster goes to the present address of its own arbiter.',
     ),
   ...asked,
 });
@@ -81,11 +81,9 @@ const newMove = z.strictObject({
 const newRollover = z.strictObject({
   kind: z
     .literal('ca-rollover')
-    .describe('The next generation of the CA for a qnetd instance and all of its clusters, in phases.'),
+    .describe('The next generation of the CA for a qnetd and all of its clusters, in phases.'),
   arbiterId: uuid,
-  customerId: uuid
-    .optional()
-    .describe('The customer whose own qnetd instance is meant; without it, the shared instance.'),
+  customerId: uuid.optional().describe('The customer whose own qnetd is meant; without it, the shared qnetd.'),
   restMinutes: z
     .int()
     .min(0)
@@ -184,7 +182,7 @@ export const memberSchema = resource('CampaignMember', {
   state: memberState,
   jobId: uuid.nullable(),
   finding: findingSchema.nullable().describe('Why it failed, was refused or was postponed.'),
-  notBefore: time.nullable().describe('Until when it is postponed because of another change.'),
+  notBefore: time.nullable().describe('Until when it is postponed because of another job.'),
   begunAt: time.nullable(),
   endedAt: time.nullable(),
 });

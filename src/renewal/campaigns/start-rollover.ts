@@ -90,7 +90,7 @@ export class StartRollover {
     const arbiter = await this.arbiters.find(session, scope, arbiterId);
     if (!arbiter) throw notFound('arbiter');
     const instance = await this.arbiters.instanceFor(session, arbiterId, customerId ?? null);
-    if (!instance) throw notFound('qnetd instance');
+    if (!instance) throw notFound('qnetd');
     const from = await this.certificates.issuerOf(session, instance.id);
     if (instance.state !== 'prepared' || !from) throw conflict('arbiter_not_prepared', { name: arbiter.name });
     const underWay = await this.rollovers.underWay(session, instance.id);

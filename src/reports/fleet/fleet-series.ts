@@ -35,9 +35,9 @@ export class FleetSeries {
   );
   readonly #arbiters = new GaugeFamily(
     'umpire_arbiter_state',
-    'Always 1. The label state is the result of the last check of the qnetd instance.',
+    'Always 1. The label state is the result of the last check of the qnetd.',
   );
-  readonly #clients = new GaugeFamily('umpire_arbiter_clients', 'Clients connected to the qnetd instance.');
+  readonly #clients = new GaugeFamily('umpire_arbiter_clients', 'Clients connected to the qnetd.');
   readonly #conformance = new GaugeFamily(
     'umpire_conformance',
     'Always 1. The label state says whether the cluster or arbiter met all rules at the last check.',

@@ -50,7 +50,7 @@ export const fleetSummarySchema = resource('FleetSummary', {
       notOk: z.array(instanceSchema),
     })
     .nullable()
-    .describe('All active qnetd instances; null for a customer’s token.'),
+    .describe('All active qnetds; null for a customer’s token.'),
   jobs: z.object({ queued: count, running: count, frozen: count }),
   alerts: z.object({ critical: count, error: count, warning: count, info: count }).describe('Open alerts by severity.'),
   notifications: notificationsStateSchema,

@@ -15,7 +15,10 @@ afterAll(async () => {
 });
 
 it('the umpire command takes an alert, links its ticket and mutes it', async () => {
-  expect(await user.run('take', 'duo')).toMatchObject({ exitCode: 1, err: expect.stringContaining('no open alert') });
+  expect(await user.run('take', 'duo')).toMatchObject({
+    exitCode: 1,
+    err: expect.stringContaining('no open incident'),
+  });
   await app.vote(LOST);
   await app.pass(600);
   for (const args of [

@@ -50,7 +50,7 @@ export const chooseInstanceChange = ({ id, name }: Arbiter, { customerId, custom
     <>
       <p class="soft">{t('You see the plan before anything changes.')}</p>
       <JobChoices title={t('Check and repair')} kinds={['prove-arbiter', 'prepare-arbiter']} planOf={planOf} />
-      <JobChoices title={t('Change')} kinds={['firewall', 'rotate', 'retire-instance']} planOf={planOf} />
+      <JobChoices title={t('Set up or remove')} kinds={['firewall', 'rotate', 'retire-instance']} planOf={planOf} />
       <JobChoices
         title={t('Rarely needed')}
         kinds={[...(customerId ? (['redirect'] as const) : []), 'sync-standby', 'trust-ca', 'distrust-ca']}

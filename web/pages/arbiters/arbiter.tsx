@@ -102,7 +102,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
       >
         <Action to={link('/clusters', { arbiterId: id })}>{t('Clusters')}</Action>
         <Action needs="operate" opens={() => chooseArbiterChange(arbiter)}>
-          {t('Plan a change…')}
+          {t('Plan a job…')}
         </Action>
       </Heading>
       <div class="grid">
@@ -129,7 +129,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
                 may('operate') && [
                   t('Actions'),
                   (instance) => (
-                    <Action opens={() => chooseInstanceChange(arbiter, instance)}>{t('Plan a change…')}</Action>
+                    <Action opens={() => chooseInstanceChange(arbiter, instance)}>{t('Plan a job…')}</Action>
                   ),
                   'actions',
                 ],
@@ -137,7 +137,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
             />
           </Section>
           <Clients id={id} />
-          <Section title={t('Changes')}>
+          <Section title={t('Latest jobs')}>
             <JobList only={{ arbiterId: id }} step={5} />
           </Section>
         </div>

@@ -29,14 +29,18 @@ const Jobs = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
   if (cluster.state !== 'onboarded')
     return (
       <>
-        <JobChoices title={t('Change')} kinds={['onboard']} planOf={planOf} />
+        <JobChoices title={t('Set up or remove')} kinds={['onboard']} planOf={planOf} />
         <JobChoices title={t('If it already has a quorum device')} kinds={['reconcile', 'offboard']} planOf={planOf} />
       </>
     );
   return (
     <>
       <JobChoices title={t('Check and repair')} kinds={['verify', 'reconcile']} planOf={planOf} />
-      <JobChoices title={t('Change')} kinds={['rotate', ...agentJobs(cluster, vote), 'offboard']} planOf={planOf} />
+      <JobChoices
+        title={t('Set up or remove')}
+        kinds={['rotate', ...agentJobs(cluster, vote), 'offboard']}
+        planOf={planOf}
+      />
       <JobChoices
         title={t('Rarely needed')}
         kinds={['move', 'revoke', 'trust-ca', 'distrust-ca']}

@@ -89,7 +89,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
           </Action>
         )}
         <Action needs="operate" opens={() => chooseClusterChange(cluster, vote)}>
-          {t('Plan a change…')}
+          {t('Plan a job…')}
         </Action>
       </Heading>
       <div class="grid">
@@ -97,7 +97,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
           {isOnboarded && <Seats cluster={cluster} vote={vote} />}
           <FoldedFindings of={[...vote.findings, ...cluster.findings]} />
           {isOnboarded && <History cluster={cluster} vote={vote} />}
-          <Section title={t('Changes')}>
+          <Section title={t('Latest jobs')}>
             <JobList only={{ clusterId: id }} step={4} />
           </Section>
           <Nodes cluster={cluster} />

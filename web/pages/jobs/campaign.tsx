@@ -83,12 +83,12 @@ export const Campaigns = () => (
   <Section title={t('Campaigns')} hint={t('To start one, select clusters in the list.')}>
     <List
       read={umpire.campaigns.list}
-      empty={t('A campaign makes one change on many clusters, a few at a time.')}
+      empty={t('A campaign runs one job on many clusters, a few at a time.')}
       on={['job']}
       step={10}
       columns={[
         [t('State'), ({ state }) => <State is={state} />],
-        [t('Change'), ({ id, kind }) => <a href={`/campaigns/${id}`}>{CHANGE_KINDS[kind]}</a>],
+        [t('Job'), ({ id, kind }) => <a href={`/campaigns/${id}`}>{CHANGE_KINDS[kind]}</a>],
         [t('Reason'), ({ reason }) => reason],
         [t('When'), ({ createdAt }) => <When at={createdAt} />, 'wide'],
       ]}

@@ -14,7 +14,7 @@ const optional = (name: string, label: string, more: Partial<Field> = {}): Field
 const RESTORE = optional('restoreAfterSeconds', t('Seconds until the nodes restore themselves if Umpire disappears'), {
   type: 'number',
 });
-const DISARM_HA = check('disarmHa', t('Disarm HA during the change'));
+const DISARM_HA = check('disarmHa', t('Disarm HA during the job'));
 const ADJUST_SBD = check('adjustSbd', t('Adjust the timeouts of SBD'));
 const ARBITER_GONE = check('arbiterGone', t('The arbiter is gone for good'));
 const TO = optional('to', t('qnetd'), { options: { own: t('the customer’s own'), shared: t('the shared one') } });

@@ -1,4 +1,5 @@
 import { query } from '../../frame/address.ts';
+import { Action } from '../../parts/action.tsx';
 import { Terminal } from '../../parts/command.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { SubjectLink } from '../../parts/links.tsx';
@@ -22,7 +23,7 @@ export const JobList = ({ only, step }: { only: JobFilter; step?: number }) => (
     empty={only.state ? t('No job is in this state.') : t('Umpire has changed nothing here yet.')}
     columns={[
       [t('State'), ({ state }) => <State is={state} />],
-      [t('Change'), ({ id, kind }) => <a href={`/jobs/${id}`}>{JOB_KINDS[kind]}</a>],
+      [t('Job'), ({ id, kind }) => <a href={`/jobs/${id}`}>{JOB_KINDS[kind]}</a>],
       !only.clusterId && [t('Where'), (job) => <SubjectLink of={job} />],
       [t('Who'), ({ askedBy }) => nameOf(askedBy), 'wide'],
       [t('When'), ({ createdAt }) => <When at={createdAt} />, 'wide'],
@@ -32,9 +33,11 @@ export const JobList = ({ only, step }: { only: JobFilter; step?: number }) => (
 
 export const JobsPage = () => (
   <>
-    <Heading title={t('Jobs')} lead={t('To start one, open a cluster or an arbiter.')} />
+    <Heading title={t('Jobs')} lead={t('To start one, open a cluster or an arbiter.')}>
+      <Action to="/approvals">{t('Approvals')}</Action>
+    </Heading>
     <Section
-      title={t('Changes')}
+      title={t('Latest jobs')}
       actions={
         <Chips
           name="state"

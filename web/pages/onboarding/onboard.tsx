@@ -60,7 +60,7 @@ const StartQnetd = ({ cluster, instance }: { cluster: Cluster; instance: Instanc
       <Heading
         above={<CustomerLink of={cluster} />}
         name={cluster.name}
-        title={t('First, the arbiter needs a vote service for this customer')}
+        title={t('First, the arbiter needs a qnetd for this customer')}
       />
       <Way at={2} />
       <div class="sheet section form">

@@ -37,12 +37,8 @@ export const Backups = () => {
 };
 
 export const FreezeSwitch = () => (
-  <Section title={t('Freeze all changes')} hint={t('Jobs and renewals stop at once. Votes and alerts continue.')}>
-    <Form<NewFreeze>
-      fields={[REASON]}
-      button={t('Freeze all changes')}
-      submit={(freeze) => umpire.freeze.set(freeze)}
-    />
+  <Section title={t('Freeze all jobs')} hint={t('Jobs and renewals stop at once. Votes and alerts continue.')}>
+    <Form<NewFreeze> fields={[REASON]} button={t('Freeze all jobs')} submit={(freeze) => umpire.freeze.set(freeze)} />
   </Section>
 );
 
@@ -73,7 +69,7 @@ export const SealingKeys = () => {
 
 const compareHosts = (): void =>
   ask(t('Compare the records with the hosts'), {
-    intro: t('Do this after restoring a backup. It freezes all changes and stops every job.'),
+    intro: t('Do this after restoring a backup. It stops every job, and allows no new one.'),
     button: t('Compare'),
     submit: () => umpire.restore.compare(),
   });

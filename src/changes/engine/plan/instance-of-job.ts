@@ -19,9 +19,7 @@ export const customerOption = {
   customerId: z
     .uuid()
     .optional()
-    .describe(
-      'For a job about an arbiter: the customer whose qnetd instance is meant. Defaults to the shared instance.',
-    ),
+    .describe('For a job about an arbiter: the customer whose qnetd is meant. Defaults to the shared qnetd.'),
 };
 
 /** The options that select this instance in a job about its arbiter. */
@@ -50,7 +48,7 @@ export class InstanceOfJob {
     if (customerId === null) throw notNamed(arbiter.name, asked.kind);
     if (!(await this.customers.find(this.database.read, caller.scope, customerId))) throw notFound('customer');
     // Only a preparation creates an instance. A dry run must not reserve a port.
-    if (asked.kind !== 'prepare-arbiter') throw notFound('qnetd instance of this customer');
+    if (asked.kind !== 'prepare-arbiter') throw notFound('qnetd of this customer');
     if (asked.dryRun) return this.ensure.draft(this.database.read, arbiter, customerId);
     return this.database.write((tx) => this.ensure.run(tx, caller.actor, arbiter, customerId));
   }

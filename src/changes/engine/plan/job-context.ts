@@ -57,7 +57,7 @@ export class JobContext {
     const instance = cluster
       ? await this.arbiters.findInstance(session, cluster.instanceId)
       : await this.instances.find(caller, arbiter, asked);
-    if (!instance) throw notFound('qnetd instance');
+    if (!instance) throw notFound('qnetd');
     return { arbiter, instance, cluster, served: await this.servedBy(cluster, instance) };
   }
 

@@ -28,7 +28,7 @@ const options = z.strictObject({
   to: z
     .enum(['own', 'shared'])
     .default('own')
-    .describe('The customer’s own qnetd instance, or the shared one, on the same arbiter.'),
+    .describe('The customer’s own qnetd, or the shared one, on the same arbiter.'),
   restoreAfterSeconds,
   disarmHa: watchdogOptions.disarmHa,
 });

@@ -22,7 +22,7 @@ type Services = ServicesOf<typeof USES>;
 /** Records that the instance is ready. From now on clusters can be onboarded to it, and its view of the votes is monitored. */
 export const recordPreparation = jobStep({
   name: 'record-preparation',
-  title: 'Record the qnetd instance',
+  title: 'Record the qnetd',
   undoTitle: 'Restore the previous record',
   uses: USES,
 

@@ -36,11 +36,11 @@ export const reconcileOptions = z.strictObject({
   to: z
     .enum(['own', 'shared'])
     .optional()
-    .describe('Also moves the cluster to the customer’s own qnetd instance, or to the shared one.'),
+    .describe('Also moves the cluster to the customer’s own qnetd, or to the shared one.'),
   toArbiterId: z
     .uuid()
     .optional()
-    .describe('Also moves the cluster to this arbiter: to the customer’s own instance there, if it has one.'),
+    .describe('Also moves the cluster to this arbiter: to the customer’s own qnetd there, if it has one.'),
   keepStockQnetd: z
     .boolean()
     .default(false)

@@ -86,7 +86,7 @@ const storeState = async (
 /** Deletes the files of the instance on the arbiter, including its key. */
 export const deleteInstance = hostStep({
   name: 'delete-instance',
-  title: 'Delete the files of the qnetd instance',
+  title: 'Delete the files of the qnetd',
   lasting: true,
 
   async do({ host, subject, qnetd }: HostStepWork<object, PassedOn>): Promise<PassedOn> {

@@ -17,7 +17,7 @@ import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
 
 const options = z.strictObject({
-  customerId: z.uuid().toLowerCase().describe('The customer whose qnetd instance on this arbiter is retired.'),
+  customerId: z.uuid().toLowerCase().describe('The customer whose qnetd on this arbiter is retired.'),
   arbiterGone,
 });
 type Options = z.output<typeof options>;

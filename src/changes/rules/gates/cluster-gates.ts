@@ -79,7 +79,7 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
     check: guestArbiterFindings,
   },
   {
-    because: 'while qnetd keeps restarting, votes are not confirmed, and the change would be undone',
+    because: 'while qnetd keeps restarting, votes are not confirmed, and the job would be undone',
     check: ({ arbiter }) => {
       const facts = seenArbiter(arbiter);
       const young = signOf(facts?.signs ?? null, 'young-qnetd');

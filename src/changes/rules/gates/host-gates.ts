@@ -16,7 +16,7 @@ export const signsUnknown = (subject: string): Finding => error('signs_unknown',
 
 export const HOST_GATES: readonly HostGate[] = [
   {
-    because: 'every change needs root, which owns certificates, configuration, packages and units',
+    because: 'every job needs root, which owns certificates, configuration, packages and units',
     check: ({ isRoot }, subject) => {
       if (isRoot) return null;
       return error('missing_rights', subject);
@@ -32,7 +32,7 @@ export const HOST_GATES: readonly HostGate[] = [
     },
   },
   {
-    because: 'a change that runs out of disk space stops halfway',
+    because: 'a job that runs out of disk space stops halfway',
     check: ({ freeKiB }, subject) => {
       if (freeKiB === null || freeKiB >= MIN_FREE_KIB) return null;
       return error('disk_full', subject, { freeKiB, neededKiB: MIN_FREE_KIB });
@@ -47,7 +47,7 @@ export const HOST_GATES: readonly HostGate[] = [
     check: ({ signs }, subject) => (signs === null ? signsUnknown(subject) : null),
   },
   {
-    because: 'a change on a read-only file system stops halfway',
+    because: 'a job on a read-only file system stops halfway',
     check: ({ signs, isRoot }, subject) => {
       // Without root nothing is writable, which another gate reports.
       const found = isRoot ? signOf(signs, 'read-only') : null;
@@ -65,7 +65,7 @@ export const HOST_GATES: readonly HostGate[] = [
     },
   },
   {
-    because: 'a host that goes down takes its vote with it in the middle of the change',
+    because: 'a host that goes down takes its vote with it in the middle of the job',
     check: ({ signs }, subject) => goingDown(signOf(signs, 'going-down')?.detail, subject),
   },
   {

@@ -21,7 +21,7 @@ export const refuseFormerHosts = hostStep({
 
   async do({ host, input }: HostStepWork<FormerInput>, { database, arbiters, servers }): Promise<void> {
     const instance = await arbiters.findInstance(database.read, input.instanceId);
-    if (!instance) throw new Error(`qnetd instance ${input.instanceId} no longer exists`);
+    if (!instance) throw new Error(`qnetd ${input.instanceId} no longer exists`);
     await refuseServers(host(), input.database, await servers.ofFormerHosts(instance));
   },
 

@@ -104,7 +104,7 @@ export class ConnectedClients {
     instanceId: string,
   ): Promise<ToolReading<ClientsProbe>> {
     const instance = await this.arbiters.findInstance(this.database.read, instanceId);
-    if (!instance) throw new Error(`qnetd instance ${instanceId} no longer exists`);
+    if (!instance) throw new Error(`qnetd ${instanceId} no longer exists`);
     const served = await this.clusters.ofInstance(this.database.read, EVERYTHING, instanceId);
     return probeClients({ id: hostId, name: subject, instance }, served, hostOf, this.clock);
   }

@@ -181,7 +181,7 @@ export const DE: Words = {
       next: 'Warten Sie, bis er endet.',
     }),
     job_frozen: ({ subject }) => ({
-      what: `${subject} hat einen Auftrag, der weder enden noch zurückgenommen werden konnte und andere Änderungen blockiert.`,
+      what: `${subject} hat einen Auftrag, der weder enden noch zurückgenommen werden konnte und andere Aufträge blockiert.`,
       next: 'Beheben Sie, was der Auftrag meldet, und setzen Sie ihn dann fort.',
     }),
     too_few_votes: ({ subject }) => ({

@@ -181,7 +181,7 @@ export const EN: Words = {
       next: 'Wait for it to end.',
     }),
     job_frozen: ({ subject }) => ({
-      what: `A job on ${subject} could neither finish nor be undone, and blocks other changes.`,
+      what: `A job on ${subject} could neither finish nor be undone, and blocks other jobs.`,
       next: 'Fix what the job reports, then continue it.',
     }),
     too_few_votes: ({ subject }) => ({

@@ -183,7 +183,7 @@ export const FR: Words = {
       next: 'Attendez qu’elle se termine.',
     }),
     job_frozen: ({ subject }) => ({
-      what: `Une tâche sur ${subject} n’a pu ni se terminer ni être annulée, et bloque les autres modifications.`,
+      what: `Une tâche sur ${subject} n’a pu ni se terminer ni être annulée, et bloque les autres tâches.`,
       next: 'Corrigez ce que signale la tâche, puis reprenez-la.',
     }),
     too_few_votes: ({ subject }) => ({

@@ -9,7 +9,7 @@ import { error, type Finding } from '../../../../kernel/finding.ts';
 /** Conditions for reconciling a cluster, in addition to the gates of every change. */
 export const RECONCILE_RULES: readonly Gate<[situation: ReconcilingSituation]>[] = [
   {
-    because: 'the instance must be fit to serve the cluster, and have room for one that is new there',
+    because: 'the qnetd must be fit to serve the cluster, and have room for one that is new there',
     check: (situation) => {
       const findings = INSTANCE_RULES.flatMap((rule) => rule.check(situation));
       const isThere =
