@@ -28,7 +28,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'a maintenance window': time('maintenance/rules/window.ts', 'LONGEST_WINDOW_MS'),
     'a lost vote that does not stop a campaign': time('losses.ts', 'LASTING_MS'),
     'the same while qnetd restarts': time('losses.ts', 'LASTING_OF_QNETD_MS'),
-    'a spreadsheet': size('read-sheet.ts', 'MAX_BYTES'),
+    'a spreadsheet': size('file-kinds.ts', 'MAX_BYTES'),
     'lines of the settings file': count('settings-file.ts', 'MAX_LINES'),
     'characters of such a line': count('settings-file.ts', 'MAX_LINE_LENGTH'),
   },
