@@ -3,23 +3,20 @@ FROM node:24-bookworm-slim AS build
 WORKDIR /build
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts
-COPY nest-cli.json tsconfig.json tsconfig.build.json rolldown.config.ts ./
+COPY LICENSE nest-cli.json tsconfig.json tsconfig.build.json rolldown.config.ts ./
 COPY client client
 COPY web web
 COPY migrations migrations
 COPY scripts scripts
 COPY src src
-RUN npm run build && npm prune --omit=dev --ignore-scripts
+RUN npm run build && node dist/scripts/copy-release.js . release
 
 FROM node:24-bookworm-slim
 ENV NODE_ENV=production UMPIRE_DATA=/data UMPIRE_LISTEN=0.0.0.0:8750
 WORKDIR /umpire
 # Its pkcs11-tool reaches the token of UMPIRE_PKCS11_MODULE; the vendor's module itself is mounted.
 RUN apt-get update && apt-get install -y --no-install-recommends opensc && rm -rf /var/lib/apt/lists/*
-COPY --from=build /build/package.json ./
-COPY --from=build /build/node_modules node_modules
-COPY --from=build /build/dist dist
-COPY --from=build /build/scripts/node.sh scripts/node.sh
+COPY --from=build /build/release ./
 RUN ln -s /umpire/dist/umpire.cjs /usr/local/bin/umpire
 RUN install -d -o node -g node -m 0700 /data
 USER node

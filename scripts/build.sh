@@ -13,19 +13,16 @@ case ${npm_config_global:-}:$PWD in true:*/git-clone*)
 esac
 [ -d node_modules/@nestjs/cli ] || npm ci --global=false --include=dev --ignore-scripts --no-audit --no-fund --loglevel=error >&2
 
-# No package here has anything to compile, but `npm ci` would run node-gyp for these two, because it goes by the lock file.
-# `npm install` rewrites that file, so the marks are put back. Setting ignore-scripts would keep `npm pack` from building.
-node --eval '
-  const text = fs.readFileSync("package-lock.json", "utf8"), lock = JSON.parse(text);
-  lock.packages["node_modules/better-sqlite3"].gypfile = false;
-  delete lock.packages["node_modules/ssh2"].hasInstallScript;
-  const marked = JSON.stringify(lock, null, 2) + "\n";
-  if (marked !== text) fs.writeFileSync("package-lock.json", marked);'
+# The tarball takes along every dependency that is installed, and npm would run the install scripts of these on the user's machine.
+# Three are optional parts of native add-ons, and one reports downloads. npm has no setting that leaves a package out.
+rm -rf node_modules/cpu-features node_modules/nan node_modules/msgpackr-extract node_modules/@scarf
 
 run() { sh scripts/node.sh "$@" >&2; }
 run node_modules/@nestjs/cli/bin/nest.js build
 run node_modules/@typescript/native/bin/tsc --project client
 sh scripts/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
 run node_modules/vite/bin/vite.js build web
+# The installer of every version calls this file in the other installed version, to back up and to restore.
+echo "import './local-commands.js';" >dist/src/cli.js
 chmod +x dist/umpire.cjs
 touch dist/.built

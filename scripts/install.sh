@@ -4,15 +4,11 @@
 set -eu
 umask 022
 
-BASE=/opt/umpire
-DATA=/var/lib/umpire
-SETTINGS=/etc/umpire.env
-KEY=/etc/umpire-kek
-UNIT=/etc/systemd/system/umpire.service
-BACKUPS=/var/backups/umpire
-START_SECONDS=600
-
 package=$(cd "$(dirname "$0")/.." && pwd -P)
+# shellcheck source=scripts/installation.sh
+. "$package/scripts/installation.sh"
+
+START_SECONDS=600
 
 usage() {
   cat <<'TEXT'
@@ -24,18 +20,6 @@ Installs this version as the system service "umpire", or upgrades the installed 
 --tunnel-address  lets nodes behind a router call in at this name, by default on port 443
 --rollback        returns to the previous version, and to its database if the upgrade has migrated it
 TEXT
-}
-
-fail() {
-  printf '%s\n' "$1" >&2
-  exit 1
-}
-
-# Without the caller's environment, which the service does not have either.
-with_settings() {
-  mode=$1
-  shift
-  env -i --chdir=/ "PATH=$PATH" "HOME=$DATA" "$node" "$package/dist/src/with-settings.js" "$mode" "$SETTINGS" "$@" </dev/null
 }
 
 as_service() { with_settings service /usr/bin/setpriv --reuid=umpire --regid=umpire --init-groups "$@"; }
@@ -50,17 +34,11 @@ copy_package() {
   mkdir -p "$BASE/releases"
   release=$(mktemp -d "$BASE/releases/$(date -u +%Y%m%dT%H%M%S)-XXXX")
   chmod 755 "$release"
-  tar -C "$package" -c package.json dist docs scripts/node.sh scripts/install.sh node_modules | tar -C "$release" -x --no-same-owner
+  "$node" "$package/dist/scripts/copy-release.js" --with-node "$package" "$release"
+  # Messages point to pages of the manual.
+  [ ! -d "$package/docs" ] || cp -R "$package/docs" "$release"
+  chown -R root:root "$release"
   chmod -R go+rX,go-w "$release"
-  rm -f "$release/node_modules/.bin/node"
-  case $node in
-    "$package"/*) ln -s "${node#"$package"/}" "$release/node" ;;
-    # A Node that was brought along for this user has its libraries beside it.
-    */umpire/.node/bin/node) cp -R "${node%/bin/node}" "$release/node_modules/.node" && ln -s node_modules/.node/bin/node "$release/node" ;;
-    *) cp "$node" "$release/node" ;;
-  esac
-  mkdir -p "$release/node_modules/.bin"
-  ln -s ../../node "$release/node_modules/.bin/node"
   "$release/node" --version >/dev/null 2>&1 || { rm "$release/node" && ln -s "$node" "$release/node"; }
 }
 
@@ -99,12 +77,6 @@ confirm_tunnel_address() {
   [ -n "$tunnel_address" ] || return 0
   rm "$SETTINGS.before-install"
   echo "Nodes can call in at $tunnel_address. Open its port, 443 unless you gave another, in your firewall."
-}
-
-# Fails if the settings cannot be used, which is why it comes before anything is stopped or replaced.
-find_url() {
-  listen=$(with_settings service /bin/sh -c 'printenv UMPIRE_LISTEN || :') || fail 'Nothing was changed.'
-  url=http://$(echo "${listen:-127.0.0.1:8750}" | sed -E 's/^(0\.0\.0\.0|\[::\]):/127.0.0.1:/')
 }
 
 # Earlier units let systemd read the file, and it skips some lines. A DATABASE_URL among them would now lead to an empty database.
@@ -210,16 +182,14 @@ sign_in() {
 
 link_command() {
   # npm may already have put its own there.
-  [ ! -e /usr/local/bin/umpire ] || return 0
-  printf '#!/bin/sh\nexec %s/current/node %s/current/dist/umpire.cjs "$@"\n' "$BASE" "$BASE" >/usr/local/bin/umpire
-  chmod 755 /usr/local/bin/umpire
+  [ ! -e "$COMMAND" ] || return 0
+  printf '#!/bin/sh\nexec %s/current/node %s/current/dist/umpire.cjs "$@"\n' "$BASE" "$BASE" >"$COMMAND"
+  chmod 755 "$COMMAND"
 }
 
-# The token goes by the environment, because other users can read a list of arguments.
 add_arbiter() {
   [ -n "$arbiter" ] || return 0
-  UMPIRE_URL=$url UMPIRE_TOKEN=$(with_settings service /bin/sh -c 'printenv UMPIRE_ADMIN_TOKEN || :') \
-    "$release/node" "$release/dist/umpire.cjs" add local-arbiter -- "$arbiter" ||
+  as_admin add local-arbiter -- "$arbiter" ||
     fail 'Umpire is installed, but this server is not its arbiter yet. Fix the cause, and run this again.'
 }
 
@@ -248,9 +218,7 @@ case $#:${1:-}$tunnel_address$arbiter in
 esac
 [ "$(id -u)" = 0 ] || fail 'This needs root: sudo umpire install'
 [ -d /run/systemd/system ] || fail 'This needs systemd. Without it, run "umpire serve", or use the container.'
-mkdir -p "$BASE"
-exec 9>"$BASE/.lock"
-flock -n 9 || fail 'Another "umpire install" is running.'
+lock_installation
 
 node=$(sh "$package/scripts/node.sh" --print process.execPath)
 if [ "${1:-}" = --rollback ]; then

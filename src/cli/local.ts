@@ -13,6 +13,7 @@ import { changeContexts } from './sign-in/contexts.ts';
 const LOCAL: Readonly<Record<string, string>> = {
   serve: 'run the service in this terminal',
   install: 'install or upgrade it as a system service; --rollback goes back',
+  uninstall: 'remove the system service; the votes and the data stay',
   backup: 'back up its database',
   restore: 'restore a backup, or rehearse that with --drill',
 };
@@ -62,9 +63,9 @@ interface Launch {
 const launchOf = (root: string, args: readonly string[]): Launch => {
   const { env, execPath } = process;
   const [name, ...rest] = args;
-  if (name === 'install') return { args: [join(root, 'scripts/install.sh'), ...rest], env };
+  if (name === 'install' || name === 'uninstall') return { args: [join(root, `scripts/${name}.sh`), ...rest], env };
   const node = [join(root, 'scripts/node.sh'), '--prefer', execPath];
-  const program = name === 'serve' ? [join(root, 'dist/src/main.js')] : [join(root, 'dist/src/cli.js'), ...args];
+  const program = name === 'serve' ? [join(root, 'dist/src/main.js')] : [join(root, 'dist/src/local-commands.js'), ...args];
   if (env['UMPIRE_DATA'] || env['DATABASE_URL'] || existsSync('data/umpire.sqlite'))
     return { args: [...node, ...program], env };
   if (name !== 'serve' && isReadable(INSTALLED_SETTINGS)) {

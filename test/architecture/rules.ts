@@ -58,7 +58,7 @@ const HEALTH = 'health';
 const COMMAND = 'cli';
 
 /** Files that assemble the application and so belong to no room. */
-const BOOT = ['src/main.ts', 'src/cli.ts', 'src/with-settings.ts', 'src/create-app.ts', 'src/app.module.ts'];
+const BOOT = ['src/main.ts', 'src/local-commands.ts', 'src/with-settings.ts', 'src/create-app.ts', 'src/app.module.ts'];
 
 /** Where TypeORM may be used besides entities and stores, and why. */
 const TYPEORM_TOO: Readonly<Record<string, string>> = {

@@ -8,7 +8,7 @@ import { COMMAND } from '../cli/user.ts';
 import type { Client, Finding } from './client.ts';
 import { TOKEN, type Service } from './service.ts';
 
-const CLI = new URL('../../dist/src/cli.js', import.meta.url).pathname;
+const CLI = new URL('../../dist/src/local-commands.js', import.meta.url).pathname;
 
 /** `GET /v1/restore` */
 export interface RestoreView {

@@ -27,7 +27,7 @@ describe('the settings file of the installed service', () => {
       expect((await fetch(`${url}/v1/me`, { headers: { Authorization: `Bearer ${ADMIN_TOKEN}` } })).status).toBe(200);
       expect(await seenBy('service', file, 'UMPIRE_REQUIRE_APPROVAL')).toBe('offboard');
       expect(await seenBy('service', file, 'UMPIRE_BACKUP_DIR')).toBe(`${user.home}/nas#1`);
-      const backup = await user.run('command', file, process.execPath, built('cli.js'), 'backup');
+      const backup = await user.run('command', file, process.execPath, built('local-commands.js'), 'backup');
       expect(backup).toMatchObject({ exitCode: 0, out: expect.stringContaining(`${user.home}/nas#1/`) });
     } finally {
       expect((await service.stop()).exitCode).toBe(0);

@@ -1,0 +1,79 @@
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
+import { parseArgs } from 'node:util';
+
+/*
+ * Copies what runs from a built clone, or from an unpacked package, into a new directory. `umpire install` and the image use it.
+ *
+ *   copy-release.js [--with-node] FROM TO     --with-node also copies the Node that runs this script, and links TO/node to it
+ */
+
+/** Types, sources, source maps and documents. */
+const NEVER_RUNS = /\.([cm]?ts|map|tsbuildinfo|md|c|cc|cpp|h|hpp)$/;
+const LICENCE = /^(licen[cs]e|copying|notice)/i;
+const FOR_ANOTHER_SYSTEM = new RegExp(String.raw`/prebuilds/(?!${process.platform}\w*-${process.arch}\b)`);
+
+interface Manifest {
+  readonly dependencies?: Readonly<Record<string, string>>;
+  readonly optionalDependencies?: Readonly<Record<string, string>>;
+}
+
+const { values, positionals } = parseArgs({ options: { 'with-node': { type: 'boolean' } }, allowPositionals: true });
+const [from = '', to = ''] = positionals;
+
+const copyFile = (source: string, target: string): void => {
+  mkdirSync(dirname(target), { recursive: true });
+  copyFileSync(source, target);
+};
+
+const isNeeded = (path: string): boolean =>
+  LICENCE.test(basename(path)) || !(NEVER_RUNS.test(path) || FOR_ANOTHER_SYSTEM.test(path));
+
+/** Leaves out the packages inside it, which may be tools for development. */
+const copyDirectory = (directory: string): void => {
+  for (const entry of readdirSync(join(from, directory), { withFileTypes: true })) {
+    const path = join(directory, entry.name);
+    if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
+    if (entry.isDirectory()) copyDirectory(path);
+    else if (isNeeded(path)) copyFile(join(from, path), join(to, path));
+  }
+};
+
+/** Where Node finds a package when this directory asks for it. */
+const findPackage = (name: string, directory: string): string | null => {
+  const path = join(directory, 'node_modules', name);
+  if (existsSync(join(from, path))) return path;
+  return directory === '.' ? null : findPackage(name, dirname(directory));
+};
+
+/** The installed ones only: the build removes a few that nothing loads. */
+const dependenciesOf = (directory: string): string[] => {
+  const manifest = JSON.parse(readFileSync(join(from, directory, 'package.json'), 'utf8')) as Manifest;
+  const names = Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies });
+  return names.flatMap((name) => findPackage(name, directory) ?? []);
+};
+
+const allDependencies = (): Set<string> => {
+  const found = new Set(dependenciesOf('.'));
+  // The loop also visits what it adds.
+  for (const directory of found) for (const dependency of dependenciesOf(directory)) found.add(dependency);
+  return found;
+};
+
+/** Into the place where node.sh looks. conda-forge's Node loads its libraries from beside its own directory. */
+const copyNode = (): void => {
+  const own = join(to, 'node_modules/.node');
+  const node = join(own, 'bin/node');
+  copyFile(process.execPath, node);
+  const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
+  for (const library of sharedObjects.filter((path) => path.startsWith(`${dirname(process.execPath)}/../lib/`)))
+    copyFile(library, join(own, 'lib', basename(library)));
+  symlinkSync(relative(to, node), join(to, 'node'));
+  mkdirSync(join(to, 'node_modules/.bin'));
+  symlinkSync('../../node', join(to, 'node_modules/.bin/node'));
+};
+
+if (positionals.length !== 2) throw new Error('Usage: copy-release.js [--with-node] FROM TO');
+for (const file of ['package.json', 'LICENSE']) copyFile(join(from, file), join(to, file));
+for (const directory of ['dist', 'scripts', ...allDependencies()]) copyDirectory(directory);
+if (values['with-node']) copyNode();
