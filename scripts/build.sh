@@ -3,26 +3,38 @@
 set -eu
 cd "$(dirname "$0")/.."
 
+case ${npm_config_global:-}:$PWD in
+  true:*/git-clone*) from_git=true ;;
+  *) from_git=false ;;
+esac
+
 # To install globally from git, npm should first install the packages of its temporary clone. Instead it links that clone
 # into the place of the package, which would then vanish with the clone (https://github.com/npm/cli/issues/8440).
-case ${npm_config_global:-}:$PWD in true:*/git-clone*)
+if $from_git; then
   [ -z "${_PACOTE_NO_PREPARE_:-}" ] || exit 0
   installed=${npm_config_global_prefix:-}/lib/node_modules/umpire
   if [ -L "$installed" ]; then rm "$installed" && mkdir "$installed"; fi
-  ;;
-esac
-[ -d node_modules/@nestjs/cli ] || npm ci --global=false --include=dev --ignore-scripts --no-audit --no-fund --loglevel=error >&2
+fi
+[ -d node_modules/@typescript/native ] || npm ci --global=false --include=dev --ignore-scripts --no-audit --no-fund --loglevel=error >&2
 
 # The tarball takes along every dependency that is installed, and npm would run the install scripts of these on the user's machine.
 # Three are optional parts of native add-ons, and one reports downloads. npm has no setting that leaves a package out.
 rm -rf node_modules/cpu-features node_modules/nan node_modules/msgpackr-extract node_modules/@scarf
 
 run() { sh scripts/node.sh "$@" >&2; }
-run node_modules/@nestjs/cli/bin/nest.js build
+run node_modules/@typescript/native/bin/tsc --project tsconfig.build.json
+find src -name '*.sh' | tar -cf - -T - | tar -xf - -C dist
 run node_modules/@typescript/native/bin/tsc --project client
 sh scripts/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
 run node_modules/vite/bin/vite.js build web
+chmod +x dist/umpire.cjs
 # The installer of every version calls this file in the other installed version, to back up and to restore.
 echo "import './local-commands.js';" >dist/src/cli.js
-chmod +x dist/umpire.cjs
 touch dist/.built
+
+# npm now packs its temporary clone and unpacks it again, so the fewer files the better.
+if $from_git; then
+  run dist/scripts/copy-release.js . .release
+  rm -rf node_modules
+  mv .release/node_modules .
+fi

@@ -5,6 +5,7 @@ BASE=/opt/umpire
 DATA=/var/lib/umpire
 SETTINGS=/etc/umpire.env
 KEY=/etc/umpire-kek
+TLS=/etc/umpire-tls.pem
 UNIT=/etc/systemd/system/umpire.service
 BACKUPS=/var/backups/umpire
 COMMAND=/usr/local/bin/umpire

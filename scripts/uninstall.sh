@@ -37,6 +37,7 @@ list_data() {
   list "$BACKUPS" 'the backups'
   list "$KEY" 'the key file; no backup can be restored without it'
   list "$SETTINGS" 'the settings'
+  list "$TLS" 'the certificate and key for TLS'
   list "$UNIT.d" 'your changes to the service'
   if id umpire >/dev/null 2>&1; then echo '  the user "umpire"'; fi
 }
@@ -110,7 +111,7 @@ remove_data() {
     find "$directory/" -xdev -mindepth 1 -delete || fail "$directory could not be emptied. Unmount what is in it, and run this again."
     mountpoint -q "$directory" || rm -d "$directory"
   done
-  rm -rf "$KEY" "$SETTINGS" "$UNIT.d"
+  rm -rf "$KEY" "$SETTINGS" "$TLS" "$UNIT.d"
   if id umpire >/dev/null 2>&1; then userdel umpire; fi
 }
 

@@ -1,7 +1,5 @@
 import { runVerify, VERIFY_USAGE, type Verdict } from './audit/verify-command.ts';
 
-/* The commands that need the service's own code and its Node. `umpire` starts this file for them: see cli/local.ts. */
-
 const run = async ([name, ...args]: readonly string[]): Promise<Verdict> => {
   if (name === 'audit' && args[0] === 'verify') return runVerify(args.slice(1));
   // These take a second to load.

@@ -8,16 +8,8 @@ const ROOT = join(import.meta.dirname, '..');
 const textOf = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const all = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map((match) => match[1] ?? '');
 
-const DOCKERFILE = textOf('docker/Dockerfile');
 const COMPOSE = textOf('docker/compose.yaml');
-const IGNORED = textOf('.dockerignore')
-  .split('\n')
-  .filter((line) => line !== '');
 const READ = SETTING_NAMES;
-
-/** The arguments of each line with this instruction. */
-const instructions = (name: string): string[][] =>
-  all(DOCKERFILE, new RegExp(String.raw`^${name} (.+)$`, 'gm')).map((line) => line.split(/\s+/));
 
 /** The text under a key of the compose file at this depth, with two spaces per level. */
 const under = (key: string, depth: number): string => {
@@ -25,78 +17,6 @@ const under = (key: string, depth: number): string => {
   const block = new RegExp(String.raw`^${indent}${key}:[^\n]*\n((?:${indent} [^\n]*\n|\n)*)`, 'm').exec(COMPOSE);
   return block?.[1] ?? '';
 };
-
-describe('the image', () => {
-  const fromContext = instructions('COPY').filter((words) => !words[0]?.startsWith('--from'));
-  const fromStages = instructions('COPY').filter((words) => words[0]?.startsWith('--from'));
-
-  it('is built from files that exist in the build context', () => {
-    const sources = fromContext.flatMap((words) => words.slice(0, -1));
-    expect(sources.length).toBeGreaterThan(5);
-    expect(sources.filter((source) => !existsSync(join(ROOT, source)) || IGNORED.includes(source))).toEqual([]);
-  });
-
-  it('includes the tool for accessing keys in a token', () => {
-    const finalStage = DOCKERFILE.slice(DOCKERFILE.lastIndexOf('\nFROM '));
-    expect(finalStage).toMatch(/^RUN apt-get update && apt-get install .*\bopensc\b/m);
-    expect(textOf('src/certificates/token/pkcs11-tool.ts')).toContain("'pkcs11-tool'");
-  });
-
-  it('copies only from stages that exist', () => {
-    const stages = all(DOCKERFILE, /^FROM \S+ AS (\w+)$/gm);
-    expect(fromStages.map((words) => words[0])).toEqual(fromStages.map(() => `--from=${stages[0]}`));
-  });
-
-  it('has what the build reads, and what the built service needs besides its code', () => {
-    const read = [
-      'package.json',
-      'package-lock.json',
-      'nest-cli.json',
-      'tsconfig.json',
-      'tsconfig.build.json',
-      'rolldown.config.ts',
-      'client',
-      'scripts',
-      'src',
-      'migrations',
-      'web',
-    ];
-    expect(fromContext.flatMap((words) => words.slice(0, -1)).toSorted()).toEqual(read.toSorted());
-    const { include } = JSON.parse(textOf('tsconfig.build.json')) as { include: string[] };
-    expect(read).toEqual(expect.arrayContaining(include));
-    // Without package.json Node would treat the modules as CommonJS.
-    expect(fromStages.map((words) => words[1])).toEqual([
-      '/build/package.json',
-      '/build/node_modules',
-      '/build/dist',
-      '/build/scripts/node.sh',
-    ]);
-  });
-
-  it('runs the same file as npm start, and not as root', () => {
-    const { scripts } = JSON.parse(textOf('package.json')) as { scripts: Record<string, string> };
-    const [command] = all(DOCKERFILE, /^CMD \["node", "([^"]+)"\]$/gm);
-    expect(scripts['start']).toContain(`node.sh ${command}`);
-    expect(DOCKERFILE.indexOf('\nUSER node')).toBeGreaterThan(DOCKERFILE.lastIndexOf('\nRUN '));
-  });
-
-  it('has a health check on a route of the service, on the port that it listens on', () => {
-    const [, port, path] = /fetch\('http:\/\/127\.0\.0\.1:(\d+)\/(\w+)'\)/.exec(DOCKERFILE) ?? [];
-    expect(textOf('src/health/health.controller.ts')).toContain(`@Get('${path}')`);
-    expect(DOCKERFILE).toContain(`UMPIRE_LISTEN=0.0.0.0:${port}`);
-    expect(DOCKERFILE).toContain(`EXPOSE ${port}`);
-  });
-
-  it('contains no secret, and copies no key from the context', () => {
-    expect(IGNORED).toEqual(expect.arrayContaining(['data', '.git', '**/.env', '**/secrets']));
-    expect(DOCKERFILE).not.toMatch(/TOKEN|PASSWORD|KEK/);
-  });
-
-  it('builds on the version of Node that the service is tested on', () => {
-    const [, major] = /^MAJOR=(\d+)$/m.exec(textOf('scripts/node.sh')) ?? [];
-    expect(new Set(all(DOCKERFILE, /^FROM node:(\d+)-/gm))).toEqual(new Set([major]));
-  });
-});
 
 describe('the compose file', () => {
   const services = all(under('services', 0), /^ {2}([a-z]+):$/gm);

@@ -65,7 +65,8 @@ const launchOf = (root: string, args: readonly string[]): Launch => {
   const [name, ...rest] = args;
   if (name === 'install' || name === 'uninstall') return { args: [join(root, `scripts/${name}.sh`), ...rest], env };
   const node = [join(root, 'scripts/node.sh'), '--prefer', execPath];
-  const program = name === 'serve' ? [join(root, 'dist/src/main.js')] : [join(root, 'dist/src/local-commands.js'), ...args];
+  const program =
+    name === 'serve' ? [join(root, 'dist/src/main.js')] : [join(root, 'dist/src/local-commands.js'), ...args];
   if (env['UMPIRE_DATA'] || env['DATABASE_URL'] || existsSync('data/umpire.sqlite'))
     return { args: [...node, ...program], env };
   if (name !== 'serve' && isReadable(INSTALLED_SETTINGS)) {

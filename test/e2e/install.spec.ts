@@ -4,18 +4,20 @@ import { VERSION } from '../../src/platform/version.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { hasVote, printedKeysOf } from './arbiter-life.ts';
+import { holdReload } from './held-command.ts';
 import { INSTALL, PACKAGE, unpackPackage } from './unpacked-package.ts';
 
 /** A later version, whose migration the present one does not know. */
 const MIGRATION = `export class Later9999999999999 { async up(runner) { await runner.query('ALTER TABLE customers DROP COLUMN folded_name'); } }`;
 
-describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host', () => {
+describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host without D-Bus', () => {
   let lab: Lab;
   let host: LabHost;
   beforeAll(async () => {
     lab = await Lab.attach();
     host = lab.spareArbiter;
     await unpackPackage(host);
+    await host.run(`chown -R nobody ${PACKAGE}; systemctl mask --now dbus.socket dbus.service`);
   });
 
   const run = (line: string) => host.run(line, { allowFailure: true, timeoutMs: 300_000 });
@@ -39,6 +41,11 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host', () =
     const line = `onboard --customer Before --arbiter ${lab.arbiter.address} root@${nodes[0]?.address}`;
     expect(await umpire(`${line} --host-keys /root/keys --yes`)).toContain('duo (Before) has its vote');
     for (const node of nodes) expect(await hasVote(node), node.name).toBe(true);
+  });
+
+  it('installs files that only root can change', async () => {
+    const open = await host.run('find /opt/umpire ! -type l \\( ! -user root -o -perm /022 \\)');
+    expect(open.stdout).toBe('');
   });
 
   it('starts by itself after a power cut', async () => {
@@ -121,5 +128,56 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host', () =
     await expect.poll(() => umpire('tunnels'), { timeout: 90_000, interval: 1_000 }).toContain('absent');
     const left = 'systemctl list-units --all --no-legend "umpire-tunnel*"; find /etc -name "umpire-tunnel*"';
     await expect.poll(async () => (await node.run(left)).stdout, { timeout: 90_000 }).toBe('');
+  });
+
+  describe('umpire uninstall', () => {
+    const DATA = ['/etc/umpire-kek', '/etc/umpire.env', '/var/backups/umpire', '/var/lib/umpire'];
+    const PROGRAM = ['/etc/systemd/system/umpire.service', '/opt/umpire', '/usr/local/bin/umpire'];
+    const existing = async (paths: string[]) => (await run(`ls -d ${paths.join(' ')}`)).stdout.split('\n').slice(0, -1);
+    const answer = (word: string, line: string) => run(`echo ${word} | script -qec '${line}' /dev/null`);
+
+    it('says what it would do, and removes nothing without a yes', async () => {
+      expect(await run('/usr/local/bin/umpire uninstall </dev/null')).toMatchObject({ exitCode: 2 });
+      expect(await run('/usr/local/bin/umpire uninstall --yes --data')).toMatchObject({ exitCode: 2 });
+      const { exitCode, stdout } = await answer('n', '/usr/local/bin/umpire uninstall');
+      expect(stdout).toMatch(/This removes:[^]*\/opt\/umpire[^]*This stays[^]*\/var\/lib\/umpire[^]*umpire-kek/);
+      expect(stdout).toMatch(/votes keep working[^]*no longer renewed[^]*SSH key stays[^]*tunnels to this server end/);
+      expect([exitCode, await running()]).toEqual([1, VERSION]);
+    });
+
+    it('refuses in the middle of a job', async () => {
+      await umpire('unfreeze --yes');
+      const reload = await holdReload(lab.cluster('duo').nodes[0] as LabHost);
+      await umpire('offboard duo --yes --detach');
+      await reload.reached();
+      expect(await run('/usr/local/bin/umpire uninstall --yes')).toMatchObject({
+        exitCode: 1,
+        stderr: expect.stringContaining('a job is running'),
+      });
+      await reload.fail();
+      await expect.poll(() => umpire('jobs --state undone -q'), { timeout: 180_000, interval: 1_000 }).toBe('duo\n');
+    });
+
+    it('leaves the votes and the data, with which a new installation continues', async () => {
+      expect(await answer('y', '/usr/local/bin/umpire uninstall')).toMatchObject({ exitCode: 0 });
+      expect(await existing([...PROGRAM, ...DATA])).toEqual(DATA);
+      expect((await run('ps -u umpire -o pid=')).stdout).toBe('');
+      for (const node of lab.cluster('duo').nodes) expect(await hasVote(node), node.name).toBe(true);
+
+      await host.run(`cd ${PACKAGE}/dist; sed -i '/Later9999999999999/d' migrations/migrations.js`);
+      expect(await install()).toMatchObject({ exitCode: 0 });
+      expect(await umpire('customers -q')).toContain('Before\n');
+    });
+
+    it('deletes the data and the user with --purge, but no file that somebody else has put beside its own', async () => {
+      await host.run('touch /opt/umpire/notes.txt');
+      expect(await run('/usr/local/bin/umpire uninstall --purge --yes')).toMatchObject({ exitCode: 0 });
+      expect(await existing([...PROGRAM, ...DATA, '/opt/umpire/*'])).toEqual(['/opt/umpire', '/opt/umpire/notes.txt']);
+      expect(await run('id umpire')).toMatchObject({ exitCode: 1 });
+      expect(await run(INSTALL.replace(/install$/, 'uninstall --purge --yes'))).toMatchObject({
+        exitCode: 1,
+        stderr: expect.stringContaining('not installed'),
+      });
+    });
   });
 });

@@ -1,32 +1,21 @@
-import { execFile, execFileSync } from 'node:child_process';
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { execFile } from 'node:child_process';
+import { existsSync, globSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../src/platform/version.ts';
 import { User } from '../cli/user.ts';
 import { PROJECT } from '../machine/build.ts';
-import { pack } from './package.ts';
+import { copyRelease, copySources, OUTSIDE_NPM } from './package.ts';
 
 const COMPILERS = /^(.*-)?(gcc|g\+\+|cc|c\+\+|clang|make|python)([-\d.+]*)$/;
+const TSC = join(PROJECT, 'node_modules/@typescript/native/bin/tsc');
 
 describe('the package, on a machine without a compiler', () => {
   const directory = mkdtempSync(join(tmpdir(), 'umpire-package-'));
   const bin = join(directory, 'bin');
-  // What npm passes to its scripts would carry this project's settings along.
-  const outside = Object.entries(process.env).filter(([name]) => !/^npm_(?!config_(registry|cache))|^NODE_/.test(name));
-  const env = { ...Object.fromEntries(outside), PATH: bin };
+  const env = { ...OUTSIDE_NPM, PATH: bin };
   const run = (program: string, args: string[], cwd = directory) => promisify(execFile)(program, args, { env, cwd });
 
   beforeAll(() => {
@@ -41,9 +30,17 @@ describe('the package, on a machine without a compiler', () => {
   });
   afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-  const install = async (what: string, prefix: string): Promise<void> => {
+  /** @returns the directory of the installed package */
+  const install = async (what: string, prefix: string): Promise<string> => {
     await run('npm', ['install', '--global', '--prefer-offline', '--no-audit', '--prefix', prefix, what]);
-    using user = new User({ ...env, UMPIRE_LISTEN: '127.0.0.1:0' }, [join(prefix, 'bin/umpire')]);
+    const installed = join(prefix, 'lib/node_modules/umpire');
+    expect(globSync('node_modules/{@scarf,cpu-features,msgpackr-extract,nan}', { cwd: installed })).toEqual([]);
+    return installed;
+  };
+
+  /** Uses each kind of file that the service needs besides its code. */
+  const expectToWork = async (command: string): Promise<void> => {
+    using user = new User({ ...env, UMPIRE_LISTEN: '127.0.0.1:0' }, [command]);
     Object.assign(user.env, { XDG_CONFIG_HOME: user.home, XDG_DATA_HOME: user.home });
     expect((await user.run('--version')).out).toBe(`${VERSION}\n`);
     const service = user.start('serve');
@@ -66,42 +63,26 @@ describe('the package, on a machine without a compiler', () => {
   };
 
   it('is installed from its tarball, and its client can be imported and type-checked', async () => {
+    const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', directory];
+    const tarball = join(directory, (await run('npm', pack, PROJECT)).stdout.trim());
     const prefix = join(directory, 'from-tarball');
-    await install(pack(directory), prefix);
+    await install(tarball, prefix);
+    await expectToWork(join(prefix, 'bin/umpire'));
+
     const project = join(prefix, 'lib');
     const program = `import { Umpire } from 'umpire/client';\nconsole.log(typeof new Umpire({ url: '' }).clusters.all({ state: 'at-risk' }).next);\n`;
     for (const name of ['use.mjs', 'use.mts']) writeFileSync(join(project, name), program);
     expect((await run('node', ['use.mjs'], project)).stdout).toBe('function\n');
     const check = () =>
-      run(
-        process.execPath,
-        [
-          join(PROJECT, 'node_modules/@typescript/native/bin/tsc'),
-          '--noEmit',
-          '--strict',
-          '--module',
-          'nodenext',
-          'use.mts',
-        ],
-        project,
-      );
+      run(process.execPath, [TSC, '--noEmit', '--strict', '--module', 'nodenext', 'use.mts'], project);
     await check();
     writeFileSync(join(project, 'use.mts'), program.replace('at-risk', 'risky'));
     await expect(check()).rejects.toMatchObject({ stdout: expect.stringContaining('"risky"') });
   });
 
-  it('is installed from git', async () => {
+  it('is installed from git, and gives "umpire install" all that runs and nothing else', async () => {
     const repository = join(directory, 'repository');
-    const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
-      cwd: PROJECT,
-      encoding: 'utf8',
-    });
-    for (const file of files
-      .split('\0')
-      .filter((one) => one && !one.startsWith('test/') && existsSync(join(PROJECT, one)))) {
-      mkdirSync(dirname(join(repository, file)), { recursive: true });
-      cpSync(join(PROJECT, file), join(repository, file));
-    }
+    copySources(repository);
     const git = (...args: string[]) =>
       run('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...args], repository);
     await git('init', '--quiet');
@@ -110,16 +91,19 @@ describe('the package, on a machine without a compiler', () => {
     // The other test covers a machine whose Node is too old.
     rmSync(join(bin, 'node'));
     symlinkSync(process.execPath, join(bin, 'node'));
-    await install(`git+file://${repository}`, join(directory, 'from-git'));
-  });
+    const prefix = join(directory, 'from-git');
+    const installed = await install(`git+file://${repository}`, prefix);
+    expect((await run(join(prefix, 'bin/umpire'), ['--version'])).stdout).toBe(`${VERSION}\n`);
 
-  it('has a lock file with which npm ci compiles nothing, and runs no script of another package', () => {
-    const { packages } = JSON.parse(readFileSync(join(PROJECT, 'package-lock.json'), 'utf8')) as {
-      packages: Record<string, { hasInstallScript?: boolean; gypfile?: boolean; os?: string[] }>;
-    };
-    const scripted = Object.entries(packages).filter(
-      ([, { hasInstallScript, os = ['linux'] }]) => hasInstallScript && os.includes('linux'),
+    const release = join(directory, 'release');
+    await copyRelease(installed, release);
+    expect(globSync(['**/*.{ts,map}', 'node_modules/{typescript,vite,vitest}'], { cwd: release })).toEqual([]);
+    await expectToWork(join(release, 'dist/umpire.cjs'));
+    // These load only with PostgreSQL or Redis.
+    await run(
+      join(release, 'node'),
+      ['--eval', 'for (const name of ["pg", "ioredis", "bullmq"]) import(name)'],
+      release,
     );
-    expect([scripted, packages['node_modules/better-sqlite3']?.gypfile]).toEqual([[], false]);
   });
 });

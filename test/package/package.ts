@@ -1,9 +1,22 @@
-import { execFileSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
+import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { PROJECT } from '../machine/build.ts';
 
-/** Packs the project as it was last built. @returns the path of the tarball */
-export const pack = (directory: string): string => {
-  const args = ['pack', '--ignore-scripts', '--silent', '--pack-destination', directory];
-  return join(directory, execFileSync('npm', args, { cwd: PROJECT, encoding: 'utf8' }).trim());
+/** The environment without what npm passes to its scripts, which would carry this project's settings along. */
+export const OUTSIDE_NPM: NodeJS.ProcessEnv = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^npm_(?!config_(registry|cache))|^NODE_/.test(name)),
+);
+
+/** Copies a built package as `umpire install` does. */
+export const copyRelease = async (from: string, to: string): Promise<void> => {
+  await promisify(execFile)(process.execPath, [join(from, 'dist/scripts/copy-release.js'), '--with-node', from, to]);
+};
+
+/** Copies the files that a commit would have now, without the tests. */
+export const copySources = (to: string): void => {
+  const list = ['ls-files', '-z', '--cached', '--others', '--exclude-standard', '--', ':!test'];
+  for (const file of execFileSync('git', list, { cwd: PROJECT, encoding: 'utf8' }).split('\0'))
+    if (file && existsSync(join(PROJECT, file))) cpSync(join(PROJECT, file), join(to, file));
 };
