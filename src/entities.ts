@@ -1,4 +1,3 @@
-import { ForeignKey } from 'typeorm';
 import { AgentToken } from './access/agent-token.entity.ts';
 import { Alert, AlertRuleRow, PendingAlert } from './alerts/alert.entity.ts';
 import { IdempotentAnswer } from './access/idempotency.entity.ts';
@@ -53,66 +52,110 @@ import { SharedTimeRow } from './votes/shared-times/shared-time.entity.ts';
 
 /** Every table. */
 export const ENTITIES = [
-  ...[
-    Customer,
-    CustomerRef,
-    Token,
-    RevokedToken,
-    AgentToken,
-    RefusedSubject,
-    BrowserSession,
-    IdempotentAnswer,
-    Approval,
-  ],
-  ...[AuditEventRow, AuditTreeRow, AuditNodeRow, AuditLogKeyRow, AuditCheckpointRow],
-  ...[InstallationRow, SshCredential, HostKey, JumpHost, Arbiter, QnetdInstance, Cluster, Node],
-  ...[CertificateAuthority, Certificate, Job, JobStep, JobEvent, TranscriptEntry, JobArchive, Lease, Freeze],
-  ...[Reading, VoteStateRow, InstanceStateRow, VoteTransition, NodeOutage, MaintenanceWindowRow],
-  ...[WatchLease, CheckRequest, SharedTimeRow],
-  ...[Webhook, ClearWebhookUrl, MailRecipient, MailUsage, NoticeRow, Delivery, DeliveryAttempt, TicketRow],
-  ...[PaceRow, SentLabels],
-  ...[Tunnel, InvitationLine, TunnelKey],
-  ...[Alert, PendingAlert, AlertRuleRow],
+  Customer,
+  CustomerRef,
+  Token,
+  RevokedToken,
+  AgentToken,
+  RefusedSubject,
+  BrowserSession,
+  IdempotentAnswer,
+  Approval,
+  AuditEventRow,
+  AuditTreeRow,
+  AuditNodeRow,
+  AuditLogKeyRow,
+  AuditCheckpointRow,
+  InstallationRow,
+  SshCredential,
+  HostKey,
+  JumpHost,
+  Arbiter,
+  QnetdInstance,
+  Cluster,
+  Node,
+  CertificateAuthority,
+  Certificate,
+  Job,
+  JobStep,
+  JobEvent,
+  TranscriptEntry,
+  JobArchive,
+  Lease,
+  Freeze,
+  Reading,
+  VoteStateRow,
+  InstanceStateRow,
+  VoteTransition,
+  NodeOutage,
+  MaintenanceWindowRow,
+  WatchLease,
+  CheckRequest,
+  SharedTimeRow,
+  Webhook,
+  ClearWebhookUrl,
+  MailRecipient,
+  MailUsage,
+  NoticeRow,
+  Delivery,
+  DeliveryAttempt,
+  TicketRow,
+  PaceRow,
+  SentLabels,
+  Tunnel,
+  InvitationLine,
+  TunnelKey,
+  Alert,
+  PendingAlert,
+  AlertRuleRow,
   Incident,
   Onboarding,
-  ...[Campaign, CampaignMember, Rollover],
-  ...[RenewalPolicyRow, RotationSchedule, Renewal],
-  ...[RevocationListRow, FoundRevocation, SightedCertificate, CertificateScan, ConformanceRow],
-  ...[Report, ReportPart, ReportSchedule, StatusPageRow],
-  ...[SealingProcess, ArbiterTest, Proof, Restore],
+  Campaign,
+  CampaignMember,
+  Rollover,
+  RenewalPolicyRow,
+  RotationSchedule,
+  Renewal,
+  RevocationListRow,
+  FoundRevocation,
+  SightedCertificate,
+  CertificateScan,
+  ConformanceRow,
+  Report,
+  ReportPart,
+  ReportSchedule,
+  StatusPageRow,
+  SealingProcess,
+  ArbiterTest,
+  Proof,
+  Restore,
 ];
-
-type Table = abstract new () => object;
-
-/** A foreign key: `holder.property` prevents the row that it refers to from being deleted. */
-const holds = <T extends object>(holder: new () => T, property: keyof T & string, held: Table): void =>
-  ForeignKey(() => held as new () => object, { onDelete: 'RESTRICT' })(holder.prototype as object, property);
 
 /*
  * The foreign keys. History (jobs, certificates, readings, the audit log) outlives its subjects and so has none. They are listed here
  * because an entity knows only its own room.
  */
-holds(CustomerRef, 'customerId', Customer);
-holds(Token, 'customerId', Customer);
-holds(AgentToken, 'customerId', Customer);
-holds(AgentToken, 'clusterId', Cluster);
-holds(AgentToken, 'nodeId', Node);
-holds(SshCredential, 'customerId', Customer);
-holds(JumpHost, 'customerId', Customer);
-holds(JumpHost, 'credentialId', SshCredential);
-holds(JumpHost, 'hostKeyId', HostKey);
-holds(Cluster, 'customerId', Customer);
-holds(Node, 'customerId', Customer);
-holds(Node, 'clusterId', Cluster);
-holds(Node, 'credentialId', SshCredential);
-holds(Node, 'hostKeyId', HostKey);
-holds(Cluster, 'arbiterId', Arbiter);
-holds(Cluster, 'instanceId', QnetdInstance);
-holds(QnetdInstance, 'arbiterId', Arbiter);
-holds(QnetdInstance, 'customerId', Customer);
-holds(Arbiter, 'credentialId', SshCredential);
-holds(Arbiter, 'hostKeyId', HostKey);
-holds(Onboarding, 'customerId', Customer);
-holds(Webhook, 'customerId', Customer);
-holds(MailRecipient, 'customerId', Customer);
-holds(ReportSchedule, 'customerId', Customer);
+CustomerRef.references('customerId', Customer);
+Token.references('customerId', Customer);
+AgentToken.references('customerId', Customer);
+AgentToken.references('clusterId', Cluster);
+AgentToken.references('nodeId', Node);
+SshCredential.references('customerId', Customer);
+JumpHost.references('customerId', Customer);
+JumpHost.references('credentialId', SshCredential);
+JumpHost.references('hostKeyId', HostKey);
+Cluster.references('customerId', Customer);
+Node.references('customerId', Customer);
+Node.references('clusterId', Cluster);
+Node.references('credentialId', SshCredential);
+Node.references('hostKeyId', HostKey);
+Cluster.references('arbiterId', Arbiter);
+Cluster.references('instanceId', QnetdInstance);
+QnetdInstance.references('arbiterId', Arbiter);
+QnetdInstance.references('customerId', Customer);
+Arbiter.references('credentialId', SshCredential);
+Arbiter.references('hostKeyId', HostKey);
+Onboarding.references('customerId', Customer);
+Webhook.references('customerId', Customer);
+MailRecipient.references('customerId', Customer);
+ReportSchedule.references('customerId', Customer);

@@ -1,34 +1,19 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
-import type { Instant } from '../kernel/time.ts';
 import { count, id, instant, text, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
 
 /** The answer to a POST with an Idempotency-Key, which is repeated if the client sends the same request again. */
-@Entity('idempotent_answers')
-export class IdempotentAnswer {
-  @PrimaryColumn(id({ name: 'token_id' }))
-  tokenId!: string;
-
-  @PrimaryColumn(word({ name: 'idempotency_key' }))
-  idempotencyKey!: string;
-
+export const IdempotentAnswer = table('idempotent_answers', {
+  tokenId: id().primary(),
+  idempotencyKey: word().primary(),
   /** SHA-256 of method, path and body. */
-  @Column(word({ name: 'request_hash' }))
-  requestHash!: string;
-
+  requestHash: word(),
   /** The id of the resource that the request creates, so that a second attempt finds what the first one created. null in old rows. */
-  @Column(id({ name: 'made_id', nullable: true }))
-  newResourceId!: string | null;
-
+  newResourceId: id().named('made_id').nullable(),
   /** null while the first request is still under way. */
-  @Column(count({ nullable: true }))
-  status!: number | null;
-
+  status: count().nullable(),
   /** Status, headers and body; sealed, because an answer may contain the secret of a new token. */
-  @Column(text({ name: 'sealed_answer', nullable: true }))
-  sealedAnswer!: string | null;
-
+  sealedAnswer: text().nullable(),
   /** When the current attempt began. It tells one claim on the key from the next. */
-  @Index()
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-}
+  createdAt: instant().indexed(),
+});
+export type IdempotentAnswer = Row<typeof IdempotentAnswer>;

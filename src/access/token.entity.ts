@@ -1,68 +1,34 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
-import type { Instant } from '../kernel/time.ts';
 import type { TokenScope } from '../kernel/token-scopes.ts';
 import { count, id, instant, json, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
 
 /** A bearer token. Only the hash of its secret is stored. */
-@Entity('tokens')
-export class Token {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Column(word())
-  name!: string;
-
+export const Token = table('tokens', {
+  id: id().primary(),
+  name: word(),
   /** SHA-256 of the whole token, hexadecimal. The token has 256 random bits, so no slow hash is needed. */
-  @Index({ unique: true })
-  @Column(word({ name: 'secret_hash' }))
-  secretHash!: string;
-
+  secretHash: word().indexed({ unique: true }),
   /** After a rotation, the previous secret, which stays valid until `oldSecretUntil`. */
-  @Index({ unique: true })
-  @Column(word({ name: 'old_secret_hash', nullable: true }))
-  oldSecretHash!: string | null;
-
-  @Column(instant({ name: 'old_secret_until', nullable: true }))
-  oldSecretUntil!: Instant | null;
-
-  @Column(json())
-  scopes!: readonly TokenScope[];
-
+  oldSecretHash: word().nullable().indexed({ unique: true }),
+  oldSecretUntil: instant().nullable(),
+  scopes: json<readonly TokenScope[]>(),
   /** See `Bearer.lineage`. */
-  @Column(json({ default: '[]' }))
-  lineage!: readonly string[];
-
+  lineage: json<readonly string[]>().default('[]'),
   /** The customer that the token is restricted to, or null for all. */
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
+  customerId: id().nullable(),
   /** `issued` through the API, or `boot`: the first admin token, from the environment or created at the first start. */
-  @Column(word())
-  origin!: 'issued' | 'boot';
-
-  @Column(instant({ name: 'expires_at', nullable: true }))
-  expiresAt!: Instant | null;
-
-  @Column(instant({ name: 'last_used_at', nullable: true }))
-  lastUsedAt!: Instant | null;
-
-  @Column(count())
-  version!: number;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-}
+  origin: word<'issued' | 'boot'>(),
+  expiresAt: instant().nullable(),
+  lastUsedAt: instant().nullable(),
+  version: count(),
+  createdAt: instant(),
+});
+export type Token = Row<typeof Token>;
 
 /** The name of a token that no longer exists, so that the audit log can still say who did what. */
-@Entity('revoked_tokens')
-@Index('revoked_tokens_by_customer', ['customerId'])
-export class RevokedToken {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Column(word())
-  name!: string;
-
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-}
+export const RevokedToken = table('revoked_tokens', {
+  id: id().primary(),
+  name: word(),
+  customerId: id().nullable(),
+}).index(['customerId'], { name: 'revoked_tokens_by_customer' });
+export type RevokedToken = Row<typeof RevokedToken>;

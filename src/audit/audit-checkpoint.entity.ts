@@ -1,53 +1,30 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
-import type { Instant } from '../kernel/time.ts';
 import { count, id, instant, text, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
 
 /** The key that signs the log's checkpoints: one row, created at the first start. */
-@Entity('audit_log_key')
-export class AuditLogKeyRow {
+export const AuditLogKeyRow = table('audit_log_key', {
   /** Always the same value, so that there can be no second row. */
-  @PrimaryColumn(word())
-  key!: 'this';
-
+  key: word<'this'>().primary(),
   /** The log's name and the first line of each checkpoint: `umpire/<UUID>`. */
-  @Column(word())
-  origin!: string;
-
+  origin: word(),
   /** The 32 bytes of the Ed25519 key, in base64. */
-  @Column(word({ name: 'public_key' }))
-  publicKey!: string;
-
-  @Column(text({ name: 'sealed_private_key' }))
-  sealedPrivateKey!: string;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-}
+  publicKey: word(),
+  sealedPrivateKey: text(),
+  createdAt: instant(),
+});
+export type AuditLogKeyRow = Row<typeof AuditLogKeyRow>;
 
 /** A stored checkpoint: the signed state of the log at one size. */
-@Entity('audit_checkpoints')
-export class AuditCheckpointRow {
-  @PrimaryColumn(id())
-  id!: string;
-
+export const AuditCheckpointRow = table('audit_checkpoints', {
+  id: id().primary(),
   /** How many events it covers. */
-  @Index({ unique: true })
-  @Column(count())
-  size!: number;
-
+  size: count().indexed({ unique: true }),
   /** The root hash of the tree at that size, in base64. */
-  @Column(word({ name: 'root_hash' }))
-  rootHash!: string;
-
+  rootHash: word(),
   /** A signed note in the format of C2SP tlog-checkpoint. */
-  @Column(text())
-  text!: string;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-
+  text: text(),
+  createdAt: instant(),
   /** When it was written to `UMPIRE_AUDIT_CHECKPOINT_DIR`; null if it was not, or no directory is configured. */
-  @Index()
-  @Column(instant({ name: 'filed_at', nullable: true }))
-  filedAt!: Instant | null;
-}
+  filedAt: instant().nullable().indexed(),
+});
+export type AuditCheckpointRow = Row<typeof AuditCheckpointRow>;

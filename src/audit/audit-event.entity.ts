@@ -1,7 +1,6 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
-import type { Instant } from '../kernel/time.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { count, id, instant, json, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
 import { optional } from '../platform/database/index-choice.ts';
 
 /*
@@ -14,40 +13,23 @@ export const byAPerson = (actor: string): string =>
 export const byAJob = (actor: string): string => `${actor} LIKE '{"jobId":%'`;
 
 /** What was done, by whom, and to which customer. Rows are only ever added. */
-@Entity('audit_events')
-@Index(['customerId', 'seq'])
-@Index('audit_events_by_kind', ['kind', 'at'], { where: optional('kind') })
-@Index('audit_events_of_tokens', ['id'], { where: byAToken('actor') })
-@Index('audit_events_of_people', ['id'], { where: byAPerson('actor') })
-@Index('audit_events_of_people_by_customer', ['customerId', 'id'], { where: byAPerson('actor') })
-@Index('audit_events_of_jobs', ['actor', 'id'], { where: byAJob('actor') })
-export class AuditEventRow {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Index()
-  @Column(instant())
-  at!: Instant;
-
-  @Column(word())
-  kind!: string;
-
+export const AuditEventRow = table('audit_events', {
+  id: id().primary(),
+  at: instant().indexed(),
+  kind: word(),
   /** The customer that it concerns; null for the MSP. */
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
-  @Column(json())
-  actor!: Actor;
-
-  @Column(json())
-  data!: Readonly<Record<string, unknown>>;
-
+  customerId: id().nullable(),
+  actor: json<Actor>(),
+  data: json<Readonly<Record<string, unknown>>>(),
   /** Its position in the log: 0, 1, 2 … without gaps, in the order of commits. */
-  @Index({ unique: true })
-  @Column(count())
-  seq!: number;
-
+  seq: count().indexed({ unique: true }),
   /** The hash of its leaf in the tree, in base64 (`audit/rules/leaf.ts`). */
-  @Column(word({ name: 'leaf_hash' }))
-  leafHash!: string;
-}
+  leafHash: word(),
+})
+  .index(['customerId', 'seq'])
+  .index(['kind', 'at'], { name: 'audit_events_by_kind', where: optional('kind') })
+  .index(['id'], { name: 'audit_events_of_tokens', where: byAToken('actor') })
+  .index(['id'], { name: 'audit_events_of_people', where: byAPerson('actor') })
+  .index(['customerId', 'id'], { name: 'audit_events_of_people_by_customer', where: byAPerson('actor') })
+  .index(['actor', 'id'], { name: 'audit_events_of_jobs', where: byAJob('actor') });
+export type AuditEventRow = Row<typeof AuditEventRow>;

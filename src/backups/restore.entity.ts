@@ -1,33 +1,21 @@
-import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { Finding } from '../kernel/finding.ts';
-import type { Instant } from '../kernel/time.ts';
 import { id, instant, json, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
 
 /** `backup`: the database says itself that it is one. `hosts`: an arbiter knows of later events. `request`: a person said so. */
 export const RESTORE_CAUSES = ['backup', 'hosts', 'request'] as const;
 
 /** One time that the database was older than the hosts. */
-@Entity('restores')
-export class Restore {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Column(word())
-  cause!: (typeof RESTORE_CAUSES)[number];
-
+export const Restore = table('restores', {
+  id: id().primary(),
+  cause: word<(typeof RESTORE_CAUSES)[number]>(),
   /** When the service froze itself; null in a backup that no service has been started from yet. */
-  @Column(instant({ name: 'noticed_at', nullable: true }))
-  noticedAt!: Instant | null;
-
+  noticedAt: instant().nullable(),
   /** null until the hosts have been read. */
-  @Column(instant({ name: 'compared_at', nullable: true }))
-  comparedAt!: Instant | null;
-
+  comparedAt: instant().nullable(),
   /** What was changed in the records. */
-  @Column(json())
-  adopted!: readonly Finding[];
-
+  adopted: json<readonly Finding[]>(),
   /** What a person has to look at. */
-  @Column(json())
-  unresolved!: readonly Finding[];
-}
+  unresolved: json<readonly Finding[]>(),
+});
+export type Restore = Row<typeof Restore>;

@@ -13,7 +13,7 @@ export interface CertificateFilter extends Filter<Certificate, 'clusterId' | 'ar
 const endingBefore = (end: Instant): FindOperator<Instant> =>
   Raw(
     (notAfter) =>
-      `${notAfter} < :end AND "Certificate"."id" <= (SELECT MAX(id || '') FROM certificates WHERE not_after < :end)`,
+      `${notAfter} < :end AND "certificates"."id" <= (SELECT MAX(id || '') FROM certificates WHERE not_after < :end)`,
     { end },
   ) as FindOperator<Instant>;
 

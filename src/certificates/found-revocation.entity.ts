@@ -1,41 +1,23 @@
-import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { RevocationReason } from './rules/revocation.ts';
-import type { Instant } from '../kernel/time.ts';
 import { count, id, instant, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
 
 /**
  * A revocation that was on an arbiter's list but not in this database, because the database was restored from an older backup. It is
  * final, because the job that ordered it is unknown here.
  */
-@Entity('found_revocations')
-export class FoundRevocation {
-  @PrimaryColumn(id({ name: 'ca_id' }))
-  caId!: string;
-
-  @PrimaryColumn(word())
-  serial!: string;
-
+export const FoundRevocation = table('found_revocations', {
+  caId: id().primary(),
+  serial: word().primary(),
   /** null if the certificate was issued after the backup, so that only its serial is known. */
-  @Column(id({ name: 'certificate_id', nullable: true }))
-  certificateId!: string | null;
-
-  @Column(instant({ name: 'revoked_at' }))
-  revokedAt!: Instant;
-
-  @Column(word())
-  reason!: RevocationReason;
-
+  certificateId: id().nullable(),
+  revokedAt: instant(),
+  reason: word<RevocationReason>(),
   /** The arbiter that had the list, and the number of that list. */
-  @Column(id({ name: 'arbiter_id' }))
-  arbiterId!: string;
-
-  @Column(count({ name: 'list_number' }))
-  listNumber!: number;
-
+  arbiterId: id(),
+  listNumber: count(),
   /** The job that read the list. */
-  @Column(id({ name: 'job_id' }))
-  jobId!: string;
-
-  @Column(instant({ name: 'found_at' }))
-  foundAt!: Instant;
-}
+  jobId: id(),
+  foundAt: instant(),
+});
+export type FoundRevocation = Row<typeof FoundRevocation>;

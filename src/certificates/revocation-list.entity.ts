@@ -1,37 +1,19 @@
-import { Column, Entity, PrimaryColumn } from 'typeorm';
-import type { Instant } from '../kernel/time.ts';
 import { count, id, instant, text, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
 
 /** The newest revocation list of a CA. Its number is recorded before the list is signed, so no number is used twice. */
-@Entity('revocation_lists')
-export class RevocationListRow {
-  @PrimaryColumn(id({ name: 'ca_id' }))
-  caId!: string;
-
-  @Column(count())
-  number!: number;
-
-  @Column(instant({ name: 'this_update' }))
-  thisUpdate!: Instant;
-
-  @Column(instant({ name: 'next_update' }))
-  nextUpdate!: Instant;
-
+export const RevocationListRow = table('revocation_lists', {
+  caId: id().primary(),
+  number: count(),
+  thisUpdate: instant(),
+  nextUpdate: instant(),
   /** How many certificates it contains. */
-  @Column(count())
-  entries!: number;
-
+  entries: count(),
   /** null until it is signed. */
-  @Column(text({ nullable: true }))
-  pem!: string | null;
-
-  @Column(word({ nullable: true }))
-  sha256!: string | null;
-
+  pem: text().nullable(),
+  sha256: word().nullable(),
   /** Since when it is in the arbiter's NSS database. */
-  @Column(instant({ name: 'published_at', nullable: true }))
-  publishedAt!: Instant | null;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-}
+  publishedAt: instant().nullable(),
+  createdAt: instant(),
+});
+export type RevocationListRow = Row<typeof RevocationListRow>;

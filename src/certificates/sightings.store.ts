@@ -57,7 +57,7 @@ export class SightingsStore {
     const rows = await session.manager
       .createQueryBuilder(SightedCertificate, 'sighting')
       .select(['sighting.id', 'sighting.caId', 'sighting.trust', 'sighting.goneAt'])
-      .innerJoin(Arbiter, 'arbiter', 'arbiter.id = sighting.hostId')
+      .innerJoin(Arbiter.tableName, 'arbiter', 'arbiter.id = sighting.hostId')
       .where('sighting.caId IS NOT NULL')
       .getMany();
     const isTrusted = ({ trust, goneAt }: SightedCertificate) => goneAt === null && /^[^,]*T/.test(trust);
@@ -105,13 +105,13 @@ export class SightingsStore {
     const dueOf = <Host extends Node | Arbiter>(entity: EntityTarget<Host>, alias: string) =>
       session.manager
         .createQueryBuilder(entity, alias)
-        .leftJoin(CertificateScan, 'scan', `scan.hostId = ${alias}.id`)
+        .leftJoin(CertificateScan.tableName, 'scan', `scan.hostId = ${alias}.id`)
         .where('(scan.hostId IS NULL OR scan.nextAt <= :now)', { now })
         .orderBy('COALESCE(scan.nextAt, 0)')
         .addOrderBy(`${alias}.id`)
         .limit(limit);
     const nodes = await dueOf(Node, 'node')
-      .innerJoin(Cluster, 'cluster', "cluster.id = node.clusterId AND cluster.state = 'onboarded'")
+      .innerJoin(Cluster.tableName, 'cluster', "cluster.id = node.clusterId AND cluster.state = 'onboarded'")
       .getMany();
     const arbiters = await dueOf(Arbiter, 'arbiter')
       .andWhere((query) => {

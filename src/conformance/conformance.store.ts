@@ -50,16 +50,16 @@ export class ConformanceStore {
     const isDue = '(result.subjectId IS NULL OR result.nextAt <= :now)';
     const arbiters = await session.manager
       .createQueryBuilder(Arbiter, 'arbiter')
-      .innerJoin(QnetdInstance, 'instance', "instance.arbiterId = arbiter.id AND instance.state = 'prepared'")
-      .leftJoin(QnetdInstance, 'busy', 'busy.arbiterId = arbiter.id AND busy.jobId IS NOT NULL')
-      .leftJoin(ConformanceRow, 'result', 'result.subjectId = arbiter.id')
+      .innerJoin(QnetdInstance.tableName, 'instance', "instance.arbiterId = arbiter.id AND instance.state = 'prepared'")
+      .leftJoin(QnetdInstance.tableName, 'busy', 'busy.arbiterId = arbiter.id AND busy.jobId IS NOT NULL')
+      .leftJoin(ConformanceRow.tableName, 'result', 'result.subjectId = arbiter.id')
       .where(`busy.id IS NULL AND ${isDue}`, { now })
       .orderBy('arbiter.id')
       .take(limit)
       .getMany();
     const clusters = await session.manager
       .createQueryBuilder(Cluster, 'cluster')
-      .leftJoin(ConformanceRow, 'result', 'result.subjectId = cluster.id')
+      .leftJoin(ConformanceRow.tableName, 'result', 'result.subjectId = cluster.id')
       .where(`cluster.state = 'onboarded' AND cluster.jobId IS NULL AND ${isDue}`, { now })
       .orderBy('cluster.id')
       .take(limit)

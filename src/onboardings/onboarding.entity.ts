@@ -1,9 +1,8 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import type { presentPlan } from '../changes/engine/records/jobs.schema.ts';
 import type { Place } from '../inventory/hosts/rules/place.ts';
 import type { Finding } from '../kernel/finding.ts';
-import type { Instant } from '../kernel/time.ts';
 import { count, flag, id, instant, json } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
 import type { StoredStage } from './rules/stage.ts';
 
 /** What the user has said so far. */
@@ -44,39 +43,19 @@ export interface Progress {
 }
 
 /** The way of one cluster from an address or an invitation to its vote. */
-@Entity('onboardings')
-export class Onboarding {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Index()
-  @Column(id({ name: 'customer_id' }))
-  customerId!: string;
-
+export const Onboarding = table('onboardings', {
+  id: id().primary(),
+  customerId: id().indexed(),
   /** Whether a customer's token created it. Only then does the customer see it, and nobody continues it with more than their rights. */
-  @Column(flag({ name: 'by_customer' }))
-  byCustomer!: boolean;
-
-  @Column(id({ name: 'arbiter_id' }))
-  arbiterId!: string;
-
-  @Column(id({ name: 'cluster_id', nullable: true }))
-  clusterId!: string | null;
-
+  byCustomer: flag(),
+  arbiterId: id(),
+  clusterId: id().nullable(),
   /** Of its current job, or of the next one. Because it is stored first, a repeated request cannot start a second job. */
-  @Column(id({ name: 'job_id' }))
-  jobId!: string;
-
-  @Column(json())
-  given!: Given;
-
-  @Column(json())
-  progress!: Progress;
-
+  jobId: id(),
+  given: json<Given>(),
+  progress: json<Progress>(),
   /** Counts the changes of `given`. */
-  @Column(count())
-  version!: number;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-}
+  version: count(),
+  createdAt: instant(),
+});
+export type Onboarding = Row<typeof Onboarding>;

@@ -1,11 +1,10 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import type { Actor } from '../kernel/actor.ts';
 import type { Finding } from '../kernel/finding.ts';
 import type { CheckpointInReport } from './rules/document.ts';
 import type { Framework, ReportFormat, ReportKind, ReportLanguage } from './rules/report-kind.ts';
 import type { Covered } from './rules/periods.ts';
-import type { Instant } from '../kernel/time.ts';
 import { count, flag, id, instant, json, text, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
 import { optional } from '../platform/database/index-choice.ts';
 import type { DetachedSignature } from '../audit/checkpoints.ts';
 
@@ -13,91 +12,45 @@ import type { DetachedSignature } from '../audit/checkpoints.ts';
 export type ReportState = 'queued' | 'running' | 'done' | 'failed';
 
 /** The columns that reports and their schedules share. */
-abstract class ReportDefinition {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Column(word())
-  kind!: ReportKind;
-
-  @Column(word())
-  format!: ReportFormat;
-
-  @Column(word())
-  language!: ReportLanguage;
-
-  @Column(json())
-  frameworks!: readonly Framework[];
-
+const REPORT_DEFINITION_COLUMNS = {
+  id: id().primary(),
+  kind: word<ReportKind>(),
+  format: word<ReportFormat>(),
+  language: word<ReportLanguage>(),
+  frameworks: json<readonly Framework[]>(),
   /** null: a report about all customers, for the MSP. */
-  @Index()
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
-  @Column(count())
-  version!: number;
-}
+  customerId: id().nullable().indexed(),
+  version: count(),
+};
 
 /** The file is stored in parts in the database, because processes share nothing else. */
-@Entity('reports')
-@Index('reports_by_kind', ['kind', 'id'], { where: optional('kind') })
-@Index('reports_by_state', ['state', 'id'], { where: optional('state') })
-@Index('reports_by_schedule', ['scheduleId', 'id'])
-export class Report extends ReportDefinition {
-  @Column(instant({ name: 'from_at' }))
-  from!: Instant;
-
-  @Column(instant({ name: 'to_at' }))
-  to!: Instant;
-
-  @Column(word())
-  state!: ReportState;
-
-  @Column(json({ nullable: true }))
-  finding!: Finding | null;
-
-  @Column(word({ name: 'file_name' }))
-  fileName!: string;
-
+export const Report = table('reports', {
+  ...REPORT_DEFINITION_COLUMNS,
+  from: instant().named('from_at'),
+  to: instant().named('to_at'),
+  state: word<ReportState>(),
+  finding: json<Finding>().nullable(),
+  fileName: word(),
   /** The size of the file; null until it is done. */
-  @Column(count({ name: 'byte_count', nullable: true }))
-  byteCount!: number | null;
-
+  byteCount: count().nullable(),
   /** Hexadecimal hash of the file. */
-  @Column(word({ nullable: true }))
-  sha256!: string | null;
-
-  @Column(json({ nullable: true }))
-  checkpoint!: CheckpointInReport | null;
-
-  @Column(json({ nullable: true }))
-  signature!: DetachedSignature | null;
-
-  @Column(json({ name: 'asked_by' }))
-  askedBy!: Actor;
-
-  @Column(id({ name: 'schedule_id', nullable: true }))
-  scheduleId!: string | null;
-
+  sha256: word().nullable(),
+  checkpoint: json<CheckpointInReport>().nullable(),
+  signature: json<DetachedSignature>().nullable(),
+  askedBy: json<Actor>(),
+  scheduleId: id().nullable(),
   /** The run that is creating the file or has created it. Identifies the parts. */
-  @Column(id({ nullable: true }))
-  run!: string | null;
-
-  @Column(count())
-  attempts!: number;
-
+  run: id().nullable(),
+  attempts: count(),
   /** When the next run may take the report: during a run, the end of its lease. null once the report has ended. */
-  @Index()
-  @Column(instant({ name: 'due_at', nullable: true }))
-  dueAt!: Instant | null;
-
-  @Index()
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-
-  @Column(instant({ name: 'ended_at', nullable: true }))
-  endedAt!: Instant | null;
-}
+  dueAt: instant().nullable().indexed(),
+  createdAt: instant().indexed(),
+  endedAt: instant().nullable(),
+})
+  .index(['kind', 'id'], { name: 'reports_by_kind', where: optional('kind') })
+  .index(['state', 'id'], { name: 'reports_by_state', where: optional('state') })
+  .index(['scheduleId', 'id'], { name: 'reports_by_schedule' });
+export type Report = Row<typeof Report>;
 
 export interface FinishedReport extends Report {
   run: string;
@@ -107,44 +60,24 @@ export interface FinishedReport extends Report {
 }
 
 /** A piece of a file in base64, because SQLite and PostgreSQL store text in the same way. */
-@Entity('report_parts')
-export class ReportPart {
-  @PrimaryColumn(id())
-  run!: string;
+export const ReportPart = table('report_parts', {
+  run: id().primary(),
+  position: count().primary(),
+  content: text(),
+});
+export type ReportPart = Row<typeof ReportPart>;
 
-  @PrimaryColumn(count())
-  position!: number;
-
-  @Column(text())
-  content!: string;
-}
-
-@Entity('report_schedules')
-export class ReportSchedule extends ReportDefinition {
-  @Column(word())
-  covers!: Covered;
-
-  @Column(word())
-  cron!: string;
-
-  @Column(word({ name: 'time_zone' }))
-  timeZone!: string;
-
+export const ReportSchedule = table('report_schedules', {
+  ...REPORT_DEFINITION_COLUMNS,
+  covers: word<Covered>(),
+  cron: word(),
+  timeZone: word(),
   /** Makes one report for each customer, which goes to that customer's own recipients. */
-  @Column(flag({ name: 'for_each_customer', default: false }))
-  forEachCustomer!: boolean;
-
-  @Column(flag({ name: 'by_webhook' }))
-  byWebhook!: boolean;
-
-  @Column(flag({ name: 'by_mail' }))
-  byMail!: boolean;
-
+  forEachCustomer: flag().default(false),
+  byWebhook: flag(),
+  byMail: flag(),
   /** null if the schedule has no further dates. */
-  @Index()
-  @Column(instant({ name: 'next_at', nullable: true }))
-  nextAt!: Instant | null;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-}
+  nextAt: instant().nullable().indexed(),
+  createdAt: instant(),
+});
+export type ReportSchedule = Row<typeof ReportSchedule>;

@@ -1,196 +1,98 @@
-import { Column, Entity, Index, PrimaryColumn, VirtualColumn } from 'typeorm';
-import type { Instant } from '../kernel/time.ts';
 import type { Finding } from '../kernel/finding.ts';
 import type { ClusterLines } from './lines/rules/line.ts';
 import type { InstanceCondition } from './rules/instance-state.ts';
 import type { Presence } from './rules/presence.ts';
 import type { ArbiterVote, State, VoteState } from './rules/vote-state.ts';
 import { computedInstant, count, id, instant, json, text, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
 import { freshUntilOf } from './shared-times/shared-time.entity.ts';
 
 /**
  * The raw output of one source, so that newer parsers can read it again. One row stands for all consecutive readings with the same
  * content; only the times that the tools print may differ between them.
  */
-@Entity('readings')
-@Index(['instanceId', 'at'])
-@Index(['nodeId', 'at'])
-export class Reading {
-  @PrimaryColumn(id())
-  id!: string;
-
+export const Reading = table('readings', {
+  id: id().primary(),
   /** A reading of an arbiter covers all clusters of an instance, that of a node only its own. `push`: reported by the agent on the node. */
-  @Column(word())
-  source!: 'arbiter' | 'node' | 'push';
-
-  @Index()
-  @Column(id({ name: 'instance_id', nullable: true }))
-  instanceId!: string | null;
-
-  @Index()
-  @Column(id({ name: 'cluster_id', nullable: true }))
-  clusterId!: string | null;
-
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
-  @Column(id({ name: 'node_id', nullable: true }))
-  nodeId!: string | null;
-
+  source: word<'arbiter' | 'node' | 'push'>(),
+  instanceId: id().nullable().indexed(),
+  clusterId: id().nullable().indexed(),
+  customerId: id().nullable(),
+  nodeId: id().nullable(),
   /** When it was first read. */
-  @Index()
-  @Column(instant())
-  at!: Instant;
-
+  at: instant().indexed(),
   /** When it was last read, unless its shared time is later: queries use `lastAtOf`. */
-  @Column(instant({ name: 'last_at', default: 0 }))
-  lastAt!: Instant;
-
-  @Column(id({ name: 'shared_time_id', nullable: true }))
-  sharedTimeId?: string | null;
-
+  lastAt: instant().default(0),
+  sharedTimeId: id().nullable().optional(),
   /** The number of readings. Those under a shared time are added when the row is released, so a crash loses them. */
-  @Column(count({ default: 1 }))
-  looks!: number;
-
+  looks: count().default(1),
   /** Identifies the content, to recognise the same reading again. Empty in rows from older releases. */
-  @Column(word({ default: '' }))
-  digest!: string;
-
+  digest: word().default(''),
   /** JSON: the exit code and output of each tool, or a finding that explains why there is none. */
-  @Column(text())
-  raw!: string;
-}
+  raw: text(),
+})
+  .index(['instanceId', 'at'])
+  .index(['nodeId', 'at']);
+export type Reading = Row<typeof Reading>;
 
 /** The last judged vote state of each cluster. */
-@Entity('vote_states')
-export class VoteStateRow {
-  @PrimaryColumn(id({ name: 'cluster_id' }))
-  clusterId!: string;
-
-  @Index()
-  @Column(id({ name: 'customer_id' }))
-  customerId!: string;
-
-  @Index()
-  @Column(word())
-  state!: State;
-
+export const VoteStateRow = table('vote_states', {
+  clusterId: id().primary(),
+  customerId: id().indexed(),
+  state: word<State>().indexed(),
   /** When it entered this state. */
-  @Column(instant())
-  since!: Instant;
-
-  @Column(word({ default: 'unknown' }))
-  presence!: Presence;
-
+  since: instant(),
+  presence: word<Presence>().default('unknown'),
   /** Why it is in this state, most important first. */
-  @Column(json({ default: '[]' }))
-  findings!: readonly Finding[];
-
+  findings: json<readonly Finding[]>().default('[]'),
   /** The last vote sent by qnetd, as the API names it; null until a judgement has set it. */
-  @Column(word({ name: 'arbiter_vote', nullable: true }))
-  arbiterVote!: ArbiterVote | null;
-
+  arbiterVote: word<ArbiterVote>().nullable(),
   /** How many more nodes the cluster can lose, with the arbiter's vote as it is and without it; null if unknown. */
-  @Column(count({ name: 'losses_with_arbiter', nullable: true }))
-  lossesWithArbiter!: number | null;
-
-  @Column(count({ name: 'losses_without_arbiter', nullable: true }))
-  lossesWithoutArbiter!: number | null;
-
+  lossesWithArbiter: count().nullable(),
+  lossesWithoutArbiter: count().nullable(),
   /** null until a judgement has set them. */
-  @Column(json({ nullable: true }))
-  votes?: VoteState['votes'] | null;
-
+  votes: json<VoteState['votes']>().nullable().optional(),
   /** When anything above last changed. */
-  @Index('vote_states_judged_at')
-  @Column(instant({ name: 'judged_at', default: 0 }))
-  judgedAt!: Instant;
-
+  judgedAt: instant().default(0).indexed({ name: 'vote_states_judged_at' }),
   /** When the first of the views behind it expires and it must be judged again. Null if no view is fresh. */
-  @VirtualColumn(computedInstant(freshUntilOf))
-  freshUntil!: Instant | null;
-
+  freshUntil: computedInstant(freshUntilOf),
   /** `freshUntil` is the later of this and the shared time: queries use `freshUntilOf`. */
-  @Index()
-  @Column(instant({ name: 'fresh_until', nullable: true }))
-  ownFreshUntil?: Instant | null;
-
-  @Column(id({ name: 'shared_time_id', nullable: true }))
-  sharedTimeId?: string | null;
-
+  ownFreshUntil: instant().named('fresh_until').nullable().optional().indexed(),
+  sharedTimeId: id().nullable().optional(),
   /** The quality of its nodes' lines to the arbiter, which is stored apart from all else; null until it was measured. */
-  @Column(json({ nullable: true }))
-  lines?: ClusterLines | null;
-
+  lines: json<ClusterLines>().nullable().optional(),
   /** When its alerts must next be evaluated: right after a change, or when the passing of time can change one; null for never. */
-  @Index()
-  @Column(instant({ name: 'evaluate_at', nullable: true }))
-  evaluateAt!: Instant | null;
-}
+  evaluateAt: instant().nullable().indexed(),
+});
+export type VoteStateRow = Row<typeof VoteStateRow>;
 
 export type { InstanceCondition };
 
 /** The last judged state of each prepared qnetd instance. */
-@Entity('instance_states')
-export class InstanceStateRow {
-  @PrimaryColumn(id({ name: 'instance_id' }))
-  instanceId!: string;
-
-  @Index()
-  @Column(id({ name: 'arbiter_id' }))
-  arbiterId!: string;
-
-  @Column(word())
-  state!: InstanceCondition;
-
-  @Column(instant())
-  since!: Instant;
-
-  @Column(json())
-  findings!: readonly Finding[];
-
+export const InstanceStateRow = table('instance_states', {
+  instanceId: id().primary(),
+  arbiterId: id().indexed(),
+  state: word<InstanceCondition>(),
+  since: instant(),
+  findings: json<readonly Finding[]>(),
   /** The number of connected clients; null if qnetd could not be read. */
-  @Column(count({ nullable: true }))
-  clients!: number | null;
-
-  @Column(instant({ name: 'judged_at' }))
-  judgedAt!: Instant;
-
+  clients: count().nullable(),
+  judgedAt: instant(),
   /** As in `VoteStateRow`. */
-  @Index()
-  @Column(instant({ name: 'evaluate_at', nullable: true }))
-  evaluateAt!: Instant | null;
-}
+  evaluateAt: instant().nullable().indexed(),
+});
+export type InstanceStateRow = Row<typeof InstanceStateRow>;
 
 /** A change of a cluster's vote state or of the vote's presence, with its reasons. */
-@Entity('vote_transitions')
-@Index(['clusterId', 'at'])
-export class VoteTransition {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Index()
-  @Column(id({ name: 'cluster_id' }))
-  clusterId!: string;
-
-  @Column(id({ name: 'customer_id' }))
-  customerId!: string;
-
-  @Index()
-  @Column(instant())
-  at!: Instant;
-
-  @Column(word({ name: 'from_state', nullable: true }))
-  from!: State | null;
-
-  @Column(word({ name: 'to_state' }))
-  to!: State;
-
+export const VoteTransition = table('vote_transitions', {
+  id: id().primary(),
+  clusterId: id().indexed(),
+  customerId: id(),
+  at: instant().indexed(),
+  from: word<State>().named('from_state').nullable(),
+  to: word<State>().named('to_state'),
   /** The vote's presence from then on. */
-  @Column(word({ default: 'unknown' }))
-  presence!: Presence;
-
-  @Column(json())
-  findings!: readonly Finding[];
-}
+  presence: word<Presence>().default('unknown'),
+  findings: json<readonly Finding[]>(),
+}).index(['clusterId', 'at']);
+export type VoteTransition = Row<typeof VoteTransition>;

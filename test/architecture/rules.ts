@@ -60,9 +60,8 @@ const COMMAND = 'cli';
 /** Files that assemble the application and so belong to no room. */
 const BOOT = ['src/main.ts', 'src/local-commands.ts', 'src/with-settings.ts', 'src/create-app.ts', 'src/app.module.ts'];
 
-/** Where TypeORM may be used besides entities and stores, and why. */
+/** Where TypeORM may be used besides stores, and why. */
 const TYPEORM_TOO: Readonly<Record<string, string>> = {
-  'src/entities.ts': 'foreign keys join the tables of two rooms, and an entity knows only its own',
   'src/changes/engine/hosts/leases.ts':
     'it is the store of the leases: each of its methods is one compare-and-swap with its meaning',
 };
@@ -167,9 +166,9 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     ],
   },
   {
-    says: 'TypeORM is used only in entities, stores, platform/database and migrations',
+    says: 'TypeORM is used only in stores, platform/database and migrations',
     breaches: (file) => {
-      const may = /\.(entity|store)\.ts$/.test(file.path) || /^(src\/platform\/database|migrations)\//.test(file.path);
+      const may = /\.store\.ts$/.test(file.path) || /^(src\/platform\/database|migrations)\//.test(file.path);
       if (may || file.path in TYPEORM_TOO) return [];
       return [...importsOf(file, (name) => /^(@nestjs\/)?typeorm(\/|$)/.test(name)), ...places(file, /\.manager\./)];
     },

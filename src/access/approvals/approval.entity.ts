@@ -1,11 +1,10 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import type { Bearer } from '../../kernel/bearer.ts';
 import type { ApprovalState, ApprovedKind } from '../../kernel/approval.ts';
 import type { TokenActor } from '../../kernel/actor.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { TokenScope } from '../../kernel/token-scopes.ts';
-import type { Instant } from '../../kernel/time.ts';
 import { count, id, instant, json, text, word } from '../../platform/database/columns.ts';
+import { table, type Row } from '../../platform/database/table.ts';
 
 /** Who requested or decided. */
 export interface Party {
@@ -17,67 +16,31 @@ export interface Party {
 }
 
 /** A change that needs a second person's approval, with its plan. The job or campaign that it starts has the same id. */
-@Entity('approvals')
-@Index('approvals_undecided', ['expiresAt'], { where: 'decided_at IS NULL' })
-export class Approval {
-  @PrimaryColumn(id())
-  id!: string;
-
+export const Approval = table('approvals', {
+  id: id().primary(),
   /** The customer of the job's cluster, or of the token that requested the campaign; null for the MSP. */
-  @Index()
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
-  @Column(word())
-  kind!: ApprovedKind;
-
+  customerId: id().nullable().indexed(),
+  kind: word<ApprovedKind>(),
   /** The original request. It never contains a secret. */
-  @Column(json())
-  request!: Readonly<Record<string, unknown>>;
-
+  request: json<Readonly<Record<string, unknown>>>(),
   /** A short description for people. */
-  @Column(text())
-  subject!: string;
-
+  subject: text(),
   /** SHA-256 of the plan. When the change begins, its plan must still have the same digest. */
-  @Column(word())
-  digest!: string;
-
+  digest: word(),
   /** The result of the dry run. */
-  @Column(json())
-  plan!: Readonly<Record<string, unknown>>;
-
-  @Column(json({ name: 'asked_by' }))
-  askedBy!: Party;
-
-  @Column(instant({ name: 'asked_at' }))
-  askedAt!: Instant;
-
-  @Column(instant({ name: 'expires_at' }))
-  expiresAt!: Instant;
-
-  @Index()
-  @Column(word())
-  state!: ApprovalState;
-
-  @Column(json({ name: 'decided_by', nullable: true }))
-  decidedBy!: Party | null;
-
-  @Column(instant({ name: 'decided_at', nullable: true }))
-  decidedAt!: Instant | null;
-
+  plan: json<Readonly<Record<string, unknown>>>(),
+  askedBy: json<Party>(),
+  askedAt: instant(),
+  expiresAt: instant(),
+  state: word<ApprovalState>().indexed(),
+  decidedBy: json<Party>().nullable(),
+  decidedAt: instant().nullable(),
   /** Why it was rejected. */
-  @Column(text({ nullable: true }))
-  reason!: string | null;
-
+  reason: text().nullable(),
   /** The job or campaign that it started; the approval's own id if it started neither. */
-  @Column(id({ name: 'result_id', nullable: true }))
-  resultId!: string | null;
-
+  resultId: id().nullable(),
   /** Why it could not begin. */
-  @Column(json({ nullable: true }))
-  finding!: Finding | null;
-
-  @Column(count())
-  version!: number;
-}
+  finding: json<Finding>().nullable(),
+  version: count(),
+}).index(['expiresAt'], { name: 'approvals_undecided', where: 'decided_at IS NULL' });
+export type Approval = Row<typeof Approval>;

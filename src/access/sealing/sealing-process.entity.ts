@@ -1,20 +1,12 @@
-import { Column, Entity, PrimaryColumn } from 'typeorm';
-import type { Instant } from '../../kernel/time.ts';
 import { id, instant, json, word } from '../../platform/database/columns.ts';
+import { table, type Row } from '../../platform/database/table.ts';
 
 /** A process that shares this database, and the key-encryption keys that it has. */
-@Entity('sealing_processes')
-export class SealingProcess {
-  @PrimaryColumn(id())
-  id!: string;
-
+export const SealingProcess = table('sealing_processes', {
+  id: id().primary(),
   /** The name of its machine. */
-  @Column(word())
-  host!: string;
-
-  @Column(json({ name: 'key_ids' }))
-  keyIds!: readonly string[];
-
-  @Column(instant({ name: 'seen_at' }))
-  seenAt!: Instant;
-}
+  host: word(),
+  keyIds: json<readonly string[]>(),
+  seenAt: instant(),
+});
+export type SealingProcess = Row<typeof SealingProcess>;

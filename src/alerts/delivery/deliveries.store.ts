@@ -113,7 +113,7 @@ export class DeliveriesStore {
   answeredAttempts(session: Session, targetId: string): Promise<DeliveryAttempt[]> {
     return session.manager
       .createQueryBuilder(DeliveryAttempt, 'a')
-      .innerJoin(Delivery, 'd', 'd.id = a.deliveryId')
+      .innerJoin(Delivery.tableName, 'd', 'd.id = a.deliveryId')
       .where(`d.targetId = :targetId AND a.answer <> ''`, { targetId })
       .getMany();
   }

@@ -1,38 +1,20 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import type { Finding } from '../../kernel/finding.ts';
 import type { NoticeEvent } from './rules/notice.ts';
-import type { Instant } from '../../kernel/time.ts';
 import { count, id, instant, json, text, word } from '../../platform/database/columns.ts';
+import { table, type Row } from '../../platform/database/table.ts';
 
-@Entity('notices')
-@Index('notices_by_customer', ['customerId'])
-export class NoticeRow {
+export const NoticeRow = table('notices', {
   /** The `webhook-id` of its messages. */
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Column(word())
-  event!: NoticeEvent;
-
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
-  @Column(instant({ name: 'occurred_at' }))
-  occurredAt!: Instant;
-
-  @Column(json())
-  data!: Readonly<Record<string, unknown>>;
-
-  @Column(text())
-  subject!: string;
-
-  @Column(text())
-  text!: string;
-
-  @Index()
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-}
+  id: id().primary(),
+  event: word<NoticeEvent>(),
+  customerId: id().nullable(),
+  occurredAt: instant(),
+  data: json<Readonly<Record<string, unknown>>>(),
+  subject: text(),
+  text: text(),
+  createdAt: instant().indexed(),
+}).index(['customerId'], { name: 'notices_by_customer' });
+export type NoticeRow = Row<typeof NoticeRow>;
 
 export type Channel = 'webhook' | 'mail';
 
@@ -40,95 +22,52 @@ export type Channel = 'webhook' | 'mail';
 const PENDING = 'due_at IS NOT NULL';
 
 /** One notice for one webhook or mail recipient. */
-@Entity('deliveries')
-@Index(['targetId', 'id'])
-@Index(['noticeId'])
-@Index(['channel', 'urgency', 'dueAt', 'targetId'], { where: PENDING })
-@Index(['targetId', 'thread'], { where: PENDING })
-export class Delivery {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Column(id({ name: 'notice_id' }))
-  noticeId!: string;
-
-  @Column(word())
-  channel!: Channel;
-
+export const Delivery = table('deliveries', {
+  id: id().primary(),
+  noticeId: id(),
+  channel: word<Channel>(),
   /** The webhook, or the mail recipient. */
-  @Column(id({ name: 'target_id' }))
-  targetId!: string;
-
-  @Column(word())
-  event!: NoticeEvent;
-
+  targetId: id(),
+  event: word<NoticeEvent>(),
   /** Counts the notices for this target. */
-  @Column(count())
-  sequence!: number;
-
+  sequence: count(),
   /** Lower goes first. */
-  @Column(count({ default: 0 }))
-  urgency!: number;
-
+  urgency: count().default(0),
   /** Deliveries of one thread reach the target in order. null: independent of all others. */
-  @Column(word({ nullable: true }))
-  thread!: string | null;
-
+  thread: word().nullable(),
   /** `cancelled`: the target was disabled or deleted first. */
-  @Column(word())
-  state!: 'pending' | 'delivered' | 'failed' | 'cancelled';
-
+  state: word<'pending' | 'delivered' | 'failed' | 'cancelled'>(),
   /** Attempts since the delivery was created or last sent again. */
-  @Column(count())
-  attempts!: number;
-
+  attempts: count(),
   /**
    * When to make the next attempt; null once the delivery has ended. During an attempt this is the end of its lease: if its process
    * has died, another one takes over then.
    */
-  @Column(instant({ name: 'due_at', nullable: true }))
-  dueAt!: Instant | null;
-
+  dueAt: instant().nullable(),
   /** Identifies the current attempt; null between attempts. */
-  @Column(id({ nullable: true }))
-  claim!: string | null;
-
+  claim: id().nullable(),
   /** No attempt is planned after this. */
-  @Column(instant({ name: 'give_up_at' }))
-  giveUpAt!: Instant;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-
-  @Column(instant({ name: 'ended_at', nullable: true }))
-  endedAt!: Instant | null;
-}
+  giveUpAt: instant(),
+  createdAt: instant(),
+  endedAt: instant().nullable(),
+})
+  .index(['targetId', 'id'])
+  .index(['noticeId'])
+  .index(['channel', 'urgency', 'dueAt', 'targetId'], { where: PENDING })
+  .index(['targetId', 'thread'], { where: PENDING });
+export type Delivery = Row<typeof Delivery>;
 
 /** The log of deliveries. */
-@Entity('delivery_attempts')
-export class DeliveryAttempt {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Index()
-  @Column(id({ name: 'delivery_id' }))
-  deliveryId!: string;
-
-  @Column(instant())
-  at!: Instant;
-
-  @Column(count({ name: 'duration_ms' }))
-  durationMs!: number;
-
+export const DeliveryAttempt = table('delivery_attempts', {
+  id: id().primary(),
+  deliveryId: id().indexed(),
+  at: instant(),
+  durationMs: count(),
   /** HTTP or SMTP status; null without an answer. */
-  @Column(count({ nullable: true }))
-  status!: number | null;
-
+  status: count().nullable(),
   /** The beginning of the answer; empty without one. */
-  @Column(text())
-  answer!: string;
-
+  answer: text(),
   /** Why the attempt failed; null if it succeeded. */
-  @Column(json({ nullable: true }))
-  finding!: Finding | null;
-}
+  finding: json<Finding>().nullable(),
+});
+export type DeliveryAttempt = Row<typeof DeliveryAttempt>;

@@ -1,18 +1,14 @@
-import { Column, Entity } from 'typeorm';
 import type { Language } from '../../kernel/language.ts';
 import { flag, word } from '../../platform/database/columns.ts';
-import { Subscriber } from './subscriber.entity.ts';
+import { table, type Row } from '../../platform/database/table.ts';
+import { SUBSCRIBER_COLUMNS } from './subscriber.entity.ts';
 
-@Entity('mail_recipients')
-export class MailRecipient extends Subscriber {
-  @Column(word())
-  address!: string;
-
+export const MailRecipient = table('mail_recipients', {
+  ...SUBSCRIBER_COLUMNS,
+  address: word(),
   /** Of mails about incidents; null: English. */
-  @Column(word({ nullable: true }))
-  language!: Language | null;
-
+  language: word<Language>().nullable(),
   /** A customer's token has added it, so all its mail counts against that customer's limit. */
-  @Column(flag({ name: 'by_customer', default: false }))
-  byCustomer!: boolean;
-}
+  byCustomer: flag().default(false),
+});
+export type MailRecipient = Row<typeof MailRecipient>;

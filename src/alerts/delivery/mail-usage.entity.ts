@@ -1,20 +1,12 @@
-import { Column, Entity, PrimaryColumn } from 'typeorm';
-import type { Instant } from '../../kernel/time.ts';
 import { count, id, instant, word } from '../../platform/database/columns.ts';
+import { table, type Row } from '../../platform/database/table.ts';
 import type { UsageKind } from './rules/mail-limits.ts';
 
 /** How much of a daily limit a customer has used. It is stored apart from recipients and deliveries, because a customer can delete those. */
-@Entity('mail_usage')
-export class MailUsage {
-  @PrimaryColumn(id({ name: 'customer_id' }))
-  customerId!: string;
-
-  @PrimaryColumn(word())
-  kind!: UsageKind;
-
-  @Column(instant())
-  since!: Instant;
-
-  @Column(count())
-  used!: number;
-}
+export const MailUsage = table('mail_usage', {
+  customerId: id().primary(),
+  kind: word<UsageKind>().primary(),
+  since: instant(),
+  used: count(),
+});
+export type MailUsage = Row<typeof MailUsage>;

@@ -1,29 +1,17 @@
-import { Column, Index, PrimaryColumn } from 'typeorm';
 import type { ChosenEvent } from './rules/notice.ts';
-import type { Instant } from '../../kernel/time.ts';
 import { count, id, instant, json } from '../../platform/database/columns.ts';
+import type { Row } from '../../platform/database/table.ts';
 
 /** The columns that webhooks and mail recipients share. */
-export abstract class Subscriber {
-  @PrimaryColumn(id())
-  id!: string;
-
+export const SUBSCRIBER_COLUMNS = {
+  id: id().primary(),
   /** Receives only notices about this customer; null: about all. */
-  @Index()
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
+  customerId: id().nullable().indexed(),
   /** null: all events, including ones added in later versions. */
-  @Column(json({ nullable: true }))
-  events!: readonly ChosenEvent[] | null;
-
+  events: json<readonly ChosenEvent[]>().nullable(),
   /** How many notices it was sent so far. */
-  @Column(count({ name: 'last_sequence' }))
-  lastSequence!: number;
-
-  @Column(count())
-  version!: number;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-}
+  lastSequence: count(),
+  version: count(),
+  createdAt: instant(),
+};
+export type Subscriber = Row<typeof SUBSCRIBER_COLUMNS>;

@@ -3,12 +3,13 @@ import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows } from '../../platform/database/entity-rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { insertRows } from '../../platform/database/rows.ts';
+import type { Table } from '../../platform/database/table.ts';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
 import type { Subscriber } from './subscriber.entity.ts';
 
 /** The queries that webhooks and mail recipients share. */
 export abstract class SubscribersStore<T extends Subscriber> {
-  protected abstract readonly entity: new () => T;
+  protected abstract readonly entity: Table<T>;
   /** The SQL condition for the rows that receive notices. */
   protected abstract readonly active: string;
 

@@ -21,7 +21,7 @@ const concerning = (customerId: string | null, clusterId: string | null): FindOp
   const terms = [customerId && 'customer_id = :customerId', clusterId && 'cluster_id = :clusterId'].filter(Boolean);
   const matches = terms.join(' AND ');
   const ids = `SELECT id FROM incidents WHERE ${matches} UNION SELECT incident_id FROM alerts WHERE ${matches}`;
-  return terms.length === 0 ? {} : { key: Raw(() => `"Incident"."id" IN (${ids})`, { customerId, clusterId }) };
+  return terms.length === 0 ? {} : { key: Raw(() => `"incidents"."id" IN (${ids})`, { customerId, clusterId }) };
 };
 
 const visibleIn = (scope: Scope): FindOptionsWhere<Incident> =>

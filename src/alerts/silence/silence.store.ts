@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull } from 'typeorm';
 import type { Session } from '../../platform/database/database.ts';
+import type { Table } from '../../platform/database/table.ts';
 import { AlertRuleRow } from '../alert.entity.ts';
 import type { Subscriber } from '../delivery/subscriber.entity.ts';
 import { LOST_VOTE_RULES, type Customer } from './rules/silence.ts';
@@ -30,7 +31,7 @@ export class SilenceStore {
   /** Oldest first. */
   async subscribers<T extends Subscriber>(
     session: Session,
-    entity: new () => T,
+    entity: Table<T>,
     selection: Selection,
   ): Promise<(T & { readonly isFailing: boolean })[]> {
     const selected = session.manager

@@ -1,17 +1,11 @@
-import { Column, Entity, PrimaryColumn } from 'typeorm';
-import type { Instant } from '../../kernel/time.ts';
 import { id, instant, word } from '../../platform/database/columns.ts';
+import { table, type Row } from '../../platform/database/table.ts';
 
 /** The identity of this installation: one row, shared by all processes that use the database. */
-@Entity('installation')
-export class InstallationRow {
+export const InstallationRow = table('installation', {
   /** Always the same value, so that there can be no second row. */
-  @PrimaryColumn(word())
-  key!: 'this';
-
-  @Column(id())
-  id!: string;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-}
+  key: word<'this'>().primary(),
+  id: id(),
+  createdAt: instant(),
+});
+export type InstallationRow = Row<typeof InstallationRow>;

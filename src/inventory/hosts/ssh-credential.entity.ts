@@ -1,7 +1,7 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
 import type { Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { count, id, instant, json, text, word } from '../../platform/database/columns.ts';
+import { table, type Row } from '../../platform/database/table.ts';
 
 /**
  * `installing`: the other key is the new one, and is being added to the hosts. `removing`: the new key is in use, and the old one is being
@@ -18,42 +18,20 @@ export interface KeyRotation {
 }
 
 /** An SSH login for hosts: the user and its sealed private key. */
-@Entity('ssh_credentials')
-export class SshCredential {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Column(word())
-  name!: string;
-
+export const SshCredential = table('ssh_credentials', {
+  id: id().primary(),
+  name: word(),
   /** The customer whose nodes it is for; null for hosts of the MSP, such as arbiters. */
-  @Index()
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
-  @Column(word({ name: 'login_user' }))
-  user!: string;
-
-  @Column(text({ name: 'sealed_private_key' }))
-  sealedPrivateKey!: string;
-
+  customerId: id().nullable().indexed(),
+  user: word().named('login_user'),
+  sealedPrivateKey: text(),
   /** In the format of an authorized_keys file. */
-  @Column(text({ name: 'public_key' }))
-  publicKey!: string;
-
-  @Column(word())
-  fingerprint!: string;
-
-  @Column(json({ nullable: true }))
-  rotation!: KeyRotation | null;
-
+  publicKey: text(),
+  fingerprint: word(),
+  rotation: json<KeyRotation>().nullable(),
   /** During a rotation, the private key that is not in use. */
-  @Column(text({ name: 'sealed_other_key', nullable: true }))
-  sealedOtherKey!: string | null;
-
-  @Column(count())
-  version!: number;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-}
+  sealedOtherKey: text().nullable(),
+  version: count(),
+  createdAt: instant(),
+});
+export type SshCredential = Row<typeof SshCredential>;

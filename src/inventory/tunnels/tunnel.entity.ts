@@ -1,78 +1,40 @@
-import { Column, Entity, Index, PrimaryColumn } from 'typeorm';
-import type { Instant } from '../../kernel/time.ts';
 import { count, flag, id, instant, text, word } from '../../platform/database/columns.ts';
+import { table, type Row } from '../../platform/database/table.ts';
 
 /** A host that may call in. Whether it is connected is not stored. */
-@Entity('tunnels')
-export class Tunnel {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Index()
-  @Column(id({ name: 'customer_id' }))
-  customerId!: string;
-
-  @Index()
-  @Column(id({ name: 'invitation_id' }))
-  invitationId!: string;
-
+export const Tunnel = table('tunnels', {
+  id: id().primary(),
+  customerId: id().indexed(),
+  invitationId: id().indexed(),
   /** The host itself has reported its name, address and port. */
-  @Column(word())
-  hostname!: string;
-
-  @Column(word())
-  address!: string;
-
-  @Column(count({ name: 'ssh_port' }))
-  sshPort!: number;
-
+  hostname: word(),
+  address: word(),
+  sshPort: count(),
   /** Of its SSH host key, which it has proven. */
-  @Index({ unique: true })
-  @Column(word())
-  fingerprint!: string;
-
+  fingerprint: word().indexed({ unique: true }),
   /** Whose key the host was given to authorise. */
-  @Column(id({ name: 'credential_id' }))
-  credentialId!: string;
-
+  credentialId: id(),
   /** A node has had it as its route. */
-  @Column(flag({ name: 'was_used' }))
-  wasUsed!: boolean;
-
-  @Column(count())
-  version!: number;
-
-  @Column(instant({ name: 'enrolled_at' }))
-  enrolledAt!: Instant;
-}
+  wasUsed: flag(),
+  version: count(),
+  enrolledAt: instant(),
+});
+export type Tunnel = Row<typeof Tunnel>;
 
 /** The single-use token in one line of an invitation. */
-@Entity('invitation_lines')
-export class InvitationLine {
-  @PrimaryColumn(word({ name: 'token_hash' }))
-  tokenHash!: string;
-
-  @Index()
-  @Column(id({ name: 'invitation_id' }))
-  invitationId!: string;
-
-  @Column(id({ name: 'customer_id' }))
-  customerId!: string;
-
+export const InvitationLine = table('invitation_lines', {
+  tokenHash: word().primary(),
+  invitationId: id().indexed(),
+  customerId: id(),
   /** The tunnel that it was spent on. */
-  @Column(id({ name: 'tunnel_id', nullable: true }))
-  tunnelId!: string | null;
-
-  @Column(instant({ name: 'expires_at' }))
-  expiresAt!: Instant;
-}
+  tunnelId: id().nullable(),
+  expiresAt: instant(),
+});
+export type InvitationLine = Row<typeof InvitationLine>;
 
 /** A host key of the tunnel server. */
-@Entity('tunnel_keys')
-export class TunnelKey {
-  @PrimaryColumn(word())
-  name!: 'first' | 'second';
-
-  @Column(text({ name: 'sealed_private_key' }))
-  sealedPrivateKey!: string;
-}
+export const TunnelKey = table('tunnel_keys', {
+  name: word<'first' | 'second'>().primary(),
+  sealedPrivateKey: text(),
+});
+export type TunnelKey = Row<typeof TunnelKey>;

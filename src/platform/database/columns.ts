@@ -1,6 +1,6 @@
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
-import type { ColumnOptions } from 'typeorm';
-import type { VirtualColumnOptions } from 'typeorm/decorator/options/VirtualColumnOptions.js';
+import type { EntitySchemaColumnOptions } from 'typeorm';
+import type { Instant } from '../../kernel/time.ts';
 
 /**
  * The column types of the schema. Ids and times compare and sort the same on SQLite and PostgreSQL. PostgreSQL's driver returns 64-bit
@@ -28,30 +28,69 @@ const asCompressedJson = {
     asJson.from(text && brotliDecompressSync(Buffer.from(text, 'base64')).toString()),
 };
 
-/** A column type. `nullable` is part of the result's type only where it was given, as primary keys demand. */
-interface Kind {
-  (options?: ColumnOptions & { nullable?: false }): ColumnOptions & { nullable?: false };
-  (options: ColumnOptions): ColumnOptions;
+type ColumnIndex = { readonly name?: string; readonly unique?: boolean };
+
+/** A column of a table. Each method returns a changed copy. */
+export class Column<Value> {
+  /** Only carries the type. */
+  declare readonly value: Value;
+
+  constructor(
+    readonly options: EntitySchemaColumnOptions,
+    readonly index?: ColumnIndex,
+  ) {}
+
+  /** Several columns can form the primary key together. */
+  primary(): Column<Value> {
+    return this.with({ primary: true });
+  }
+
+  nullable(): Column<Value | null> {
+    return this.with({ nullable: true });
+  }
+
+  /** An insert may leave it out. */
+  optional(): Column<Value | undefined> {
+    return this;
+  }
+
+  /** @param stored as it is in the database: JSON as text */
+  default(stored: string | number | boolean): Column<Value> {
+    return this.with({ default: stored });
+  }
+
+  /** If its name in the database does not follow from that of its property. */
+  named(name: string): Column<Value> {
+    return this.with({ name });
+  }
+
+  indexed(index: ColumnIndex = {}): Column<Value> {
+    return new Column(this.options, index);
+  }
+
+  private with(options: Partial<EntitySchemaColumnOptions>): Column<Value> {
+    return new Column({ ...this.options, ...options }, this.index);
+  }
 }
 
-const kind = (fixed: ColumnOptions): Kind => ((options: ColumnOptions = {}) => ({ ...fixed, ...options })) as Kind;
+/** Its own transformer marks the columns that hold a time. */
+const asInstant = { ...asNumber };
 
 /** A UUIDv7, which sorts by creation time. */
-export const id = kind({ type: 'varchar', length: 36 });
-/** Milliseconds since 1970. Its own transformer marks such columns: each needs an entry in `src/timekeeping/stored-times.ts`. */
-export const instant = kind({ type: 'bigint', transformer: { ...asNumber } });
-export const count = kind({ type: 'bigint', transformer: asNumber });
-export const text = kind({ type: 'text' });
-export const word = kind({ type: 'varchar', length: 255 });
+export const id = (): Column<string> => new Column({ type: 'varchar', length: 36 });
+/** Milliseconds since 1970. Each such column needs an entry in `src/timekeeping/stored-times.ts`. */
+export const instant = (): Column<Instant> => new Column({ type: 'bigint', transformer: asInstant });
+export const count = <Value extends number = number>(): Column<NoInfer<Value>> =>
+  new Column({ type: 'bigint', transformer: asNumber });
+export const text = <Value extends string = string>(): Column<NoInfer<Value>> => new Column({ type: 'text' });
+export const word = <Value extends string = string>(): Column<NoInfer<Value>> =>
+  new Column({ type: 'varchar', length: 255 });
 /** A value kept as JSON text. */
-export const json = kind({ type: 'text', transformer: asJson });
+export const json = <Value>(): Column<Value> => new Column({ type: 'text', transformer: asJson });
 /** A large value that no query looks into. */
-export const compressedJson = kind({ type: 'text', transformer: asCompressedJson });
-export const flag = kind({ type: 'boolean' });
+export const compressedJson = <Value>(): Column<Value> => new Column({ type: 'text', transformer: asCompressedJson });
+export const flag = (): Column<boolean> => new Column({ type: 'boolean' });
 
 /** A time that is not stored, but computed whenever its row is read. */
-export const computedInstant = (query: (alias: string) => string): VirtualColumnOptions => ({
-  type: 'bigint',
-  transformer: asNumber,
-  query,
-});
+export const computedInstant = (query: (alias: string) => string): Column<Instant | null> =>
+  new Column({ type: 'bigint', transformer: asNumber, virtualProperty: true, query });

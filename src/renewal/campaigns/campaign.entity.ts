@@ -1,109 +1,52 @@
-import { Column, Entity, Index, PrimaryColumn, Unique } from 'typeorm';
 import type { Actor } from '../../kernel/actor.ts';
 import type { CampaignKind, CampaignState, MemberPhase, MemberState, Pace } from './rules/campaign.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import type { Instant } from '../../kernel/time.ts';
 import { count, id, instant, json, text, word } from '../../platform/database/columns.ts';
+import { table, type Row } from '../../platform/database/table.ts';
 
 /** One change of many clusters, in waves: what was requested, and its progress. */
-@Entity('campaigns')
-@Index('campaigns_open', ['lossesSince'], { where: 'ended_at IS NULL' })
-export class Campaign {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Column(word())
-  kind!: CampaignKind;
-
+export const Campaign = table('campaigns', {
+  id: id().primary(),
+  kind: word<CampaignKind>(),
   /** The customer of the token that requested it; null for the MSP, whose campaigns may have members of every customer. */
-  @Index()
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
+  customerId: id().nullable().indexed(),
   /** Why, in the user's words. */
-  @Column(text())
-  reason!: string;
-
+  reason: text(),
   /** Who requested it; its jobs log this as their actor. null after the customer was erased. */
-  @Column(json({ name: 'asked_by', nullable: true }))
-  askedBy!: Actor | null;
-
-  @Column(json())
-  pace!: Pace;
-
+  askedBy: json<Actor>().nullable(),
+  pace: json<Pace>(),
   /** Passed to each of its jobs. */
-  @Column(json())
-  options!: Readonly<Record<string, unknown>>;
-
-  @Index()
-  @Column(word())
-  state!: CampaignState;
-
-  @Column(json({ name: 'stopped_because', nullable: true }))
-  stoppedBecause!: Finding | null;
-
+  options: json<Readonly<Record<string, unknown>>>(),
+  state: word<CampaignState>().indexed(),
+  stoppedBecause: json<Finding>().nullable(),
   /** Votes lost before this were known to the user who resumed the campaign. */
-  @Column(instant({ name: 'losses_since' }))
-  lossesSince!: Instant;
+  lossesSince: instant(),
+  version: count(),
+  createdAt: instant(),
+  endedAt: instant().nullable(),
+}).index(['lossesSince'], { name: 'campaigns_open', where: 'ended_at IS NULL' });
+export type Campaign = Row<typeof Campaign>;
 
-  @Column(count())
-  version!: number;
-
-  @Column(instant({ name: 'created_at' }))
-  createdAt!: Instant;
-
-  @Column(instant({ name: 'ended_at', nullable: true }))
-  endedAt!: Instant | null;
-}
-
-@Entity('campaign_members')
-@Index('campaign_members_by_customer', ['customerId'])
-@Unique(['campaignId', 'phase', 'clusterId'])
-export class CampaignMember {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Column(id({ name: 'campaign_id' }))
-  campaignId!: string;
-
-  @Column(id({ name: 'customer_id', nullable: true }))
-  customerId!: string | null;
-
+export const CampaignMember = table('campaign_members', {
+  id: id().primary(),
+  campaignId: id(),
+  customerId: id().nullable(),
   /** null where the target is the arbiter itself. */
-  @Column(id({ name: 'cluster_id', nullable: true }))
-  clusterId!: string | null;
-
-  @Column(id({ name: 'arbiter_id' }))
-  arbiterId!: string;
-
+  clusterId: id().nullable(),
+  arbiterId: id(),
   /** A rotation has only one phase. */
-  @Column(word())
-  phase!: MemberPhase;
-
+  phase: word<MemberPhase>(),
   /** The options of its job, if they are not those of the campaign. */
-  @Column(json({ nullable: true }))
-  options!: Readonly<Record<string, unknown>> | null;
-
-  @Column(count())
-  wave!: number;
-
-  @Index()
-  @Column(word())
-  state!: MemberState;
-
+  options: json<Readonly<Record<string, unknown>>>().nullable(),
+  wave: count(),
+  state: word<MemberState>().indexed(),
   /** Recorded before the job is requested, so that a process that dies in between makes no second job. */
-  @Column(id({ name: 'job_id', nullable: true }))
-  jobId!: string | null;
-
-  @Column(json({ nullable: true }))
-  finding!: Finding | null;
-
-  @Column(instant({ name: 'not_before', nullable: true }))
-  notBefore!: Instant | null;
-
-  @Column(instant({ name: 'begun_at', nullable: true }))
-  begunAt!: Instant | null;
-
-  @Column(instant({ name: 'ended_at', nullable: true }))
-  endedAt!: Instant | null;
-}
+  jobId: id().nullable(),
+  finding: json<Finding>().nullable(),
+  notBefore: instant().nullable(),
+  begunAt: instant().nullable(),
+  endedAt: instant().nullable(),
+})
+  .index(['customerId'], { name: 'campaign_members_by_customer' })
+  .unique(['campaignId', 'phase', 'clusterId']);
+export type CampaignMember = Row<typeof CampaignMember>;

@@ -21,7 +21,7 @@ export class RiskStore {
     const states = await session.manager
       .createQueryBuilder(VoteStateRow, 's')
       .select(['s.clusterId', 's.state', 's.freshUntil'])
-      .innerJoin(Cluster, 'c', 'c.id = s.clusterId AND c.arbiterId = :arbiterId', { arbiterId })
+      .innerJoin(Cluster.tableName, 'c', 'c.id = s.clusterId AND c.arbiterId = :arbiterId', { arbiterId })
       .where(ownedBy(scope))
       .getMany();
     const votes = new Map(states.map((row) => [row.clusterId, row]));

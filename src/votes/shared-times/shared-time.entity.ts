@@ -1,16 +1,12 @@
-import { Column, Entity, PrimaryColumn } from 'typeorm';
-import type { Instant } from '../../kernel/time.ts';
 import { id, instant } from '../../platform/database/columns.ts';
+import { table, type Row } from '../../platform/database/table.ts';
 
 /** The time of each row that refers to this one is at least `at`. Only the process that created it moves it. */
-@Entity('shared_times')
-export class SharedTimeRow {
-  @PrimaryColumn(id())
-  id!: string;
-
-  @Column(instant())
-  at!: Instant;
-}
+export const SharedTimeRow = table('shared_times', {
+  id: id().primary(),
+  at: instant(),
+});
+export type SharedTimeRow = Row<typeof SharedTimeRow>;
 
 /** SQL for when a row of `readings` was last read. */
 export const lastAtOf = (alias: string): string =>

@@ -1,30 +1,19 @@
-import { Column, Entity, PrimaryColumn } from 'typeorm';
-import type { Instant } from '../../kernel/time.ts';
 import { id, instant, word } from '../../platform/database/columns.ts';
+import { table, type Row } from '../../platform/database/table.ts';
 
 /** Which process watches an arbiter and its clusters. Empty on SQLite. */
-@Entity('watch_leases')
-export class WatchLease {
-  @PrimaryColumn(id({ name: 'arbiter_id' }))
-  arbiterId!: string;
-
-  @Column(id({ name: 'process_id' }))
-  processId!: string;
-
+export const WatchLease = table('watch_leases', {
+  arbiterId: id().primary(),
+  processId: id(),
   /** By the clock of the database server. */
-  @Column(instant({ name: 'expires_at' }))
-  expiresAt!: Instant;
-}
+  expiresAt: instant(),
+});
+export type WatchLease = Row<typeof WatchLease>;
 
 /** An extra check that waits for the process that watches the arbiter. Empty on SQLite. */
-@Entity('check_requests')
-export class CheckRequest {
-  @PrimaryColumn(id({ name: 'arbiter_id' }))
-  arbiterId!: string;
-
-  @PrimaryColumn(word())
-  name!: string;
-
-  @PrimaryColumn(id({ name: 'subject_id' }))
-  subjectId!: string;
-}
+export const CheckRequest = table('check_requests', {
+  arbiterId: id().primary(),
+  name: word().primary(),
+  subjectId: id().primary(),
+});
+export type CheckRequest = Row<typeof CheckRequest>;

@@ -114,10 +114,10 @@ const matrix = (by: 'token' | 'session') => (start: Parameters<typeof startWorld
   const everything = async (): Promise<Readonly<Record<string, string[]>>> => {
     const notes: readonly unknown[] = [...AUDIT, IdempotentAnswer, InstallationRow, Token, WatchLease, SharedTimeRow];
     const tables = ENTITIES.filter((entity) => !notes.includes(entity));
-    const all = await Promise.all(tables.map((entity) => world.database.read.manager.find<object>(entity)));
+    const all = await Promise.all(tables.map((entity) => world.database.read.manager.find<object>(entity.tableName)));
     const tokens = await world.database.read.manager.find(Token);
     const texts = (found: readonly object[]) => found.map((row) => JSON.stringify(row)).toSorted();
-    const named = all.map((found, index) => [tables[index]?.name, texts(found)]);
+    const named = all.map((found, index) => [tables[index]?.tableName, texts(found)]);
     return Object.fromEntries([...named, ['Token', texts(tokens.map((token) => ({ ...token, lastUsedAt: null })))]]);
   };
 

@@ -1,4 +1,3 @@
-import { getMetadataArgsStorage } from 'typeorm';
 import { ENTITIES } from '../../../src/entities.ts';
 
 /** These stay about as small as the fleet, and may be read whole. */
@@ -19,10 +18,9 @@ const SMALL_TABLES: readonly string[] = [
 ];
 
 /** The tables that grow with the years. A new table is one of them unless it is listed above. */
-export const HISTORY_TABLES: readonly string[] = getMetadataArgsStorage()
-  .filterTables([...ENTITIES])
-  .flatMap(({ name }) => name ?? [])
-  .filter((name) => !SMALL_TABLES.includes(name));
+export const HISTORY_TABLES: readonly string[] = ENTITIES.map(({ tableName }) => tableName).filter(
+  (name) => !SMALL_TABLES.includes(name),
+);
 
 /** Nearly all rows of their tables have these values. */
 export const COMMON_VALUES: readonly unknown[] = ['done', 'resolved', 'delivered', 'discarded', 'prove-arbiter'];

@@ -83,7 +83,7 @@ onEachDatabase('the history is read through indexes', (start) => {
 
   it('and the test notices a statement that has none', async () => {
     const run = await statements.during(() => app.database.read.manager.findBy(Job, { direction: 'backward' }));
-    expect(await wideReads(app, run)).toEqual([expect.stringContaining('Job.direction')]);
+    expect(await wideReads(app, run)).toEqual([expect.stringContaining('jobs.direction')]);
   });
 
   it('by every route that writes', async () => {

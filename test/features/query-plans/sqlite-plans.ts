@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import { COMMON_VALUES, HISTORY_TABLES } from './history-tables.ts';
 import type { Statement } from './statements.ts';
 
-/** For example `SEARCH Job USING INDEX jobs_by_arbiter (arbiter_id=? AND id<?)`. */
+/** For example `SEARCH jobs USING INDEX jobs_by_arbiter (arbiter_id=? AND id<?)`. */
 const ACCESS = /^(?:SCAN|SEARCH) (\w+)(?: USING (?:COVERING )?INDEX (\w+))?[^(]*(?:\((.*)\))?/;
 
 /** Whether this term of an index, such as `cluster_id=?`, selects a small part of the history. */

@@ -10,7 +10,7 @@ const ALLOWED: readonly RegExp[] = [
   // Only at the start, and deliveries are deleted after 30 days.
   /^UPDATE "deliveries" SET "claim"/,
   // The filter `scheduledTests`. Before its page is full it skips only proofs of earlier releases, whose number no longer grows.
-  /name = 'record-standby'\)+( AND \("Job"\."id" < \S+\))? ORDER BY "Job"\."id" DESC LIMIT \d+$/,
+  /name = 'record-standby'\)+( AND \("jobs"\."id" < \S+\))? ORDER BY "jobs"\."id" DESC LIMIT \d+$/,
   // The filter `expiresBefore`. An index finds the newest certificate that matches, and most of those before it match too.
   /SELECT MAX\(id \|\| ''\) FROM certificates WHERE not_after </,
 ];

@@ -34,6 +34,7 @@ import { closeVotePorts } from '../failover/closed-ports.ts';
 import { MIGRATED } from '../prepared-databases.ts';
 import { startRolloverApp } from '../renewal/campaigns/rollover-app.ts';
 import { corrected, WrongClock } from './wrong-clock.ts';
+import type { Table } from '../../../src/platform/database/table.ts';
 
 let clock: WrongClock;
 let app: TestApp;
@@ -54,7 +55,7 @@ afterEach(async () => {
 });
 
 const part = <T>(type: new (...args: never[]) => T): T => app.umpire.app.get(type, { strict: false });
-const rows = <T extends object>(entity: new () => T): Promise<T[]> => app.database.read.manager.find(entity);
+const rows = <T extends object>(entity: Table<T>): Promise<T[]> => app.database.read.manager.find(entity);
 
 /** Runs the work that the service's timers run once a minute. */
 const runTimers = async (): Promise<void> => {

@@ -66,7 +66,7 @@ it('every time column declares what happens to it after the clock was ahead, in 
   const app = await startApp();
   const columns = ENTITIES.flatMap((entity) => {
     const { tableName, columns: all } = app.database.read.manager.connection.getMetadata(entity);
-    const times = all.filter(({ transformer }) => transformer === instant().transformer);
+    const times = all.filter(({ transformer }) => transformer === instant().options.transformer);
     return times.map(({ databaseName }) => `${tableName}.${databaseName}`);
   });
   await app.close();

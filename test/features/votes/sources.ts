@@ -11,6 +11,7 @@ import { WatchFreshness } from '../../../src/votes/watch-freshness.ts';
 import type { Start } from '../each-database.ts';
 import { told } from '../fake-cluster.ts';
 import { eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import type { Table } from '../../../src/platform/database/table.ts';
 
 export type Outputs = Record<string, string>;
 
@@ -35,7 +36,7 @@ export const withoutTheVote = ({ quorum = '', ...outputs }: Outputs): Outputs =>
  * @param app returns the service; called on each use
  */
 export const sourcesOf = (app: () => JobsApp) => {
-  const rows = <T extends object>(entity: new () => T): Promise<T[]> => app().database.read.manager.find(entity);
+  const rows = <T extends object>(entity: Table<T>): Promise<T[]> => app().database.read.manager.find(entity);
 
   /** The newest reading of each source, as a template for the next. */
   const newest = async (): Promise<{ arbiter: Reading; nodes: Reading[] }> => {

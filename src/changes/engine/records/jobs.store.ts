@@ -46,7 +46,7 @@ export class JobsStore {
     const isNarrowed = scope.kind !== 'all' || clusterId !== undefined;
     // Earlier releases ran a proof as a job, for each qnetd and night.
     const broad = broadFilters({ state, kind, arbiterId }, { isNarrowed, common: ['done', 'prove-arbiter'] });
-    const hidden = scheduledTests === 'hide' && { askedBy: Raw(() => isNotRoutine('Job')) };
+    const hidden = scheduledTests === 'hide' && { askedBy: Raw(() => isNotRoutine(Job.tableName)) };
     const where = { ...broad, ...hidden, ...definedOnly({ clusterId }), ...ownedBy(scope) };
     return findPage(session.manager, Job, where, request);
   }

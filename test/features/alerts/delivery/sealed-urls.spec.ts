@@ -103,8 +103,8 @@ onEachEarlierDatabase('webhooks that an earlier version stored', (upgrade) => {
     web.answer = (response) => void response.end();
     const app = await upgrade(SealedWebhookUrls1764000047100, fill, { config: ALLOWED });
     try {
-      const tables = [Webhook, ClearWebhookUrl, DeliveryAttempt].map((entity) =>
-        app.database.read.manager.find(entity),
+      const tables = [Webhook, ClearWebhookUrl, DeliveryAttempt].map(({ tableName }) =>
+        app.database.read.manager.find(tableName),
       );
       const everything = app.stored().toString('latin1') + JSON.stringify(await Promise.all(tables));
       expect([PATH, BASIC].filter((secret) => everything.includes(secret))).toEqual([]);

@@ -1,19 +1,15 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Column, Entity, PrimaryColumn, Table, type MigrationInterface, type QueryRunner } from 'typeorm';
+import { Table, type MigrationInterface, type QueryRunner } from 'typeorm';
+import { id, word } from '../../../../src/platform/database/columns.ts';
 import type { Database } from '../../../../src/platform/database/database.ts';
 import { openDatabase } from '../../../../src/platform/database/open-database.ts';
+import { table, type Row } from '../../../../src/platform/database/table.ts';
 
 /** A dummy row: these tests are about the database, not about any entity. */
-@Entity('notes')
-export class Note {
-  @PrimaryColumn({ type: 'varchar', length: 36 })
-  id!: string;
-
-  @Column({ type: 'varchar', length: 255 })
-  words!: string;
-}
+export const Note = table('notes', { id: id().primary(), words: word() });
+export type Note = Row<typeof Note>;
 
 export class Notes1700000000000 implements MigrationInterface {
   name = 'Notes1700000000000';
