@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
 import { User } from '../cli/user.ts';
@@ -21,6 +21,8 @@ const argumentsOf = (name: string): string[] => INSTRUCTIONS.flatMap(([one, rest
 const commandOf = (name: string): string[] => JSON.parse(/\[.*\]$/.exec(argumentsOf(name)[0] ?? '')?.[0] ?? '');
 
 const run = promisify(execFile);
+/** The base image has the Node that runs this test, whichever the machine has. */
+const PATH = `${dirname(process.execPath)}:${process.env['PATH']}`;
 
 describe('the image', () => {
   const directory = mkdtempSync(join(tmpdir(), 'umpire-image-'));
@@ -49,7 +51,7 @@ describe('the image', () => {
       }
       // Those of the last stage would change this machine.
       if (name === 'RUN' && stage !== 'last')
-        await run('sh', ['-c', rest], { cwd, env: { ...OUTSIDE_NPM, npm_config_prefer_offline: 'true' } });
+        await run('sh', ['-c', rest], { cwd, env: { ...OUTSIDE_NPM, PATH, npm_config_prefer_offline: 'true' } });
     }
     return cwd;
   };
@@ -64,7 +66,7 @@ describe('the image', () => {
     const cwd = await build();
     const settings = argumentsOf('ENV').flatMap((line) => line.split(' ').map((pair) => pair.split('=')));
     const env = { ...Object.fromEntries(settings), UMPIRE_DATA: join(directory, 'data'), UMPIRE_LISTEN: '127.0.0.1:0' };
-    using container = new User(env, ['sh', '-c', 'cd "$0" && exec "$@"', cwd]);
+    using container = new User({ ...env, PATH }, ['sh', '-c', 'cd "$0" && exec "$@"', cwd]);
     const service = container.start(...commandOf('CMD'));
     try {
       await service.says(/listening on \S+\n/);
