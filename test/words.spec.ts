@@ -30,6 +30,10 @@ const literalsIn = (path: string, code: string): string[] => {
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isStringLiteralLike(node) || ts.isTemplateLiteralToken(node) || ts.isJsxText(node)) found.push(node.text);
+    // A word that is chosen for a sentence, such as a plural.
+    if (ts.isTemplateSpan(node) && ts.isConditionalExpression(node.expression))
+      for (const word of [node.expression.whenTrue, node.expression.whenFalse].filter(ts.isStringLiteral))
+        found.push(` ${word.text}`);
     ts.forEachChild(node, visit);
   };
   visit(ts.createSourceFile(path, code, ts.ScriptTarget.Latest));

@@ -18,7 +18,7 @@ export const changePlanned = messageByReason({
     `Configure the device for ${algorithm} at ${address}, port ${port}.`,
   'start-devices': (_subject, { nodes }: Nodes) => `Start a new device on ${nodes.join(', ')}.`,
   'start-instances': (_subject, { instances, address }: Address & { instances: number }) =>
-    `Start ${instances} qnetd ${instances === 1 ? 'instance' : 'instances'} at ${address}.`,
+    `Start ${instances} ${instances === 1 ? 'qnetd' : 'qnetds'} at ${address}.`,
   'keep-address': 'The address stays, so the devices reconnect by themselves.',
   'write-address': (_subject, { clusters, address }: Address & { clusters: number }) =>
     `Write ${address} into corosync.conf of ${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}.`,
