@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { User, type Running } from '../cli/user.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { STRICTNESS } from './world.ts';
-import { printedKeysOf } from './arbiter-life.ts';
+import { printedKeysOf, runningQnetds } from './arbiter-life.ts';
 
 describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () => {
   const user = new User({
@@ -192,6 +192,37 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     await succeeds('offboard', 'pve', '--yes');
     expect(await succeeds('add', 'cluster', at('pve-1'), '--customer', 'psa:4711')).toContain('is registered');
     expect(await succeeds('apply', fleet, '--yes')).toContain('has its vote');
+  });
+
+  it('removes a cluster that has its vote, erases its customer, and removes the empty arbiter', async () => {
+    expect(await succeeds('remove', 'pve', '--yes')).toContain('Umpire can no longer log in to its nodes.');
+    expect(await succeeds('erase', 'Bäckerei Hansen', '--yes')).toMatch(/^Erased /);
+    await succeeds('rename', lab.arbiter.address, 'north');
+    expect(await succeeds('remove', 'north', '--yes')).toContain('Deleted the arbiter north.');
+    expect(await runningQnetds(lab.arbiter)).toBe(0);
+  });
+
+  it('promotes a standby, and rebuilds the arbiter at its address', async () => {
+    // Both are refused while the hosts are not ready for them.
+    const untilAllowed = (...args: string[]) =>
+      expect.poll(async () => (await user.run(...args, '--yes')).out, { timeout: 120_000, interval: 3_000 });
+    await succeeds(
+      'add',
+      'arbiter',
+      lab.arbiter.address,
+      '--name',
+      'reserve',
+      '--standby-for',
+      'south',
+      '--yes',
+      ...ownKey,
+    );
+    await untilAllowed('promote', 'south').toContain('The promotion is done');
+    await lab.reset('arbiter');
+    await untilAllowed('rebuild', 'south', '--old-host-is-off', ...ownKey).toContain('The rebuild is done');
+    await succeeds('wait', 'duo');
+    expect(await runningQnetds(lab.arbiter)).toBe(1);
+    expect((await user.run('conformance', 'south', '--now')).out).toMatch(/^south meets \d+ of \d+ checks/);
   });
 
   it('says that the arbiter must stay up while a node is off, and backs up the service', async () => {
