@@ -11,6 +11,8 @@ export interface Settings {
   readonly retries?: number;
   /** How long one attempt waits for its answer to begin. Default: two minutes, because planning a job reads the hosts. */
   readonly timeoutMs?: number;
+  /** Sent with every request. */
+  readonly headers?: Readonly<Record<string, string>>;
   readonly fetch?: typeof fetch;
 }
 
@@ -176,7 +178,7 @@ export class Connection {
     url: string,
     { refs = [], body, idempotencyKey, ifMatch, ...call }: Call,
   ): Record<string, string> {
-    const headers = { ...call.headers };
+    const headers = { ...this.#settings.headers, ...call.headers };
     if (body !== undefined) headers['Content-Type'] = 'application/json';
     if (method === 'POST') headers['Idempotency-Key'] = idempotencyKey ?? randomKey();
     const [own] = refs;

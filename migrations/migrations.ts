@@ -60,6 +60,7 @@ import { Proofs1764000072000 } from './1764000072000-proofs.ts';
 import { HistoryIndexes1764000073000 } from './1764000073000-history-indexes.ts';
 import { JobArchives1764000074000 } from './1764000074000-job-archives.ts';
 import { SweepIndexes1764000075000 } from './1764000075000-sweep-indexes.ts';
+import { SignInLinks1764000081000 } from './1764000081000-sign-in-links.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -125,4 +126,5 @@ export const MIGRATIONS = [
   HistoryIndexes1764000073000,
   JobArchives1764000074000,
   SweepIndexes1764000075000,
+  SignInLinks1764000081000,
 ];

@@ -238,3 +238,4 @@ confirm_tunnel_address
 link_command
 remove_other_releases
 add_arbiter
+echo 'To sign in to the dashboard, run: umpire open'

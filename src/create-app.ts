@@ -15,6 +15,7 @@ import type { Config } from './platform/config/config.ts';
 import type { Secret } from './platform/crypto/secret.ts';
 import { lockDirectory } from './platform/database/directory-lock.ts';
 import { openDatabase } from './platform/database/open-database.ts';
+import { listenWithTls } from './platform/http/listen-with-tls.ts';
 import { serveHttp } from './platform/http/serve.ts';
 import { Log, openLog } from './platform/log/log.ts';
 import { PacedSsh } from './platform/ssh/paced-ssh.ts';
@@ -37,7 +38,7 @@ export interface Umpire {
   readonly app: NestExpressApplication;
   /** The admin token, if one had to be created. Show it once. */
   readonly madeToken: Secret | null;
-  /** @returns the address that it listens on, `http://HOST:PORT` */
+  /** @returns the address that it listens on without TLS, `http://HOST:PORT` */
   listen(): Promise<string>;
   /** Stops accepting requests, ends running work, and releases the data directory. */
   close(): Promise<void>;
@@ -77,10 +78,16 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
   await app.init();
   const madeToken = config.role === 'worker' ? null : await app.get(BootToken).ensure(config.adminToken);
   const running = opened.move();
-  return { app, madeToken, listen: () => listen(app, config), close: () => running.disposeAsync() };
+  return { app, madeToken, listen: () => listen(app, config, running), close: () => running.disposeAsync() };
 };
 
-const listen = async (app: NestExpressApplication, { listen: { host, port } }: Config): Promise<string> => {
+const listen = async (
+  app: NestExpressApplication,
+  { listen: { host, port }, tls }: Config,
+  running: AsyncDisposableStack,
+): Promise<string> => {
+  // First, so that a service that says it is ready has both ports.
+  if (tls) running.adopt(await listenWithTls(app.getHttpServer(), tls), (server) => void server.close());
   await app.listen(port, host);
   const bound = app.getHttpServer().address() as AddressInfo;
   return `http://${host.includes(':') ? `[${host}]` : host}:${bound.port}`;

@@ -5,7 +5,7 @@ import { EXIT_BAD_CONFIGURATION, readConfig, SETTING_NAMES } from './platform/co
 import { readSettingsFile, type Setting } from './platform/config/settings-file.ts';
 
 /*
- * The only reader of the installed service's settings. It replaces itself with the program, because Node reads variables such as
+ * Gives a program the installed service's settings. It replaces itself with the program, because Node reads variables such as
  * NODE_EXTRA_CA_CERTS only when it starts.
  *
  *   with-settings.js service FILE PROGRAM…   the file overrides the environment, and its values are checked

@@ -500,6 +500,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Sign a browser out. Ends the session of the cookie. The token stays valid. Needs no token. */
     closeSession: (options?: CallOptions) =>
       connection.json<void>('DELETE', '/session', { ...options }),
+    /** Create a link that signs a browser in. The link stands for the token of this request. It works once, within ten minutes. Works with any valid token. */
+    createLink: (options?: CallOptions) =>
+      connection.json<T.SignInLink>('POST', '/session/links', { ...options }),
     /** Ask who you are. Use it to test a token, and to offer only what the token may do. Works with any valid token. */
     get: (options?: CallOptions) =>
       connection.json<T.Me>('GET', '/v1/me', { ...options }),
@@ -509,6 +512,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Ask how to sign in. Names the identity provider from which `umpire login --sso` gets its token. Needs no token. */
     signIn: (options?: CallOptions) =>
       connection.json<T.SignIn>('GET', '/v1/sign-in', { ...options }),
+    /** Sign a browser in by a link. Turns the code of a link into a cookie. Only the pages of this service can do so. Needs no token. */
+    useLink: (body: T.SignInCode, options?: CallOptions) =>
+      connection.json<void>('POST', '/session/by-link', { ...options, body }),
   },
   onboardings: {
     /** Approve the plan of an onboarding. Starts the job that gives the cluster its vote. If the plan has changed, the answer is 409 `plan_changed`: continue, and read the new one. Repeating it starts no second job. Needs the scope `operate`. */

@@ -61,6 +61,9 @@ export type Actor = {
      * Only for tokens from an identity provider.
      */
     issuer?: string;
+    /**
+     * The user at the identity provider, or the holder of the first admin token.
+     */
     subject?: string;
     /**
      * Only for what a campaign does on behalf of the person who requested it.
@@ -299,7 +302,7 @@ export type Me = {
      */
     id: string;
     /**
-     * The name of the token, or the subject at the identity provider.
+     * The name of the token, its holder, or the subject at the identity provider.
      */
     name: string;
     /**
@@ -321,6 +324,10 @@ export type Me = {
     customerName: string | null;
     expiresAt: string | null;
     /**
+     * The address at which people reach the dashboard, if it is set.
+     */
+    publicUrl: string | null;
+    /**
      * The page of a customer in each other system, with `{id}` for its reference. Empty for a customer’s token.
      */
     referenceLinks: {
@@ -335,7 +342,27 @@ export type SignIn = {
     provider: {
         issuer: string;
         clientId: string;
+        /**
+         * Google wants one even from a client that cannot keep it secret.
+         */
+        clientSecret?: string;
+        /**
+         * What to ask for at least.
+         */
+        scopes: Array<string>;
     } | null;
+};
+
+export type SignInLink = {
+    /**
+     * Append `#link=` and this code to the address of any page.
+     */
+    code: string;
+    expiresAt: string;
+};
+
+export type SignInCode = {
+    code: string;
 };
 
 export type NewToken = {
@@ -352,6 +379,10 @@ export type NewToken = {
      * When the token expires. Without it, the token never expires.
      */
     expiresAt?: string;
+    /**
+     * The token is for a person. No other token can then have its name.
+     */
+    colleague?: boolean;
 };
 
 export type IssuedToken = {
@@ -364,9 +395,9 @@ export type IssuedToken = {
      */
     customerName: string | null;
     /**
-     * boot: the first admin token, from the environment or created at the first start.
+     * colleague: for a person. boot: the first admin token, from the environment or created at the first start.
      */
-    origin: 'issued' | 'boot';
+    origin: 'issued' | 'colleague' | 'boot';
     expiresAt: string | null;
     /**
      * After a rotation, the previous secret stays valid until then.
@@ -402,9 +433,9 @@ export type Token = {
      */
     customerName: string | null;
     /**
-     * boot: the first admin token, from the environment or created at the first start.
+     * colleague: for a person. boot: the first admin token, from the environment or created at the first start.
      */
-    origin: 'issued' | 'boot';
+    origin: 'issued' | 'colleague' | 'boot';
     expiresAt: string | null;
     /**
      * After a rotation, the previous secret stays valid until then.

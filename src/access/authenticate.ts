@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Request } from 'express';
 import type { Agent } from '../kernel/agent.ts';
 import type { Identity } from '../kernel/caller.ts';
+import { HOLDER_HEADER, holderIn } from '../kernel/holder.ts';
 import { Refusal, unauthenticated } from '../kernel/refusal.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { cookieIn, demandOwnSite, SESSION_COOKIE } from '../platform/http/cookies.ts';
@@ -13,7 +14,7 @@ import { OpaqueTokens } from './opaque-tokens.ts';
 import { Sessions } from './sessions/sessions.ts';
 
 /** RFC 6750, section 2.1; the scheme's name in any case (RFC 9110, section 11.1). */
-const BEARER = /^bearer +(?<token>[\x21-\x7e]{1,8192})$/i;
+const BEARER = /^bearer +(?<token>[\x21-\x7e]+)$/i;
 
 /** Identifies the caller of a request. */
 @Injectable()
@@ -41,7 +42,7 @@ export class Authenticate {
     // No lockout for OIDC tokens: a signature cannot be guessed, and each user presents a new token every few minutes.
     if (this.oidc.takes(shown)) return this.oidc.identify(shown);
     const network = this.demandOpen(request, shown);
-    const identity = await this.identify(network, shown);
+    const identity = await this.identify(network, shown, holderOf(request));
     this.lockout.noteRight(network, shown);
     return identity;
   }
@@ -64,9 +65,9 @@ export class Authenticate {
     return network;
   }
 
-  private async identify(network: string, shown: string): Promise<Identity> {
+  private async identify(network: string, shown: string, holder: string | null): Promise<Identity> {
     try {
-      return await this.opaque.identify(shown);
+      return await this.opaque.identify(shown, holder);
     } catch (thrown) {
       if (thrown instanceof Refusal && thrown.code === 'token_invalid') this.lockout.noteWrong(network, shown);
       throw thrown;
@@ -77,6 +78,8 @@ export class Authenticate {
 /** A token in the header comes first. */
 const sessionIn = (request: Request): string | null =>
   request.header('authorization') === undefined ? cookieIn(request, SESSION_COOKIE) : null;
+
+export const holderOf = (request: Request): string | null => holderIn(request.header(HOLDER_HEADER));
 
 export const isAnonymous = (request: Request): boolean =>
   request.header('authorization') === undefined && sessionIn(request) === null;

@@ -11,6 +11,7 @@ import { TheCaller } from '../platform/http/caller.ts';
 import { OpenToAll, Requires } from '../platform/http/requires.ts';
 import { resource } from '../platform/http/resource.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
+import { requiredScopes } from '../platform/oidc/dialects.ts';
 import { mayDo } from './rules/permission.ts';
 import { TokensStore } from './tokens.store.ts';
 
@@ -18,12 +19,13 @@ const scopes = z.array(z.enum(TOKEN_SCOPES));
 
 const meSchema = resource('Me', {
   id: uuid.describe('Appears as `tokenId` in the audit log.'),
-  name: z.string().describe('The name of the token, or the subject at the identity provider.'),
+  name: z.string().describe('The name of the token, its holder, or the subject at the identity provider.'),
   issuer: z.string().nullable().describe('Only for users of an identity provider.'),
   scopes,
   can: scopes.describe('The scopes, together with those that they include.'),
   customerId: uuid.nullable().describe('null if the token covers all customers.'),
   expiresAt: time.nullable(),
+  publicUrl: z.string().nullable().describe('The address at which people reach the dashboard, if it is set.'),
   referenceLinks: z
     .record(z.string(), z.string())
     .describe(
@@ -32,7 +34,15 @@ const meSchema = resource('Me', {
 });
 
 const signInSchema = resource('SignIn', {
-  provider: z.object({ issuer: z.string(), clientId: z.string() }).nullable().describe('null if there is none.'),
+  provider: z
+    .object({
+      issuer: z.string(),
+      clientId: z.string(),
+      clientSecret: z.string().optional().describe('Google wants one even from a client that cannot keep it secret.'),
+      scopes: z.array(z.string()).describe('What to ask for at least.'),
+    })
+    .nullable()
+    .describe('null if there is none.'),
 });
 
 @Controller('v1')
@@ -57,6 +67,7 @@ export class MeController {
       can: TOKEN_SCOPES.filter((needed) => mayDo(caller.scopes, needed)),
       customerId: customerOf(scope),
       expiresAt: isoOrNull(expiresAt),
+      publicUrl: this.config.publicUrl,
       referenceLinks: scope.kind === 'all' ? this.config.referenceLinks : {},
     };
   }
@@ -71,6 +82,9 @@ export class MeController {
   @Answers(200, 'The identity provider, if there is one.', signInSchema)
   signIn() {
     const { oidc } = this.config;
-    return { provider: oidc && { issuer: oidc.issuer, clientId: oidc.clientId ?? oidc.audience } };
+    if (oidc === null) return { provider: null };
+    const { issuer, audience, clientId = audience, deviceClient, groupsClaim } = oidc;
+    const client = { clientId: deviceClient?.id ?? clientId, clientSecret: deviceClient?.secret?.reveal() };
+    return { provider: { issuer, ...client, scopes: requiredScopes(groupsClaim) } };
   }
 }

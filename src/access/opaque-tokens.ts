@@ -23,8 +23,11 @@ export class OpaqueTokens {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  /** @throws a problem: 401 `token_invalid`, `token_expired`; 403 for the token of an agent, which works for one route only */
-  async identify(shown: string): Promise<Identity> {
+  /**
+   * @param holder counts only with the first admin token
+   * @throws a problem: 401 `token_invalid`, `token_expired`; 403 for the token of an agent, which works for one route only
+   */
+  async identify(shown: string, holder: string | null): Promise<Identity> {
     const hash = hashToken(shown);
     const token = await this.tokens.findByHash(this.database.read, hash);
     const now = this.clock.now();
@@ -34,22 +37,23 @@ export class OpaqueTokens {
       throw unauthenticated('token_invalid', { reason: 'unknown-or-revoked' });
     }
     if (hasExpired(token, now)) throw unauthenticated('token_expired');
-    return this.identityOf(token, hash);
+    return this.identityOf(token, hash, holder);
   }
 
   /** For a session, which keeps only the hash. @returns null if that secret is no longer valid */
-  async withHash(hash: string): Promise<Identity | null> {
+  async withHash(hash: string, holder: string | null): Promise<Identity | null> {
     const token = await this.valid(hash);
-    return token && this.identityOf(token, hash);
+    return token && this.identityOf(token, hash, holder);
   }
 
-  private identityOf(token: Token, hash: string): Identity {
+  private identityOf(token: Token, hash: string, holder: string | null): Identity {
     this.use.note(token);
     const { id, lineage, scopes, customerId, origin, expiresAt } = token;
     const bearer = { id: origin === 'boot' ? FIRST_ADMIN_TOKEN : id, lineage };
     const scope = customerId === null ? EVERYTHING : onlyCustomer(customerId);
     const isStillValid = async (): Promise<boolean> => (await this.valid(hash)) !== null;
-    return { id, bearer, scopes, scope, expiresAt, person: null, isStillValid };
+    const person = origin === 'boot' && holder !== null ? { subject: holder } : null;
+    return { id, bearer, scopes, scope, expiresAt, person, isStillValid };
   }
 
   private async valid(hash: string): Promise<Token | null> {

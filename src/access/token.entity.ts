@@ -16,8 +16,8 @@ export const Token = table('tokens', {
   lineage: json<readonly string[]>().default('[]'),
   /** The customer that the token is restricted to, or null for all. */
   customerId: id().nullable(),
-  /** `issued` through the API, or `boot`: the first admin token, from the environment or created at the first start. */
-  origin: word<'issued' | 'boot'>(),
+  /** `issued` through the API, the same for a `colleague`, or `boot`: the first admin token, from the environment or created at the first start. */
+  origin: word<'issued' | 'colleague' | 'boot'>(),
   expiresAt: instant().nullable(),
   lastUsedAt: instant().nullable(),
   version: count(),

@@ -23,6 +23,7 @@ export const newToken = z
       .optional()
       .describe('Restricts the token to one customer. Without it, the token covers all customers.'),
     expiresAt: time.optional().describe('When the token expires. Without it, the token never expires.'),
+    colleague: z.boolean().optional().describe('The token is for a person. No other token can then have its name.'),
   })
   .meta({ id: 'NewToken' });
 export type NewToken = z.output<typeof newToken>;
@@ -33,8 +34,10 @@ export const tokenSchema = resource('Token', {
   scopes: z.array(scope),
   customerId: uuid.nullable(),
   origin: z
-    .enum(['issued', 'boot'])
-    .describe('boot: the first admin token, from the environment or created at the first start.'),
+    .enum(['issued', 'colleague', 'boot'])
+    .describe(
+      'colleague: for a person. boot: the first admin token, from the environment or created at the first start.',
+    ),
   expiresAt: time.nullable(),
   oldSecretUntil: time.nullable().describe('After a rotation, the previous secret stays valid until then.'),
   lastUsedAt: time.nullable().describe('To the minute.'),

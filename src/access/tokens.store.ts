@@ -26,6 +26,11 @@ export class TokensStore {
     return (await entityRows(session, Token, 'WHERE secret_hash = ? OR old_secret_hash = ?', [hash, hash]))[0] ?? null;
   }
 
+  /** The tokens of the MSP, and those of this customer. */
+  ofMspAnd(session: Session, customerId: string | null): Promise<Token[]> {
+    return session.manager.findBy(Token, [{ customerId: IsNull() }, ...(customerId === null ? [] : [{ customerId }])]);
+  }
+
   bootTokens(session: Session): Promise<Token[]> {
     return session.manager.findBy(Token, { origin: 'boot' });
   }

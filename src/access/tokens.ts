@@ -12,6 +12,7 @@ import { CONFIG, type Config } from '../platform/config/config.ts';
 import type { Secret } from '../platform/crypto/secret.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { cannotGrant } from './rules/permission.ts';
+import { posesAsAnother } from './rules/token-names.ts';
 import { mintToken } from './token-text.ts';
 import type { Token } from './token.entity.ts';
 import type { NewToken, TokenRotation } from './tokens.schema.ts';
@@ -34,7 +35,7 @@ export class Tokens {
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
-  /** @throws a problem: `scope_not_yours`, `invalid_request` for an expiry in the past, 404 for a customer outside the caller's scope */
+  /** @throws a problem: `scope_not_yours`, `token_name_taken`, `invalid_request` for an expiry in the past, 404 for a customer outside the caller's scope */
   async issue(caller: Caller, asked: NewToken): Promise<IssuedToken> {
     const { name, scopes } = asked;
     const missing = cannotGrant(caller.scopes, scopes);
@@ -53,13 +54,15 @@ export class Tokens {
       oldSecretHash: null,
       oldSecretUntil: null,
       lineage: shownTo(caller.bearer),
-      origin: 'issued',
+      origin: asked.colleague ? 'colleague' : 'issued',
       lastUsedAt: null,
       version: 1,
       createdAt: now,
     };
     await this.database.write(async (tx) => {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
+      if (posesAsAnother(token, await this.tokens.ofMspAnd(tx, customerId)))
+        throw conflict('token_name_taken', { name });
       await this.tokens.insert(tx, token);
       const data = { tokenId: id, name, scopes, expiresAt: asked.expiresAt ?? null };
       await this.audit.record(tx, caller.actor, customerId, { kind: 'token.created', data });

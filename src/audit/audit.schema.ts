@@ -25,7 +25,10 @@ export const actorSchema = z
       requestId: z.string(),
       remoteAddress: z.string(),
       issuer: z.string().optional().describe('Only for tokens from an identity provider.'),
-      subject: z.string().optional(),
+      subject: z
+        .string()
+        .optional()
+        .describe('The user at the identity provider, or the holder of the first admin token.'),
       campaignId: uuid.optional().describe('Only for what a campaign does on behalf of the person who requested it.'),
     }),
     z.object({ kind: z.literal('job'), jobId: uuid }),

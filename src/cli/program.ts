@@ -9,6 +9,7 @@ import { addCampaign } from './commands/campaign.ts';
 import { addCertificates } from './commands/certificates.ts';
 import { addCheck } from './commands/check.ts';
 import { addCertificateJobs, addClusterJobs } from './commands/cluster-jobs.ts';
+import { addColleagues } from './commands/colleagues.ts';
 import { addCompletion } from './commands/completion.ts';
 import { addConformance } from './commands/conformance.ts';
 import { addFleet } from './commands/fleet.ts';
@@ -20,6 +21,7 @@ import { addLogin } from './commands/login.ts';
 import { addMaintenance } from './commands/maintenance.ts';
 import { addNotify } from './commands/notify.ts';
 import { addOnboard } from './commands/onboard.ts';
+import { addOpen } from './commands/open.ts';
 import { addRecords } from './commands/records.ts';
 import { addRemove } from './commands/remove.ts';
 import { addRename } from './commands/rename.ts';
@@ -28,6 +30,7 @@ import { addReport } from './commands/report.ts';
 import { addReportSchedules } from './commands/report-schedules.ts';
 import { addStatusPage } from './commands/status-page.ts';
 import { addStatus } from './commands/status.ts';
+import { addTls } from './commands/tls.ts';
 import { addTunnels } from './commands/tunnels.ts';
 import { addVote } from './commands/vote.ts';
 import { addWait } from './commands/wait.ts';
@@ -46,8 +49,8 @@ const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> 
   'Follow and steer jobs:': [addJobs, addApprovals, addFreeze],
   'Keep the records:': [addRecords, addTunnels, addRename, addRemove],
   'Report:': [addReport, addReportSchedules, addStatusPage, addAudit],
-  'Run the service:': [addLocal],
-  'Sign in, and more:': [addLogin, addApi, addCompletion, addHelp],
+  'Run the service:': [addLocal, addTls],
+  'Sign in, and more:': [addOpen, addLogin, addColleagues, addApi, addCompletion, addHelp],
 };
 
 export const makeProgram = (): Command => {

@@ -4,7 +4,10 @@ export interface Person {
   readonly subject: string;
 }
 
-/** For an OIDC token, `tokenId` is the id of its subject, and `issuer` and `subject` identify the user. */
+/**
+ * For an OIDC token, `tokenId` is the id of its subject, and `issuer` and `subject` identify the user. For the first admin token, `subject`
+ * alone may name its holder.
+ */
 export interface TokenActor extends Partial<Person> {
   readonly kind: 'token';
   readonly tokenId: string;

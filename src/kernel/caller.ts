@@ -27,8 +27,8 @@ export interface Caller {
 /** The owner of the token in a request. */
 export interface Identity extends Pick<Caller, 'bearer' | 'scopes' | 'scope' | 'expiresAt' | 'isStillValid'> {
   readonly id: string;
-  /** The user of an OIDC token. */
-  readonly person: Person | null;
+  /** The user of an OIDC token, or the holder of the first admin token. */
+  readonly person: Person | Pick<Person, 'subject'> | null;
 }
 
 /**

@@ -41,12 +41,13 @@ export class KnownActors {
     const names = new Map(tokens.map((token) => [token.id, nameOf(token, words)]));
     return (actor) => {
       if (actor?.kind !== 'token') return words.access.theService;
-      return isPerson(actor) ? `${actor.subject} (${actor.issuer})` : (names.get(actor.tokenId) ?? actor.tokenId);
+      if (isPerson(actor)) return `${actor.subject} (${actor.issuer})`;
+      return actor.subject ?? names.get(actor.tokenId) ?? actor.tokenId;
     };
   }
 }
 
-export const isPerson = (actor: TokenActor): actor is TokenActor & Person => actor.subject !== undefined;
+export const isPerson = (actor: TokenActor): actor is TokenActor & Person => actor.issuer !== undefined;
 
 const isToken = (actor: Actor): actor is TokenActor => actor.kind === 'token' && !isPerson(actor);
 

@@ -1,5 +1,5 @@
 import { EXPIRES_MS as APPROVAL_MS } from '../access/approvals/request-approval.ts';
-import { LONGEST_MS as SESSION_MS } from '../access/sessions/sessions.ts';
+import { LINK_MS, LONGEST_MS as SESSION_MS } from '../access/sessions/sessions.ts';
 import { LEASE_MS as ATTEMPT_LEASE_MS } from '../alerts/delivery/claim-deliveries.ts';
 import { LONGEST_PAUSE_MS as DELIVERY_PAUSE_MS } from '../alerts/delivery/rules/retry.ts';
 import { AGAIN_MS as SCAN_MS } from '../certificates/scan-host.ts';
@@ -60,7 +60,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   },
   agent_tokens: { created_at: RECORD, reported_at: RECORD },
   refused_subjects: { created_at: RECORD },
-  sessions: { expires_at: limited(SESSION_MS) },
+  sessions: { expires_at: limited(SESSION_MS), link_until: limited(LINK_MS) },
   idempotent_answers: { created_at: handled('access/idempotency.store.ts') },
   approvals: { asked_at: RECORD, decided_at: RECORD, expires_at: limited(APPROVAL_MS, 'decided_at IS NULL') },
   sealing_processes: { seen_at: past() },

@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
+import supertest from 'supertest';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../src/platform/version.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
+import { selfSigned } from '../unit/platform/webhook/web-server.ts';
 import { hasVote, printedKeysOf } from './arbiter-life.ts';
 import { holdReload } from './held-command.ts';
 import { INSTALL, PACKAGE, unpackPackage } from './unpacked-package.ts';
@@ -26,12 +28,54 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
   const running = async (): Promise<string> => JSON.parse(await umpire('api GET /healthz')).version;
 
   it('creates the user, the directories, the key and the unit, and signs root in', async () => {
-    expect(await install()).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('Signed in') });
+    expect(await install()).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringMatching(/Signed in as root \(admin token\)[^]*umpire open\n$/),
+    });
     const modes = await host.run(
       `stat -c '%a %U' /var/lib/umpire /etc/umpire-kek /etc/umpire.env; ps -o user= -p $(systemctl show -p MainPID --value umpire)`,
     );
     expect(modes.stdout).toBe('700 umpire\n600 umpire\n640 root\numpire\n');
     expect(await umpire('backup')).toMatch(/^\/var\/backups\/umpire\//);
+  });
+
+  it('lets root in without signing in, under the name of whoever used sudo', async () => {
+    const { stdout } = await host.run('HOME=/nonexistent SUDO_USER=anna /usr/local/bin/umpire whoami');
+    expect(stdout).toContain('anna (admin token) at http://127.0.0.1:8750');
+  });
+
+  it('switches TLS on with a key that only root can read, renews it without a restart, and undoes a port that is taken', async () => {
+    const tls = async ({ cert, key }: { cert: string; key: string }, flags = '') => {
+      await host.writeFile('/root/cert.pem', cert);
+      await host.writeFile('/root/key.pem', key, 0o600);
+      return run(`/usr/local/bin/umpire tls /root/cert.pem /root/key.pem ${flags}`);
+    };
+    const [first, renewed] = [selfSigned(host.address), selfSigned(host.address)];
+    const url = `https://${host.address}:8443`;
+    const health = (ca: string) => supertest(url).get('/healthz').ca(ca).expect(200);
+    const pid = async () => (await host.run('systemctl show -p MainPID --value umpire')).stdout;
+    const settings = async () => (await host.run('sha256sum /etc/umpire.env; ls /etc/umpire*')).stdout;
+    const before = await settings();
+
+    expect(await tls({ ...first, key: renewed.key })).toMatchObject({ exitCode: 2 });
+    expect(await tls(first, '--address other.example')).toMatchObject({ exitCode: 2 });
+    expect(await tls(first, `--address ${host.address}:22`)).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringContaining('settings are back'),
+    });
+    expect([await settings(), await running()]).toEqual([before, VERSION]);
+
+    expect(await tls(first)).toMatchObject({ exitCode: 0, stdout: expect.stringContaining(url) });
+    await health(first.cert);
+    expect((await host.run('stat -c "%a %U %G" /etc/umpire-tls.pem')).stdout).toBe('640 root umpire\n');
+    expect(await umpire('open')).toContain(`${url}/#link=`);
+    const started = await pid();
+    expect(await tls(renewed)).toMatchObject({ exitCode: 0 });
+    await health(renewed.cert);
+    expect(await pid()).toBe(started);
+
+    await umpire('tls --off');
+    expect(await settings()).toBe(before);
   });
 
   it('gives the first cluster its vote with the second command of the quick start', async () => {

@@ -87,6 +87,7 @@ export const startApp = async (options: TestOptions = {}): Promise<TestApp> => {
   const config: Config = {
     dataDirectory,
     listen: { host: '127.0.0.1', port: 0 },
+    tls: null,
     publicUrl: null,
     referenceLinks: {},
     adminToken: ADMIN_TOKEN,

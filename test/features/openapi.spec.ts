@@ -140,6 +140,7 @@ describe('the OpenAPI document', () => {
       'get /readyz',
       ...FOR_BROWSERS,
       'get /v1/sign-in',
+      'post /session/by-link',
       TICKETS,
     ]);
     for (const { route } of open.filter((one) => !FOR_BROWSERS.includes(one.route)))

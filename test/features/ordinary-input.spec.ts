@@ -112,7 +112,7 @@ onEachDatabasePreferringPostgres('input as people type and save it', (start) => 
       Object.fromEntries(Array.from({ length: 10_000 }, (_, at) => [`field${at}`, 1])),
     );
     expect([flood.body.code, flood.body.findings.length]).toEqual(['unknown_field', 50]);
-    const long = await app.admin.get(`/v1/search?q=${'x'.repeat(20_000)}`);
+    const long = await app.admin.get(`/v1/search?q=${'x'.repeat(70_000)}`);
     expect([long.status, long.body.code]).toEqual([431, 'head_too_large']);
   });
 });

@@ -29,8 +29,8 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'a lost vote that does not stop a campaign': time('losses.ts', 'LASTING_MS'),
     'the same while qnetd restarts': time('losses.ts', 'LASTING_OF_QNETD_MS'),
     'a spreadsheet': size('file-kinds.ts', 'MAX_BYTES'),
-    'lines of the settings file': count('settings-file.ts', 'MAX_LINES'),
-    'characters of such a line': count('settings-file.ts', 'MAX_LINE_LENGTH'),
+    'lines of the settings file': count('settings-lines.ts', 'MAX_LINES'),
+    'characters of such a line': count('settings-lines.ts', 'MAX_LINE_LENGTH'),
   },
   Requests: {
     'a body': `${size('http/body.ts', 'MAX_BODY_BYTES')}, ${count('http/body.ts', 'MAX_DEPTH')} levels`,

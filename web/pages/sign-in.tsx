@@ -9,6 +9,7 @@ import { t } from '../words/translate.ts';
 const REASONS: Readonly<Record<string, string>> = {
   session_ended: t('Your session has ended. Sign in again to continue here.'),
   token_invalid: t('Umpire does not accept this token. It may be incomplete, expired or revoked.'),
+  link_expired: t('This link was already used, or has expired. Run “umpire open” for a new one.'),
   locked_out: t('Too many wrong tokens came from your network. Try again in a few minutes.'),
   sign_in_expired: t('The sign-in took too long. Try again.'),
   sign_in_refused: t('The identity provider refused the sign-in.'),
@@ -81,14 +82,10 @@ export const SignIn = () => {
         </label>
         <button class={provider ? '' : 'primary'}>{t('Sign in with the token')}</button>
       </form>
-      <details>
-        <summary>{t('Where do I get a token?')}</summary>
-        <p>
-          {t(
-            'Ask your Umpire administrator. After “umpire install”, the first token is in /etc/umpire.env. Started in any other way, Umpire prints one at its first start.',
-          )}
-        </p>
-      </details>
+      <p>
+        {t('No token? Run “umpire open” on Umpire’s server, with sudo if it asks. It prints a link that signs you in.')}
+      </p>
+      <p>{t('An administrator can also give you a token, with “umpire colleagues add”.')}</p>
     </main>
   );
 };

@@ -26,19 +26,30 @@ export const signOut = async (): Promise<void> => {
   location.assign('/');
 };
 
-/** Continues with the cookie. A token in the fragment of a link never replaces a session that exists. */
+const signInByLink = async (code: string): Promise<void> => {
+  await umpire.me.useLink({ code });
+  me.value = await umpire.me.get();
+};
+
+/** Continues with the cookie. A code or a token in the fragment of a link never replaces a session that exists. */
 export const resumeSession = async (): Promise<void> => {
   const fragment = new URLSearchParams(location.hash.slice(1));
-  const [token, failure] = [fragment.get('token'), fragment.get('failed')];
-  if (token ?? failure) history.replaceState(null, '', location.pathname + location.search);
+  const code = fragment.get('link');
+  const token = fragment.get('token');
+  const failure = fragment.get('failed');
+  if (code ?? token ?? failure) history.replaceState(null, '', location.pathname + location.search);
   whySignedOut.value = failure;
   try {
     me.value = await umpire.me.get();
   } catch (thrown) {
-    if (token) await signInWith(token).catch(() => (whySignedOut.value = 'token_invalid'));
+    if (code) await signInByLink(code).catch(() => (whySignedOut.value = 'link_expired'));
+    else if (token) await signInWith(token).catch(() => (whySignedOut.value = 'token_invalid'));
     else if (thrown instanceof UmpireError && thrown.code !== 'unauthorized') whySignedOut.value ??= thrown.code;
   }
 };
+
+// A link that is pasted into an open tab differs only in its fragment, so the page is not loaded again.
+addEventListener('hashchange', () => void (location.hash.startsWith('#link=') && resumeSession()));
 
 effect(() => {
   if (timesTurnedAway.value === 0 || me.peek() === null) return;

@@ -88,9 +88,9 @@ export class DecideApproval {
   }
 
   /** A request is void once its requester's token has ended or the requester is blocked. */
-  private async demandRequester({ actor: { tokenId, subject } }: Party): Promise<void> {
+  private async demandRequester({ actor: { tokenId, issuer } }: Party): Promise<void> {
     const hasAccess =
-      subject === undefined
+      issuer === undefined
         ? await this.isValid(tokenId)
         : !(await this.refusedSubjects.has(this.database.read, tokenId));
     if (!hasAccess) throw conflict('asker_gone');

@@ -1,17 +1,19 @@
-import { Controller, Delete, Get, Inject, Logger, Post, Req, Res } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Inject, Logger, Post, Req, Res } from '@nestjs/common';
 import { ApiExcludeEndpoint } from '@nestjs/swagger';
 import type { Request, Response } from 'express';
 import { z } from 'zod';
 import { parseJson } from '../../kernel/json.ts';
 import { notFound, Refusal, unauthenticated } from '../../kernel/refusal.ts';
-import { MINUTE_MS } from '../../kernel/time.ts';
+import { iso, MINUTE_MS } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { cookieIn, cookieOptions, demandOwnSite, SESSION_COOKIE } from '../../platform/http/cookies.ts';
 import { OpenToAll, Requires } from '../../platform/http/requires.ts';
+import { resource } from '../../platform/http/resource.ts';
+import { time } from '../../platform/http/schemas.ts';
 import { newAttempt, type CodeFlow } from '../../platform/oidc/code-flow.ts';
 import { IssuerUnavailable } from '../../platform/oidc/issuer-keys.ts';
-import { shownIn } from '../authenticate.ts';
+import { holderOf, shownIn } from '../authenticate.ts';
 import { OidcTokens } from '../oidc-tokens.ts';
 import { Sessions, type OpenedSession } from './sessions.ts';
 
@@ -24,6 +26,12 @@ const ownPath = z
   .regex(/^\/(?!\/)[!-[\]-~]{0,1500}$/)
   .catch('/');
 const attemptSchema = z.object({ state: z.string(), nonce: z.string(), verifier: z.string(), to: ownPath });
+
+const linkSchema = resource('SignInLink', {
+  code: z.string().describe('Append `#link=` and this code to the address of any page.'),
+  expiresAt: time,
+});
+const linkCode = z.strictObject({ code: z.string().max(200) }).meta({ id: 'SignInCode' });
 
 @Controller('session')
 export class SessionsController {
@@ -44,7 +52,37 @@ export class SessionsController {
   @Requires('any')
   @Answers(204, 'The cookie is set.')
   async open(@Req() request: Request, @Res({ passthrough: true }) response: Response): Promise<void> {
-    this.hand(request, response, await this.sessions.openFor(shownIn(request)));
+    this.hand(request, response, await this.sessions.openFor(shownIn(request), holderOf(request)));
+  }
+
+  @Post('links')
+  @Operation(
+    'me.createLink',
+    'Create a link that signs a browser in',
+    'The link stands for the token of this request. It works once, within ten minutes.',
+  )
+  @Requires('any')
+  @Answers(200, 'The code for the link.', linkSchema)
+  async createLink(@Req() request: Request) {
+    const { code, expiresAt } = await this.sessions.createLink(shownIn(request), holderOf(request));
+    return { code: code.reveal(), expiresAt: iso(expiresAt) };
+  }
+
+  @Post('by-link')
+  @Operation(
+    'me.useLink',
+    'Sign a browser in by a link',
+    'Turns the code of a link into a cookie. Only the pages of this service can do so.',
+  )
+  @OpenToAll()
+  @Answers(204, 'The cookie is set.')
+  async useLink(
+    @Req() request: Request,
+    @Body({ schema: linkCode }) { code }: z.output<typeof linkCode>,
+    @Res({ passthrough: true }) response: Response,
+  ): Promise<void> {
+    demandOwnSite(request, this.config.publicUrl);
+    this.hand(request, response, await this.sessions.openByLink(code));
   }
 
   @Delete()

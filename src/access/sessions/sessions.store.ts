@@ -13,6 +13,16 @@ export class SessionsStore {
     return (await entityRows(session, BrowserSession, where, [secretHash, now]))[0] ?? null;
   }
 
+  /** Gives the session of a link its cookie. @returns false if another request was faster */
+  async useLink(tx: Transaction, codeHash: string, secretHash: string): Promise<boolean> {
+    const { affected } = await tx.manager.update(
+      BrowserSession,
+      { secretHash: codeHash },
+      { secretHash, linkUntil: null },
+    );
+    return affected === 1;
+  }
+
   /** Also deletes those that have expired. */
   async insert(tx: Transaction, row: BrowserSession, now: Instant): Promise<void> {
     await tx.manager.delete(BrowserSession, { expiresAt: LessThanOrEqual(now) });

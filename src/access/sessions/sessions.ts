@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Identity } from '../../kernel/caller.ts';
 import { unauthenticated } from '../../kernel/refusal.ts';
-import { HOUR_MS, instant, type Clock, type Instant } from '../../kernel/time.ts';
+import { HOUR_MS, instant, MINUTE_MS, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomTokenSecret } from '../../platform/crypto/random.ts';
 import type { Secret } from '../../platform/crypto/secret.ts';
@@ -13,10 +13,21 @@ import type { BrowserSession } from './session.entity.ts';
 import { SessionsStore } from './sessions.store.ts';
 
 export const LONGEST_MS = 12 * HOUR_MS;
+export const LINK_MS = 10 * MINUTE_MS;
 
 export interface OpenedSession {
   readonly secret: Secret;
   readonly lastsMs: number;
+}
+
+export interface Link {
+  readonly code: Secret;
+  readonly expiresAt: Instant;
+}
+
+interface Owner extends Pick<BrowserSession, 'tokenHash' | 'holder' | 'person'> {
+  /** When the proof of the identity provider expires. */
+  readonly until: Instant | null;
 }
 
 /** A session stands for the token that opened it. Its rights are looked up for each request, so it ends with that token. */
@@ -31,22 +42,43 @@ export class Sessions {
   ) {}
 
   /** @param token one that has just been accepted */
-  async openFor(token: string): Promise<OpenedSession> {
-    if (this.oidc.takes(token)) return this.openAs(await this.oidc.verify(token));
-    return this.open({ tokenHash: hashToken(token), person: null }, null);
+  async openFor(token: string, holder: string | null): Promise<OpenedSession> {
+    return this.open(await this.ownerOf(token, holder));
   }
 
   /** @throws a problem: 403 if the person has no access */
-  async openAs({ expiresAt, ...person }: ProvenPerson): Promise<OpenedSession> {
-    await this.oidc.admit({ ...person, expiresAt });
-    return this.open({ tokenHash: null, person }, expiresAt);
+  async openAs(person: ProvenPerson): Promise<OpenedSession> {
+    await this.oidc.admit(person);
+    return this.open(asOwner(person));
+  }
+
+  /** A session that waits for the first browser that brings its code. @param token one that has just been accepted */
+  async createLink(token: string, holder: string | null): Promise<Link> {
+    const owner = await this.ownerOf(token, holder);
+    const expiresAt = instant(Math.min(this.clock.now() + LINK_MS, owner.until ?? Infinity));
+    const { secret: code } = await this.open(owner, expiresAt);
+    return { code, expiresAt };
+  }
+
+  /** @throws a problem: 401 `link_expired`; 403 if the person has lost access */
+  async openByLink(code: string): Promise<OpenedSession> {
+    const now = this.clock.now();
+    const session = await this.sessions.find(this.database.read, hashToken(code), now);
+    if (!session?.linkUntil || session.linkUntil <= now || !(await this.behind(session)))
+      throw unauthenticated('link_expired');
+    const secret = randomTokenSecret();
+    const isFirst = await this.database.write((tx) =>
+      this.sessions.useLink(tx, session.secretHash, hashToken(secret.reveal())),
+    );
+    if (!isFirst) throw unauthenticated('link_expired');
+    return { secret, lastsMs: session.expiresAt - now };
   }
 
   /** @throws a problem: 401 `session_ended`; 403 if the person has lost access */
   async identify(cookie: string): Promise<Identity> {
     const find = () => this.sessions.find(this.database.read, hashToken(cookie), this.clock.now());
     const session = await find();
-    const identity = session && (await this.behind(session));
+    const identity = session?.linkUntil === null && (await this.behind(session));
     if (!identity) throw unauthenticated('session_ended');
     return { ...identity, isStillValid: async () => (await find()) !== null && identity.isStillValid() };
   }
@@ -55,15 +87,28 @@ export class Sessions {
     return this.database.write((tx) => this.sessions.delete(tx, hashToken(cookie)));
   }
 
-  private behind({ tokenHash, person, expiresAt }: BrowserSession): Promise<Identity | null> {
-    return person ? this.oidc.admit({ ...person, expiresAt }) : this.opaque.withHash(tokenHash ?? '');
+  private async ownerOf(token: string, holder: string | null): Promise<Owner> {
+    if (this.oidc.takes(token)) return asOwner(await this.oidc.verify(token));
+    return { tokenHash: hashToken(token), holder, person: null, until: null };
   }
 
-  private async open(who: Pick<BrowserSession, 'tokenHash' | 'person'>, until: Instant | null): Promise<OpenedSession> {
-    const [secret, now] = [randomTokenSecret(), this.clock.now()];
+  private behind({ tokenHash, holder, person, expiresAt }: BrowserSession): Promise<Identity | null> {
+    return person ? this.oidc.admit({ ...person, expiresAt }) : this.opaque.withHash(tokenHash ?? '', holder);
+  }
+
+  private async open({ until, ...who }: Owner, linkUntil: Instant | null = null): Promise<OpenedSession> {
+    const secret = randomTokenSecret();
+    const now = this.clock.now();
     const expiresAt = instant(Math.min(now + LONGEST_MS, until ?? Infinity));
-    const row = { ...who, secretHash: hashToken(secret.reveal()), expiresAt };
+    const row = { ...who, secretHash: hashToken(secret.reveal()), linkUntil, expiresAt };
     await this.database.write((tx) => this.sessions.insert(tx, row, now));
     return { secret, lastsMs: expiresAt - now };
   }
 }
+
+const asOwner = ({ expiresAt, ...person }: ProvenPerson): Owner => ({
+  tokenHash: null,
+  holder: null,
+  person,
+  until: expiresAt,
+});

@@ -1,11 +1,9 @@
-import { spawn } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Command } from 'commander';
 import { parseJson } from '../../kernel/json.ts';
 import { action, collect } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
-import { find } from '../find.ts';
 import { textOfFile } from '../hosts/fingerprints.ts';
 import type { Session } from '../session.ts';
 
@@ -44,19 +42,6 @@ const request = async (
   else if (response.body) await pipeline(Readable.fromWeb(response.body), process.stdout, { end: false });
 };
 
-const open = async (session: Session, name: string | undefined): Promise<void> => {
-  const hit = name === undefined ? null : await find(session, name, 'cluster', 'arbiter', 'customer');
-  const url = `${session.target.url}/${hit ? `${hit.type}s/${hit.id}` : ''}`;
-  session.terminal.done(url, { url });
-  if (!process.stdout.isTTY) return;
-  const browser =
-    process.env['BROWSER'] ?? { darwin: 'open', win32: 'explorer' }[process.platform as string] ?? 'xdg-open';
-  // Without a browser, the address above is all that can be offered.
-  spawn(browser, [url], { detached: true, stdio: 'ignore' })
-    .on('error', () => undefined)
-    .unref();
-};
-
 export const addApi = (program: Command): void => {
   program
     .command('api <method> <path> [fields...]')
@@ -67,5 +52,4 @@ export const addApi = (program: Command): void => {
     .option('--if-match <version>', 'change it only if it still has this version')
     .addHelpText('after', `\nExample:\n  umpire api POST tokens name="night shift" scopes:='["operate"]'`)
     .action(action(request));
-  program.command('open [name]').description('open its page in your browser').action(action(open));
 };

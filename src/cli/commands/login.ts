@@ -4,8 +4,9 @@ import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { textOfFile } from '../hosts/fingerprints.ts';
 import { type Session } from '../session.ts';
-import { LOCAL_URL } from '../sign-in/service-login.ts';
+import { LOCAL_URL, ownHeaders } from '../sign-in/service-login.ts';
 import { changeContexts, readContexts, serviceUrl } from '../sign-in/contexts.ts';
+import { isLoopback } from '../sign-in/address-for-people.ts';
 import { signInByDevice } from '../sign-in/device-flow.ts';
 
 const describe = ({ name, scopes, customerName, expiresAt }: Me, url: string): string =>
@@ -36,12 +37,12 @@ const login = async (session: Session, typed: string | undefined, { sso }: { sso
     typed ?? process.env['UMPIRE_URL'] ?? contexts[flags.context ?? current ?? '']?.url ?? LOCAL_URL,
   );
   await new Umpire({ url, retries: 0 }).service.health();
-  if (!/^(https:|http:\/\/(localhost|127\.[\d.]+|\[::1\])[:/]?)/.test(url))
+  if (!url.startsWith('https:') && !isLoopback(url))
     terminal.say(`Warning: ${url} has no TLS, so others on the network can read your token.`);
   const grant = sso
     ? await signInByDevice(await providerOf(url), (text) => terminal.say(text))
     : await tokenFrom(session);
-  const me = await new Umpire({ url, token: grant.token }).me.get();
+  const me = await new Umpire({ url, token: grant.token, headers: ownHeaders() }).me.get();
   const name = flags.context ?? Object.keys(contexts).find((one) => contexts[one]?.url === url) ?? new URL(url).host;
   changeContexts((all) =>
     Object.assign(all, { current: name, contexts: { ...all.contexts, [name]: { url, ...grant } } }),

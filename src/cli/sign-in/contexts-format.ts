@@ -36,7 +36,16 @@ const context = object({
   url: text,
   token: optional(text),
   tokenCommand: optional(text),
-  sso: optional(object({ tokenEndpoint: text, clientId: text, refreshToken: text, expiresAt: number })),
+  sso: optional(
+    object({
+      tokenEndpoint: text,
+      clientId: text,
+      clientSecret: optional(text),
+      scope: optional(text),
+      refreshToken: text,
+      expiresAt: number,
+    }),
+  ),
   checkedOn: optional(text),
 });
 

@@ -6,12 +6,20 @@ import { savedText } from '../../kernel/saved-text.ts';
 import { wrongUsage } from '../exit.ts';
 import { mistakeInContexts } from './contexts-format.ts';
 
+/** What is needed to ask an identity provider for tokens. */
+export interface SsoClient {
+  tokenEndpoint: string;
+  clientId: string;
+  clientSecret?: string;
+  scope?: string;
+}
+
 export interface Context {
   url: string;
   token?: string;
   /** A shell command that prints the token, such as `pass show umpire`. */
   tokenCommand?: string;
-  sso?: { tokenEndpoint: string; clientId: string; refreshToken: string; expiresAt: number };
+  sso?: SsoClient & { refreshToken: string; expiresAt: number };
   /** The day on which the version of the service was last compared. */
   checkedOn?: string;
 }

@@ -1,17 +1,24 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
 import type { SignIn } from '../../../client/umpire.ts';
+import { parseJson } from '../../kernel/json.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { EXIT, Stop } from '../exit.ts';
-import type { Context } from './contexts.ts';
+import type { Context, SsoClient } from './contexts.ts';
 
 /* Signing in at the identity provider from a terminal: RFC 8628. */
 
-const endpoints = z.object({ device_authorization_endpoint: z.url(), token_endpoint: z.url() });
+const discovery = z.object({
+  device_authorization_endpoint: z.url(),
+  token_endpoint: z.url(),
+  scopes_supported: z.array(z.string()).optional(),
+});
 const invitation = z.object({
   device_code: z.string(),
   user_code: z.string(),
-  verification_uri: z.string(),
+  verification_uri: z.string().optional(),
+  /** Google's name for it. */
+  verification_url: z.string().optional(),
   verification_uri_complete: z.string().optional(),
   expires_in: z.coerce.number(),
   interval: z.coerce.number().default(5),
@@ -22,8 +29,14 @@ const tokens = z.object({
   refresh_token: z.string().optional(),
   expires_in: z.coerce.number().default(300),
 });
+const lifetime = z.object({ iat: z.number(), exp: z.number() });
 const failure = z.object({ error: z.string(), error_description: z.string().optional() });
 
+type Provider = NonNullable<SignIn['provider']>;
+type Endpoints = z.output<typeof discovery>;
+type Invitation = z.output<typeof invitation>;
+type Tokens = z.output<typeof tokens>;
+type Form = Record<string, string>;
 type Grant = Pick<Context, 'token' | 'sso'>;
 
 const failed = (why: string): Stop => new Stop(EXIT.unknown, 'not_signed_in', `Signing in failed: ${why}`);
@@ -34,7 +47,7 @@ const reasonIn = (answer: unknown): string => {
   return more ?? error;
 };
 
-const ask = async (url: string, form?: Record<string, string>): Promise<unknown> => {
+const ask = async (url: string, form?: Form): Promise<unknown> => {
   try {
     const request = form ? { method: 'POST', body: new URLSearchParams(form) } : {};
     return await (await fetch(url, { ...request, signal: AbortSignal.timeout(30 * SECOND_MS) })).json();
@@ -43,54 +56,72 @@ const ask = async (url: string, form?: Record<string, string>): Promise<unknown>
   }
 };
 
+/** `expires_in` is about the access token, which can outlast the ID token. */
+const secondsOf = ({ id_token: token = '', expires_in: seconds }: Tokens): number => {
+  const times = lifetime.safeParse(parseJson(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString())).data;
+  return times ? Math.min(seconds, times.exp - times.iat) : seconds;
+};
+
 /** The ID token is for our client and has the groups. Many providers' access tokens cannot be read by others. */
-const grantOf = (got: z.output<typeof tokens>, tokenEndpoint: string, clientId: string, previous?: string): Grant => {
+const grantOf = (got: Tokens, client: SsoClient, previous?: string): Grant => {
   const { refresh_token: refreshToken = previous } = got;
-  const expiresAt = Date.now() + got.expires_in * SECOND_MS;
+  const expiresAt = Date.now() + secondsOf(got) * SECOND_MS;
   return {
     token: got.id_token ?? got.access_token,
-    sso: refreshToken ? { tokenEndpoint, clientId, refreshToken, expiresAt } : undefined,
+    sso: refreshToken ? { ...client, refreshToken, expiresAt } : undefined,
   };
 };
 
-export const signInByDevice = async (
-  { issuer, clientId }: NonNullable<SignIn['provider']>,
-  say: (text: string) => void,
-): Promise<Grant> => {
-  const found = endpoints.safeParse(await ask(`${issuer.replace(/\/$/, '')}/.well-known/openid-configuration`)).data;
+const askForTokens = ({ tokenEndpoint, clientId, clientSecret }: SsoClient, grant: Form): Promise<unknown> =>
+  ask(tokenEndpoint, { ...grant, client_id: clientId, ...(clientSecret && { client_secret: clientSecret }) });
+
+/**
+ * Google and Entra ID refuse scopes that they do not list. Keycloak also lists those that this client may not have, so after a refusal
+ * less is asked for.
+ */
+const invite = async (
+  endpoints: Endpoints,
+  { clientId, scopes }: Provider,
+): Promise<Invitation & { scope: string }> => {
+  const optional = ['offline_access', 'groups'].filter((scope) => endpoints.scopes_supported?.includes(scope) ?? true);
+  for (;;) {
+    // Services before 1.0 name no scopes.
+    const scope = [...(scopes ?? ['openid', 'profile']), ...optional].join(' ');
+    const answer = await ask(endpoints.device_authorization_endpoint, { client_id: clientId, scope });
+    const invited = invitation.safeParse(answer).data;
+    if (invited) return { ...invited, scope };
+    if (optional.pop() === undefined) throw failed(reasonIn(answer));
+  }
+};
+
+export const signInByDevice = async (provider: Provider, say: (text: string) => void): Promise<Grant> => {
+  const { issuer, clientId, clientSecret } = provider;
+  const found = discovery.safeParse(await ask(`${issuer.replace(/\/$/, '')}/.well-known/openid-configuration`)).data;
   if (!found) throw failed(`${issuer} does not offer the device flow. Use a token instead.`);
-  const invite = (scope: string) => ask(found.device_authorization_endpoint, { client_id: clientId, scope });
-  // Some providers send groups only on request, and others refuse that scope.
-  let answer = await invite('openid offline_access groups');
-  if (failure.safeParse(answer).data?.error === 'invalid_scope') answer = await invite('openid offline_access');
-  const invited = invitation.safeParse(answer).data;
-  if (!invited) throw failed(reasonIn(answer));
-  say(
-    `Open ${invited.verification_uri_complete ?? invited.verification_uri} and confirm the code ${invited.user_code}`,
-  );
-  const form = {
-    grant_type: 'urn:ietf:params:oauth:grant-type:device_code',
-    device_code: invited.device_code,
-    client_id: clientId,
-  };
+  const invited = await invite(found, provider);
+  const page = invited.verification_uri_complete ?? invited.verification_uri ?? invited.verification_url;
+  if (page === undefined) throw failed('the identity provider names no page to open.');
+  say(`Open ${page} and confirm the code ${invited.user_code}`);
+  const client = { tokenEndpoint: found.token_endpoint, clientId, clientSecret, scope: invited.scope };
+  const grant = { grant_type: 'urn:ietf:params:oauth:grant-type:device_code', device_code: invited.device_code };
   for (let { interval } = invited, left = invited.expires_in; left > 0; left -= interval) {
     await wait(interval * SECOND_MS);
-    answer = await ask(found.token_endpoint, form);
-    const [got, error] = [tokens.safeParse(answer).data, failure.safeParse(answer).data?.error];
-    if (got) return grantOf(got, found.token_endpoint, clientId);
+    const answer = await askForTokens(client, grant);
+    const got = tokens.safeParse(answer).data;
+    if (got) return grantOf(got, client);
+    const error = failure.safeParse(answer).data?.error;
     if (error === 'slow_down') interval += 5;
     else if (error !== 'authorization_pending') throw failed(reasonIn(answer));
   }
   throw failed('the code was not confirmed in time.');
 };
 
-export const renew = async ({ tokenEndpoint, clientId, refreshToken }: NonNullable<Context['sso']>): Promise<Grant> => {
-  const answer = await ask(tokenEndpoint, {
-    grant_type: 'refresh_token',
-    refresh_token: refreshToken,
-    client_id: clientId,
-  });
+/** Okta and Entra ID send a new ID token if the scope has `openid`. */
+export const renew = async (sso: NonNullable<Context['sso']>): Promise<Grant> => {
+  const { refreshToken, scope } = sso;
+  const grant = { grant_type: 'refresh_token', refresh_token: refreshToken, ...(scope && { scope }) };
+  const answer = await askForTokens(sso, grant);
   const got = tokens.safeParse(answer).data;
   if (!got) throw failed(`${reasonIn(answer)}. Run "umpire login --sso" again.`);
-  return grantOf(got, tokenEndpoint, clientId, refreshToken);
+  return grantOf(got, sso, refreshToken);
 };

@@ -1,13 +1,26 @@
 import type { Settings } from '../../../client/umpire.ts';
+import { HOLDER_HEADER, holderHeaderFor } from '../../kernel/holder.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { installedSettingsText, localUrlOf, valuesIn } from '../installed/settings.ts';
 import { changeContexts, readContexts, serviceUrl, type Context } from './contexts.ts';
+import { ownName } from './own-name.ts';
 
 export type Target = Context & { name?: string };
 
 export const LOCAL_URL = 'http://127.0.0.1:8750';
 
 const notSignedIn = (why: string): Stop => new Stop(EXIT.unknown, 'not_signed_in', why);
+
+/** With the first admin token, the service records this name. */
+export const ownHeaders = (): Settings['headers'] => ({ [HOLDER_HEADER]: holderHeaderFor(ownName() ?? '') });
+
+/** Root on the server can read the first admin token, and needs no sign-in. */
+const installedService = (): Target | undefined => {
+  const values = valuesIn(installedSettingsText() ?? '');
+  const token = values['UMPIRE_ADMIN_TOKEN'];
+  return token ? { url: localUrlOf(values), token } : undefined;
+};
 
 /** The service that one run of the command talks to, and its token. Both are looked up when they are first needed. */
 export class ServiceLogin {
@@ -21,7 +34,7 @@ export class ServiceLogin {
   ) {}
 
   get settings(): Settings {
-    return { url: this.target.url, token: () => this.token(), retries: 3, fetch: this.send };
+    return { url: this.target.url, token: () => this.token(), headers: ownHeaders(), retries: 3, fetch: this.send };
   }
 
   /** undefined if the command has not needed a service. */
@@ -29,7 +42,7 @@ export class ServiceLogin {
     return this.#target;
   }
 
-  /** `--context` comes first, then the environment, then the current context. A stored token goes only to its own service. */
+  /** `--context` comes first, then the environment, then the current context, then the service that is installed here. A stored token goes only to its own service. */
   get target(): Target {
     if (this.#target) return this.#target;
     const [url, token, chosen] = ['UMPIRE_URL', 'UMPIRE_TOKEN', 'UMPIRE_CONTEXT'].map((name) =>
@@ -43,11 +56,12 @@ export class ServiceLogin {
     const stored = contexts[name ?? ''];
     if (name !== undefined && !stored) throw wrongUsage(`There is no context "${name}". "umpire context" lists them.`);
     if (token && !this.context) return (this.#target = { url: stored?.url ?? LOCAL_URL, token });
-    if (!stored)
-      throw notSignedIn(
-        `You are not signed in. Run "umpire login ${url ?? 'URL'}", or set UMPIRE_URL and UMPIRE_TOKEN.`,
-      );
-    return (this.#target = { ...stored, name });
+    if (stored) return (this.#target = { ...stored, name });
+    const installed = url ? undefined : installedService();
+    if (installed) return (this.#target = installed);
+    throw notSignedIn(
+      `You are not signed in. Run "umpire login ${url ?? 'URL'}", or set UMPIRE_URL and UMPIRE_TOKEN. On Umpire's server, sudo is enough.`,
+    );
   }
 
   private async token(): Promise<string> {

@@ -42,11 +42,21 @@ export const API_ACCESS = {
       sign_in_expired: { refusal: () => 'This browser did not begin this sign-in, or it took too long.' },
     },
   ),
+  link_expired: {
+    refusal: () => 'This link was already used, or has expired.',
+    status: 401,
+    remedy: 'Run `umpire open` for a new link.',
+  },
   sign_in_refused: {
     refusal: () => 'The identity provider refused the sign-in.',
     status: 401,
     remedy: 'Check the client id, its secret and its redirect URI at the identity provider.',
     see: ['how-to/people.md#open-the-dashboard'],
+  },
+  token_name_taken: {
+    refusal: ({ name }: { name: string }) => `In the audit log, "${name}" would be taken for somebody else.`,
+    status: 409,
+    remedy: 'Choose another name. A colleague who has lost their token is removed, and added again.',
   },
   cross_site: {
     refusal: () => "A session works only from Umpire's own pages.",

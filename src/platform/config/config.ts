@@ -10,6 +10,7 @@ import { environment } from './variables/all.ts';
 import { slipsIn, strangersIn } from './slips.ts';
 import { heartbeatOf, type HeartbeatConfig } from './heartbeat-config.ts';
 import { readLogo } from './logo-file.ts';
+import { readTls, type TlsConfig } from './tls-config.ts';
 import { tunnelProblems, tunnelsOf, type TunnelConfig } from './tunnel-config.ts';
 
 /** The service's configuration, read once at boot from the environment. */
@@ -17,6 +18,8 @@ export interface Config {
   /** Directory of the embedded databases and, unless told otherwise, of the key-encryption key. */
   readonly dataDirectory: string;
   readonly listen: { readonly host: string; readonly port: number };
+  /** HTTPS, beside plain HTTP at `listen`; or null. */
+  readonly tls: TlsConfig | null;
   /** The origin at which people reach the dashboard, for links in notices; null if it is not known. */
   readonly publicUrl: string | null;
   /** The page of a customer in another system, by the name of that system. `{id}` stands for the reference. */
@@ -100,18 +103,20 @@ export const readConfig = (env: Readonly<Record<string, string | undefined>>): C
   const token = readPkcs11(values);
   const oidc = readOidc(values);
   const logo = readLogo(values.UMPIRE_REPORTS_LOGO_FILE);
+  const https = readTls(values);
   const problems = [
     ...roleProblems(given),
     ...tunnelProblems(values),
-    ...[mail, token, oidc, logo].flatMap((read) => (read.ok ? [] : read.problems)),
+    ...[mail, token, oidc, logo, https].flatMap((read) => (read.ok ? [] : read.problems)),
   ];
-  if (problems.length > 0 || !mail.ok || !token.ok || !oidc.ok || !logo.ok) return { ok: false, problems };
+  if (problems.length > 0 || !mail.ok || !token.ok || !oidc.ok || !logo.ok || !https.ok) return { ok: false, problems };
   return {
     ok: true,
     warnings: strangersIn(given, SETTING_NAMES),
     config: {
       dataDirectory: values.UMPIRE_DATA,
       listen: values.UMPIRE_LISTEN,
+      tls: https.tls,
       publicUrl: URL.parse(values.UMPIRE_PUBLIC_URL ?? '')?.origin ?? null,
       referenceLinks: values.UMPIRE_REF_LINKS ?? {},
       adminToken: values.UMPIRE_ADMIN_TOKEN ?? null,

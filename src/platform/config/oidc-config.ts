@@ -17,6 +17,8 @@ export interface OidcConfig {
   readonly clientId?: string;
   /** For providers that have no public clients. */
   readonly clientSecret?: Secret;
+  /** The client of the command, if the provider wants another one for the device flow. Its secret is told to everybody. */
+  readonly deviceClient?: { readonly id: string; readonly secret?: Secret };
   /** The claims whose values count as groups, separated by commas. */
   readonly groupsClaim: string;
   readonly mapping: readonly GroupMapping[];
@@ -28,6 +30,8 @@ type OidcVariables = Variables<
   | 'UMPIRE_OIDC_AUDIENCE'
   | 'UMPIRE_OIDC_CLIENT_ID'
   | 'UMPIRE_OIDC_CLIENT_SECRET_FILE'
+  | 'UMPIRE_OIDC_DEVICE_CLIENT_ID'
+  | 'UMPIRE_OIDC_DEVICE_CLIENT_SECRET_FILE'
   | 'UMPIRE_OIDC_GROUPS_CLAIM'
   | 'UMPIRE_OIDC_MAPPING_FILE'
 >;
@@ -72,19 +76,34 @@ export const readOidc = (given: OidcVariables): SettingsResult<{ oidc: OidcConfi
   const mapping = readMapping(file);
   const secretFile = given.UMPIRE_OIDC_CLIENT_SECRET_FILE;
   const clientSecret = secretFile === undefined ? undefined : readSecret(secretFile);
+  const deviceClient = readDeviceClient(given, clientSecret);
   const isIssuer = isTrustworthyUrl(issuer) && new URL(issuer).search === '' && new URL(issuer).hash === '';
   const problems = [
     ...(isIssuer ? [] : ['UMPIRE_OIDC_ISSUER must be an https:// URL without a query; http:// on loopback only']),
     ...(typeof mapping === 'string' ? [mapping] : []),
     ...(clientSecret === null ? ['UMPIRE_OIDC_CLIENT_SECRET_FILE cannot be read, or is empty'] : []),
+    ...(typeof deviceClient === 'string' ? [deviceClient] : []),
     ...(looksLikeJwt(given.UMPIRE_ADMIN_TOKEN ?? '') ? [ADMIN_TOKEN_LIKE_JWT] : []),
   ];
-  if (problems.length > 0 || typeof mapping === 'string' || clientSecret === null) return { ok: false, problems };
+  if (problems.length > 0 || typeof mapping === 'string' || typeof deviceClient === 'string' || clientSecret === null)
+    return { ok: false, problems };
   const groupsClaim = given.UMPIRE_OIDC_GROUPS_CLAIM ?? usualGroupsClaim(issuer);
   return {
     ok: true,
-    oidc: { issuer, audience, clientId: given.UMPIRE_OIDC_CLIENT_ID, clientSecret, groupsClaim, mapping },
+    oidc: { issuer, audience, clientId: given.UMPIRE_OIDC_CLIENT_ID, clientSecret, deviceClient, groupsClaim, mapping },
   };
+};
+
+/** @returns a text if there is a problem */
+const readDeviceClient = (given: OidcVariables, ofDashboard?: Secret | null): OidcConfig['deviceClient'] | string => {
+  const { UMPIRE_OIDC_DEVICE_CLIENT_ID: id, UMPIRE_OIDC_DEVICE_CLIENT_SECRET_FILE: file } = given;
+  if (file === undefined) return id === undefined ? undefined : { id };
+  const secret = readSecret(file);
+  if (secret === null) return 'UMPIRE_OIDC_DEVICE_CLIENT_SECRET_FILE cannot be read, or is empty';
+  const dashboardId = given.UMPIRE_OIDC_CLIENT_ID ?? given.UMPIRE_OIDC_AUDIENCE;
+  if (id === undefined || id === dashboardId || secret.reveal() === ofDashboard?.reveal())
+    return 'UMPIRE_OIDC_DEVICE_CLIENT_SECRET_FILE is told to everybody, so it needs a client of its own in UMPIRE_OIDC_DEVICE_CLIENT_ID';
+  return { id, secret };
 };
 
 /** Not the parser's message, which quotes the text: the setting may name a secret file by mistake. */

@@ -1,58 +1,14 @@
 import { closestTo } from '../../kernel/closest.ts';
+import { settingsLines, type Setting, type UnusableLine } from '../../kernel/settings-lines.ts';
 import { OF_THE_COMMAND } from './slips.ts';
 
-export interface Setting {
-  readonly name: string;
-  readonly value: string;
-  readonly line: number;
-}
-
-export interface UnusableLine {
-  readonly line: number;
-  /** Never quotes the value, which may be secret. */
-  readonly problem: string;
-}
+export type { Setting };
 
 export interface SettingsFile {
   /** In the order of the file. Of several with one name, the last counts. */
   readonly settings: readonly Setting[];
   readonly unusable: readonly UnusableLine[];
 }
-
-type Value = { readonly value: string } | { readonly problem: string };
-
-const MAX_LINES = 1000;
-const MAX_LINE_LENGTH = 4096;
-
-const ASSIGNMENT = /^(?:export\s+)?([A-Za-z_]\w*)\s*=(.*)$/s;
-const SINGLE_QUOTED = /^'([^']*)'\s*(?:#.*)?$/s;
-const DOUBLE_QUOTED = /^"((?:\\.|[^"\\])*)"\s*(?:#.*)?$/s;
-const COMMENT_AFTER_VALUE = /\s#(?:\s.*)?$/s;
-const SHELL_EXPANSION = /(?<!\\)\$[{(]|^\$[A-Za-z_]\w*(?:\/|$)|^~\//;
-const EXPANSION_PROBLEM =
-  'refers to a variable or a directory as in a shell. Write the value out, or put it in single quotes';
-
-const quotedValue = (text: string): Value => {
-  const single = SINGLE_QUOTED.exec(text)?.[1];
-  if (single !== undefined) return { value: single };
-  const double = DOUBLE_QUOTED.exec(text)?.[1];
-  if (double === undefined) return { problem: 'must end with its closing quote, on the same line' };
-  if (SHELL_EXPANSION.test(double)) return { problem: EXPANSION_PROBLEM };
-  return { value: double.replace(/\\(["\\$`])/g, '$1') };
-};
-
-/** Refuses what a shell, systemd and Docker would each read in their own way. */
-const unquotedValue = (text: string): Value => {
-  const value = text.replace(COMMENT_AFTER_VALUE, '');
-  if (/\s#/.test(value))
-    return { problem: 'has a # that could begin a comment. Put the value in quotes, or a space after the #' };
-  if (value.includes('\\'))
-    return {
-      problem: 'has a backslash. Write the value on one line, and in single quotes if the backslash belongs to it',
-    };
-  if (SHELL_EXPANSION.test(value.trim())) return { problem: EXPANSION_PROBLEM };
-  return { value: value.trim() };
-};
 
 /** Variables of Node and of libraries, such as TZ, may be in the file too. So a name is refused only if it looks like one of ours. */
 const problemOfName = (name: string, known: readonly string[]): string | null => {
@@ -64,34 +20,18 @@ const problemOfName = (name: string, known: readonly string[]): string | null =>
   return upper.startsWith('UMPIRE') ? 'is not a setting. docs/reference/settings.md lists the settings' : null;
 };
 
-const readLine = (text: string, line: number, known: readonly string[]): Setting | UnusableLine => {
-  if (text.length > MAX_LINE_LENGTH) return { line, problem: `this is longer than ${MAX_LINE_LENGTH} characters` };
-  const [, name, rest] = ASSIGNMENT.exec(text) ?? [];
-  if (name === undefined || rest === undefined)
-    return { line, problem: 'this is neither NAME=value nor a comment that begins with #' };
-  if (/[^\P{Cc}\t]/u.test(rest)) return { line, problem: `${name} has a control character in its value` };
+const checked = (setting: Setting, known: readonly string[]): Setting | UnusableLine => {
+  const { name, value, line } = setting;
   const problem = problemOfName(name, known);
   if (problem !== null) return { line, problem: `${name} ${problem}` };
-  const read = /^\s*["']/.test(rest) ? quotedValue(rest.trim()) : unquotedValue(rest);
-  if ('problem' in read) return { line, problem: `${name} ${read.problem}` };
-  const inner = known.find((other) => read.value.includes(`${other}=`));
-  if (inner === undefined) return { name, value: read.value, line };
+  const inner = known.find((other) => value.includes(`${other}=`));
+  if (inner === undefined) return setting;
   return { line, problem: `${name} has ${inner} in its value. Give each setting a line of its own` };
 };
 
-/**
- * Reads a file of `NAME=value` lines. Every line is a setting, a comment, blank, or reported as unusable.
- * @param known the names of the service's settings
- */
+/** @param known the names of the service's settings */
 export const readSettingsFile = (text: string, known: readonly string[]): SettingsFile => {
-  const texts = text.split(/\r\n?|\n/, MAX_LINES + 1);
-  if (texts.length > MAX_LINES)
-    return { settings: [], unusable: [{ line: MAX_LINES, problem: 'the file must end before this line' }] };
-  const lines = texts.flatMap((line, index) => {
-    // This also removes a byte order mark, which is in the middle of the file after one file was appended to another.
-    const trimmed = line.trim();
-    return trimmed === '' || /^[#;]/.test(trimmed) ? [] : [readLine(trimmed, index + 1, known)];
-  });
+  const lines = settingsLines(text).map((line) => ('value' in line ? checked(line, known) : line));
   return {
     settings: lines.filter((line) => 'value' in line),
     unusable: lines.filter((line) => 'problem' in line),

@@ -11,7 +11,7 @@ import { readJsonBodies } from './body.ts';
 import { compress } from './compress.ts';
 import { dashboard } from './dashboard.ts';
 import { trustProxies } from './remote-address.ts';
-import { explainOversizedHeads } from './oversized-heads.ts';
+import { limitHeads } from './oversized-heads.ts';
 import { onlyHealth } from './only-health.ts';
 import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
@@ -52,7 +52,7 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   app.use(helmet({ contentSecurityPolicy: { directives: { upgradeInsecureRequests: null } } }));
   app.use(compress());
   readJsonBodies(app);
-  explainOversizedHeads(app.getHttpServer());
+  limitHeads(app.getHttpServer());
   app.getHttpServer().keepAliveTimeout = KEEP_ALIVE_MS;
   app.use(dashboard(), demandReadablePath);
   app.useGlobalPipes(validationPipe());

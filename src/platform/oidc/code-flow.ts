@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { JWTPayload } from 'jose';
 import type { OidcConfig } from '../config/oidc-config.ts';
 import { randomNonceText, randomTokenSecret } from '../crypto/random.ts';
-import { claimsIn, groupsIn } from './dialects.ts';
+import { groupsIn, requiredScopes } from './dialects.ts';
 import { readJson, type IssuerKeys } from './issuer-keys.ts';
 
 /** What the browser keeps between leaving for the provider and coming back. */
@@ -54,9 +54,8 @@ export class CodeFlow {
   /** Dex and Okta send groups only for their scope. Others refuse a scope that they do not know. */
   private async scope(): Promise<string> {
     const { scopes_supported: known } = await this.issuer.document();
-    const needsAddress = claimsIn(this.config.groupsClaim).some((claim) => claim === 'email' || claim === 'hd');
     const hasGroups = Array.isArray(known) && known.includes('groups');
-    return `openid profile${needsAddress ? ' email' : ''}${hasGroups ? ' groups' : ''}`;
+    return [...requiredScopes(this.config.groupsClaim), ...(hasGroups ? ['groups'] : [])].join(' ');
   }
 
   /** @returns the tokens, not yet verified; null if the provider refuses the code @throws IssuerUnavailable */

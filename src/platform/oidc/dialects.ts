@@ -16,6 +16,12 @@ export const usualGroupsClaim = (issuer: string): string => {
 
 export const claimsIn = (setting: string): string[] => setting.split(',').map((claim) => claim.trim());
 
+/** Authentik sends the groups with `profile`, and Entra ID the id by which they can be looked up. */
+export const requiredScopes = (groupsClaim: string): string[] => {
+  const needsAddress = claimsIn(groupsClaim).some((claim) => claim === 'email' || claim === 'hd');
+  return ['openid', 'profile', ...(needsAddress ? ['email'] : [])];
+};
+
 /** Cognito's access tokens have no audience, and name the client instead. */
 export const isMeantFor = ({ aud, token_use: use, client_id: client }: JWTPayload, audience: string): boolean =>
   aud === undefined ? use === 'access' && client === audience : [aud].flat().includes(audience);

@@ -19,7 +19,7 @@ export type VerifiedToken =
   | { readonly kind: 'good'; readonly subject: string; readonly groups: readonly string[]; readonly expiresAt: Instant }
   | { readonly kind: 'bad' | 'expired' | 'unavailable' | 'overage'; readonly why: string };
 
-/** Accepts tokens of one issuer for one audience only. */
+/** Accepts tokens of one issuer that are meant for this service. */
 export class OidcVerifier {
   readonly codeFlow: CodeFlow;
   private readonly keys: IssuerKeys;
@@ -36,8 +36,10 @@ export class OidcVerifier {
 
   /** @param nonce for the ID token of a sign-in, which is addressed to the client */
   async verify(text: string, nonce?: string): Promise<VerifiedToken> {
-    const { issuer } = this.config;
-    const audience = nonce === undefined ? this.config.audience : this.codeFlow.clientId;
+    const { issuer, audience, deviceClient } = this.config;
+    const { clientId } = this.codeFlow;
+    // The command sends an ID token, which is addressed to its client.
+    const audiences = nonce === undefined ? [audience, deviceClient?.id ?? clientId] : [clientId];
     try {
       const { payload, protectedHeader } = await jwtVerify(text, this.keys.find, {
         issuer: spellingsOf(issuer),
@@ -46,7 +48,7 @@ export class OidcVerifier {
         requiredClaims: ['exp', 'iat', 'sub'],
         currentDate: asDate(this.clock.now()),
       });
-      if (!isMeantFor(payload, audience)) return bad('its claim "aud" is not accepted');
+      if (!audiences.some((one) => isMeantFor(payload, one))) return bad('its claim "aud" is not accepted');
       if (!TYPES.includes(protectedHeader.typ?.toLowerCase() ?? 'jwt') || 'events' in payload)
         return bad('its type is not that of an access token');
       return nonce === undefined || payload['nonce'] === nonce

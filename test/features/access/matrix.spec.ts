@@ -86,7 +86,7 @@ const withSessions = async (world: World, agents: World['msp'], origin?: string)
 
 const matrix = (by: 'token' | 'session') => (start: Parameters<typeof startWorld>[0]) => {
   // A session cannot open another one.
-  const cases = rows.filter(({ route }) => by === 'token' || route !== 'post /session');
+  const cases = rows.filter(({ route }) => by === 'token' || !['post /session', 'post /session/links'].includes(route));
   let world: World;
   let foreign: World['msp'];
   let document: OpenAPIObject;

@@ -145,10 +145,10 @@ describe('a hostile token', () => {
   it('that is huge is refused cheaply', async () => {
     const huge = await issuer.token(
       'boss',
-      Array.from({ length: 800 }, (_, number) => `group-${number}`),
+      Array.from({ length: 4_000 }, (_, number) => `group-${number}`),
     );
-    expect(huge.length).toBeGreaterThan(10_000);
-    expect((await ask(huge).expect(401)).body).toMatchObject({ code: 'unauthorized' });
+    expect(huge.length).toBeGreaterThan(64 * 1024);
+    expect((await ask(huge).expect(431)).body).toMatchObject({ code: 'head_too_large' });
   });
 
   it('is refused once it has been expired for half a minute', async () => {

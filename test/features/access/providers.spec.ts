@@ -196,6 +196,12 @@ it.each<[string, Provider, JWTPayload]>([
   });
 });
 
+it.each([200, 900])('accepts a token that lists %i groups', async (length) => {
+  const provider = PROVIDERS['Entra ID, with groups as ids'];
+  const groups = [...Array.from({ length: length - 1 }, () => randomUUID()), NOC];
+  expect(await (await serviceFor(provider))({ ...provider.claims, groups })).toMatchObject({ status: 200 });
+});
+
 it('says which groups arrived and which are mapped, without naming customers or people', async () => {
   const mapping = [
     { group: 'bakery', scopes: ['read'], customerId: NOC },

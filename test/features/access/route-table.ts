@@ -1,5 +1,6 @@
 import { RECORD_ROUTES } from './record-routes.ts';
-import { admin, anybody, open, operate, read, report, type Row } from './route-row.ts';
+import { admin, open, operate, read, report, type Row } from './route-row.ts';
+import { SIGN_IN_ROUTES } from './sign-in-routes.ts';
 import type { Things } from './world.ts';
 
 const NODE_KEY = `SHA256:${'A'.repeat(43)}`;
@@ -67,10 +68,7 @@ const REST: Readonly<Record<string, Row>> = {
   'get /healthz': open('/healthz'),
   'get /readyz': open('/readyz'),
   'get /cli': open('/cli'),
-  'get /v1/sign-in': open('/v1/sign-in'),
-  'post /session': anybody('/session', { own: 204 }),
-  'delete /session': open('/session', { own: 204 }),
-  'get /v1/me': anybody('/v1/me'),
+  ...SIGN_IN_ROUTES,
   'get /v1/search': read('/v1/search?q=a'),
   'get /v1/search/vote': read(({ clusterId }) => `/v1/search/vote?q=${clusterId}`),
   'get /v1/events': read('/v1/events', { streams: true }),

@@ -83,6 +83,60 @@ onEachDatabase('browser sessions', (start) => {
     for (const page of pages) await isEnded(page);
   });
 
+  const linkOf = async (agent: Agent): Promise<string> => (await agent.post('/session/links').expect(200)).body.code;
+  const useLink = (code: string, origin = app.url) =>
+    app.nobody.post('/session/by-link').set('Origin', origin).send({ code });
+
+  it('lets one browser in by a link, whose code is no cookie and is neither stored nor logged', async () => {
+    const reader = await app.tokenFor({ scopes: ['read'] });
+    const code = await linkOf(reader.agent);
+    await isEnded(pageWith(app.url, `umpire_session=${code}`));
+    await useLink(code, 'http://127.0.0.1:1').expect(403, /cross_site/);
+    const answers = await Promise.all([1, 2, 3].map(() => useLink(code)));
+    expect(answers.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([204, 401, 401]);
+    const cookie = answers.map((answer) => cookieOf(answer)).join('');
+    await useLink(cookie.split('=')[1] ?? '').expect(401, /link_expired/);
+    clock.advance(HOUR_MS);
+    const page = pageWith(app.url, cookie);
+    expect((await page.get('/v1/me').expect(200)).body).toMatchObject({ id: reader.id, scopes: ['read'] });
+    await page.post('/session/links').expect(401);
+    expect([app.stored().includes(code), app.logged().includes(code)]).toEqual([false, false]);
+  });
+
+  it('ends a link after ten minutes, and with its token', async () => {
+    const revoked = await app.tokenFor({ scopes: ['read'] });
+    const [ofRevoked, inTime, late] = [await linkOf(revoked.agent), await linkOf(app.admin), await linkOf(app.admin)];
+    await app.admin.delete(`/v1/tokens/${revoked.id}`).set('If-Match', '*').expect(204);
+    await useLink(ofRevoked).expect(401, /link_expired/);
+    clock.advance(10 * MINUTE_MS - 1);
+    await useLink(inTime).expect(204);
+    clock.advance(1);
+    await useLink(late).expect(401, /link_expired/);
+  });
+
+  it('takes a name only from the holder of the first admin token, and marks it', async () => {
+    const namesOf = async (token: string, name: string): Promise<string[]> => {
+      const agent = app.as(token).set('Umpire-User', new URLSearchParams({ name }).toString());
+      const page = pageWith(app.url, cookieOf(await useLink(await linkOf(agent))));
+      return Promise.all([agent, page].map(async (one) => (await one.get('/v1/me')).body.name));
+    };
+    const { token } = await app.tokenFor({ scopes: ['admin'] });
+    expect(await namesOf(ADMIN_TOKEN, 'jürgen')).toEqual(['jürgen (admin token)', 'jürgen (admin token)']);
+    expect(await namesOf(ADMIN_TOKEN, 'anna\u202e')).toEqual(['boot', 'boot']);
+    expect(await namesOf(token, 'anna')).toEqual(['of a test', 'of a test']);
+    expect(await namesOf(await issuer.token('ada', ['noc']), 'anna')).toEqual(['ada', 'ada']);
+  });
+
+  it('gives no other token the name of a colleague, or the mark of the first admin token', async () => {
+    const create = (name: string, more = {}) => app.admin.post('/v1/tokens').send({ name, scopes: ['read'], ...more });
+    const customerId = await app.customer('Bakery');
+    await create('Bob', { customerId }).expect(201);
+    await create('Bob', { colleague: true }).expect(201);
+    for (const more of [{}, { colleague: true }, { customerId }])
+      await create('BOB', more).expect(409, /token_name_taken/);
+    await create('anna (Admin Token)').expect(409, /token_name_taken/);
+  });
+
   it('returns from the identity provider to the requested page, as the same person as with a token', async () => {
     issuer.user = { sub: 'ada', groups: ['noc'] };
     const { at, cookie } = await throughProvider('/alerts/1?x=%20y');

@@ -1,66 +1,25 @@
-import { mkdirSync, readFileSync, statSync } from 'node:fs';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { chmodSync, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { userInfo } from 'node:os';
 import { dirname, join } from 'node:path';
-import { text } from 'node:stream/consumers';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import type { AuditEventPage } from '../../../client/umpire.ts';
+import { launchBrowser, Visitor } from '../../browser/browser.ts';
 import { User } from '../../cli/user.ts';
 import { TestIssuer } from '../access/issuer.ts';
 import { ADMIN_TOKEN, startApp, TestClock, type TestApp } from '../app.ts';
+import { DeviceProvider, DIALECTS } from './device-providers.ts';
 
 describe('signing in with the umpire command', () => {
   let app: TestApp;
   let issuer: TestIssuer;
-  const grants: string[] = [];
-  /** The endpoints of the device flow (RFC 8628). Like Dex, it signs its tokens without a type. */
-  const provider = createServer((request, response) => {
-    const answer = async (form: URLSearchParams): Promise<[number, object]> => {
-      if (form.get('client_id') !== 'umpire') return [401, { error: 'invalid_client' }];
-      if (request.url === '/device')
-        return [
-          200,
-          {
-            device_code: 'd',
-            user_code: 'WDJB-MJHT',
-            verification_uri: 'https://login.example/device',
-            expires_in: 60,
-            interval: 0.05,
-          },
-        ];
-      grants.push(form.get('refresh_token') ?? form.get('device_code') ?? '');
-      if (grants.length === 1) return [400, { error: 'authorization_pending' }];
-      const token = await issuer.token('anna', ['noc'], { header: { typ: undefined } });
-      return [
-        200,
-        {
-          access_token: 'opaque',
-          id_token: token,
-          refresh_token: `r${grants.length}`,
-          expires_in: grants.length === 2 ? 1 : 300,
-        },
-      ];
-    };
-    void text(request).then(async (body) => {
-      const [status, json] = await answer(new URLSearchParams(body));
-      response.writeHead(status).end(JSON.stringify(json));
-    });
-  });
+  const clock = new TestClock();
 
   beforeAll(async () => {
-    const clock = new TestClock();
     issuer = await TestIssuer.start(clock);
-    await new Promise<void>((resolve) => provider.listen(0, '127.0.0.1', resolve));
-    const url = `http://127.0.0.1:${(provider.address() as AddressInfo).port}`;
-    issuer.document = { device_authorization_endpoint: `${url}/device`, token_endpoint: `${url}/token` };
-    app = await startApp({
-      clock,
-      config: { oidc: issuer.config([{ group: 'noc', scopes: ['operate'], customerId: null }]) },
-    });
+    app = await startApp({ clock });
   });
-  afterAll(async () => {
-    provider.close().closeAllConnections();
-    await Promise.all([app.close(), issuer.close()]);
-  });
+  afterAll(() => Promise.all([app.close(), issuer.close()]));
 
   const settingsOf = ({ home }: User): string => join(home, '.config/umpire/config.json');
 
@@ -115,15 +74,90 @@ describe('signing in with the umpire command', () => {
     expect(await user.run('whoami')).toMatchObject({ exitCode: 2, err: expect.stringContaining(mistake) });
   });
 
-  it('signs in at the identity provider, and renews the token once for all requests', async () => {
-    using user = new User();
-    expect(await user.run('login', app.url, '--sso')).toMatchObject({
-      exitCode: 0,
-      err: expect.stringContaining('WDJB-MJHT'),
-      out: expect.stringContaining('as anna'),
+  it.each(Object.entries(DIALECTS))(
+    'signs in at %s, and renews the token once for all requests',
+    async (_, dialect) => {
+      using provider = await DeviceProvider.start(issuer, dialect);
+      using user = new User();
+      const mapping = ['noc', 'msp.example'].map((group) => ({ group, scopes: ['read'] as const, customerId: null }));
+      const service = await startApp({ clock, config: { oidc: { ...issuer.config(mapping), ...dialect.settings } } });
+      onTestFinished(() => service.close());
+      expect(await user.run('login', service.url, '--sso')).toMatchObject({
+        exitCode: 0,
+        err: expect.stringContaining('Open https://login.example/device and confirm the code WDJB-MJHT'),
+        out: expect.stringContaining('as anna'),
+      });
+      expect((await user.run('status')).exitCode).toBe(0);
+      expect((await user.run('whoami')).exitCode).toBe(0);
+      expect(provider.shown).toEqual(['d', 'd', 'r2']);
+      expect((await service.nobody.get('/v1/sign-in')).text).not.toContain('of-the-dashboard');
+    },
+  );
+
+  it('adds a colleague, records each person by name, and removes the colleague', async () => {
+    using anna = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN, SUDO_USER: 'anna' });
+    using bob = new User({ SUDO_USER: 'anna' });
+    const { out: welcome } = await anna.run('colleagues', 'add', 'Bob', '--may', 'admin');
+    expect(welcome).toContain(`umpire login ${app.url}`);
+    await bob.feed(/ump_\S+/.exec(welcome)?.[0] ?? '', 'login', app.url);
+    await bob.run('api', 'POST', 'tokens', 'name=monitoring', 'scopes:=["read"]');
+    const { items } = (await app.admin.get('/v1/audit/events?kind=token.created')).body as AuditEventPage;
+    // Only root can have come through sudo.
+    const account = process.getuid?.() === 0 ? 'anna' : userInfo().username;
+    const creatorOf = (name: string) => items.find(({ data }) => data['name'] === name)?.actor;
+    expect(creatorOf('Bob')).toMatchObject({ subject: `${account} (admin token)` });
+    expect(creatorOf('monitoring')).toMatchObject({ tokenName: 'Bob' });
+    expect(creatorOf('monitoring')).not.toHaveProperty('subject');
+    expect((await anna.run('colleagues')).out).toMatch(/^NAME.*\nBob +admin +all +.+\n$/);
+    expect((await anna.run('colleagues', 'remove', 'bob', '--yes')).out).toContain('stay valid: monitoring.');
+    expect((await bob.run('whoami')).exitCode).toBe(3);
+  });
+
+  it('prints a link, and the line that makes it work on another machine', async () => {
+    using user = new User({
+      UMPIRE_URL: app.url,
+      UMPIRE_TOKEN: ADMIN_TOKEN,
+      SSH_CONNECTION: '192.0.2.9 50000 192.0.2.1 2222',
     });
-    expect((await user.run('status')).exitCode).toBe(0);
-    expect((await user.run('whoami')).exitCode).toBe(0);
-    expect(grants).toEqual(['d', 'd', 'r2']);
+    const { port } = new URL(app.url);
+    expect(await user.run('open')).toMatchObject({
+      out: expect.stringMatching(`^${app.url}/#link=[0-9a-f]{64}\n$`),
+      err: expect.stringContaining(`ssh -N -L ${port}:127.0.0.1:${port} -p 2222 ${userInfo().username}@192.0.2.1\n`),
+    });
+  });
+
+  it('signs Chromium in once, and shows the secret to no log, Referer or list of arguments', async () => {
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    await using browser = await launchBrowser();
+    await app.customer('ACME');
+    user.env['BROWSER'] = user.file('browser', '#!/bin/sh\nprintf %s "$*" >given.new; mv given.new given\n');
+    chmodSync(user.env['BROWSER'], 0o700);
+    const { out } = await user.type('open', 'ACME').ended();
+    const [link = '', code = ''] = /\S+#link=(\w+)/.exec(out) ?? [];
+    await expect.poll(() => existsSync(join(user.home, 'given'))).toBe(true);
+    const file = readFileSync(join(user.home, 'given'), 'utf8');
+    expect(statSync(file).mode & 0o777).toBe(0o600);
+
+    const first = await Visitor.of(browser, app.url);
+    const heads: string[] = [];
+    app.umpire.app
+      .getHttpServer()
+      .prependListener('request', ({ url, rawHeaders }) => heads.push([url, ...rawHeaders].join()));
+    await first.page.goto(pathToFileURL(file).href);
+    await first.heading('ACME');
+    expect(await first.page.evaluate('fetch("/v1/me").then((answer) => answer.json())')).toMatchObject({
+      name: `${userInfo().username} (admin token)`,
+    });
+    expect(heads.join()).toContain('/session/by-link');
+    expect([file, heads.join(), first.page.url(), app.logged()].filter((text) => text.includes(code))).toEqual([]);
+
+    const second = await Visitor.of(browser, app.url);
+    await second.page.goto(link);
+    await second.sees('This link was already used');
+    await second.sees('It prints a link that signs you in');
+    // As if it were pasted into the tab that shows the sign-in page.
+    await second.page.goto(link.replace(code, (await app.admin.post('/session/links')).body.code));
+    await second.heading('ACME');
+    expect([...first.faults, ...second.faults]).toEqual([]);
   });
 });

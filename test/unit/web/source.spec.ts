@@ -11,6 +11,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'service.readiness',
     'service.metrics',
     'service.cli',
+    'me.createLink',
     'onboardings.preview',
     'votes.find',
     'votes.report',

@@ -44,6 +44,14 @@ export const IDENTITY_PROVIDER = {
   UMPIRE_OIDC_MAPPING_FILE: z.string().optional().describe('What each group may do, as JSON. Required with an issuer.'),
   UMPIRE_OIDC_CLIENT_ID: z.string().optional().describe('The client for signing in; by default the audience.'),
   UMPIRE_OIDC_CLIENT_SECRET_FILE: z.string().optional().describe('The secret of that client, if it has one.'),
+  UMPIRE_OIDC_DEVICE_CLIENT_ID: z
+    .string()
+    .optional()
+    .describe('The client of `umpire login --sso`, if the provider wants a separate one.'),
+  UMPIRE_OIDC_DEVICE_CLIENT_SECRET_FILE: z
+    .string()
+    .optional()
+    .describe('The secret of that client, for Google. Everybody who asks is told it.'),
   UMPIRE_OIDC_GROUPS_CLAIM: z
     .string()
     .optional()

@@ -1,10 +1,21 @@
 import { z } from 'zod';
+import { tlsListen } from '../tls-config.ts';
 import { tunnelAddress } from '../tunnel-config.ts';
 import { listen, referenceLinks, url, whole } from '../values.ts';
 
 export const SERVICE = {
   UMPIRE_DATA: z.string().min(1).default('./data').describe('The directory of the embedded database.'),
   UMPIRE_LISTEN: z.string().default('127.0.0.1:8750').pipe(listen).describe('Address and port; IPv6 as `[::1]:8750`.'),
+  UMPIRE_TLS_CERT_FILE: z
+    .string()
+    .optional()
+    .describe('A certificate with its chain, in PEM. Adds HTTPS. A new file is used without a restart.'),
+  UMPIRE_TLS_KEY_FILE: z.string().optional().describe('Its key, without a passphrase; by default in the same file.'),
+  UMPIRE_TLS_LISTEN: z
+    .string()
+    .pipe(tlsListen)
+    .optional()
+    .describe('For HTTPS: a port, or address and port. By default 8443 on all addresses.'),
   UMPIRE_PUBLIC_URL: z
     .string()
     .refine(

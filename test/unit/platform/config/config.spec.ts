@@ -58,6 +58,7 @@ describe('the configuration', () => {
       },
       oidc: null,
       heartbeat: null,
+      tls: null,
       tunnels: null,
       brand: { color: '#1d5c7c', logo: null },
       cadence: { arbiterEveryMs: 5_000, nodesEveryMs: 60_000 },

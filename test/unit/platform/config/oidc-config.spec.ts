@@ -26,6 +26,20 @@ describe('the configuration of the identity provider', () => {
     return result.ok ? [] : result.problems;
   };
 
+  it('never lets the secret of the dashboard become that of the command, which is public', () => {
+    const [web, tv] = ['web', 'tv'].map((name) => join(directory, name)) as [string, string];
+    for (const path of [web, tv]) writeFileSync(path, `secret in ${path}`);
+    const withDevice = (id: string | undefined, secretFile: string) =>
+      problems({
+        UMPIRE_OIDC_CLIENT_SECRET_FILE: web,
+        UMPIRE_OIDC_DEVICE_CLIENT_ID: id,
+        UMPIRE_OIDC_DEVICE_CLIENT_SECRET_FILE: secretFile,
+      });
+    expect(withDevice('tv', tv)).toEqual([]);
+    for (const refused of [withDevice(undefined, tv), withDevice('umpire', tv), withDevice('tv', web)])
+      expect(refused).toEqual([expect.stringContaining('needs a client of its own')]);
+  });
+
   it('is optional, but must be complete', () => {
     expect(readOidc({})).toEqual({ ok: true, oidc: null });
     expect(problems({ UMPIRE_OIDC_AUDIENCE: undefined })).toEqual([expect.stringContaining('must be set together')]);

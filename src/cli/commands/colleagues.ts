@@ -1,0 +1,96 @@
+import { Option, type Command } from 'commander';
+import type { Token } from '../../../client/umpire.ts';
+import { nameKey } from '../../kernel/folded.ts';
+import { TOKEN_SCOPES, type TokenScope } from '../../kernel/token-scopes.ts';
+import { action, collect } from '../command.ts';
+import { EXIT, Stop } from '../exit.ts';
+import { idOf, pathOf } from '../find.ts';
+import type { Session } from '../session.ts';
+import { addressForPeople, forwardingLine, isLoopback } from '../sign-in/address-for-people.ts';
+import { age } from '../terminal/text.ts';
+
+const isColleague = ({ origin }: Token): boolean => origin === 'colleague';
+
+const list = async ({ umpire, terminal }: Session): Promise<void> => {
+  const items = (await collect(umpire.tokens.all())).filter(isColleague);
+  terminal.show({
+    json: { items },
+    rows: items,
+    columns: {
+      name: ({ name }) => name,
+      may: ({ scopes }) => scopes.join(', '),
+      customer: ({ customerName }) => customerName ?? 'all',
+      'last seen': ({ lastUsedAt: at }) => (terminal.format === 'csv' ? at : at === null ? 'never' : `${age(at)} ago`),
+    },
+    none: 'There are no colleagues yet. Add one: umpire colleagues add NAME',
+  });
+};
+
+const welcome = (address: string, token: string): string[] => [
+  `Your token:     ${token}`,
+  ...(isLoopback(address) ? [`First run:      ${forwardingLine(address, null)}`] : []),
+  `The dashboard:  open ${address} and paste the token`,
+  `The command:    umpire login ${address}   (download it from ${address}/cli)`,
+];
+
+const add = async (session: Session, name: string, flags: { may: TokenScope; customer?: string }): Promise<void> => {
+  const { umpire, terminal, target } = session;
+  const customerId = await idOf(session, flags.customer, 'customer');
+  const url = addressForPeople(target.url, await umpire.me.get());
+  const added = await umpire.tokens.create({ name, scopes: [flags.may], customerId, colleague: true });
+  const lines = [
+    `Added ${pathOf(added)}, with the scope ${flags.may}. Pass this on privately; the token is shown only this once.`,
+    ...welcome(url, added.token).map((line) => `  ${line}`),
+    ...(isLoopback(url)
+      ? ['That needs an SSH login on this server. After "umpire tls", the address alone is enough.']
+      : []),
+  ];
+  if (terminal.format === 'names') terminal.print(added.token);
+  else terminal.done(lines.join('\n'), { ...added, url });
+};
+
+const findColleague = (tokens: readonly Token[], name: string): Token => {
+  const colleagues = tokens.filter(isColleague);
+  const found = colleagues.find((one) => nameKey(pathOf(one)) === nameKey(name));
+  if (found) return found;
+  const names = colleagues.map(pathOf).join(', ') || 'none';
+  throw new Stop(EXIT.usage, 'not_found', `No colleague is called "${name}". There are: ${names}.`);
+};
+
+/** The other tokens whose secret somebody has seen. */
+const knownTo = async ({ umpire }: Session, { id }: Token, tokens: readonly Token[]): Promise<Token[]> => {
+  const kinds = ['token.created', 'token.rotated'] as const;
+  const events = await Promise.all(kinds.map((kind) => collect(umpire.audit.all({ kind, tokenId: id }))));
+  const seen = new Set(events.flat().map(({ data }) => data['tokenId']));
+  return tokens.filter((token) => token.id !== id && seen.has(token.id));
+};
+
+const remove = async (session: Session, name: string): Promise<void> => {
+  const { umpire, terminal } = session;
+  const tokens = await collect(umpire.tokens.all());
+  const colleague = findColleague(tokens, name);
+  const stillValid = await knownTo(session, colleague, tokens);
+  await session.confirm(`End the access of ${pathOf(colleague)}?`);
+  await umpire.tokens.delete(colleague);
+  const lines = [`Removed ${pathOf(colleague)}. Their token and their browser sessions have ended.`];
+  if (stillValid.length > 0)
+    lines.push(
+      `They have seen these tokens, which stay valid: ${stillValid.map(pathOf).join(', ')}. Replace them under Settings in the dashboard.`,
+    );
+  terminal.done(lines.join('\n'), { ...colleague, stillValid });
+};
+
+export const addColleagues = (program: Command): void => {
+  const colleagues = program
+    .command('colleagues')
+    .summary('list, add and remove the people who have access')
+    .description('Lists the people who have a token of their own. What they do is recorded under their name.')
+    .action(action(list));
+  colleagues
+    .command('add <name>')
+    .description('give somebody access to the dashboard and the command')
+    .addOption(new Option('--may <scope>', 'what they may do').choices(TOKEN_SCOPES).default('operate'))
+    .option('--customer <name>', "only for this customer's clusters")
+    .action(action(add));
+  colleagues.command('remove <[customer/]name>').description('end their access at once').action(action(remove));
+};
