@@ -1,3 +1,4 @@
+import { apartFromDeviceControl } from './device-control.ts';
 import { setUpStockDevice } from './life/events.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { beforeAll, expect, it } from 'vitest';
@@ -8,7 +9,7 @@ import type { JobView } from './client.ts';
 import { holdDatabaseSwap, holdEndOfHold } from './held-command.ts';
 import { LivingCluster } from './life/living-cluster.ts';
 import { Operator } from './life/operator.ts';
-import { apartFromDeviceControl, configsAt, describeWorld, differencesSince, stepsOf, treesAt } from './world.ts';
+import { configsAt, describeWorld, differencesSince, stepsOf, treesAt } from './world.ts';
 
 const DYING_MAIN = new URL('./dying-service.ts', import.meta.url).pathname;
 

@@ -1,18 +1,11 @@
 import { expect, it } from 'vitest';
 import { treeDiff } from '../lab/tree.ts';
 import type { JobView } from './client.ts';
+import { apartFromDeviceControl } from './device-control.ts';
 import { Door, JUDGED } from './qnetd-verdicts.ts';
 import { Intruder } from './intruder.ts';
 import { clientsOf, movable, OWN, SHARED } from './two-qnetds.ts';
-import {
-  apartFromDeviceControl,
-  configsAt,
-  describeWorld,
-  differencesSince,
-  stepsOf,
-  treesAt,
-  watched,
-} from './world.ts';
+import { configsAt, describeWorld, differencesSince, stepsOf, treesAt, watched } from './world.ts';
 
 /** Steps of a move whose failures each leave something different to undo. The fault matrix covers all steps. */
 const FAILING = ['hand-over-devices', 'write-config', 'record-rotation'];

@@ -12,6 +12,7 @@ import { codesOf, describeWorld, stepsOf } from './world.ts';
 
 const DYING_MAIN = new URL('./dying-service.ts', import.meta.url).pathname;
 const MASTER = '/etc/pve/corosync.conf';
+const THOROUGH = { tags: 'thorough' };
 const PATIENCE = { timeout: 180_000, interval: 500 };
 
 /** Stops the next run of a program whose arguments match a shell pattern, until `work` is done. */
@@ -72,7 +73,7 @@ describeWorld('Power cuts during a change of corosync.conf', { main: DYING_MAIN 
 
   it(
     'Proxmox VE restores a file that corosync never loaded under a higher version, so that all copies agree',
-    { tags: 'thorough' },
+    THOROUGH,
     async () => {
       const [first, second] = nodesOf('pve');
       await first.writeFile(
@@ -93,7 +94,7 @@ describeWorld('Power cuts during a change of corosync.conf', { main: DYING_MAIN 
 
   it(
     'Proxmox VE gets no new file if a node fails while the write waits for the lock (invariant 4)',
-    { tags: 'thorough' },
+    THOROUGH,
     async () => {
       const [first, second] = nodesOf('pve');
       const before = await first.readFile(MASTER);
@@ -110,7 +111,7 @@ describeWorld('Power cuts during a change of corosync.conf', { main: DYING_MAIN 
     },
   );
 
-  it('a Proxmox VE node that missed the new file is brought back by a retry of the frozen job', async () => {
+  it('a Proxmox VE node that missed the new file is brought back by a retry of the frozen job', THOROUGH, async () => {
     const { client } = world();
     const [first, second] = nodesOf('pve');
     const beforeTheRename = await pausing(first, 'mv', `*${MASTER}`);

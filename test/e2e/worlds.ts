@@ -128,7 +128,6 @@ export const QUICK: readonly string[] = [
   'tour',
   'command-line',
   'firewall',
-  'reconcile',
   'split-brain-proxmox',
   'strangers',
   'sites',

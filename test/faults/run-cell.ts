@@ -1,4 +1,5 @@
 import type { JobView } from '../e2e/client.ts';
+import { apartFromDeviceControl } from '../e2e/device-control.ts';
 import { until } from '../lab/waiting.ts';
 import { idOf, type Cell } from './cell.ts';
 import { faultNamed, type Fault } from './catalogue.ts';
@@ -41,6 +42,7 @@ export const runCell = async (lane: Lane, cell: Cell): Promise<CellResult> => {
   const vote = last === 'done' && kind.givesVote ? await voteOf(lane) : null;
   const left = last === 'done' ? await clearLeftovers(lane, kind, await lane.client.job(run.jobId)) : null;
   const after = await lane.look();
+  const stage = last === 'done' ? kind.to : kind.from;
   const differences = last === 'done' ? differencesOf(expected, after, { alike: true }) : differencesOf(before, after);
   const { finding, jobId, ...seen } = run;
   const evidence: Evidence = {
@@ -51,10 +53,10 @@ export const runCell = async (lane: Lane, cell: Cell): Promise<CellResult> => {
     series: await since(lane, from),
     vote,
     givesVote: kind.givesVote,
-    differences,
+    differences: stage === 'plain' ? differences : apartFromDeviceControl(differences),
   };
   const verdict = judge(evidence);
-  lane.stage = verdict.outcome === 'FAILED' && !verdict.blind ? null : last === 'done' ? kind.to : kind.from;
+  lane.stage = verdict.outcome === 'FAILED' && !verdict.blind ? null : stage;
   const { end, thawed } = run;
   return { id: idOf(cell), cell, ...verdict, ms: Date.now() - from, end, thawed, finding, jobId };
 };
