@@ -43,9 +43,9 @@ export class ForgetStore {
     return entityRows(session, Certificate, where, []);
   }
 
-  /** Whether a qnetd of this arbiter had clients when it was last read. */
-  hasClients(session: Session, arbiterId: string): Promise<boolean> {
-    return session.manager.existsBy(InstanceStateRow, { arbiterId, clients: MoreThan(0) });
+  /** Whether one of these qnetds had clients when it was last read. */
+  hasClients(session: Session, instanceIds: readonly string[]): Promise<boolean> {
+    return session.manager.existsBy(InstanceStateRow, { instanceId: In(instanceIds), clients: MoreThan(0) });
   }
 
   vote(session: Session, clusterId: string): Promise<VoteStateRow | null> {

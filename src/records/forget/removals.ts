@@ -119,6 +119,8 @@ export class Removals {
       await Promise.all(instanceIds.map((one) => this.clusters.ofInstance(session, scope, one)))
     ).flat();
     const needs = await this.dependencies.needsAt(session, arbiter);
+    // A retired qnetd is not read any more, so its last reading may show clients for ever.
+    const preparedIds = instances.filter(({ state }) => state === 'prepared').map((instance) => instance.id);
     return {
       name: arbiter.name,
       arbiter,
@@ -126,7 +128,7 @@ export class Removals {
       clusters,
       jobs: await this.store.openJobs(session, id, instanceIds),
       certificates: await this.store.certificates(session, { arbiterId: id }),
-      isVoting: (await this.store.hasClients(session, id)) || (await this.anyHasVote(session, clusters)),
+      isVoting: (await this.store.hasClients(session, preparedIds)) || (await this.anyHasVote(session, clusters)),
       needs: needs.filter(({ cluster }) => cluster.arbiterId !== id),
       leavesInstance: false,
       commands: await this.commandsFor(clusters),

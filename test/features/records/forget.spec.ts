@@ -1,5 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
+import { Database } from '../../../src/platform/database/database.ts';
 import { RefuseCertificates } from '../../../src/records/forget/refuse-certificates.ts';
 import { WatchVotes } from '../../../src/votes/watch-votes.ts';
 import { authoritiesOf } from '../access/sealing/sealed-rows.ts';
@@ -34,7 +36,7 @@ onEachDatabase('forgetting', (start) => {
     const [first, second] = (await shown(app.admin, cluster)).nodes.map(
       ({ id }: { id: string }) => `${cluster}/nodes/${id}`,
     );
-    expect((await remove(app.admin, cluster)).body.detail).toContain('/forget');
+    expect((await remove(app.admin, cluster)).body.detail).toContain('umpire forget');
     expect(codesIn((await forget(cluster).expect(409)).body)).toContain('still_voting');
     expect((await remove(app.admin, first)).body.code).toBe('still_voting');
     app.clock.advance(HOUR_MS);
@@ -54,6 +56,17 @@ onEachDatabase('forgetting', (start) => {
     app.hosts.cluster.arbiterIsDown = false;
     expect(await certificateStates()).toEqual(['revoked', 'revoked']);
     expect(app.hosts.cluster.distrusted.size).toBe(2);
+  });
+
+  it('does not count the last clients of a retired qnetd, which is never read again', async () => {
+    await begin();
+    app.clock.advance(HOUR_MS);
+    const { arbiterId } = app;
+    const obstacles = async () => codesIn((await forget(`/v1/arbiters/${arbiterId}`, { dryRun: true })).body);
+    expect(await obstacles()).toContain('still_voting');
+    const database = app.umpire.app.get(Database);
+    await database.write((tx) => tx.manager.update(QnetdInstance, { arbiterId }, { state: 'unprepared' }));
+    expect(await obstacles()).not.toContain('still_voting');
   });
 
   it('ends a frozen job, which allows only the access to a node to be corrected', async () => {
