@@ -6,14 +6,16 @@ x-umpire: &umpire
   restart: unless-stopped
   # The vote watch and running jobs get time to stop between steps.
   stop_grace_period: 35s
-  # Every setting in .env reaches both processes, except those that this file sets.
+  # Every setting in .env reaches both processes. A value under `environment` would win over it, so each is only a default.
   env_file: .env
   environment: &environment
-    DATABASE_URL: postgres://umpire:${POSTGRES_PASSWORD:?set it in .env}@postgres:5432/umpire
-    UMPIRE_KEK_FILE: /run/secrets/kek
+    DATABASE_URL: ${DATABASE_URL:-postgres://umpire:${POSTGRES_PASSWORD:?set it in .env}@postgres:5432/umpire}
+    UMPIRE_KEK_FILE: ${UMPIRE_KEK_FILE:-/run/secrets/kek}
     # Only Prometheus may scrape without a token.
-    UMPIRE_METRICS_ALLOW: 172.16.87.200/32
+    UMPIRE_METRICS_ALLOW: ${UMPIRE_METRICS_ALLOW:-172.16.87.200/32}
   secrets: [kek]
+  # For settings that name a directory to write to, or a file to read.
+  volumes: ['data:/data', './files:/files:ro']
   networks: [default, monitoring]
   depends_on:
     postgres: { condition: service_healthy }
@@ -101,6 +103,7 @@ configs:
     file: ./grafana/dashboards/umpire.json
 
 volumes:
+  data:
   postgres:
   prometheus:
   grafana:

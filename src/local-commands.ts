@@ -1,12 +1,16 @@
-import { runVerify, VERIFY_USAGE, type Verdict } from './audit/verify-command.ts';
+import { runVerify, type Verdict } from './audit/verify-command.ts';
+
+/* The part of the `umpire` command that opens the database. `cli/commands` declares and explains its arguments. */
 
 const run = async ([name, ...args]: readonly string[]): Promise<Verdict> => {
   if (name === 'audit' && args[0] === 'verify') return runVerify(args.slice(1));
   // These take a second to load.
-  const { BACKUP_USAGE, runBackup, runRestore } = await import('./backups/backup-commands.ts');
+  const { runBackup, runReset, runRestore } = await import('./backups/backup-commands.ts');
   if (name === 'backup') return runBackup(args, process.env);
-  if (name === 'restore') return runRestore(args, process.env, (await import('./entities.ts')).ENTITIES);
-  return { exitCode: 2, lines: [BACKUP_USAGE, '', VERIFY_USAGE] };
+  const { ENTITIES } = await import('./entities.ts');
+  if (name === 'restore') return runRestore(args, process.env, ENTITIES);
+  if (name === 'lost-key' && args[0] === 'reset') return runReset(args.slice(1), process.env, ENTITIES);
+  return { exitCode: 2, lines: ['This file is a part of the "umpire" command. See "umpire --help".'] };
 };
 
 const { exitCode, lines } = await run(process.argv.slice(2));

@@ -59,6 +59,8 @@ const endOnSignal = (umpire: Umpire, flush: () => void): void => {
     process.exit(0);
   };
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void end());
+  // `umpire serve` cannot pass on a kill -9.
+  if (process.argv.includes('--stop-with-input')) process.stdin.on('end', () => void end()).resume();
 };
 
 const exitCodeOf = (thrown: unknown): number => {

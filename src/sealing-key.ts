@@ -4,6 +4,8 @@ import type { Keyring } from './platform/crypto/kek.ts';
 import type { Database } from './platform/database/database.ts';
 import { SealedStore } from './access/sealing/sealed.store.ts';
 
+const IF_LOST = 'If no copy exists, see "umpire lost-key --help"';
+
 export interface SealingKey {
   readonly keyring: Keyring;
   /** For the operator. */
@@ -20,7 +22,7 @@ export const sealingKey = async (kekFile: string, database: Database): Promise<S
   const found = readKekFile(kekFile);
   if (!found && sealedBy.length > 0) {
     throw new KekFileUnusable(
-      `${kekFile} is missing, but the database has secrets that only this key can open. If no copy exists, see "If the key file is lost" in docs/how-to/backups.md`,
+      `${kekFile} is missing, but the database has secrets that only this key can open. ${IF_LOST}`,
     );
   }
   const file = found ?? makeKekFile(kekFile);
@@ -28,6 +30,6 @@ export const sealingKey = async (kekFile: string, database: Database): Promise<S
   const missing = sealedBy.filter((id) => keyring.find(id) === null);
   if (missing.length === 0) return { keyring, warning: file.warning };
   throw new KekFileUnusable(
-    `${kekFile} lacks the key that the secrets in the database were sealed with. Add key ${missing.join(', ')} to it`,
+    `${kekFile} lacks the key that the secrets in the database were sealed with. Add key ${missing.join(', ')} to it. ${IF_LOST}`,
   );
 };

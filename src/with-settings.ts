@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { environmentFile } from './corosync/sbd/environment-file.ts';
 import { savedText } from './kernel/saved-text.ts';
 import { EXIT_BAD_CONFIGURATION, readConfig, SETTING_NAMES } from './platform/config/config.ts';
@@ -9,7 +10,8 @@ import { readSettingsFile, type Setting } from './platform/config/settings-file.
  * NODE_EXTRA_CA_CERTS only when it starts.
  *
  *   with-settings.js service FILE PROGRAM…   the file overrides the environment, and its values are checked
- *   with-settings.js command FILE PROGRAM…   the environment overrides the file, so that a setting can be changed for one call
+ *   with-settings.js command FILE PROGRAM…   the environment overrides the file, so that a setting can be changed for one call;
+ *                                            if it names another database, the file is ignored
  *   with-settings.js compare FILE            fails if systemd's EnvironmentFile= would read other values
  */
 
@@ -69,12 +71,19 @@ const warnOfOverridden = (settings: readonly Setting[]): void => {
   }
 };
 
+const namesOtherDatabase = (installed: NodeJS.ProcessEnv): boolean => {
+  const { UMPIRE_DATA: directory, DATABASE_URL: url } = process.env;
+  if (url) return url !== installed['DATABASE_URL'];
+  return Boolean(directory) && resolve(directory ?? '') !== resolve(installed['UMPIRE_DATA'] ?? '');
+};
+
 const run = (env: NodeJS.ProcessEnv): void => process.execve?.(program[0] ?? '', program, env);
 
 const bytes = readBytes();
 const { settings, unusable } = readSettingsFile(savedText(bytes), SETTING_NAMES);
-if (unusable.length > 0) stop(unusable.map(({ line, problem }) => atLine(line, problem)));
 const values = Object.fromEntries(settings.map(({ name, value }) => [name, value]));
+if (mode === 'command' && namesOtherDatabase({ ...DEFAULTS, ...values })) run(process.env);
+if (unusable.length > 0) stop(unusable.map(({ line, problem }) => atLine(line, problem)));
 
 if (mode === 'compare') {
   const differences = differencesFromSystemd(bytes, settings);

@@ -45,6 +45,8 @@ describe('the compose file', () => {
 
   it('passes on the settings in .env, whose examples the service reads', () => {
     expect(under('x-umpire', 0)).toContain('env_file: .env\n');
+    const overriding = [...COMPOSE.matchAll(/^ +(UMPIRE_\w+|\w+_URL): (?!\$\{\1:)/gm)].map(([, name]) => name);
+    expect(new Set(overriding)).toEqual(new Set(['UMPIRE_ROLE']));
     const examples = all(textOf('docker/.env.example'), /^# ([A-Z_]+)=/gm);
     expect(examples).toContain('UMPIRE_SMTP_URL');
     expect(READ).toEqual(expect.arrayContaining(examples));
@@ -53,7 +55,7 @@ describe('the compose file', () => {
   it('refers only to hosts, volumes and secrets that it defines', () => {
     const hosts = all(COMPOSE, /@([a-z]+):\d+/g);
     expect(hosts).toEqual(['postgres']);
-    expect(all(under('services', 0), /volumes: \['([a-z]+):/g)).toEqual(all(under('volumes', 0), /^ {2}([a-z]+):/gm));
+    expect(all(COMPOSE, /volumes: \['([a-z]+):/g)).toEqual(all(under('volumes', 0), /^ {2}([a-z]+):/gm));
     expect(all(COMPOSE, /secrets: \[([a-z]+)\]/g)).toEqual(all(under('secrets', 0), /^ {2}([a-z]+):/gm));
   });
 
@@ -80,7 +82,7 @@ describe('the compose file', () => {
 
   it('exposes the fleet metrics only to its Prometheus, which has a reserved address', () => {
     const [address = ''] = all(under('prometheus', 1), /ipv4_address: ([\d.]+)/g);
-    expect(all(COMPOSE, /UMPIRE_METRICS_ALLOW: (\S+)/g)).toEqual([`${address}/32`]);
+    expect(all(COMPOSE, /UMPIRE_METRICS_ALLOW:-(\S+)\}/g)).toEqual([`${address}/32`]);
     const [subnet = '', others = ''] = ['subnet', 'ip_range'].flatMap((name) =>
       all(under('networks', 0), new RegExp(`${name}: ([\\d./]+)`, 'g')),
     );

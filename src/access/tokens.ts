@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { shownTo } from '../kernel/bearer.ts';
-import { ownerFor, type Caller } from '../kernel/caller.ts';
+import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
 import { demandMatch } from '../kernel/expected-version.ts';
 import { error } from '../kernel/finding.ts';
 import { conflict, forbidden, invalid, notFound } from '../kernel/refusal.ts';
@@ -37,13 +37,16 @@ export class Tokens {
 
   /** @throws a problem: `scope_not_yours`, `token_name_taken`, `invalid_request` for an expiry in the past, 404 for a customer outside the caller's scope */
   async issue(caller: Caller, asked: NewToken): Promise<IssuedToken> {
+    const before = await findFromEarlierAttempt(caller, (scope, id) => this.tokens.find(this.database.read, scope, id));
+    // Nobody has seen its secret.
+    if (before) return this.rotate(caller, before.id, { overlapMinutes: 0 });
     const { name, scopes } = asked;
     const missing = cannotGrant(caller.scopes, scopes);
     if (missing.length > 0) throw forbidden('scope_not_yours', { reason: 'grant', missing });
     const now = this.clock.now();
     const expiresAt = expiryOf(asked, now);
     const customerId = ownerFor(caller, asked.customerId);
-    const { id, text, hash } = mintToken();
+    const { id, text, hash } = mintToken(caller.newResourceId ?? undefined);
     const token: Token = {
       id,
       name,

@@ -15,7 +15,6 @@ export interface FiledCheckpoint {
   readonly name: string;
   readonly size: number;
   readonly rootHash: string;
-  readonly text: string;
 }
 
 /** The directory for checkpoints: somebody who can only write the database cannot remove them there. */
@@ -55,6 +54,6 @@ export class CheckpointFiles {
     });
     if (file === null) return null;
     const size = Number(/\d+/.exec(file.name)?.[0]);
-    return { ...file, size, rootHash: readCheckpoint(file.text)?.rootHash ?? '' };
+    return { name: file.name, size, rootHash: readCheckpoint(file.text)?.rootHash ?? '' };
   }
 }

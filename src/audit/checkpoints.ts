@@ -3,7 +3,6 @@ import { base64 } from './rules/base64.ts';
 import { checkpointBody, signedNote, type TreeHead } from './rules/signed-note.ts';
 import { ed25519Pem } from '../platform/crypto/ed25519.ts';
 import { Database } from '../platform/database/database.ts';
-import type { AuditCheckpointRow } from './audit-checkpoint.entity.ts';
 import { AuditTreeStore } from './audit-tree.store.ts';
 import { CheckpointsStore } from './checkpoints.store.ts';
 import { damaged, foundDamaged } from './damaged.ts';
@@ -58,7 +57,8 @@ export class AuditCheckpoints {
     if (kept) await this.verify(kept);
     // Somebody who rewrites the log can also delete its stored checkpoints, but not the following two.
     const filed = await this.files.newest();
-    if (filed) await this.verify(filed, `${filed.name} in UMPIRE_AUDIT_CHECKPOINT_DIR`);
+    // Its signature is not compared, because it may be by a key that was lost since.
+    if (filed) await this.verify({ ...filed, text: null }, `${filed.name} in UMPIRE_AUDIT_CHECKPOINT_DIR`);
     if (this.last) await this.verify(this.last, 'the newest checkpoint that this process has signed');
     const head = await this.signed(size);
     if (size > (this.last?.size ?? 0)) this.last = head;
@@ -70,11 +70,14 @@ export class AuditCheckpoints {
    * @param name what to call the checkpoint in an error
    * @throws a problem: `audit_log_damaged`
    */
-  async verify(known: Pick<AuditCheckpointRow, 'size' | 'rootHash' | 'text'>, name = 'its checkpoint'): Promise<void> {
+  async verify(
+    known: Pick<TreeHead, 'size' | 'rootHash'> & { readonly text: string | null },
+    name = 'its checkpoint',
+  ): Promise<void> {
     const size = await this.tree.size(this.database.read);
     if (size < known.size) throw damaged(`it has ${size} events, but ${name} covers ${known.size}`);
     const { rootHash, text } = await this.signed(known.size);
-    if (rootHash !== known.rootHash || text !== known.text)
+    if (rootHash !== known.rootHash || text !== (known.text ?? text))
       throw damaged(`its first ${known.size} events do not match ${name}`);
   }
 

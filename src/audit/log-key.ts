@@ -1,13 +1,14 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { base64, fromBase64 } from './rules/base64.ts';
 import { verifierKey, type VerifierKey } from './rules/signed-note.ts';
-import type { Clock } from '../kernel/time.ts';
+import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { sha256Bytes } from '../platform/crypto/digest.ts';
 import { generateEd25519, signEd25519 } from '../platform/crypto/ed25519.ts';
 import { Keyring } from '../platform/crypto/kek.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { seal, unseal } from '../platform/crypto/sealing.ts';
+import type { Secret } from '../platform/crypto/secret.ts';
 import { retryIfDuplicate } from '../platform/database/constraint.ts';
 import { Database } from '../platform/database/database.ts';
 import { conflict } from '../kernel/refusal.ts';
@@ -53,18 +54,21 @@ export class LogKey implements OnModuleInit {
   }
 
   private async create(): Promise<AuditLogKeyRow> {
-    const { privateKeyPem, publicKey } = generateEd25519();
-    const row: AuditLogKeyRow = {
-      key: 'this',
-      origin: `umpire/${randomUUIDv7()}`,
-      publicKey: base64(publicKey),
-      sealedPrivateKey: seal(privateKeyPem, PLACE, this.keyring),
-      createdAt: this.clock.now(),
-    };
+    const { row } = generateLogKey(`umpire/${randomUUIDv7()}`, this.keyring, this.clock.now());
     await this.database.write((tx) => this.store.insertKey(tx, row));
     return row;
   }
 }
+
+export const generateLogKey = (
+  origin: string,
+  keyring: Keyring,
+  createdAt: Instant,
+): { readonly row: AuditLogKeyRow; readonly privateKeyPem: Secret } => {
+  const { privateKeyPem, publicKey } = generateEd25519();
+  const sealedPrivateKey = seal(privateKeyPem, PLACE, keyring);
+  return { row: { key: 'this', origin, publicKey: base64(publicKey), sealedPrivateKey, createdAt }, privateKeyPem };
+};
 
 export const verifierOf = ({ origin, publicKey }: AuditLogKeyRow): VerifierKey =>
   verifierKey(sha256Bytes, origin, fromBase64(publicKey) ?? new Uint8Array());

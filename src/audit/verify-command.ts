@@ -1,25 +1,15 @@
 import { createReadStream, existsSync, readFileSync } from 'node:fs';
-import { parseArgs, TextDecoder } from 'node:util';
-import { ExportCheck, type ExportVerdict } from './rules/check-export.ts';
-import type { Bad, LogCheckOptions } from './rules/check-log.ts';
-import { isSignedBy, readCheckpoint, readVkey, type Checkpoint } from './rules/signed-note.ts';
+import { parseArgs } from 'node:util';
+import { verifyExport } from './rules/check-export.ts';
+import { describeBad, type LogCheckOptions } from './rules/check-log.ts';
+import { readGiven } from './rules/given-checkpoints.ts';
 import { sha256Base64, sha256Bytes } from '../platform/crypto/digest.ts';
 import { verifyEd25519 } from '../platform/crypto/ed25519.ts';
 import { snapshotOfFile, snapshotOfPostgres, type Snapshot } from '../platform/database/snapshot.ts';
 import { verifyDatabase } from './verify-database.ts';
 import { sqliteFileIn } from '../platform/database/sqlite-file.ts';
 
-export const VERIFY_USAGE = `umpire audit verify EXPORT.ndjson --key VKEY [--checkpoint FILE]...
-umpire audit verify --database DIRECTORY --key VKEY [--checkpoint FILE]...
-umpire audit verify --postgres --key VKEY [--checkpoint FILE]...
-
-EXPORT.ndjson   the output of "umpire api GET audit/export"; - reads it from standard input
---key           the log's verifier key ("umpire api GET audit/key"), or a file that holds it
---checkpoint    a checkpoint that you kept elsewhere; the log must be consistent with it
---database      the data directory of a service on SQLite
---postgres      the database in DATABASE_URL, as in the service's environment
-
-Exit codes: 0 intact, 1 tampered with, 2 could not be checked.`;
+const USAGE = 'Give --key, and one of: an export, --database, --postgres. See "umpire audit verify --help".';
 
 /** The output and the exit code of the command. */
 export interface Verdict {
@@ -50,27 +40,22 @@ export const runVerify = async (
       options: {
         key: { type: 'string' },
         checkpoint: { type: 'string', multiple: true, default: [] },
+        'former-key': { type: 'string', multiple: true, default: [] },
         database: { type: 'string' },
         postgres: { type: 'boolean', default: false },
       },
     });
     const sources = positionals.length + Number(values.database !== undefined) + Number(values.postgres);
-    if (values.key === undefined || sources !== 1) return unchecked(VERIFY_USAGE);
+    if (values.key === undefined || sources !== 1) return unchecked(USAGE);
     if (values.postgres && !databaseUrl) return unchecked('--postgres needs DATABASE_URL, which is not set');
-    const key = readVkey(sha256Bytes, existsSync(values.key) ? readFileSync(values.key, 'utf8') : values.key);
-    if (key === null) return unchecked('--key is not a verifier key: use the vkey from "umpire api GET audit/key"');
-    const known: Checkpoint[] = [];
-    for (const path of values.checkpoint) {
-      const checkpoint = readCheckpoint(readFileSync(path, 'utf8'));
-      if (checkpoint === null || !isSignedBy(checkpoint, key, verifyEd25519))
-        return unchecked(`${path} is not a checkpoint signed by this key`);
-      if (known.some(({ size, rootHash }) => size === checkpoint.size && rootHash !== checkpoint.rootHash))
-        return tampered(
-          `two of the given checkpoints cover ${checkpoint.size} entries but differ, so there are two versions of the log`,
-        );
-      known.push(checkpoint);
-    }
-    const options: LogCheckOptions = { sha256: sha256Bytes, sha256Base64, verify: verifyEd25519, key, known };
+    const crypto = { sha256: sha256Bytes, sha256Base64, verify: verifyEd25519 };
+    const given = readGiven(crypto, {
+      key: textOrFile(values.key),
+      formerKeys: values['former-key'].map(textOrFile),
+      checkpoints: values.checkpoint.map((path) => ({ path, text: readFileSync(path, 'utf8') })),
+    });
+    if (!given.ok) return given.isTampered ? tampered(given.why) : unchecked(given.why);
+    const { options } = given;
     const [file] = positionals;
     if (file !== undefined) return await exportVerdict(file, options);
     if (values.database !== undefined)
@@ -81,66 +66,22 @@ export const runVerify = async (
   }
 };
 
-const nameOf = ({ from, to }: Bad): string => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
+const textOrFile = (given: string): string => (existsSync(given) ? readFileSync(given, 'utf8') : given);
 
 const databaseVerdict = async (database: Snapshot, options: LogCheckOptions): Promise<Verdict> => {
   try {
     const verdict = await verifyDatabase(database, options);
-    if (!verdict.ok) return tampered(`${nameOf(verdict.bad)}: ${verdict.bad.why}`);
+    if (!verdict.ok) return tampered(describeBad(verdict.bad));
     return good(`good: ${verdict.size} entries, ${verdict.checkpoints} checkpoints`, options);
   } finally {
     await database.close();
   }
 };
 
-const NEWLINE = 10;
-
-/** The lines as bytes without line ends. `isWhole` is false for a last line without a line end. */
-async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<{ bytes: Uint8Array; isWhole: boolean }> {
-  let rest = Buffer.alloc(0);
-  for await (const chunk of chunks) {
-    let begin = 0;
-    const bytes = Buffer.concat([rest, chunk]);
-    for (let end = bytes.indexOf(NEWLINE); end >= 0; end = bytes.indexOf(NEWLINE, begin)) {
-      yield { bytes: bytes.subarray(begin, end), isWhole: true };
-      begin = end + 1;
-    }
-    rest = bytes.subarray(begin);
-  }
-  if (rest.length > 0) yield { bytes: rest, isWhole: false };
-}
-
-/** Verifies an export, a line at a time. */
-export const verifyExport = async (
-  chunks: AsyncIterable<Uint8Array>,
-  options: LogCheckOptions,
-): Promise<ExportVerdict> => {
-  const check = new ExportCheck(options);
-  // Invalid UTF-8 must not be replaced by U+FFFD.
-  const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-  for await (const { bytes, isWhole } of linesOf(chunks)) {
-    const verdict = isWhole ? check.next(decoded(decoder, bytes)) : check.end(false);
-    if (verdict) return verdict;
-  }
-  return check.end(true);
-};
-
-/** @returns null for invalid UTF-8 */
-const decoded = (decoder: TextDecoder, bytes: Uint8Array): string | null => {
-  try {
-    return decoder.decode(bytes);
-  } catch {
-    return null;
-  }
-};
-
 const exportVerdict = async (path: string, options: LogCheckOptions): Promise<Verdict> => {
   const stream: AsyncIterable<Uint8Array> = path === '-' ? process.stdin : createReadStream(path);
   const verdict = await verifyExport(stream, options);
-  if (!verdict.ok) {
-    const { line, bad } = verdict;
-    return tampered(`${nameOf(bad)} (line ${line}): ${bad.why}`);
-  }
+  if (!verdict.ok) return tampered(describeBad(verdict.bad, verdict.line));
   const { size, shown, checkpoints, skipped } = verdict.verified;
   const found = `good: ${size} entries, ${shown} of them shown, ${checkpoints} checkpoints`;
   if (skipped === 0) return good(found, options);

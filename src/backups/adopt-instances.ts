@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
-import { caKeyMissing, readCaName } from '../certificates/rules/found-authority.ts';
+import { caKeyMissing, hasNoKey, readCaName } from '../certificates/rules/found-authority.ts';
 import type { SeenCertificate } from '../certificates/seen-certificates.ts';
 import { isIssuedBy } from '../certificates/x509/describe-certificate.ts';
 import { prepareCommand } from '../changes/kinds/prepare-arbiter/rules/command.ts';
@@ -93,7 +93,7 @@ export class AdoptInstances {
       ({ name }) => !isStandIn(name) && !served.some((cluster) => cluster.name === name),
     );
     return [
-      ...(newest?.sealedPrivateKey === null && newest.keyUri === null ? [caKeyMissing(subject)] : []),
+      ...(newest && hasNoKey(newest) ? [caKeyMissing(subject)] : []),
       ...strangers.map(({ name, clients }) => {
         const from = clients.map(({ address }) => plainAddress(address)).join(', ');
         const owner = instance.customerId === null ? '' : ` for customer ${instance.customerId}`;

@@ -3,6 +3,7 @@ import { unwrap } from '../certificates/authorities.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
 import { ImportRevocations } from '../certificates/import-revocations.ts';
 import { Revocations } from '../certificates/revocations.ts';
+import { hasNoKey } from '../certificates/rules/found-authority.ts';
 import { readInstalledList } from '../certificates/rules/installed-list.ts';
 import { caNickname, TrustFlags } from '../corosync/qnetd/nss.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
@@ -33,12 +34,10 @@ export class AdoptRevocations {
     const subject = `${arbiter.name}:${instance.port}`;
     const { jobId } = seen;
     const findings: Finding[] = [];
-    for (const { id: caId, generation, sealedPrivateKey, keyUri } of await this.store.trustedOf(
-      this.database.read,
-      instance.id,
-    )) {
+    for (const authority of await this.store.trustedOf(this.database.read, instance.id)) {
       // A CA without its key signs no further list. The rollover that it needs ends all its certificates.
-      if (sealedPrivateKey === null && keyUri === null) continue;
+      if (hasNoKey(authority)) continue;
+      const { id: caId, generation } = authority;
       const known = await this.revocations.lastNumber(caId);
       const printed = await host.wait(
         SCRIPTS.lookRevocations,

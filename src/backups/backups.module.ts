@@ -13,6 +13,7 @@ import { AdoptArbiters } from './adopt-arbiters.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
 import { AdoptCluster } from './adopt-cluster.ts';
 import { AdoptDependencies } from './adopt-dependencies.ts';
+import { AdoptFirewall } from './adopt-firewall.ts';
 import { AdoptInstances } from './adopt-instances.ts';
 import { AdoptPromotion } from './adopt-promotion.ts';
 import { AdoptRebuild } from './adopt-rebuild.ts';
@@ -36,7 +37,7 @@ import { SurveyHosts } from './survey-hosts.ts';
   providers: [
     ...[RegularBackups, RestoresStore, HistoryMarks, NoticeRestore, CompareHosts, SurveyHosts],
     ...[AdoptCertificates, AdoptInstances, AdoptCluster, AdoptRevocations],
-    ...[AdoptArbiters, AdoptPromotion, AdoptRebuild, AdoptRedirect, AdoptDependencies],
+    ...[AdoptArbiters, AdoptPromotion, AdoptRebuild, AdoptRedirect, AdoptFirewall, AdoptDependencies],
   ],
 })
 export class BackupsModule {}

@@ -20,6 +20,8 @@ import { markAsBackup } from './make-backup.ts';
 export interface BackupToCheck {
   readonly file: string;
   readonly kekFile: string;
+  /** The secrets are then not checked. */
+  readonly isKeyLost?: boolean;
   readonly entities: DatabaseOptions['entities'];
 }
 
@@ -31,6 +33,8 @@ const OTHER_FORMATS = [
   ['PK', 'is a zip archive. Unpack it first'],
 ] as const;
 
+const IF_LOST = 'If no copy of the key exists, add --without-key.';
+
 const CONTENTS = `SELECT (SELECT COUNT(*) FROM customers) AS customers, (SELECT COUNT(*) FROM arbiters) AS arbiters,
   (SELECT COUNT(*) FROM clusters) AS clusters, (SELECT MAX(at) FROM audit_events) AS last`;
 
@@ -40,7 +44,7 @@ const CONTENTS = `SELECT (SELECT COUNT(*) FROM customers) AS customers, (SELECT 
  * @throws an error that says what is wrong with it
  */
 export const checkBackup = async (
-  { file, kekFile, entities }: BackupToCheck,
+  { file, kekFile, isKeyLost, entities }: BackupToCheck,
   dataDirectory: string,
 ): Promise<string[]> => {
   await demandSqlite(file);
@@ -54,7 +58,8 @@ export const checkBackup = async (
     const [{ customers, arbiters, clusters, last } = {}] = await plainRows(database.read, CONTENTS, []);
     lines.push(`customers: ${customers}, arbiters: ${arbiters}, clusters: ${clusters}`);
     lines.push(`last event: ${last ? iso(instant(Number(last))) : 'none'}`);
-    lines.push(await openSecrets(database.read, kekFile), await verifyLog(database.read, copy));
+    lines.push(isKeyLost ? 'secrets: not checked' : await openSecrets(database.read, kekFile));
+    lines.push(await verifyLog(database.read, copy));
   } finally {
     await database.close();
   }
@@ -85,13 +90,15 @@ const demandKnownVersion = (file: string, copy: string): void => {
 
 const openSecrets = async (session: Session, kekFile: string): Promise<string> => {
   const keys = readKekFile(kekFile);
-  if (!keys) throw new Error(`the key file ${kekFile} is missing. Put it there, or name it in UMPIRE_KEK_FILE`);
+  if (!keys)
+    throw new Error(`the key file ${kekFile} is missing. Put it there, or name it in UMPIRE_KEK_FILE. ${IF_LOST}`);
   const [keyring, store] = [new Keyring(keys.kek, keys.older), new SealedStore()];
   let opened = 0;
   for (const column of store.columns(session)) {
     for (const { sealed, place } of await store.notSealedWith(session, column, 'none', { skipped: 0, limit: 1e9 })) {
       const { ok, findings } = unseal(sealed, place, keyring);
-      if (!ok) throw new Error(`${kekFile} does not open the secrets of this backup. ${findings[0]?.message}`);
+      if (!ok)
+        throw new Error(`${kekFile} does not open the secrets of this backup. ${findings[0]?.message} ${IF_LOST}`);
       opened += 1;
     }
   }

@@ -23,6 +23,7 @@ import { Database, type Transaction } from '../platform/database/database.ts';
 import { WatchVotes } from '../votes/watch-votes.ts';
 import { AdoptArbiters, type AdoptedArbiter, type Comparison } from './adopt-arbiters.ts';
 import { AdoptCluster, type PlacedInstance } from './adopt-cluster.ts';
+import { AdoptFirewall } from './adopt-firewall.ts';
 import { AdoptInstances } from './adopt-instances.ts';
 import type { SurveyedHost } from './adopt-promotion.ts';
 import { AdoptRevocations } from './adopt-revocations.ts';
@@ -57,6 +58,7 @@ export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly adoptArbiters: AdoptArbiters,
     private readonly adoptCluster: AdoptCluster,
     private readonly revocations: AdoptRevocations,
+    private readonly firewalls: AdoptFirewall,
     private readonly leases: Leases,
     private readonly votes: WatchVotes,
     private readonly audit: AuditStore,
@@ -145,6 +147,7 @@ export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationSh
       const there = seen.instances.find(({ port }) => port === instance.port);
       await adopt(arbiter.name, (tx) => this.instances.recorded(tx, arbiter, instance, there));
       if (!there) continue;
+      await adopt(arbiter.name, (tx) => this.firewalls.run(tx, arbiter, instance.id, there));
       const read = await this.hosts.one(arbiter, stop, (host) => this.revocations.run(host, arbiter, instance, there));
       report(...(read.ok ? read.value : [notCompared(arbiter.name, read.findings[0])]));
     }

@@ -4,10 +4,12 @@ import { dirname, join, resolve } from 'node:path';
 import { MIGRATIONS } from '../../migrations/migrations.ts';
 import { iso, parseInstant, type Instant } from '../kernel/time.ts';
 import type { Config } from '../platform/config/config.ts';
+import { readKekFile } from '../platform/config/kek-file.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { bytesForBackup } from '../platform/database/database-space.ts';
 import { openDatabase } from '../platform/database/open-database.ts';
 import { copyFromPostgres } from '../platform/database/postgres-copies.ts';
+import { snapshotOfFile } from '../platform/database/snapshot.ts';
 import { changeIfThere, copyFileTo, sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import { formatBytes, reserveOf, spaceAt } from '../platform/files/disk-space.ts';
 import { MARK_AS_BACKUP } from './restores.store.ts';
@@ -65,6 +67,22 @@ const requireSpace = async (directory: string, bytes: number): Promise<void> => 
   throw new Error(
     `a backup needs ${needed} in ${directory}, and only ${free} are free. Delete old backups, or enlarge the disk`,
   );
+};
+
+/** Every service has one secret, the key of its audit log. A sealed text names the key that opens it. */
+export const hasKeyOf = async (backup: string, kekFile: string): Promise<boolean> => {
+  const snapshot = snapshotOfFile(backup);
+  try {
+    const file = readKekFile(kekFile);
+    const ids = file ? [file.kek, ...file.older].map(({ id }) => id) : [];
+    const rows = snapshot.rows<{ sealed: string }>('SELECT sealed_private_key AS sealed FROM audit_log_key');
+    for await (const { sealed } of rows) if (ids.includes(sealed.split(':')[1] ?? '')) return true;
+    return false;
+  } catch {
+    return false;
+  } finally {
+    await snapshot.close();
+  }
 };
 
 export const markAsBackup = (path: string): void => changeIfThere(path, 'restores', MARK_AS_BACKUP, [randomUUIDv7()]);

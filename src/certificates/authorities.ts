@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { readCertificate } from './rules/certificate-reading.ts';
+import { hasNoKey } from './rules/found-authority.ts';
 import { defaultProfile } from './rules/profile.ts';
 import { caNickname } from '../corosync/qnetd/nss.ts';
 import type { Result } from '../kernel/finding.ts';
@@ -64,18 +65,22 @@ export class Authorities {
   /** The CA that issues for an instance. If there is none yet, it is created: P-256, self-signed, with its key in the token or sealed. */
   async ensure(instanceId: string, actor: Actor): Promise<CertificateAuthority> {
     const existing = await this.certificates.issuerOf(this.database.read, instanceId);
-    return existing ?? this.add(instanceId, { generation: 1, issuing: true }, actor);
+    if (existing) return existing;
+    // One that was given up with its key keeps its number.
+    const newest = await this.certificates.newestOf(this.database.read, instanceId);
+    const generation = newest && hasNoKey(newest) ? newest.generation + 1 : 1;
+    return this.add(instanceId, { generation, issuing: true }, actor);
   }
 
   /**
-   * Creates the next generation of an instance's CA, unless it already exists. It issues nothing before `Generations.beginIssuing`.
+   * Creates the next generation of an instance's CA, unless it already exists with its key. It issues nothing before `Generations.beginIssuing`.
    * @param current the generation that issues now
    */
   async next(current: CertificateAuthority, actor: Actor): Promise<CertificateAuthority> {
     const { instanceId, generation } = current;
     const newest = await this.certificates.newestOf(this.database.read, instanceId);
-    if (newest && newest.generation > generation) return newest;
-    return this.add(instanceId, { generation: generation + 1, issuing: false }, actor);
+    if (newest && newest.generation > generation && !hasNoKey(newest)) return newest;
+    return this.add(instanceId, { generation: (newest ?? current).generation + 1, issuing: false }, actor);
   }
 
   private async add(instanceId: string, which: Generation, actor: Actor): Promise<CertificateAuthority> {

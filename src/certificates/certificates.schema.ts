@@ -8,6 +8,7 @@ import { describePem } from './x509/describe-certificate.ts';
 import type { Certificate, CertificateAuthority } from './certificate.entity.ts';
 import type { RevocationListRow } from './revocation-list.entity.ts';
 import type { SightedCertificate } from './sighted-certificate.entity.ts';
+import { hasNoKey } from './rules/found-authority.ts';
 import { resource } from '../platform/http/resource.ts';
 
 const state = z.enum(['reserved', 'issued', 'installed', 'superseded', 'discarded', 'revoked', 'found']);
@@ -76,6 +77,7 @@ export const authoritySchema = resource('Authority', {
     .string()
     .nullable()
     .describe('The place of the private key in a token; null if the service stores the key.'),
+  keyLost: z.boolean().describe('Whether hosts trust it although its private key is gone. It can issue nothing.'),
   sha256: z.string(),
   keySha256: z.string().nullable(),
   notBefore: time,
@@ -145,7 +147,7 @@ export const presentFound = (found: SightedCertificate) => ({
 });
 
 export const presentAuthority = (
-  { sealedPrivateKey: _, ...authority }: CertificateAuthority,
+  { sealedPrivateKey, ...authority }: CertificateAuthority,
   about: {
     readonly arbiterId: string | null;
     readonly list: RevocationListRow | null;
@@ -158,6 +160,7 @@ export const presentAuthority = (
     arbiterId: about.arbiterId,
     serial,
     key,
+    keyLost: authority.distrustedAt === null && hasNoKey({ ...authority, sealedPrivateKey }),
     keySha256,
     revocationList: about.list && withIsoTimes(about.list, 'thisUpdate', 'nextUpdate', 'publishedAt'),
     sightings: about.sightings.map(presentSighting),

@@ -14,8 +14,6 @@ const LOCAL: Readonly<Record<string, string>> = {
   serve: 'run the service in this terminal',
   install: 'install or upgrade it as a system service; --rollback goes back',
   uninstall: 'remove the system service; the votes and the data stay',
-  backup: 'back up its database',
-  restore: 'restore a backup, or rehearse that with --drill',
 };
 const SERVE_USAGE = `umpire serve
 
@@ -35,8 +33,7 @@ export const addLocal = (program: Command): void => {
       });
 };
 
-export const isLocal = ([name = '', next]: readonly string[]): boolean =>
-  Object.hasOwn(LOCAL, name) || (name === 'audit' && next === 'verify');
+export const isLocal = ([name = '']: readonly string[]): boolean => Object.hasOwn(LOCAL, name);
 
 const packageRoot = (): string => {
   const root = dirname(dirname(realpathSync(process.argv[1] ?? '')));
@@ -66,13 +63,14 @@ const launchOf = (root: string, args: readonly string[]): Launch => {
   if (name === 'install' || name === 'uninstall') return { args: [join(root, `scripts/${name}.sh`), ...rest], env };
   const node = [join(root, 'scripts/node.sh'), '--prefer', execPath];
   const program =
-    name === 'serve' ? [join(root, 'dist/src/main.js')] : [join(root, 'dist/src/local-commands.js'), ...args];
-  if (env['UMPIRE_DATA'] || env['DATABASE_URL'] || existsSync('data/umpire.sqlite'))
-    return { args: [...node, ...program], env };
-  if (name !== 'serve' && isReadable(INSTALLED_SETTINGS)) {
+    name === 'serve' ? [join(root, 'dist/src/main.js'), '--stop-with-input'] : [join(root, 'dist/src/local-commands.js'), ...args];
+  const isNamed = Boolean(env['UMPIRE_DATA'] || env['DATABASE_URL']);
+  const isHere = !isNamed && existsSync('data/umpire.sqlite');
+  if (name !== 'serve' && !isHere && isReadable(INSTALLED_SETTINGS)) {
     const withSettings = [join(root, 'dist/src/with-settings.js'), 'command', INSTALLED_SETTINGS];
     return { args: [...node, ...withSettings, SHELL, ...node, ...program], env };
   }
+  if (isNamed || isHere) return { args: [...node, ...program], env };
   const ownData = join(env['XDG_DATA_HOME'] || join(homedir(), '.local/share'), 'umpire');
   return { args: [...node, ...program], env: { ...env, UMPIRE_DATA: ownData } };
 };
@@ -113,8 +111,9 @@ export const runLocal = async (args: readonly string[]): Promise<number> => {
     return 0;
   }
   const launch = launchOf(packageRoot(), args);
-  const output = name === 'serve' ? 'pipe' : 'inherit';
-  const child = spawn(SHELL, launch.args, { env: launch.env, stdio: ['inherit', output, 'inherit'] });
+  // The service's input ends with this process, even after kill -9.
+  const streams = name === 'serve' ? 'pipe' : 'inherit';
+  const child = spawn(SHELL, launch.args, { env: launch.env, stdio: [streams, streams, 'inherit'] });
   if (child.stdout) signInFrom(child.stdout);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => child.kill(signal));
   const [exitCode] = (await once(child, 'close')) as [number | null];

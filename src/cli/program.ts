@@ -5,6 +5,7 @@ import { addApi } from './commands/api.ts';
 import { addApprovals } from './commands/approvals.ts';
 import { addArbiterJobs } from './commands/arbiter-jobs.ts';
 import { addAudit } from './commands/audit.ts';
+import { addBackups } from './commands/backups.ts';
 import { addCampaign } from './commands/campaign.ts';
 import { addCertificates } from './commands/certificates.ts';
 import { addCheck } from './commands/check.ts';
@@ -18,6 +19,7 @@ import { addInvite } from './commands/invite.ts';
 import { addJobs } from './commands/jobs.ts';
 import { addProofs } from './commands/proofs.ts';
 import { addLogin } from './commands/login.ts';
+import { addLostKey } from './commands/lost-key.ts';
 import { addMaintenance } from './commands/maintenance.ts';
 import { addNotify } from './commands/notify.ts';
 import { addOnboard } from './commands/onboard.ts';
@@ -49,7 +51,7 @@ const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> 
   'Follow and steer jobs:': [addJobs, addApprovals, addFreeze],
   'Keep the records:': [addRecords, addTunnels, addRename, addRemove],
   'Report:': [addReport, addReportSchedules, addStatusPage, addAudit],
-  'Run the service:': [addLocal, addTls],
+  'Run the service:': [addLocal, addTls, addBackups, addLostKey],
   'Sign in, and more:': [addOpen, addLogin, addColleagues, addApi, addCompletion, addHelp],
 };
 

@@ -75,7 +75,7 @@ export const SCRIPTS = {
   lookGates: reading('look-gates', 'signs'),
   lookRejoin: reading('look-rejoin', 'version-exit'),
   lookLogin: reading('look-login'),
-  lookTraces: reading('look-traces', 'qnetd-instance'),
+  lookTraces: reading('look-traces', 'qnetd-instance', 'service-address'),
   historyMark: reading('history-mark'),
   discoverCluster: reading('discover-cluster', 'ring-members', 'proxmox'),
   proveMembership: reading('prove-membership', 'ring-members'),

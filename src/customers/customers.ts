@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Actor } from '../kernel/actor.ts';
-import type { Caller } from '../kernel/caller.ts';
+import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
 import { error, warning, type Finding } from '../kernel/finding.ts';
 import { conflict, forbidden, notFound } from '../kernel/refusal.ts';
@@ -33,9 +33,14 @@ export class Customers {
   async register(caller: Caller, asked: NewCustomer): Promise<CustomerWithRefs> {
     if (caller.scope.kind === 'customer')
       throw forbidden('forbidden', { detail: 'A customer’s token cannot create customers.' });
+    const before = await findFromEarlierAttempt(caller, (scope, id) =>
+      this.customers.find(this.database.read, scope, id),
+    );
+    if (before) return before;
     const now = this.clock.now();
     const { name, requiresApproval, externalRefs, notes = null } = asked;
-    const customer = { id: randomUUIDv7(), name, requiresApproval, notes, version: 1, createdAt: now, updatedAt: now };
+    const id = caller.newResourceId ?? randomUUIDv7();
+    const customer = { id, name, requiresApproval, notes, version: 1, createdAt: now, updatedAt: now };
     const registering = this.database.write(async (tx) => {
       await this.demandFreeRefs(tx, externalRefs, null);
       await this.customers.insert(tx, customer, externalRefs);

@@ -54,7 +54,7 @@ const noticeOf = (report: Report, customer: string | null, brief?: Brief) => {
       event: 'report.failed' as const,
       data: { finding },
       subject: words.mail.failed(subject),
-      text: text(words.mail.notMade(`/v1/reports/${id}`), finding?.message ?? ''),
+      text: text(words.mail.notMade, finding?.message ?? ''),
     };
   const { fileName, byteCount: bytes, sha256, signature } = report;
   const data = { fileName, bytes, sha256, file: `/v1/reports/${id}/file`, signature };
@@ -72,5 +72,5 @@ const linesOf = ({ headline, paragraphs }: Brief): string[] => [
   ...paragraphs.flatMap(({ title, lines }) => [title, ...lines, '']),
 ];
 
-const whereToFind = ({ id, byteCount, fileName }: Report, { mail }: Words): string =>
-  (byteCount ?? 0) <= MAX_ATTACHED_BYTES ? mail.attached(fileName) : mail.tooLarge(`/v1/reports/${id}/file`);
+const whereToFind = ({ byteCount, fileName }: Report, { mail }: Words): string =>
+  (byteCount ?? 0) <= MAX_ATTACHED_BYTES ? mail.attached(fileName) : mail.tooLarge(fileName);

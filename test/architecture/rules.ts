@@ -57,6 +57,9 @@ const HEALTH = 'health';
 /** The `umpire` command: a program of its own, which knows the service only through the client. */
 const COMMAND = 'cli';
 
+/** Besides its version, it has the code that verifies the audit log, because it must not believe the service. */
+const SHARED_WITH_COMMAND = /^src\/(platform\/version\.ts|platform\/crypto\/ed25519\.ts|audit\/rules\/)/;
+
 /** Files that assemble the application and so belong to no room. */
 const BOOT = ['src/main.ts', 'src/local-commands.ts', 'src/with-settings.ts', 'src/create-app.ts', 'src/app.module.ts'];
 
@@ -185,7 +188,7 @@ export const HOUSE_RULES: readonly HouseRule[] = [
       if (room === COMMAND)
         return importsOf(
           file,
-          (name) => ![null, COMMAND, 'kernel'].includes(roomOf(name)) && name !== 'src/platform/version.ts',
+          (name) => ![null, COMMAND, 'kernel'].includes(roomOf(name)) && !SHARED_WITH_COMMAND.test(name),
         );
       if (room !== HEALTH && !ORDER.includes(room))
         return [`${file.path}: the room "${room}" has no place in the order`];

@@ -3,16 +3,20 @@ import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, it } from 'vitest';
+import { User } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
 import type { JobView } from './client.ts';
 import { differences, treesOf } from './refusal.ts';
-import { comparison, release } from './restoring.ts';
-import { codesOf, describeWorld, stepsOf } from './world.ts';
+import { untilVoted } from './arbiter-life.ts';
+import { comparison, copyDatabase, release, restoreCopy, toDo } from './restoring.ts';
+import { TOKEN } from './service.ts';
+import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
 const TRY = readFileSync(new URL('../../src/corosync/scripts/try-certificate.sh', import.meta.url), 'utf8');
 const NODE_DATABASE = '/etc/corosync/qdevice/net/nssdb';
 const STOLEN = '/root/stolen';
+const GATEWAYS = '198.51.100.0/24';
 const REFUSED = expect.stringContaining('REVOKED_CERT_ALERT') as string;
 
 describeWorld('A restored backup', {}, (world) => {
@@ -99,4 +103,59 @@ describeWorld('A restored backup', {}, (world) => {
     done(await revoke(pair, 1));
     expect(await tried(lab.host('pair-1'), NODE_DATABASE, 'pair')).toEqual(REFUSED);
   });
+
+  it('adopts a firewall that is newer than the backup, with the addresses that a person has admitted', async () => {
+    const { client, service, inventory } = world();
+    const { arbiterId } = inventory;
+    for (const clusterId of [duo, pair]) {
+      // The revocations have just restarted qnetd, and left nodes without a valid certificate.
+      const plan = () => client.post('/v1/jobs', { kind: 'reconcile', clusterId, dryRun: true });
+      await expect.poll(plan, { timeout: 120_000, interval: 2_000 }).toMatchObject({ allowed: true });
+      done(await client.run({ kind: 'reconcile', clusterId }));
+    }
+    await copyDatabase(service, 'open');
+    done(await client.run({ kind: 'firewall', arbiterId, options: { admit: [GATEWAYS] } }));
+    expect(toDo(await restoreCopy(service, 'open'))).toEqual([]);
+    expect(await client.get(`/v1/arbiters/${arbiterId}`)).toMatchObject({
+      instances: [{ firewalled: true, admit: [GATEWAYS] }],
+    });
+    await release(client);
+  });
+
+  it(
+    'survives the loss of its key file with every vote and its history, and rotates again',
+    { tags: 'thorough' },
+    async () => {
+      const { client, service, lab } = world();
+      using user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: TOKEN, UMPIRE_DATA: service.dataDirectory });
+      const umpire = async (...args: string[]): Promise<string> => {
+        const { exitCode, out, err } = await user.run(...args, '--yes');
+        expect(exitCode, `umpire ${args.join(' ')}\n${out}${err}`).toBe(0);
+        return out;
+      };
+      const loseKey = async (): Promise<void> => {
+        await service.kill();
+        await rm(join(service.dataDirectory, 'kek'));
+        await umpire('lost-key', 'reset');
+        await service.restart();
+        expect(await umpire('lost-key', 'authorize', '--identity', lab.privateKey)).toContain('5 of 5 hosts');
+      };
+      await untilVoted(lab.clusters.flatMap(({ nodes }) => nodes));
+      await umpire('audit', 'verify');
+      const { record } = await watched(world(), ['duo', 'pair'], async () => {
+        await loseKey();
+        // The first time, the lost SSH key was one that the user had supplied. Now it is a generated one.
+        await loseKey();
+        expect(await umpire('lost-key', 'rollover')).toContain('Every qnetd has a CA that can issue certificates.');
+        done(await client.run({ kind: 'rotate', clusterId: duo }));
+      });
+      expect(record.withoutDeviceVote()).toEqual([]);
+      for (const host of lab.allHosts)
+        expect((await host.readFile('/root/.ssh/authorized_keys')).match(/ umpire-[\da-f-]{36}$/gm)).toHaveLength(1);
+      expect(await client.job(unfinished)).toMatchObject({ kind: 'rotate' });
+      expect(await umpire('audit', 'verify')).toMatch(
+        /Nothing was rewritten[^]*Another key[^]*The audit log is intact/,
+      );
+    },
+  );
 });

@@ -6,7 +6,6 @@ import { command } from '../lab/command.ts';
 import type { LabHost } from '../lab/host.ts';
 import { campaignDone, hostOf, untilVoted, type Replacement, type TestsView } from './arbiter-life.ts';
 import type { Finding, JobView } from './client.ts';
-import { Inventory } from './inventory.ts';
 import { comparison, copyDatabase, release, restoreCopy, runAdvised, toDo, type RestoreView } from './restoring.ts';
 import { Service } from './service.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
@@ -184,32 +183,6 @@ describeWorld('Recovery', {}, (world) => {
     await release(client);
     await expectNothingToDo();
     expect(await processesOf(next, QNETDS)).toEqual(before);
-  });
-
-  it('lets a new installation adopt a cluster after the key file is lost', async () => {
-    const { lab, service } = world();
-    await service.stop();
-    // The hosts would wait two minutes for the old installation.
-    for (const host of [lab.arbiter, ...nodes()]) await host.run('rm -f /run/umpire/change');
-    const next = await Service.start();
-    try {
-      const { client } = next;
-      const inventory = await Inventory.begin(client, lab, { isolation: 'per-customer' });
-      const early = await inventory.register('pair');
-      const preparation = { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId, dryRun: true };
-      const options = { customerId: inventory.customerId };
-      expect(await client.post('/v1/jobs', { ...preparation, options })).toMatchObject({
-        findings: [{ code: 'arbiter_in_use', message: expect.stringContaining('UMPIRE_QNETD_PORTS') as string }],
-      });
-      await client.ask('DELETE', `/v1/clusters/${early}`, undefined, { 'if-match': '*' });
-      await next.restart({ UMPIRE_QNETD_PORTS: '6000-6499' });
-      const clusterId = await inventory.register('pair');
-      done(await inventory.prepareArbiter());
-      await watched(world(), ['pair'], async () => done(await client.run({ kind: 'reconcile', clusterId })));
-      expect(await clientsOf(lab.arbiter, 6000)).toHaveLength(2);
-    } finally {
-      await next.stop();
-    }
   });
 
   it('is not ready while the disk of its database is full', async () => {

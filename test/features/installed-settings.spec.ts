@@ -53,6 +53,14 @@ describe('the settings file of the installed service', () => {
     expect(await seenBy('command', file, 'UMPIRE_BACKUP_DIR')).toBe('/mnt/once');
   });
 
+  it('counts for a command that names the same database, and not for one that names another', async () => {
+    const file = fileWith('UMPIRE_KEK_FILE=/etc/its-key');
+    user.env['UMPIRE_DATA'] = `${user.home}/data/`;
+    expect(await seenBy('command', file, 'UMPIRE_KEK_FILE')).toBe('/etc/its-key');
+    user.env['UMPIRE_DATA'] = `${user.home}/copy`;
+    expect(await seenBy('command', file, 'UMPIRE_KEK_FILE')).toBe('');
+  });
+
   it('says when a later line replaces an earlier one', async () => {
     const file = fileWith('UMPIRE_REQUIRE_APPROVAL=offboard\nUMPIRE_REQUIRE_APPROVAL=campaigns');
     expect((await user.run('service', file, '/bin/true')).err).toContain(

@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import supertest from 'supertest';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { User } from '../cli/user.ts';
 import { buildService, Run, type Build } from './built-service.ts';
 
 const ADMIN = 'an-admin-token-of-this-test-that-is-long-enough';
@@ -133,13 +134,22 @@ describe('the service as a process', () => {
       const second = start();
       expect(await second.ended).toBe(75);
       expect(second.stderr.trim()).toBe(
-        `another process of this service is already using the data directory ${data}. Stop it first.`,
+        `process ${first.process.pid} of this service is already using the data directory ${data}. Stop it first.`,
       );
       await customers(url).expect(200);
       await first.end('SIGKILL');
       await start().listening();
     },
   );
+
+  it('ends with "umpire serve", even if that is killed', { tags: 'thorough' }, async () => {
+    using user = new User({ UMPIRE_DATA: data, UMPIRE_LISTEN: '127.0.0.1:0' });
+    const serving = user.start('serve');
+    await serving.says(/listening on/);
+    // This waits for all that write to its error output, and so for the service.
+    await serving.stop('SIGKILL');
+    expect(readdirSync(data).filter((name) => /-wal$|\.pid$/.test(name))).toEqual([]);
+  });
 
   it('reports a port that is in use and exits instead of hanging', { tags: 'thorough' }, async () => {
     const server = createServer().listen(0, '127.0.0.1');

@@ -14,8 +14,11 @@ export interface Interfaces {
   readonly requires: readonly string[];
 }
 
-/** Only their usage texts tell the flags of these commands. Each comes with the arguments that make it print that text. */
-const LOCAL_COMMANDS = { install: ['--help'], backup: ['--help'], restore: ['--help'], 'audit verify': [] };
+/** Earlier releases told the flags of these commands only in their usage texts, which do not say whether one takes a value. */
+const LOCAL_COMMANDS = ['install', 'audit verify'];
+
+/** It has always been required, but earlier releases did not declare it. */
+const ALWAYS_REQUIRED = ['umpire restore: argument 1'];
 
 const commandsBelow = (command: Command, name: string): [string, Command][] => [
   [name, command],
@@ -47,8 +50,8 @@ const requirementsOf = ([name, { options, registeredArguments }]: [string, Comma
   ...options.filter(({ mandatory }) => mandatory).map(({ long }) => `${name}: ${long}`),
 ];
 
-const localFlagsOf = ([name, args]: [string, string[]]): string[] => {
-  const { stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...name.split(' '), ...args], { encoding: 'utf8' });
+const localFlagsOf = (name: string): string[] => {
+  const { stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...name.split(' '), '--help'], { encoding: 'utf8' });
   const usage = `${stdout}${stderr}`.split('\n').filter((line) => line.startsWith(`umpire ${name}`));
   return [...new Set(usage.join(' ').match(/--[a-z-]+/g))].map((flag) => `umpire ${name} takes ${flag}`);
 };
@@ -81,11 +84,11 @@ export const interfacesToday = async (): Promise<Interfaces> => {
   return {
     offers: [
       ...commands.flatMap(offersOf),
-      ...Object.entries(LOCAL_COMMANDS).flatMap(localFlagsOf),
+      ...LOCAL_COMMANDS.flatMap(localFlagsOf),
       ...SETTING_NAMES.map((name) => `the service reads ${name}`),
       ...(await clientOffers()),
     ],
-    requires: commands.flatMap(requirementsOf),
+    requires: commands.flatMap(requirementsOf).filter((one) => !ALWAYS_REQUIRED.includes(one)),
   };
 };
 

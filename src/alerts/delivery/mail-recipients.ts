@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
-import { ownerFor, type Caller } from '../../kernel/caller.ts';
+import { findFromEarlierAttempt, ownerFor, type Caller } from '../../kernel/caller.ts';
 import { demandMatch } from '../../kernel/expected-version.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
 import type { Clock } from '../../kernel/time.ts';
@@ -41,10 +41,14 @@ export class MailRecipients {
     caller: Caller,
     { address, events, language, customerId: asked }: NewMailRecipient,
   ): Promise<MailRecipient> {
+    const before = await findFromEarlierAttempt(caller, (scope, id) =>
+      this.recipients.find(this.database.read, scope, id),
+    );
+    if (before) return before;
     const customerId = ownerFor(caller, asked);
     if (!this.mailer.isConfigured) throw conflict('mail_not_configured');
     const recipient: MailRecipient = {
-      id: randomUUIDv7(),
+      id: caller.newResourceId ?? randomUUIDv7(),
       address,
       customerId,
       byCustomer: caller.scope.kind === 'customer',

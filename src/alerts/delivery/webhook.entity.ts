@@ -7,7 +7,7 @@ import type { FormatName, FormatOptions } from './rules/receivers/format.ts';
 export const Webhook = table('webhooks', {
   ...SUBSCRIBER_COLUMNS,
   name: word(),
-  /** null only between the migration of an older database and the start of the service. */
+  /** null if it was lost with the key file, and between the migration of an older database and the start of the service. */
   sealedUrl: text().nullable(),
   format: word<FormatName>().default('umpire'),
   options: json<FormatOptions>().default('{}'),

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
-import { ownerFor, type Caller } from '../../kernel/caller.ts';
+import { findFromEarlierAttempt, ownerFor, type Caller } from '../../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
 import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
 import type { Clock } from '../../kernel/time.ts';
@@ -58,13 +58,18 @@ export class Webhooks {
 
   /** @throws Refusal when the URL cannot be used, the customer does not exist, or it has too many webhooks */
   async create(caller: Caller, asked: NewWebhook): Promise<WebhookWithSecret> {
+    const before = await findFromEarlierAttempt(caller, (scope, id) =>
+      this.webhooks.find(this.database.read, scope, id),
+    );
+    // Nobody has seen its secret.
+    if (before) return this.rotateSecret(caller, before.id, 0);
     const { name, events, format, options = {}, credential = null } = asked;
     const customerId = ownerFor(caller, asked.customerId);
     // The MSP has allowed internal ranges for itself, not for its customers.
     const mayBeInside = caller.scope.kind === 'all';
     const url = await this.checkUrl(asked.url, mayBeInside);
     demandWorkable({ url, format, options }, credential);
-    const id = randomUUIDv7();
+    const id = caller.newResourceId ?? randomUUIDv7();
     const secret = randomWebhookSecret();
     const now = this.clock.now();
     const webhook: Webhook = {

@@ -6,16 +6,18 @@ export interface DiskUse {
   readonly low: readonly string[];
   /** What each of Umpire's directories holds, largest first: `/var/backups/umpire: 26.0 GiB, /var/lib/umpire: 1.9 GiB`. */
   readonly usage: string;
+  /** How much is free on the fullest of those disks: `900 MiB`. */
+  readonly free: string;
   /** Whether the space of a disk could not be read. */
   readonly isBlind: boolean;
 }
 
-export const diskSymptom = ({ low, usage, isBlind }: DiskUse, now: Instant): Symptom => ({
+export const diskSymptom = ({ low, usage, free, isBlind }: DiskUse, now: Instant): Symptom => ({
   rule: 'disk_low',
   verdict: low.length > 0 ? 'bad' : isBlind ? 'unclear' : 'fine',
   since: now,
   // Without figures, because recipients get an update whenever it changes.
   summary: `Umpire is running out of disk space for ${low.join(' and ')}.`,
   findings: [],
-  details: { disk: { directories: low, usage } },
+  details: { disk: { directories: low, usage, free } },
 });

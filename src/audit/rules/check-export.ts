@@ -3,6 +3,8 @@ import { readLine, type ExportLine } from './export-line.ts';
 
 export interface Verified {
   readonly size: number;
+  /** The root hash of the whole log, in base64. */
+  readonly rootHash: string;
   readonly shown: number;
   readonly checkpoints: number;
   /** Known checkpoints that could not be compared, because the export hides the entries around them. */
@@ -14,7 +16,7 @@ export type ExportVerdict =
   | { readonly ok: false; readonly line: number; readonly bad: Bad };
 
 /** Verifies an export line by line, up to the first error. */
-export class ExportCheck {
+class ExportCheck {
   private readonly log: LogCheck;
   private line = 0;
   private shown = 0;
@@ -41,8 +43,8 @@ export class ExportCheck {
     const bad =
       this.isOver && isWhole ? this.log.end() : this.log.nextIsBad('the export ends before its last checkpoint');
     if (bad !== null) return this.refuse(bad);
-    const { size, skipped } = this.log;
-    return { ok: true, verified: { size, shown: this.shown, checkpoints: this.checkpoints, skipped } };
+    const { size, rootHash, skipped } = this.log;
+    return { ok: true, verified: { size, rootHash, shown: this.shown, checkpoints: this.checkpoints, skipped } };
   }
 
   private take(line: ExportLine): Bad | null {
@@ -68,3 +70,42 @@ export class ExportCheck {
     return { ok: false, line: this.line, bad };
   }
 }
+
+const NEWLINE = 10;
+
+const joined = (first: Uint8Array, second: Uint8Array): Uint8Array => {
+  const bytes = new Uint8Array(first.length + second.length);
+  bytes.set(first);
+  bytes.set(second, first.length);
+  return bytes;
+};
+
+/** Invalid UTF-8 must not be replaced by U+FFFD. */
+const STRICT_UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+/** @returns null for invalid UTF-8 */
+const decoded = (bytes: Uint8Array): string | null => {
+  try {
+    return STRICT_UTF8.decode(bytes);
+  } catch {
+    return null;
+  }
+};
+
+/** Verifies an export, a line at a time. */
+export const verifyExport = async (
+  chunks: AsyncIterable<Uint8Array>,
+  options: LogCheckOptions,
+): Promise<ExportVerdict> => {
+  const check = new ExportCheck(options);
+  let rest: Uint8Array = new Uint8Array();
+  for await (const chunk of chunks) {
+    rest = joined(rest, chunk);
+    for (let end = rest.indexOf(NEWLINE); end >= 0; end = rest.indexOf(NEWLINE)) {
+      const verdict = check.next(decoded(rest.subarray(0, end)));
+      if (verdict) return verdict;
+      rest = rest.subarray(end + 1);
+    }
+  }
+  return check.end(rest.length === 0);
+};

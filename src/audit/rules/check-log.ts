@@ -2,7 +2,7 @@ import { base64, fromBase64 } from './base64.ts';
 import { GrowingTree } from './growing-tree.ts';
 import { hashedOf } from './leaf.ts';
 import { leavesOf, type Sha256 } from './merkle.ts';
-import { isSignedBy, readCheckpoint, type Checkpoint, type VerifierKey, type VerifyEd25519 } from './signed-note.ts';
+import { isSignedBy, readCheckpoint, type TreeHead, type VerifierKey, type VerifyEd25519 } from './signed-note.ts';
 
 /** The first error, and the entries that it is among: a single one, unless only a checkpoint reveals the error. */
 export interface Bad {
@@ -11,6 +11,12 @@ export interface Bad {
   readonly why: string;
 }
 
+/** @param line where in an export it is */
+export const describeBad = ({ from, to, why }: Bad, line?: number): string => {
+  const entries = from === to ? `entry ${from}` : `entries ${from} to ${to}`;
+  return `${entries}${line === undefined ? '' : ` (line ${line})`}: ${why}`;
+};
+
 export interface LogCheckOptions {
   readonly sha256: Sha256;
   /** SHA-256 of a text's UTF-8, in base64. */
@@ -18,14 +24,14 @@ export interface LogCheckOptions {
   readonly verify: VerifyEd25519;
   readonly key: VerifierKey;
   /** Checkpoints that the user kept elsewhere. Each is compared with the log. */
-  readonly known: readonly Checkpoint[];
+  readonly known: readonly TreeHead[];
 }
 
 /** Checks the entries of a log, from first to last, against their hashes and against signed checkpoints. */
 export class LogCheck {
   private readonly options: LogCheckOptions;
   private readonly tree: GrowingTree;
-  private readonly known: Checkpoint[];
+  private readonly known: TreeHead[];
   private proven = 0;
   /** How many known checkpoints could not be compared, because the export hides the entries around them. */
   skipped = 0;
@@ -39,6 +45,11 @@ export class LogCheck {
   /** The number of entries so far. */
   get size(): number {
     return this.tree.size;
+  }
+
+  /** Of the entries so far, in base64. */
+  get rootHash(): string {
+    return base64(this.tree.root);
   }
 
   /** The next entry. @returns what is wrong, or null */
@@ -103,8 +114,8 @@ export class LogCheck {
     return null;
   }
 
-  private agree({ size, rootHash }: Checkpoint): Bad | null {
-    if (base64(this.tree.root) !== rootHash) {
+  private agree({ size, rootHash }: TreeHead): Bad | null {
+    if (this.rootHash !== rootHash) {
       const to = Math.max(this.proven, size - 1);
       return { from: this.proven, to, why: `they do not match the checkpoint for ${size} entries` };
     }

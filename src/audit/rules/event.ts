@@ -102,6 +102,14 @@ const EVENTS = [
     unreadable: number;
     left: number;
   }>(),
+  events('sealing.key-lost').with<{
+    keyId: string;
+    /** How many rows of each table had a secret that could not be opened. */
+    lost: Readonly<Record<string, number>>;
+    /** The verifier keys of this log, if its key was among them. */
+    formerKey?: string;
+    key?: string;
+  }>(),
   events('cluster.registered').with<{ clusterId: string; arbiterId: string; name: string; nodes: readonly string[] }>(),
   events('cluster.changed', 'cluster.deleted', 'cluster.forgotten').with<Cluster>(),
   events('cluster.moved').with<Cluster & { fromInstanceId: string; toInstanceId: string }>(),

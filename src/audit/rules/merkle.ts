@@ -95,3 +95,29 @@ export const consistencyRanges = (older: number, newer: number): LeafRange[] => 
   if (!isWhole) path.push({ from, to });
   return path.reverse();
 };
+
+/**
+ * The root hashes of two trees, from a proof that the newer extends the older. The proof holds if both are the known ones.
+ * @param older the known root hash of the older tree, which the proof leaves out if that tree is a whole subtree
+ * @returns null if the proof has the wrong length
+ */
+export const rootsOfConsistency = (
+  sha256: Sha256,
+  older: { readonly size: number; readonly root: Uint8Array },
+  newerSize: number,
+  proof: readonly Uint8Array[],
+): { readonly older: Uint8Array; readonly newer: Uint8Array } | null => {
+  const ranges = consistencyRanges(older.size, newerSize);
+  if (ranges.length !== proof.length) return null;
+  const start = ranges[0]?.to === older.size ? 1 : 0;
+  const first = (start === 1 && proof[0]) || older.root;
+  return proof
+    .slice(start)
+    .reduce(
+      (roots, hash, at) =>
+        (ranges[start + at]?.from ?? 0) < older.size
+          ? { older: nodeHash(sha256, hash, roots.older), newer: nodeHash(sha256, hash, roots.newer) }
+          : { ...roots, newer: nodeHash(sha256, roots.newer, hash) },
+      { older: first, newer: first },
+    );
+};

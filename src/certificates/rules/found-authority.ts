@@ -12,4 +12,8 @@ export const readCaName = (subject: string): CaName | null => {
   return shortId === undefined ? null : { shortId, generation: Number(generation) };
 };
 
+/** Its key was lost with a backup or the key file, or deleted when its qnetd was retired. */
+export const hasNoKey = (ca: { readonly sealedPrivateKey: string | null; readonly keyUri: string | null }): boolean =>
+  ca.sealedPrivateKey === null && ca.keyUri === null;
+
 export const caKeyMissing = (subject: string): Finding => error('ca_key_missing', subject);

@@ -6,6 +6,7 @@ import { idOf } from '../find.ts';
 import { nameKey } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import { oneLine } from '../terminal/text.ts';
+import { addAuditVerify } from './audit-verify.ts';
 
 export const actorName = (actor: Actor): string =>
   actor.kind === 'token'
@@ -132,14 +133,15 @@ const show = async (session: Session, { kind, customer, by, since, follow }: Aud
 };
 
 export const addAudit = (program: Command): void => {
-  program
+  const audit = program
     .command('audit')
     .summary('who did what; "audit verify" proves that the log is intact')
-    .description('Shows the latest 50 events, oldest first. For "umpire audit verify", run it without arguments.')
+    .description('Shows the latest 50 events, oldest first.')
     .option('--since <duration>', 'all events of this last period, such as 7d', milliseconds)
     .option('--customer <name>', 'only about this customer')
     .option('--by <name>', 'only what was done with the token of this name')
     .option('--kind <kind>', 'only this kind, such as job.requested')
     .option('-f, --follow', 'then show new events; with --json, one on each line')
     .action(action(show));
+  addAuditVerify(audit);
 };

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { action } from '../command.ts';
+import { restoreBehind } from '../restore-behind.ts';
 import { findingsText } from '../terminal/terminal.ts';
 
 export const addFreeze = (program: Command): void => {
@@ -21,8 +22,8 @@ export const addFreeze = (program: Command): void => {
         const freeze = await umpire.freeze.get();
         if (!freeze.frozen) return terminal.done('Nothing is frozen.', freeze);
         // After a restore, the release is the agreement to what was found on the hosts.
-        const restore = await umpire.restore.get().catch(() => null);
-        if (restore && Date.parse(restore.comparedAt ?? freeze.since ?? '') >= Date.parse(freeze.since ?? '')) {
+        const restore = await restoreBehind(umpire, freeze);
+        if (restore) {
           terminal.say(findingsText([...restore.adopted, ...restore.unresolved]));
           await session.confirm('A backup was restored. Continue with the records as they are now?');
         }

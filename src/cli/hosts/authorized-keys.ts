@@ -37,6 +37,18 @@ grep -vxF -- "$key" "$file" >"$new"
 chmod --reference="$file" "$new"; chown --reference="$file" "$new"
 mv -f "$new" "$file" && echo umpire-key-removed || { rm -f "$new"; exit 1; }`;
 
+/** Puts the key in place of one with the same comment, so that the options of its line stay. Otherwise like `ADD_KEY`. */
+const REPLACE_KEY = `key=$2
+blob=$(echo "$key" | cut -d' ' -f2) comment=\${key##* }
+if file=$(readlink -e "$1") && ! grep -qF "$blob" "$file" && grep -q "^[^#].* $comment\\$" "$file"; then
+  new=$(mktemp "$file.XXXXXX") || exit
+  sed -E "/^[^#]/s|ssh-ed25519 [^ ]+ $comment\\$|$key|" "$file" >"$new" || { rm -f "$new"; exit 1; }
+  chmod --reference="$file" "$new"; chown --reference="$file" "$new"
+  mv -f "$new" "$file" || { rm -f "$new"; exit 1; }
+  if grep -qF "$blob" "$file"; then echo umpire-key-added; exit; fi
+fi
+${ADD_KEY}`;
+
 /**
  * Runs `$edit` with `$key` on the usual file if sshd reads that one, and otherwise on the first of its `AuthorizedKeysFile`. If that is not the
  * user's own, it takes root, and the file must stay readable for the user, as whom sshd opens it.
@@ -93,6 +105,10 @@ const run = async (host: PinnedHost, script: string, manner: Manner, attempt = 0
 
 export const addKey = (host: PinnedHost, publicKey: string, manner: Manner): Promise<KeyOutcome> =>
   run(host, inKeysFile(ADD_KEY, publicKey), manner);
+
+/** @param publicKey one that the service has generated: its comment is the same for each key of the login */
+export const replaceKey = (host: PinnedHost, publicKey: string, manner: Manner): Promise<KeyOutcome> =>
+  run(host, inKeysFile(REPLACE_KEY, publicKey), manner);
 
 export const removeKey = (host: PinnedHost, publicKey: string, manner: Manner): Promise<KeyOutcome> =>
   run(host, inKeysFile(REMOVE_KEY, publicKey), manner);

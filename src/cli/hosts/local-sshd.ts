@@ -32,11 +32,14 @@ export const localSshd = (): { sshPort: number; fingerprints: string[] } => {
   };
 };
 
+export const localLineOf = (publicKey: string): string => `restrict,from="127.0.0.1" ${publicKey.trim()}`;
+
 /** Lets a key log in as this user, but only from this machine. */
 export const authoriseLocally = (publicKey: string): void => {
   const directory = join(userInfo().homedir, '.ssh');
   const file = join(directory, 'authorized_keys');
-  const [line, before] = [`restrict,from="127.0.0.1" ${publicKey.trim()}`, textOf(file)];
+  const line = localLineOf(publicKey);
+  const before = textOf(file);
   if (before.split('\n').includes(line)) return;
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   appendFileSync(file, `${before === '' || before.endsWith('\n') ? '' : '\n'}${line}\n`, { mode: 0o600 });

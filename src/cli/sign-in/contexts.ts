@@ -29,8 +29,8 @@ export interface Contexts {
   contexts: Record<string, Context>;
 }
 
-const DIRECTORY = join(process.env['XDG_CONFIG_HOME'] || join(homedir(), '.config'), 'umpire');
-export const CONTEXTS_FILE = join(DIRECTORY, 'config.json');
+export const CONFIG_DIRECTORY = join(process.env['XDG_CONFIG_HOME'] || join(homedir(), '.config'), 'umpire');
+export const CONTEXTS_FILE = join(CONFIG_DIRECTORY, 'config.json');
 
 export const readContexts = (): Contexts => {
   if (!existsSync(CONTEXTS_FILE)) return { contexts: {} };
@@ -44,7 +44,7 @@ export const readContexts = (): Contexts => {
 export const changeContexts = (change: (contexts: Contexts) => void): void => {
   const contexts = readContexts();
   change(contexts);
-  mkdirSync(DIRECTORY, { recursive: true, mode: 0o700 });
+  mkdirSync(CONFIG_DIRECTORY, { recursive: true, mode: 0o700 });
   const draft = `${CONTEXTS_FILE}.${process.pid}`;
   writeFileSync(draft, `${JSON.stringify(contexts, null, 2)}\n`, { mode: 0o600 });
   renameSync(draft, CONTEXTS_FILE);

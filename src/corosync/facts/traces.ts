@@ -9,6 +9,8 @@ export interface InstanceTrace {
   readonly jobId: string;
   /** Another port that leads to it, and from where. */
   readonly redirect: { readonly port: number; readonly sources: readonly string[] } | null;
+  /** What its firewall admits, and from where this service has logged in; null if its port is open to all. */
+  readonly firewall: { readonly admitted: readonly string[]; readonly service: readonly string[] } | null;
 }
 
 /** The output of look-traces.sh. */
@@ -23,11 +25,19 @@ const FENCE = /^\/run\/umpire\/([a-z]+-[0-9a-f-]{36})\.fence:(\d{1,15})$/gm;
 const INSTANCE = /^(stock|\d{4,5}) (.*)$/gm;
 /** One line for each IP version. */
 const REDIRECT = /^(\d{4,5}) (\d{1,4}) (\S+)$/gm;
+const ADMITTED = /^\/etc\/umpire-firewall\/(\d{4,5})\.nft:# (\S*)$/gm;
 
 const redirectTo = (port: number, listed: string): InstanceTrace['redirect'] => {
   const rules = [...listed.matchAll(REDIRECT)].filter(([, to]) => Number(to) === port);
   const sources = standardRanges(rules.flatMap(([, , , ranges = '']) => ranges.split(',')));
   return sources.length > 0 ? { port: Number(rules[0]?.[2]), sources } : null;
+};
+
+const firewallOf = (port: number, sections: Sections): InstanceTrace['firewall'] => {
+  const lines = [...(answer(sections, 'firewalls') ?? '').matchAll(ADMITTED)].filter(([, of]) => Number(of) === port);
+  if (lines.length === 0) return null;
+  const service = standardRanges([(answer(sections, 'service') ?? '').trim()]);
+  return { admitted: standardRanges(lines.map(([, , range = '']) => range)), service };
 };
 
 export const tracesOf = (sections: Sections): Traces => {
@@ -37,7 +47,8 @@ export const tracesOf = (sections: Sections): Traces => {
   const instances = [...(listed ?? '').matchAll(INSTANCE)].flatMap(([, key, database = '']) => {
     const jobId = builderOf(database);
     const port = key === 'stock' ? QNETD_PORT : Number(key);
-    return jobId === null ? [] : [{ isShared: key === 'stock', port, jobId, redirect: redirectTo(port, redirects) }];
+    const rules = { redirect: redirectTo(port, redirects), firewall: firewallOf(port, sections) };
+    return jobId === null ? [] : [{ isShared: key === 'stock', port, jobId, ...rules }];
   });
   return {
     fences: new Map(fences.map(([, subject = '', fence]) => [subject, Number(fence)])),

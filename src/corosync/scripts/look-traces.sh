@@ -15,6 +15,10 @@ redirects() {
   grep -sh ' redirect to ' /etc/umpire-redirect/*.nft |
     sed -n 's/^ *tcp dport \([0-9]*\) .* saddr { \(.*\) } .* redirect to :\([0-9]*\)$/\3 \1 \2/p'
 }
+# What the rules of firewall.sh admit, each after the name of its file.
+firewalls() { grep -sH '^# ' /etc/umpire-firewall/*.nft || :; }
+section firewalls firewalls
+section service service_address
 section fences fences
 section instances instances
 section redirects redirects

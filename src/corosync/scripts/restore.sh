@@ -16,7 +16,8 @@ home=/var/lib/umpire/$name
 
 sum() { sha256sum <"$1" | cut -d ' ' -f 1; }
 # A file without a version counts as 0.
-running() { key=$(corosync-cmapctl totem.config_version 2>/dev/null) && key=${key##* = } && echo "${key:-0}"; }
+running() { key=$(timeout -s KILL 5 corosync-cmapctl totem.config_version 2>/dev/null) && key=${key##* = } && echo "${key:-0}"; }
+reload() { timeout -s KILL 30 corosync-cfgtool -R; }
 
 # Quorum without the device's votes, and every node online: otherwise one of them would miss the reload.
 require_votes() { has_votes "$votes" "$nodes" || postpone 'a node is away, or the votes would not make a quorum'; }
@@ -60,7 +61,7 @@ now=$(sum "$path")
 [ -n "$now" ] || postpone "$path cannot be read"
 case $now in "$before" | "$after" | "$restored") ;; *) finish 'corosync.conf was edited in the meantime; the edited version stays' ;; esac
 runs=$(running)
-[ -n "$runs" ] || postpone 'corosync does not run'
+[ -n "$runs" ] || postpone 'corosync does not run, or does not answer'
 
 case $runs in
 "$restored_version")
@@ -87,18 +88,17 @@ follows)
 writes)
   require_votes
   # pmxcfs does not repeat a reload that has failed.
-  if [ "$now" = "$restored" ]; then corosync-cfgtool -R; else put "$home/restored" || exit 0; fi
+  if [ "$now" = "$restored" ]; then reload; else put "$home/restored" || exit 0; fi
   ;;
 *)
   [ "$now" = "$restored" ] || put "$home/restored"
   require_votes
-  corosync-cfgtool -R
+  reload
   ;;
 esac
-tries=100
+give_up=$(($(date +%s) + 10))
 until [ "$(running)" = "$restored_version" ]; do
-  tries=$((tries - 1))
-  [ "$tries" -gt 0 ] || exit 0
+  [ "$(date +%s)" -lt "$give_up" ] || exit 0
   sleep 0.1
 done
 mend_device

@@ -9,8 +9,9 @@ start_timer() {
   home=/var/lib/umpire/$1
   echo "$2" >"$home/due" || return
   is_due="/bin/sh -c '[ \$\$(date +%%s) -ge \$\$(cat $home/due) ]'"
-  printf '%s\n' '[Unit]' "Description=$4 (Umpire)" '[Service]' Type=oneshot "ExecCondition=$is_due" "ExecStart=$5" \
-    >"$units/$1.service" || return
+  # Without a limit, an attempt that hangs would hold the lock of the host for ever, and no other would follow.
+  printf '%s\n' '[Unit]' "Description=$4 (Umpire)" '[Service]' Type=oneshot TimeoutStartSec=300 "ExecCondition=$is_due" \
+    "ExecStart=$5" >"$units/$1.service" || return
   printf '%s\n' '[Unit]' "Description=$4 (Umpire)" '[Timer]' "OnCalendar=$(date -u -d "@$2" '+%Y-%m-%d %H:%M:%S UTC')" \
     "OnActiveSec=$3" OnUnitInactiveSec=30 AccuracySec=1 >"$units/$1.timer" || return
   [ -d "$units/timers.target.wants" ] || { mkdir "$units/timers.target.wants" && : >"$home/made-wants"; }

@@ -78,6 +78,8 @@ export interface Cause {
   readonly action: Action | null;
   /** A value that the sentences of this code need, such as a port. */
   readonly detail?: string;
+  /** A measurement from the time when it was noticed, with its unit. */
+  readonly amount?: string;
 }
 
 export type Meaning =

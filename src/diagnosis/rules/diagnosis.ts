@@ -38,7 +38,7 @@ const isLeftToProvider = (cause: Cause, reader: Reader): boolean =>
   reader === 'customer' && (cause.isAboutArbiter || isAboutUmpire(cause.key));
 
 const valuesOf = (cause: Cause, reader: Reader, language: Language): Values => {
-  const { culprits, subject, detail = '', isAboutArbiter } = cause;
+  const { culprits, subject, detail = '', amount, isAboutArbiter } = cause;
   const name = isHidden(cause, reader) ? '' : subject;
   const hosts = isAboutArbiter ? WORDS[language].arbiter(name) : new Intl.ListFormat(language).format(culprits);
   return {
@@ -46,6 +46,7 @@ const valuesOf = (cause: Cause, reader: Reader, language: Language): Values => {
     isPlural: culprits.length > 1,
     subject: isAboutArbiter ? hosts : WORDS[language].cluster(name),
     detail: isHidden(cause, reader) ? '' : detail,
+    amount,
   };
 };
 

@@ -12,7 +12,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
-import type { Caller } from '../../kernel/caller.ts';
+import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
 import { conflict, forbidden, invalid, notFound } from '../../kernel/refusal.ts';
 import type { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import type { ArbiterChange, NewArbiter } from './arbiters.schema.ts';
@@ -46,13 +46,21 @@ export class Arbiters {
       throw forbidden('forbidden', {
         detail: 'Arbiters belong to the provider. Use a token that is not restricted to one customer.',
       });
+    const before = await findFromEarlierAttempt(caller, (scope, id) =>
+      this.arbiters.find(this.database.read, scope, id),
+    );
+    if (before)
+      return {
+        arbiter: before,
+        instances: await this.arbiters.instancesOf(this.database.read, caller.scope, before.id),
+      };
     await this.demandCredential(caller, asked.credentialId);
     await this.routes.require(asked.via, null);
     const hostKey = await this.hostKeys.prepare(caller.scope, null, { ...asked, address: asked.address.toLowerCase() });
     const { name, address, sshPort, credentialId, standbyFor = null } = asked;
     // A standby gets no shared instance of its own.
     const isolation = standbyFor === null ? asked.isolation : 'per-customer';
-    const id = randomUUIDv7();
+    const id = caller.newResourceId ?? randomUUIDv7();
     const arbiter = {
       id,
       name,

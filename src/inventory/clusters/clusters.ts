@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { RevokeAgentTokens } from '../../access/revoke-agent-tokens.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
-import type { Caller } from '../../kernel/caller.ts';
+import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
 import { error, hasError, type Finding } from '../../kernel/finding.ts';
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
@@ -44,13 +44,23 @@ export class Clusters {
     caller: Caller,
     asked: NewCluster,
   ): Promise<{ cluster: ClusterWithNodes; findings: readonly Finding[] }> {
+    const before = await findFromEarlierAttempt(caller, (scope, id) =>
+      this.clusters.find(this.database.read, scope, id),
+    );
+    if (before) return { cluster: before, findings: [] };
     await this.references.check(caller, asked);
     const draft = await this.draft(caller, asked);
-    return { cluster: await this.store(caller, asked, draft), findings: draft.findings };
+    const cluster = await this.store(caller, asked, draft, caller.newResourceId ?? undefined);
+    return { cluster, findings: draft.findings };
   }
 
   /** Registers a cluster that has been discovered. */
-  async store(caller: Caller, owners: Owners, draft: ClusterDraft): Promise<ClusterWithNodes> {
+  async store(
+    caller: Caller,
+    owners: Owners,
+    draft: ClusterDraft,
+    id: string = randomUUIDv7(),
+  ): Promise<ClusterWithNodes> {
     const { customerId, arbiterId } = owners;
     const { name, kind, nodes: hosts, findings } = draft;
     const arbiter = await this.references.check(caller, owners);
@@ -59,7 +69,7 @@ export class Clusters {
       const instance = await this.references.instanceFor(tx, caller.actor, arbiter, customerId);
       const now = this.clock.now();
       const cluster: Cluster = {
-        id: randomUUIDv7(),
+        id,
         customerId,
         arbiterId,
         instanceId: instance.id,

@@ -50,13 +50,14 @@ export class Nodes {
   async add(caller: Caller, id: string, asked: NewNode): Promise<ClusterWithNodes> {
     const cluster = await this.clusters.demand(this.database.read, caller.scope, id);
     const { customerId, nodes } = cluster;
+    if (nodes.some((node) => node.id === caller.newResourceId)) return cluster;
     if (nodes.length >= MAX_NODES) throw conflict('node_count_out_of_range', { reason: 'too-many', max: MAX_NODES });
     demandFreeAddress(nodes, asked);
     const [common, another] = new Set(nodes.map((node) => node.credentialId));
     const named = asked.credentialId ?? (another ? undefined : common);
     const credentialId = await this.references.credential(caller, customerId, named);
     const draft = await this.draft(caller, customerId, { ...asked, credentialId });
-    const node = nodeRow(cluster, draft, (nodes.at(-1)?.position ?? 0) + 1);
+    const node = nodeRow(cluster, draft, (nodes.at(-1)?.position ?? 0) + 1, caller.newResourceId ?? undefined);
     return this.database.write(async (tx) => {
       await this.record(tx, caller.actor, 'added', cluster, node);
       await this.hostKeys.insert(tx, caller.actor, draft.hostKey);
@@ -141,8 +142,9 @@ export const nodeRow = (
   { id: clusterId, customerId }: Cluster,
   { hostKey, ...draft }: NodeDraft,
   position: number,
+  id: string = randomUUIDv7(),
 ): Node => ({
-  id: randomUUIDv7(),
+  id,
   clusterId,
   customerId,
   position,

@@ -13,7 +13,7 @@ import { Secret } from '../../platform/crypto/secret.ts';
 import { generateSshKey, readSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
 import { isForeignKeyViolation } from '../../platform/database/constraint.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
-import { ownerFor, type Caller } from '../../kernel/caller.ts';
+import { findFromEarlierAttempt, ownerFor, type Caller } from '../../kernel/caller.ts';
 import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import type { CredentialChange, NewCredential } from './hosts.schema.ts';
@@ -48,8 +48,12 @@ export class SshCredentials implements OnModuleInit {
    * @throws a problem: `invalid_ssh_key` with the reason, or 404 for a customer outside the caller's scope
    */
   async create(caller: Caller, asked: NewCredential): Promise<SshCredential> {
+    const before = await findFromEarlierAttempt(caller, (scope, id) =>
+      this.hosts.findCredential(this.database.read, scope, id),
+    );
+    if (before) return before;
     const customerId = ownerFor(caller, asked.customerId);
-    const credential = await this.draft({ ...asked, customerId });
+    const credential = await this.draft({ ...asked, customerId }, caller.newResourceId ?? undefined);
     await this.database.write(async (tx) => {
       if (customerId !== null && !(await this.customers.find(tx, caller.scope, customerId))) throw notFound('customer');
       await this.insert(tx, caller.actor, credential);
@@ -144,8 +148,10 @@ export class SshCredentials implements OnModuleInit {
     await this.audit.record(tx, actor, customerId, { kind: `ssh-credential.${what}`, data });
   }
 
-  private async draft({ name, customerId, user, privateKey }: Wanted): Promise<SshCredential> {
-    const id = randomUUIDv7();
+  private async draft(
+    { name, customerId, user, privateKey }: Wanted,
+    id: string = randomUUIDv7(),
+  ): Promise<SshCredential> {
     const pair = privateKey === undefined ? await generateSshKey(commentFor(id)) : given(privateKey);
     return {
       id,

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
-import { ownerFor, type Caller } from '../../kernel/caller.ts';
+import { findFromEarlierAttempt, ownerFor, type Caller } from '../../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
 import { error } from '../../kernel/finding.ts';
 import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
@@ -37,6 +37,8 @@ export class JumpHosts {
   }
 
   async register(caller: Caller, asked: NewJumpHost): Promise<JumpHost> {
+    const before = await findFromEarlierAttempt(caller, (scope, id) => this.store.find(this.database.read, scope, id));
+    if (before) return before;
     const { scope, actor } = caller;
     const { name, address, sshPort, credentialId } = asked;
     const customerId = ownerFor(caller, asked.customerId ?? undefined);
@@ -45,7 +47,7 @@ export class JumpHosts {
     await this.requireCredential(scope, customerId, credentialId);
     const hostKey = await this.hostKeys.prepare(scope, customerId, asked);
     const jumpHost: JumpHost = {
-      id: randomUUIDv7(),
+      id: caller.newResourceId ?? randomUUIDv7(),
       name,
       customerId,
       address,

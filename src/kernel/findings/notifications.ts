@@ -82,6 +82,11 @@ export const NOTIFICATIONS = {
       'The receiver answered 410 (Gone), so the webhook was disabled.',
     remedy: 'The receiver answered 410, so the webhook was disabled. Enable it when the receiver is back.',
   },
+  webhook_url_lost: {
+    message: () => 'Its URL was lost with the key file, so the webhook was disabled. Remove it, and add it again.',
+    remedy:
+      'The URL and the secrets of the webhook were lost with the key file. Remove it, and add it again with `umpire notify`.',
+  },
   webhook_secret_unreadable: {
     refusal: () =>
       'The current secret cannot be decrypted, so it cannot keep signing beside a new one. Repeat the request with overlapHours 0.',

@@ -110,8 +110,9 @@ export const SERVICE = {
   },
   ca_key_missing: {
     message: () =>
-      'This CA was created after the backup, so its key is lost. Its certificates keep working, but none can be issued. Start a ca-rollover campaign for its qnetd.',
-    remedy: 'The CA is newer than the restored backup, so its key is lost. Start a rollover for its qnetd.',
+      'The key of this CA is lost. Its certificates keep working, but none can be issued. Run "umpire lost-key rollover", which starts a ca-rollover campaign for its qnetd.',
+    remedy:
+      'The CA is newer than the restored backup, or the key file was lost. Replace it with `umpire lost-key rollover`.',
     see: ['how-to/certificates.md#replace-a-ca'],
   },
 } satisfies Declarations;

@@ -1,14 +1,12 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { IdempotentAnswer } from '../../../src/access/idempotency.entity.ts';
 import { hashToken } from '../../../src/platform/crypto/token-hash.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { ADMIN_TOKEN, type Agent, type TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { Token } from '../../../src/access/token.entity.ts';
-
-const HOUR = { from: '2026-11-23T10:00:00.000Z', to: '2026-11-23T11:00:00.000Z' };
-const OCTOBER = { from: '2026-10-01T00:00:00Z', to: '2026-11-01T00:00:00Z' };
-const MONTHLY = { covers: 'month', cron: '0 6 1 * *', timeZone: 'UTC', deliver: ['mail'] };
+import { ROUTES } from './route-table.ts';
+import { startWorld } from './world.ts';
 
 onEachDatabase('a POST with an Idempotency-Key', (start) => {
   let app: TestApp;
@@ -72,26 +70,8 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
     expect((await post('lost', { name: 'Lost' }).expect(409)).body).toMatchObject({ code: 'request_in_progress' });
     app.clock.advance(1);
     const again = await post('lost', { name: 'Lost' }).expect(201);
-    expect((again.body as { id: string }).id).not.toBe((first.body as { id: string }).id);
-    expect((await post('lost', { name: 'Lost' }).expect(201)).text).toBe(again.text);
-  });
-
-  it.each([
-    ['/v1/maintenance-windows', { ...HOUR, reason: 'a new disk' }],
-    ['/v1/rotation-schedules', { cron: '0 3 * * 0', timeZone: 'UTC', durationMinutes: 60, reason: 'at night' }],
-    ['/v1/reports', { ...OCTOBER, kind: 'changes', format: 'json' }],
-    ['/v1/report-schedules', { ...MONTHLY, kind: 'changes', format: 'json' }],
-  ])('finds what it created if a crash lost the answer: %s', async (path, wishes) => {
-    const customerId = await app.customer(path);
-    const first = await post(path, { ...wishes, customerId }, path);
-    expect([first.status, first.text]).toEqual([path === '/v1/reports' ? 202 : 201, first.text]);
-    const place = { tokenId: await adminTokenId(), idempotencyKey: path };
-    await app.database.write((tx) => tx.manager.update(IdempotentAnswer, place, { status: null, sealedAnswer: null }));
-    app.clock.advance(MINUTE_MS);
-    const again = await post(path, { ...wishes, customerId }, path).expect(first.status);
     expect((again.body as { id: string }).id).toBe((first.body as { id: string }).id);
-    const { items } = (await app.admin.get(path).expect(200)).body as { items: { customerId: string }[] };
-    expect(items.filter((item) => item.customerId === customerId)).toHaveLength(1);
+    expect((await post('lost', { name: 'Lost' }).expect(201)).text).toBe(again.text);
   });
 
   it('is remembered for a day', async () => {
@@ -175,5 +155,38 @@ onEachDatabase('a POST with an Idempotency-Key', (start) => {
 
   it('a key on any other method is ignored', async () => {
     await app.admin.get('/v1/customers').set('Idempotency-Key', 'x'.repeat(300)).expect(200);
+  });
+});
+
+/** They answer 201, but replace what was there before. */
+const REPLACING = ['post /v1/customers/{id}/status-page'];
+
+onEachDatabase('a POST whose answer was lost in a crash', (start) => {
+  it('finds what it has created, whatever the route', async () => {
+    const world = await startWorld(start);
+    onTestFinished(() => world.close());
+    const { credentialId } = (await world.admin.get(`/v1/arbiters/${world.ours.arbiterId}`)).body;
+    const repeated: string[] = [];
+    const creating = Object.entries(ROUTES).filter(
+      ([route, { own }]) =>
+        route.startsWith('post /v1/') && [201, 202, 403].includes(own) && !REPLACING.includes(route),
+    );
+    for (const [route, { at, body }] of creating) {
+      // An arbiter does not take the credential of a customer.
+      const sent = body?.(route === 'post /v1/arbiters' ? { ...world.ours, credentialId } : world.ours);
+      const send = () => world.admin.post(at(world.ours)).set('Idempotency-Key', route).send(sent);
+      const first = await send();
+      if (first.status !== 201 && route !== 'post /v1/reports') continue;
+      const lost = { status: null, sealedAnswer: null };
+      await world.database.write((tx) => tx.manager.update(IdempotentAnswer, { idempotencyKey: route }, lost));
+      world.clock.advance(MINUTE_MS);
+      const again = await send();
+      expect([route, again.status, again.body.id]).toEqual([route, first.status, first.body.id]);
+      if (route === 'post /v1/tokens') await world.as(again.body.token).get('/v1/me').expect(200);
+      repeated.push(route.replace('post /v1/', ''));
+    }
+    const known = 'customers tokens arbiters clusters jump-hosts ssh-credentials webhooks mail-recipients reports';
+    const planned = 'maintenance-windows rotation-schedules report-schedules';
+    expect(repeated).toEqual(expect.arrayContaining(`${known} ${planned}`.split(' ')));
   });
 });

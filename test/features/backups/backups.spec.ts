@@ -1,14 +1,29 @@
 import { randomBytes } from 'node:crypto';
-import { chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chownSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { runBackup, runRestore } from '../../../src/backups/backup-commands.ts';
+import { KeepCheckpoints } from '../../../src/audit/keep-checkpoints.ts';
+import { runBackup, runReset, runRestore } from '../../../src/backups/backup-commands.ts';
 import { RegularBackups } from '../../../src/backups/regular-backups.ts';
+import { Authorities } from '../../../src/certificates/authorities.ts';
 import { ENTITIES } from '../../../src/entities.ts';
+import { THE_SERVICE } from '../../../src/kernel/actor.ts';
 import { DAY_MS, HOUR_MS, iso } from '../../../src/kernel/time.ts';
-import { startApp, type TestApp } from '../app.ts';
+import { User } from '../../cli/user.ts';
+import { authoritiesOf, fillSealedColumns } from '../access/sealing/sealed-rows.ts';
+import { ADMIN_TOKEN, startApp, type TestApp } from '../app.ts';
 import { created } from '../changes/jobs-app.ts';
 import { onEachDatabase, type Start } from '../each-database.ts';
 
@@ -73,6 +88,14 @@ onEachDatabase('A backup', (start) => {
     expect((await app.admin.get('/v1/freeze')).body).toMatchObject({ frozen: false });
   });
 
+  it('is restored where there is no data directory yet', async () => {
+    const file = await backedUp(start);
+    await app.stop();
+    const elsewhere = { ...settings(), UMPIRE_DATA: join(directory, 'new/data'), UMPIRE_KEK_FILE: app.config.kekFile };
+    expect(await runRestore([file], elsewhere, ENTITIES)).toMatchObject({ exitCode: 0 });
+    expect(statSync(elsewhere.UMPIRE_DATA).mode & 0o777).toBe(0o700);
+  });
+
   it('is made on a schedule, and deleted when it is too old', async () => {
     app = await start({ config: { backups: { directory, everyHours: 24, days: 2 } } });
     const daysAfter = async (ms: number): Promise<string[]> => {
@@ -88,6 +111,69 @@ onEachDatabase('A backup', (start) => {
     const lastAt = iso(app.clock.now());
     app.clock.advance(HOUR_MS);
     await app.admin.get('/v1/backups').expect(200, { everyHours: 24, lastAt });
+  });
+});
+
+onEachDatabase('After the key file is lost', (start) => {
+  const reset = (...args: string[]) => runReset(args, settings(), ENTITIES);
+  const listed = async (path: string) =>
+    (await app.admin.get(path).expect(200)).body.items as Record<string, unknown>[];
+
+  it('a reset replaces every kind of secret, and keeps the records and the audit log', async () => {
+    const checkpointDirectory = join(directory, 'checkpoints');
+    mkdirSync(checkpointDirectory);
+    app = await start({
+      config: { webhookAllow: ['127.0.0.0/8'], audit: { checkpointEvery: 1, checkpointDirectory } },
+    });
+    await app.customer('Before');
+    await fillSealedColumns(app);
+    await app.umpire.app.get(KeepCheckpoints).run();
+    using user = new User({ UMPIRE_TOKEN: ADMIN_TOKEN });
+    const { vkey } = (await app.admin.get('/v1/audit/key')).body as { vkey: string };
+    const kept = join(checkpointDirectory, readdirSync(checkpointDirectory)[0] ?? '');
+    const [credential] = await listed('/v1/ssh-credentials');
+    expect(await reset()).toEqual({ exitCode: 1, lines: [expect.stringMatching(/Stop/)] });
+    await app.stop();
+    expect(await reset()).toEqual({ exitCode: 1, lines: [expect.stringContaining('nothing is lost')] });
+
+    rmSync(app.config.kekFile);
+    await expect(restart()).rejects.toThrow('umpire lost-key');
+    expect((await reset('--plan')).lines.join('\n')).toMatch(/SSH keys \(1\)[^]*CA keys \(1\)[^]*Webhooks \(1\)/);
+    expect(existsSync(app.config.kekFile)).toBe(false);
+    expect(await reset()).toMatchObject({
+      exitCode: 0,
+      lines: expect.arrayContaining([expect.stringContaining(vkey)]),
+    });
+    await restart();
+    expect(await customers()).toEqual(['Before']);
+    const [replaced] = await listed('/v1/ssh-credentials');
+    expect([replaced?.['id'], replaced?.['rotation']]).toEqual([credential?.['id'], null]);
+    expect(replaced?.['fingerprint']).not.toBe(credential?.['fingerprint']);
+    expect(await listed('/v1/webhooks')).toMatchObject([
+      { state: 'disabled', disabledBy: { code: 'webhook_url_lost' } },
+    ]);
+    const [lost] = await authoritiesOf(app);
+    const next = await app.umpire.app.get(Authorities).ensure(lost?.instanceId ?? '', THE_SERVICE);
+    expect(next).toMatchObject({ generation: 2, sealedPrivateKey: expect.any(String) as string });
+
+    user.env['UMPIRE_URL'] = app.url;
+    expect(await user.run('audit', 'verify', '--checkpoint', kept)).toMatchObject({ exitCode: 2 });
+    expect(await user.run('audit', 'verify', '--checkpoint', kept, '--former-key', vkey)).toMatchObject({
+      exitCode: 0,
+      out: expect.stringMatching(/The audit log is intact.\n$/) as string,
+    });
+  });
+
+  it('a backup is restored without it, and then reset with the key file of a new installation', async () => {
+    const file = await backedUp(start);
+    await app.stop();
+    writeFileSync(app.config.kekFile, randomBytes(32).toString('base64'));
+    expect(await restore(file)).toEqual({ exitCode: 1, lines: [expect.stringContaining('add --without-key')] });
+    expect(await restore('--without-key', file)).toMatchObject({ exitCode: 0 });
+    expect(await reset()).toMatchObject({ exitCode: 0 });
+    await restart();
+    expect(await customers()).toEqual(['Before']);
+    expect((await app.admin.get('/v1/freeze')).body).toMatchObject({ frozen: true });
   });
 });
 
@@ -133,6 +219,14 @@ it('never writes a backup next to the key', async () => {
     exitCode: 1,
     lines: [expect.stringMatching(/holds the key file/)],
   });
+});
+
+it('names the key file of a backup only if that file has its key', async () => {
+  app = await startApp();
+  const aboutKey = async (folder: string, more = {}) =>
+    (await runBackup([join(directory, folder)], { ...settings(), ...more })).lines[1];
+  expect(await aboutKey('first')).toContain(`It cannot be restored without ${app.config.kekFile}.`);
+  expect(await aboutKey('second', { UMPIRE_KEK_FILE: join(directory, 'missing') })).toMatch(/^WARNING/);
 });
 
 it('starts frozen if a setting says so', async () => {

@@ -54,6 +54,8 @@ describe('a disk that fills up', () => {
     expect(await app.alerts()).toMatchObject([{ rule: 'disk_low', subject: { kind: 'service' } }]);
     expect(await incidents()).toHaveLength(1);
     expect(JSON.stringify(await incidents())).toContain(`Umpire stores ${dataDirectory}: `);
+    expect(JSON.stringify(await incidents())).toContain('(2.0 GiB free when this was noticed)');
+    expect((await app.admin.get('/metrics')).text).toContain(`umpire_disk_free_bytes{of="data"} ${900 * 2 ** 20}\n`);
     expect(app.notices.map(({ event }) => event)).toEqual(['alert.opened']);
     const backups = join(dataDirectory, 'backups');
     await expect(makeBackup(app.config, backups, app.clock.now())).rejects.toThrow('only 900 MiB are free');

@@ -157,6 +157,7 @@ onEachDatabase('a report schedule', (start) => {
     const notice = await app.database.read.manager.findOneByOrFail(NoticeRow, { event: 'report.failed' });
     expect(notice.subject).toMatch(/^Échec du rapport – Changements: Hôpital Saint-Éloi, 1er\sdéc\.\s2026 – /);
     expect(notice.text).toContain('The report would have more than 50,000 rows');
+    expect(notice.text).not.toContain('/v1/');
     expect(JSON.parse(web.seen.at(-1)?.body ?? '')).toMatchObject({
       type: 'report.failed',
       data: { scheduleId, customerId, finding: { code: 'report_too_large' } },

@@ -25,7 +25,7 @@ export interface Member {
   readonly details?: {
     readonly fix?: Action;
     readonly line?: { readonly extent: Extent };
-    readonly disk?: { readonly directories: readonly string[]; readonly usage: string };
+    readonly disk?: { readonly directories: readonly string[]; readonly usage: string; readonly free?: string };
   };
   readonly since: Instant;
   readonly openedAt: Instant;
@@ -120,6 +120,7 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
       isAboutArbiter: false,
       action: null,
       detail: disk.usage,
+      amount: disk.free,
     };
   const action = actionFor(alert, subject);
   if (subject.customer === null) {

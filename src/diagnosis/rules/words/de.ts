@@ -208,8 +208,8 @@ export const DE: Words = {
       what: `${subject} hat einen Standby, der nicht übernehmen könnte.`,
       next: 'Beheben Sie die Befunde, und testen Sie den Standby dann erneut.',
     }),
-    umpire_disk_low: ({ hosts, detail }) => ({
-      what: `Umpire geht der Speicherplatz für ${hosts} aus.`,
+    umpire_disk_low: ({ hosts, detail, amount }) => ({
+      what: `Umpire geht der Speicherplatz für ${hosts} aus${amount ? ` (${amount} frei, als es bemerkt wurde)` : ''}.`,
       next: `Vergrößern Sie den Datenträger, oder löschen Sie alte Sicherungen und senken Sie UMPIRE_BACKUP_DAYS. Umpire belegt ${detail}.`,
     }),
     not_conformant: ({ subject }) => ({

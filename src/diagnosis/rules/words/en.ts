@@ -208,8 +208,8 @@ export const EN: Words = {
       what: `${subject} has a standby that could not take over.`,
       next: 'Fix the findings, then test the standby again.',
     }),
-    umpire_disk_low: ({ hosts, detail }) => ({
-      what: `Umpire is running out of disk space for ${hosts}.`,
+    umpire_disk_low: ({ hosts, detail, amount }) => ({
+      what: `Umpire is running out of disk space for ${hosts}${amount ? ` (${amount} free when this was noticed)` : ''}.`,
       next: `Enlarge the disk, or delete old backups and lower UMPIRE_BACKUP_DAYS. Umpire stores ${detail}.`,
     }),
     not_conformant: ({ subject }) => ({

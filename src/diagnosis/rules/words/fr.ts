@@ -210,8 +210,8 @@ export const FR: Words = {
       what: `${subject} a un hôte de secours qui ne pourrait pas prendre le relais.`,
       next: 'Corrigez les constats, puis testez de nouveau l’hôte de secours.',
     }),
-    umpire_disk_low: ({ hosts, detail }) => ({
-      what: `Umpire va manquer d’espace disque pour ${hosts}.`,
+    umpire_disk_low: ({ hosts, detail, amount }) => ({
+      what: `Umpire va manquer d’espace disque pour ${hosts}${amount ? ` (${amount} libres lors du constat)` : ''}.`,
       next: `Agrandissez le disque, ou supprimez d’anciennes sauvegardes et réduisez UMPIRE_BACKUP_DAYS. Umpire occupe ${detail}.`,
     }),
     not_conformant: ({ subject }) => ({

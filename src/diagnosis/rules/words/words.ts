@@ -7,6 +7,7 @@ export interface Values {
   /** As in "cluster duo" or "the arbiter north". */
   readonly subject: string;
   readonly detail: string;
+  readonly amount?: string;
 }
 
 /** All sentences of diagnoses in one language. A `next` does not contain the command, which each surface shows in its own way. */

@@ -5,11 +5,11 @@ import { writtenSpan } from '../../../kernel/written-span.ts';
 import { writtenCount, writtenDay, writtenShare } from '../formats.ts';
 import { figuresOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
-import { availabilityBody, measuredSince, type AvailabilityData } from './availability.ts';
+import { availabilityBody, measuredSince, type AvailabilityData, type IncidentOfCluster } from './availability.ts';
 import type { ExposedInReport } from './exposure.ts';
 
 const MOST_ADVICE = 3;
-const FIGURES = ['clusters', 'presentShare', 'incidents'];
+const FIGURES = ['clusters', 'presentShare'];
 
 /** An owner wants to know what kind of work is due, not the command. */
 const TASKS: Partial<Record<Fix, keyof Words['summary']['tasks']>> = {
@@ -40,6 +40,7 @@ export const summaryBody = (
   return {
     summary: [
       ...summary.filter(({ key }) => FIGURES.includes(key)),
+      figuresOf(words.availability.figures)('incidents', interruptionsIn(past).count),
       figuresOf(says.figures)('exposed', exposed.length),
     ],
     chart,
@@ -62,12 +63,22 @@ const verdictOf = (
   return onboarded > 0 ? { tone: 'good', headline: says.safe } : { tone: 'nothing', headline: says.noClusters };
 };
 
-const pastOf = ({ clusters }: AvailabilityData, share: number, { language, period }: Frame, words: Words): string[] => {
+/** While nobody could check the vote, for example because Umpire was down, it was not known to be interrupted. */
+const interruptionsIn = ({ clusters }: AvailabilityData): { count: number; listed: IncidentOfCluster[] } => {
+  const incidents = clusters.flatMap((cluster) => cluster.incidents);
+  const listed = incidents.filter(({ presence }) => presence !== 'unknown');
+  const all = clusters.reduce((sum, { incidentCount }) => sum + incidentCount, 0);
+  return { count: all - (incidents.length - listed.length), listed };
+};
+
+const pastOf = (past: AvailabilityData, share: number, { language, period }: Frame, words: Words): string[] => {
+  const { clusters } = past;
   const says = words.summary;
   const since = measuredSince(clusters) ?? period.from;
-  const count = clusters.reduce((sum, { incidentCount }) => sum + incidentCount, 0);
-  const incidents = clusters.flatMap((cluster) => cluster.incidents);
-  const [longest] = incidents.toSorted((a, b) => b.lengthMs - a.lengthMs);
+  const { count, listed } = interruptionsIn(past);
+  const [longest] = listed.toSorted((a, b) => b.lengthMs - a.lengthMs);
+  const uncheckedMs = clusters.reduce((most, { times }) => Math.max(most, times.unknown), 0);
+  const wasNeverWeakened = clusters.every(({ times }) => times.degraded === 0);
   return [
     says.share(writtenShare(share, language)),
     since > period.from && says.measuredSince(writtenDay(since, language)),
@@ -78,8 +89,9 @@ const pastOf = ({ clusters }: AvailabilityData, share: number, { language, perio
           writtenDay(longest.from, language),
           writtenSpan(longest.lengthMs, language),
         )
-      : says.noIncidents,
-    incidents.some(stoppedCluster) && says.hadStopped,
+      : wasNeverWeakened && (uncheckedMs > 0 ? says.noneSeen : says.noIncidents),
+    listed.some(stoppedCluster) && says.hadStopped,
+    uncheckedMs > 0 && says.unchecked(writtenSpan(uncheckedMs, language)),
   ].filter((line) => line !== false);
 };
 

@@ -38,6 +38,9 @@ export const DE_OUTLOOK = {
     measuredSince: (day: string) => `Gemessen wird seit der Einrichtung am ${day}.`,
     notMeasured: 'In diesem Zeitraum wurde nichts gemessen.',
     noIncidents: 'Es gab keine Unterbrechung.',
+    noneSeen: 'Wir haben keine Unterbrechung festgestellt.',
+    unchecked: (length: string) =>
+      `Für ${length} konnten wir den Schutz nicht prüfen. Diese Zeit zählt deshalb nicht als vollständig.`,
     incidents: (count: number, shown: string, day: string, length: string) =>
       count === 1
         ? `Es gab eine Unterbrechung. Sie begann am ${day} und dauerte ${length}.`

@@ -70,6 +70,7 @@ export const DE_VOCABULARY = {
     'ca.distrusted': 'Vertrauen in CA entzogen',
     'sealing.rekey-begun': 'Neuverschlüsselung der Geheimnisse begonnen',
     'sealing.rekeyed': 'Geheimnisse neu verschlüsselt',
+    'sealing.key-lost': 'Geheimnisse nach Verlust der Schlüsseldatei ersetzt',
     'customer.erasure-begun': 'Löschung der Kundendaten begonnen',
     'customer.erased': 'Kundendaten gelöscht',
     'token.rotated': 'Geheimnis eines Tokens erneuert',

@@ -26,9 +26,10 @@ export const DE = {
   partly: 'teilweise',
   mail: {
     attached: (name: string) => `Der Bericht ist mit seiner Signatur angehängt: ${name}`,
-    tooLarge: (path: string) => `Der Bericht ist für einen Anhang zu groß. Sie finden ihn unter ${path}`,
+    tooLarge: (name: string) =>
+      `Der Bericht ist für einen Anhang zu groß. Sie finden ihn im Dashboard unter Berichte: ${name}`,
     failed: (subject: string) => `Bericht fehlgeschlagen – ${subject}`,
-    notMade: (path: string) => `Der Bericht konnte nicht erstellt werden (${path}):`,
+    notMade: 'Der Bericht konnte nicht erstellt werden:',
   },
   frameworks: {
     title: 'Wofür dieser Bericht als Nachweis dient',

@@ -39,6 +39,9 @@ export const EN_OUTLOOK = {
     measuredSince: (day: string) => `This is measured since ${day}, when it was set up.`,
     notMeasured: 'Nothing was measured in this period.',
     noIncidents: 'There was no interruption.',
+    noneSeen: 'We saw no interruption.',
+    unchecked: (length: string) =>
+      `For ${length} we could not check the protection, so that time does not count as complete.`,
     incidents: (count: number, shown: string, day: string, length: string) =>
       count === 1
         ? `It was interrupted once, on ${day}, for ${length}.`

@@ -71,6 +71,7 @@ export const EN_VOCABULARY = {
     'ca.distrusted': 'CA distrusted',
     'sealing.rekey-begun': 'Re-encryption of secrets started',
     'sealing.rekeyed': 'Secrets re-encrypted',
+    'sealing.key-lost': 'Secrets replaced after the loss of the key file',
     'customer.erasure-begun': 'Customer erasure started',
     'customer.erased': 'Customer erased',
     'token.rotated': 'Token secret rotated',

@@ -27,9 +27,10 @@ export const EN = {
   partly: 'partly',
   mail: {
     attached: (name: string) => `The report is attached, with its signature: ${name}`,
-    tooLarge: (path: string) => `The report is too large to attach. Download it from ${path}`,
+    tooLarge: (name: string) =>
+      `The report is too large to attach. Download it from the dashboard, under Reports: ${name}`,
     failed: (subject: string) => `Report failed – ${subject}`,
-    notMade: (path: string) => `The report could not be created (${path}):`,
+    notMade: 'The report could not be created:',
   },
   frameworks: {
     title: 'What this report supports',

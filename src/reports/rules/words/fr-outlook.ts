@@ -38,6 +38,9 @@ export const FR_OUTLOOK = {
     measuredSince: (day: string) => `Elle est mesurée depuis sa mise en place, le ${day}.`,
     notMeasured: 'Rien n’a été mesuré pendant cette période.',
     noIncidents: 'Il n’y a eu aucune interruption.',
+    noneSeen: 'Nous n’avons constaté aucune interruption.',
+    unchecked: (length: string) =>
+      `Pendant ${length}, nous n’avons pas pu vérifier la protection. Ce temps ne compte donc pas comme complet.`,
     incidents: (count: number, shown: string, day: string, length: string) =>
       count === 1
         ? `Elle a été interrompue une fois, le ${day}, pendant ${length}.`

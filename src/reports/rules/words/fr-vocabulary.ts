@@ -71,6 +71,7 @@ export const FR_VOCABULARY = {
     'ca.distrusted': 'AC écartée',
     'sealing.rekey-begun': 'Rechiffrement des secrets commencé',
     'sealing.rekeyed': 'Secrets rechiffrés',
+    'sealing.key-lost': 'Secrets remplacés après la perte du fichier de clé',
     'customer.erasure-begun': 'Effacement du client commencé',
     'customer.erased': 'Client effacé',
     'token.rotated': 'Secret de jeton renouvelé',

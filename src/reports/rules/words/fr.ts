@@ -27,9 +27,10 @@ export const FR = {
   partly: 'en partie',
   mail: {
     attached: (name: string) => `Le rapport est joint, avec sa signature : ${name}`,
-    tooLarge: (path: string) => `Le rapport est trop volumineux pour un courriel. Téléchargez-le à l’adresse ${path}`,
+    tooLarge: (name: string) =>
+      `Le rapport est trop volumineux pour un courriel. Téléchargez-le depuis le tableau de bord, sous Rapports : ${name}`,
     failed: (subject: string) => `Échec du rapport – ${subject}`,
-    notMade: (path: string) => `Le rapport n’a pas pu être établi (${path}) :`,
+    notMade: 'Le rapport n’a pas pu être établi :',
   },
   frameworks: {
     title: 'Ce que ce rapport appuie',

@@ -8,6 +8,7 @@ import {
   inclusionRanges,
   leavesOf,
   nodeHash,
+  rootsOfConsistency,
   subtreesOf,
   type LeafRange,
 } from '../../../../src/audit/rules/merkle.ts';
@@ -152,6 +153,9 @@ describe('the Merkle tree, against the definition of RFC 6962', () => {
         const [olderRoot, newerRoot] = [mth(entries.slice(0, older)), mth(entries)];
         const claim = { older, newer, olderRoot, newerRoot, proof: consistencyProof(entries, older) };
         expect(provesConsistency(sha256, claim)).toBe(true);
+        const rootsFrom = (root: Uint8Array) => rootsOfConsistency(sha256, { size: older, root }, newer, claim.proof);
+        expect(rootsFrom(olderRoot)).toEqual({ older: olderRoot, newer: newerRoot });
+        expect(rootsFrom(sha256(olderRoot))).not.toEqual({ older: sha256(olderRoot), newer: newerRoot });
         expect(provesConsistency(sha256, { ...claim, olderRoot: sha256(olderRoot) })).toBe(false);
         expect(provesConsistency(sha256, { ...claim, newerRoot: sha256(newerRoot) })).toBe(false);
         expect(provesConsistency(sha256, { ...claim, proof: [...claim.proof, newerRoot] })).toBe(false);

@@ -65,6 +65,12 @@ describe('the restore timer on Proxmox VE', () => {
     expect((await restore()).stdout).toContain('the previous configuration is restored');
   });
 
+  it('gives up its attempt if corosync hangs, and so releases the lock of the host', async () => {
+    await host.program('timeout', 'shift 3; exec /usr/bin/timeout -s KILL 0.1 "$@"');
+    await host.cmapctl('exec sleep 600');
+    expect([(await restore()).stdout, hasTimer()]).toEqual([expect.stringContaining('does not answer'), true]);
+  });
+
   it('keeps an edit (invariant 12)', async () => {
     await writeFile(master(), 'edited');
     await restore();

@@ -7,6 +7,7 @@ import {
   sumOf,
   type AvailabilityOfCluster,
 } from '../../../../src/reports/rules/kinds/availability.ts';
+import { summaryBody } from '../../../../src/reports/rules/kinds/summary.ts';
 import { stoppedCluster, withWorstIncidents } from '../../../../src/reports/rules/listed-incidents.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import type { Presence } from '../../../../src/votes/rules/presence.ts';
@@ -43,6 +44,23 @@ describe('an availability report', () => {
     expect(sharesOf(times, inMaintenance)).toEqual({ present: 0.8, outsideMaintenance: 80 / 95 });
     const none = { present: 0, degraded: 0, absent: 0, unknown: 0 };
     expect(sharesOf(none, none)).toEqual({ present: null, outsideMaintenance: null });
+  });
+
+  it('is summarised for a customer without calling unchecked time an interruption', () => {
+    const past = availabilityData();
+    const cluster = past.clusters.find(({ incidents }) => incidents.length > 0);
+    const [incident] = cluster?.incidents ?? [];
+    if (!cluster || !incident) throw new Error('nothing happened to any cluster');
+    const times = { present: 29 * DAY_MS, degraded: 0, absent: 0, unknown: DAY_MS };
+    const incidents = [{ ...incident, presence: 'unknown', state: 'unknown', lengthMs: DAY_MS } as const];
+    const clusters = [{ ...cluster, times, incidents, incidentCount: 1 }];
+    const frame = { customer: null, language: 'en', period: PERIOD } as const;
+    const { brief, summary } = summaryBody({ ...past, clusters }, [], frame, wordsIn('en'));
+    expect(brief?.paragraphs[0]?.lines.slice(-2)).toEqual([
+      'We saw no interruption.',
+      expect.stringMatching(/^For .* we could not check the protection/),
+    ]);
+    expect(summary.find(({ key }) => key === 'incidents')?.value).toBe(0);
   });
 
   it('has no customer column if it is about one customer', () => {

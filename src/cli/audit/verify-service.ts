@@ -1,0 +1,124 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { UmpireError, type Umpire } from '../../../client/umpire.ts';
+import { base64, fromBase64 } from '../../audit/rules/base64.ts';
+import { verifyExport, type Verified } from '../../audit/rules/check-export.ts';
+import { describeBad, type LogCheckOptions } from '../../audit/rules/check-log.ts';
+import { readGiven, type Cryptography } from '../../audit/rules/given-checkpoints.ts';
+import { rootsOfConsistency } from '../../audit/rules/merkle.ts';
+import type { TreeHead } from '../../audit/rules/signed-note.ts';
+import { verifyEd25519 } from '../../platform/crypto/ed25519.ts';
+import { EXIT, type ExitCode } from '../exit.ts';
+import { failureText } from '../failure.ts';
+import type { Session } from '../session.ts';
+import { saveCheckpoint, savedCheckpoint, type SavedCheckpoint } from './saved-checkpoints.ts';
+
+export interface VerifyFlags {
+  readonly key?: string;
+  readonly checkpoint?: readonly string[];
+  readonly formerKey?: readonly string[];
+  readonly startOver?: true;
+}
+
+interface Result {
+  readonly verdict: keyof typeof EXITS;
+  /** The last one is the verdict. */
+  readonly lines: readonly string[];
+}
+
+const EXITS = { intact: EXIT.yes, tampered: EXIT.no, unchecked: EXIT.usage } as const;
+
+/** Not those of `platform/crypto/digest.ts`, which need Node 20.12. */
+const CRYPTOGRAPHY: Cryptography = {
+  sha256: (bytes) => createHash('sha256').update(bytes).digest(),
+  sha256Base64: (text) => createHash('sha256').update(text).digest('base64'),
+  verify: verifyEd25519,
+};
+
+const tampered = (why: string, ...notes: readonly string[]): Result => ({
+  verdict: 'tampered',
+  lines: [...notes, `TAMPERED: ${why}`],
+});
+const unchecked = (why: string): Result => ({ verdict: 'unchecked', lines: [`NOT CHECKED: ${why}`] });
+
+const textOrFile = (given: string): string => (existsSync(given) ? readFileSync(given, 'utf8') : given);
+const bytesOf = (hash: string): Uint8Array => fromBase64(hash) ?? new Uint8Array();
+const timeOf = ({ verifiedAt }: SavedCheckpoint): string => `${verifiedAt.slice(0, 16).replace('T', ' ')} UTC`;
+
+const isContinuedBy = async (umpire: Umpire, { size, rootHash }: TreeHead, log: Verified): Promise<boolean> => {
+  const { hashes } = await umpire.audit.proveConsistency({ from: size, to: log.size });
+  const roots = rootsOfConsistency(
+    CRYPTOGRAPHY.sha256,
+    { size, root: bytesOf(rootHash) },
+    log.size,
+    hashes.map(bytesOf),
+  );
+  return roots !== null && base64(roots.older) === rootHash && base64(roots.newer) === log.rootHash;
+};
+
+/** @returns what was verified, or what is wrong */
+const verifyLog = async (umpire: Umpire, options: LogCheckOptions): Promise<Verified | string> => {
+  const { body } = await umpire.audit.export();
+  const verdict = await verifyExport(body as AsyncIterable<Uint8Array>, options);
+  if (!verdict.ok) return describeBad(verdict.bad);
+  // A customer's export hides the entries of others, and with them the place of a checkpoint.
+  for (const known of verdict.verified.skipped > 0 ? options.known : [])
+    if (known.size > 0 && !(await isContinuedBy(umpire, known, verdict.verified)))
+      return `the log does not continue the checkpoint for ${known.size} entries`;
+  return verdict.verified;
+};
+
+const whatIsProven = ({ size, shown }: Verified, known: readonly TreeHead[], saved?: SavedCheckpoint): string[] => [
+  `All ${size} entries match their signed hashes${shown < size ? `; ${shown} of them are yours to read` : ''}.`,
+  ...(saved ? [`Nothing was rewritten or removed since your check of ${timeOf(saved)}.`] : []),
+  ...(known.length > 0 ? ['The log continues the checkpoints that you gave.'] : []),
+  ...(saved || known.length > 0
+    ? []
+    : ['A first check cannot tell whether the log was rewritten as a whole. Later ones on this computer can.']),
+];
+
+const save = (url: string, checkpoint: SavedCheckpoint): string[] => {
+  try {
+    saveCheckpoint(url, checkpoint);
+    return [];
+  } catch (thrown) {
+    return [`No checkpoint could be saved for the next check: ${failureText(thrown)}`];
+  }
+};
+
+const verify = async ({ umpire, target: { url } }: Session, flags: VerifyFlags): Promise<Result> => {
+  const saved = flags.startOver ? undefined : savedCheckpoint(url);
+  const vkey = flags.key === undefined ? (await umpire.audit.key()).vkey : textOrFile(flags.key).trim();
+  const given = readGiven(CRYPTOGRAPHY, {
+    key: vkey,
+    formerKeys: (flags.formerKey ?? []).map(textOrFile),
+    checkpoints: (flags.checkpoint ?? []).map((path) => ({ path, text: readFileSync(path, 'utf8') })),
+  });
+  if (!given.ok) return given.isTampered ? tampered(given.why) : unchecked(given.why);
+  const { key, known } = given.options;
+  const log = await verifyLog(umpire, { ...given.options, known: saved ? [...known, saved] : known });
+  if (typeof log === 'string') {
+    if (!saved) return tampered(log);
+    const note = `The log was compared with your check of ${timeOf(saved)}. If a backup was restored since, or this is a new installation, add --start-over.`;
+    return tampered(log, note);
+  }
+  const { size, rootHash } = log;
+  const lines = [
+    ...whatIsProven(log, known, saved),
+    ...(saved && saved.vkey !== vkey ? ['Another key signs the log now, as after "umpire lost-key reset".'] : []),
+    ...save(url, { origin: key.name, size, rootHash, vkey, verifiedAt: new Date().toISOString() }),
+    'The audit log is intact.',
+  ];
+  return { verdict: 'intact', lines };
+};
+
+/** Verifies the log of the service on this computer, so that the service need not be believed. */
+export const verifyService = async (session: Session, flags: VerifyFlags): Promise<ExitCode> => {
+  const result = await verify(session, flags).catch((thrown: unknown) =>
+    thrown instanceof UmpireError && thrown.code === 'audit_log_damaged'
+      ? tampered(thrown.problem.detail)
+      : unchecked(failureText(thrown)),
+  );
+  session.terminal.done(result.lines.join('\n'), result);
+  return EXITS[result.verdict];
+};

@@ -1,0 +1,7 @@
+import type { Freeze, Restore, Umpire } from '../../client/umpire.ts';
+
+/** The restore that this freeze is waiting for; null if the service is not frozen, or for another reason. */
+export const restoreBehind = async (umpire: Umpire, { frozen, since }: Freeze): Promise<Restore | null> => {
+  const restore = frozen ? await umpire.restore.get().catch(() => null) : null;
+  return restore && Date.parse(restore.comparedAt ?? since ?? '') >= Date.parse(since ?? '') ? restore : null;
+};
