@@ -30,7 +30,7 @@ export const FR = {
     tooLarge: (name: string) =>
       `Le rapport est trop volumineux pour un courriel. Téléchargez-le depuis le tableau de bord, sous Rapports : ${name}`,
     failed: (subject: string) => `Échec du rapport – ${subject}`,
-    notMade: 'Le rapport n’a pas pu être établi :',
+    notMade: 'Le rapport n’a pas pu être établi :',
   },
   frameworks: {
     title: 'Ce que ce rapport appuie',
