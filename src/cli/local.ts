@@ -63,7 +63,9 @@ const launchOf = (root: string, args: readonly string[]): Launch => {
   if (name === 'install' || name === 'uninstall') return { args: [join(root, `scripts/${name}.sh`), ...rest], env };
   const node = [join(root, 'scripts/node.sh'), '--prefer', execPath];
   const program =
-    name === 'serve' ? [join(root, 'dist/src/main.js'), '--stop-with-input'] : [join(root, 'dist/src/local-commands.js'), ...args];
+    name === 'serve'
+      ? [join(root, 'dist/src/main.js'), '--stop-with-input']
+      : [join(root, 'dist/src/local-commands.js'), ...args];
   const isNamed = Boolean(env['UMPIRE_DATA'] || env['DATABASE_URL']);
   const isHere = !isNamed && existsSync('data/umpire.sqlite');
   if (name !== 'serve' && !isHere && isReadable(INSTALLED_SETTINGS)) {
