@@ -1,15 +1,14 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { withEtag } from '../platform/http/etag.ts';
 import { pageQuery, pageRequest, presentPage } from '../platform/http/paging.ts';
 import { forbidden, notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
+import { LocatedIn } from '../platform/http/resource-headers.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import { RefuseSubjects } from './refuse-subjects.ts';
 import {
@@ -41,15 +40,11 @@ export class RefusedSubjectsController {
     'The user is blocked: all their tokens from the identity provider are refused. Nothing changes if they were already blocked.',
     refusedSubjectSchema,
   )
-  async refuse(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newRefusal }) body: NewRefusal,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/refused-subjects')
+  async refuse(@TheCaller() caller: Caller, @Body({ schema: newRefusal }) body: NewRefusal) {
     demandMsp(caller);
     const refused = await this.refuseSubjects.refuse(caller, body);
-    response.setHeader('Location', `/v1/refused-subjects/${refused.id}`);
-    return withEtag(response, presentRefusedSubject(refused));
+    return presentRefusedSubject(refused);
   }
 
   @Get()
@@ -66,15 +61,11 @@ export class RefusedSubjectsController {
   @Operation('refusedSubjects.get', 'Get a blocked user', 'Shows the reason that was given.')
   @Requires('admin')
   @Answers(200, 'The blocked user, and why they are blocked.', refusedSubjectSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     demandMsp(caller);
     const refused = await this.refusedSubjects.find(this.database.read, id);
     if (!refused) throw notFound('refused subject');
-    return withEtag(response, presentRefusedSubject(refused));
+    return presentRefusedSubject(refused);
   }
 
   @Delete(':id')

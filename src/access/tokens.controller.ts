@@ -1,15 +1,14 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { withEtag } from '../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
+import { LocatedIn } from '../platform/http/resource-headers.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import {
   issuedTokenSchema,
@@ -37,14 +36,10 @@ export class TokensController {
   @Operation('tokens.create', 'Create a token', 'A token can have no rights that the caller lacks.')
   @Requires('admin')
   @Answers(201, 'The token. Its text is shown only this once.', issuedTokenSchema)
-  async issue(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newToken }) body: NewToken,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/tokens')
+  async issue(@TheCaller() caller: Caller, @Body({ schema: newToken }) body: NewToken) {
     const { token, text } = await this.tokens.issue(caller, body);
-    response.setHeader('Location', `/v1/tokens/${token.id}`);
-    return withEtag(response, { ...presentToken(token), token: text.reveal() });
+    return { ...presentToken(token), token: text.reveal() };
   }
 
   @Get()
@@ -60,14 +55,10 @@ export class TokensController {
   @Operation('tokens.get', 'Get a token', 'Shows its scopes and when it expires.')
   @Requires('admin')
   @Answers(200, 'The token, without its text.', tokenSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const token = await this.store.find(this.database.read, caller.scope, id);
     if (!token) throw notFound('token');
-    return withEtag(response, presentToken(token));
+    return presentToken(token);
   }
 
   @Post(':id/rotate')
@@ -82,10 +73,9 @@ export class TokensController {
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
     @Body({ schema: tokenRotation }) body: TokenRotation,
-    @Res({ passthrough: true }) response: Response,
   ) {
     const { token, text } = await this.tokens.rotate(caller, id, body);
-    return withEtag(response, { ...presentToken(token), token: text.reveal() });
+    return { ...presentToken(token), token: text.reveal() };
   }
 
   @Delete(':id')

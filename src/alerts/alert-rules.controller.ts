@@ -1,11 +1,9 @@
-import { Body, Controller, Delete, Get, Headers, Param, Put, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Put, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { withEtag } from '../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { Requires } from '../platform/http/requires.ts';
 import {
@@ -48,10 +46,9 @@ export class AlertRulesController {
     @TheCaller() caller: Caller,
     @Param({ schema: ruleParam }) { rule }: RuleParam,
     @Query({ schema: ruleQuery }) { customerId }: RuleQuery,
-    @Res({ passthrough: true }) response: Response,
   ) {
     const owner = await this.rules.owner(caller, customerId);
-    return withEtag(response, presentRule(await this.rules.get(rule, owner)));
+    return presentRule(await this.rules.get(rule, owner));
   }
 
   @Put(':rule')
@@ -64,11 +61,10 @@ export class AlertRulesController {
     @Query({ schema: ruleQuery }) { customerId }: RuleQuery,
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: newRuleSettings }) settings: NewRuleSettings,
-    @Res({ passthrough: true }) response: Response,
   ) {
     const owner = await this.rules.owner(caller, customerId);
     await this.rules.set(caller, rule, owner, settings, ifMatch);
-    return withEtag(response, presentRule(await this.rules.get(rule, owner)));
+    return presentRule(await this.rules.get(rule, owner));
   }
 
   @Delete(':rule')

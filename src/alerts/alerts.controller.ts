@@ -1,12 +1,10 @@
-import { Body, Controller, Get, Headers, Param, Patch, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Get, Headers, Param, Patch, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { withEtag } from '../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
@@ -43,12 +41,8 @@ export class AlertsController {
   @Operation('alerts.get', 'Get an alert', 'Its findings say what is wrong and what to do.')
   @Requires('read')
   @Answers(200, 'The alert.', alertSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return withEtag(response, presentAlert(await this.alerts.get(caller, id)));
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return presentAlert(await this.alerts.get(caller, id));
   }
 
   @Patch(':id')
@@ -64,8 +58,7 @@ export class AlertsController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: alertNotes }) change: AlertNotes,
-    @Res({ passthrough: true }) response: Response,
   ) {
-    return withEtag(response, presentAlert(await this.alerts.change(caller, id, ifMatch, change)));
+    return presentAlert(await this.alerts.change(caller, id, ifMatch, change));
   }
 }

@@ -1,15 +1,14 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { withEtag } from '../platform/http/etag.ts';
 import { pageQuery, pageRequest, presentPage } from '../platform/http/paging.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
+import { LocatedIn } from '../platform/http/resource-headers.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import {
   customerChange,
@@ -40,14 +39,10 @@ export class CustomersController {
   )
   @Requires('admin')
   @Answers(201, 'The customer.', customerSchema)
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newCustomer }) body: NewCustomer,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/customers')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newCustomer }) body: NewCustomer) {
     const customer = await this.customers.register(caller, body);
-    response.setHeader('Location', `/v1/customers/${customer.id}`);
-    return this.present(caller, response, customer);
+    return this.present(caller, customer);
   }
 
   @Get()
@@ -68,28 +63,20 @@ export class CustomersController {
   )
   @Requires('read')
   @Answers(200, 'The customer with this id in another system.', customerSchema)
-  async byRef(
-    @TheCaller() caller: Caller,
-    @Param({ schema: refParams }) ref: z.output<typeof refParams>,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  async byRef(@TheCaller() caller: Caller, @Param({ schema: refParams }) ref: z.output<typeof refParams>) {
     const customer = await this.store.findByRef(this.database.read, caller.scope, ref);
     if (!customer) throw notFound('customer');
-    return this.present(caller, response, customer);
+    return this.present(caller, customer);
   }
 
   @Get(':id')
   @Operation('customers.get', 'Get a customer', 'Includes its references in other systems.')
   @Requires('read')
   @Answers(200, 'The customer.', customerSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const customer = await this.store.find(this.database.read, caller.scope, id);
     if (!customer) throw notFound('customer');
-    return this.present(caller, response, customer);
+    return this.present(caller, customer);
   }
 
   @Patch(':id')
@@ -105,9 +92,8 @@ export class CustomersController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: customerChange }) change: CustomerChange,
-    @Res({ passthrough: true }) response: Response,
   ) {
-    return this.present(caller, response, await this.customers.change(caller, id, ifMatch, change));
+    return this.present(caller, await this.customers.change(caller, id, ifMatch, change));
   }
 
   @Delete(':id')
@@ -126,8 +112,8 @@ export class CustomersController {
     await this.customers.delete(caller, id, ifMatch);
   }
 
-  private async present(caller: Caller, response: Response, customer: CustomerWithRefs) {
+  private async present(caller: Caller, customer: CustomerWithRefs) {
     const findingsOf = await this.customers.duplicates(caller, [customer]);
-    return withEtag(response, presentCustomer(caller.scope, customer, findingsOf(customer)));
+    return presentCustomer(caller.scope, customer, findingsOf(customer));
   }
 }

@@ -1,13 +1,12 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import type { Caller } from '../kernel/caller.ts';
 import { Database } from '../platform/database/database.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
-import { withEtag } from '../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { Requires } from '../platform/http/requires.ts';
+import { LocatedIn } from '../platform/http/resource-headers.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import { ContinueOnboarding } from './continue-onboarding.ts';
 import {
@@ -48,14 +47,10 @@ export class OnboardingsController {
   )
   @Requires('operate')
   @Answers(201, 'The onboarding. No host was contacted.', onboardingSchema)
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newOnboarding }) body: NewOnboarding,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/onboardings')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newOnboarding }) body: NewOnboarding) {
     const { id, lines } = await this.onboardings.create(caller, body);
-    response.setHeader('Location', `/v1/onboardings/${id}`);
-    return withEtag(response, await this.present(caller, id, lines));
+    return await this.present(caller, id, lines);
   }
 
   @Post('preview')
@@ -88,12 +83,8 @@ export class OnboardingsController {
   @Operation('onboardings.get', 'Get an onboarding', 'Its `stage` says what it waits for. No host is contacted.')
   @Requires('read')
   @Answers(200, 'The onboarding.', onboardingSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return withEtag(response, await this.present(caller, id));
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return await this.present(caller, id);
   }
 
   @Post(':id/continue')

@@ -5,7 +5,6 @@ import { mapPage } from '../platform/database/page.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { withEtag } from '../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { RenewalPolicies } from './renewal-policies.ts';
@@ -111,6 +110,6 @@ export class RenewalPoliciesController {
   }
 
   private async shown(customerId: string | null, kind: PolicyParam['certificates'], response: Response) {
-    return withEtag(response, presentPolicy(await this.policies.one({ kind, customerId })));
+    return presentPolicy(await this.policies.one({ kind, customerId }));
   }
 }

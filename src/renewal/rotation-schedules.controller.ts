@@ -1,5 +1,4 @@
-import { Body, Controller, Delete, Get, Headers, Inject, Param, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Inject, Param, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -8,10 +7,10 @@ import { mapPage } from '../platform/database/page.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { withEtag } from '../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { Requires } from '../platform/http/requires.ts';
+import { LocatedIn } from '../platform/http/resource-headers.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import { RotationSchedules } from './rotation-schedules.ts';
 import { RotationSchedulesStore } from './rotation-schedules.store.ts';
@@ -45,14 +44,10 @@ export class RotationSchedulesController {
     'The schedule. Outside its hours, automatic rotations begin only if they are urgent or past their last call.',
     scheduleSchema,
   )
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newSchedule }) body: NewSchedule,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/rotation-schedules')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newSchedule }) body: NewSchedule) {
     const schedule = await this.schedules.create(caller, body);
-    response.setHeader('Location', `/v1/rotation-schedules/${schedule.id}`);
-    return withEtag(response, presentSchedule(schedule, this.clock.now()));
+    return presentSchedule(schedule, this.clock.now());
   }
 
   @Get()
@@ -69,14 +64,10 @@ export class RotationSchedulesController {
   @Operation('rotationSchedules.get', 'Get a rotation schedule', 'Includes the time at which it next opens.')
   @Requires('read')
   @Answers(200, 'The schedule.', scheduleSchema)
-  async one(
-    @TheCaller() { scope }: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const schedule = await this.store.find(this.database.read, scope, id);
     if (!schedule) throw notFound('rotation schedule');
-    return withEtag(response, presentSchedule(schedule, this.clock.now()));
+    return presentSchedule(schedule, this.clock.now());
   }
 
   @Delete(':id')

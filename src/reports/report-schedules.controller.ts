@@ -1,14 +1,13 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { withEtag } from '../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { Requires } from '../platform/http/requires.ts';
+import { LocatedIn } from '../platform/http/resource-headers.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import {
   newReportSchedule,
@@ -33,14 +32,10 @@ export class ReportSchedulesController {
   @Operation('reportSchedules.create', 'Schedule a report', 'Each run covers the previous day, week or month.')
   @Requires('report')
   @Answers(201, 'The schedule.', reportScheduleSchema)
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newReportSchedule }) body: NewReportSchedule,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/report-schedules')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newReportSchedule }) body: NewReportSchedule) {
     const schedule = await this.schedules.create(caller, body);
-    response.setHeader('Location', `/v1/report-schedules/${schedule.id}`);
-    return withEtag(response, presentReportSchedule(schedule));
+    return presentReportSchedule(schedule);
   }
 
   @Get()
@@ -59,12 +54,8 @@ export class ReportSchedulesController {
   @Operation('reportSchedules.get', 'Get a report schedule', 'Includes the time of its next run.')
   @Requires('report')
   @Answers(200, 'The schedule.', reportScheduleSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return withEtag(response, presentReportSchedule(await this.schedules.get(caller, id)));
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return presentReportSchedule(await this.schedules.get(caller, id));
   }
 
   @Delete(':id')

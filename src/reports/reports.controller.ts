@@ -7,9 +7,9 @@ import { mapPage } from '../platform/database/page.ts';
 import { Answers, AnswersWithFile, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { type Caller } from '../kernel/caller.ts';
-import { withEtag } from '../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../platform/http/paging.ts';
 import { Requires } from '../platform/http/requires.ts';
+import { LocatedIn } from '../platform/http/resource-headers.ts';
 import { idParam } from '../platform/http/schemas.ts';
 import {
   fileQuery,
@@ -39,15 +39,11 @@ export class ReportsController {
   @Operation('reports.create', 'Make a report', 'Covers a past period, for one customer or for all.')
   @Requires('report')
   @Answers(202, 'The queued report. Within seconds or minutes its file is available at …/file.', reportSchema)
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newReport }) body: NewReport,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/reports')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newReport }) body: NewReport) {
     const report = await this.reports.create(caller, body);
     await this.work.wake();
-    response.setHeader('Location', `/v1/reports/${report.id}`);
-    return withEtag(response, presentReport(report));
+    return presentReport(report);
   }
 
   @Get()
@@ -66,12 +62,8 @@ export class ReportsController {
   @Operation('reports.get', 'Get a report', 'Its file is ready when the state is `done`.')
   @Requires('report')
   @Answers(200, 'The report and its state.', reportSchema)
-  async one(
-    @TheCaller() { scope }: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return withEtag(response, presentReport(await this.reports.get(scope, id)));
+  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return presentReport(await this.reports.get(scope, id));
   }
 
   @Get(':id/file')

@@ -1,11 +1,11 @@
-import { Controller, Inject, Param, Post, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Controller, Inject, Param, Post } from '@nestjs/common';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
+import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { approvalSchema, presentApproval } from './approvals.schema.ts';
 import { WaiveApprovals } from './waive-approvals.ts';
@@ -29,13 +29,9 @@ export class WaiverController {
     'After a second person has approved this, `requiresApproval` is switched off. Until then nothing changes.',
     approvalSchema,
   )
-  async waive(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/approvals')
+  async waive(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const approval = await this.waiveApprovals.ask(caller, id);
-    response.setHeader('Location', `/v1/approvals/${approval.id}`);
     return presentApproval(approval, this.clock.now());
   }
 }

@@ -1,14 +1,13 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { pageQuery, pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { Requires } from '../../platform/http/requires.ts';
+import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import {
   mailRecipientPageSchema,
@@ -32,14 +31,10 @@ export class MailRecipientsController {
   @Post()
   @Operation('mailRecipients.create', 'Add a mail recipient', 'Needs a mail server in `UMPIRE_SMTP_URL`.')
   @Answers(201, 'The recipient.', mailRecipientSchema)
-  async add(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newMailRecipient }) body: NewMailRecipient,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/mail-recipients')
+  async add(@TheCaller() caller: Caller, @Body({ schema: newMailRecipient }) body: NewMailRecipient) {
     const recipient = await this.recipients.create(caller, body);
-    response.setHeader('Location', `/v1/mail-recipients/${recipient.id}`);
-    return withEtag(response, presentMailRecipient(recipient));
+    return presentMailRecipient(recipient);
   }
 
   @Get()
@@ -57,12 +52,8 @@ export class MailRecipientsController {
   @Get(':id')
   @Operation('mailRecipients.get', 'Get a mail recipient', 'Shows which events are sent to it.')
   @Answers(200, 'The recipient.', mailRecipientSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return withEtag(response, presentMailRecipient(await this.recipients.get(caller, id)));
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return presentMailRecipient(await this.recipients.get(caller, id));
   }
 
   @Delete(':id')

@@ -1,13 +1,12 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { pageQuery, pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { Requires } from '../../platform/http/requires.ts';
+import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import {
   newWebhook,
@@ -32,14 +31,10 @@ export class WebhooksController {
   @Post()
   @Operation('webhooks.create', 'Add a webhook', 'Its requests are signed as Standard Webhooks describes.')
   @Answers(201, 'The webhook with its signing secret, which is shown only once.', webhookWithSecretSchema)
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newWebhook }) body: NewWebhook,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/webhooks')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newWebhook }) body: NewWebhook) {
     const { webhook, secret } = await this.webhooks.create(caller, body);
-    response.setHeader('Location', `/v1/webhooks/${webhook.id}`);
-    return withEtag(response, { ...presentWebhook(webhook), secret: secret.reveal() });
+    return { ...presentWebhook(webhook), secret: secret.reveal() };
   }
 
   @Get()
@@ -52,12 +47,8 @@ export class WebhooksController {
   @Get(':id')
   @Operation('webhooks.get', 'Get a webhook', 'If it was disabled automatically, `disabledBy` says why.')
   @Answers(200, 'The webhook, without its secret.', webhookSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return withEtag(response, presentWebhook(await this.webhooks.get(caller, id)));
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return presentWebhook(await this.webhooks.get(caller, id));
   }
 
   @Patch(':id')
@@ -68,9 +59,8 @@ export class WebhooksController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: webhookChange }) change: WebhookChange,
-    @Res({ passthrough: true }) response: Response,
   ) {
-    return withEtag(response, presentWebhook(await this.webhooks.change(caller, id, ifMatch, change)));
+    return presentWebhook(await this.webhooks.change(caller, id, ifMatch, change));
   }
 
   @Delete(':id')
@@ -95,9 +85,8 @@ export class WebhooksController {
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
     @Body({ schema: secretRotation }) { overlapHours }: SecretRotation,
-    @Res({ passthrough: true }) response: Response,
   ) {
     const { webhook, secret } = await this.webhooks.rotateSecret(caller, id, overlapHours);
-    return withEtag(response, { ...presentWebhook(webhook), secret: secret.reveal() });
+    return { ...presentWebhook(webhook), secret: secret.reveal() };
   }
 }

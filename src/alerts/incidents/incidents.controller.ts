@@ -1,11 +1,9 @@
-import { Body, Controller, Get, Headers, Param, Patch, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Get, Headers, Param, Patch, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import type { Caller } from '../../kernel/caller.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
@@ -42,12 +40,8 @@ export class IncidentsController {
   @Operation('incidents.get', 'Get an incident', 'A customer’s token sees only that customer’s part.')
   @Requires('read')
   @Answers(200, 'The incident.', incidentSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return withEtag(response, await this.incidents.present(caller.scope, await this.incidents.get(caller, id)));
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return await this.incidents.present(caller.scope, await this.incidents.get(caller, id));
   }
 
   @Patch(':id')
@@ -63,9 +57,8 @@ export class IncidentsController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: alertNotes }) change: AlertNotes,
-    @Res({ passthrough: true }) response: Response,
   ) {
     const changed = await this.incidents.change(caller, id, ifMatch, change);
-    return withEtag(response, await this.incidents.present(caller.scope, changed));
+    return await this.incidents.present(caller.scope, changed);
   }
 }

@@ -1,10 +1,8 @@
-import { Body, Controller, Delete, Get, Headers, Post, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Post } from '@nestjs/common';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { freezeSchema, newFreeze, presentFreeze, type NewFreeze } from './freeze.schema.ts';
 import { FreezeStore } from './freeze.store.ts';
@@ -26,20 +24,16 @@ export class FreezeController {
     'Frozen: within a second, no process of the service works on any host any more. If it was already frozen, nothing changes.',
     freezeSchema,
   )
-  async freeze(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newFreeze }) { reason }: NewFreeze,
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return withEtag(response, presentFreeze(await this.freezeSwitch.freeze(caller, reason), caller.scope));
+  async freeze(@TheCaller() caller: Caller, @Body({ schema: newFreeze }) { reason }: NewFreeze) {
+    return presentFreeze(await this.freezeSwitch.freeze(caller, reason), caller.scope);
   }
 
   @Get()
   @Operation('freeze.get', 'Get the state of the freeze', 'A service that starts from a restored backup is frozen too.')
   @Requires('read')
   @Answers(200, 'Whether all work on hosts is frozen, and why.', freezeSchema)
-  async one(@TheCaller() { scope }: Caller, @Res({ passthrough: true }) response: Response) {
-    return withEtag(response, presentFreeze(await this.freezes.find(this.database.read), scope));
+  async one(@TheCaller() { scope }: Caller) {
+    return presentFreeze(await this.freezes.find(this.database.read), scope);
   }
 
   @Delete()

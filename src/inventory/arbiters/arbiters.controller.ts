@@ -1,14 +1,13 @@
-import { Body, Controller, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { pageQuery, pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { Requires } from '../../platform/http/requires.ts';
+import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import {
   arbiterChange,
@@ -35,14 +34,10 @@ export class ArbitersController {
   @Operation('arbiters.create', 'Register an arbiter', 'Afterwards, a `prepare-arbiter` job starts a qnetd on it.')
   @Requires('admin')
   @Answers(201, 'The arbiter. The host was not changed.', arbiterSchema)
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newArbiter }) body: NewArbiter,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/arbiters')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newArbiter }) body: NewArbiter) {
     const { arbiter, instances } = await this.arbiters.register(caller, body);
-    response.setHeader('Location', `/v1/arbiters/${arbiter.id}`);
-    return withEtag(response, presentArbiter(arbiter, instances));
+    return presentArbiter(arbiter, instances);
   }
 
   @Get()
@@ -63,14 +58,10 @@ export class ArbitersController {
   @Operation('arbiters.get', 'Get an arbiter', 'Includes its qnetds and their ports.')
   @Requires('read')
   @Answers(200, 'The arbiter.', arbiterSchema)
-  async one(
-    @TheCaller() { scope }: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const arbiter = await this.store.find(this.database.read, scope, id);
     if (!arbiter) throw notFound('arbiter');
-    return withEtag(response, presentArbiter(arbiter, await this.store.instancesOf(this.database.read, scope, id)));
+    return presentArbiter(arbiter, await this.store.instancesOf(this.database.read, scope, id));
   }
 
   @Patch(':id')
@@ -86,10 +77,9 @@ export class ArbitersController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: arbiterChange }) change: ArbiterChange,
-    @Res({ passthrough: true }) response: Response,
   ) {
     const { arbiter, findings } = await this.arbiters.change(caller, id, ifMatch, change);
     const instances = await this.store.instancesOf(this.database.read, caller.scope, id);
-    return withEtag(response, { ...presentArbiter(arbiter, instances), findings });
+    return { ...presentArbiter(arbiter, instances), findings };
   }
 }

@@ -1,12 +1,11 @@
-import { Body, Controller, Get, Headers, Param, Patch, Post, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Get, Headers, Param, Patch, Post } from '@nestjs/common';
 import type { Finding } from '../../kernel/finding.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { Requires } from '../../platform/http/requires.ts';
+import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { hostChange, type HostChange } from '../hosts/hosts.schema.ts';
 import {
@@ -48,26 +47,18 @@ export class ClustersController {
   )
   @Requires('operate')
   @Answers(201, 'The cluster. Its nodes were not changed.', clusterSchema)
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newCluster }) body: NewCluster,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/clusters')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newCluster }) body: NewCluster) {
     const { cluster, findings } = await this.clusters.register(caller, body);
-    response.setHeader('Location', `/v1/clusters/${cluster.id}`);
-    return this.present(caller, response, cluster, findings);
+    return this.present(caller, cluster, findings);
   }
 
   @Get(':id')
   @Operation('clusters.get', 'Get a cluster', 'Includes its nodes. For its vote, use `votes.get`.')
   @Requires('read')
   @Answers(200, 'The cluster.', clusterSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return this.present(caller, response, await this.store.demand(this.database.read, caller.scope, id));
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return this.present(caller, await this.store.demand(this.database.read, caller.scope, id));
   }
 
   @Patch(':id')
@@ -83,9 +74,8 @@ export class ClustersController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: clusterChange }) change: ClusterChange,
-    @Res({ passthrough: true }) response: Response,
   ) {
-    return this.present(caller, response, await this.clusters.change(caller, id, ifMatch, change));
+    return this.present(caller, await this.clusters.change(caller, id, ifMatch, change));
   }
 
   @Post('discovery')
@@ -115,9 +105,8 @@ export class ClustersController {
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
     @Body({ schema: newNode }) body: NewNode,
-    @Res({ passthrough: true }) response: Response,
   ) {
-    return this.present(caller, response, await this.nodes.add(caller, id, body));
+    return this.present(caller, await this.nodes.add(caller, id, body));
   }
 
   @Patch(':id/nodes/:nodeId')
@@ -133,18 +122,12 @@ export class ClustersController {
     @Param({ schema: nodeParams }) path: NodePath,
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: hostChange }) change: HostChange,
-    @Res({ passthrough: true }) response: Response,
   ) {
-    return this.present(caller, response, await this.nodes.change(caller, path, ifMatch, change));
+    return this.present(caller, await this.nodes.change(caller, path, ifMatch, change));
   }
 
-  private async present(
-    { scope }: Caller,
-    response: Response,
-    cluster: ClusterWithNodes,
-    more: readonly Finding[] = [],
-  ) {
+  private async present({ scope }: Caller, cluster: ClusterWithNodes, more: readonly Finding[] = []) {
     const findingsOf = await this.duplicates.ofClusters(this.database.read, scope, [cluster.id]);
-    return withEtag(response, presentCluster(cluster, [...more, ...findingsOf(cluster.id)]));
+    return presentCluster(cluster, [...more, ...findingsOf(cluster.id)]);
   }
 }

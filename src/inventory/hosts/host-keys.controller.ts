@@ -1,12 +1,10 @@
-import { Body, Controller, Get, Param, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { Requires } from '../../platform/http/requires.ts';
@@ -46,14 +44,10 @@ export class HostKeysController {
   @Operation('hostKeys.get', 'Get an SSH host key', 'Compare its fingerprint with `ssh-keygen -lf` on the host.')
   @Requires('read')
   @Answers(200, 'The SSH host key.', hostKeySchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const hostKey = await this.hosts.findHostKey(this.database.read, caller.scope, id);
     if (!hostKey) throw notFound('host key');
-    return withEtag(response, presentHostKey(hostKey));
+    return presentHostKey(hostKey);
   }
 
   @Post('scan')
@@ -85,8 +79,7 @@ export class HostKeysController {
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
     @Body({ schema: confirmation }) body: z.output<typeof confirmation>,
-    @Res({ passthrough: true }) response: Response,
   ) {
-    return withEtag(response, presentHostKey(await this.hostKeys.confirm(caller, id, body?.fingerprint)));
+    return presentHostKey(await this.hostKeys.confirm(caller, id, body?.fingerprint));
   }
 }

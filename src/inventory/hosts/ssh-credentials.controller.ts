@@ -1,15 +1,14 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { pageQuery, pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { Requires } from '../../platform/http/requires.ts';
+import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { SshCredentials } from './ssh-credentials.ts';
 import {
@@ -41,14 +40,10 @@ export class SshCredentialsController {
   )
   @Requires('admin')
   @Answers(201, 'The credential: its public key and fingerprint, never its private key.', credentialSchema)
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newCredential }) body: NewCredential,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/ssh-credentials')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newCredential }) body: NewCredential) {
     const credential = await this.credentials.create(caller, body);
-    response.setHeader('Location', `/v1/ssh-credentials/${credential.id}`);
-    return withEtag(response, presentCredential(credential));
+    return presentCredential(credential);
   }
 
   @Post('default')
@@ -79,14 +74,10 @@ export class SshCredentialsController {
   @Operation('credentials.get', 'Get an SSH credential', 'Includes the progress of a key rotation.')
   @Requires('read')
   @Answers(200, 'The SSH credential.', credentialSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const credential = await this.hosts.findCredential(this.database.read, caller.scope, id);
     if (!credential) throw notFound('SSH credential');
-    return withEtag(response, presentCredential(credential));
+    return presentCredential(credential);
   }
 
   @Patch(':id')
@@ -102,9 +93,8 @@ export class SshCredentialsController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: credentialChange }) change: CredentialChange,
-    @Res({ passthrough: true }) response: Response,
   ) {
-    return withEtag(response, presentCredential(await this.credentials.change(caller, id, ifMatch, change)));
+    return presentCredential(await this.credentials.change(caller, id, ifMatch, change));
   }
 
   @Delete(':id')

@@ -1,14 +1,13 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { type Caller } from '../../kernel/caller.ts';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { Requires } from '../../platform/http/requires.ts';
+import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import {
   jumpHostChange,
@@ -35,14 +34,10 @@ export class JumpHostsController {
   @Operation('jumpHosts.create', 'Register a jump host', 'Afterwards, give its id as `via` to the hosts behind it.')
   @Requires('admin')
   @Answers(201, 'The jump host. The host was not changed.', jumpHostSchema)
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newJumpHost }) body: NewJumpHost,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/jump-hosts')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newJumpHost }) body: NewJumpHost) {
     const jumpHost = await this.jumpHosts.register(caller, body);
-    response.setHeader('Location', `/v1/jump-hosts/${jumpHost.id}`);
-    return withEtag(response, presentJumpHost(jumpHost));
+    return presentJumpHost(jumpHost);
   }
 
   @Get()
@@ -58,12 +53,8 @@ export class JumpHostsController {
   @Operation('jumpHosts.get', 'Get a jump host', 'For its SSH host key, use `hostKeys.get`.')
   @Requires('read')
   @Answers(200, 'The jump host.', jumpHostSchema)
-  async one(
-    @TheCaller() { scope }: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return withEtag(response, presentJumpHost(await this.jumpHosts.require(this.database.read, scope, id)));
+  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return presentJumpHost(await this.jumpHosts.require(this.database.read, scope, id));
   }
 
   @Patch(':id')
@@ -75,9 +66,8 @@ export class JumpHostsController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: jumpHostChange }) change: JumpHostChange,
-    @Res({ passthrough: true }) response: Response,
   ) {
-    return withEtag(response, presentJumpHost(await this.jumpHosts.change(caller, id, ifMatch, change)));
+    return presentJumpHost(await this.jumpHosts.change(caller, id, ifMatch, change));
   }
 
   @Delete(':id')

@@ -1,15 +1,14 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { Requires } from '../../platform/http/requires.ts';
+import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { MaintenanceWindows } from './maintenance-windows.ts';
 import {
@@ -38,14 +37,10 @@ export class MaintenanceController {
   )
   @Requires('operate')
   @Answers(201, 'The window. It excuses only outages that begin from now on.', windowSchema)
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newWindow }) body: NewWindow,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/maintenance-windows')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newWindow }) body: NewWindow) {
     const window = await this.windows.plan(caller, body);
-    response.setHeader('Location', `/v1/maintenance-windows/${window.id}`);
-    return withEtag(response, presentWindow(window));
+    return presentWindow(window);
   }
 
   @Get()
@@ -62,14 +57,10 @@ export class MaintenanceController {
   @Operation('maintenanceWindows.get', 'Get a maintenance window', 'It covers one customer, cluster or arbiter.')
   @Requires('read')
   @Answers(200, 'The window.', windowSchema)
-  async one(
-    @TheCaller() { scope }: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const window = await this.store.find(this.database.read, scope, id);
     if (!window) throw notFound('maintenance window');
-    return withEtag(response, presentWindow(window));
+    return presentWindow(window);
   }
 
   @Delete(':id')

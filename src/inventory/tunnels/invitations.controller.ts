@@ -1,9 +1,9 @@
-import { Body, Controller, Get, Param, Post, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Get, Param, Post } from '@nestjs/common';
 import type { Caller } from '../../kernel/caller.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
+import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { Invitations, type NewInvitation } from './invitations.ts';
 import { invitationSchema, issuedInvitationSchema, newInvitation, presentInvitation } from './tunnels.schema.ts';
@@ -16,13 +16,9 @@ export class InvitationsController {
   @Operation('invitations.create', 'Invite nodes to call in', 'Each node runs one line, which sets up its tunnel.')
   @Requires('operate')
   @Answers(201, 'The invitation. Its lines are shown only this once, and work for an hour.', issuedInvitationSchema)
-  async create(
-    @TheCaller() caller: Caller,
-    @Body({ schema: newInvitation }) body: NewInvitation,
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/invitations')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newInvitation }) body: NewInvitation) {
     const { lines, ...invitation } = await this.invitations.create(caller, body);
-    response.setHeader('Location', `/v1/invitations/${invitation.id}`);
     return { ...presentInvitation(invitation), lines: lines.map((line) => line.reveal()) };
   }
 

@@ -1,11 +1,9 @@
-import { Controller, Delete, Get, Headers, Param, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Controller, Delete, Get, Headers, Param, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import type { Caller } from '../../kernel/caller.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
@@ -35,12 +33,8 @@ export class TunnelsController {
   @Operation('tunnels.get', 'Get a tunnel', 'It leads to one node, whatever its address.')
   @Requires('read')
   @Answers(200, 'The tunnel.', tunnelSchema)
-  async one(
-    @TheCaller() { scope }: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return withEtag(response, presentTunnel(await this.tunnels.get(scope, id)));
+  async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return presentTunnel(await this.tunnels.get(scope, id));
   }
 
   @Delete(':id')

@@ -17,6 +17,7 @@ import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
 import { demandReadablePath } from './readable-path.ts';
 import { giveRequestId } from './request-id.ts';
+import { ResourceHeaders } from './resource-headers.ts';
 import { validationPipe } from './validation.ts';
 
 /**
@@ -56,7 +57,8 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   app.getHttpServer().keepAliveTimeout = KEEP_ALIVE_MS;
   app.use(dashboard(), demandReadablePath);
   app.useGlobalPipes(validationPipe());
-  app.useGlobalInterceptors(...interceptors, new AnswerCheck(app.get(Reflector)));
+  const reflector = app.get(Reflector);
+  app.useGlobalInterceptors(...interceptors, new ResourceHeaders(reflector), new AnswerCheck(reflector));
   app.useGlobalFilters(new ProblemFilter(), filter);
   if (role !== 'worker') serveOpenApi(app, detailedSchemas);
 };

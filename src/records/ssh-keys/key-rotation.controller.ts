@@ -1,11 +1,10 @@
-import { Controller, Delete, Headers, Param, Post, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Controller, Delete, Headers, Param, Post } from '@nestjs/common';
 import { credentialSchema, presentCredential } from '../../inventory/hosts/hosts.schema.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { Requires } from '../../platform/http/requires.ts';
+import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { KeyRotations } from './key-rotations.ts';
 
@@ -25,14 +24,10 @@ export class KeyRotationController {
     'The key is being replaced on all hosts. That is done when the credential’s `rotation` is null.',
     credentialSchema,
   )
-  async begin(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
+  @LocatedIn('/v1/ssh-credentials')
+  async begin(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const credential = await this.rotations.begin(caller, id);
-    response.setHeader('Location', `/v1/ssh-credentials/${id}`);
-    return withEtag(response, presentCredential(credential));
+    return presentCredential(credential);
   }
 
   @Delete()
@@ -47,8 +42,7 @@ export class KeyRotationController {
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
-    @Res({ passthrough: true }) response: Response,
   ) {
-    return withEtag(response, presentCredential(await this.rotations.cancel(caller, id, ifMatch)));
+    return presentCredential(await this.rotations.cancel(caller, id, ifMatch));
   }
 }

@@ -9,7 +9,6 @@ import { mapPage } from '../../platform/database/page.ts';
 import { Answers, MayAlsoAnswer, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
 import { type Caller } from '../../kernel/caller.ts';
-import { withEtag } from '../../platform/http/etag.ts';
 import { pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { Requires } from '../../platform/http/requires.ts';
@@ -88,12 +87,8 @@ export class CampaignsController {
   @Operation('campaigns.get', 'Get a campaign', 'Includes an estimate of the remaining time.')
   @Requires('read')
   @Answers(200, 'The campaign and its progress.', campaignSchema)
-  async one(
-    @TheCaller() caller: Caller,
-    @Param({ schema: idParam }) { id }: { id: string },
-    @Res({ passthrough: true }) response: Response,
-  ) {
-    return withEtag(response, await this.present(await this.demand(caller, id)));
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return await this.present(await this.demand(caller, id));
   }
 
   @Get(':id/members')
