@@ -11,6 +11,7 @@ import { AdviceInterceptor } from './changes/advice/advice.interceptor.ts';
 import type { Clock } from './kernel/time.ts';
 import { ENTITIES } from './entities.ts';
 import { SystemClock } from './platform/clock/clock.ts';
+import { WorkerLoops } from './platform/clock/worker-loops.ts';
 import type { Config } from './platform/config/config.ts';
 import type { Secret } from './platform/crypto/secret.ts';
 import { lockDirectory } from './platform/database/directory-lock.ts';
@@ -76,6 +77,7 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
     detailedSchemas: () => new Map([[newJob, newJobOfKinds(app.get(JobKinds).all())]]),
   });
   await app.init();
+  if (config.role !== 'api') app.get(WorkerLoops).start();
   const madeToken = config.role === 'worker' ? null : await app.get(BootToken).ensure(config.adminToken);
   const running = opened.move();
   return { app, madeToken, listen: () => listen(app, config, running), close: () => running.disposeAsync() };
@@ -97,6 +99,7 @@ const closeApp = async (app: NestExpressApplication): Promise<void> => {
   const server = app.getHttpServer();
   const timer = setInterval(() => server.closeAllConnections(), LAST_ANSWERS_MS);
   try {
+    await app.get(WorkerLoops).stop();
     await app.close();
   } finally {
     clearInterval(timer);

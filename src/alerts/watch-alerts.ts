@@ -1,15 +1,9 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger } from '@nestjs/common';
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
-import { CONFIG, type Config } from '../platform/config/config.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
+import { WorkerLoops } from '../platform/clock/worker-loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { AlertSource } from './alert-source.ts';
@@ -35,7 +29,7 @@ const SIDE_BY_SIDE = 8;
 
 /** Evaluates the alert rules for every subject that is due, and groups the alerts into incidents, in each worker process. */
 @Injectable()
-export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class WatchAlerts {
   private readonly log = new Logger('alerts');
   /** One for each source, so that a slow source does not hold up the others. */
   private readonly loops: readonly Repeat[];
@@ -55,11 +49,11 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
     private readonly evaluate: EvaluateSubject,
     incidents: UpdateIncidents,
     @Inject(CLOCK) private readonly clock: Clock,
-    @Inject(CONFIG) private readonly config: Config,
+    private readonly workerLoops: WorkerLoops,
   ) {
     const sources = [votes, registered, instances, jobs, certificates, conformance, disks, unwatched];
     this.loops = sources.map((source) => this.loopOver(source));
-    this.incidentsLoop = new Repeat({
+    this.incidentsLoop = workerLoops.add({
       everyMs: INCIDENTS_EVERY_MS,
       maxShare: INCIDENTS_SHARE,
       what: 'updating incidents',
@@ -72,12 +66,7 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
     return performance.now() - this.votesEvaluatedAt;
   }
 
-  onApplicationBootstrap(): void {
-    if (this.config.role !== 'api') for (const loop of [...this.loops, this.incidentsLoop]) loop.start();
-  }
-
-  /** The database is closed after this. */
-  async beforeApplicationShutdown(): Promise<void> {
+  async stop(): Promise<void> {
     await Promise.all([...this.loops, this.incidentsLoop].map((loop) => loop.stop()));
   }
 
@@ -89,7 +78,7 @@ export class WatchAlerts implements OnApplicationBootstrap, BeforeApplicationShu
 
   private loopOver(source: AlertSource): Repeat {
     let last: Instant | null = null;
-    const loop: Repeat = new Repeat({
+    const loop: Repeat = this.workerLoops.add({
       everyMs: EVERY_MS,
       what: 'evaluating the alert rules',
       log: this.log,

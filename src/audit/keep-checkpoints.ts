@@ -1,14 +1,8 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger } from '@nestjs/common';
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { HOUR_MS, SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
+import { WorkerLoops } from '../platform/clock/worker-loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { isUniqueViolation } from '../platform/database/constraint.ts';
@@ -32,16 +26,10 @@ export type DamageListener = (tx: Transaction, detail: string) => Promise<void>;
 
 /** Stores a checkpoint after a configured number of events, and at the latest an hour after the previous one if there were any events. */
 @Injectable()
-export class KeepCheckpoints implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class KeepCheckpoints {
   private readonly log = new Logger('audit');
   private readonly listeners: CheckpointListener[] = [];
   private readonly damageListeners: DamageListener[] = [];
-  private readonly repeat = new Repeat({
-    everyMs: SECOND_MS,
-    what: 'storing audit checkpoints',
-    log: this.log,
-    run: () => this.runAndReport(),
-  });
   private lastFailure: string | null = null;
   private isDamageReported = false;
   private isCheckedSinceStart = false;
@@ -56,7 +44,15 @@ export class KeepCheckpoints implements OnApplicationBootstrap, BeforeApplicatio
     private readonly recheck: RecheckLog,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
+    loops: WorkerLoops,
+  ) {
+    loops.add({
+      everyMs: SECOND_MS,
+      what: 'storing audit checkpoints',
+      log: this.log,
+      run: () => this.runAndReport(),
+    });
+  }
 
   onStored(listener: CheckpointListener): void {
     this.listeners.push(listener);
@@ -64,14 +60,6 @@ export class KeepCheckpoints implements OnApplicationBootstrap, BeforeApplicatio
 
   onDamaged(listener: DamageListener): void {
     this.damageListeners.push(listener);
-  }
-
-  onApplicationBootstrap(): void {
-    if (this.config.role !== 'api') this.repeat.start();
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    await this.repeat.stop();
   }
 
   /** Rechecks a part of the log, stores a checkpoint if one is due, and writes stored checkpoints to files. */

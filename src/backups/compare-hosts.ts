@@ -1,10 +1,4 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { LeaseKeeper } from '../changes/engine/hosts/lease-keeper.ts';
 import { Leases } from '../changes/engine/hosts/leases.ts';
@@ -17,7 +11,8 @@ import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
+import { WorkerLoops } from '../platform/clock/worker-loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { WatchVotes } from '../votes/watch-votes.ts';
@@ -38,13 +33,8 @@ const CLUSTERS_AT_ONCE = 24;
 
 /** Reads all hosts after a restore, and makes the records say what is true there. No host is changed. */
 @Injectable()
-export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: 10 * SECOND_MS,
-    what: 'comparing the hosts with the restored database',
-    log: new Logger('backups'),
-    run: (stop) => this.compareIfDue(stop),
-  });
+export class CompareHosts implements OnApplicationBootstrap {
+  private readonly repeat: Repeat;
   private isWorking = false;
 
   constructor(
@@ -64,16 +54,19 @@ export class CompareHosts implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly audit: AuditStore,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
+    loops: WorkerLoops,
+  ) {
+    this.repeat = loops.add({
+      everyMs: 10 * SECOND_MS,
+      what: 'comparing the hosts with the restored database',
+      log: new Logger('backups'),
+      run: (stop) => this.compareIfDue(stop),
+    });
+  }
 
   onApplicationBootstrap(): void {
     this.isWorking = this.config.role !== 'api';
-    if (this.isWorking) this.repeat.start();
     this.wake();
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.repeat.stop();
   }
 
   wake(): void {

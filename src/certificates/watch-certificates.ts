@@ -1,14 +1,8 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger } from '@nestjs/common';
 import { MINUTE_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
-import { CONFIG, type Config } from '../platform/config/config.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
+import { WorkerLoops } from '../platform/clock/worker-loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { RecordExpiry } from './record-expiry.ts';
 import { ScanHost } from './scan-host.ts';
@@ -20,31 +14,25 @@ const AT_ONCE = 4;
 
 /** Once a minute, records expired certificates and scans hosts for certificates: each host once a day, and after each job that changed it. */
 @Injectable()
-export class WatchCertificates implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class WatchCertificates {
   /** Hosts that a job has changed since the last run, by id. */
   private readonly changed = new Map<string, ScannedHost>();
-  private readonly repeat = new Repeat({
-    everyMs: MINUTE_MS,
-    what: 'checking the certificates on hosts',
-    log: new Logger('certificates'),
-    run: (signal) => this.run(signal),
-  });
+  private readonly repeat: Repeat;
 
   constructor(
     private readonly database: Database,
     private readonly sightings: SightingsStore,
     private readonly scan: ScanHost,
     private readonly expiry: RecordExpiry,
-    @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
-
-  onApplicationBootstrap(): void {
-    if (this.config.role !== 'api') this.repeat.start();
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    await this.repeat.stop();
+    loops: WorkerLoops,
+  ) {
+    this.repeat = loops.add({
+      everyMs: MINUTE_MS,
+      what: 'checking the certificates on hosts',
+      log: new Logger('certificates'),
+      run: (signal) => this.run(signal),
+    });
   }
 
   /** Queues the hosts that a job changed for the next scan. */

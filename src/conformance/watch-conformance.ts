@@ -1,19 +1,12 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-  type OnModuleInit,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { MINUTE_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
-import { CONFIG, type Config } from '../platform/config/config.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
+import { WorkerLoops } from '../platform/clock/worker-loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { Watchers } from '../votes/watchers/watchers.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
@@ -27,13 +20,8 @@ const CONCURRENT = 4;
 
 /** Checks each cluster and arbiter that this process watches every six hours, and any of them soon after a job about it. */
 @Injectable()
-export class WatchConformance implements OnModuleInit, OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: MINUTE_MS,
-    what: 'checking conformance',
-    log: new Logger('conformance'),
-    run: (signal) => this.run(signal),
-  });
+export class WatchConformance implements OnModuleInit {
+  private readonly repeat: Repeat;
   /** The subjects of jobs that ended since the last run, by id. */
   private readonly soon = new Map<string, ConformanceSubject>();
 
@@ -46,23 +34,21 @@ export class WatchConformance implements OnModuleInit, OnApplicationBootstrap, B
     private readonly refusals: RefuseOldHosts,
     private readonly clusters: ClustersStore,
     private readonly watchers: Watchers,
-    @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
+    loops: WorkerLoops,
+  ) {
+    this.repeat = loops.add({
+      everyMs: MINUTE_MS,
+      what: 'checking conformance',
+      log: new Logger('conformance'),
+      run: (signal) => this.run(signal),
+    });
+  }
 
   onModuleInit(): void {
     this.ends.listen((job) => this.afterJob(job));
     for (const source of [this.tests, this.refusals])
       source.listen((arbiterId) => this.afterJob({ arbiterId, clusterId: null }));
-  }
-
-  onApplicationBootstrap(): void {
-    if (this.config.role !== 'api') this.repeat.start();
-  }
-
-  /** Waits for the current checks, because the database closes after this. */
-  beforeApplicationShutdown(): Promise<void> {
-    return this.repeat.stop();
   }
 
   /** Runs now, or waits for the current run. Never rejects: a subject whose check failed stays due. */

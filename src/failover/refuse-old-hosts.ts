@@ -1,10 +1,4 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import { refuseServers, ServerCertificates } from '../changes/steps/former-hosts/server-certificates.ts';
 import { HostWork, type Visit } from '../changes/engine/hosts/host-work.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
@@ -17,7 +11,8 @@ import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clus
 import { HostRefusal } from '../inventory/hosts/host-session.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { MINUTE_MS } from '../kernel/time.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
+import { WorkerLoops } from '../platform/clock/worker-loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { SshFailure } from '../platform/ssh/ssh-failure.ts';
@@ -26,13 +21,8 @@ const CLUSTERS_AT_ONCE = 8;
 
 /** Makes every node refuse the certificates of a host whose address was taken over. A node that is away is tried every minute. */
 @Injectable()
-export class RefuseOldHosts implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: MINUTE_MS,
-    what: 'making nodes refuse the old hosts of arbiters',
-    log: new Logger('failover'),
-    run: (signal) => this.run(signal),
-  });
+export class RefuseOldHosts implements OnApplicationBootstrap {
+  private readonly repeat: Repeat;
   private readonly listeners: ((arbiterId: string) => void)[] = [];
 
   constructor(
@@ -44,18 +34,21 @@ export class RefuseOldHosts implements OnApplicationBootstrap, BeforeApplication
     private readonly work: HostWork,
     private readonly ends: JobEnds,
     @Inject(CONFIG) private readonly config: Config,
-  ) {}
-
-  onApplicationBootstrap(): void {
-    if (this.config.role === 'api') return;
-    this.repeat.start();
-    this.ends.listen(({ kind }) => {
-      if (kind === 'prepare-arbiter') void this.repeat.again();
+    loops: WorkerLoops,
+  ) {
+    this.repeat = loops.add({
+      everyMs: MINUTE_MS,
+      what: 'making nodes refuse the old hosts of arbiters',
+      log: new Logger('failover'),
+      run: (signal) => this.run(signal),
     });
   }
 
-  beforeApplicationShutdown(): Promise<void> {
-    return this.repeat.stop();
+  onApplicationBootstrap(): void {
+    if (this.config.role === 'api') return;
+    this.ends.listen(({ kind }) => {
+      if (kind === 'prepare-arbiter') void this.repeat.again();
+    });
   }
 
   /** Listeners hear the arbiter of each cluster that this process has finished. */

@@ -21,7 +21,8 @@ import type { Recurrence } from '../kernel/schedule.ts';
 import { MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { localRecurrence } from '../platform/clock/cron.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
+import { WorkerLoops } from '../platform/clock/worker-loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { ConnectionPool } from '../votes/connection-pool.ts';
@@ -48,12 +49,7 @@ interface Round {
 /** Begins the proofs and the tests of standbys when they are due, one at a time for each host. */
 @Injectable()
 export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: MINUTE_MS,
-    what: 'testing the arbiters',
-    log: new Logger('failover'),
-    run: (signal) => this.run(signal),
-  });
+  private readonly repeat: Repeat;
   private readonly ended: Job[] = [];
   private readonly schedule: Recurrence | null;
   private readonly standbys: ConnectionPool;
@@ -76,7 +72,14 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     reach: ReachHosts,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
+    loops: WorkerLoops,
   ) {
+    this.repeat = loops.add({
+      everyMs: MINUTE_MS,
+      what: 'testing the arbiters',
+      log: new Logger('failover'),
+      run: (signal) => this.run(signal),
+    });
     this.schedule = config.arbiterTestsCron === null ? null : localRecurrence(config.arbiterTestsCron);
     this.startedAt = clock.now();
     this.standbys = new ConnectionPool((host) => reach.connections([host]), clock, MINUTE_MS);
@@ -84,7 +87,6 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
 
   onApplicationBootstrap(): void {
     if (this.config.role === 'api') return;
-    this.repeat.start();
     this.ends.listen((job) => {
       if (!isTestKind(job.kind)) return;
       this.ended.push(job);
@@ -93,7 +95,6 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
   }
 
   async beforeApplicationShutdown(): Promise<void> {
-    await this.repeat.stop();
     await this.routine.ended();
     await this.standbys.closeAll();
   }

@@ -1,15 +1,8 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger } from '@nestjs/common';
 import { isTrusted } from '../kernel/clock-change.ts';
 import { DAY_MS, HOUR_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
-import { CONFIG, type Config } from '../platform/config/config.ts';
+import { WorkerLoops } from '../platform/clock/worker-loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
@@ -18,28 +11,20 @@ const RETENTION_MS = 30 * DAY_MS;
 
 /** Deletes old onboardings, unless their job is under way. What they have done is in the audit log. */
 @Injectable()
-export class PruneOnboardings implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: HOUR_MS,
-    what: 'deleting old onboardings',
-    log: new Logger('onboardings'),
-    run: () => this.run(),
-  });
-
+export class PruneOnboardings {
   constructor(
     private readonly database: Database,
     private readonly store: OnboardingsStore,
     private readonly read: ReadOnboarding,
-    @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
-
-  onApplicationBootstrap(): void {
-    if (this.config.role !== 'api') this.repeat.start();
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.repeat.stop();
+    loops: WorkerLoops,
+  ) {
+    loops.add({
+      everyMs: HOUR_MS,
+      what: 'deleting old onboardings',
+      log: new Logger('onboardings'),
+      run: () => this.run(),
+    });
   }
 
   async run(): Promise<void> {

@@ -1,6 +1,7 @@
 import { Global, Module, type DynamicModule } from '@nestjs/common';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from './clock/clock.ts';
+import { WorkerLoops } from './clock/worker-loops.ts';
 import { CONFIG, type Config } from './config/config.ts';
 import { Keyring } from './crypto/kek.ts';
 import { Database } from './database/database.ts';
@@ -39,8 +40,21 @@ export class PlatformModule {
         { provide: SSH, useFactory: (metrics: Metrics) => new MeasuredSsh(ssh, metrics), inject: [Metrics] },
         Metrics,
         EventStreams,
+        WorkerLoops,
       ],
-      exports: [Database, CONFIG, CLOCK, Keyring, SSH, WebhookTargets, WebhookSender, Mailer, Metrics, EventStreams],
+      exports: [
+        Database,
+        CONFIG,
+        CLOCK,
+        Keyring,
+        SSH,
+        WebhookTargets,
+        WebhookSender,
+        Mailer,
+        Metrics,
+        EventStreams,
+        WorkerLoops,
+      ],
     };
   }
 }

@@ -1,14 +1,8 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger } from '@nestjs/common';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
-import { CONFIG, type Config } from '../platform/config/config.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
+import { WorkerLoops } from '../platform/clock/worker-loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { ExtendStates, type ExtendedState } from './extend-states.ts';
@@ -28,13 +22,8 @@ const BATCH = 200;
  * since, only the time of the next check moves on.
  */
 @Injectable()
-export class WatchFreshness implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: SECOND_MS,
-    what: 'judging clusters with expired views',
-    log: new Logger('votes'),
-    run: () => this.run(),
-  });
+export class WatchFreshness {
+  readonly loop: Repeat;
 
   constructor(
     private readonly database: Database,
@@ -46,17 +35,15 @@ export class WatchFreshness implements OnApplicationBootstrap, BeforeApplication
     private readonly times: SharedTimes,
     private readonly extend: ExtendStates,
     @Inject(Watchers) private readonly watchers: Pick<Watchers, 'processId'>,
-    @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
-
-  onApplicationBootstrap(): void {
-    if (this.config.role !== 'api') this.repeat.start();
-  }
-
-  /** Waits for the current run, because the database closes after this. */
-  beforeApplicationShutdown(): Promise<void> {
-    return this.repeat.stop();
+    loops: WorkerLoops,
+  ) {
+    this.loop = loops.add({
+      everyMs: SECOND_MS,
+      what: 'judging clusters with expired views',
+      log: new Logger('votes'),
+      run: () => this.run(),
+    });
   }
 
   /** Handles every cluster that is due. */

@@ -57,7 +57,7 @@ export const putState = async (
   columns: Partial<VoteStateRow> = {},
 ): Promise<void> => {
   // No readings stand behind this state, so the watch would replace it within a second of its expiry.
-  await umpire.app.get(WatchFreshness, { strict: false }).beforeApplicationShutdown();
+  await umpire.app.get(WatchFreshness, { strict: false }).loop.stop();
   await database.write(async (tx) => {
     const at = clock.now();
     const row: VoteStateRow = {

@@ -1,14 +1,9 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger } from '@nestjs/common';
 import { MINUTE_MS, plus, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
-import { Repeat } from '../../platform/clock/repeat.ts';
+import type { Repeat } from '../../platform/clock/repeat.ts';
+import { WorkerLoops } from '../../platform/clock/worker-loops.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
 import { PacesStore } from '../delivery/paces.store.ts';
@@ -26,17 +21,9 @@ const BATCH = 100;
 
 /** Alertmanager forgets its alerts at a restart. It expects clients to repeat them, resolved ones for five minutes. */
 @Injectable()
-export class RepeatIncidents implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class RepeatIncidents {
   private readonly log = new Logger('notifications');
-  readonly loop: Repeat = new Repeat({
-    everyMs: MINUTE_MS,
-    what: 'repeating incidents for Alertmanager',
-    log: this.log,
-    run: async (signal) => {
-      const webhooks = await this.webhooks.activeIn(this.database.read, 'alertmanager');
-      await this.loop.each(webhooks, 8, (webhook) => this.repeatTo(webhook, signal));
-    },
-  });
+  readonly loop: Repeat;
 
   constructor(
     private readonly database: Database,
@@ -47,14 +34,17 @@ export class RepeatIncidents implements OnApplicationBootstrap, BeforeApplicatio
     private readonly paces: PacesStore,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
-  ) {}
-
-  onApplicationBootstrap(): void {
-    if (this.config.role !== 'api') this.loop.start();
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.loop.stop();
+    loops: WorkerLoops,
+  ) {
+    this.loop = loops.add({
+      everyMs: MINUTE_MS,
+      what: 'repeating incidents for Alertmanager',
+      log: this.log,
+      run: async (signal) => {
+        const webhooks = await this.webhooks.activeIn(this.database.read, 'alertmanager');
+        await this.loop.each(webhooks, 8, (webhook) => this.repeatTo(webhook, signal));
+      },
+    });
   }
 
   private async repeatTo(webhook: Webhook, signal: AbortSignal): Promise<void> {

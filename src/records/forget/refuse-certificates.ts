@@ -1,10 +1,4 @@
-import {
-  Inject,
-  Injectable,
-  type BeforeApplicationShutdown,
-  Logger,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Certificate } from '../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
@@ -17,7 +11,8 @@ import { THE_SERVICE, type Actor } from '../../kernel/actor.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { MINUTE_MS, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Repeat } from '../../platform/clock/repeat.ts';
+import type { Repeat } from '../../platform/clock/repeat.ts';
+import { WorkerLoops } from '../../platform/clock/worker-loops.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { HostWork, type Visit } from '../../changes/engine/hosts/host-work.ts';
@@ -27,13 +22,8 @@ const AT_ONCE = 8;
 
 /** Revokes the certificates of deleted hosts. If their arbiter cannot be told at once, this tries again every minute. */
 @Injectable()
-export class RefuseCertificates implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: MINUTE_MS,
-    what: 'revoking the certificates of deleted nodes',
-    log: new Logger('records'),
-    run: (signal) => this.run(signal),
-  });
+export class RefuseCertificates {
+  private readonly repeat: Repeat;
 
   constructor(
     private readonly database: Database,
@@ -44,14 +34,14 @@ export class RefuseCertificates implements OnApplicationBootstrap, BeforeApplica
     private readonly audit: AuditStore,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
-
-  onApplicationBootstrap(): void {
-    if (this.config.role !== 'api') this.repeat.start();
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.repeat.stop();
+    loops: WorkerLoops,
+  ) {
+    this.repeat = loops.add({
+      everyMs: MINUTE_MS,
+      what: 'revoking the certificates of deleted nodes',
+      log: new Logger('records'),
+      run: (signal) => this.run(signal),
+    });
   }
 
   /** Does what is due now. Never rejects. */

@@ -1,10 +1,4 @@
-import {
-  Inject,
-  Injectable,
-  type BeforeApplicationShutdown,
-  Logger,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger } from '@nestjs/common';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
 import { refusedByFreeze } from '../../changes/freeze/service-frozen.ts';
@@ -20,7 +14,8 @@ import { conflict } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { MINUTE_MS, plus, SECOND_MS, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Repeat } from '../../platform/clock/repeat.ts';
+import type { Repeat } from '../../platform/clock/repeat.ts';
+import { WorkerLoops } from '../../platform/clock/worker-loops.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { generateSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
@@ -37,13 +32,8 @@ const AT_ONCE = 4;
  * the last, so any process can continue at any time.
  */
 @Injectable()
-export class KeyRotations implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: 10 * SECOND_MS,
-    what: 'rotating SSH keys',
-    log: new Logger('records'),
-    run: (signal) => this.continueAll(signal),
-  });
+export class KeyRotations {
+  private readonly repeat: Repeat;
 
   constructor(
     private readonly database: Database,
@@ -56,14 +46,14 @@ export class KeyRotations implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly freezes: FreezeStore,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
-
-  onApplicationBootstrap(): void {
-    if (this.config.role !== 'api') this.repeat.start();
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.repeat.stop();
+    loops: WorkerLoops,
+  ) {
+    this.repeat = loops.add({
+      everyMs: 10 * SECOND_MS,
+      what: 'rotating SSH keys',
+      log: new Logger('records'),
+      run: (signal) => this.continueAll(signal),
+    });
   }
 
   /** Does what is due now. Never rejects. */

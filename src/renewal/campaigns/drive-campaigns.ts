@@ -1,17 +1,12 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { JobEnds } from '../../changes/engine/records/job-ends.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { SECOND_MS, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Repeat } from '../../platform/clock/repeat.ts';
+import type { Repeat } from '../../platform/clock/repeat.ts';
+import { WorkerLoops } from '../../platform/clock/worker-loops.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
 import { AdvanceRollover } from './advance-rollover.ts';
@@ -27,13 +22,8 @@ import { RolloversStore } from './rollovers.store.ts';
  * It reads all state from the database each time, so any process can carry on where another one died.
  */
 @Injectable()
-export class DriveCampaigns implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: 2 * SECOND_MS,
-    what: 'driving the campaigns',
-    log: new Logger('campaigns'),
-    run: () => this.run(),
-  });
+export class DriveCampaigns implements OnApplicationBootstrap {
+  private readonly repeat: Repeat;
 
   constructor(
     private readonly database: Database,
@@ -47,16 +37,19 @@ export class DriveCampaigns implements OnApplicationBootstrap, BeforeApplication
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
-  ) {}
+    loops: WorkerLoops,
+  ) {
+    this.repeat = loops.add({
+      everyMs: 2 * SECOND_MS,
+      what: 'driving the campaigns',
+      log: new Logger('campaigns'),
+      run: () => this.run(),
+    });
+  }
 
   onApplicationBootstrap(): void {
     if (this.config.role === 'api') return;
-    this.repeat.start();
     this.ends.listen(() => this.wake());
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    await this.repeat.stop();
   }
 
   /** Drives the campaigns without waiting for the next interval. Processes that run no jobs leave that to the others. */

@@ -60,7 +60,8 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'votes/watchers/watchers.ts': STORED,
 };
 
-const HAS_SCHEDULE = /new Repeat\(|setInterval\(|queue\.every\(|againInMs:|delayMs:|^ {2}private [^(\n]*\bInstant\b/m;
+const HAS_SCHEDULE =
+  /new Repeat\(|[lL]oops\.add\(|setInterval\(|queue\.every\(|againInMs:|delayMs:|^ {2}private [^(\n]*\bInstant\b/m;
 
 it('every time column declares what happens to it after the clock was ahead, in src/timekeeping/stored-times.ts', async () => {
   const app = await startApp();

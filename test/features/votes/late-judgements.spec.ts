@@ -16,7 +16,7 @@ onEachDatabase('a judgement that comes late', (start) => {
   beforeEach(async () => {
     app = await startWellApp(start);
     // A regular sweep between a jump of the clock and the next readings would judge in time.
-    await app.umpire.app.get(WatchFreshness, { strict: false }).beforeApplicationShutdown();
+    await app.umpire.app.get(WatchFreshness, { strict: false }).loop.stop();
   });
   afterEach(() => app.close());
 

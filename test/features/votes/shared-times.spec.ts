@@ -45,7 +45,7 @@ const check = async (rounds: number, sources: readonly ('arbiter' | number)[] = 
 /** Its state and its readings refer to shared times, and their own times are long past. */
 const startQuietApp = async (start: Start): Promise<void> => {
   app = await startWellApp(start);
-  await app.umpire.app.get(WatchFreshness, { strict: false }).beforeApplicationShutdown();
+  await app.umpire.app.get(WatchFreshness, { strict: false }).loop.stop();
   await check(6);
   // A state is otherwise extended only when it is about to expire.
   app.clock.advance(ARBITER_EVERY_MS);

@@ -100,7 +100,7 @@ export const startWellApp = async (start?: Start): Promise<JobsApp> => {
     return (await rows(Reading)).reduce((sum, one) => sum + one.looks, 0);
   };
   // The evaluation of alerts would clear `evaluateAt` at a moment of its own choosing.
-  await app.umpire.app.get(WatchAlerts).beforeApplicationShutdown();
+  await app.umpire.app.get(WatchAlerts).stop();
   await app.ended(await app.onboard());
   // Each host is read once automatically after the job.
   const before = await looks();
