@@ -7,8 +7,12 @@ export class Freeze1764000001000 implements MigrationInterface {
 
   async up(runner: QueryRunner): Promise<void> {
     const columns = [
-      ...[key(word('name')), flag('frozen'), optional(text('reason')), optional(number('since'))],
-      ...[optional(text('set_by')), number('version')],
+      key(word('name')),
+      flag('frozen'),
+      optional(text('reason')),
+      optional(number('since')),
+      optional(text('set_by')),
+      number('version'),
     ];
     await runner.createTable(new Table({ name: 'freezes', columns }));
     await runner.query("INSERT INTO freezes (name, frozen, version) VALUES ('service', false, 1)");

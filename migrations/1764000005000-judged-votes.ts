@@ -5,9 +5,11 @@ const STATE_COLUMNS = [
   { ...word('presence'), default: "'unknown'" },
   { ...text('findings'), default: "'[]'" },
   optional(word('arbiter_vote')),
-  ...[optional(number('losses_with_arbiter')), optional(number('losses_without_arbiter'))],
+  optional(number('losses_with_arbiter')),
+  optional(number('losses_without_arbiter')),
   { ...number('judged_at'), default: 0 },
-  ...[optional(number('fresh_until')), optional(number('evaluate_at'))],
+  optional(number('fresh_until')),
+  optional(number('evaluate_at')),
 ];
 
 const STATE_INDICES = [indexOn('customer_id'), indexOn('state'), indexOn('fresh_until'), indexOn('evaluate_at')];
@@ -35,8 +37,14 @@ export class JudgedVotes1764000005000 implements MigrationInterface {
       new Table({
         name: 'instance_states',
         columns: [
-          ...[key(id('instance_id')), id('arbiter_id'), word('state'), number('since'), text('findings')],
-          ...[optional(number('clients')), number('judged_at'), optional(number('evaluate_at'))],
+          key(id('instance_id')),
+          id('arbiter_id'),
+          word('state'),
+          number('since'),
+          text('findings'),
+          optional(number('clients')),
+          number('judged_at'),
+          optional(number('evaluate_at')),
         ],
         indices: [indexOn('arbiter_id'), indexOn('evaluate_at')],
       }),

@@ -10,8 +10,14 @@ export class AgentTokens1764000006000 implements MigrationInterface {
       new Table({
         name: 'agent_tokens',
         columns: [
-          ...[key(id('id')), id('node_id'), id('cluster_id'), id('customer_id'), word('secret_hash')],
-          ...[number('sequence'), optional(number('reported_at')), number('created_at')],
+          key(id('id')),
+          id('node_id'),
+          id('cluster_id'),
+          id('customer_id'),
+          word('secret_hash'),
+          number('sequence'),
+          optional(number('reported_at')),
+          number('created_at'),
         ],
         indices: [uniqueIndexOn('node_id'), indexOn('cluster_id'), uniqueIndexOn('secret_hash')],
         foreignKeys: [holds('customer_id', 'customers'), holds('cluster_id', 'clusters'), holds('node_id', 'nodes')],

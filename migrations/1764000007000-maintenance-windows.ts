@@ -10,8 +10,15 @@ export class MaintenanceWindows1764000007000 implements MigrationInterface {
       new Table({
         name: 'maintenance_windows',
         columns: [
-          ...[key(id('id')), optional(id('customer_id')), optional(id('cluster_id')), optional(id('arbiter_id'))],
-          ...[number('from_at'), number('to_at'), text('reason'), number('version'), number('created_at')],
+          key(id('id')),
+          optional(id('customer_id')),
+          optional(id('cluster_id')),
+          optional(id('arbiter_id')),
+          number('from_at'),
+          number('to_at'),
+          text('reason'),
+          number('version'),
+          number('created_at'),
         ],
         indices: [indexOn('customer_id'), indexOn('cluster_id'), indexOn('arbiter_id'), indexOn('to_at')],
       }),

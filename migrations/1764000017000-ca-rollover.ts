@@ -4,8 +4,17 @@ import { id, indexOn, key, number, optional, text, word } from './schema-words.t
 const ROLLOVERS = new Table({
   name: 'rollovers',
   columns: [
-    ...[key(id('id')), id('instance_id'), id('arbiter_id'), id('from_ca_id'), id('to_ca_id'), word('phase')],
-    ...[number('phase_since'), optional(number('over_since')), number('rest_ms'), word('clients'), text('waits_for')],
+    key(id('id')),
+    id('instance_id'),
+    id('arbiter_id'),
+    id('from_ca_id'),
+    id('to_ca_id'),
+    word('phase'),
+    number('phase_since'),
+    optional(number('over_since')),
+    number('rest_ms'),
+    word('clients'),
+    text('waits_for'),
   ],
   indices: [indexOn('instance_id')],
 });

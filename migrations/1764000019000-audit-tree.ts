@@ -13,21 +13,27 @@ const TABLES = [
   new Table({
     name: 'audit_tree',
     columns: [
-      ...[key(word('key')), number('size'), number('recheck_from'), number('rechecked_at'), optional(text('damage'))],
+      key(word('key')),
+      number('size'),
+      number('recheck_from'),
+      number('rechecked_at'),
+      optional(text('damage')),
     ],
   }),
   new Table({ name: 'audit_nodes', columns: [key(number('tier')), key(number('position')), word('hash')] }),
   new Table({
     name: 'audit_log_key',
-    columns: [
-      ...[key(word('key')), word('origin'), word('public_key'), text('sealed_private_key'), number('created_at')],
-    ],
+    columns: [key(word('key')), word('origin'), word('public_key'), text('sealed_private_key'), number('created_at')],
   }),
   new Table({
     name: 'audit_checkpoints',
     columns: [
-      ...[key(id('id')), number('size'), word('root_hash'), text('text'), number('created_at')],
-      ...[optional(number('filed_at'))],
+      key(id('id')),
+      number('size'),
+      word('root_hash'),
+      text('text'),
+      number('created_at'),
+      optional(number('filed_at')),
     ],
     indices: [uniqueIndexOn('size'), indexOn('filed_at')],
   }),

@@ -4,8 +4,16 @@ import { id, indexOn, key, number, optional, text, word } from './schema-words.t
 const RESULTS = new Table({
   name: 'conformance_results',
   columns: [
-    ...[key(id('subject_id')), word('kind'), optional(id('customer_id')), id('arbiter_id'), word('state')],
-    ...[number('failed'), number('unseen'), text('checks'), number('checked_at'), number('next_at')],
+    key(id('subject_id')),
+    word('kind'),
+    optional(id('customer_id')),
+    id('arbiter_id'),
+    word('state'),
+    number('failed'),
+    number('unseen'),
+    text('checks'),
+    number('checked_at'),
+    number('next_at'),
     optional(number('evaluate_at')),
   ],
   indices: [indexOn('evaluate_at'), indexOn('customer_id')],

@@ -4,8 +4,13 @@ import { id, key, number, text, uniqueIndexOn, word } from './schema-words.ts';
 const REFUSED = new Table({
   name: 'refused_subjects',
   columns: [
-    ...[key(id('id')), id('token_id'), text('issuer'), word('subject'), text('reason')],
-    ...[number('version'), number('created_at')],
+    key(id('id')),
+    id('token_id'),
+    text('issuer'),
+    word('subject'),
+    text('reason'),
+    number('version'),
+    number('created_at'),
   ],
   indices: [uniqueIndexOn('token_id')],
 });

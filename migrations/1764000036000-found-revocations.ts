@@ -4,8 +4,15 @@ import { id, key, number, optional, word } from './schema-words.ts';
 const FOUND = new Table({
   name: 'found_revocations',
   columns: [
-    ...[key(id('ca_id')), key(word('serial')), optional(id('certificate_id')), number('revoked_at'), word('reason')],
-    ...[id('arbiter_id'), number('list_number'), id('job_id'), number('found_at')],
+    key(id('ca_id')),
+    key(word('serial')),
+    optional(id('certificate_id')),
+    number('revoked_at'),
+    word('reason'),
+    id('arbiter_id'),
+    number('list_number'),
+    id('job_id'),
+    number('found_at'),
   ],
 });
 

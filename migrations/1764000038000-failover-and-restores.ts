@@ -5,15 +5,23 @@ const TABLES = [
   new Table({
     name: 'arbiter_tests',
     columns: [
-      ...[key(id('instance_id')), key(word('kind')), optional(id('job_id'))],
-      ...[optional(text('finding')), optional(word('tested')), number('at')],
+      key(id('instance_id')),
+      key(word('kind')),
+      optional(id('job_id')),
+      optional(text('finding')),
+      optional(word('tested')),
+      number('at'),
     ],
   }),
   new Table({
     name: 'restores',
     columns: [
-      ...[key(id('id')), word('cause'), optional(number('noticed_at')), optional(number('compared_at'))],
-      ...[text('adopted'), text('unresolved')],
+      key(id('id')),
+      word('cause'),
+      optional(number('noticed_at')),
+      optional(number('compared_at')),
+      text('adopted'),
+      text('unresolved'),
     ],
   }),
 ];

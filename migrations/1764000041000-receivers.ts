@@ -5,8 +5,14 @@ const TABLES = [
   new Table({
     name: 'tickets',
     columns: [
-      ...[key(id('webhook_id')), key(word('dedup_key')), optional(id('customer_id'))],
-      ...[word('foreign_id'), word('number'), word('state'), optional(text('url')), number('since')],
+      key(id('webhook_id')),
+      key(word('dedup_key')),
+      optional(id('customer_id')),
+      word('foreign_id'),
+      word('number'),
+      word('state'),
+      optional(text('url')),
+      number('since'),
     ],
     indices: [indexOn('webhook_id', 'foreign_id')],
   }),

@@ -73,7 +73,8 @@ interface Former {
 
 /** Records the host on the instance. @returns null if the cluster is not at a former host after all */
 const recordFormerHost = async (runner: QueryRunner, row: LeftRow): Promise<Former | null> => {
-  const [address, served] = [await oldAddressOf(runner, row), await oldCertificateOf(runner, row)];
+  const address = await oldAddressOf(runner, row);
+  const served = await oldCertificateOf(runner, row);
   if (address === undefined || address === row.present_address || served === undefined) return null;
   const copy = served === row.server_certificate_id ? undefined : await claimStandbyCertificate(runner, row, address);
   const former = { address, certificateId: copy ?? served };

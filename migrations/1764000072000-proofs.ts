@@ -5,8 +5,15 @@ const PROOFS = new Table({
   name: 'proofs',
   withoutRowid: true,
   columns: [
-    ...[key(id('arbiter_id')), key(number('at')), key(id('id')), id('instance_id'), word('kind')],
-    ...[word('outcome'), optional(word('cause')), flag('has_job'), optional(word('serial'))],
+    key(id('arbiter_id')),
+    key(number('at')),
+    key(id('id')),
+    id('instance_id'),
+    word('kind'),
+    word('outcome'),
+    optional(word('cause')),
+    flag('has_job'),
+    optional(word('serial')),
   ],
 });
 

@@ -15,7 +15,8 @@ const block = (language: string, words: string): string => {
 };
 
 const now = Math.floor(Date.now() / 1_000);
-const [secret, old] = [randomWebhookSecret(), randomWebhookSecret()];
+const secret = randomWebhookSecret();
+const old = randomWebhookSecret();
 const BODY = '{"type":"test","data":{"name":"Müller"}}';
 
 interface Case {

@@ -71,7 +71,8 @@ export class AuditTreeStore {
 
   /** Stores the hashes above new leaves: one for each 256 that are now complete, and so on upwards. */
   async complete(tx: Transaction, before: number, after: number, tier = 0): Promise<void> {
-    const [first, end] = [Math.floor(before / TILE_WIDTH), Math.floor(after / TILE_WIDTH)];
+    const first = Math.floor(before / TILE_WIDTH);
+    const end = Math.floor(after / TILE_WIDTH);
     if (first === end) return;
     const rows: (string | number)[][] = [];
     for (let position = first; position < end; position += 1)

@@ -19,8 +19,17 @@ import { RecheckLog } from './recheck-log.ts';
 @Module({
   controllers: [AuditController, CheckpointsController, ExportController],
   providers: [
-    ...[AuditStore, AuditTreeStore, LogKey, CheckpointsStore, CheckpointFiles],
-    ...[AuditCheckpoints, Prove, ExportAudit, ExportsAtOnce, RecheckLog, KeepCheckpoints],
+    AuditStore,
+    AuditTreeStore,
+    LogKey,
+    CheckpointsStore,
+    CheckpointFiles,
+    AuditCheckpoints,
+    Prove,
+    ExportAudit,
+    ExportsAtOnce,
+    RecheckLog,
+    KeepCheckpoints,
   ],
   exports: [AuditStore, AuditCheckpoints, KeepCheckpoints],
 })

@@ -90,7 +90,8 @@ export class ExportAudit {
 
   private async *ndjson({ size, text }: SignedHead, shown: Shown): AsyncGenerator<string> {
     const headOf = this.tree.heads(this.database.read, this.inTurn);
-    let [done, kept] = [0, 0];
+    let done = 0;
+    let kept = 0;
     for await (const page of this.pages(size, shown)) {
       const checkpoints = await this.inTurn(() => this.kept.between(this.database.read, page.from + 1, page.to));
       kept += checkpoints.length;

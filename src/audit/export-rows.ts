@@ -24,17 +24,40 @@ type ActorFields = Partial<Record<keyof TokenActor | 'jobId', string>>;
 const actorOf = ({ actor }: StoredEvent): ActorFields => JSON.parse(actor) as ActorFields;
 
 export const CSV_HEAD = csvRecord([
-  ...['seq', 'id', 'at', 'kind', 'customerId', 'actor', 'tokenId', 'issuer', 'subject', 'jobId', 'requestId'],
-  ...['remoteAddress', 'data', 'leafHash'],
+  'seq',
+  'id',
+  'at',
+  'kind',
+  'customerId',
+  'actor',
+  'tokenId',
+  'issuer',
+  'subject',
+  'jobId',
+  'requestId',
+  'remoteAddress',
+  'data',
+  'leafHash',
 ]);
 
 /** An event as a record of CSV. */
 export const csvEvent = (event: StoredEvent): string => {
   const actor = actorOf(event);
   return csvRecord([
-    ...[String(event.seq), event.id, iso(instant(Number(event.at))), event.kind, event.customer_id ?? ''],
-    ...[actor.kind ?? '', actor.tokenId ?? '', actor.issuer ?? '', actor.subject ?? ''],
-    ...[actor.jobId ?? '', actor.requestId ?? '', actor.remoteAddress ?? '', event.data, event.leaf_hash],
+    String(event.seq),
+    event.id,
+    iso(instant(Number(event.at))),
+    event.kind,
+    event.customer_id ?? '',
+    actor.kind ?? '',
+    actor.tokenId ?? '',
+    actor.issuer ?? '',
+    actor.subject ?? '',
+    actor.jobId ?? '',
+    actor.requestId ?? '',
+    actor.remoteAddress ?? '',
+    event.data,
+    event.leaf_hash,
   ]);
 };
 

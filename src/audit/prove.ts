@@ -27,7 +27,8 @@ export class Prove {
     const event = await this.audit.find(this.database.read, scope, eventId);
     if (!event) throw notFound('event');
     const size = await this.sizeOf(asked, event.seq + 1);
-    const [actor, data] = [canonicalJson(event.actor), canonicalJson(event.data)];
+    const actor = canonicalJson(event.actor);
+    const data = canonicalJson(event.data);
     const { rootHash, text } = await this.checkpoints.at(size);
     return {
       eventId,
@@ -44,7 +45,8 @@ export class Prove {
   /** @throws a problem: 400 for sizes larger than the log, or in the wrong order */
   async consistency(from: number, asked: number | undefined) {
     const to = await this.sizeOf(asked, from);
-    const [older, newer] = [await this.checkpoints.at(from), await this.checkpoints.at(to)];
+    const older = await this.checkpoints.at(from);
+    const newer = await this.checkpoints.at(to);
     return {
       from,
       to,

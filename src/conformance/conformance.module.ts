@@ -20,8 +20,14 @@ import { FailoverModule } from '../failover/failover.module.ts';
   imports: [HostsModule, ArbitersModule, ClustersModule, CertificatesModule, VotesModule, JobsModule, FailoverModule],
   controllers: [ConformanceController],
   providers: [
-    ...[ConformanceStore, ServingQnetd, InstalledCertificates, CheckArbiter, CheckCluster],
-    ...[CheckOldHosts, ConformanceChecks, WatchConformance],
+    ConformanceStore,
+    ServingQnetd,
+    InstalledCertificates,
+    CheckArbiter,
+    CheckCluster,
+    CheckOldHosts,
+    ConformanceChecks,
+    WatchConformance,
   ],
   exports: [ConformanceStore, ServingQnetd],
 })

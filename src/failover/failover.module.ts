@@ -22,8 +22,15 @@ import { TestResults } from './test-results.ts';
   imports: [HostsModule, ArbitersModule, ClustersModule, FreezeModule, JobsModule, CampaignsModule, VotesModule],
   controllers: [FailoverController, ProofsController],
   providers: [
-    ...[ArbiterTestsStore, TestResults, RequestTest, RoutineTests, TestArbiters],
-    ...[OldHost, PlanReplacement, ReplaceHost, RefuseOldHosts],
+    ArbiterTestsStore,
+    TestResults,
+    RequestTest,
+    RoutineTests,
+    TestArbiters,
+    OldHost,
+    PlanReplacement,
+    ReplaceHost,
+    RefuseOldHosts,
   ],
   exports: [ReplaceHost, ArbiterTestsStore, TestResults, RefuseOldHosts],
 })

@@ -7,7 +7,9 @@ const TIMES = new Set(['ageMs', 'from', 'to']);
 export const findingsKey = (findings: readonly Finding[]): string =>
   JSON.stringify(
     findings.map(({ code, severity, subject, params }) => [
-      ...[code, severity, subject],
+      code,
+      severity,
+      subject,
       Object.entries(params).filter(([name]) => !TIMES.has(name)),
     ]),
   );

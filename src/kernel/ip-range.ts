@@ -44,6 +44,7 @@ export const isWithin = (address: string, ranges: readonly string[]): boolean =>
 
 /** Whether two addresses or ranges have an address in common. */
 export const overlaps = (one: string, other: string): boolean => {
-  const [a, b] = [ipRange(one), ipRange(other)];
+  const a = ipRange(one);
+  const b = ipRange(other);
   return a !== null && a.family === b?.family && a.first <= b.last && b.first <= a.last;
 };

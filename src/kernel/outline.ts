@@ -14,6 +14,7 @@ const without = (lines: readonly string[], others: readonly string[]): string[] 
  */
 export const requireConfirmed = (outline: readonly string[], confirmed: readonly string[], subject: string): void => {
   if (outline.length === confirmed.length && outline.every((line, at) => line === confirmed[at])) return;
-  const [added, removed] = [without(outline, confirmed), without(confirmed, outline)];
+  const added = without(outline, confirmed);
+  const removed = without(confirmed, outline);
   throw conflict(error('plan_changed', subject, { added, removed }));
 };

@@ -15,7 +15,8 @@ import { concernedBy, isDeletion, type Thing } from './rules/concerned.ts';
 
 const EVERY_MS = 500;
 /** While this many votes changed within the overlap, streams ask less often, so that they do not add to the load. */
-const [BUSY, BUSY_EVERY_MS] = [40, 2 * SECOND_MS];
+const BUSY = 40;
+const BUSY_EVERY_MS = 2 * SECOND_MS;
 /** Beyond this many changes at once, reading the lists again is cheaper for both sides. */
 const MOST = 1_000;
 /** A judgement is committed some time after it was made, so the stream looks back this far. */
@@ -62,7 +63,8 @@ export class FollowChanges {
     lastId: string | undefined,
     signal: AbortSignal,
   ): AsyncGenerator<Change> {
-    const [{ scope }, session] = [caller, this.database.read];
+    const { scope } = caller;
+    const session = this.database.read;
     let from = positionIn(lastId);
     let sent = new Map<string, number>();
     do {

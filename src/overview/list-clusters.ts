@@ -28,7 +28,9 @@ export class ListClusters {
   ) {}
 
   async page(scope: Scope, query: ClusterQuery) {
-    const [{ sort, limit }, session, now] = [query, this.database.read, this.clock.now()];
+    const { sort, limit } = query;
+    const session = this.database.read;
+    const now = this.clock.now();
     const places = await this.list.places(session, scope, query, {
       sort,
       after: placeIn(query),

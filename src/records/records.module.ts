@@ -24,13 +24,29 @@ import { ProveGroup } from './ssh-keys/prove-group.ts';
 
 @Module({
   imports: [
-    ...[ApprovalsModule, HostsModule, ArbitersModule, ClustersModule, CertificatesModule, VotesModule],
-    ...[FreezeModule, JobsModule, CampaignsModule, RenewalModule, AlertsModule],
+    ApprovalsModule,
+    HostsModule,
+    ArbitersModule,
+    ClustersModule,
+    CertificatesModule,
+    VotesModule,
+    FreezeModule,
+    JobsModule,
+    CampaignsModule,
+    RenewalModule,
+    AlertsModule,
   ],
   controllers: [ForgetController, KeyRotationController],
   providers: [
-    ...[ProveGroup, ExchangeKeys, KeyRotations],
-    ...[ForgetStore, RefuseCertificates, Removals, Forget, DeleteNode, RemoveCluster],
+    ProveGroup,
+    ExchangeKeys,
+    KeyRotations,
+    ForgetStore,
+    RefuseCertificates,
+    Removals,
+    Forget,
+    DeleteNode,
+    RemoveCluster,
   ],
 })
 export class RecordsModule {}

@@ -12,7 +12,9 @@ import { RenewalsStore } from './renewals.store.ts';
   imports: [CustomersModule],
   controllers: [RenewalPoliciesController],
   providers: [
-    ...[RenewalPoliciesStore, RenewalsStore, RenewalPolicies],
+    RenewalPoliciesStore,
+    RenewalsStore,
+    RenewalPolicies,
     { provide: IssuingPolicy, useExisting: RenewalPolicies },
   ],
   exports: [IssuingPolicy, RenewalPolicies, RenewalsStore],

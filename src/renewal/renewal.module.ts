@@ -22,14 +22,27 @@ import { WatchRenewals } from './watch-renewals.ts';
 
 @Module({
   imports: [
-    ...[CustomersModule, ArbitersModule, ClustersModule, VotesModule],
-    ...[MaintenanceModule, FreezeModule, JobsModule, CampaignsModule, RenewalPoliciesModule],
+    CustomersModule,
+    ArbitersModule,
+    ClustersModule,
+    VotesModule,
+    MaintenanceModule,
+    FreezeModule,
+    JobsModule,
+    CampaignsModule,
+    RenewalPoliciesModule,
   ],
   controllers: [RenewalsController, RotationSchedulesController],
   providers: [
-    ...[RotationSchedulesStore, RotationSchedules],
-    ...[CertificatesInUseStore, ConnectedNodes, GatherRenewal, EvaluateRenewal, RequestRotation],
-    ...[WatchRenewals, RenewalMetrics],
+    RotationSchedulesStore,
+    RotationSchedules,
+    CertificatesInUseStore,
+    ConnectedNodes,
+    GatherRenewal,
+    EvaluateRenewal,
+    RequestRotation,
+    WatchRenewals,
+    RenewalMetrics,
   ],
   exports: [ConnectedNodes],
 })

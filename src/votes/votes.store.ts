@@ -8,68 +8,25 @@ import { plainRows } from '../platform/database/plain-rows.ts';
 import { forUpdateIfShared } from '../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../kernel/scope.ts';
 import { needsSecondReading } from './rules/split-brain.ts';
-import { lastAtOf } from './shared-times/shared-time.entity.ts';
 import type { Extension } from './shared-times/shared-times.store.ts';
 import type { NodeSource, Source } from './source.ts';
+import {
+  CLAMP_INSTANCE,
+  CLAMP_NODE,
+  INSERT_READING,
+  INSERT_TRANSITION,
+  INSTANCE_COLUMNS,
+  NEWEST_OF_INSTANCE,
+  NEWEST_OF_NODE,
+  PRUNE_READINGS,
+  PUT_INSTANCE_STATE,
+  PUT_STATE,
+  READING_COLUMNS,
+  STATE_COLUMNS,
+  TRANSITION_COLUMNS,
+} from './vote-statements.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './vote.entity.ts';
 import { rowsWhere, rowWhere } from '../platform/database/entity-rows.ts';
-
-/** Properties with their columns, for tables that get hundreds of rows a second and are therefore written without TypeORM. */
-const READING_COLUMNS = [
-  ...[['id', 'id'] as const, ['source', 'source'] as const, ['instanceId', 'instance_id'] as const],
-  ...[['clusterId', 'cluster_id'] as const, ['customerId', 'customer_id'] as const, ['nodeId', 'node_id'] as const],
-  ...[['at', 'at'] as const, ['lastAt', 'last_at'] as const, ['looks', 'looks'] as const],
-  ...[['digest', 'digest'] as const, ['raw', 'raw'] as const],
-];
-
-const STATE_COLUMNS = [
-  ...[['clusterId', 'cluster_id'] as const, ['customerId', 'customer_id'] as const, ['state', 'state'] as const],
-  ...[['since', 'since'] as const, ['presence', 'presence'] as const, ['findings', 'findings'] as const],
-  ...[['arbiterVote', 'arbiter_vote'] as const, ['lossesWithArbiter', 'losses_with_arbiter'] as const],
-  ...[['lossesWithoutArbiter', 'losses_without_arbiter'] as const, ['judgedAt', 'judged_at'] as const],
-  ...[['freshUntil', 'fresh_until'] as const, ['evaluateAt', 'evaluate_at'] as const, ['votes', 'votes'] as const],
-];
-
-const TRANSITION_COLUMNS = [
-  ...[['id', 'id'] as const, ['clusterId', 'cluster_id'] as const, ['customerId', 'customer_id'] as const],
-  ...[['at', 'at'] as const, ['from', 'from_state'] as const, ['to', 'to_state'] as const],
-  ...[['presence', 'presence'] as const, ['findings', 'findings'] as const],
-];
-
-const insertInto = (columns: readonly (readonly [string, string])[], table: string): string =>
-  `INSERT INTO ${table} (${columns.map(([, column]) => column).join(', ')}) VALUES (${columns.map(() => '?').join(', ')})`;
-
-const INSTANCE_COLUMNS = [
-  ...[['instanceId', 'instance_id'] as const, ['arbiterId', 'arbiter_id'] as const, ['state', 'state'] as const],
-  ...[['since', 'since'] as const, ['findings', 'findings'] as const, ['clients', 'clients'] as const],
-  ...[['judgedAt', 'judged_at'] as const, ['evaluateAt', 'evaluate_at'] as const],
-];
-
-const CLAMP = `UPDATE readings SET at = CASE WHEN at > ? THEN ? ELSE at END, last_at = ?, shared_time_id = NULL
-  WHERE ${lastAtOf('readings')} > ? AND source = ?`;
-const CLAMP_INSTANCE = `${CLAMP} AND instance_id = ?`;
-const CLAMP_NODE = `${CLAMP} AND node_id = ?`;
-
-const newestWhere = (condition: string): string => `SELECT id, digest, at, ${lastAtOf('r')} AS last_at FROM readings r
-  WHERE ${condition} ORDER BY at DESC, id DESC LIMIT 1`;
-const NEWEST_OF_INSTANCE = newestWhere('instance_id = ?');
-const NEWEST_OF_NODE = newestWhere('node_id = ? AND source = ? AND customer_id = ?');
-
-/** An old row that was extended since is still the newest reading of its source. */
-const PRUNE_READINGS = `DELETE FROM readings WHERE id IN (
-  SELECT id FROM readings r WHERE at < ? AND ${lastAtOf('r')} < ? ORDER BY at LIMIT ?)`;
-
-const INSERT_READING = insertInto(READING_COLUMNS, 'readings');
-const INSERT_TRANSITION = insertInto(TRANSITION_COLUMNS, 'vote_transitions');
-/** The first column is the key. */
-const orReplace = ([key, ...others]: readonly (readonly [string, string])[]): string =>
-  `ON CONFLICT (${key?.[1]}) DO UPDATE SET ${others.map(([, column]) => `${column} = excluded.${column}`).join(', ')}`;
-
-const PUT_STATE = `${insertInto(STATE_COLUMNS, 'vote_states')} ${orReplace(STATE_COLUMNS)}, shared_time_id = NULL`;
-/** Without a change, the time of the next alert evaluation stays as it is. */
-const PUT_INSTANCE_STATE = `${insertInto(INSTANCE_COLUMNS, 'instance_states')} ${orReplace(
-  INSTANCE_COLUMNS.slice(0, -1),
-)}, evaluate_at = COALESCE(excluded.evaluate_at, instance_states.evaluate_at)`;
 
 const bound = (value: Bound | object = null): Bound =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;

@@ -12,13 +12,15 @@ import { done, inLab } from './vote-times/watched-rounds.ts';
  * How long it takes until a phone's service is called: after qnetd is stopped, and after Umpire itself is killed. The first is shown
  * as a ratio to the time between two checks of the arbiter, the second to the time between two heartbeats.
  */
-const [CHECK_MS, BEAT_MS] = [5_000, 2_000];
+const CHECK_MS = 5_000;
+const BEAT_MS = 2_000;
 const ROUNDS = 5;
 const RESULT = 'bench-results/alarm.json';
 
 /** @returns the milliseconds from the beginning of the cause until the phone hears these words */
 const timeTo = async (phone: WebServer, words: string, cause: () => Promise<unknown>): Promise<number> => {
-  const [begun, known] = [performance.now(), phone.seen.length];
+  const begun = performance.now();
+  const known = phone.seen.length;
   await cause();
   while (!phone.seen.slice(known).some(({ body }) => body.includes(words))) {
     if (performance.now() - begun > 90_000) throw new Error(`the phone never heard "${words}"`);
@@ -28,7 +30,8 @@ const timeTo = async (phone: WebServer, words: string, cause: () => Promise<unkn
 };
 
 const measure = async (): Promise<void> => {
-  const [lab, phone] = [await Lab.attach(), await startWebServer()];
+  const lab = await Lab.attach();
+  const phone = await startWebServer();
   const manager = await startAlertmanager(phone.port);
   const env = { UMPIRE_WEBHOOK_ALLOW: '127.0.0.0/8', UMPIRE_HEARTBEAT_URL: `${manager.url}/api/v2/alerts` };
   const service = await Service.start({ env });

@@ -40,7 +40,8 @@ const directory = mkdtempSync(join(tmpdir(), 'umpire-audit-bench-'));
 const clock: Clock = { now: () => Date.UTC(2026, 10, 22) as Instant };
 const open = async (name: string) =>
   openDatabase({ url: null, dataDirectory: join(directory, name), entities: ENTITIES, migrations: MIGRATIONS });
-const [ours, bare] = [await open('ours'), await open('bare')];
+const ours = await open('ours');
+const bare = await open('bare');
 const bareFile = new Sqlite(join(directory, 'bare', 'umpire.sqlite'));
 // The table as it was before the tree.
 bareFile.exec(
@@ -78,7 +79,12 @@ const withoutTree = (events: number): Promise<void> =>
   bare.write(async (tx) => {
     const by = JSON.stringify(actor);
     const rows = Array.from({ length: events }, () => [
-      ...[nextId(), clock.now(), event.kind, customerId, by, JSON.stringify(event.data)],
+      nextId(),
+      clock.now(),
+      event.kind,
+      customerId,
+      by,
+      JSON.stringify(event.data),
     ]);
     await insertMany(tx, BARE, rows);
   });

@@ -36,7 +36,8 @@ const processorMs = async (argv: readonly string[], env: Env): Promise<number> =
 const compare = async (serviceUrl: string, home: string): Promise<void> => {
   await using relay = await Relay.to(serviceUrl);
   const { url, paths } = relay;
-  const [launcher, empty] = [join(home, 'launcher'), join(home, 'empty.cjs')];
+  const launcher = join(home, 'launcher');
+  const empty = join(home, 'empty.cjs');
   writeFileSync(launcher, `#!/bin/sh\nexec ${process.execPath} ${COMMAND} "$@"\n`, { mode: 0o755 });
   writeFileSync(empty, '');
   mkdirSync(join(home, 'umpire'));

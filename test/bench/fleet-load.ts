@@ -25,7 +25,8 @@ const { values } = parseArgs({
     profile: { type: 'boolean', default: false },
   },
 });
-const [CLUSTERS, MINUTES] = [Number(values.clusters), Number(values.minutes)];
+const CLUSTERS = Number(values.clusters);
+const MINUTES = Number(values.minutes);
 const MINUTE_MS = 60_000;
 /** By then each arbiter has been probed, so no cluster is mistaken for unhealthy. */
 const FIRST_LOOKS_MS = 12_000;

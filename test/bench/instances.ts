@@ -89,7 +89,8 @@ const own = async (lab: Lab): Promise<{ few: Cost; many: Cost; restarts: readonl
     const first = await Inventory.begin(service.client, lab, { isolation: 'per-customer' });
     const customers = [first];
     for (let n = 1; n < INSTANCES; n += 1) customers.push(await first.another(`Customer ${n}`));
-    const [withClusters, others] = [customers.slice(0, CUSTOMERS), customers.slice(CUSTOMERS)];
+    const withClusters = customers.slice(0, CUSTOMERS);
+    const others = customers.slice(CUSTOMERS);
     await Promise.all(
       withClusters.map(async (customer, index) => {
         done(await customer.prepareArbiter());

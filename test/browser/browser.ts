@@ -50,7 +50,8 @@ export class Visitor {
   }
 
   async click(name: string | RegExp): Promise<void> {
-    const [place, wish] = [await this.#place(), { name, exact: true }];
+    const place = await this.#place();
+    const wish = { name, exact: true };
     await place.getByRole('button', wish).or(place.getByRole('link', wish)).first().click();
   }
 

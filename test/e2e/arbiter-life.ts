@@ -69,7 +69,9 @@ export const neverAtBoth = async (one: LabHost, other: LabHost, work: () => Prom
   let checks = 0;
   while (!(await Promise.race([isOver, pause(300, false)]))) {
     // The lists cannot be read at the same moment, so one is read before and after the other.
-    const [before, there, after] = [await clustersAt(one), await clustersAt(other), await clustersAt(one)];
+    const before = await clustersAt(one);
+    const there = await clustersAt(other);
+    const after = await clustersAt(one);
     const atBoth = there.filter((name) => before.includes(name) && after.includes(name));
     if (atBoth.length > 0) throw new Error(`${one.name} and ${other.name} both serve ${atBoth.join(', ')}`);
     checks += 1;

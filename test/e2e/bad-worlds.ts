@@ -203,7 +203,8 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     codes: ['versions_differ'],
     says: /Reload/,
     spoil: async (world) => {
-      const [first, second] = [[world.lab.host('duo-1')], [world.lab.host('duo-2')]] as const;
+      const first = [world.lab.host('duo-1')];
+      const second = [world.lab.host('duo-2')];
       await rewrite(second, newer);
       await firstOf(second).run('corosync-cfgtool -R');
       await untilItRunsItsFile(firstOf(second));

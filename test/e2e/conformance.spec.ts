@@ -53,10 +53,8 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     world().client.checked<Conformance>(kind, kind === 'arbiters' ? world().inventory.arbiterId : clusterId);
   const failedIn = ({ checks }: Conformance): string[] =>
     checks.filter(({ result }) => result !== 'met').map(({ code, subject, result }) => `${result} ${code} ${subject}`);
-  const [first, second] = [
-    () => world().lab.cluster('duo').nodes[0] as LabHost,
-    () => world().lab.cluster('duo').nodes[1] as LabHost,
-  ];
+  const first = () => world().lab.cluster('duo').nodes[0] as LabHost;
+  const second = () => world().lab.cluster('duo').nodes[1] as LabHost;
   const runJob = async (request: Record<string, unknown>): Promise<void> => {
     const job = await world().client.run(request);
     expect(job.state, stepsOf(job)).toBe('done');

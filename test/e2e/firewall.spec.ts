@@ -21,7 +21,8 @@ import { printedKeysOf } from './arbiter-life.ts';
 /** Each question starts the command, which costs a quarter of a second. */
 const PATIENTLY = { timeout: 150_000, interval: 3_000 };
 const CUSTOMERS = { open: 'ACME GmbH', shut: "O'Neill & Co" };
-const [OPEN, SHUT] = [`${CUSTOMERS.open}/office`, `${CUSTOMERS.shut}/office`];
+const OPEN = `${CUSTOMERS.open}/office`;
+const SHUT = `${CUSTOMERS.shut}/office`;
 const SCANNER = '10.77.7.7';
 
 /** Two sites: `open` at 10.77.1.1 is onboarded by default, `shut` at 10.77.2.1 with a firewall. */
@@ -103,7 +104,8 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
   });
 
   it('is tried by the plan of an onboarding, which names the node, the port and the reason', async () => {
-    const [first, second] = [lab.host('open-1'), lab.host('open-2')];
+    const first = lab.host('open-1');
+    const second = lab.host('open-2');
     const before = await configs();
     const site = `nft 'add table inet site; add chain inet site out { type filter hook output priority 0; }; add rule inet site out tcp dport 5404-6000 drop'`;
     await first.run(site);

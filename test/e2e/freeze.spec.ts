@@ -55,7 +55,8 @@ describeWorld('A freeze', {}, (world) => {
     expect(prepared.state, stepsOf(prepared)).toBe('done');
     const clusterId = await inventory.register('duo');
     const pristine = await treesAt(lab, 'duo');
-    const [configs, packages] = [await configsAt(lab, 'duo'), await packagesAt(lab, 'duo')];
+    const configs = await configsAt(lab, 'duo');
+    const packages = await packagesAt(lab, 'duo');
     for (const [way, end] of [
       ['undo', 'undone'],
       ['retry', 'done'],

@@ -43,7 +43,8 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
 
   it('is undone by another hand-over, exactly and without losing the vote (invariants 1, 9)', async () => {
     const { lab, service } = world();
-    const [trees, configs] = [await treesAt(lab, 'duo'), await configsAt(lab, 'duo')];
+    const trees = await treesAt(lab, 'duo');
+    const configs = await configsAt(lab, 'duo');
     await service.restart({ FAIL_AT: 'record-onboarding *' });
     const { gaps } = await operator.watch(() => operator.run('reconcile'), 'undone');
     await service.restart();

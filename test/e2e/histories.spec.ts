@@ -25,7 +25,9 @@ describeWorld('A backup that is restored after ten histories', {}, (world) => {
   const ids: Record<string, string> = {};
   /** The customers with a qnetd of their own. */
   let owners: Readonly<Record<'moved' | 'newCa' | 'retired', Inventory>>;
-  let [backup, campaignId, newcomerId] = ['', '', ''];
+  let backup = '';
+  let campaignId = '';
+  let newcomerId = '';
   let truth: unknown;
   let restore: RestoreView;
 

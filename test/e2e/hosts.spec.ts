@@ -74,7 +74,8 @@ describe.skipIf(labObstacle() !== null)('Hosts as people have them', { timeout: 
   };
 
   it('an sshd without a common key exchange is told which ones Umpire speaks', async () => {
-    const [one, two] = [lab.host('duo-1'), lab.host('duo-2')];
+    const one = lab.host('duo-1');
+    const two = lab.host('duo-2');
     for (const node of [one, two]) {
       await configureSshd(node, 'KexAlgorithms sntrup761x25519-sha512@openssh.com');
       expect(failed(await onboard('ACME', `root@${one.address}`))).toMatch(
@@ -118,7 +119,8 @@ describe.skipIf(labObstacle() !== null)('Hosts as people have them', { timeout: 
   });
 
   it('shells that print text or are not POSIX, behind a rate limit, are onboarded, rotated and off-boarded', async () => {
-    const [one, two] = [lab.host('duo-1'), lab.host('duo-2')];
+    const one = lab.host('duo-1');
+    const two = lab.host('duo-2');
     await one.run('usermod -s /usr/bin/fish root && mkdir -p /root/.config/fish');
     await one.writeFile('/root/.config/fish/config.fish', 'printf Welcome\n');
     await two.writeFile('/root/.bashrc', "echo Welcome; printf 'no tty' >&2; trap 'printf Bye; echo Bye >&2' EXIT\n");

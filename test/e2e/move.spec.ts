@@ -36,7 +36,8 @@ describeWorld('A move to a dedicated qnetd', {}, (world) => {
       const [node] = nodes;
       if (!node) throw new Error('no such node');
       const intruder = await Intruder.on(node);
-      const [shared, own] = [new Door(lab.arbiter, SHARED), new Door(lab.arbiter, OWN)];
+      const shared = new Door(lab.arbiter, SHARED);
+      const own = new Door(lab.arbiter, OWN);
       const before = await intruder.steal(node);
       expect(await intruder.tryWith(before, shared, name)).toBe(JUDGED.accepted);
       const configs = await configsAt(lab, name);
@@ -81,7 +82,8 @@ describeWorld('A move to a dedicated qnetd', {}, (world) => {
       }
       await service.restart({});
       await onboard();
-      const [before, configs] = [await treesAt(lab, 'duo'), await configsAt(lab, 'duo')];
+      const before = await treesAt(lab, 'duo');
+      const configs = await configsAt(lab, 'duo');
       for (const step of FAILING) {
         await service.restart({ FAIL_AT: `${step} *` });
         const { result: job } = await watched(world(), ['duo'], () =>

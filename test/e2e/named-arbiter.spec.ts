@@ -22,7 +22,8 @@ describeWorld(
 
     it('is rebuilt on another host by one call, which only has the nodes refuse the old one (invariant 1)', async () => {
       const { lab, client, inventory } = world();
-      const [path, { nodes }] = [`/v1/arbiters/${inventory.arbiterId}`, lab.cluster('duo')];
+      const path = `/v1/arbiters/${inventory.arbiterId}`;
+      const { nodes } = lab.cluster('duo');
       await pointNameAt(lab.arbiter);
       await client.ask('PATCH', path, { address: NAME }, { 'if-match': '*' });
       const prepared = await inventory.prepareArbiter();

@@ -191,7 +191,9 @@ describeWorld('Offboarding', {}, (world) => {
     expectProven(job, 3);
     expect(codesOf(job.findings)).toContain('node_left_behind');
     expect((await clusterOf(client, id)).nodes.map(({ leftovers }) => leftovers)).toEqual([
-      ...[null, null, null],
+      null,
+      null,
+      null,
       { config: true, device: true, database: true, packages: [], agent: false },
     ]);
     // Its configuration is the older one: corosync there exits whenever it meets the others, and the enabled device makes systemd

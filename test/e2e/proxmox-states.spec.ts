@@ -102,7 +102,8 @@ describeWorld('Proxmox VE with a lock, a slow HA manager or a stopped pve-cluste
 
   it('is not changed while the state of HA is unknown, unless the request accepts that', async () => {
     await first().run(`mkdir -p /etc/pve/ha && echo '{"timest' >${STATUS}`);
-    const [refused, accepted] = [await planOf('offboard'), await planOf('offboard', { disarmHa: false })];
+    const refused = await planOf('offboard');
+    const accepted = await planOf('offboard', { disarmHa: false });
     await first().run(`rm ${STATUS}`);
     expectAdvice(refused.findings, { ha_state_unknown: /disarmHa=false/ });
     expect([refused.allowed, accepted.allowed, codesOf(accepted.findings)]).toEqual([

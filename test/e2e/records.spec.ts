@@ -43,7 +43,8 @@ describeWorld('Records', {}, (world) => {
 
   it('a node whose sshd moves to another address is found once it is named, and its certificate is renewed again', async () => {
     const { client, inventory, lab } = world();
-    const [first, address] = [lab.host('pve-1'), MOVED];
+    const first = lab.host('pve-1');
+    const address = MOVED;
     await lab
       .host('pve-2')
       .run(

@@ -5,7 +5,9 @@ import { copyDatabase, release, restoreCopy, toDo } from './restoring.ts';
 import { addJumpHost, type Access } from './site-access.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
-const [SITE, ELSEWHERE, SECOND_ADDRESS] = ['10.77.1.1', '10.77.202.1', '10.77.200.2'];
+const SITE = '10.77.1.1';
+const ELSEWHERE = '10.77.202.1';
+const SECOND_ADDRESS = '10.77.200.2';
 const NEXT_SITE = '10.77.1.2';
 const THOROUGH = { tags: 'thorough' };
 const PATIENTLY = { timeout: 300_000, interval: 500 };
@@ -24,7 +26,8 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     codesOf((await world().client.post<Replacement>('/v1/jobs', { ...job, dryRun: true })).findings);
   const redirect = async (options: object): Promise<void> => done(await world().client.run(request(options)));
   const reconcile = async (): Promise<void> => {
-    const [{ client }, job] = [world(), { kind: 'reconcile', clusterId }];
+    const { client } = world();
+    const job = { kind: 'reconcile', clusterId };
     // After the reboot, qnetd has to run for a minute first.
     const plan = () => client.post<Replacement>('/v1/jobs', { ...job, dryRun: true });
     await expect.poll(plan, { ...PATIENTLY, interval: 5_000 }).toMatchObject({ allowed: true });
@@ -40,7 +43,8 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
   };
   /** A real bastion has a name that follows its address. */
   const changeAddress = async (address: string): Promise<void> => {
-    const [{ client }, site] = [world(), world().lab.site('duo')];
+    const { client } = world();
+    const site = world().lab.site('duo');
     const old = await site.outsideAddress();
     await site.changeAddress(address);
     const changed = await client.ask('PATCH', `/v1/jump-hosts/${access.via}`, { address }, { 'if-match': '*' });

@@ -73,7 +73,8 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
   });
 
   it('the page adds a jump host, and onboards the cluster behind it', async () => {
-    const [bastion, { nodes }] = [lab.bastion('bank'), lab.cluster('bank')];
+    const bastion = lab.bastion('bank');
+    const { nodes } = lab.cluster('bank');
     passed(await user.run('add', 'customer', 'Bank'));
     await admin.open('/settings/ssh');
     await admin.click('New jump host');

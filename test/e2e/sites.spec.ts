@@ -137,7 +137,8 @@ describeWorld('Customers behind routers', { env }, (world) => {
 
     it('survives the loss of a node, which the other one reports (invariant 21)', THOROUGH, async () => {
       const customer = customers[name];
-      const [lost, survivor] = [firstOf(customer.nodes), firstOf(customer.nodes.slice(1))];
+      const lost = firstOf(customer.nodes);
+      const survivor = firstOf(customer.nodes.slice(1));
       await lost.powerOff();
       await vi.waitFor(async () => {
         const { state, findings, nodes } = await customer.vote();

@@ -47,7 +47,8 @@ describeWorld('A promotion that is interrupted, after which the old arbiter come
     const { lab } = world();
     await lab.heal();
     await Promise.all(['arbiter', 'spare', 'duo'].map((name) => lab.reset(name)));
-    const [one, two] = [lab.host('duo-1'), lab.host('duo-2')];
+    const one = lab.host('duo-1');
+    const two = lab.host('duo-2');
     const service = await Service.start();
     try {
       const path = `/v1/arbiters/${await withStandby(lab, service)}/promote-standby`;

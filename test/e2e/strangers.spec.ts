@@ -48,9 +48,11 @@ describeWorld('Hosts of another customer at a cluster’s ring addresses (invari
     [one, two, stranger] = [lab.host('duo-1'), lab.host('duo-2'), lab.host('twin-2')];
     const twins = lab.cluster('twin').nodes;
     nodes = [one, two, ...twins];
-    const [near, far] = [String(await one.pid()), String(await two.pid())];
+    const near = String(await one.pid());
+    const far = String(await two.pid());
     await command(`ip link add cable netns ${near} type veth peer name cable netns ${far}`.split(' '));
-    const [config, authkey] = [await stranger.readFile(CONF), (await stranger.run(`base64 -w0 ${AUTHKEY}`)).stdout];
+    const config = await stranger.readFile(CONF);
+    const authkey = (await stranger.run(`base64 -w0 ${AUTHKEY}`)).stdout;
     for (const [at, node] of [one, two].entries()) {
       await node.run('sysctl -qw net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2');
       await node.run(`ip addr add ${twins[at]?.address ?? ''}/30 dev cable && ip link set cable up`);
@@ -74,8 +76,13 @@ describeWorld('Hosts of another customer at a cluster’s ring addresses (invari
     user.run(
       ...verb.split(' '),
       ...hosts.map(({ address }) => `root@${address}`),
-      ...['--yes', '--customer', customer, '--identity', world().lab.privateKey],
-      ...['--host-keys', user.file('host-keys', printedKeysOf(nodes))],
+      '--yes',
+      '--customer',
+      customer,
+      '--identity',
+      world().lab.privateKey,
+      '--host-keys',
+      user.file('host-keys', printedKeysOf(nodes)),
     );
 
   const untouched = async <T>(hosts: readonly LabHost[], work: () => Promise<T>): Promise<T> => {

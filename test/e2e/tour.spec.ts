@@ -78,7 +78,8 @@ describeWorld('The lifecycle of clusters', options, (world) => {
   it('lets nodes restore themselves after kill -9 of the service, which undoes the rest when it is back (invariants 1, 8, 9, 14)', async () => {
     const { lab, service, client } = world();
     const { nodes } = lab.cluster('pair');
-    const [trees, configs] = [await treesAt(lab, 'pair'), await configsAt(lab, 'pair')];
+    const trees = await treesAt(lab, 'pair');
+    const configs = await configsAt(lab, 'pair');
     const { result: job } = await watched(world(), ['pair'], async () => {
       await service.restart({ DIE_AT: 'effected reload *' });
       const { id } = await client.post<JobView>('/v1/jobs', { kind: 'onboard', clusterId: ids['pair'] });
@@ -95,7 +96,8 @@ describeWorld('The lifecycle of clusters', options, (world) => {
 
   it('stops an onboarding at a freeze, and undoes it when asked (invariants 1, 9, 29)', async () => {
     const { client, lab } = world();
-    const [trees, configs] = [await treesAt(lab, 'duo'), await configsAt(lab, 'duo')];
+    const trees = await treesAt(lab, 'duo');
+    const configs = await configsAt(lab, 'duo');
     const { result: job } = await watched(world(), ['duo'], async () => {
       const { id } = await client.post<JobView>('/v1/jobs', { kind: 'onboard', clusterId: ids['duo'] });
       const startsDevices = async (): Promise<boolean> =>

@@ -7,7 +7,8 @@ import { StepPauses } from './step-pauses.ts';
 import { clientsOf, SHARED } from './two-qnetds.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
-const [FIRST, SECOND] = ['10.77.200.1', '10.77.200.2'];
+const FIRST = '10.77.200.1';
+const SECOND = '10.77.200.2';
 const THOROUGH = { tags: 'thorough' };
 const PATIENTLY = { timeout: 300_000, interval: 500 };
 const ANY_VERSION = { 'if-match': '*' };

@@ -107,7 +107,8 @@ describeWorld('As time passes, 14-day node certificates and a 42-day arbiter cer
       let jumps = 0;
       while (time.now() < end) {
         const before = time.now();
-        const [qnetdBefore, devicesBefore] = [await qnetd(), await devices()];
+        const qnetdBefore = await qnetd();
+        const devicesBefore = await devices();
         await forward(STEP_MS);
         // Devices are replaced only around a restart of qnetd. Otherwise the same processes present the renewed certificates.
         if ((await qnetd()) === qnetdBefore) expect(await devices()).toEqual(devicesBefore);

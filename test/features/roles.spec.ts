@@ -68,7 +68,8 @@ const guarantees = (): void => {
         .auth(ADMIN, { type: 'bearer' })
         .set('Idempotency-Key', 'across')
         .send({ name: 'Once' });
-    const [first, second] = [await post(0), await post(1)];
+    const first = await post(0);
+    const second = await post(1);
     expect(second.text).toBe(first.text);
     expect(second.headers['idempotent-replayed']).toBe('true');
   });

@@ -50,7 +50,8 @@ export interface NodeSamples {
  */
 export function parseSample(line: string): Sample | null {
   const fields = line.trim().split(' ');
-  const [at, steady] = [Number(fields[0]), Number(fields[1])];
+  const at = Number(fields[0]);
+  const steady = Number(fields[1]);
   if (fields.length === 3 && fields[2] === 'down') return { at, steady, quorum: null };
   if (fields.length < 8) return null;
   const numbers = fields.map(Number);
@@ -112,7 +113,8 @@ export class SampleRecord {
   /** The longest time without a sample in milliseconds, including the record's edges. The whole record if there was no sample. */
   largestGapMs(node?: string): number {
     const gaps = this.select(node).map(({ samples }) => {
-      const [first, last] = [samples[0], samples.at(-1)];
+      const first = samples[0];
+      const last = samples.at(-1);
       if (!first || !last) return this.end - this.start;
       const between = samples.slice(1).map(({ steady }, index) => steady - (samples[index]?.steady ?? steady));
       return Math.max(first.at - this.start, ...between, this.end - last.at);

@@ -42,7 +42,8 @@ describeInOwnLab('the sampler on a cluster of three', { clusters: ['trio:3'], qu
     const used = async (): Promise<number> =>
       Number((await host.run('systemctl show -p CPUUsageNSec --value umpire-lab-sampler')).stdout) / 1e6;
     await sampler.start();
-    const [before, begin] = [await used(), performance.now()];
+    const before = await used();
+    const begin = performance.now();
     await pause(4000);
     const share = ((await used()) - before) / (performance.now() - begin);
     await sampler.stop();

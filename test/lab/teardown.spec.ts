@@ -59,7 +59,8 @@ describe.skipIf(labObstacle() !== null)(
   `taking labs down${labObstacle() === null ? '' : ` (skipped: ${labObstacle()})`}`,
   { tags: 'thorough' },
   () => {
-    const [first, second] = [`${ownName()}a`, `${ownName()}b`];
+    const first = `${ownName()}a`;
+    const second = `${ownName()}b`;
 
     afterEach(async () => {
       for (const name of [first, second]) await Lab.down(name);

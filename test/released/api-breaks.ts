@@ -44,7 +44,8 @@ const variantBreaks = (was: Schema, is: Schema, at: string, direction: Direction
     if (today) breaks.push(...schemaBreaks(field, today, `${at}.${name}`, direction));
     else breaks.push(`${at}.${name} is gone`);
   }
-  const [before, after] = [was.required ?? [], is.required ?? []];
+  const before = was.required ?? [];
+  const after = is.required ?? [];
   if (direction === 'request')
     breaks.push(...after.filter((name) => !before.includes(name)).map((name) => `${at}.${name} is now required`));
   else
@@ -94,7 +95,8 @@ const parameterBreaks = (was: Operation, is: Operation): string[] => {
         .filter((parameter) => parameter.in !== 'path')
         .map((parameter) => [`${parameter.in} parameter ${parameter.name.toLowerCase()}`, parameter]),
     );
-  const [before, after] = [named(was), named(is)];
+  const before = named(was);
+  const after = named(is);
   const gone = [...before].flatMap(([name, parameter]) => {
     const today = after.get(name);
     if (!today) return [`the ${name} is gone`];
@@ -106,14 +108,16 @@ const parameterBreaks = (was: Operation, is: Operation): string[] => {
 
 const operationBreaks = (was: Operation, is: Operation): string[] => {
   const breaks = parameterBreaks(was, is);
-  const [sent, taken] = [jsonIn(was.requestBody?.content), jsonIn(is.requestBody?.content)];
+  const sent = jsonIn(was.requestBody?.content);
+  const taken = jsonIn(is.requestBody?.content);
   if (sent && !taken) breaks.push('takes no JSON body any more');
   if (sent && taken) breaks.push(...schemaBreaks(sent, taken, 'request', 'request'));
   if (is.requestBody?.required && !was.requestBody?.required) breaks.push('now requires a body');
   for (const [status, response] of Object.entries(was.responses ?? {})) {
     if (!status.startsWith('2')) continue;
     const today = is.responses?.[status];
-    const [given, gives] = [jsonIn(response.content), jsonIn(today?.content)];
+    const given = jsonIn(response.content);
+    const gives = jsonIn(today?.content);
     if (!today) breaks.push(`no longer answers ${status}`);
     else if (given && !gives) breaks.push(`${status} has no JSON body any more`);
     else if (given && gives) breaks.push(...schemaBreaks(given, gives, `response ${status}`, 'response'));

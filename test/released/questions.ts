@@ -19,7 +19,8 @@ const furtherQuestions = (answers: Answers, time: number): string[] => {
   const [from, until] = [time - 3 * DAY_MS, time].map((at) => new Date(at).toISOString());
   const rows = (path: string): readonly Row[] => rowsOf(answers[`${path}?limit=500`]);
   const checkpoints = rows('/v1/audit/checkpoints').map(({ size }) => Number(size));
-  const [first, last] = [Math.min(...checkpoints), Math.max(...checkpoints)];
+  const first = Math.min(...checkpoints);
+  const last = Math.max(...checkpoints);
   const references = rows('/v1/customers').flatMap(
     ({ externalRefs }) => externalRefs as { system: string; id: string }[],
   );

@@ -51,7 +51,8 @@ type Findable = keyof typeof FINDERS;
 const Picker = ({ name, isOptional, type, suggests }: Field & { type: Findable }) => {
   const [text, setText] = useState('');
   const { value: found = [] } = useLive(() => FINDERS[type](text.trim()), [text]);
-  const [list, input] = [useId(), useRef<HTMLInputElement>(null)];
+  const list = useId();
+  const input = useRef<HTMLInputElement>(null);
   const [chosen, namesake] = found.filter((one) => one.name.toLowerCase() === text.trim().toLowerCase());
   const complaint = namesake
     ? t('Several have this name. Rename one of them.')

@@ -41,7 +41,10 @@ export const useLive = <Value>(
   const isOld = (): boolean => valueAskedAt.current !== null && msSince(valueAskedAt.current) > TRUSTED_MS;
 
   useEffect(() => {
-    let [askedAt, pauseMs, hasFailed, isUrgent] = [moment(), SHORTEST_PAUSE_MS, false, false];
+    let askedAt = moment();
+    let pauseMs = SHORTEST_PAUSE_MS;
+    let hasFailed = false;
+    let isUrgent = false;
     /** From the last reading to the first change after it. */
     let quietMs = Infinity;
     let asking: AbortController | null = null;

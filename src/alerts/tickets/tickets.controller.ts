@@ -42,7 +42,8 @@ export class TicketsController {
     @Body({ schema: ticketReport }) body: z.output<typeof ticketReport>,
     @Req() request: WithSignedBody,
   ): Promise<void> {
-    const [authorization, signature] = [request.header('authorization'), request.header('x-hub-signature')];
+    const authorization = request.header('authorization');
+    const signature = request.header('x-hub-signature');
     return this.tickets.run(id, { authorization, signature, body: request.signedBody }, body);
   }
 }

@@ -140,7 +140,11 @@ export const readTime = (reader: DerReader): Instant => {
   const years = number(content, 0, yearDigits);
   const year = !isUtcTime ? years : years < 50 ? 2_000 + years : 1_900 + years;
   const two = (pair: number): number => number(content, yearDigits + 2 * pair, 2);
-  const [month, day, hour, minute, second] = [two(0), two(1), two(2), two(3), two(4)];
+  const month = two(0);
+  const day = two(1);
+  const hour = two(2);
+  const minute = two(3);
+  const second = two(4);
   // Date.UTC would make 31 February the 3rd of March, and month 13 a January.
   if (day < 1 || day > daysIn(year, month) || hour > 23 || minute > 59 || second > 59) {
     throw new DerError('a time that does not exist');

@@ -18,8 +18,15 @@ export class Pkcs11Token implements KeyToken {
     const keyId = id.replaceAll('-', '');
     const label = `umpire-ca-${id}`;
     const made = await this.tool.run([
-      ...['--keypairgen', '--key-type', 'EC:prime256v1', '--sensitive', '--usage-sign'],
-      ...['--id', keyId, '--label', label],
+      '--keypairgen',
+      '--key-type',
+      'EC:prime256v1',
+      '--sensitive',
+      '--usage-sign',
+      '--id',
+      keyId,
+      '--label',
+      label,
     ]);
     if (!made.ok) return made;
     const listed = await this.tool.run(['--list-objects', '--type', 'privkey', '--id', keyId]);

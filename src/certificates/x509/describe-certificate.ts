@@ -57,7 +57,8 @@ const oneLine = (name: string | undefined): string =>
     .slice(0, MAX_NAME_LENGTH);
 
 const validityOf = ({ validFromDate, validToDate }: X509Certificate): Validity | null => {
-  const [from, to] = [validFromDate.getTime(), validToDate.getTime()];
+  const from = validFromDate.getTime();
+  const to = validToDate.getTime();
   return Number.isFinite(from) && Number.isFinite(to) ? { notBefore: instant(from), notAfter: instant(to) } : null;
 };
 
@@ -80,7 +81,8 @@ const publicKeyOf = (certificate: X509Certificate): Buffer | null => {
 /** Whether this CA has signed the certificate. */
 export const isIssuedBy = (der: Uint8Array, ca: Uint8Array | string): boolean => {
   try {
-    const [certificate, issuer] = [new X509Certificate(der), new X509Certificate(ca)];
+    const certificate = new X509Certificate(der);
+    const issuer = new X509Certificate(ca);
     return certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
   } catch {
     return false;

@@ -50,7 +50,8 @@ const namesOf = async (umpire: Umpire, kinds: readonly Kind[], q: string): Promi
 };
 
 const candidates = async (program: Command, before: readonly string[], word: string): Promise<readonly string[]> => {
-  let [command, position] = [program, 0];
+  let command = program;
+  let position = 0;
   const optionNamed = (flag: string | undefined) =>
     [...command.options, ...program.options].find(
       ({ long, short }) => flag !== undefined && (long === flag || short === flag),
@@ -61,7 +62,8 @@ const candidates = async (program: Command, before: readonly string[], word: str
     [command, position] = inner ? [inner, 0] : [command, position + 1];
   }
   if (word.startsWith('-')) return [...command.options, ...program.options].flatMap(({ long }) => long ?? []);
-  const [option, last] = [optionNamed(before.at(-1)), command.registeredArguments.at(-1)];
+  const option = optionNamed(before.at(-1));
+  const last = command.registeredArguments.at(-1);
   const slot = option?.required
     ? option
     : (command.registeredArguments[position] ?? (last?.variadic ? last : undefined));

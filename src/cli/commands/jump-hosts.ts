@@ -41,7 +41,8 @@ const addJumpHost = async (
   text: string,
   flags: TrustFlags & { name?: string; customer?: string },
 ): Promise<void> => {
-  const [login, trust] = [loginOf(text), new Trust(session, flags)];
+  const login = loginOf(text);
+  const trust = new Trust(session, flags);
   const host = await trust.scan(login);
   if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
   const { user, address, sshPort, fingerprint: hostKeyFingerprint } = host;

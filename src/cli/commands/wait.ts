@@ -61,7 +61,10 @@ const waitFor = async (
         if (thrown instanceof Unreachable) return { text: thrown.message };
         throw thrown;
       });
-      if (exitCode !== undefined) return (session.terminal.done(text, json), exitCode);
+      if (exitCode !== undefined) {
+        session.terminal.done(text, json);
+        return exitCode;
+      }
       if (text !== said) session.terminal.say(`Waiting. ${(said = text)}`);
       await pause(SECOND_MS);
     }

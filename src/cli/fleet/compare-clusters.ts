@@ -12,13 +12,11 @@ export const compareCluster = (
   ofCustomer: readonly Cluster[],
 ): void => {
   const { clusters } = fleet.session.umpire;
-  const [what, owner, arbiter] = [
-    `cluster ${customer}/${name}`,
-    fleet.named('customer', customer),
-    ofCustomer.find((one) => one.arbiterId === wanted.arbiter)
-      ? { id: wanted.arbiter }
-      : fleet.named('arbiter', wanted.arbiter),
-  ];
+  const what = `cluster ${customer}/${name}`;
+  const owner = fleet.named('customer', customer);
+  const arbiter = ofCustomer.find((one) => one.arbiterId === wanted.arbiter)
+    ? { id: wanted.arbiter }
+    : fleet.named('arbiter', wanted.arbiter);
   const present = ofCustomer.find((one) => nameKey(one.name) === nameKey(name));
   const create = () => {
     const credentials = nodes.map(({ credential }) => fleet.credentialNamed(credential, customer));

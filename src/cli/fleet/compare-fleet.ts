@@ -76,10 +76,8 @@ const compareArbiter = (
   const { arbiters } = fleet.session.umpire;
   const present = fleet.state.records.arbiters.find((one) => nameKey(one.name) === nameKey(name));
   if (!present) {
-    const [credential, principal] = [
-      fleet.credentialNamed(host.credential),
-      standbyFor ? fleet.named('arbiter', standbyFor) : undefined,
-    ];
+    const credential = fleet.credentialNamed(host.credential);
+    const principal = standbyFor ? fleet.named('arbiter', standbyFor) : undefined;
     const { address, sshPort, hostKey: hostKeyFingerprint } = host;
     const route = fleet.routeNamed(host.via);
     return void fleet.add(`arbiter ${name}`, () =>
@@ -129,10 +127,8 @@ const compareWebhook = (
 ): void => {
   const { umpire, terminal } = fleet.session;
   if (fleet.state.webhooks === null) throw wrongUsage('Webhooks need a token with the scope admin.');
-  const [owner, events] = [
-    customer === undefined ? undefined : fleet.named('customer', customer),
-    wanted.events as NewWebhook['events'],
-  ];
+  const owner = customer === undefined ? undefined : fleet.named('customer', customer);
+  const events = wanted.events as NewWebhook['events'];
   const state = enabled === undefined ? undefined : enabled ? 'active' : 'disabled';
   const present = fleet.state.webhooks.find(
     (one) => nameKey(one.name) === nameKey(name) && one.customerId === (owner?.id ?? null),

@@ -9,10 +9,8 @@ const byName = <Thing extends { name: string }>(things: readonly Thing[]): Thing
 /** The fleet in the form that `apply` reads, in a stable order. It has no private key and no secret. */
 export const exportFleet = (state: FleetState): object => {
   const { records, windows, webhooks } = state;
-  const [clusters, customerNames] = [
-    clustersByCustomer(state),
-    new Map(records.customers.map(({ id, name }) => [id, name])),
-  ];
+  const clusters = clustersByCustomer(state);
+  const customerNames = new Map(records.customers.map(({ id, name }) => [id, name]));
   const hostOf = (host: Arbiter | JumpHost | Node) => ({
     address: host.address,
     sshPort: host.sshPort === 22 ? undefined : host.sshPort,

@@ -33,7 +33,9 @@ const isCertified = async (host: PinnedHost, files: readonly string[], flags: Ss
       `HostKeyAlgorithms=${algorithmsOf(host.publicKey)
         .map((name) => `${name}-cert-v01@openssh.com`)
         .join()}`,
-      ...['PreferredAuthentications=none', 'FingerprintHash=sha256', 'LogLevel=DEBUG1'],
+      'PreferredAuthentications=none',
+      'FingerprintHash=sha256',
+      'LogLevel=DEBUG1',
     );
     await callSsh(host, { flags, mayAsk: false, args: () => ['-E', log, ...options], script: ':' });
     const text = await readFile(log, 'utf8').catch(() => '');

@@ -56,6 +56,7 @@ export const configuredLoginIn = (text: string): Login | null => {
 /** The line of the user's configuration that takes `ssh` to this host by way of another one; null if it connects directly. */
 export const proxyOf = (login: Login): string | null => {
   const settings = settingsOf(login);
-  const [jump, command] = [settings.get('proxyjump'), settings.get('proxycommand')];
+  const jump = settings.get('proxyjump');
+  const command = settings.get('proxycommand');
   return jump ? `ProxyJump ${jump}` : command ? `ProxyCommand ${command}` : null;
 };

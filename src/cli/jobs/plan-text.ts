@@ -9,7 +9,8 @@ const tallyOf = ({ expectedVotes: expected, quorum, nodeVotes, qdeviceVotes: qde
 /** "■■│ → ■■│◆, survives 1 loss instead of 0." */
 export const effectOf = ({ quorum }: Pick<Plan, 'quorum'>): string => {
   if (!quorum) return '';
-  const [before, after] = [quorum.now.nodeLossesSurvived, quorum.after.nodeLossesSurvived];
+  const before = quorum.now.nodeLossesSurvived;
+  const after = quorum.after.nodeLossesSurvived;
   const tallies = [...new Set([tallyOf(quorum.now), tallyOf(quorum.after)])].join(' → ');
   return `${tallies}, survives ${counted(after, 'loss', 'losses')}${after === before ? '' : ` instead of ${before}`}.`;
 };

@@ -7,7 +7,8 @@ export const aFewAtOnce = async <Item, Result>(
   work: (item: Item) => Promise<Result>,
   most = AT_ONCE,
 ): Promise<Result[]> => {
-  const [results, queue] = [[] as Result[], items.entries()];
+  const results = [] as Result[];
+  const queue = items.entries();
   const worker = async (): Promise<void> => {
     for (const [at, item] of queue) results[at] = await work(item);
   };

@@ -25,7 +25,8 @@ export const showLines = ({ terminal }: Session, { lines }: Pick<Onboarding, 'li
 const progressOf = ({ name, nodes, stage, missingNodes }: Onboarding): string => {
   if (name === null) return `Waiting for ${missingNodes > 0 ? counted(missingNodes, 'node') : 'the nodes'} to call in…`;
   const labels = (some: Onboarding['nodes']): string => some.map((node) => node.name ?? node.address).join(', ');
-  const [present, absent] = [nodes.filter(({ via }) => via !== null), nodes.filter(({ via }) => via === null)];
+  const present = nodes.filter(({ via }) => via !== null);
+  const absent = nodes.filter(({ via }) => via === null);
   const waiting = stage === 'calling-in' ? ` Waiting for ${labels(absent)}…` : '';
   return oneLine(`${name}: ${labels(present)} ${present.length === 1 ? 'has' : 'have'} called in.${waiting}`);
 };

@@ -51,7 +51,8 @@ export const enrol = async (
 ): Promise<Enrolled> => {
   const { terminal } = session;
   const records = await Records.of(session.umpire);
-  const [survey, newRecords] = [new Survey(session, records, trust), new NewRecords(session, records, trust)];
+  const survey = new Survey(session, records, trust);
+  const newRecords = new NewRecords(session, records, trust);
   const admit = new AdmitNodes(session, records, newRecords, trust);
   const failures: ExitCode[] = [];
   /** In a list, one cluster that fails does not hold up the others. */
@@ -80,10 +81,8 @@ export const enrol = async (
     const jumpHost = isNew(named) ? await newRecords.jumpHost(named, one, survey.customerOf(one)) : named;
     return survey.of(jumpHost ? await jumpHosts.behind(jumpHost, one, isPlan) : one);
   });
-  const [known, unknown] = [
-    surveyed.flatMap(({ registered }) => registered ?? []),
-    surveyed.filter(({ registered }) => !registered),
-  ];
+  const known = surveyed.flatMap(({ registered }) => registered ?? []);
+  const unknown = surveyed.filter(({ registered }) => !registered);
   if (isPlan && unknown.length > 0) {
     terminal.show({ json: { items: surveyed }, rows: surveyed, columns: understood(surveyed, survey) });
     return { clusters: [], mayPrepare: false, exitCode: worstOf(failures) };

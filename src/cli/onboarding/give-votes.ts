@@ -118,7 +118,8 @@ export class GiveVotes {
   }
 
   private async votersOf(clusters: readonly Cluster[]): Promise<Voter[]> {
-    const [arbiters, voters] = [new Map<string, Arbiter>(), new Map<string, Voter>()];
+    const arbiters = new Map<string, Arbiter>();
+    const voters = new Map<string, Voter>();
     for (const cluster of clusters) {
       const arbiter = arbiters.get(cluster.arbiterId) ?? (await this.arbiterOf(cluster));
       arbiters.set(arbiter.id, arbiter);

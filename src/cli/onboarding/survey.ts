@@ -78,7 +78,8 @@ export class Survey {
 
   /** A customer on record whose name is so like a new one that it may be meant. */
   namesake(name: string): string | undefined {
-    const [text, names] = [folded(name), this.records.customers.map((one) => one.name)];
+    const text = folded(name);
+    const names = this.records.customers.map((one) => one.name);
     const close = closestTo(text, names.map(folded), text.length > 5 ? 2 : 0);
     return names.find(
       (one) => folded(one) === close || folded(one).startsWith(`${text} `) || text.startsWith(`${folded(one)} `),

@@ -39,7 +39,8 @@ const shapes = /utf-?8/i.test(LC_ALL || LC_CTYPE || LANG || 'UTF-8') ? SHAPES.un
  */
 export const tally = ({ expected, total, quorum, qdevice }: VoteCount, deviceVotes: number): string => {
   if (expected === null || total === null || quorum === null) return '?';
-  const [cast, nodes] = [qdevice ?? 0, total - (qdevice ?? 0)];
+  const cast = qdevice ?? 0;
+  const nodes = total - (qdevice ?? 0);
   if (expected > MOST_MARKS) return `${nodes}+${cast} of ${expected}`;
   const times = (shape: string, count: number): string => shape.repeat(Math.max(0, count));
   const marks =

@@ -26,7 +26,8 @@ export interface QnetdProcess {
 const linesOf = (text: string): readonly string[] => text.split('\n').filter((line) => line !== '');
 
 export const arbiterProbe = (sections: Sections, askedAt: Instant): ArbiterProbe => {
-  const [before, after] = [pidsOf(answer(sections, 'pidsBefore')), pidsOf(answer(sections, 'pidsAfter'))];
+  const before = pidsOf(answer(sections, 'pidsBefore'));
+  const after = pidsOf(answer(sections, 'pidsAfter'));
   const ruleset = answer(sections, 'ruleset');
   const oldTables = answer(sections, 'oldTables');
   return {

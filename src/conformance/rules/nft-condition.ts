@@ -53,7 +53,8 @@ const sourceRange = (given: unknown, family: 4 | 6): readonly [bigint, bigint] |
   }
   const [from, to] = pairOf(value, 'range') ?? [value, value];
   if (typeof from !== 'string' || typeof to !== 'string') return null;
-  const [first, last] = [ipAddress(from), ipAddress(to)];
+  const first = ipAddress(from);
+  const last = ipAddress(to);
   return first?.family === family && last?.family === family ? [first.value, last.value] : null;
 };
 
@@ -82,7 +83,8 @@ const ofWords = (right: unknown, negated: boolean, wanted: readonly (string | nu
 
 const ofPayload = (left: Readonly<Record<string, unknown>>, right: unknown, negated: boolean, asked: Asked): Holds => {
   const { question, place } = asked;
-  const [protocol, field] = [left['protocol'], left['field']];
+  const protocol = left['protocol'];
+  const field = left['field'];
   if ((protocol === 'tcp' || protocol === 'th') && field === 'dport')
     return ofPort(right, negated, question.port, place);
   if (protocol === 'ip' || protocol === 'ip6') {

@@ -15,7 +15,8 @@ export const versionOf = (text: string): Version | null => UPSTREAM.exec(text)?.
 export const isAtLeast = (version: Version, least: Version): boolean => {
   const length = Math.max(version.length, least.length);
   for (let at = 0; at < length; at += 1) {
-    const [have, want] = [version[at] ?? 0, least[at] ?? 0];
+    const have = version[at] ?? 0;
+    const want = least[at] ?? 0;
     if (have !== want) return have > want;
   }
   return true;

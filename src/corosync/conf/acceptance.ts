@@ -19,8 +19,11 @@ const PATH = /^[a-zA-Z0-9._/:-]+$/;
  * the others, releases store it under different keys, and 3.1.7 frees a logger's memory twice.
  */
 const WITHOUT_SUBSECTIONS = [
-  ...['uidgid', 'totem.interface.member', 'nodelist.node'],
-  ...['logging.logger_subsys', 'logging.logging_daemon'],
+  'uidgid',
+  'totem.interface.member',
+  'nodelist.node',
+  'logging.logger_subsys',
+  'logging.logging_daemon',
 ];
 
 const ONLY_KEYS: ReadonlyMap<string, readonly string[]> = new Map([

@@ -39,19 +39,47 @@ const dscp: Check = (value) => {
 };
 
 const TOTEM_UINT32 = [
-  ...['version', 'nodeid', 'threads', 'token', 'token_coefficient', 'token_retransmit', 'token_warning', 'hold'],
-  ...['token_retransmits_before_loss_const', 'join', 'send_join', 'consensus', 'merge', 'downcheck'],
-  ...['fail_recv_const', 'seqno_unchanged_const', 'heartbeat_failures_allowed', 'max_network_delay', 'window_size'],
-  ...['max_messages', 'miss_count_const', 'knet_pmtud_interval', 'knet_mtu', 'knet_compression_threshold', 'netmtu'],
+  'version',
+  'nodeid',
+  'threads',
+  'token',
+  'token_coefficient',
+  'token_retransmit',
+  'token_warning',
+  'hold',
+  'token_retransmits_before_loss_const',
+  'join',
+  'send_join',
+  'consensus',
+  'merge',
+  'downcheck',
+  'fail_recv_const',
+  'seqno_unchanged_const',
+  'heartbeat_failures_allowed',
+  'max_network_delay',
+  'window_size',
+  'max_messages',
+  'miss_count_const',
+  'knet_pmtud_interval',
+  'knet_mtu',
+  'knet_compression_threshold',
+  'netmtu',
   // Checked up to 3.1.7, removed since.
-  ...['rrp_token_expired_timeout', 'rrp_problem_count_timeout', 'rrp_problem_count_threshold'],
-  ...['rrp_problem_count_mcast_threshold', 'rrp_autorecovery_check_timeout'],
+  'rrp_token_expired_timeout',
+  'rrp_problem_count_timeout',
+  'rrp_problem_count_threshold',
+  'rrp_problem_count_mcast_threshold',
+  'rrp_autorecovery_check_timeout',
 ];
 
 const INTERFACE_UINT32 = ['knet_ping_interval', 'knet_ping_timeout', 'knet_ping_precision', 'knet_pong_count'];
 
 export const QUORUM_FLAGS = [
-  ...['two_node', 'expected_votes_tracking', 'allow_downscale', 'wait_for_all', 'auto_tie_breaker'],
+  'two_node',
+  'expected_votes_tracking',
+  'allow_downscale',
+  'wait_for_all',
+  'auto_tie_breaker',
   'last_man_standing',
 ];
 

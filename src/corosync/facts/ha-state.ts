@@ -33,7 +33,8 @@ const canDisarm = (sections: Sections): boolean => {
  */
 export const haState = (sections: Sections): HaState | null => {
   if (!sections.has('haManager')) return null;
-  const [manager, node] = [statusOf(answer(sections, 'haManager')), statusOf(answer(sections, 'haNode'))];
+  const manager = statusOf(answer(sections, 'haManager'));
+  const node = statusOf(answer(sections, 'haNode'));
   if (manager === null) return 'unreadable';
   if (manager['disarm']) return 'disarmed';
   // If the clock cannot be read, nothing counts as old.

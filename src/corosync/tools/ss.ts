@@ -44,7 +44,8 @@ const wordsIn = (line: string): string[] => (LINE.test(line) ? line.split(' ').f
 /** Both queues and both ends. With a filter for one state, ss leaves out the column of states. */
 const ends: Printed<Ends> = (line) => {
   const [received = '', unsent = '', from = '', to = '', ...rest] = wordsIn(line);
-  const [local, peer] = [endpoint(from.replace(INTERFACE, '')), endpoint(to)];
+  const local = endpoint(from.replace(INTERFACE, ''));
+  const peer = endpoint(to);
   if (!local || !peer || u32(received) === undefined || u32(unsent) === undefined || rest.length > 0) return undefined;
   return { localPort: local.port, peerAddress: peer.address, peerPort: peer.port };
 };

@@ -72,7 +72,8 @@ export class MaintenanceWindows {
 }
 
 const periodOf = (asked: NewWindow, now: Instant): Period => {
-  const [from, to] = [parseInstant(asked.from), parseInstant(asked.to)];
+  const from = parseInstant(asked.from);
+  const to = parseInstant(asked.to);
   if (from === null || to === null || from >= to) throw invalid('window_backwards');
   if (to <= now) throw invalid('window_in_the_past');
   if (to - from > LONGEST_WINDOW_MS) throw invalid('window_too_long');

@@ -54,7 +54,8 @@ export class StatusPages {
 
   /** @throws Refusal if the key is unknown */
   async read(key: string): Promise<Status> {
-    const [session, at] = [this.database.read, this.clock.now()];
+    const session = this.database.read;
+    const at = this.clock.now();
     const page = await this.pages.find(session, { keyHash: hashToken(key) });
     const customer = page && (await this.customers.find(session, EVERYTHING, page.customerId));
     if (!customer) throw notFound('status page');

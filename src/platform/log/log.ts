@@ -32,7 +32,8 @@ export class Log implements LoggerService {
 
   /** Writes one line for each request. Its headers, body and query are left out, because they may contain tokens and keys. */
   readonly requests = (request: Request, response: Response, next: NextFunction): void => {
-    const [requestId, begun] = [requestIdOf(request), performance.now()];
+    const requestId = requestIdOf(request);
+    const begun = performance.now();
     const req = { method: request.method, path: request.path, remoteAddress: request.socket.remoteAddress };
     response.once('close', () => {
       const { statusCode: status } = response;

@@ -93,10 +93,21 @@ export class FleetSeries {
 
   parts(): readonly Buffer[] {
     const families = [
-      ...[this.#state, this.#since, this.#losses, this.#ages, this.#certificates],
-      ...[this.#roundTrips, this.#retransmitted, this.#reconnections],
-      ...[this.#conformance, this.#checks],
-      ...[this.#arbiters, this.#clients, this.#jobs, this.#frozen, this.#read],
+      this.#state,
+      this.#since,
+      this.#losses,
+      this.#ages,
+      this.#certificates,
+      this.#roundTrips,
+      this.#retransmitted,
+      this.#reconnections,
+      this.#conformance,
+      this.#checks,
+      this.#arbiters,
+      this.#clients,
+      this.#jobs,
+      this.#frozen,
+      this.#read,
     ];
     return families.flatMap((family) => family.parts());
   }

@@ -43,7 +43,9 @@ export class AvailabilitySource implements ReportSource {
     const bars = new PresenceBars(frame.period);
     let clusters: AvailabilityOfCluster[] = [];
     const unaccounted: ClusterInReport[] = [];
-    let [isPartial, onboarded, listed] = [false, 0, 0];
+    let isPartial = false;
+    let onboarded = 0;
+    let listed = 0;
     for await (const subject of this.subjects(question)) {
       await pace.between();
       const { deletedAt, hasDevice, hadDevice } = subject;

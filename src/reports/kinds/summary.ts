@@ -13,7 +13,8 @@ export class SummarySource implements ReportSource {
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {
-    const [past, exposed] = [await this.availability.read(question), await this.exposure.read(question)];
+    const past = await this.availability.read(question);
+    const exposed = await this.exposure.read(question);
     return summaryBody(past, exposed, question.frame, question.words);
   }
 }

@@ -15,7 +15,9 @@ const WORST_FIRST: readonly Tone[] = ['bad', 'middling', 'nothing', 'good'];
 
 export const drawChart = (sheet: Sheet, chart: Chart, language: ReportLanguage): void => {
   sheet.section(chart.title, chart.about, HEIGHT + 50);
-  const [top, left, width] = [sheet.y + 4, sheet.left + SCALE, sheet.width - SCALE];
+  const top = sheet.y + 4;
+  const left = sheet.left + SCALE;
+  const width = sheet.width - SCALE;
   drawScale(sheet, top, language);
   const slot = width / Math.max(1, chart.bars.length);
   const gap = Math.min(4, slot * 0.22);
@@ -28,7 +30,9 @@ export const drawChart = (sheet: Sheet, chart: Chart, language: ReportLanguage):
 
 /** One box for each day or week, in the colour of its worst moment. */
 export const drawStrip = (sheet: Sheet, chart: Chart, language: ReportLanguage): void => {
-  const [top, left, slot] = [sheet.y, sheet.left, sheet.width / Math.max(1, chart.bars.length)];
+  const top = sheet.y;
+  const left = sheet.left;
+  const slot = sheet.width / Math.max(1, chart.bars.length);
   for (const [index, { values }] of chart.bars.entries()) {
     const tone = WORST_FIRST.find((one) => chart.series.some(({ tone: own }, at) => own === one && values[at]));
     sheet.doc.rect(left + index * slot, top, slot - 2, 24).fill(tone ? TONES[tone] : SHADE);

@@ -19,7 +19,8 @@ export const LONGEST_REPORT_DAYS = 366;
  * @param to exclusive
  */
 export const reportPeriod = (from: string, to: string, now: Instant): Result<Period> => {
-  const [begin, end] = [parseInstant(from), parseInstant(to)];
+  const begin = parseInstant(from);
+  const end = parseInstant(to);
   if (begin === null || end === null || begin >= end) return fail(error('period_invalid', 'to'));
   if (end - begin > LONGEST_REPORT_DAYS * DAY_MS)
     return fail(error('period_too_long', 'to', { maxDays: LONGEST_REPORT_DAYS }));

@@ -27,12 +27,10 @@ const mappingTable = ({ kind, frameworks, language }: ReportFrame, { frameworks:
     empty: '',
     columns: [text('framework', 14), text('control', 9), text('name', 26), text('how', 34), text('source', 20)],
     rows: mappingsOf(kind, frameworks).map(({ framework, control, name, how }) => [
-      ...[
-        SOURCES[framework].name,
-        control,
-        ...[name, how].map((text) => frameworkText(text, language)),
-        SOURCES[framework].source,
-      ],
+      SOURCES[framework].name,
+      control,
+      ...[name, how].map((text) => frameworkText(text, language)),
+      SOURCES[framework].source,
     ]),
   };
 };

@@ -28,7 +28,8 @@ export type AvailabilityQuery = z.output<typeof availabilityQuery>;
 /** @throws `period_invalid` or `period_too_long` */
 export const periodIn = ({ month, from, to }: AvailabilityQuery, now: Instant): Period => {
   if (from === undefined && to === undefined) return monthIn(month ?? monthName(now));
-  const [begin, end] = [parseInstant(from ?? ''), parseInstant(to ?? '')];
+  const begin = parseInstant(from ?? '');
+  const end = parseInstant(to ?? '');
   if (month !== undefined || begin === null || end === null || begin >= end)
     throw invalid('period_invalid', { reason: 'no-period' });
   if (end - begin > LONGEST_PERIOD_MS) throw invalid('period_too_long');

@@ -4,7 +4,9 @@ import { invalid } from '../../kernel/refusal.ts';
 /** Clients have no ids in a database, so the key is built from their own data. It stays the same from one reading to the next. */
 const keyOf = ({ instanceId, clusterName, client }: ClientRow): string =>
   JSON.stringify([
-    ...[instanceId, clusterName, String(client.nodeId).padStart(10, '0')],
+    instanceId,
+    clusterName,
+    String(client.nodeId).padStart(10, '0'),
     // Tells apart two clients that claim to be the same node.
     `${client.address}:${client.port}`,
   ]);

@@ -32,7 +32,8 @@ const differs = (one?: QnetdCluster, other?: QnetdCluster): boolean =>
  */
 export const changedClusters = (before: Sight | null, now: Sight): ReadonlySet<string> | 'all' => {
   if (before === null || qnetdStateOf(before) !== qnetdStateOf(now)) return 'all';
-  const [was, is] = [byName(before), byName(now)];
+  const was = byName(before);
+  const is = byName(now);
   const names = new Set([...was.keys(), ...is.keys()]);
   return new Set([...names].filter((name) => differs(was.get(name), is.get(name))).map(foldedName));
 };

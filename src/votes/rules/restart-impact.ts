@@ -58,7 +58,8 @@ const WORST_FIRST: readonly Impact[] = ['would-lose', 'not-known', 'lost', 'stay
  * node's token must not be able to make an unsafe restart look safe.
  */
 export const restartImpactFrom = (evidence: VoteEvidence): RestartImpact => {
-  const [polled, reported] = [impactIn(withoutPushes(evidence)), impactIn(evidence)];
+  const polled = impactIn(withoutPushes(evidence));
+  const reported = impactIn(evidence);
   return WORST_FIRST.indexOf(reported.impact) < WORST_FIRST.indexOf(polled.impact) ? reported : polled;
 };
 

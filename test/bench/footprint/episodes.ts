@@ -44,7 +44,8 @@ export class Episodes {
   async record(name: string, happen: () => Promise<unknown>): Promise<Episode> {
     const before = new Set(this.rows().map(({ key }) => key));
     this.checkpoint();
-    const [begunAt, written] = [Date.now(), writtenBytesOf(this.service.pid)];
+    const begunAt = Date.now();
+    const written = writtenBytesOf(this.service.pid);
     this.nodeLogins = 0;
     await happen();
     await this.doDueWork();

@@ -52,13 +52,15 @@ const warmUp = async (client: Client, hosts: SimulatedHosts, nodes: number): Pro
 /** Ages a fleet, lets the service watch it while nothing happens, and then opens its pages. */
 export const runFootprint = async (footprint: Footprint, sample: Sample): Promise<Figures> => {
   const { clusters, years, idleMs, copyTo } = footprint;
-  const [layout, nodes] = [layoutOf(clusters), clusters * NODES_OF_ONE];
+  const layout = layoutOf(clusters);
+  const nodes = clusters * NODES_OF_ONE;
   using directory = mkdtempDisposableSync(join(tmpdir(), 'umpire-footprint-'));
   using hosts = new SimulatedHosts(new OutageWorld(layout));
   await seedOneArbiter(directory.path, layout, await hosts.listen());
   ageDatabase(directory.path, sample, footprint);
   if (copyTo !== undefined) cpSync(directory.path, copyTo, { recursive: true });
-  const [fleet, stored] = [subjectsAt(directory.path), storedSizeOf(directory.path)];
+  const fleet = subjectsAt(directory.path);
+  const stored = storedSizeOf(directory.path);
 
   await using shared = footprint.processes > 1 ? await SharedDatabase.copyOf(directory.path) : null;
   await using processes = new Processes(directory.path, shared);
@@ -68,7 +70,8 @@ export const runFootprint = async (footprint: Footprint, sample: Sample): Promis
 
   const before = { logins: hosts.logins.node, checks: hosts.looks.node };
   const idle = await processes.measure(() => wait(idleMs));
-  const [logins, checks] = [hosts.logins.node - before.logins, hosts.looks.node - before.checks];
+  const logins = hosts.logins.node - before.logins;
+  const checks = hosts.looks.node - before.checks;
   const { memoryBytes, openFiles } = processes;
   const browsing = await processes.measure(() => openPages(client, fleet[0] as Subject, sample));
   const longest = idle.longest.ms > browsing.longest.ms ? idle.longest : browsing.longest;

@@ -6,9 +6,22 @@ export type Row = Readonly<Record<string, Value>>;
 
 /** The tables to which time adds rows. */
 export const HISTORY_TABLES = [
-  ...['jobs', 'job_steps', 'job_events', 'transcript_entries', 'proofs', 'certificate_authorities', 'certificates'],
-  ...['readings', 'vote_transitions', 'node_outages', 'incidents', 'alerts'],
-  ...['notices', 'deliveries', 'delivery_attempts', 'audit_events'],
+  'jobs',
+  'job_steps',
+  'job_events',
+  'transcript_entries',
+  'proofs',
+  'certificate_authorities',
+  'certificates',
+  'readings',
+  'vote_transitions',
+  'node_outages',
+  'incidents',
+  'alerts',
+  'notices',
+  'deliveries',
+  'delivery_attempts',
+  'audit_events',
 ];
 
 /** Something that happened once on real hosts. */

@@ -40,11 +40,15 @@ export const register = async (database: Database, clusters: number, clustersOfO
       const instance = { id: id(5, i), arbiterId: id(4, i) };
       await run(
         "INSERT INTO arbiters (id, name, address, ssh_port, credential_id, host_key_id, isolation, version, created_at) VALUES (?, ?, 'a', 22, ?, ?, 'shared', 1, 0)",
-        ...[instance.arbiterId, `arbiter-${i}`, id(2, 1), id(3, 1)],
+        instance.arbiterId,
+        `arbiter-${i}`,
+        id(2, 1),
+        id(3, 1),
       );
       await run(
         "INSERT INTO qnetd_instances (id, arbiter_id, name, port, state) VALUES (?, ?, 'i', 5403, 'prepared')",
-        ...[instance.id, instance.arbiterId],
+        instance.id,
+        instance.arbiterId,
       );
       instances.push(instance);
     }
@@ -53,13 +57,26 @@ export const register = async (database: Database, clusters: number, clustersOfO
       if (!instance) throw new Error('no instance');
       await run(
         "INSERT INTO clusters (id, customer_id, arbiter_id, instance_id, name, folded_name, kind, state, device, version, created_at, updated_at) VALUES (?, ?, ?, ?, ?, ?, 'corosync', 'onboarded', ?, 1, 0, 0)",
-        ...[id(6, c), customerId, instance.arbiterId, instance.id, nameOf(c), nameOf(c), device],
+        id(6, c),
+        customerId,
+        instance.arbiterId,
+        instance.id,
+        nameOf(c),
+        nameOf(c),
+        device,
       );
       for (let n = 1; n <= NODES_OF_ONE; n += 1) {
         const node = { id: id(7, c * NODES_OF_ONE + n), clusterId: id(6, c), customerId, address: addressOf(c, n) };
         await run(
           'INSERT INTO nodes (id, cluster_id, customer_id, position, address, ssh_port, credential_id, host_key_id, node_id) VALUES (?, ?, ?, ?, ?, 22, ?, ?, ?)',
-          ...[node.id, node.clusterId, customerId, n, node.address, id(2, 1), id(3, 1), n],
+          node.id,
+          node.clusterId,
+          customerId,
+          n,
+          node.address,
+          id(2, 1),
+          id(3, 1),
+          n,
         );
         nodes.push(node);
       }

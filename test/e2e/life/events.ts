@@ -64,7 +64,8 @@ export const removeDevice = async (cluster: LivingCluster): Promise<void> => {
 /** `pvecm qdevice setup`, with a tie breaker that the administrator chose. */
 export const setUpStockDevice = async (cluster: LivingCluster): Promise<void> => {
   const { lab, hosts, name, first } = cluster;
-  const [ofNode, ofArbiter] = ['/etc/corosync/qdevice/net/nssdb', '/etc/corosync/qnetd/nssdb'];
+  const ofNode = '/etc/corosync/qdevice/net/nssdb';
+  const ofArbiter = '/etc/corosync/qnetd/nssdb';
   const file = `/root/${name}.carried`;
   const carry = async (from: LabHost, path: string, to: readonly LabHost[], then: string): Promise<void> => {
     const { stdout: input } = await from.run(['base64', path]);

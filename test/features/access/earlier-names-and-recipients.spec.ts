@@ -7,7 +7,8 @@ import { onEachEarlierDatabase, type Insert } from './earlier-data.ts';
 
 const ROW = { version: 1, created_at: 0 };
 const NAMES = ['Acme\r\nWhat to do:\u001b pay', 'Twin', 'Twin', 'Twin\u202e', '\u0007'];
-const [customerId, tokenId] = [randomUUIDv7(), randomUUIDv7()];
+const customerId = randomUUIDv7();
+const tokenId = randomUUIDv7();
 
 /** A customer's token has added twelve recipients, and the provider one. */
 const fill = async (insert: Insert): Promise<void> => {
@@ -23,7 +24,8 @@ const fill = async (insert: Insert): Promise<void> => {
     ...owned,
   });
   for (let seq = 0; seq < 13; seq += 1) {
-    const [id, address] = [randomUUIDv7(), seq === 0 ? 'manager@msp.example' : `${seq}@stranger.example`];
+    const id = randomUUIDv7();
+    const address = seq === 0 ? 'manager@msp.example' : `${seq}@stranger.example`;
     await insert('mail_recipients', { id, address, last_sequence: 0, ...owned });
     await insert('audit_events', {
       // Far from the places that the service gives to its own events.

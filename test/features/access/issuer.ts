@@ -90,7 +90,8 @@ export class TestIssuer {
 
   /** RFC 6749, section 4.1.1. */
   authorise({ url = '' }: IncomingMessage, response: ServerResponse): void {
-    const [asked, code] = [new URL(url, this.url).searchParams, randomUUID()];
+    const asked = new URL(url, this.url).searchParams;
+    const code = randomUUID();
     this.#codes.set(code, asked);
     const isValid = asked.get('response_type') === 'code' && asked.get('code_challenge_method') === 'S256';
     const answer = this.user && isValid ? `code=${code}` : 'error=access_denied';
@@ -100,7 +101,8 @@ export class TestIssuer {
   /** RFC 6749, section 4.1.3, with the check of RFC 7636, section 4.6. */
   async redeem(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const sent = new URLSearchParams(await text(request));
-    const [asked, { user }] = [this.#codes.get(sent.get('code') ?? ''), this];
+    const asked = this.#codes.get(sent.get('code') ?? '');
+    const { user } = this;
     this.#codes.delete(sent.get('code') ?? '');
     const challenge = createHash('sha256')
       .update(sent.get('code_verifier') ?? '')

@@ -28,7 +28,8 @@ describe('a blocked user of the identity provider', () => {
     app.admin.post('/v1/refused-subjects').send({ subject, reason: 'has left' }).expect(201);
 
   it('is refused with any token from the next request on, until unblocked', async () => {
-    const [anna, bert] = [await signedIn('anna'), await signedIn('bert')];
+    const anna = await signedIn('anna');
+    const bert = await signedIn('bert');
     await anna.get('/v1/customers').expect(200);
     const { headers, body } = await refuse('anna');
     expect(body).toMatchObject({ issuer: issuer.url, subject: 'anna', reason: 'has left' });

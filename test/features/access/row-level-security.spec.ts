@@ -67,10 +67,8 @@ describe('row-level security on PostgreSQL', () => {
 
     it('reads the child rows of its own resources, but not those of another customer', async () => {
       for (const table of CHILDREN) {
-        const [all, own] = [
-          await world.database.read.manager.query<object[]>(`SELECT * FROM ${table}`),
-          await asCustomer(world.ours.customerId, `SELECT * FROM ${table}`),
-        ];
+        const all = await world.database.read.manager.query<object[]>(`SELECT * FROM ${table}`);
+        const own = await asCustomer(world.ours.customerId, `SELECT * FROM ${table}`);
         expect([table, own.length, all.length]).toEqual([table, all.length / 2, all.length]);
         expect(all.length).toBeGreaterThan(0);
       }

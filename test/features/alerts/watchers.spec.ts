@@ -117,7 +117,8 @@ describe('a heartbeat by ping', () => {
     expect(web.seen[0]).toMatchObject({ method: 'GET', path: '/api/push/token?status=up&msg=OK', headers });
     const stalled = vi.spyOn(WatchAlerts.prototype, 'msSinceVotesWereEvaluated', 'get').mockReturnValue(31_000);
     await expect.poll(() => app.logged(), PATIENT).toContain('no heartbeat: the alert rules are not being evaluated');
-    const [beats, checks] = [web.seen.length, stalled.mock.calls.length];
+    const beats = web.seen.length;
+    const checks = stalled.mock.calls.length;
     await expect.poll(() => stalled.mock.calls.length, PATIENT).toBeGreaterThan(checks + 2);
     expect(web.seen).toHaveLength(beats);
     stalled.mockRestore();

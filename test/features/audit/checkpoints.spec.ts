@@ -73,7 +73,8 @@ onEachDatabase('the checkpoints of the audit log', (start) => {
     );
     expect(opensslVerifies(publicKey, checkpoint.text)).toBe(true);
     expect(opensslVerifies(publicKey, checkpoint.text.replace(`\n${checkpoint.size}\n`, '\n1\n'))).toBe(false);
-    const [verifier, read] = [readVkey(sha256Bytes, vkey), readCheckpoint(checkpoint.text)];
+    const verifier = readVkey(sha256Bytes, vkey);
+    const read = readCheckpoint(checkpoint.text);
     expect(verifier && read && isSignedBy(read, verifier, verifyEd25519)).toBe(true);
   });
 
@@ -152,7 +153,8 @@ onEachDatabase('the checkpoints of the audit log', (start) => {
         newerRoot: bytes(proof.toRootHash),
       };
       expect(provesConsistency(sha256Bytes, { ...claim, proof: proof.hashes.map(bytes) })).toBe(true);
-      const [verifier, read] = [readVkey(sha256Bytes, vkey), readCheckpoint(proof.checkpoint)];
+      const verifier = readVkey(sha256Bytes, vkey);
+      const read = readCheckpoint(proof.checkpoint);
       expect(verifier && read && isSignedBy(read, verifier, verifyEd25519)).toBe(true);
       expect(read).toMatchObject({ size: to, rootHash: proof.toRootHash });
     }
@@ -161,7 +163,8 @@ onEachDatabase('the checkpoints of the audit log', (start) => {
   });
 
   it('prove each event that a token may see, and reveal nothing about others', async () => {
-    const [mine, foreign] = [await app.customer('Mine'), await app.customer('Foreign')];
+    const mine = await app.customer('Mine');
+    const foreign = await app.customer('Foreign');
     const { agent } = await app.tokenFor({ scopes: ['read'], customerId: mine });
     const idOf = async (customerId: string) =>
       (await get<{ items: { id: string; leafHash: string }[] }>(`/v1/audit/events?customerId=${customerId}`)).items[0]

@@ -7,16 +7,21 @@ import type { TestApp } from '../app.ts';
 
 /** Texts that every format must handle. */
 export const HOSTILE_TEXTS = [
-  ...[
-    '=HYPERLINK("http://evil/")',
-    '\t+1',
-    'a|b\\c=d',
-    'line\r\nbreak',
-    'nul \u0000',
-    '\u2028\u2029\u202e',
-    'Ünï 漢 😀',
-  ],
-  ...['","leafHash":"', '},"seq":1}', '\ufffd', '"', '\\u0041', '\ud800 alone', '@x', "'"],
+  '=HYPERLINK("http://evil/")',
+  '\t+1',
+  'a|b\\c=d',
+  'line\r\nbreak',
+  'nul \u0000',
+  '\u2028\u2029\u202e',
+  'Ünï 漢 😀',
+  '","leafHash":"',
+  '},"seq":1}',
+  '\ufffd',
+  '"',
+  '\\u0041',
+  '\ud800 alone',
+  '@x',
+  "'",
 ];
 
 const actors: readonly Actor[] = [

@@ -14,8 +14,16 @@ export const opensslVerifies = (publicKeyPem: string, note: string): boolean => 
       return join(folder, name);
     };
     const { status } = spawnSync('openssl', [
-      ...['pkeyutl', '-verify', '-pubin', '-inkey', file('key.pem', publicKeyPem), '-rawin'],
-      ...['-in', file('body', `${body}\n`), '-sigfile', file('sig', Buffer.from(encoded, 'base64').subarray(4))],
+      'pkeyutl',
+      '-verify',
+      '-pubin',
+      '-inkey',
+      file('key.pem', publicKeyPem),
+      '-rawin',
+      '-in',
+      file('body', `${body}\n`),
+      '-sigfile',
+      file('sig', Buffer.from(encoded, 'base64').subarray(4)),
     ]);
     return status === 0;
   } finally {

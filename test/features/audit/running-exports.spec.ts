@@ -14,8 +14,10 @@ onEachDatabase('a long-running export of the audit log', (start) => {
   beforeAll(async () => {
     app = await start();
     await fillLog(app, [null], [600]);
-    const [audit, checkpoints] = [app.umpire.app.get(AuditStore), app.umpire.app.get(AuditCheckpoints)];
-    const [between, current] = [audit.between.bind(audit), checkpoints.current.bind(checkpoints)];
+    const audit = app.umpire.app.get(AuditStore);
+    const checkpoints = app.umpire.app.get(AuditCheckpoints);
+    const between = audit.between.bind(audit);
+    const current = checkpoints.current.bind(checkpoints);
     // Simulates five million events by repeating the first ones.
     vi.spyOn(audit, 'between').mockImplementation((session, _, __, limit) => {
       asked += 1;
@@ -72,11 +74,10 @@ onEachDatabase('a long-running export of the audit log', (start) => {
   });
 
   it('is limited to four at once per customer, and does not block other customers', async () => {
-    const [mine, other] = [await app.customer('Mine'), await app.customer('Other')];
-    const [first, second] = [
-      await app.tokenFor({ scopes: ['read'], customerId: mine }),
-      await app.tokenFor({ scopes: ['read'], customerId: mine }),
-    ];
+    const mine = await app.customer('Mine');
+    const other = await app.customer('Other');
+    const first = await app.tokenFor({ scopes: ['read'], customerId: mine });
+    const second = await app.tokenFor({ scopes: ['read'], customerId: mine });
     const running = [first, second, first, second];
     for (const { token } of running) expect((await begun(token)).statusCode).toBe(200);
     const refused = await first.agent.get('/v1/audit/export').expect(429);

@@ -113,7 +113,10 @@ onEachDatabase('the inventory of certificates', (start) => {
     );
     await scan();
     const found = (await shown('?state=found')).map(({ origin, purpose, sightings }) => [
-      ...[origin, purpose, sightings[0]?.host, sightings[0]?.nickname],
+      origin,
+      purpose,
+      sightings[0]?.host,
+      sightings[0]?.nickname,
     ]);
     expect(found.toSorted()).toEqual([
       ['foreign', 'unknown', ARBITER_ADDRESS, 'x'],

@@ -139,7 +139,8 @@ onEachDatabase('issuing certificates', (start) => {
     const instanceId = randomUUIDv7();
     const authorities = app.umpire.app.get(Authorities);
     const from = await authorities.ensure(instanceId, theJob(randomUUIDv7()));
-    const [order, asked] = [clientOrder(instanceId), base64Of(request(honest))];
+    const order = clientOrder(instanceId);
+    const asked = base64Of(request(honest));
     const issuer = await authorities.issuerOf(from);
     vi.spyOn(issuer, 'issue').mockRejectedValueOnce(new Error('the process dies'));
     await expect(issuing().issue(order, asked)).rejects.toThrow('dies');
@@ -237,7 +238,9 @@ onEachDatabase('issuing certificates', (start) => {
           const { pem } = await app.database.read.manager.findOneByOrFail(Certificate, { id: ids[0] ?? '' });
           const openssl = new X509Certificate(pem ?? '');
           expect([openssl.subject, openssl.subjectAltName, openssl.ca, openssl.keyUsage], name).toEqual([
-            ...['CN=lab1', undefined, false],
+            'CN=lab1',
+            undefined,
+            false,
             ['1.3.6.1.5.5.7.3.2'],
           ]);
           expect(openssl.publicKey.export({ type: 'spki', format: 'der' }).equals(spkiOf(honest)), name).toBe(true);

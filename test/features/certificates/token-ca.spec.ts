@@ -70,7 +70,8 @@ describe('A CA whose key is in a token', () => {
 
     it('coexists with an older CA, whose sealed key still works', async () => {
       await restart({ pkcs11: null });
-      const [before, after] = [randomUUIDv7(), randomUUIDv7()];
+      const before = randomUUIDv7();
+      const after = randomUUIDv7();
       expect((await made(before)).keyUri).toBeNull();
       await restart({ pkcs11: soft.config });
       expect((await made(after)).sealedPrivateKey).toBeNull();

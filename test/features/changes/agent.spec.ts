@@ -57,8 +57,14 @@ describe('install-agent', () => {
     expect(new Set(agents().map((agent) => agent?.token)).size).toBe(2);
     expect((await tokens()).map(({ sequence }) => sequence)).toEqual([1, 1]);
     expect(app.hosts.changes.map(({ script }) => script)).toEqual([
-      ...['install-packages.sh', 'install-packages.sh', 'install-agent.sh', 'install-agent.sh'],
-      ...['start-agent.sh', 'start-agent.sh', 'forget-packages.sh', 'forget-packages.sh'],
+      'install-packages.sh',
+      'install-packages.sh',
+      'install-agent.sh',
+      'install-agent.sh',
+      'start-agent.sh',
+      'start-agent.sh',
+      'forget-packages.sh',
+      'forget-packages.sh',
     ]);
     expect((await auditKinds()).filter((kind) => kind === 'agent-token.created')).toHaveLength(2);
   });

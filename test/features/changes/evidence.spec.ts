@@ -84,7 +84,8 @@ describe('the evidence of a job', () => {
   it('names who requested and who approved the job’s campaign, to the customer too', async () => {
     const path = `/v1/customers/${app.customerId}`;
     await app.admin.patch(path).set('If-Match', '*').send({ requiresApproval: true }).expect(200);
-    const [asker, second] = [await app.tokenFor({ scopes: ['operate'] }), await app.tokenFor({ scopes: ['operate'] })];
+    const asker = await app.tokenFor({ scopes: ['operate'] });
+    const second = await app.tokenFor({ scopes: ['operate'] });
     const asked = { kind: 'rotation', reason: 'new keys', selector: { everything: true } };
     const campaignId = await created(asker.agent, '/v1/campaigns', asked);
     await second.agent.post(`/v1/approvals/${campaignId}/approve`).expect(200);

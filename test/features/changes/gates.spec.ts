@@ -31,8 +31,10 @@ describe('before each step that can affect quorum', () => {
     const looks = [`look-gates.sh 10.77.1.1`, `look-gates.sh ${SECOND}`];
     // Starting a device only adds a vote, so nothing is checked first.
     expect(order).toEqual([
-      ...[...looks, 'reload.sh 10.77.1.1'],
-      ...['start-qdevice.sh 10.77.1.1', `start-qdevice.sh ${SECOND}`],
+      ...looks,
+      'reload.sh 10.77.1.1',
+      'start-qdevice.sh 10.77.1.1',
+      `start-qdevice.sh ${SECOND}`,
     ]);
   });
 

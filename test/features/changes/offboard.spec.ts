@@ -261,7 +261,9 @@ describe('an offboarding with a dead node', () => {
       new Set([...[1, 2, 3].map(addressOf), ARBITER_ADDRESS]),
     );
     expect((await cluster()).nodes.map(({ leftovers }) => leftovers)).toEqual([
-      ...[null, null, null],
+      null,
+      null,
+      null,
       { config: true, device: true, database: true, packages: [], agent: false },
     ]);
     expect(await certificateStates()).toEqual(Array(4).fill('revoked'));

@@ -64,7 +64,10 @@ describe('the plan to prepare an arbiter', () => {
     const names = (await plan()).steps.map(({ name }: { name: string }) => name);
     const at = names.indexOf('distrust-certificates');
     expect(names.slice(at - 2, at + 2)).toEqual([
-      ...['install-certificate', 'publish-revocations', 'distrust-certificates', 'start-qnetd'],
+      'install-certificate',
+      'publish-revocations',
+      'distrust-certificates',
+      'start-qnetd',
     ]);
   });
 

@@ -60,7 +60,8 @@ onEachDatabase('retiring a customer’s own qnetd', (start) => {
     await takeOwnForPrepared(app, arbiterId, customerId);
     const path = `/v1/customers/${customerId}`;
     await app.admin.patch(path).set('If-Match', '*').send({ requiresApproval: true }).expect(200);
-    const [asker, second] = [await app.tokenFor({ scopes: ['operate'] }), await app.tokenFor({ scopes: ['operate'] })];
+    const asker = await app.tokenFor({ scopes: ['operate'] });
+    const second = await app.tokenFor({ scopes: ['operate'] });
     const asked = { kind: 'retire-instance', arbiterId, options: { customerId } };
     const { id } = (await asker.agent.post('/v1/jobs').send(asked).expect(201)).body as { id: string };
     expect(app.hosts.changes).toEqual([]);

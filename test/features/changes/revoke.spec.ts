@@ -79,8 +79,11 @@ describe('a revocation', () => {
     const rows = await app.database.read.manager.find(AuditEventRow, { order: { id: 'ASC' } });
     const life = rows.filter(({ data }) => (data as { serial?: string }).serial === serial);
     expect(life.map(({ kind }) => kind)).toEqual([
-      ...['certificate.reserved', 'certificate.issued', 'certificate.installed'],
-      ...['certificate.revocation-ordered', 'certificate.revoked'],
+      'certificate.reserved',
+      'certificate.issued',
+      'certificate.installed',
+      'certificate.revocation-ordered',
+      'certificate.revoked',
     ]);
     expect(life.slice(1).map(({ data }) => (data as { sha256?: string }).sha256)).toEqual(Array(4).fill(sha256));
   });

@@ -105,7 +105,9 @@ describe('a rotation', () => {
       const own = rows.filter(({ data }) => (data as { serial?: string }).serial === serial);
       const end = state === 'superseded' ? ['certificate.superseded'] : [];
       expect(own.map(({ kind }) => kind)).toEqual([
-        ...['certificate.reserved', 'certificate.issued', 'certificate.installed'],
+        'certificate.reserved',
+        'certificate.issued',
+        'certificate.installed',
         ...end,
       ]);
       expect(own.slice(2).map(({ data }) => data)).toEqual(

@@ -199,10 +199,8 @@ describe('conformance', () => {
     const other = (await app.tokenFor({ scopes: ['read', 'operate'], customerId: await app.customer('Another') }))
       .agent;
     expect((await app.shown('clusters', reader)).state).toBe('conformant');
-    const [ofArbiter, ofCluster] = [
-      `/v1/arbiters/${app.arbiterId}/conformance`,
-      `/v1/clusters/${app.clusterId}/conformance`,
-    ];
+    const ofArbiter = `/v1/arbiters/${app.arbiterId}/conformance`;
+    const ofCluster = `/v1/clusters/${app.clusterId}/conformance`;
     await reader.get(ofArbiter).expect(404);
     await reader.post(ofCluster).send({}).expect(403);
     for (const path of [ofArbiter, ofCluster]) {

@@ -43,7 +43,8 @@ onEachDatabase('the qnetd that serves a cluster', (start) => {
     expect(await app.shown('clusters', customer)).toMatchObject({ state: 'unknown', qnetd: { checkedAt: null } });
     await app.checkNow('arbiters');
 
-    const [ours, theirs] = [await app.shown('clusters'), await app.shown('clusters', customer)];
+    const ours = await app.shown('clusters');
+    const theirs = await app.shown('clusters', customer);
     expect(theirs).toMatchObject({ state: 'not-conformant', qnetd: { name: `north:${own.port}`, shared: false } });
     expect(ofQnetd(theirs)).toHaveLength(14);
     const port = { code: 'port_open_to_nodes_only', result: 'failed' };

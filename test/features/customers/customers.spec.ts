@@ -47,7 +47,8 @@ onEachDatabase('customers', (start) => {
   });
 
   it('the tokens of one customer can be listed', async () => {
-    const [one, other] = [await app.customer('With a token'), await app.customer('With another')];
+    const one = await app.customer('With a token');
+    const other = await app.customer('With another');
     const { id, agent } = await app.tokenFor({ scopes: ['admin'], customerId: one });
     await app.tokenFor({ scopes: ['read'], customerId: other });
     expect((await app.admin.get(`/v1/tokens?customerId=${one}`)).body.items).toMatchObject([{ id }]);

@@ -16,7 +16,8 @@ const [CUSTOMER, LOGIN, ARBITER, STANDBY, INSTANCE, CA, CAMPAIGN, OLD, COPY, NEW
   { length: 10 },
   (_, index) => idOf(index),
 ) as [string, string, string, string, string, string, string, string, string, string];
-const [A, B] = ['192.0.2.1', '192.0.2.2'];
+const A = '192.0.2.1';
+const B = '192.0.2.2';
 const PROMOTED_AT = 1_000;
 const ROW = { version: 1, created_at: 1 };
 
@@ -87,7 +88,8 @@ const addPromotion = async (insert: Insert, dataDirectory: string): Promise<void
     [31, 'later', 'refused'],
     [32, 'dark', 'refused'],
   ] as const) {
-    const [id, owners] = [idOf(number), { customer_id: CUSTOMER, arbiter_id: ARBITER }];
+    const id = idOf(number);
+    const owners = { customer_id: CUSTOMER, arbiter_id: ARBITER };
     const cluster = { name, folded_name: name, kind: 'corosync', state: 'onboarded', updated_at: 1 };
     await insert('clusters', { id, ...owners, instance_id: INSTANCE, ...cluster, ...ROW });
     await insert('campaign_members', {

@@ -5,7 +5,9 @@ import { FINGERPRINT, startJobsApp, type JobsApp } from '../changes/jobs-app.ts'
 import { addressOf, told } from '../fake-cluster.ts';
 import { codesIn, keyOf } from '../records/requests.ts';
 
-const [FIRST, SECOND, ELSEWHERE] = [addressOf(1), addressOf(2), '192.0.2.12'];
+const FIRST = addressOf(1);
+const SECOND = addressOf(2);
+const ELSEWHERE = '192.0.2.12';
 const BLOB = btoa('the host key of node 2');
 const SECOND_KEY = fingerprintOfKey(BLOB);
 

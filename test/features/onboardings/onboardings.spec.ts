@@ -15,7 +15,8 @@ import { refusing } from '../fake-hosts.ts';
 import { codesIn, remove, shown } from '../records/requests.ts';
 import { keyOfNode, PATH, requestsOf, runLine, startUnregistered } from './onboardings-app.ts';
 
-const [FIRST, SECOND] = [addressOf(1), addressOf(2)];
+const FIRST = addressOf(1);
+const SECOND = addressOf(2);
 const BY_ADDRESS = { customer: 'ACME GmbH', nodes: [{ address: FIRST }] };
 const CONFIRMED = { ...BY_ADDRESS, hostKeys: [keyOfNode(1), keyOfNode(2)] };
 

@@ -39,7 +39,8 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
   });
 
   it('GET /v1/fleet/customers counts the clusters of each customer by state, the most urgent first', async () => {
-    const [bakery, haulier] = [app.id('Bäckerei Hansen'), app.id('Spedition Krüger')];
+    const bakery = app.id('Bäckerei Hansen');
+    const haulier = app.id('Spedition Krüger');
     await app.admin.get(`/v1/fleet/customers?customerIds=${bakery},${haulier}`).expect(200, {
       items: [
         { customerId: bakery, state: 'at-risk', clusters: 1 },
@@ -233,7 +234,8 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
     expect((await app.admin.get('/v1/clusters').set('Accept-Encoding', 'gzip')).headers['content-encoding']).toBe(
       'gzip',
     );
-    const [health, document] = [await app.nobody.get('/healthz'), await app.nobody.get('/openapi.json')];
+    const health = await app.nobody.get('/healthz');
+    const document = await app.nobody.get('/openapi.json');
     expect([health.body.version, document.body.info.version]).toEqual([VERSION, VERSION]);
   });
 

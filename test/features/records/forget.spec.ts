@@ -90,7 +90,8 @@ onEachDatabase('forgetting', (start) => {
   it('needs the approval that off-boarding needs, also by way of the arbiter, and only for the approved plan', async () => {
     await begin();
     await patch(app.admin, `/v1/customers/${app.customerId}`, { requiresApproval: true }).expect(200);
-    const [asker, second] = [await app.tokenFor({ scopes: ['admin'] }), await app.tokenFor({ scopes: ['admin'] })];
+    const asker = await app.tokenFor({ scopes: ['admin'] });
+    const second = await app.tokenFor({ scopes: ['admin'] });
     const ask = async (path: string, options: object) => {
       const { body } = await asker.agent
         .post(`${path}/forget`)

@@ -9,7 +9,8 @@ import { addressOf, told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { codesIn, keyOf, patch, remove, shown } from './requests.ts';
 
-const [FIRST, SECOND] = [addressOf(1), addressOf(2)];
+const FIRST = addressOf(1);
+const SECOND = addressOf(2);
 
 interface Left {
   readonly subject: string;

@@ -11,7 +11,8 @@ import { onEachDatabase } from '../each-database.ts';
 import { ARBITER_ADDRESS, told } from '../fake-cluster.ts';
 import { codesIn, keyOf, patch, remove, shown } from './requests.ts';
 
-const [FIRST, SECOND] = ['10.77.1.1', '10.77.1.2'];
+const FIRST = '10.77.1.1';
+const SECOND = '10.77.1.2';
 const ADDRESSES = [ARBITER_ADDRESS, FIRST, SECOND];
 
 onEachDatabase('rotating an SSH key', (start) => {

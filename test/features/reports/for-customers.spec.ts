@@ -146,7 +146,8 @@ onEachDatabasePreferringPostgres('what customers get to see', (start) => {
     });
 
     it('ends when it is replaced or withdrawn', async () => {
-      const [[old = ''], [current = '']] = [await share(app.customerId), await share(app.customerId)];
+      const [old = ''] = await share(app.customerId);
+      const [current = ''] = await share(app.customerId);
       const statuses = () =>
         Promise.all([old, current, `${app.url}/status`].map(async (url) => (await fetch(url)).status));
       expect(await statuses()).toEqual([404, 200, 404]);

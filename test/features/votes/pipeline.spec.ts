@@ -18,7 +18,8 @@ afterEach(() => app.close());
 const { rows, state, instance, newest, saying, keep, release, sweep } = sourcesOf(() => app);
 
 it('stores the reading of an arbiter before a backlog of readings of nodes', async () => {
-  const [ofNode, ofArbiter] = [await saying(1), await saying('arbiter')];
+  const ofNode = await saying(1);
+  const ofArbiter = await saying('arbiter');
   const stored: string[] = [];
   const backlog = Array.from({ length: 600 }, () => keep(ofNode).then(() => stored.push('node')));
   await Promise.all([...backlog, keep(ofArbiter).then(() => stored.push('arbiter'))]);

@@ -22,7 +22,8 @@ const reporting = async (say: (outputs: Outputs) => Outputs = (same) => same): P
 describe('a node whose reports keep changing', () => {
   it('lowers the state at once, and changes it no more often than every ten seconds in the long run', async () => {
     const before = (await rows(VoteTransition)).length;
-    const [bad, good] = [await reporting(withoutTheVote), await reporting()];
+    const bad = await reporting(withoutTheVote);
+    const good = await reporting();
     app.clock.advance(SECOND_MS);
     await keep({ ...bad, at: app.clock.now() });
     expect(await state()).toMatchObject({ state: 'at-risk' });
@@ -35,7 +36,8 @@ describe('a node whose reports keep changing', () => {
   });
 
   it('is judged by its latest report once the rate limit allows', async () => {
-    const [bad, good] = [await reporting(withoutTheVote), await reporting()];
+    const bad = await reporting(withoutTheVote);
+    const good = await reporting();
     app.clock.advance(SECOND_MS);
     for (let reports = 0; reports < 7; reports += 1)
       await keep({ ...(reports % 2 === 0 ? bad : good), at: app.clock.now() });
@@ -48,7 +50,8 @@ describe('a node whose reports keep changing', () => {
   });
 
   it('does not delay the service’s own readings', async () => {
-    const [bad, good] = [await reporting(withoutTheVote), await reporting()];
+    const bad = await reporting(withoutTheVote);
+    const good = await reporting();
     app.clock.advance(SECOND_MS);
     for (let reports = 0; reports < 10; reports += 1)
       await keep({ ...(reports % 2 === 0 ? bad : good), at: app.clock.now() });

@@ -94,7 +94,8 @@ onEachDatabase('checks that find nothing new', (start) => {
   it('write no row, and the vote counts as present until a view expires (invariant 21)', async () => {
     const tables = ['readings', 'vote_states', 'instance_states', 'vote_transitions'];
     const stored = () => Promise.all(tables.map((name) => app.database.read.manager.query(`SELECT * FROM ${name}`)));
-    const [before, unknownBefore] = [await stored(), await unknownSeconds(app)];
+    const before = await stored();
+    const unknownBefore = await unknownSeconds(app);
     await check(6);
     expect(await stored()).toEqual(before);
     expect(await shownBy(app)).toEqual(EVERYWHERE);

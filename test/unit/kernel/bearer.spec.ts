@@ -6,7 +6,8 @@ const madeBy = (maker: Bearer, id: string): Bearer => bearer(id, shownTo(maker))
 const rotatedBy = (other: Bearer, { id, lineage }: Bearer): Bearer => bearer(id, shownTo(other, lineage));
 
 const first = bearer(FIRST_ADMIN_TOKEN);
-const [anna, bert] = [madeBy(first, 'anna'), madeBy(first, 'bert')];
+const anna = madeBy(first, 'anna');
+const bert = madeBy(first, 'bert');
 const person = bearer('0123abcd-0000-8000-8000-000000000000');
 
 describe('whether two tokens count as two people', () => {

@@ -18,7 +18,8 @@ const PRESENCE = { present: 'ok', degraded: 'degraded', absent: 'lost', unknown:
 const MOST_LANES = 5;
 
 const spanOf = (from: string, to: string | null, kind: Span['kind'], what: string): Span => {
-  const [start, end] = [Date.parse(from), to === null ? serviceNow() : Date.parse(to)];
+  const start = Date.parse(from);
+  const end = to === null ? serviceNow() : Date.parse(to);
   return { from: start, to: end, kind, title: `${what}: ${dayAndTime(start)}, ${duration(end - start)}` };
 };
 

@@ -18,8 +18,10 @@ const CELL = 8;
 const Block = ({ block, scale }: { block: FieldBlock; scale: number }) => {
   const { total, notOk } = block;
   const rows = Math.min(10, Math.ceil(total / 12));
-  const [full, rest] = [Math.floor(total / rows), total % rows];
-  const [width, height] = [Math.ceil(total / rows) * CELL + 2, rows * CELL + 2];
+  const full = Math.floor(total / rows);
+  const rest = total % rows;
+  const width = Math.ceil(total / rows) * CELL + 2;
+  const height = rows * CELL + 2;
   const placeOf = (at: number): string => `translate(${Math.floor(at / rows) * CELL} ${(at % rows) * CELL})`;
   return (
     <figure>

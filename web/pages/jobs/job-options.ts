@@ -45,12 +45,16 @@ export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>>
     TO,
     check('keepStockQnetd', t('Keep Debian’s own qnetd running')),
     check('oldHostIsOff', t('I have made sure that the old host is off and stays off')),
-    ...[ADJUST_SBD, DISARM_HA, RESTORE],
+    ADJUST_SBD,
+    DISARM_HA,
+    RESTORE,
   ],
   offboard: [
     check('removePackages', t('Remove the packages')),
     optional('absentNodes', t('Addresses of nodes that are away'), { type: 'words' }),
-    ...[ARBITER_GONE, DISARM_HA, RESTORE],
+    ARBITER_GONE,
+    DISARM_HA,
+    RESTORE,
   ],
   move: [TO, DISARM_HA, RESTORE],
   rotate: [

@@ -36,7 +36,8 @@ interface PlanProps {
 }
 
 const titleOf = (plan: Plan | undefined, name: string, kind: NewJob['kind']): string => {
-  const [before, n] = [plan?.quorum?.now.nodeLossesSurvived, plan?.quorum?.after.nodeLossesSurvived];
+  const before = plan?.quorum?.now.nodeLossesSurvived;
+  const n = plan?.quorum?.after.nodeLossesSurvived;
   if (plan && !plan.allowed) return t('Not possible yet: {change}', { change: JOB_KINDS[kind] });
   if (plan?.steps.length === 0) return t('{name} needs no change', { name });
   return before === n

@@ -5,8 +5,14 @@ export const TRIED_FOR_MS = DAY_MS;
 
 /** The delay after the first attempt, the second, and so on. The last one repeats. */
 export const PAUSES_MS: readonly number[] = [
-  ...[5 * SECOND_MS, 30 * SECOND_MS, 2 * MINUTE_MS, 10 * MINUTE_MS, 30 * MINUTE_MS],
-  ...[HOUR_MS, 2 * HOUR_MS, 4 * HOUR_MS],
+  5 * SECOND_MS,
+  30 * SECOND_MS,
+  2 * MINUTE_MS,
+  10 * MINUTE_MS,
+  30 * MINUTE_MS,
+  HOUR_MS,
+  2 * HOUR_MS,
+  4 * HOUR_MS,
 ];
 
 /** Random extra delay as a share of the delay, so that deliveries that failed together are not retried together. */

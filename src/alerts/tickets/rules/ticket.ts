@@ -38,7 +38,8 @@ const NAME = /^(?!\.)\P{Cc}{1,100}$/u;
 /** Reads `{"ticket": {"id", "number", "state", "url"}}`, of which only `id` is needed. Zammad's webhooks have this shape too. */
 export const ticketNewsIn = (body: unknown): TicketNews | null => {
   const { id, number, state, url } = (body as { ticket?: Record<string, unknown> } | null | undefined)?.ticket ?? {};
-  const [foreignId, word] = [textOf(id, NAME), textOf(state, NAME)];
+  const foreignId = textOf(id, NAME);
+  const word = textOf(state, NAME);
   if (foreignId === null) return null;
   return {
     foreignId,

@@ -22,7 +22,8 @@ const worse = (one: State | null, other: State): State =>
 export const worstDays = (before: State | null, changes: readonly DayOfChanges[]): (State | null)[] => {
   let carried = before;
   return Array.from({ length: DAYS }, (_, day) => {
-    const [atFirst, changed] = [carried, changes.find((one) => one.day === day)];
+    const atFirst = carried;
+    const changed = changes.find((one) => one.day === day);
     carried = changed?.last ?? carried;
     return changed ? worse(atFirst, changed.worst) : atFirst;
   });

@@ -22,7 +22,9 @@ ${Object.entries(COLORS)
 `;
 
 export const pageOf = (status: Status, language: ReportLanguage, issuer: string | null): string => {
-  const [{ customer, clusters, at }, overall, words] = [status, overallState(status), STATUS_WORDS[language]];
+  const { customer, clusters, at } = status;
+  const overall = overallState(status);
+  const words = STATUS_WORDS[language];
   const rows = clusters.map(
     ({ name, state }) => `<li>${asText(name)} <b class="${state}">${words.states[state]}</b></li>`,
   );
@@ -45,7 +47,8 @@ export const pageOf = (status: Status, language: ReportLanguage, issuer: string 
 export const badgeOf = (status: Status, language: ReportLanguage): string => {
   const state = overallState(status);
   const word = STATUS_WORDS[language].states[state];
-  const [left, right] = [58, 14 + 7 * word.length];
+  const left = 58;
+  const right = 14 + 7 * word.length;
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${left + right}" height="20" role="img" aria-label="Quorum: ${word}">
 <rect width="${left + right}" height="20" rx="3" fill="${COLORS[state]}"/><path d="M3 0h${left - 3}v20H3a3 3 0 0 1-3-3V3a3 3 0 0 1 3-3" fill="#3b444a"/>
 <g fill="#fff" font-family="Verdana,DejaVu Sans,sans-serif" font-size="11" text-anchor="middle">

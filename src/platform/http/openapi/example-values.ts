@@ -12,8 +12,11 @@ const fingerprint = 'SHA256:uNiVztksCsDhcc0u9e8BujQXVUpKZIDTMczCvj3tD2s';
 const digest = '9f2c6a41d07be358c1a9e47f03d6b285e7104c9ab3f8d6205e91c7a4f0b3d862';
 const hash = 'nyxqQdB741jBqeR/A9ayhecQTJqz+NYgXpHHpPCz2GI=';
 const note = `umpire/5e1f7c40\n169\n${hash}\n\n— umpire/5e1f7c40 Az3grlgtzPICa5OS8npVmf1M…\n`;
-const [address, cron, timeZone] = ['192.0.2.11', '0 3 * * 0', 'Europe/Berlin'];
-const [from, to] = ['2026-11-01T00:00:00.000Z', '2026-12-01T00:00:00.000Z'];
+const address = '192.0.2.11';
+const cron = '0 3 * * 0';
+const timeZone = 'Europe/Berlin';
+const from = '2026-11-01T00:00:00.000Z';
+const to = '2026-12-01T00:00:00.000Z';
 const url = 'https://psa.msp.example/hooks/umpire';
 const tool = (stdout: string) => ({ exitCode: 0, stdout, stderr: '' });
 

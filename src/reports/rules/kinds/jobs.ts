@@ -34,7 +34,8 @@ export const jobFigures = (
   labels: Readonly<Record<'jobs' | 'done' | 'notDone' | 'underWay', string>>,
 ): Figure[] => {
   const figure = figuresOf(labels);
-  const [done, underWay] = [jobs.filter(isDone).length, jobs.filter(isUnderWay).length];
+  const done = jobs.filter(isDone).length;
+  const underWay = jobs.filter(isUnderWay).length;
   return [
     figure('jobs', jobs.length),
     figure('done', done),

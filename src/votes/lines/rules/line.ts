@@ -73,7 +73,8 @@ export const evaluateLines = (nodes: readonly RegisteredNode[], lines?: ClusterL
 const LEAST_CHANGE: Readonly<Record<Figure, number>> = { roundTripMs: 20, retransmittedPercent: 2, reconnections: 1 };
 
 const hasMoved = (before: LineFigures, after: LineFigures, figure: Figure): boolean => {
-  const [was, is] = [before[figure], after[figure]];
+  const was = before[figure];
+  const is = after[figure];
   if (was === null || is === null) return was !== is;
   const hasCrossedLimit = was > LIMITS[figure] !== is > LIMITS[figure];
   return hasCrossedLimit || Math.abs(is - was) >= Math.max(LEAST_CHANGE[figure], was / 5);

@@ -81,7 +81,8 @@ onEachDatabase('notices for webhooks', (start) => {
   });
 
   it('go to the customer’s and the MSP’s webhooks, or only to the MSP’s', async () => {
-    const [a, b] = [await app.customer('A'), await app.customer('B')];
+    const a = await app.customer('A');
+    const b = await app.customer('B');
     const ofMsp = await registerAt(app, web, { name: 'all' });
     const ofA = await registerAt(app, web, { customerId: a });
     const ofB = await registerAt(app, web, { customerId: b });

@@ -31,7 +31,8 @@ describe('an incident from opening to resolving', () => {
 
   beforeAll(async () => {
     for (const format of FORMATS) {
-      const [web, service] = [await serve(), SERVICES[format]];
+      const web = await serve();
+      const service = SERVICES[format];
       web.answer = answering(service);
       const credential = 'credential' in service ? service.credential : undefined;
       at[format] = {

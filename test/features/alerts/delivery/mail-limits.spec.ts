@@ -95,8 +95,10 @@ onEachDatabase('the mail that a customer can cause', (start) => {
     }
     const sent = mail.seen.map(({ to, source }) => `${to.join()} ${/^Subject: (\S*)/m.exec(source)?.[1]}`);
     expect(sent.toSorted()).toEqual([
-      ...['manager@msp.example alert.opened', 'manager@msp.example alert.resolved'],
-      ...['noc@msp.example alert.opened', 'noc@msp.example alert.resolved'],
+      'manager@msp.example alert.opened',
+      'manager@msp.example alert.resolved',
+      'noc@msp.example alert.opened',
+      'noc@msp.example alert.resolved',
       'stranger@x.example alert.opened',
     ]);
     expect((await settled(stranger))[0]).toMatchObject({

@@ -39,11 +39,9 @@ describe('notices by e-mail', () => {
 
   it('reach the right mailboxes', async () => {
     const customerId = await app.customer('Acme');
-    const [all, own, resolved] = [
-      await add({ address: 'noc@msp.example' }),
-      await add({ address: 'it@acme.example', customerId }),
-      await add({ address: 'bills@msp.example', events: ['alert.resolved'] }),
-    ];
+    const all = await add({ address: 'noc@msp.example' });
+    const own = await add({ address: 'it@acme.example', customerId });
+    const resolved = await add({ address: 'bills@msp.example', events: ['alert.resolved'] });
     await enqueue(app, { customerId, subject: 'Acme: the vote is lost\r\nBcc: x@y.example', text: 'alpha lost it.' });
     await enqueue(app, { customerId: null, event: 'alert.resolved', subject: 'The arbiter is back' });
     await seen(4);
@@ -99,7 +97,8 @@ describe('notices by e-mail', () => {
   );
 
   it('are invisible to other customers', async () => {
-    const [mine, others] = [await app.customer('Mine'), await app.customer('Others')];
+    const mine = await app.customer('Mine');
+    const others = await app.customer('Others');
     const theirs = await add({ address: 'it@others.example', customerId: others });
     const { agent } = await app.tokenFor({ scopes: ['admin'], customerId: mine });
     expect((await agent.get('/v1/mail-recipients').expect(200)).body).toMatchObject({ items: [] });

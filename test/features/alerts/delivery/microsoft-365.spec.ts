@@ -6,10 +6,13 @@ import { startApp, type TestApp } from '../../app.ts';
 import { deliveriesOf, enqueue } from './receiver.ts';
 
 /* After Microsoft's "Authenticate an IMAP, POP or SMTP connection using OAuth". */
-const [USER, SECRET] = ['umpire@msp.example', 'the-secret-of-the-application'];
+const USER = 'umpire@msp.example';
+const SECRET = 'the-secret-of-the-application';
 const GRANT = { grant_type: 'client_credentials', client_id: 'app', scope: 'https://outlook.office365.com/.default' };
 
-let [issued, valid, secret] = [0, 1, 'expired'];
+let issued = 0;
+let valid = 1;
+let secret = 'expired';
 let app: TestApp;
 let mail: MailServer;
 let entra: WebServer;

@@ -131,7 +131,8 @@ onEachDatabasePreferringPostgres('the pace of deliveries', (start) => {
 
     it('is paused for all recipients when it is busy', async () => {
       greet = (done) => done(Object.assign(new Error('too many connections'), { responseCode: 421 }));
-      const [first, second] = [await addRecipient('a@msp.example'), await addRecipient('b@msp.example')];
+      const first = await addRecipient('a@msp.example');
+      const second = await addRecipient('b@msp.example');
       await app.admin.post(`${first}/test`).expect(202);
       expect(await after(0, first)).toMatchObject([{ attempts: 0, log: [{ status: 421 }] }]);
       greet = (done) => done();

@@ -55,7 +55,8 @@ describe('the URL and the credential of a webhook', () => {
 
   it('are bound to their row: a copied URL is not called, and can be set again', async () => {
     web.answer = (response) => void response.end();
-    const [{ id: from }, { id }] = [await registerAt(app, web), await registerAt(app, web)];
+    const { id: from } = await registerAt(app, web);
+    const { id } = await registerAt(app, web);
     const { sealedUrl } = await app.database.read.manager.findOneByOrFail(Webhook, { id: from });
     await app.database.write((tx) => tx.manager.update(Webhook, { id }, { sealedUrl }));
     const path = `/v1/webhooks/${id}`;

@@ -43,7 +43,8 @@ onEachDatabase('tickets', (start) => {
     beforeEach(async () => {
       zammad = new Zammad();
       web.answer = zammad.answer;
-      const [url, options] = [`http://127.0.0.1:${web.port}`, { group: 'NOC', requester: 'noc@msp.example' }];
+      const url = `http://127.0.0.1:${web.port}`;
+      const options = { group: 'NOC', requester: 'noc@msp.example' };
       webhook = await registerAt(app, web, { format: 'zammad', url, credential: ZAMMAD_TOKEN, options });
       await lose();
     });

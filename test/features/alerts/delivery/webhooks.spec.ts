@@ -120,7 +120,8 @@ describe('webhooks', () => {
   });
 
   it('are invisible to other customers', async () => {
-    const [mine, others] = [await app.customer('Mine'), await app.customer('Others')];
+    const mine = await app.customer('Mine');
+    const others = await app.customer('Others');
     const theirs = await registerAsCustomer(app, web, others);
     const ofMsp = await registerAt(app, web);
     const own = await registerAsCustomer(app, web, mine);
@@ -174,7 +175,11 @@ describe('webhooks', () => {
       ({ data }) => data.webhookId === id,
     );
     expect(ours.map(({ kind }) => kind).toReversed()).toEqual([
-      ...['webhook.created', 'webhook.changed', 'webhook.secret-rotated', 'webhook.test-requested', 'webhook.deleted'],
+      'webhook.created',
+      'webhook.changed',
+      'webhook.secret-rotated',
+      'webhook.test-requested',
+      'webhook.deleted',
     ]);
     expect(ours[0]?.data).toMatchObject({ host: '127.0.0.1' });
     for (const hidden of ['path-secret', secret.slice(6)]) expect(text).not.toContain(hidden);

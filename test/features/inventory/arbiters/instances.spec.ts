@@ -43,7 +43,8 @@ onEachDatabase('the qnetd instances of an arbiter', (start) => {
 
   it('are created per customer with the first cluster; cluster names must be unique only within an instance', async () => {
     const arbiterId = await arbiter();
-    const [acme, globex] = [await app.customer('ACME'), await app.customer('Globex')];
+    const acme = await app.customer('ACME');
+    const globex = await app.customer('Globex');
     for (const customerId of [acme, globex]) await cluster(arbiterId, customerId, 'pve').expect(201);
     await cluster(arbiterId, acme, 'second').expect(201);
     expect((await cluster(arbiterId, acme, 'PVE').expect(409)).body.code).toBe('name_taken');

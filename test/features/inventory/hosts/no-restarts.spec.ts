@@ -7,17 +7,21 @@ describe('what the scripts do to daemons', () => {
    * the clients with those that were checked, the next two run on a standby, and the last six touch only nft rules or something that has already stopped.
    */
   const ON_THE_ARBITER = [
-    ...['start-qnetd.sh', 'stop-qnetd.sh', 'start-instance.sh', 'stop-instance.sh'],
-    ...['replace-qnetd-database.sh', 'restore-qnetd-database.sh'],
-    ...['stop-arbiter.sh', 'try-instance.sh', 'park-instance.sh'],
-    ...[
-      'watch-port.sh',
-      'put-firewall.sh',
-      'admit-nodes.sh',
-      'drop-firewall.sh',
-      'set-redirect.sh',
-      'delete-instance.sh',
-    ],
+    'start-qnetd.sh',
+    'stop-qnetd.sh',
+    'start-instance.sh',
+    'stop-instance.sh',
+    'replace-qnetd-database.sh',
+    'restore-qnetd-database.sh',
+    'stop-arbiter.sh',
+    'try-instance.sh',
+    'park-instance.sh',
+    'watch-port.sh',
+    'put-firewall.sh',
+    'admit-nodes.sh',
+    'drop-firewall.sh',
+    'set-redirect.sh',
+    'delete-instance.sh',
   ];
   /** Scripts that end a device when quorum does not need its vote, and how: in a hand-over, or to disconnect a revoked one. */
   const ENDINGS = {

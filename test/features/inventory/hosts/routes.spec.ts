@@ -10,7 +10,8 @@ import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/
 import { addressOf, ARBITER_ADDRESS } from '../../fake-cluster.ts';
 import { codesIn } from '../../records/requests.ts';
 
-const [FIRST, SECOND] = [addressOf(1), addressOf(2)];
+const FIRST = addressOf(1);
+const SECOND = addressOf(2);
 const BLOB = btoa('the host key of node 2');
 const SECOND_KEY = fingerprintOfKey(BLOB);
 
@@ -118,7 +119,8 @@ describe('the route of a host (invariant 33)', () => {
   });
 
   it('is never replaced by a direct connection, and outlasts an onboarding and a reconcile job', async () => {
-    const [gone, via] = [addRoute(), addRoute()];
+    const gone = addRoute();
+    const via = addRoute();
     await changeNode(0, { via: gone });
     await changeNode(1, { via });
     routes.delete(gone);
@@ -137,7 +139,8 @@ describe('the route of a host (invariant 33)', () => {
   });
 
   it('is replaced in a reconcile job by the new tunnel of a node', async () => {
-    const [via, lost] = [addRoute({ hostKey: FINGERPRINT }), addRoute()];
+    const via = addRoute({ hostKey: FINGERPRINT });
+    const lost = addRoute();
     await changeNode(0, { via });
     await changeNode(1, { via: lost });
     routes.delete(lost);

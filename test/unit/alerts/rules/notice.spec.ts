@@ -115,7 +115,10 @@ describe('the order of waiting notices', () => {
       { rule: 'vote_lost', severity: 'critical' },
     ] as const;
     expect(waiting.toSorted((a, b) => urgencyOf(a) - urgencyOf(b)).map(({ rule }) => rule)).toEqual([
-      ...['vote_lost', 'vote_absent', 'not_conformant', 'vote_lost'],
+      'vote_lost',
+      'vote_absent',
+      'not_conformant',
+      'vote_lost',
     ]);
     expect(Math.max(...waiting.map(urgencyOf))).toBeLessThan(NOT_URGENT);
   });

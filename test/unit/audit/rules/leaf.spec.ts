@@ -18,7 +18,12 @@ describe('canonical JSON', () => {
     const keys = ['\u20ac', '\r', '\ufb33', '1', '\u{1f600}', '\u0080', '\u00f6'];
     const sorted = JSON.parse(canonicalJson(Object.fromEntries(keys.map((key) => [key, 0])))) as object;
     expect(Object.keys(sorted).filter((key) => key !== '1')).toEqual([
-      ...['\r', '\u0080', '\u00f6', '\u20ac', '\u{1f600}', '\ufb33'],
+      '\r',
+      '\u0080',
+      '\u00f6',
+      '\u20ac',
+      '\u{1f600}',
+      '\ufb33',
     ]);
   });
 

@@ -26,7 +26,9 @@ export interface Inclusion {
 /** Whether the proof shows that the leaf is at this position of the tree (RFC 9162, 2.1.3.2). */
 export const provesInclusion = (sha256: Sha256, { leaf, seq, size, root, proof }: Inclusion): boolean => {
   if (!Number.isSafeInteger(seq) || seq < 0 || seq >= size) return false;
-  let [at, last, hash] = [seq, size - 1, leaf];
+  let at = seq;
+  let last = size - 1;
+  let hash = leaf;
   for (const sibling of proof) {
     if (last === 0) return false;
     if (isOdd(at) || at === last) {
@@ -57,9 +59,11 @@ export const provesConsistency = (sha256: Sha256, claim: Consistency): boolean =
   const isPowerOfTwo = subtreesOf({ from: 0, to: older }).length === 1;
   const [first, ...path] = isPowerOfTwo ? [olderRoot, ...claim.proof] : claim.proof;
   if (first === undefined) return false;
-  let [at, last] = [older - 1, newer - 1];
+  let at = older - 1;
+  let last = newer - 1;
   for (; isOdd(at); last = half(last)) at = half(at);
-  let [ofOlder, ofNewer] = [first, first];
+  let ofOlder = first;
+  let ofNewer = first;
   for (const hash of path) {
     if (last === 0) return false;
     if (isOdd(at) || at === last) {

@@ -10,7 +10,8 @@ const bitsOf = (signed: Buffer): Buffer => tlv(0x03, Buffer.concat([Buffer.of(0)
 
 const spki = spkiOf(honest);
 /** The algorithm of the key, and its bits. */
-const [keyAlgorithm, keyBits] = [spki.subarray(2, 23), spki.subarray(23)];
+const keyAlgorithm = spki.subarray(2, 23);
+const keyBits = spki.subarray(23);
 const keyOf = (...parts: readonly Buffer[]): Buffer => tlv(0x30, Buffer.concat(parts));
 
 const armoured = (base64: string, label = 'CERTIFICATE REQUEST'): string =>

@@ -12,7 +12,8 @@ const rsaKey = (modulus: string, exponent: string): Asn1 =>
 const odd = (bitLength: number): string => `00${'c5'.repeat(bitLength / 8)}`;
 const ecKey = (curve: string, point: string): Asn1 =>
   seq(seq(oid('1.2.840.10045.2.1'), oid(curve)), bits(Buffer.from(point, 'hex')));
-const [P256, P384] = ['1.2.840.10045.3.1.7', '1.3.132.0.34'];
+const P256 = '1.2.840.10045.3.1.7';
+const P384 = '1.3.132.0.34';
 
 /** A curve that OpenSSL supports but the profile does not. The request is signed correctly. */
 const onCurve = (namedCurve: string): Refused => [

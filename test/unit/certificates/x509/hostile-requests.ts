@@ -107,7 +107,8 @@ const modulus = (bitLength: number): string => `00${'c5'.repeat(bitLength / 8 - 
 const foreign = (pair: KeyPair) => (): Buffer => request(honest, { publicKey: parsed(spkiOf(pair)) });
 
 const point = spkiOf(honest).subarray(-65).toString('hex');
-const [x, y] = [point.slice(2, 66), point.slice(66)];
+const x = point.slice(2, 66);
+const y = point.slice(66);
 const yIsOdd = Number.parseInt(y.slice(-1), 16) % 2 === 1;
 
 /** P-256 with explicit parameters (RFC 3279, 2.3.5), except that the cofactor is 2. */

@@ -51,7 +51,8 @@ describe('createCa', () => {
       const order = must(orderCa({ instanceId: INSTANCE, generation }, profile, signer, at));
       return reading(must(await createCa(order, profile, signer)));
     };
-    const [first, second] = [await made(1), await made(2)];
+    const first = await made(1);
+    const second = await made(2);
     expect(first.subject.attributes).toEqual([{ oid: '2.5.4.3', text: must(caCommonName(INSTANCE, 1)) }]);
     expect(second.subject.attributes).toEqual([{ oid: '2.5.4.3', text: must(caCommonName(INSTANCE, 2)) }]);
     expect(first.extensions.subjectKeyId).not.toEqual(second.extensions.subjectKeyId);

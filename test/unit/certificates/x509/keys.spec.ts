@@ -31,7 +31,8 @@ describe('generateKeys', () => {
   });
 
   it('names a key by the first 160 bits of the SHA-256 of its bits (RFC 7093, 2)', async () => {
-    const [one, other] = [await generateKeys('p256'), await generateKeys('p256')];
+    const one = await generateKeys('p256');
+    const other = await generateKeys('p256');
     const again = acceptPublicKey(one.publicKey.spki, 'x');
     expect(one.publicKey.keyId).toMatch(/^[0-9a-f]{40}$/);
     expect(again.ok && again.value.keyId).toBe(one.publicKey.keyId);

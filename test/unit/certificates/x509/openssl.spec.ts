@@ -55,7 +55,8 @@ describe('openssl verify -x509_strict', () => {
   });
 
   it('refuses what another CA of the same kind has signed', async () => {
-    const [one, other] = [await makeAuthority('p256'), await makeAuthority('p256')];
+    const one = await makeAuthority('p256');
+    const other = await makeAuthority('p256');
     const { publicKey } = await generateKeys('p256');
     const issued = must(await one.issuer.issue(orderFor(one, 'client', publicKey), one.profile('client')));
     const path = file('foreign.pem', issued.pem);

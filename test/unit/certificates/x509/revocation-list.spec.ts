@@ -58,7 +58,8 @@ describe('a revocation list', () => {
     const authority = await makeAuthority(kind);
     const order = orderOf(authority, 7, 8);
     const { pem } = must(await authority.issuer.signList(order));
-    const [list, ca] = [file(`${kind}.crl`, pem), file(`${kind}.pem`, authority.ca.pem)];
+    const list = file(`${kind}.crl`, pem);
+    const ca = file(`${kind}.pem`, authority.ca.pem);
     const { stdout, stderr } = await run('openssl', ['crl', '-in', list, '-noout', '-text', '-CAfile', ca]);
     expect(stderr).toContain('verify OK');
     expect(stdout).toMatch(/Version 2[^]*X509v3 CRL Number: \n\s+7\n/);

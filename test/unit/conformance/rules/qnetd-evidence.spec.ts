@@ -46,8 +46,15 @@ describe('a customer’s view of the qnetd that serves it', () => {
 
   it('has only the process checks of a shared instance, which do not depend on other customers', () => {
     expect(codes(checksOfQnetd(kept(ofInstance(instanceSeen())), { name: NAME, isShared: true }))).toEqual([
-      ...['tls_demanded', 'client_certificates_demanded', 'process_unprivileged', 'trust_restorable'],
-      ...['database_ours', 'no_stock_certificate', 'server_certificate_valid', 'runs_steadily', 'qnetd_starts_at_boot'],
+      'tls_demanded',
+      'client_certificates_demanded',
+      'process_unprivileged',
+      'trust_restorable',
+      'database_ours',
+      'no_stock_certificate',
+      'server_certificate_valid',
+      'runs_steadily',
+      'qnetd_starts_at_boot',
     ]);
   });
 
@@ -56,7 +63,11 @@ describe('a customer’s view of the qnetd that serves it', () => {
     // Every check that could leak data has some to leak.
     const leaking = all.filter((check) => /globex|10\.99/.test(JSON.stringify(check)));
     expect(codes(leaking)).toEqual([
-      ...['clients_verified', 'clients_known', 'database_ours', 'no_stock_certificate', 'server_certificate_valid'],
+      'clients_verified',
+      'clients_known',
+      'database_ours',
+      'no_stock_certificate',
+      'server_certificate_valid',
       'port_open_to_nodes_only',
     ]);
     const visible = all.map(forCustomer);

@@ -74,7 +74,8 @@ describe('the only allowed difference (invariant 13)', () => {
       fc.property(clusterFile, fc.nat(), withDevice, (text, position, inserted) => {
         const at = position % text.length;
         const damaged = text.slice(0, at) + inserted + text.slice(at + 1);
-        const [before, after] = [parse(text), parse(damaged)];
+        const before = parse(text);
+        const after = parse(damaged);
         if (damaged === text || !before.ok || !after.ok) return;
         const lineStart = text.lastIndexOf('\n', at - 1) + 1;
         const touched = text.slice(lineStart, text.indexOf('\n', at) + 1 || undefined);

@@ -129,7 +129,8 @@ describe('inspecting an arbiter', () => {
     await writeFile(join(host.directory, 'look.sh'), own);
     const { stdout } = await host.runAlone(
       `SSH_CONNECTION='10.9.8.7 1 10.0.0.1 22' sh -c 'env -u SSH_CONNECTION sh ${host.directory}/look.sh "$@"; :' - "$@"`,
-      ...[NONCE, '-'],
+      NONCE,
+      '-',
     );
     expect(arbiterProbe(readSections(stdout, NONCE), instant(0)).service).toBe('10.9.8.7');
   });

@@ -37,7 +37,10 @@ const run = (script: Script, args: readonly string[], admitted: readonly string[
     .replaceAll('/run/umpire', join(host.directory, 'umpire'));
   return host.runAlone(
     ofSession(`PAYLOAD_ADMITTED='${admitted.join('\n')}'\n${text}`),
-    ...['instance-1', '1', 'ours', ...args],
+    'instance-1',
+    '1',
+    'ours',
+    ...args,
   );
 };
 const put = (...admitted: readonly string[]) => run(SCRIPTS.putFirewall, ['5410', '5410'], admitted);

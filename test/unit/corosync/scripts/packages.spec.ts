@@ -43,7 +43,7 @@ const installed = (...names: readonly string[]) =>
   writeFile(join(host.directory, 'installed'), names.map((name) => `${name}\n`).join(''), { flag: 'a' });
 const run = (text: string, ...args: readonly string[]) => {
   const own = text.replaceAll(/\/(?:var\/lib|etc\/corosync)\//g, (path) => `${host.directory}${path}`);
-  return host.run(own, ...['arbiter-1', '1', 'ours', record, ...args]);
+  return host.run(own, 'arbiter-1', '1', 'ours', record, ...args);
 };
 const install = () => run(INSTALL, 'corosync-qnetd', 'libnss3-tools');
 /** The removed packages, or null. */

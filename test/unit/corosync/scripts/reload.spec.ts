@@ -33,7 +33,12 @@ const seenWithout = async (away: number): Promise<void> => {
 const reload = (version: string, votes: string, nodes: string): Promise<Ended> =>
   host.run(
     RELOAD.replaceAll('/etc/corosync/corosync.conf', join(host.directory, 'corosync.conf')),
-    ...[...OURS, HASH, version, votes, nodes, '-'],
+    ...OURS,
+    HASH,
+    version,
+    votes,
+    nodes,
+    '-',
   );
 const reloads = async () => (await readFile(join(host.directory, 'reloads'), 'utf8').catch(() => '')).length > 0;
 

@@ -13,7 +13,11 @@ const script = async (...names: readonly string[]): Promise<string> => {
 const SWAP = `${await script('swap-link')}\nswap_link "$1" "$2"`;
 const REMOVE = await script('remove-certificates');
 const REPLACE = await script(
-  ...['qnetd-instance', 'swap-link', 'qnetd-settings', 'qnetd-clients', 'replace-qnetd-database'],
+  'qnetd-instance',
+  'swap-link',
+  'qnetd-settings',
+  'qnetd-clients',
+  'replace-qnetd-database',
 );
 const RESTORE = await script('qnetd-instance', 'qnetd-settings', 'qnetd-clients', 'restore-qnetd-database');
 const DELETE_OLD = await script('delete-old-databases');

@@ -28,7 +28,7 @@ const start = async ({ text: whole }: Script, args: readonly string[]) => {
   // `run` prepends this to every script.
   const text = whole.replace(CHANGE, '');
   const own = text.replaceAll('/etc/', `${host.directory}/etc/`).replaceAll('/run/', `${host.directory}/`);
-  return host.run(own, ...['cluster-1', '1', 'ours', ...args]);
+  return host.run(own, 'cluster-1', '1', 'ours', ...args);
 };
 const told = () => readFile(join(host.directory, 'told'), 'utf8').catch(() => '');
 

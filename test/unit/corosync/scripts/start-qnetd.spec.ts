@@ -31,7 +31,9 @@ const start = async (unit: 'active' | 'inactive') => {
   );
   const ended = await host.run(
     `mkdir -p ${host.directory}/etc/default ${host.directory}/etc/systemd/system/multi-user.target.wants\n${own}`,
-    ...['arbiter-1', '1', 'ours'],
+    'arbiter-1',
+    '1',
+    'ours',
   );
   const told = await readFile(`${host.directory}/told`, 'utf8').catch(() => '');
   return { ...ended, restarted: told.includes('restart corosync-qnetd') };

@@ -102,7 +102,8 @@ describe('readSshKey', () => {
   });
 
   it('refuses a key whose public part was swapped', () => {
-    const [one, other] = [made('one', '-t', 'ed25519'), made('other', '-t', 'ed25519')];
+    const one = made('one', '-t', 'ed25519');
+    const other = made('other', '-t', 'ed25519');
     const text = readFileSync(one, 'utf8');
     const body = Buffer.from(text.split('\n').slice(1, -2).join(''), 'base64');
     const publicPart = (file: string): Buffer =>

@@ -46,9 +46,12 @@ describe('an outgoing e-mail', () => {
     const { headers, body } = parts(server.seen[0]?.source ?? '');
     expect(headers).toEqual(
       expect.arrayContaining([
-        ...['From: Umpire <umpire@msp.example>', 'To: noc@msp.example', 'Subject: The vote is lost'],
-        ...['Message-ID: <delivery-1@msp.example>', 'Auto-Submitted: auto-generated'],
-        ...['Content-Type: text/plain; charset=utf-8'],
+        'From: Umpire <umpire@msp.example>',
+        'To: noc@msp.example',
+        'Subject: The vote is lost',
+        'Message-ID: <delivery-1@msp.example>',
+        'Auto-Submitted: auto-generated',
+        'Content-Type: text/plain; charset=utf-8',
       ]),
     );
     expect(body.trim()).toBe('Line one.\r\nLine two.');
@@ -66,17 +69,15 @@ describe('an outgoing e-mail', () => {
     expect(seen?.to).toEqual(['noc@msp.example']);
     const names = parts(seen?.source ?? '').headers.map((line) => line.split(':')[0]?.toLowerCase());
     expect(names.toSorted()).toEqual([
-      ...[
-        'auto-submitted',
-        'content-transfer-encoding',
-        'content-type',
-        'date',
-        'from',
-        'message-id',
-        'mime-version',
-        'subject',
-        'to',
-      ],
+      'auto-submitted',
+      'content-transfer-encoding',
+      'content-type',
+      'date',
+      'from',
+      'message-id',
+      'mime-version',
+      'subject',
+      'to',
     ]);
   });
 

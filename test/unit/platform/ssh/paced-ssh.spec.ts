@@ -52,7 +52,8 @@ describe('a host that limits the rate of connections', { timeout: 60_000 }, () =
   it('gives a login only to a caller with the same key, who sees only its own commands', async () => {
     await using host = await limited(2, 'ssh_connection_refused');
     await host.logIn(3);
-    const [first, second] = [recorder(), recorder()];
+    const first = recorder();
+    const second = recorder();
     for (const { onCommand } of [first, second]) {
       const connection = await host.ssh.connect(host.target, { ...DEADLINE, onCommand });
       await connection.run(command('id'), { timeoutMs: 30_000 });

@@ -24,7 +24,8 @@ export interface Failing {
 
 /** How the work failed and after how long. Anything but a typed failure is an error. */
 export const failing = async (work: Promise<unknown>): Promise<Failing> => {
-  const [begun, begunUnhindered] = [performance.now(), unhinderedMs()];
+  const begun = performance.now();
+  const begunUnhindered = unhinderedMs();
   const cause = await work.then(
     () => new Error('it did not fail'),
     (error: unknown) => error,

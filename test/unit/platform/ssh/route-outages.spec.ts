@@ -6,7 +6,8 @@ import { SshFailure, type SshFailureCode } from '../../../../src/platform/ssh/ss
 import { LOOPBACK } from './sshd.ts';
 
 const HOST = { address: LOOPBACK, port: 22, route: { ...DIRECT, id: 'one', retryMs: 0 } };
-const [JOB, READING] = [{ isPatient: true }, { isPatient: false }];
+const JOB = { isPatient: true };
+const READING = { isPatient: false };
 
 const failingOnce = (code: SshFailureCode = 'tunnel_absent', params: Params = {}) =>
   vi

@@ -20,7 +20,8 @@ export interface TestServer extends AsyncDisposable {
 }
 
 export const startServer = async (limits: Partial<AdmissionLimits> = {}): Promise<TestServer> => {
-  const [key, nodeKey] = [await generateSshKey(''), await generateSshKey('')];
+  const key = await generateSshKey('');
+  const nodeKey = await generateSshKey('');
   const faults: unknown[] = [];
   const commands: string[] = [];
   const server = new TunnelServer({

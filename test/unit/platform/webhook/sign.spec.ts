@@ -44,7 +44,8 @@ describe('signatures of Standard Webhooks', () => {
   });
 
   it('are sent for both secrets during a rotation, and verify with either', () => {
-    const [fresh, old] = [randomWebhookSecret(), randomWebhookSecret()];
+    const fresh = randomWebhookSecret();
+    const old = randomWebhookSecret();
     const signed = signatures([fresh, old], 'id', 1_790_000_000, '{}');
     expect(signed).toMatch(/^v1,[A-Za-z0-9+/]{43}= v1,[A-Za-z0-9+/]{43}=$/);
     for (const secret of [fresh, old]) expect(verifies(secret, 'id', 1_790_000_000, '{}', signed)).toBe(true);

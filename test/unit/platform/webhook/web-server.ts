@@ -30,7 +30,8 @@ export interface WebServer {
 /** A self-signed certificate for these names. */
 export const selfSigned = (...names: string[]): { key: string; cert: string } => {
   const folder = mkdtempSync(join(tmpdir(), 'umpire-web-'));
-  const [key, cert] = [join(folder, 'key'), join(folder, 'cert')];
+  const key = join(folder, 'key');
+  const cert = join(folder, 'cert');
   const ask = [
     'req',
     '-x509',

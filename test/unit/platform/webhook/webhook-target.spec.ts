@@ -46,28 +46,22 @@ describe('where a webhook may go', () => {
   });
 
   it.each([
-    ...[
-      'https://127.0.0.1/',
-      'https://2130706433/',
-      'https://0177.1/',
-      'https://0x7f.0.0.1/',
-      'https://127.0.0.1./',
-      'https://127。0。0。1/',
-    ],
-    ...[
-      'https://[::1]/',
-      'https://[::]/',
-      'https://[::ffff:127.0.0.1]/',
-      'https://[64:ff9b::a00:1]/',
-      'https://[2002:a00:1::]/',
-    ],
-    ...[
-      'https://169.254.169.254/latest/meta-data',
-      'https://100.64.0.1/',
-      'https://0/',
-      'https://255.255.255.255/',
-      'https://[fe80::1]/',
-    ],
+    'https://127.0.0.1/',
+    'https://2130706433/',
+    'https://0177.1/',
+    'https://0x7f.0.0.1/',
+    'https://127.0.0.1./',
+    'https://127。0。0。1/',
+    'https://[::1]/',
+    'https://[::]/',
+    'https://[::ffff:127.0.0.1]/',
+    'https://[64:ff9b::a00:1]/',
+    'https://[2002:a00:1::]/',
+    'https://169.254.169.254/latest/meta-data',
+    'https://100.64.0.1/',
+    'https://0/',
+    'https://255.255.255.255/',
+    'https://[fe80::1]/',
   ])('not to %s, which needs no lookup', async (text) => {
     const resolve = () => Promise.reject(new Error('nobody is to be asked'));
     expect(await codeOf(text, { resolve })).toBe('webhook_target_refused');

@@ -43,8 +43,18 @@ const at = (days: number, ms = 0): Instant => plus(NOVEMBER, days * DAY_MS + ms)
 
 const CUSTOMERS = ['Hôpital Saint-Éloi', 'Crédit Agricole d’Évry', 'Müller & Söhne GmbH', LONG_NAME];
 export const CLUSTERS = [
-  ...['pve-paris-01', 'pve-paris-02', 'pve-lyon-01', 'pve-nîmes-01', 'db-cœur', 'db-réplique', 'edge-2', 'edge-10'],
-  ...[LONG_NAME, 'Ελλάδα-01', 'кластер-02', 'backup'],
+  'pve-paris-01',
+  'pve-paris-02',
+  'pve-lyon-01',
+  'pve-nîmes-01',
+  'db-cœur',
+  'db-réplique',
+  'edge-2',
+  'edge-10',
+  LONG_NAME,
+  'Ελλάδα-01',
+  'кластер-02',
+  'backup',
 ];
 
 type Change = readonly [days: number, presence: Presence];

@@ -81,7 +81,9 @@ describe('CSV', () => {
       for (const { key, rows } of one.tables)
         expect(lines.filter(([first]) => first === key)).toHaveLength(rows.length + 1);
       expect(lines.filter(([first]) => first === 'checkpoint').map((fields) => fields[2])).toEqual([
-        ...[String(one.checkpoint.size), one.checkpoint.rootHash, one.checkpoint.text],
+        String(one.checkpoint.size),
+        one.checkpoint.rootHash,
+        one.checkpoint.text,
       ]);
     },
   );
@@ -135,7 +137,11 @@ describe('JSON', () => {
 describe('formatted values', () => {
   it('percentages are rounded down', () => {
     expect([1, 0.999_999_9, 0.29, 0, 0.999_99].map((share) => writtenShare(share, 'en'))).toEqual([
-      ...['100.000%', '99.999%', '29.000%', '0.000%', '99.999%'],
+      '100.000%',
+      '99.999%',
+      '29.000%',
+      '0.000%',
+      '99.999%',
     ]);
     expect(writtenShare(0.5, 'fr')).toBe('50,000\u00a0%');
   });
@@ -146,7 +152,9 @@ describe('formatted values', () => {
     expect(writtenDuration(3 * DAY_MS + 3_661_999, 'fr')).toBe('3\u00a0j\u00a001:01:01');
     expect(writtenDuration(999, 'en')).toBe('999\u00a0ms');
     expect([writtenCount(1_234_567, 'en'), writtenCount(1_234_567, 'fr'), writtenCount(-1_000, 'en')]).toEqual([
-      ...['1,234,567', '1\u00a0234\u00a0567', '−1,000'],
+      '1,234,567',
+      '1\u00a0234\u00a0567',
+      '−1,000',
     ]);
   });
 });

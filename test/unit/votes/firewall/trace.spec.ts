@@ -3,7 +3,9 @@ import type { PortTest } from '../../../../src/corosync/qnetd/port-test.ts';
 import type { ConnectionAttempt } from '../../../../src/corosync/qnetd/port-traffic.ts';
 import { evaluateTrace } from '../../../../src/votes/firewall/rules/trace.ts';
 
-const [SITE, OTHER, SCANNER] = ['198.51.100.9', '203.0.113.5', '192.0.2.66'];
+const SITE = '198.51.100.9';
+const OTHER = '203.0.113.5';
+const SCANNER = '192.0.2.66';
 const tenFrom = (first: number): number[] => Array.from({ length: 10 }, (_, at) => first + at);
 const TEST: PortTest = { result: 'timed-out', sourcePorts: tenFrom(40_000) };
 

@@ -4,7 +4,9 @@ import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
 import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import { faults, withClusters, withInventory, withStatus, world } from '../rules/worlds.ts';
 
-const [OLD, NEW, OTHER] = ['198.51.100.1', '198.51.100.9', '203.0.113.5'];
+const OLD = '198.51.100.1';
+const NEW = '198.51.100.9';
+const OTHER = '203.0.113.5';
 const COMMAND = 'umpire firewall 10.77.0.2 --customer ACME';
 const HEALTHY = world({ nodeCount: 2 });
 const CUT_OFF = faults(

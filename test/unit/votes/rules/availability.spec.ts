@@ -140,8 +140,12 @@ describe('maintenance', () => {
 
   it('planned during an outage does not count, even if the vote was unknown or degraded in between', () => {
     const changes = [
-      ...[change(0, 'present'), change(100, 'absent'), change(200, 'unknown'), change(300, 'absent')],
-      ...[change(400, 'degraded'), change(500, 'present')],
+      change(0, 'present'),
+      change(100, 'absent'),
+      change(200, 'unknown'),
+      change(300, 'absent'),
+      change(400, 'degraded'),
+      change(500, 'present'),
     ];
     expect(total(asked({ changes, windows: [window(0, 1000, 150)] }).inMaintenance)).toBe(0);
   });

@@ -45,7 +45,10 @@ const looked: fc.Arbitrary<VoteEvidence> = fc
       [
         staleArbiter,
         ...ids.flatMap((id) => [
-          ...[withoutView(id), staleNode(id), unreachable(id), readingOfNode(id, 'quorum', 'unreadable')],
+          withoutView(id),
+          staleNode(id),
+          unreachable(id),
+          readingOfNode(id, 'quorum', 'unreadable'),
         ]),
       ],
       { maxLength: 4 },

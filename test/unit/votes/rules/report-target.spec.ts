@@ -65,7 +65,20 @@ describe('the URL for agent reports', () => {
 
   it('accepts nothing that a curl configuration file would misinterpret', () => {
     const pieces = fc.constantFrom(
-      ...['https://', 'http://', 'a.b', '/', '"', '\\', '\n', ' ', '@', ':', '%22', '[', ']', '10.0.0.1'],
+      'https://',
+      'http://',
+      'a.b',
+      '/',
+      '"',
+      '\\',
+      '\n',
+      ' ',
+      '@',
+      ':',
+      '%22',
+      '[',
+      ']',
+      '10.0.0.1',
     );
     fc.assert(
       fc.property(fc.array(pieces, { maxLength: 8 }), (parts) => {

@@ -8,7 +8,8 @@ export const pagerduty: Format = {
   isForAlarms: true,
   call: (message, { url: given, credential }) => {
     const { action, key, headline, severity, since, rule, text, remedy, link, customer, cluster, arbiter } = message;
-    const [url, event] = [endpoint(given, '/v2/enqueue'), { routing_key: credential, dedup_key: key }];
+    const url = endpoint(given, '/v2/enqueue');
+    const event = { routing_key: credential, dedup_key: key };
     if (action === 'resolve') return { url, body: { ...event, event_action: 'resolve' } };
     const payload = {
       summary: fitted(headline, 1_024),

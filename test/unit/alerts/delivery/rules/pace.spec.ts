@@ -29,7 +29,8 @@ const sendingTimes = (limit: Limit, seconds: number): number[] => {
 
 /** The lengths in seconds of pauses that follow each other. */
 const pauses = (askedMs: number | null, count: number): number[] => {
-  let [pace, now] = [UNUSED_PACE, START];
+  let pace = UNUSED_PACE;
+  let now = START;
   return Array.from({ length: count }, () => {
     pace = afterPauseRequest(pace, askedMs, now);
     const seconds = (pace.pausedUntil - now) / SECOND_MS;

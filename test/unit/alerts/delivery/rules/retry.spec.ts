@@ -28,7 +28,13 @@ const pauses = (chance: number): number[] => {
 describe('delivery attempts', () => {
   it('start quickly, slow down, and end within 24 hours', () => {
     expect(pauses(0)).toEqual([
-      ...[5 * SECOND_MS, 30 * SECOND_MS, 2 * MINUTE_MS, 10 * MINUTE_MS, 30 * MINUTE_MS, HOUR_MS, 2 * HOUR_MS],
+      5 * SECOND_MS,
+      30 * SECOND_MS,
+      2 * MINUTE_MS,
+      10 * MINUTE_MS,
+      30 * MINUTE_MS,
+      HOUR_MS,
+      2 * HOUR_MS,
       ...[4 * HOUR_MS, 4 * HOUR_MS, 4 * HOUR_MS, 4 * HOUR_MS, 4 * HOUR_MS].slice(0, pauses(0).length - 7),
     ]);
     for (const chance of [0, 0.5, 0.999]) {

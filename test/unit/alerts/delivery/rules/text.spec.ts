@@ -11,7 +11,8 @@ const text = fc.string({
 
 it('cuts a text to its limit, and never inside a character or an escape', () => {
   const property = fc.property(text, fc.integer({ min: 3, max: 120 }), (given, bytes) => {
-    const [html, markdown] = [fitted(given, bytes, inHtml), fitted(given, bytes, inMarkdown)];
+    const html = fitted(given, bytes, inHtml);
+    const markdown = fitted(given, bytes, inMarkdown);
     for (const cut of [html, markdown])
       expect([Buffer.byteLength(cut) <= bytes, cut.isWellFormed()]).toEqual([true, true]);
     expect(html).not.toMatch(/[<>]|&(?!amp;|lt;|gt;)/);
