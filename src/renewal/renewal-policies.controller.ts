@@ -1,5 +1,4 @@
-import { Body, Controller, Delete, Get, Headers, Param, Patch, Put, Query, Res } from '@nestjs/common';
-import type { Response } from 'express';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Put, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { mapPage } from '../platform/database/page.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
@@ -52,9 +51,8 @@ export class RenewalPoliciesController {
     @TheCaller() caller: Caller,
     @Param({ schema: policyParam }) { certificates }: PolicyParam,
     @Query({ schema: policyQuery }) { customerId }: PolicyQuery,
-    @Res({ passthrough: true }) response: Response,
   ) {
-    return this.shown(await this.policies.owner(caller, customerId), certificates, response);
+    return this.shown(await this.policies.owner(caller, customerId), certificates);
   }
 
   @Put(':certificates')
@@ -67,11 +65,10 @@ export class RenewalPoliciesController {
     @Query({ schema: policyQuery }) { customerId }: PolicyQuery,
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: newPolicy }) settings: z.output<typeof newPolicy>,
-    @Res({ passthrough: true }) response: Response,
   ) {
     const owner = await this.policies.owner(caller, customerId);
     await this.policies.set(caller, { kind: certificates, customerId: owner }, settings, ifMatch);
-    return this.shown(owner, certificates, response);
+    return this.shown(owner, certificates);
   }
 
   @Patch(':certificates')
@@ -84,11 +81,10 @@ export class RenewalPoliciesController {
     @Query({ schema: policyQuery }) { customerId }: PolicyQuery,
     @Headers('if-match') ifMatch: string | undefined,
     @Body({ schema: policyChange }) change: PolicyChange,
-    @Res({ passthrough: true }) response: Response,
   ) {
     const owner = await this.policies.owner(caller, customerId);
     await this.policies.change(caller, { kind: certificates, customerId: owner }, change, ifMatch);
-    return this.shown(owner, certificates, response);
+    return this.shown(owner, certificates);
   }
 
   @Delete(':certificates')
@@ -109,7 +105,7 @@ export class RenewalPoliciesController {
     await this.policies.reset(caller, { kind: certificates, customerId: owner }, ifMatch);
   }
 
-  private async shown(customerId: string | null, kind: PolicyParam['certificates'], response: Response) {
+  private async shown(customerId: string | null, kind: PolicyParam['certificates']) {
     return presentPolicy(await this.policies.one({ kind, customerId }));
   }
 }

@@ -2,14 +2,12 @@ import { vi } from 'vitest';
 import { GrantAgentToken } from '../../../src/access/grant-agent-token.ts';
 import { mintToken } from '../../../src/access/token-text.ts';
 import { Webhook } from '../../../src/alerts/delivery/webhook.entity.ts';
-import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
-import { WatchCertificates } from '../../../src/certificates/watch-certificates.ts';
-import { WatchConformance } from '../../../src/conformance/watch-conformance.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
 import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { WorkReports } from '../../../src/reports/work-reports.ts';
+import { WorkerLoops } from '../../../src/platform/clock/worker-loops.ts';
 import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
 import { WatchVotes } from '../../../src/votes/watch-votes.ts';
 import type { Agent, TestApp } from '../app.ts';
@@ -60,10 +58,8 @@ const SMTP = { host: '127.0.0.1', port: 9, isTls: false, login: null, from: 'ump
 export const startWorld = async (start: Start): Promise<World> => {
   // No polling and no background work, so only requests change anything.
   vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
-  vi.spyOn(WatchAlerts.prototype, 'onApplicationBootstrap').mockReturnValue();
-  vi.spyOn(WatchCertificates.prototype, 'onApplicationBootstrap').mockReturnValue();
+  vi.spyOn(WorkerLoops.prototype, 'start').mockReturnValue();
   vi.spyOn(WatchRenewals.prototype, 'pass').mockResolvedValue();
-  vi.spyOn(WatchConformance.prototype, 'onApplicationBootstrap').mockReturnValue();
   vi.spyOn(WorkReports.prototype, 'onApplicationBootstrap').mockResolvedValue();
   vi.spyOn(WorkReports.prototype, 'wake').mockResolvedValue();
   const app = await start({ config: { webhookAllow: ['127.0.0.0/8'], smtp: SMTP } });

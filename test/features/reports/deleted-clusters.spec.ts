@@ -16,10 +16,10 @@ onEachDatabase('an availability report', (start) => {
   /** A cluster that lost its vote for an hour and has since been off-boarded. */
   beforeEach(async () => {
     // The clock jumps by minutes here, and the service would add what it sees in between to this history.
-    vi.spyOn(WatchFreshness.prototype, 'onApplicationBootstrap').mockReturnValue();
     vi.spyOn(WatchVotes.prototype, 'soon').mockResolvedValue();
     vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
     app = await startJobsApp({ start });
+    await app.umpire.app.get(WatchFreshness, { strict: false }).loop.stop();
     const begun = plus(app.clock.now(), -2 * DAY_MS);
     await putTransition(app, app, begun, 'ok');
     await putTransition(app, app, plus(begun, DAY_MS), 'lost');

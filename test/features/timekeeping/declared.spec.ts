@@ -38,6 +38,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'inventory/tunnels/sweep-tunnels.ts': STORED,
   'onboardings/prune-onboardings.ts': INTERVAL,
   'platform/clock/repeat.ts': INTERVAL,
+  'platform/clock/worker-loops.ts': INTERVAL,
   'platform/http/event-stream.ts': INTERVAL,
   'records/forget/refuse-certificates.ts': INTERVAL,
   'records/ssh-keys/key-rotations.ts': COMPARED,
