@@ -3,7 +3,7 @@ FROM node:24-bookworm-slim AS build
 WORKDIR /build
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts
-COPY LICENSE tsconfig.json tsconfig.build.json rolldown.config.ts ./
+COPY LICENSE nest-cli.json tsconfig.json tsconfig.build.json rolldown.config.ts ./
 COPY client client
 COPY web web
 COPY migrations migrations

@@ -15,15 +15,14 @@ if $from_git; then
   installed=${npm_config_global_prefix:-}/lib/node_modules/umpire
   if [ -L "$installed" ]; then rm "$installed" && mkdir "$installed"; fi
 fi
-[ -d node_modules/@typescript/native ] || npm ci --global=false --include=dev --ignore-scripts --no-audit --no-fund --loglevel=error >&2
+[ -d node_modules/@nestjs/cli ] || npm ci --global=false --include=dev --ignore-scripts --no-audit --no-fund --loglevel=error >&2
 
 # The tarball takes along every dependency that is installed, and npm would run the install scripts of these on the user's machine.
 # Three are optional parts of native add-ons, and one reports downloads. npm has no setting that leaves a package out.
 rm -rf node_modules/cpu-features node_modules/nan node_modules/msgpackr-extract node_modules/@scarf
 
 run() { sh scripts/node.sh "$@" >&2; }
-run node_modules/@typescript/native/bin/tsc --project tsconfig.build.json
-find src -name '*.sh' | tar -cf - -T - | tar -xf - -C dist
+run node_modules/@nestjs/cli/bin/nest.js build
 run node_modules/@typescript/native/bin/tsc --project client
 sh scripts/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
 run node_modules/vite/bin/vite.js build web

@@ -26,7 +26,7 @@ describe('the reference', () => {
     checks: checksPage,
     commands: commandsPage,
     findings: findingsPage,
-    jobs: async () => jobsPage((await app.nobody.get('/openapi.json').expect(200)).body.components.schemas),
+    jobs: jobsPage,
     limits: limitsPage,
     metrics: async () => metricsPage((await app.admin.get('/metrics').expect(200)).text),
     promises: promisesPage,
