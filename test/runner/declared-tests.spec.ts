@@ -17,6 +17,7 @@ describe('A declared test', () => {
     "it('a', () => {});",
     "it('a', () => {}, 5_000);",
     "it('a', body, 5_000);",
+    "it('a', { tags: 'sshd' }, () => {});",
     "it.concurrent.each([1])('a', { timeout: 5 }, () => {});",
     "describe.skipIf(labObstacle() !== null)('a', () => { it('b', () => {}); });",
     "onEachDatabase('a', (start) => { it('b', () => {}); });",

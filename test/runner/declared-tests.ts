@@ -56,7 +56,10 @@ const calleeOf = (node: ts.Expression): string[] => {
   return [node.getText()];
 };
 
-/** Whether an argument between the title and the last one leaves the test in: its body, or options with only a timeout. */
+/** Whether an argument between the title and the last one leaves the test in: its body, or options that do. */
 const selectsNothing = (node: ts.Expression): boolean =>
-  ts.isArrowFunction(node) ||
-  (ts.isObjectLiteralExpression(node) && node.properties.every(({ name }) => name?.getText() === 'timeout'));
+  ts.isArrowFunction(node) || (ts.isObjectLiteralExpression(node) && node.properties.every(leavesTestIn));
+
+/** A timeout, or the tag of a tool, without which CI fails. */
+const leavesTestIn = (option: ts.ObjectLiteralElementLike): boolean =>
+  option.name?.getText() === 'timeout' || /^tags: '(?!thorough')\w+'$/.test(option.getText());

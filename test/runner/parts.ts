@@ -4,17 +4,22 @@ import { PROJECT } from '../machine/build.ts';
 import { SELECTION } from './selection.ts';
 
 /** What a part needs of the machine beyond the project's own packages. */
-export type Need = 'servers' | 'shellcheck' | 'lab' | 'other-release' | 'build';
+export type Need = 'tools' | 'shellcheck' | 'lab' | 'other-release' | 'build';
+
+/**
+ * Lanes run side by side, and the parts of a lane one after another. Each lane waits much of the time, so it takes three to keep two
+ * cores busy. Whatever starts a lab is in one lane, because real daemons miss their deadlines if there are too many.
+ */
+export type Lane = 'labs' | 'features' | 'others';
 
 /** One part of `npm test`: a program that exits with 0 on success. */
 export interface Part {
   readonly name: string;
+  readonly lane: Lane;
   readonly argv: readonly string[];
   readonly needs: readonly Need[];
   /** After this it counts as hung: well beyond what it takes on two busy cores. */
   readonly limitMinutes: number;
-  /** Runs beside the parts with labs, which mostly wait, and gets what processor time they leave. */
-  readonly aside?: boolean;
 }
 
 const tool = (file: string, ...args: string[]): string[] => [
@@ -34,40 +39,35 @@ const shellFiles = (): string[] => [
 /** A move and two promotions on plain corosync, two adoptions on Proxmox VE, and an off-boarding on each. The first four have found faults. */
 const CHAOS_SEEDS = ['29', '8', '350', '121', '14', '619', '10'];
 
-/** All parts, each kind in the order in which it runs: those aside, and those that need the machine for themselves. */
+const inLane = (lane: Lane, parts: readonly Omit<Part, 'lane'>[]): Part[] => parts.map((part) => ({ ...part, lane }));
+
 export const allParts = (): Part[] => [
-  { name: 'typecheck', argv: tool('@typescript/native/bin/tsc', '--noEmit'), needs: [], limitMinutes: 10, aside: true },
-  {
-    name: 'typecheck-web',
-    argv: tool('@typescript/native/bin/tsc', '--project', 'web'),
-    needs: [],
-    limitMinutes: 10,
-    aside: true,
-  },
-  { name: 'lint', argv: tool('oxlint/bin/oxlint'), needs: [], limitMinutes: 10, aside: true },
-  { name: 'format', argv: tool('oxfmt/bin/oxfmt', '--check'), needs: [], limitMinutes: 10, aside: true },
-  { name: 'shell', argv: ['shellcheck', ...shellFiles()], needs: ['shellcheck'], limitMinutes: 10, aside: true },
-  { name: 'unit', argv: suite('unit', '--maxWorkers=3'), needs: ['servers'], limitMinutes: 20, aside: true },
   // These tests mostly wait for leases and deadlines, so more of them than there are processors run at once.
-  {
-    name: 'features',
-    argv: suite('features', '--maxWorkers=4'),
-    needs: ['servers', 'build'],
-    limitMinutes: 60,
-    aside: true,
-  },
-  { name: 'package', argv: suite('package'), needs: ['build'], limitMinutes: 30, aside: true },
-  { name: 'build', argv: script('runner/build-service.ts'), needs: [], limitMinutes: 10 },
+  ...inLane('features', [
+    { name: 'build', argv: script('runner/build-service.ts'), needs: [], limitMinutes: 10 },
+    { name: 'features', argv: suite('features', '--maxWorkers=5'), needs: ['tools', 'build'], limitMinutes: 70 },
+  ]),
+  ...inLane('others', [
+    { name: 'typecheck', argv: tool('@typescript/native/bin/tsc', '--noEmit'), needs: [], limitMinutes: 10 },
+    { name: 'typecheck-web', argv: tool('@typescript/native/bin/tsc', '-p', 'web'), needs: [], limitMinutes: 10 },
+    { name: 'lint', argv: tool('oxlint/bin/oxlint'), needs: [], limitMinutes: 10 },
+    { name: 'format', argv: tool('oxfmt/bin/oxfmt', '--check'), needs: [], limitMinutes: 10 },
+    { name: 'shell', argv: ['shellcheck', ...shellFiles()], needs: ['shellcheck'], limitMinutes: 10 },
+    { name: 'unit', argv: suite('unit', '--maxWorkers=2'), needs: ['tools'], limitMinutes: 30 },
+    { name: 'package', argv: suite('package'), needs: ['build'], limitMinutes: 30 },
+  ]),
+  ...inLane('labs', [
   { name: 'demo', argv: script('demo/demo.ts', '--once'), needs: ['lab', 'build'], limitMinutes: 5 },
   { name: 'lab', argv: suite('lab'), needs: ['lab'], limitMinutes: 15 },
   { name: 'e2e', argv: script('e2e/run.ts'), needs: ['lab', 'other-release', 'build'], limitMinutes: 150 },
-  { name: 'faults', argv: script('faults/run.ts', 'ci'), needs: ['lab', 'servers', 'build'], limitMinutes: 120 },
+  { name: 'faults', argv: script('faults/run.ts', 'ci'), needs: ['lab', 'tools', 'build'], limitMinutes: 120 },
   {
     name: 'chaos',
     argv: script('chaos/run.ts', '--labs', '2', '--seed', ...CHAOS_SEEDS),
     needs: ['lab', 'build'],
     limitMinutes: 30,
   },
+  ]),
 ];
 
 /** The requested parts, or the unknown names. */

@@ -1,21 +1,20 @@
 import { makeRoot } from '../lab/releases.ts';
-import { installLab, installMissing, missingPackages } from '../machine/packages.ts';
+import { installLab, installTools } from '../machine/packages.ts';
+import { isInstalled } from '../machine/tools.ts';
 import { takeOrphansDown } from './orphan-labs.ts';
 import type { Need, Part } from './parts.ts';
 
-/** Why a need cannot be met, in one sentence. */
+/** Why a need cannot be met. */
 export type Obstacles = ReadonlyMap<Need, string>;
 
 /** Installs what is missing for these parts, and finds out which needs stay unmet. */
 export const prepareFor = async (parts: readonly Part[], show: (line: string) => void): Promise<Obstacles> => {
   const needs = new Set(parts.flatMap((part) => part.needs));
   const obstacles = new Map<Need, string>();
-  if (needs.has('servers') || needs.has('shellcheck')) {
-    const obstacle = await installMissing();
-    // The suites still run: tests without their server are skipped with the reason, or fail in CI.
-    if (obstacle !== null) show(obstacle);
-    if (missingPackages(['shellcheck']).length > 0)
-      obstacles.set('shellcheck', "Debian's shellcheck is not installed.");
+  if (needs.has('tools') || needs.has('shellcheck')) {
+    const obstacle = await installTools();
+    if (obstacle !== null) obstacles.set('tools', obstacle);
+    if (!isInstalled('shellcheck')) obstacles.set('shellcheck', 'shellcheck is not installed.');
   }
   if (needs.has('lab')) {
     await takeOrphansDown(show);

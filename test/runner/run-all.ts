@@ -1,41 +1,32 @@
-import type { Outcome } from './outcome.ts';
 import type { Part } from './parts.ts';
 import type { Obstacles } from './prepare.ts';
+import type { Outcome } from './run-part.ts';
 
 export interface RunAll {
   /** Resolves when the packages are installed. Parts that need none run meanwhile. */
   readonly obstacles: Promise<Obstacles>;
   /** What cannot run counts as failed. */
   readonly nothingMayBeSkipped: boolean;
-  readonly stop: AbortSignal;
   readonly run: (part: Part) => Promise<Outcome>;
-  /** Called after each part. */
-  readonly onOutcome: (outcome: Outcome) => void;
 }
 
 /**
- * Runs the parts one after another, and those aside, also one after another, beside them. A part that fails stops no other.
- * A part whose need is not met is skipped with the reason. After an interruption no further part begins.
+ * Runs the lanes side by side. A part that fails stops no other, and one whose need is not met is skipped with the reason.
  * @returns the outcomes in the order of the parts
  */
 export const runAll = async (parts: readonly Part[], options: RunAll): Promise<Outcome[]> => {
-  const { aside = [], inFront = [] } = Object.groupBy(parts, (part) => (part.aside ? 'aside' : 'inFront'));
   const built = Promise.withResolvers<boolean>();
-  const runInTurn = async (some: readonly Part[]): Promise<Outcome[]> => {
+  const runLane = async (lane: readonly Part[]): Promise<Outcome[]> => {
     const outcomes: Outcome[] = [];
-    for (const part of some) {
-      const unrun = await withoutRunning(part, built.promise, options);
-      if (options.stop.aborted) break;
-      const outcome = unrun ?? (await options.run(part));
+    for (const part of lane) {
+      const outcome = (await withoutRunning(part, built.promise, options)) ?? (await options.run(part));
       if (part.name === 'build') built.resolve(outcome.result === 'passed');
       outcomes.push(outcome);
-      options.onOutcome(outcome);
     }
-    // After an interruption the build may never have run, and parts aside still wait for it.
-    if (some === inFront) built.resolve(false);
     return outcomes;
   };
-  const outcomes = (await Promise.all([runInTurn(aside), runInTurn(inFront)])).flat();
+  const lanes = Map.groupBy(parts, ({ lane }) => lane);
+  const outcomes = (await Promise.all(lanes.values().map(runLane))).flat();
   return parts.flatMap(({ name }) => outcomes.filter(({ part }) => part === name));
 };
 
@@ -47,9 +38,11 @@ const withoutRunning = async (
 ): Promise<Outcome | null> => {
   // An old build proves nothing about these sources.
   if (needs.includes('build') && !(await isBuilt))
-    return { part: name, result: 'failed', seconds: 0, why: 'The service does not build.' };
+    return { part: name, result: 'failed', seconds: 0, why: 'The service was not built.' };
   if (needs.every((need) => need === 'build')) return null;
   const unmet = await obstacles;
-  const why = needs.map((need) => unmet.get(need)).find((obstacle) => obstacle !== undefined);
+  // Without a tool only the tests that need it are skipped.
+  const blocking = needs.find((need) => need !== 'tools' && unmet.has(need));
+  const why = blocking && unmet.get(blocking);
   return why === undefined ? null : { part: name, result: nothingMayBeSkipped ? 'failed' : 'skipped', seconds: 0, why };
 };

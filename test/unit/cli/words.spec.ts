@@ -5,7 +5,6 @@ import { configChangesIn } from '../../../src/changes/engine/config/config-diff.
 import { milliseconds } from '../../../src/cli/command.ts';
 import { Stop } from '../../../src/cli/exit.ts';
 import { readFleet } from '../../../src/cli/fleet/fleet-file.ts';
-import { tally } from '../../../src/cli/terminal/tally.ts';
 
 describe('the picture of a vote', () => {
   it.each([

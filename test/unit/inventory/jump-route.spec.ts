@@ -14,7 +14,7 @@ import { freePort, LOOPBACK, Sshd } from '../platform/ssh/sshd.ts';
 
 const DEADLINE = { deadlineMs: 30_000 };
 
-describe('the route through a real sshd', () => {
+describe('the route through a real sshd', { tags: 'sshd' }, () => {
   const ssh = new Ssh2Connector({ now: () => instant(0) });
   const line = new Set<Socket>();
   /** Stands between the service and the jump host, so that a test can cut the line. */

@@ -6,7 +6,6 @@ import { CertutilUsage, DATABASE_FILES, Nickname, TrustFlags } from '../../../..
 import { readRequest } from '../../../../src/certificates/x509/request.ts';
 import { makeAuthority, must, orderFor, type TestAuthority } from './authority.ts';
 import { createNssDatabase, type NssDatabase } from './nss-database.ts';
-import { isNssSkipped, whyNssSkipped } from '../../../machine/nss-tools.ts';
 
 let directory = '';
 beforeAll(() => {
@@ -38,7 +37,7 @@ const install = async (
   await database.add(sides[kind].nickname, TrustFlags.ownCertificate, issued.pem);
 };
 
-describe.skipIf(isNssSkipped)(`NSS${whyNssSkipped}`, () => {
+describe('NSS', { tags: 'nss' }, () => {
   describe.each(['p256', 'rsa2048'] as const)('with a CA of %s', (caKind) => {
     it.each(
       (['client', 'server'] as const).flatMap((kind) =>

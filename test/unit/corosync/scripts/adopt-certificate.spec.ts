@@ -4,7 +4,6 @@ import Sqlite from 'better-sqlite3';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { sha256 } from '../../../../src/platform/crypto/digest.ts';
 import { ScriptHost } from './change-script.ts';
-import { isNssSkipped, whyNssSkipped } from '../../../machine/nss-tools.ts';
 
 const script = async (...names: readonly string[]): Promise<string> => {
   const texts = names.map((name) =>
@@ -38,7 +37,7 @@ printf -- '-----BEGIN CERTIFICATE-----\\n%s\\n-----END CERTIFICATE-----\\n' "$(b
 /** Adds a CA's certificate. */
 const ADD = 'certutil -A -n "$2" -t "$3" -a -i "$4/ca.pem" -d "sql:$1" -f "$1/pwdfile.txt"';
 
-describe.skipIf(isNssSkipped)(`a node’s live database, with real NSS tools${whyNssSkipped}`, () => {
+describe('a node’s live database, with real NSS tools', { tags: 'nss' }, () => {
   /** A template that is built once and copied for each test. */
   let maker: ScriptHost;
   let host: ScriptHost;

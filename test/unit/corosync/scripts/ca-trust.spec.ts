@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { caNickname, TrustFlags } from '../../../../src/corosync/qnetd/nss.ts';
 import { sha256 } from '../../../../src/platform/crypto/digest.ts';
-import { isNssSkipped, whyNssSkipped } from '../../../machine/nss-tools.ts';
 import { makeAuthority, type TestAuthority } from '../../certificates/x509/authority.ts';
 import { createNssDatabase, type NssDatabase } from '../../certificates/x509/nss-database.ts';
 import { ScriptHost, type Ended } from './change-script.ts';
@@ -49,7 +48,7 @@ const view = (votes: number): string =>
   `Nodes:            ${votes}\nQuorate:          Yes\nExpected votes:   3\nTotal votes:      ${votes + 1}\nQuorum:           2\n` +
   `    Nodeid      Votes    Qdevice Name\n         1          1    A,V,NMW 10.0.0.1\n         0          1            Qdevice\n`;
 
-describe.skipIf(isNssSkipped)(`a new CA generation${whyNssSkipped}`, () => {
+describe('a new CA generation', { tags: 'nss' }, () => {
   beforeEach(async () => {
     host = await ScriptHost.make();
     [first, next] = await Promise.all([makeAuthority('p256'), makeAuthority('p256')]);

@@ -8,7 +8,6 @@ import { DAY_MS, plus } from '../../../../src/kernel/time.ts';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import type { IssuedCertificate } from '../../../../src/certificates/x509/issue.ts';
 import { generateKeys } from '../../../../src/certificates/x509/keys.ts';
-import { isNssSkipped, whyNssSkipped } from '../../../machine/nss-tools.ts';
 import { makeAuthority, must, orderFor, type TestAuthority } from '../../certificates/x509/authority.ts';
 import { createNssDatabase, type NssDatabase } from '../../certificates/x509/nss-database.ts';
 import { ScriptHost } from './change-script.ts';
@@ -47,7 +46,7 @@ const distrust = async (certificates: readonly IssuedCertificate[]): Promise<voi
 /** Makes `certutil` run a line of shell with its arguments first. */
 const beforeCertutil = (line: string) => host.program('certutil', `${line}\nPATH=\${PATH#*:} exec certutil "$@"`);
 
-describe.skipIf(isNssSkipped)(`listing an NSS database${whyNssSkipped}`, () => {
+describe('listing an NSS database', { tags: 'nss' }, () => {
   beforeEach(async () => {
     host = await ScriptHost.make();
     authority = await makeAuthority('p256');

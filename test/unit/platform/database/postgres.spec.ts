@@ -56,7 +56,7 @@ describe('PostgreSQL', () => {
       await database.close();
     });
 
-    it.each(['session', 'transaction'] as const)('holds data and queue behind PgBouncer in %s mode', async (mode) => {
+    it.each(['session', 'transaction'] as const)('holds data and queue behind PgBouncer in %s mode', { tags: 'pgbouncer' }, async (mode) => {
       await using pooler = await startPgBouncer(server, mode);
       const url = pooler.urlOf(server.createDatabase());
       await expectMigratedOnce(url);

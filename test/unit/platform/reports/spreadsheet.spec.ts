@@ -8,7 +8,6 @@ import { csvOf } from '../../../../src/reports/rules/csv.ts';
 import type { ReportDocument, Row } from '../../../../src/reports/rules/document.ts';
 import { REPORT_KINDS } from '../../../../src/reports/rules/report-kind.ts';
 import { report } from '../../reports/rules/world.ts';
-import { areReportToolsSkipped, whyReportToolsSkipped } from '../../../machine/report-tools.ts';
 
 const PLANTED = [
   ...['=cmd()', '+1', '-1', '@SUM(A1)', '\t=1+1', '\r=1+1', '   =1+1', '=HYPERLINK("http://evil.example","x")', "'=1"],
@@ -72,7 +71,7 @@ const cutAtSemicolons = (csv: string): string => `first\r\n"second";;\r\n${csv.r
 /** Strips the `'` that prevents a formula after a separator. The program only strips one at the start of a cell. */
 const asItWas = (text: string): string => text.replace(/(?<=[;\t\r\n])'/g, '');
 
-describe.skipIf(areReportToolsSkipped)(`A report in a spreadsheet program${whyReportToolsSkipped}`, () => {
+describe('A report in a spreadsheet program', { tags: 'viewers' }, () => {
   it('the check detects a real formula', () => {
     expect(openedInGnumeric('a,=1+1\r\nb,x\r\n').formulas).toEqual(['=1+1']);
     const inQuotes = 'a,"x;=1+1;y"\r\n';

@@ -123,8 +123,7 @@ describe('the line for the login shell', () => {
   });
 
   it.each(['sh', 'bash', 'zsh', 'fish', 'tcsh', 'bsd-csh'])(
-    'gives a program its arguments byte for byte in %s',
-    (shell) => {
+    'gives a program its arguments byte for byte in %s', { tags: 'shells' }, (shell) => {
       const printable = fc.string({ unit: fc.constantFrom(...'\'"`$*?[]{}()<>|&;#~^=%+-,@: a0'), maxLength: 12 });
       for (const word of [printable, anything])
         for (let round = 0; round < 5; round += 1) {

@@ -1,3 +1,4 @@
+/** @module-tag sshd */
 import { describe, expect, it } from 'vitest';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { FinishedCommand } from '../../../../src/platform/ssh/ssh.ts';
@@ -14,7 +15,7 @@ const runWith = async (setting: string, argument = 'a b'): Promise<FinishedComma
 };
 
 describe('a script on a real sshd', { timeout: 60_000 }, () => {
-  it.each(['fish', 'tcsh', 'bsd-csh', 'zsh'])('runs under %s', async (shell) => {
+  it.each(['fish', 'tcsh', 'bsd-csh', 'zsh'])('runs under %s', { tags: 'shells' }, async (shell) => {
     const argument = "it's \\ !x\nä";
     const finished = await runWith(`ForceCommand HOME=/nonexistent ${shell} -c "$SSH_ORIGINAL_COMMAND"`, argument);
     expect(finished).toMatchObject({ exitCode: 3, stdout: `out ${argument}`, stderr: 'err' });

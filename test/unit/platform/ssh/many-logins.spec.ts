@@ -12,7 +12,7 @@ const DEADLINE = { deadlineMs: 30_000 };
 const HOST = { address: LOOPBACK, port: 22 };
 const forever = (): Promise<never> => new Promise(() => undefined);
 
-describe('many logins to one host', () => {
+describe('many logins to one host', { tags: 'sshd' }, () => {
   it('all succeed with the default limits of sshd', async () => {
     await using sshd = await Sshd.start();
     const connections = await Promise.all(Array.from({ length: 30 }, () => ssh.connect(sshd.target, DEADLINE)));

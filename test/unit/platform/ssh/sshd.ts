@@ -64,8 +64,8 @@ export class Sshd implements AsyncDisposable {
     copyFileSync(`${user.path}.pub`, join(directory, 'authorized_keys'));
     const port = await freePort();
     writeFileSync(join(directory, 'sshd_config'), configuration(directory, port, hostKeys, extra));
-    // sshd's privilege separation directory, which systemd normally creates.
-    mkdirSync('/run/sshd', { recursive: true });
+    // sshd's privilege separation directory, which systemd normally creates. Only root needs it.
+    if (userInfo().uid === 0) mkdirSync('/run/sshd', { recursive: true });
     const log: string[] = [];
     const process = spawn('/usr/sbin/sshd', ['-D', '-e', '-f', join(directory, 'sshd_config')], {
       stdio: ['ignore', 'ignore', 'pipe'],

@@ -8,7 +8,6 @@ import { writtenCell } from '../../../../src/reports/rules/formats.ts';
 import { drawInThread } from '../../../../src/reports/pdf/pdf-thread.ts';
 import { LONG_NAME, report, reports } from '../rules/world.ts';
 import { runsEverything } from '../../../runner/selection.ts';
-import { areReportToolsSkipped, whyReportToolsSkipped } from '../../../machine/report-tools.ts';
 
 /** Drawing is slow, so `npm test` draws each kind of report in only one language. */
 const drawnReports = reports().filter((_, index) => runsEverything || [0, 4, 8].includes(index % 9));
@@ -46,7 +45,7 @@ const longer = (one: ReportDocument, rows: number): ReportDocument => ({
   })),
 });
 
-describe.skipIf(areReportToolsSkipped)(`The pages of a report${whyReportToolsSkipped}`, () => {
+describe('The pages of a report', { tags: 'viewers' }, () => {
   let directory: string;
   beforeAll(() => {
     directory = mkdtempSync(join(tmpdir(), 'umpire-pdf-'));

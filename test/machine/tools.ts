@@ -1,0 +1,41 @@
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+
+/** Programs from outside that some tests run. */
+export interface Tool {
+  /** Also the tag of the tests that are skipped without it (`vitest.config.ts`). */
+  readonly name: string;
+  readonly programs: readonly string[];
+  /** Debian's. */
+  readonly packages: readonly string[];
+}
+
+/** The lab installs its own packages. */
+const TOOLS: readonly Tool[] = [
+  { name: 'alertmanager', programs: ['prometheus-alertmanager'], packages: ['prometheus-alertmanager'] },
+  { name: 'chromium', programs: ['chromium'], packages: ['chromium'] },
+  { name: 'nss', programs: ['certutil', 'crlutil'], packages: ['libnss3-tools'] },
+  { name: 'pgbouncer', programs: ['pgbouncer'], packages: ['pgbouncer'] },
+  { name: 'postgres', programs: ['pg_ctlcluster'], packages: ['postgresql'] },
+  { name: 'prometheus', programs: ['prometheus', 'promtool'], packages: ['prometheus'] },
+  { name: 'python', programs: ['python3'], packages: ['python3'] },
+  { name: 'redis', programs: ['redis-server'], packages: ['redis-server'] },
+  { name: 'script', programs: ['script'], packages: ['bsdutils'] },
+  { name: 'shellcheck', programs: ['shellcheck'], packages: ['shellcheck'] },
+  { name: 'shells', programs: ['bsd-csh', 'fish', 'tcsh', 'zsh'], packages: ['csh', 'fish', 'tcsh', 'zsh'] },
+  { name: 'softhsm', programs: ['pkcs11-tool', 'softhsm2-util'], packages: ['opensc', 'softhsm2'] },
+  { name: 'sshd', programs: ['sshd'], packages: ['openssh-server'] },
+  { name: 'viewers', programs: ['pdftotext', 'ssconvert'], packages: ['gnumeric', 'poppler-utils'] },
+];
+
+/** Only root has `/usr/sbin` in the path. */
+export const isInstalled = (program: string): boolean =>
+  [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin'].some((folder) => existsSync(join(folder, program)));
+
+export const missingTools = (): Tool[] => TOOLS.filter(({ programs }) => !programs.every(isInstalled));
+
+/** For Vitest: a test with the tag of a missing tool is skipped. In CI it runs, and fails. */
+export const toolTags = (): { readonly name: string; readonly skip?: true }[] => {
+  const skipped = process.env['CI'] ? [] : missingTools();
+  return TOOLS.map((tool) => (skipped.includes(tool) ? { name: tool.name, skip: true } : { name: tool.name }));
+};

@@ -1,0 +1,44 @@
+import type { Outcome } from './run-part.ts';
+
+/** A table of the outcomes, and alone on the last line their count: `9 passed, 1 failed, 2 skipped`. */
+export const summary = (outcomes: readonly Outcome[]): string => {
+  const width = Math.max('PART'.length, ...outcomes.map(({ part }) => part.length));
+  const row = (part: string, result: string, seconds: string, why = ''): string =>
+    `${part.padEnd(width)}  ${result.padEnd(7)}  ${seconds.padStart(7)}  ${why}`.trimEnd();
+  const rows = outcomes.map(({ part, result, seconds, why }) =>
+    row(part, result === 'failed' ? 'FAILED' : result, String(seconds), why),
+  );
+  const count = (wanted: Outcome['result']): number => outcomes.filter(({ result }) => result === wanted).length;
+  const skipped = count('skipped') > 0 ? `, ${count('skipped')} skipped` : '';
+  const counts = `${count('passed')} passed, ${count('failed')} failed${skipped}`;
+  return [row('PART', 'RESULT', 'SECONDS'), ...rows, '', counts].join('\n');
+};
+
+/** Vitest marks a failure with `FAIL`, the fault matrix and the suites with `FAILED`. The details follow below it. */
+const FAILURE = /\bFAIL(?:ED)?\b/u;
+const DETAIL_LINES = 30;
+/** A CI service may keep no more than the end of the output. */
+const MOST_LINES = 120;
+
+/** The failures in the log of a part, or its end if it marks none. */
+export const whatFailed = (log: readonly string[]): string[] => {
+  const marks = log.flatMap((line, index) => (FAILURE.test(line) ? [index] : []));
+  if (marks.length === 0) return log.slice(-DETAIL_LINES);
+  const isDetail = (index: number): boolean => marks.some((mark) => mark <= index && index <= mark + DETAIL_LINES);
+  return log.filter((line, index) => line.trim() !== '' && isDetail(index)).slice(0, MOST_LINES);
+};
+
+/** A line of Vitest's report, except for end-to-end suites: ` ✓ |unit| test/unit/a.spec.ts (3 tests) 1234ms`. */
+const OF_VITEST = /^ [✓❯×] +(?:\|?\w+\|? +)?(?!test\/e2e)(?<suite>\S+\.spec\.ts) \(.*\) (?<ms>\d+)ms$/u;
+/** A suite of `test/e2e/run.ts`: `end to end, tour: passed in 123 s`. */
+const OF_E2E = /^(?<suite>end to end, [\w-]+): \w+ in (?<seconds>\d+) s$/u;
+
+/** One line for each suite in the logs, slowest first. */
+export const durations = (log: readonly string[]): string[] =>
+  log
+    .flatMap((line) => {
+      const { suite, ms, seconds } = (OF_VITEST.exec(line) ?? OF_E2E.exec(line))?.groups ?? {};
+      return suite === undefined ? [] : [{ suite, seconds: Number(seconds ?? Number(ms) / 1000) }];
+    })
+    .toSorted((one, other) => other.seconds - one.seconds)
+    .map(({ suite, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${suite}`);
