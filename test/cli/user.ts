@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { vi } from 'vitest';
-import { PROJECT } from '../machine/build.ts';
+import { COMPILE_CACHE, PROJECT } from '../machine/build.ts';
 
 export const COMMAND = join(PROJECT, 'dist/umpire.cjs');
 
@@ -72,7 +72,13 @@ export class User implements Disposable {
   readonly #command: readonly string[];
 
   constructor(env: Record<string, string | undefined> = {}, command: readonly string[] = [process.execPath, COMMAND]) {
-    this.env = { PATH: process.env['PATH'], HOME: this.home, LANG: 'C.UTF-8', ...env };
+    this.env = {
+      PATH: process.env['PATH'],
+      HOME: this.home,
+      LANG: 'C.UTF-8',
+      NODE_COMPILE_CACHE: COMPILE_CACHE,
+      ...env,
+    };
     this.#command = command;
   }
 

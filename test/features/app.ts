@@ -1,4 +1,4 @@
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import supertest from 'supertest';
@@ -117,7 +117,7 @@ export const startApp = async (options: TestOptions = {}): Promise<TestApp> => {
     heartbeat: null,
     ...options.config,
   };
-  if (options.dataDirectory === undefined && config.databaseUrl === null)
+  if (config.databaseUrl === null && isEmpty(dataDirectory))
     copyFileSync(inject('migratedFile'), join(dataDirectory, 'umpire.sqlite'));
   const { clock = new TestClock() } = options;
   const ssh = new FakeSsh();
@@ -149,6 +149,8 @@ export const startApp = async (options: TestOptions = {}): Promise<TestApp> => {
     },
   };
 };
+
+const isEmpty = (directory: string): boolean => existsSync(directory) && readdirSync(directory).length === 0;
 
 const tokenFor = async (admin: Agent, as: (token: string) => Agent, asked: object): Promise<IssuedToken> => {
   const answer = await admin

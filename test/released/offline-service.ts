@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { Agent, get, type IncomingMessage, type RequestOptions } from 'node:http';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import { COMPILE_CACHE } from '../machine/build.ts';
 import { answerOf, type Answer } from './answer.ts';
 
 /** Recorded data knows this token, so that the service keeps it when it starts. */
@@ -42,6 +43,7 @@ export const startOffline = async (options: OfflineOptions): Promise<OfflineServ
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     env: {
       PATH: process.env['PATH'],
+      NODE_COMPILE_CACHE: COMPILE_CACHE,
       UMPIRE_DATA: dataDirectory,
       UMPIRE_ADMIN_TOKEN: ADMIN_TOKEN,
       UMPIRE_ARBITER_TESTS_CRON: 'off',

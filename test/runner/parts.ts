@@ -57,16 +57,16 @@ export const allParts = (): Part[] => [
     { name: 'package', argv: suite('package'), needs: ['build'], limitMinutes: 30 },
   ]),
   ...inLane('labs', [
-  { name: 'demo', argv: script('demo/demo.ts', '--once'), needs: ['lab', 'build'], limitMinutes: 5 },
-  { name: 'lab', argv: suite('lab'), needs: ['lab'], limitMinutes: 15 },
-  { name: 'e2e', argv: script('e2e/run.ts'), needs: ['lab', 'other-release', 'build'], limitMinutes: 150 },
-  { name: 'faults', argv: script('faults/run.ts', 'ci'), needs: ['lab', 'tools', 'build'], limitMinutes: 120 },
-  {
-    name: 'chaos',
-    argv: script('chaos/run.ts', '--labs', '2', '--seed', ...CHAOS_SEEDS),
-    needs: ['lab', 'build'],
-    limitMinutes: 30,
-  },
+    { name: 'demo', argv: script('demo/demo.ts', '--once'), needs: ['lab', 'build'], limitMinutes: 5 },
+    { name: 'lab', argv: suite('lab'), needs: ['lab'], limitMinutes: 15 },
+    { name: 'e2e', argv: script('e2e/run.ts'), needs: ['lab', 'other-release', 'build'], limitMinutes: 150 },
+    { name: 'faults', argv: script('faults/run.ts', 'ci'), needs: ['lab', 'tools', 'build'], limitMinutes: 120 },
+    {
+      name: 'chaos',
+      argv: script('chaos/run.ts', '--labs', '2', '--seed', ...CHAOS_SEEDS),
+      needs: ['lab', 'build'],
+      limitMinutes: 30,
+    },
   ]),
 ];
 

@@ -26,7 +26,7 @@ export const runAll = async (parts: readonly Part[], options: RunAll): Promise<O
     return outcomes;
   };
   const lanes = Map.groupBy(parts, ({ lane }) => lane);
-  const outcomes = (await Promise.all(lanes.values().map(runLane))).flat();
+  const outcomes = (await Promise.all(Array.from(lanes.values(), runLane))).flat();
   return parts.flatMap(({ name }) => outcomes.filter(({ part }) => part === name));
 };
 

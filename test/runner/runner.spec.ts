@@ -73,7 +73,8 @@ const specs = globSync('test/**/*.spec.ts', { cwd: PROJECT });
 
 describe('Every spec', () => {
   it('belongs to exactly one project, which is a part', () => {
-    const projectsOf = (spec: string) => projects.filter(({ include }) => include.some((glob) => matchesGlob(spec, glob)));
+    const projectsOf = (spec: string) =>
+      projects.filter(({ include }) => include.some((glob) => matchesGlob(spec, glob)));
     expect(specs.filter((spec) => projectsOf(spec).length !== 1)).toEqual([]);
     expect(allParts().map(({ name }) => name)).toEqual(expect.arrayContaining(projects.map(({ name }) => name)));
   });

@@ -29,9 +29,11 @@ const SHAPES = {
 
 const MOST_MARKS = 17;
 
-const { LC_ALL, LC_CTYPE, LANG } = process.env;
 /** Without any locale, a terminal is far more likely to speak UTF-8 than not. */
-const shapes = /utf-?8/i.test(LC_ALL || LC_CTYPE || LANG || 'UTF-8') ? SHAPES.unicode : SHAPES.ascii;
+const shapesOfLocale = (): (typeof SHAPES)[keyof typeof SHAPES] => {
+  const { LC_ALL, LC_CTYPE, LANG } = process.env;
+  return /utf-?8/i.test(LC_ALL || LC_CTYPE || LANG || 'UTF-8') ? SHAPES.unicode : SHAPES.ascii;
+};
 
 /**
  * A vote as a picture, `■■│◆`. The marks before the line are needed for quorum, and those behind it are to spare.
@@ -42,6 +44,7 @@ export const tally = ({ expected, total, quorum, qdevice }: VoteCount, deviceVot
   const cast = qdevice ?? 0;
   const nodes = total - (qdevice ?? 0);
   if (expected > MOST_MARKS) return `${nodes}+${cast} of ${expected}`;
+  const shapes = shapesOfLocale();
   const times = (shape: string, count: number): string => shape.repeat(Math.max(0, count));
   const marks =
     times(shapes.node, nodes) +
@@ -51,7 +54,7 @@ export const tally = ({ expected, total, quorum, qdevice }: VoteCount, deviceVot
   return `${marks.slice(0, quorum)}${shapes.line}${marks.slice(quorum)}`;
 };
 
-export const stateLabel = (state: VoteState): string => `${shapes[state]} ${state.replace('-', ' ')}`;
+export const stateLabel = (state: VoteState): string => `${shapesOfLocale()[state]} ${state.replace('-', ' ')}`;
 
 export const countOf = ({
   state,

@@ -16,17 +16,26 @@ export type Source = () => Promise<readonly Buffer[]>;
 /** The same for the customers and clusters in a scope. */
 export type FleetSource = (scope: Scope) => Promise<readonly Buffer[]>;
 
+/**
+ * Node's own metrics. prom-client cannot stop the timer and the observer that collect them, so a process has them once. Otherwise each
+ * service that a test has closed would stay in memory and keep measuring.
+ */
+let ofNode: Registry | undefined;
+
+const nodeMetrics = (): Registry => {
+  if (ofNode) return ofNode;
+  ofNode = new Registry();
+  collectDefaultMetrics({ register: ofNode });
+  return ofNode;
+};
+
 /** The metrics of this process in Prometheus' text format. Each module adds its own. */
 @Injectable()
 export class Metrics {
-  private readonly registry = new Registry();
+  private readonly registry = Registry.merge([nodeMetrics()]);
   private readonly sources: Source[] = [];
   private readonly ofFleet: FleetSource[] = [];
   private readonly readings = new Map<string, Promise<readonly Buffer[]>>();
-
-  constructor() {
-    collectDefaultMetrics({ register: this.registry });
-  }
 
   counter<Label extends string>(options: CounterConfiguration<Label>): Counter<Label> {
     return new Counter({ ...options, registers: [this.registry] });

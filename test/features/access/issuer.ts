@@ -23,6 +23,9 @@ export interface Wishes {
   readonly expiresIn?: number;
 }
 
+/** All issuers of a process begin with the same key, because an RSA key takes longer to make than most tests. */
+let firstKey: Promise<Signing> | undefined;
+
 /** An identity provider on loopback, with real keys. */
 export class TestIssuer {
   readonly url: string;
@@ -65,7 +68,7 @@ export class TestIssuer {
       response.writeHead(answer.status, { 'Content-Type': 'application/json' }).end(answer.body);
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    issuer = new TestIssuer(server, await TestIssuer.key('RS256'), clock);
+    issuer = new TestIssuer(server, await (firstKey ??= TestIssuer.key('RS256')), clock);
     return issuer;
   }
 

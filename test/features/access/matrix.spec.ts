@@ -6,6 +6,7 @@ import { Token } from '../../../src/access/token.entity.ts';
 import { AuditCheckpointRow, AuditLogKeyRow } from '../../../src/audit/audit-checkpoint.entity.ts';
 import { AuditNodeRow, AuditTreeRow } from '../../../src/audit/audit-tree.entity.ts';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
+import { Customer } from '../../../src/customers/customer.entity.ts';
 import { ENTITIES } from '../../../src/entities.ts';
 import { InstallationRow } from '../../../src/inventory/hosts/installation.entity.ts';
 import { WatchLease } from '../../../src/votes/watchers/watchers.entity.ts';
@@ -84,6 +85,21 @@ const withSessions = async (world: World, agents: World['msp'], origin?: string)
   return Object.fromEntries(await Promise.all(pages));
 };
 
+/** Each row of these tables, after the name of its table. One statement, because it runs twice for each route. */
+const rowsAsText = async (
+  { database, config }: World,
+  entities: readonly (typeof ENTITIES)[number][],
+): Promise<string[]> => {
+  const { manager } = database.read;
+  const selects = entities.map((entity) => {
+    const { tableName, columns } = manager.getRepository<object>(entity.tableName).metadata;
+    const quoted = columns.map(({ databaseName }) => `quote("${databaseName}")`).join(" || ',' || ");
+    return `SELECT '${tableName} ' || ${config.databaseUrl === null ? quoted : 'whole_row::text'} AS text FROM "${tableName}" whole_row`;
+  });
+  const found = await manager.query<{ text: string }[]>(selects.join(' UNION ALL '));
+  return found.map(({ text }) => text);
+};
+
 const matrix = (by: 'token' | 'session') => (start: Parameters<typeof startWorld>[0]) => {
   // A session cannot open another one.
   const cases = rows.filter(({ route }) => by === 'token' || !['post /session', 'post /session/links'].includes(route));
@@ -111,14 +127,12 @@ const matrix = (by: 'token' | 'session') => (start: Parameters<typeof startWorld
   };
 
   /** All rows, except those that record the caller, the service's own id, which is created on first use, and leases and shared times, which renew themselves. */
-  const everything = async (): Promise<Readonly<Record<string, string[]>>> => {
+  const everything = async (): Promise<string[]> => {
     const notes: readonly unknown[] = [...AUDIT, IdempotentAnswer, InstallationRow, Token, WatchLease, SharedTimeRow];
     const tables = ENTITIES.filter((entity) => !notes.includes(entity));
-    const all = await Promise.all(tables.map((entity) => world.database.read.manager.find<object>(entity.tableName)));
     const tokens = await world.database.read.manager.find(Token);
-    const texts = (found: readonly object[]) => found.map((row) => JSON.stringify(row)).toSorted();
-    const named = all.map((found, index) => [tables[index]?.tableName, texts(found)]);
-    return Object.fromEntries([...named, ['Token', texts(tokens.map((token) => ({ ...token, lastUsedAt: null })))]]);
+    const withoutUse = tokens.map((token) => JSON.stringify({ ...token, lastUsedAt: null }));
+    return [...(await rowsAsText(world, tables)), ...withoutUse].toSorted();
   };
 
   const openTo = (scope: HeldScope, { needs }: Row): boolean => needs === 'any' || OPENS[scope].includes(needs);
@@ -247,6 +261,13 @@ const matrix = (by: 'token' | 'session') => (start: Parameters<typeof startWorld
       }
     },
   );
+
+  it('the comparison of all rows works: it notices a new name', async () => {
+    const before = await everything();
+    await world.database.write(({ manager }) => manager.update(Customer, world.ours.customerId, { name: 'Renamed' }));
+    const after = await everything();
+    expect(after.filter((row) => !before.includes(row))).toContainEqual(expect.stringMatching(/^customers .*Renamed/));
+  });
 
   it('the search for traces works: it finds both customers in the MSP’s lists', async () => {
     const { text } = await ask(world.msp.read, 'get', '/v1/clusters');

@@ -1,10 +1,11 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { PostgresServer, onPostgres } from '../../unit/platform/postgres-server.ts';
 import { startApp, type IssuedToken, type TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { startJobsApp } from '../changes/jobs-app.ts';
 import { unhinderedMs } from '../../runner/cpu-time.ts';
+import { MIGRATED } from '../prepared-databases.ts';
 
 onEachDatabase('the rotation of a token', (start) => {
   let app: TestApp;
@@ -105,8 +106,7 @@ describe('a stream of events', () => {
 describe('a token that one process revokes', () => {
   onPostgres(() => {
     it('is refused by another process with the very next request (invariant 27)', async () => {
-      const server = await PostgresServer.start();
-      const databaseUrl = server.createDatabase();
+      const databaseUrl = PostgresServer.running(inject('postgresFolder') ?? '').createDatabase(MIGRATED);
       const first = await startApp({ config: { databaseUrl } });
       const { kekFile } = first.config;
       const apps = [first, await startApp({ config: { databaseUrl, kekFile } })] as const;
@@ -115,7 +115,6 @@ describe('a token that one process revokes', () => {
       await apps[0].admin.delete(`/v1/tokens/${id}`).set('If-Match', etag).expect(204);
       for (const app of apps) await app.as(token).get('/v1/customers').expect(401);
       for (const app of apps) await app.close();
-      await server.stop();
     });
   });
 });

@@ -26,7 +26,7 @@ const clockAt = (offsetMs: number): TestClock => {
   return clock;
 };
 
-describe('a real Alertmanager', () => {
+describe('a real Alertmanager', { tags: 'alertmanager' }, () => {
   it('fires and resolves with an alert, and gets it again after a restart', async () => {
     let manager = await startAlertmanager(web.port);
     onTestFinished(() => manager.stop());

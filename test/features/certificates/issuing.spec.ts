@@ -21,7 +21,6 @@ import { request, spkiOf } from '../../unit/certificates/x509/request-builder.ts
 import type { TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { clientOrder } from './host-orders.ts';
-import { isNssSkipped, whyNssSkipped } from '../../machine/nss-tools.ts';
 import { cpuMs } from '../../runner/cpu-time.ts';
 
 const run = promisify(execFile);
@@ -95,7 +94,7 @@ onEachDatabase('issuing certificates', (start) => {
       expect(stdout.match(/: OK$/gm)).toHaveLength(MANY);
     });
 
-    it.skipIf(isNssSkipped)(`pass certutil -V, a sample of them${whyNssSkipped}`, async () => {
+    it('pass certutil -V, a sample of them', { tags: 'nss' }, async () => {
       const authority = await app.database.read.manager.findOneByOrFail(CertificateAuthority, { instanceId });
       const time = new Date(app.clock.now())
         .toISOString()

@@ -118,14 +118,15 @@ export const created = async (agent: Agent, path: string, body: object, status =
   return (answer.body as { id: string }).id;
 };
 
-/** Polls until the result is acceptable. */
+/** Polls until the result is acceptable. The pauses grow, or asking would cost more than the work that is waited for. */
 export const eventually = async <T>(ask: () => Promise<T>, isGood: (value: T) => boolean): Promise<T> => {
-  const until = performance.now() + PATIENCE_MS;
+  const begun = performance.now();
   for (;;) {
     const value = await ask();
     if (isGood(value)) return value;
-    if (performance.now() > until) throw new Error(`still not so: ${JSON.stringify(value)}`);
-    await wait(50);
+    const waitedMs = performance.now() - begun;
+    if (waitedMs > PATIENCE_MS) throw new Error(`still not so: ${JSON.stringify(value)}`);
+    await wait(Math.min(50 + waitedMs / 5, 500));
   }
 };
 

@@ -223,7 +223,7 @@ describe('the umpire command on a small fleet', () => {
       'compdef() { :; }; compadd() { print -l ${@[3,-1]}; }; source <(umpire completion zsh); words=(umpire vote hansen-); CURRENT=3; _umpire',
     ],
     ['fish', 'umpire completion fish | source; complete -C "umpire vote hansen-"'],
-  ])('completes names in %s', async (shell, script) => {
+  ])('completes names in %s', { tags: 'shells' }, async (shell, script) => {
     using typist = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN }, [shell, '-c']);
     mkdirSync(join(typist.home, 'bin'));
     symlinkSync(COMMAND, join(typist.home, 'bin/umpire'));

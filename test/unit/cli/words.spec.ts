@@ -1,12 +1,18 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { readEvents } from '../../../client/read-events.ts';
 import { configChangesIn } from '../../../src/changes/engine/config/config-diff.ts';
 import { milliseconds } from '../../../src/cli/command.ts';
 import { Stop } from '../../../src/cli/exit.ts';
 import { readFleet } from '../../../src/cli/fleet/fleet-file.ts';
+import { tally } from '../../../src/cli/terminal/tally.ts';
 
 describe('the picture of a vote', () => {
+  const useLocale = (locale: Readonly<Record<string, string>>): void => {
+    for (const name of ['LC_ALL', 'LC_CTYPE', 'LANG']) vi.stubEnv(name, locale[name]);
+  };
+  afterEach(() => void vi.unstubAllEnvs());
+
   it.each([
     [3, 3, 2, 1, 1, '■■│◆'],
     [3, 2, 2, 1, 1, '■◆│□'],
@@ -15,8 +21,20 @@ describe('the picture of a vote', () => {
     [33, 32, 17, 1, 1, '31+1 of 33'],
     [null, null, null, null, 1, '?'],
   ])('of %s expected and %s present votes', (expected, total, quorum, qdevice, deviceVotes, picture) => {
-    const ascii = picture.replace(/[■□◆◇│]/g, (mark) => '#-@.|'['■□◆◇│'.indexOf(mark)] ?? '');
-    expect([picture, ascii]).toContain(tally({ expected, total, quorum, qdevice }, deviceVotes));
+    useLocale({ LANG: 'en_US.UTF-8' });
+    expect(tally({ expected, total, quorum, qdevice }, deviceVotes)).toBe(picture);
+  });
+
+  it.each([
+    [{}, '■◆□│□◇'],
+    [{ LANG: 'de_DE.utf8' }, '■◆□│□◇'],
+    [{ LANG: 'C', LC_CTYPE: 'C.UTF-8' }, '■◆□│□◇'],
+    [{ LANG: 'C.UTF-8', LC_ALL: '' }, '■◆□│□◇'],
+    [{ LANG: 'de_DE.ISO-8859-1' }, '#@-|-.'],
+    [{ LANG: 'C.UTF-8', LC_CTYPE: 'C.UTF-8', LC_ALL: 'C' }, '#@-|-.'],
+  ])('in the locale %j is %s', (locale, picture) => {
+    useLocale(locale);
+    expect(tally({ expected: 5, total: 2, quorum: 3, qdevice: 1 }, 2)).toBe(picture);
   });
 });
 

@@ -36,7 +36,7 @@ const receiver = async (asked: object) => {
 };
 
 describe('a change of severity', () => {
-  it('leaves nothing firing under the old label in a real Alertmanager', async () => {
+  it('leaves nothing firing under the old label in a real Alertmanager', { tags: 'alertmanager' }, async () => {
     const manager = await startAlertmanager(1);
     onTestFinished(() => manager.stop());
     const { send } = await receiver({ format: 'alertmanager', url: manager.url });

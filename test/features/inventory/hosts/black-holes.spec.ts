@@ -198,7 +198,10 @@ describe('a host that swallows what it is sent (invariant 28)', () => {
   it('cannot exhaust memory, however much data arrives from however many hosts', async () => {
     const before = held();
     let most = before;
-    const timer = setInterval(() => (most = Math.max(most, held())), 200);
+    // Collecting is slow, and can only matter when the limit is reached with the garbage counted.
+    const timer = setInterval(() => {
+      if (used() - before >= MAX_BYTES) most = Math.max(most, held());
+    }, 200);
     const floods = [SILENT_LATER['prints endlessly'], BEFORE_THE_LOGIN['sends endless text before its version banner']];
     const sources = floods.flatMap((stage) => (stage ? [stage[0]] : []));
     const reads = Array.from({ length: 20 }, () => sources.map((open) => outcomeOf(open, readNode)));
@@ -212,11 +215,16 @@ describe('a host that swallows what it is sent (invariant 28)', () => {
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
-/** Without garbage, whose amount depends on how busy the machine is. `external` includes all buffers. */
-const held = (): number => {
-  collectGarbage();
+/** `external` includes all buffers. */
+const used = (): number => {
   const { heapUsed, external } = process.memoryUsage();
   return heapUsed + external;
+};
+
+/** Without garbage, whose amount depends on how busy the machine is. */
+const held = (): number => {
+  collectGarbage();
+  return used();
 };
 
 describe('outgoing connections', () => {

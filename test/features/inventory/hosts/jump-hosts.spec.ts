@@ -13,7 +13,7 @@ import { created, eventually, FINGERPRINT, startJobsApp, type JobsApp } from '..
 import { addressOf, ARBITER_ADDRESS } from '../../fake-cluster.ts';
 import { SshHosts, type HostPlace } from '../../ssh-hosts.ts';
 
-describe('a real sshd as a jump host, with an account that may only forward', () => {
+describe('a real sshd as a jump host, with an account that may only forward', { tags: 'sshd' }, () => {
   const directory = mkdtempSync(join(tmpdir(), 'umpire-jump-'));
   const authorizedKeys = join(directory, 'authorized_keys');
   let app: JobsApp;

@@ -1,3 +1,4 @@
+/** @module-tag sshd */
 import { once } from 'node:events';
 import { appendFileSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';

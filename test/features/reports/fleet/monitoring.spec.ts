@@ -134,13 +134,8 @@ const everythingThatHappensSeldom = async ({ database, umpire, ssh, arbiterId }:
 
 const promtool = (...args: string[]) =>
   spawnSync('promtool', args, { cwd: join(DOCKER, 'prometheus'), encoding: 'utf8' });
-const isThere = promtool('--version').status === 0;
 
-/** If skipping is not allowed, a missing promtool is a failure. */
-const isSkipped = !isThere && !process.env['CI'];
-const whySkipped = isSkipped ? ' (skipped: it is not here; "sh test/machine/install.sh prometheus" installs it)' : '';
-
-describe.skipIf(isSkipped)(`promtool${whySkipped}`, () => {
+describe('promtool', { tags: 'prometheus' }, () => {
   it.each([
     ['accepts the configuration', ['check', 'config', 'prometheus.yml']],
     ['accepts the rules', ['check', 'rules', 'umpire.rules.yml']],

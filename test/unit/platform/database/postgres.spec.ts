@@ -56,13 +56,17 @@ describe('PostgreSQL', () => {
       await database.close();
     });
 
-    it.each(['session', 'transaction'] as const)('holds data and queue behind PgBouncer in %s mode', { tags: 'pgbouncer' }, async (mode) => {
-      await using pooler = await startPgBouncer(server, mode);
-      const url = pooler.urlOf(server.createDatabase());
-      await expectMigratedOnce(url);
-      const queue = await queueAt(url);
-      expect(await queue.wake('poll', 'a')).toMatchObject({ ok: true });
-      await queue.close();
-    });
+    it.each(['session', 'transaction'] as const)(
+      'holds data and queue behind PgBouncer in %s mode',
+      { tags: 'pgbouncer' },
+      async (mode) => {
+        await using pooler = await startPgBouncer(server, mode);
+        const url = pooler.urlOf(server.createDatabase());
+        await expectMigratedOnce(url);
+        const queue = await queueAt(url);
+        expect(await queue.wake('poll', 'a')).toMatchObject({ ok: true });
+        await queue.close();
+      },
+    );
   });
 });

@@ -123,7 +123,9 @@ describe('the line for the login shell', () => {
   });
 
   it.each(['sh', 'bash', 'zsh', 'fish', 'tcsh', 'bsd-csh'])(
-    'gives a program its arguments byte for byte in %s', { tags: 'shells' }, (shell) => {
+    'gives a program its arguments byte for byte in %s',
+    { tags: 'shells', timeout: 60_000 },
+    (shell) => {
       const printable = fc.string({ unit: fc.constantFrom(...'\'"`$*?[]{}()<>|&;#~^=%+-,@: a0'), maxLength: 12 });
       for (const word of [printable, anything])
         for (let round = 0; round < 5; round += 1) {
@@ -133,7 +135,6 @@ describe('the line for the login shell', () => {
           expect(stdout.split('/end/').slice(0, -1), line).toEqual(words);
         }
     },
-    60_000,
   );
 
   it('sets the locale that the parsers expect', () => {

@@ -131,12 +131,23 @@ export const copy = (state: State): State => ({
 
 export const at = (state: State, index: number): Node => state.nodes[index] as Node;
 
-const SHORT: Readonly<Record<string, string>> = { true: '1', false: '0', null: '-', previous: 'p', next: 'n' };
-const short = (part: object | null): string =>
-  part === null ? '-' : Object.values(part).reduce((key: string, value) => `${key}${SHORT[value] ?? value},`, '');
+/** A number for each value that has occurred in a state. 0 ends a part. */
+const codes = new Map<unknown, number>();
+const codeOf = (value: unknown): number => codes.get(value) ?? codes.set(value, codes.size + 1).size;
 
-export const keyOf = ({ cut, isReloadPending, isAUp, isExcused, nodes, service, person }: State): string =>
-  [
-    ...[cut, +isReloadPending, +isAUp, +isExcused, service.goal, service.stages.join('')],
-    ...[...nodes, service.order, service.stored, ...service.answers, ...service.sent, person].map(short),
-  ].join(' ');
+/** One character for each value, because the search spends most of its time here. */
+export const keyOf = ({ cut, isReloadPending, isAUp, isExcused, nodes, service, person }: State): string => {
+  const key = [cut, isReloadPending, isAUp, isExcused, service.goal].map(codeOf);
+  const add = (part: object | null): void => {
+    if (part !== null) for (const value of Object.values(part)) key.push(codeOf(value));
+    key.push(0);
+  };
+  add(service.stages);
+  nodes.forEach(add);
+  add(service.order);
+  add(service.stored);
+  service.answers.forEach(add);
+  service.sent.forEach(add);
+  add(person);
+  return String.fromCharCode(...key);
+};
