@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { toolTags } from './test/machine/tools.ts';
+import { machineTags } from './test/machine/tools.ts';
 
 const decorators = { decorator: { legacy: true, emitDecoratorMetadata: true } };
 /** The default of one second is too short on a busy machine. This is still shorter than the lease of a delivery. */
@@ -9,7 +9,7 @@ const patient = { poll: { timeout: 50_000 } };
 export default defineConfig({
   oxc: decorators,
   test: {
-    tags: [{ name: 'thorough', description: 'Left out by `npm test`; `npm run test:all` runs it.' }, ...toolTags()],
+    tags: [{ name: 'thorough', description: 'Left out by `npm test`; `npm run test:all` runs it.' }, ...machineTags()],
     projects: [
       {
         oxc: decorators,

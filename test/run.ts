@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PROJECT } from './machine/build.ts';
+import { isRoot } from './machine/tools.ts';
 import { takeOrphansDown } from './runner/orphan-labs.ts';
 import { allParts, choose } from './runner/parts.ts';
 import { prepareFor } from './runner/prepare.ts';
@@ -58,6 +59,7 @@ writeFileSync(join(LOGS, 'durations.txt'), [summary(outcomes), '', ...suites, ''
 const failed = outcomes.filter(({ result }) => result === 'failed');
 for (const { part } of failed.filter((outcome) => existsSync(logFileOf(outcome.part))))
   show([`\n── what failed in ${logFileOf(part)}`, ...whatFailed(logOf(part))].join('\n'));
+if (!isRoot && parts.some(({ needs }) => needs.includes('tools'))) show('\nA few tests of scripts over SSH run only as root.');
 if (obstacles.has('tools')) show(`\nSome tests could not run. ${obstacles.get('tools')}`);
 show(`\nAfter ${Math.round(process.uptime())} s:\n${summary(outcomes)}`);
 process.exitCode = stop.signal.aborted ? EXIT_INTERRUPTED : Math.min(failed.length, 1);

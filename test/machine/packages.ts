@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { labObstacle, machineObstacle } from '../lab/machine.ts';
 import { runInPlace } from '../lab/passthrough.ts';
 import { LABS_DIRECTORY, PACKAGE_CACHE } from '../lab/paths.ts';
-import { isInstalled, missingTools } from './tools.ts';
+import { isInstalled, isRoot, missingTools } from './tools.ts';
 
 const INSTALL = join(import.meta.dirname, 'install.sh');
 const LAB = join(import.meta.dirname, '../lab/cli.ts');
 
 const canInstall = (): boolean => {
   const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
-  return process.getuid?.() === 0 && /^ID=debian$/m.test(release);
+  return isRoot && /^ID=debian$/m.test(release);
 };
 
 const missingPackages = (): string[] => missingTools().flatMap(({ packages }) => packages);

@@ -34,8 +34,15 @@ export const isInstalled = (program: string): boolean =>
 
 export const missingTools = (): Tool[] => TOOLS.filter(({ programs }) => !programs.every(isInstalled));
 
-/** For Vitest: a test with the tag of a missing tool is skipped. In CI it runs, and fails. */
-export const toolTags = (): { readonly name: string; readonly skip?: true }[] => {
-  const skipped = process.env['CI'] ? [] : missingTools();
-  return TOOLS.map((tool) => (skipped.includes(tool) ? { name: tool.name, skip: true } : { name: tool.name }));
+/** For any other user, a script over SSH would ask the machine's real sudo. */
+export const isRoot = process.getuid?.() === 0;
+
+/** For Vitest: a test is skipped if it has the tag of a missing tool, or `root` without being it. In CI it runs, and fails. */
+export const machineTags = (): { readonly name: string; readonly skip?: true }[] => {
+  const missing = missingTools();
+  const needs = [
+    ...TOOLS.map((tool) => ({ name: tool.name, isMet: !missing.includes(tool) })),
+    { name: 'root', isMet: isRoot },
+  ];
+  return needs.map(({ name, isMet }) => (isMet || process.env['CI'] ? { name } : { name, skip: true }));
 };

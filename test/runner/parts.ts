@@ -53,7 +53,7 @@ export const allParts = (): Part[] => [
     { name: 'lint', argv: tool('oxlint/bin/oxlint'), needs: [], limitMinutes: 10 },
     { name: 'format', argv: tool('oxfmt/bin/oxfmt', '--check'), needs: [], limitMinutes: 10 },
     { name: 'shell', argv: ['shellcheck', ...shellFiles()], needs: ['shellcheck'], limitMinutes: 10 },
-    { name: 'unit', argv: suite('unit', '--maxWorkers=2'), needs: ['tools'], limitMinutes: 30 },
+    { name: 'unit', argv: suite('unit', '--maxWorkers=3'), needs: ['tools'], limitMinutes: 30 },
     { name: 'package', argv: suite('package'), needs: ['build'], limitMinutes: 30 },
   ]),
   ...inLane('labs', [

@@ -33,6 +33,8 @@ const ofSession = (text: string): string =>
 
 const run = (script: Script, args: readonly string[], admitted: readonly string[] = []) => {
   const text = script.text
+    // The search for the session's address must not go on into the processes of whoever runs the tests.
+    .replace('[ "$pid" -gt 1 ]', () => '[ "$pid" -eq $$ ]')
     .replaceAll('/etc/', join(host.directory, 'etc/'))
     .replaceAll('/run/umpire', join(host.directory, 'umpire'));
   return host.runAlone(

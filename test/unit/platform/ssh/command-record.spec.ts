@@ -1,4 +1,7 @@
-/** @module-tag sshd */
+/**
+ * @module-tag sshd
+ * @module-tag root
+ */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { command } from '../../../../src/platform/ssh/command.ts';

@@ -1,4 +1,7 @@
-/** @module-tag sshd */
+/**
+ * @module-tag sshd
+ * @module-tag root
+ */
 import { describe, expect, it } from 'vitest';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { FinishedCommand } from '../../../../src/platform/ssh/ssh.ts';

@@ -79,7 +79,7 @@ describe('a command on a real sshd', () => {
     expect(all.map(({ stdout }) => stdout.trim())).toEqual(numbers);
   });
 
-  it('has the exit code 128 + signal when a signal ended it, and 127 when there is no such program', async () => {
+  it('has the exit code 128 + signal when a signal ended it, and 127 when there is no such program', { tags: 'root' }, async () => {
     await using connection = await connect();
     const killed = scriptOf('kill -KILL "$(sh -c \'echo "$PPID"\')"');
     expect((await connection.script(killed, [], SOON)).exitCode).toBe(137);
@@ -188,7 +188,7 @@ describe('a login that opens channels ahead', () => {
   });
 });
 
-describe('a script on a real sshd', () => {
+describe('a script on a real sshd', { tags: 'root' }, () => {
   it('gets arguments and payload, and returns its exit code', async () => {
     await using connection = await connect();
     const payload = { PAYLOAD_TEXT: "quorum {\n\tprovider: 'x'\n}\n" };

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { pauseAfter } from '../../../../src/renewal/rules/back-off.ts';
 import { mayBegin } from '../../../../src/renewal/rules/begin.ts';
 import { chooseNow, Flights, rankOf } from '../../../../src/renewal/rules/choose.ts';
@@ -87,8 +87,8 @@ const live = (): Told => {
   for (let now = START; now < END; now = plus(now, LOOK_MS)) {
     for (const { nodes } of clusters) if (nodes.some(({ notAfter }) => notAfter < now)) told.served += 1;
     if (isDown(now)) continue;
-    const ready = clusters.flatMap((cluster) => {
-      if (cluster.nextCheckAt > now) return [];
+    const toCheck = clusters.filter(({ nextCheckAt, readyAt }) => nextCheckAt <= now && readyAt <= now);
+    const ready = toCheck.flatMap((cluster) => {
       const target = needOfTarget(
         cluster.nodes.map((node) => inputOf(node, POLICY)),
         now,
@@ -97,7 +97,6 @@ const live = (): Told => {
         cluster.nextCheckAt = target?.next?.dueAt ?? END;
         return [];
       }
-      if (cluster.readyAt > now) return [];
       const permission = mayBegin({ reason: target.need.reason, lastCallAt: target.lastCallAt }, cluster.hours, now);
       if (!permission.mayBegin) {
         cluster.readyAt = permission.until;
@@ -142,7 +141,8 @@ const live = (): Told => {
 };
 
 describe('three years with certificates of fourteen days', () => {
-  const told = live();
+  let told: Told;
+  beforeAll(() => void (told = live()), 600_000);
 
   it('serve none that has expired (invariant 17)', () => {
     expect(told.served).toBe(0);
