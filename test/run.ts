@@ -59,7 +59,8 @@ writeFileSync(join(LOGS, 'durations.txt'), [summary(outcomes), '', ...suites, ''
 const failed = outcomes.filter(({ result }) => result === 'failed');
 for (const { part } of failed.filter((outcome) => existsSync(logFileOf(outcome.part))))
   show([`\n── what failed in ${logFileOf(part)}`, ...whatFailed(logOf(part))].join('\n'));
-if (!isRoot && parts.some(({ needs }) => needs.includes('tools'))) show('\nA few tests of scripts over SSH run only as root.');
+if (!isRoot && parts.some(({ needs }) => needs.includes('tools')))
+  show('\nA few tests of scripts over SSH run only as root.');
 if (obstacles.has('tools')) show(`\nSome tests could not run. ${obstacles.get('tools')}`);
 show(`\nAfter ${Math.round(process.uptime())} s:\n${summary(outcomes)}`);
 process.exitCode = stop.signal.aborted ? EXIT_INTERRUPTED : Math.min(failed.length, 1);

@@ -79,12 +79,16 @@ describe('a command on a real sshd', () => {
     expect(all.map(({ stdout }) => stdout.trim())).toEqual(numbers);
   });
 
-  it('has the exit code 128 + signal when a signal ended it, and 127 when there is no such program', { tags: 'root' }, async () => {
-    await using connection = await connect();
-    const killed = scriptOf('kill -KILL "$(sh -c \'echo "$PPID"\')"');
-    expect((await connection.script(killed, [], SOON)).exitCode).toBe(137);
-    expect((await connection.run(command('no-such-program'), SOON)).exitCode).toBe(127);
-  });
+  it(
+    'has the exit code 128 + signal when a signal ended it, and 127 when there is no such program',
+    { tags: 'root' },
+    async () => {
+      await using connection = await connect();
+      const killed = scriptOf('kill -KILL "$(sh -c \'echo "$PPID"\')"');
+      expect((await connection.script(killed, [], SOON)).exitCode).toBe(137);
+      expect((await connection.run(command('no-such-program'), SOON)).exitCode).toBe(127);
+    },
+  );
 
   it('is abandoned at its deadline, closes the connection, and is stopped by the host too (invariant 28)', async () => {
     const connection = await connect();

@@ -131,18 +131,26 @@ export const copy = (state: State): State => ({
 
 export const at = (state: State, index: number): Node => state.nodes[index] as Node;
 
-/** A number for each value that has occurred in a state. 0 ends a part. */
+/** A number for each text and number that has occurred in a state. 0 ends a part. */
 const codes = new Map<unknown, number>();
-const codeOf = (value: unknown): number => codes.get(value) ?? codes.set(value, codes.size + 1).size;
+const codeOf = (value: unknown): number => {
+  if (typeof value === 'boolean') return value ? 1 : 2;
+  if (value === null) return 3;
+  const known = codes.get(value);
+  if (known !== undefined) return known;
+  const code = 4 + codes.size;
+  codes.set(value, code);
+  return code;
+};
 
 /** One character for each value, because the search spends most of its time here. */
 export const keyOf = ({ cut, isReloadPending, isAUp, isExcused, nodes, service, person }: State): string => {
   const key = [cut, isReloadPending, isAUp, isExcused, service.goal].map(codeOf);
   const add = (part: object | null): void => {
-    if (part !== null) for (const value of Object.values(part)) key.push(codeOf(value));
+    for (const name in part) key.push(codeOf(part[name as keyof object]));
     key.push(0);
   };
-  add(service.stages);
+  key.push(...service.stages.map(codeOf), 0);
   nodes.forEach(add);
   add(service.order);
   add(service.stored);
