@@ -93,7 +93,8 @@ const rowsAsText = async (
   const { manager } = database.read;
   const selects = entities.map((entity) => {
     const { tableName, columns } = manager.getRepository<object>(entity.tableName).metadata;
-    const quoted = columns.map(({ databaseName }) => `quote("${databaseName}")`).join(" || ',' || ");
+    const stored = columns.filter(({ isVirtualProperty }) => !isVirtualProperty);
+    const quoted = stored.map(({ databaseName }) => `quote("${databaseName}")`).join(" || ',' || ");
     return `SELECT '${tableName} ' || ${config.databaseUrl === null ? quoted : 'whole_row::text'} AS text FROM "${tableName}" whole_row`;
   });
   const found = await manager.query<{ text: string }[]>(selects.join(' UNION ALL '));
