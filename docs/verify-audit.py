@@ -3,7 +3,7 @@
 
     python3 verify-audit.py EXPORT.ndjson VKEY [CHECKPOINT-FILE ...]
 
-Needs Python 3.8 and the command `openssl` (3.0) for Ed25519. The format: audit.md. Exit codes: 0 good, 1 tampered, 2 not checked.
+Needs Python 3.8 and the command `openssl` (3.0) for Ed25519. The format: formats.md. Exit codes: 0 good, 1 tampered, 2 not checked.
 """
 import base64, hashlib, json, re, subprocess, sys, tempfile
 
