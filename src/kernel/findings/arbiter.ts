@@ -51,7 +51,7 @@ export const ARBITER = {
     message: arbiterInUse,
     remedy:
       "Its qnetd has clients with certificates of another CA, and preparing it would lock them out. Prepare a qnetd for each customer instead (`umpire prepare --customer`), and adopt their clusters with `umpire reconcile --option to=own`. If it is a customer's qnetd already, it belongs to another installation: use other ports. If it is this installation's, the records are out of date: `umpire api POST restore`.",
-    see: ['how-to/backups.md#if-the-key-file-is-lost'],
+    see: ['how-to/add-clusters.md#adopt-a-device'],
   },
   arbiter_full: {
     message: (subject: string, { connectedClients, most }: { connectedClients: number; most: number }) =>

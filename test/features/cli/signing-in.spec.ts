@@ -126,38 +126,42 @@ describe('signing in with the umpire command', () => {
     });
   });
 
-  it('signs Chromium in once, and shows the secret to no log, Referer or list of arguments', async () => {
-    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
-    await using browser = await launchBrowser();
-    await app.customer('ACME');
-    user.env['BROWSER'] = user.file('browser', '#!/bin/sh\nprintf %s "$*" >given.new; mv given.new given\n');
-    chmodSync(user.env['BROWSER'], 0o700);
-    const { out } = await user.type('open', 'ACME').ended();
-    const [link = '', code = ''] = /\S+#link=(\w+)/.exec(out) ?? [];
-    await expect.poll(() => existsSync(join(user.home, 'given'))).toBe(true);
-    const file = readFileSync(join(user.home, 'given'), 'utf8');
-    expect(statSync(file).mode & 0o777).toBe(0o600);
+  it(
+    'signs Chromium in once, and shows the secret to no log, Referer or list of arguments',
+    { tags: ['chromium'] },
+    async () => {
+      using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+      await using browser = await launchBrowser();
+      await app.customer('ACME');
+      user.env['BROWSER'] = user.file('browser', '#!/bin/sh\nprintf %s "$*" >given.new; mv given.new given\n');
+      chmodSync(user.env['BROWSER'], 0o700);
+      const { out } = await user.type('open', 'ACME').ended();
+      const [link = '', code = ''] = /\S+#link=(\w+)/.exec(out) ?? [];
+      await expect.poll(() => existsSync(join(user.home, 'given'))).toBe(true);
+      const file = readFileSync(join(user.home, 'given'), 'utf8');
+      expect(statSync(file).mode & 0o777).toBe(0o600);
 
-    const first = await Visitor.of(browser, app.url);
-    const heads: string[] = [];
-    app.umpire.app
-      .getHttpServer()
-      .prependListener('request', ({ url, rawHeaders }) => heads.push([url, ...rawHeaders].join()));
-    await first.page.goto(pathToFileURL(file).href);
-    await first.heading('ACME');
-    expect(await first.page.evaluate('fetch("/v1/me").then((answer) => answer.json())')).toMatchObject({
-      name: `${userInfo().username} (admin token)`,
-    });
-    expect(heads.join()).toContain('/session/by-link');
-    expect([file, heads.join(), first.page.url(), app.logged()].filter((text) => text.includes(code))).toEqual([]);
+      const first = await Visitor.of(browser, app.url);
+      const heads: string[] = [];
+      app.umpire.app
+        .getHttpServer()
+        .prependListener('request', ({ url, rawHeaders }) => heads.push([url, ...rawHeaders].join()));
+      await first.page.goto(pathToFileURL(file).href);
+      await first.heading('ACME');
+      expect(await first.page.evaluate('fetch("/v1/me").then((answer) => answer.json())')).toMatchObject({
+        name: `${userInfo().username} (admin token)`,
+      });
+      expect(heads.join()).toContain('/session/by-link');
+      expect([file, heads.join(), first.page.url(), app.logged()].filter((text) => text.includes(code))).toEqual([]);
 
-    const second = await Visitor.of(browser, app.url);
-    await second.page.goto(link);
-    await second.sees('This link was already used');
-    await second.sees('It prints a link that signs you in');
-    // As if it were pasted into the tab that shows the sign-in page.
-    await second.page.goto(link.replace(code, (await app.admin.post('/session/links')).body.code));
-    await second.heading('ACME');
-    expect([...first.faults, ...second.faults]).toEqual([]);
-  });
+      const second = await Visitor.of(browser, app.url);
+      await second.page.goto(link);
+      await second.sees('This link was already used');
+      await second.sees('It prints a link that signs you in');
+      // As if it were pasted into the tab that shows the sign-in page.
+      await second.page.goto(link.replace(code, (await app.admin.post('/session/links')).body.code));
+      await second.heading('ACME');
+      expect([...first.faults, ...second.faults]).toEqual([]);
+    },
+  );
 });
