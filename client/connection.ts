@@ -83,7 +83,9 @@ export class Connection {
     { lastEventId, onConnection, ...call }: Call & StreamOptions,
     isOver?: () => Promise<boolean>,
   ): AsyncGenerator<Event & { id: string }> {
-    let [id, failures, wasOpen] = [lastEventId ?? '', 0, false];
+    let id = lastEventId ?? '';
+    let failures = 0;
+    let wasOpen = false;
     for (;;) {
       try {
         // Asked before connecting: if it was over by then, the stream has all of its events.
@@ -190,7 +192,8 @@ export class Connection {
   }
 
   #noteVersion(url: string, { headers, status }: Response): void {
-    const [version, location] = [headers.get('ETag'), status === 201 ? headers.get('Location') : null];
+    const version = headers.get('ETag');
+    const location = status === 201 ? headers.get('Location') : null;
     if (version === null) return;
     if (this.#versions.size >= VERSIONS_KEPT) this.#versions.delete(this.#versions.keys().next().value ?? '');
     this.#versions.set(

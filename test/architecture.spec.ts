@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { houseFile, pathsIn, ROOT, theHouse } from './architecture/house.ts';
@@ -28,6 +28,13 @@ describe('the source tree', () => {
       expect(breaches(houseFile(path, text)).length).toBeGreaterThan(0);
     },
   );
+
+  it('is used by the dashboard only for translations', () => {
+    const texts = globSync('web/**/*.{ts,tsx}', { cwd: ROOT }).map((path) => readFileSync(join(ROOT, path), 'utf8'));
+    const imported = texts.flatMap((text) => text.match(/(?<=from '[./]+)src\/[^']+/g) ?? []);
+    expect(imported).not.toEqual([]);
+    expect(imported.filter((path) => !path.startsWith('src/reports/rules/words/'))).toEqual([]);
+  });
 
   it('has no stale exemptions, and none without a reason', () => {
     const letOff = LET_OFF.flatMap((reasons) => Object.entries(reasons));

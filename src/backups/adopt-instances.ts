@@ -162,7 +162,8 @@ export class AdoptInstances {
 
   /** Hosts do not know the names of customers. A person renames this one. */
   private async unknownCustomer(tx: Transaction, name: string): Promise<string> {
-    const [id, now] = [randomUUIDv7(), this.clock.now()];
+    const id = randomUUIDv7();
+    const now = this.clock.now();
     await this.customers.insert(
       tx,
       { id, name, requiresApproval: false, notes: null, version: 1, createdAt: now, updatedAt: now },

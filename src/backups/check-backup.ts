@@ -92,7 +92,8 @@ const openSecrets = async (session: Session, kekFile: string): Promise<string> =
   const keys = readKekFile(kekFile);
   if (!keys)
     throw new Error(`the key file ${kekFile} is missing. Put it there, or name it in UMPIRE_KEK_FILE. ${IF_LOST}`);
-  const [keyring, store] = [new Keyring(keys.kek, keys.older), new SealedStore()];
+  const keyring = new Keyring(keys.kek, keys.older);
+  const store = new SealedStore();
   let opened = 0;
   for (const column of store.columns(session)) {
     for (const { sealed, place } of await store.notSealedWith(session, column, 'none', { skipped: 0, limit: 1e9 })) {

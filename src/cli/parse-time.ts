@@ -33,6 +33,7 @@ export const localTime = (time: string | number): string => {
   const date = new Date(time);
   const offset = -date.getTimezoneOffset();
   const shown = new Date(date.getTime() + offset * MINUTE_MS).toISOString().slice(0, 16).replace('T', ' ');
-  const [hours, minutes] = [Math.floor(Math.abs(offset) / 60), Math.abs(offset) % 60];
+  const hours = Math.floor(Math.abs(offset) / 60);
+  const minutes = Math.abs(offset) % 60;
   return `${shown} ${offset < 0 ? '-' : '+'}${twoDigits(hours)}:${twoDigits(minutes)}`;
 };

@@ -120,7 +120,8 @@ export class ReplaceHost {
     standby: Arbiter,
     takesAddress: boolean,
   ): Promise<Successor> {
-    const [old, host] = [await this.hostOf(arbiter), await this.hostOf(standby)];
+    const old = await this.hostOf(arbiter);
+    const host = await this.hostOf(standby);
     if (!takesAddress) return { host, standby, alsoSave: (await this.arbiters.draftChange(caller, standby, old)).save };
     const address = hasSeparateVoteAddress(arbiter) ? host.address : old.address;
     return {

@@ -50,7 +50,8 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
       await host.writeFile('/root/key.pem', key, 0o600);
       return run(`/usr/local/bin/umpire tls /root/cert.pem /root/key.pem ${flags}`);
     };
-    const [first, renewed] = [selfSigned(host.address), selfSigned(host.address)];
+    const first = selfSigned(host.address);
+    const renewed = selfSigned(host.address);
     const url = `https://${host.address}:8443`;
     const health = (ca: string) => supertest(url).get('/healthz').ca(ca).expect(200);
     const pid = async () => (await host.run('systemctl show -p MainPID --value umpire')).stdout;

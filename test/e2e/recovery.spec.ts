@@ -62,7 +62,8 @@ describeWorld('Recovery', {}, (world) => {
 
   it('reports daemons that would not start after a reboot, and its advice enables them without a restart', async () => {
     const { lab, inventory, service } = world();
-    const [one, other] = [lab.host('duo-1'), lab.host('pair-1')];
+    const one = lab.host('duo-1');
+    const other = lab.host('pair-1');
     const failed = async (): Promise<CheckView[]> => [
       ...(await failedChecks('arbiters', inventory.arbiterId)),
       ...(await failedChecks('clusters', ids.duo)),
@@ -149,7 +150,8 @@ describeWorld('Recovery', {}, (world) => {
 
   it('adopts a promotion in which the standby took the address of the arbiter', async () => {
     const { lab, client, inventory } = world();
-    const [old, next] = [lab.spareArbiter, lab.arbiter];
+    const old = lab.spareArbiter;
+    const next = lab.arbiter;
     await lab.reset('arbiter');
     const standby = { name: 'standby', credentialId: inventory.credentialId, standbyFor: inventory.arbiterId };
     const { id } = await client.post<{ id: string }>('/v1/arbiters', { ...standby, ...hostOf(next) });

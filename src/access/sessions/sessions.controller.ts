@@ -101,7 +101,8 @@ export class SessionsController {
   @ApiExcludeEndpoint()
   @OpenToAll()
   async login(@Req() request: Request, @Res() response: Response): Promise<void> {
-    const [flow, attempt] = [this.flow(), { ...newAttempt(), to: ownPath.parse(request.query['to']) }];
+    const flow = this.flow();
+    const attempt = { ...newAttempt(), to: ownPath.parse(request.query['to']) };
     const kept = Buffer.from(JSON.stringify(attempt)).toString('base64url');
     response.cookie(ATTEMPT_COOKIE, kept, { ...this.attemptOptions(request), maxAge: ATTEMPT_MS });
     const provider = flow.begin(attempt, this.callbackUrl(request));
@@ -112,7 +113,8 @@ export class SessionsController {
   @ApiExcludeEndpoint()
   @OpenToAll()
   async callback(@Req() request: Request, @Res() response: Response): Promise<void> {
-    const [flow, { state, code }] = [this.flow(), request.query];
+    const flow = this.flow();
+    const { state, code } = request.query;
     const kept = Buffer.from(cookieIn(request, ATTEMPT_COOKIE) ?? '', 'base64url').toString();
     const attempt = attemptSchema.safeParse(parseJson(kept)).data;
     response.clearCookie(ATTEMPT_COOKIE, this.attemptOptions(request));

@@ -60,7 +60,8 @@ export const foldSubtrees = (sha256: Sha256, hashes: readonly Uint8Array[]): Uin
 /** The ranges whose root hashes prove that a leaf is in a tree, in the order of the proof (PATH of RFC 6962, 2.1.1). */
 export const inclusionRanges = (seq: number, size: number): LeafRange[] => {
   const path: LeafRange[] = [];
-  let [from, to] = [0, size];
+  let from = 0;
+  let to = size;
   while (to - from > 1) {
     const middle = from + splitOf(to - from);
     if (seq < middle) {
@@ -80,7 +81,9 @@ export const inclusionRanges = (seq: number, size: number): LeafRange[] => {
  */
 export const consistencyRanges = (older: number, newer: number): LeafRange[] => {
   const path: LeafRange[] = [];
-  let [from, to, isWhole] = [0, newer, true];
+  let from = 0;
+  let to = newer;
+  let isWhole = true;
   while (older !== to) {
     const middle = from + splitOf(to - from);
     if (older <= middle) {

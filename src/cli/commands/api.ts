@@ -30,7 +30,8 @@ const request = async (
   texts: string[],
   flags: { all?: boolean; input?: string; ifMatch?: string },
 ): Promise<void> => {
-  const [method, path] = [verb.toUpperCase(), target.startsWith('/') ? target : `/v1/${target.replace(/^v1\//, '')}`];
+  const method = verb.toUpperCase();
+  const path = target.startsWith('/') ? target : `/v1/${target.replace(/^v1\//, '')}`;
   if (!METHODS.includes(method)) throw wrongUsage(`The method is one of ${METHODS.join(', ')}.`);
   const fields = { ...(flags.input ? bodyIn(flags.input) : {}), ...Object.fromEntries(texts.map(fieldIn)) };
   const { connection } = session.umpire;

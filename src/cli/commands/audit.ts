@@ -83,10 +83,8 @@ const tokenCalled = async ({ umpire }: Session, name: string): Promise<string> =
 
 const show = async (session: Session, { kind, customer, by, since, follow }: AuditFlags): Promise<void> => {
   const { umpire, terminal } = session;
-  const [customerId, tokenId] = [
-    await idOf(session, customer, 'customer'),
-    by === undefined ? undefined : await tokenCalled(session, by),
-  ];
+  const customerId = await idOf(session, customer, 'customer');
+  const tokenId = by === undefined ? undefined : await tokenCalled(session, by);
   const query = {
     kind,
     customerId,

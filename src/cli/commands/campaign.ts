@@ -51,7 +51,8 @@ export const followCampaign = async (
   { detach }: JobFlags,
   name?: string,
 ): Promise<ExitCode> => {
-  let [campaign, said] = [started, ''];
+  let campaign = started;
+  let said = '';
   process.once('SIGINT', () => {
     terminal.say(
       '\nThe campaign continues. Follow it with "umpire campaign watch", or pause it with "umpire campaign pause".',
@@ -76,10 +77,8 @@ const requestOf = async (
   clusters: readonly string[],
   flags: CampaignFlags,
 ): Promise<NewCampaign> => {
-  const [customerId, arbiterId] = [
-    await idOf(session, flags.customer, 'customer'),
-    await idOf(session, flags.arbiter, 'arbiter'),
-  ];
+  const customerId = await idOf(session, flags.customer, 'customer');
+  const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
   const asked = { reason: flags.reason, pace: { canaries: flags.canaries } };
   if (kind === 'ca-rollover') return { kind, arbiterId: arbiterId ?? '', customerId, ...asked };
   if (!(customerId ?? arbiterId ?? flags.all) && clusters.length === 0)

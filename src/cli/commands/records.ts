@@ -34,7 +34,8 @@ const addArbiter = async (
   flags: TrustFlags & { name?: string; voteAddress?: string; shared?: boolean; standbyFor?: string; via?: string },
 ): Promise<void> => {
   const login = flags.via === undefined ? loginOf(text) : await through(session, flags.via, null, loginOf(text));
-  const [trust, records] = [new Trust(session, flags), await Records.of(session.umpire)];
+  const trust = new Trust(session, flags);
+  const records = await Records.of(session.umpire);
   const twin = records.arbiters.find((one) => hostLabel(one) === hostLabel(login) && one.via === (login.via ?? null));
   if (twin) throw new Stop(EXIT.no, 'host_taken', `${login.address} is already the arbiter "${twin.name}".`);
   const standbyFor = await idOf(session, flags.standbyFor, 'arbiter');

@@ -138,10 +138,8 @@ export const addStatus = (program: Command): void => {
           words: string[],
           { state, sort, customer, arbiter }: Pick<Query, 'state' | 'sort'> & { customer?: string; arbiter?: string },
         ) => {
-          const [customerId, arbiterId] = [
-            await idOf(session, customer, 'customer'),
-            await idOf(session, arbiter, 'arbiter'),
-          ];
+          const customerId = await idOf(session, customer, 'customer');
+          const arbiterId = await idOf(session, arbiter, 'arbiter');
           const items = await collect(
             session.umpire.clusters.all({ q: words.join(' '), state, sort, customerId, arbiterId, limit: 500 }),
           );

@@ -63,9 +63,17 @@ const plainSession = (host: Login): string[] => {
   const settings = settingsOf(host);
   const newer = Object.entries(NEWER).filter(([name]) => settings.has(name.toLowerCase()));
   return asOptions(
-    ...['StrictHostKeyChecking=yes', 'CheckHostIP=no', 'UpdateHostKeys=no', 'VerifyHostKeyDNS=no'],
-    ...['ControlPath=none', 'ForwardAgent=no', 'ForwardX11=no', 'ClearAllForwardings=yes'],
-    ...['RequestTTY=no', 'PermitLocalCommand=no', 'NoHostAuthenticationForLocalhost=no'],
+    'StrictHostKeyChecking=yes',
+    'CheckHostIP=no',
+    'UpdateHostKeys=no',
+    'VerifyHostKeyDNS=no',
+    'ControlPath=none',
+    'ForwardAgent=no',
+    'ForwardX11=no',
+    'ClearAllForwardings=yes',
+    'RequestTTY=no',
+    'PermitLocalCommand=no',
+    'NoHostAuthenticationForLocalhost=no',
     ...newer.map(([name, value]) => `${name}=${value}`),
   );
 };
@@ -76,14 +84,22 @@ const loginArguments = (login: JumpLogin | PinnedHost, { flags: { identity }, ma
   ...asOptions(`BatchMode=${mayAsk ? 'no' : 'yes'}`, 'ConnectTimeout=10', 'LogLevel=ERROR'),
   ...(identity ? ['-i', identity, ...asOptions('IdentitiesOnly=yes')] : []),
   ...(login.alias ? asOptions(`HostName=${login.address}`) : []),
-  ...['-p', String(login.sshPort), '-l', login.user, '--', login.alias ?? login.address],
+  '-p',
+  String(login.sshPort),
+  '-l',
+  login.user,
+  '--',
+  login.alias ?? login.address,
 ];
 
 /** Accepts only the key in this file. The name in the file is the address, because ssh shows it when it asks for a password. */
 export const pinnedTo = (knownHosts: string, address: string, publicKey: string): string[] =>
   asOptions(
-    ...[`UserKnownHostsFile="${knownHosts}"`, 'GlobalKnownHostsFile=/dev/null', `HostKeyAlias=${address}`],
-    ...['StrictHostKeyChecking=yes', `HostKeyAlgorithms=${algorithmsOf(publicKey).join()}`],
+    `UserKnownHostsFile="${knownHosts}"`,
+    'GlobalKnownHostsFile=/dev/null',
+    `HostKeyAlias=${address}`,
+    'StrictHostKeyChecking=yes',
+    `HostKeyAlgorithms=${algorithmsOf(publicKey).join()}`,
   );
 
 /** Unlike `ProxyJump`, this passes the user's key and our options on to the jump host. */

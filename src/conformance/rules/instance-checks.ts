@@ -136,7 +136,8 @@ const NEARLY_FULL = 0.8;
 const roomVerdict = (seen: InstanceSeen): Verdict => {
   const { status, openFiles } = seen.facts;
   if (status.kind !== 'known') return notRead(seen, { why: 'the status of qnetd could not be read' });
-  const [clients, most] = [status.value.connectedClients, mostClients(openFiles)];
+  const clients = status.value.connectedClients;
+  const most = mostClients(openFiles);
   const fix = `Move clusters to another qnetd with a move campaign, or raise LimitNOFILE of ${seen.place.unit} up to 4096.`;
   return metIf(clients <= most * NEARLY_FULL, fix, { clients, most });
 };

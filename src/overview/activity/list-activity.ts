@@ -51,7 +51,8 @@ export class ListActivity {
   }
 
   private async alertOrIncidentOf(scope: Scope, event: AuditEventRow): Promise<Alert | Incident | null> {
-    const [alertId, incidentId] = [idIn(event, 'alertId'), idIn(event, 'incidentId')];
+    const alertId = idIn(event, 'alertId');
+    const incidentId = idIn(event, 'incidentId');
     if (alertId !== null) return this.alerts.find(this.database.read, scope, alertId);
     return incidentId === null ? null : this.incidents.find(this.database.read, scope, incidentId);
   }

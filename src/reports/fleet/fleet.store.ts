@@ -105,12 +105,14 @@ export class FleetStore {
    * @param limit the length of the list
    */
   async votes(session: Session, scope: Scope, now: Instant, limit: number): Promise<FleetVotes> {
-    const [since, own] = [countsSince(now), [customerOf(scope), customerOf(scope)]];
+    const since = countsSince(now);
+    const own = [customerOf(scope), customerOf(scope)];
     const unhealthy = [since, since, ...own, since];
     const rows = await plainRows(session, COUNTS, [...unhealthy, ...own, ...own, ...own]);
     const counts = rows.filter(({ state_now }) => state_now !== 'all').map(voteCount);
     const all = new Map(rows.map(({ presence_now, clusters }) => [presence_now, Number(clusters)]));
-    const [judged, onboarded] = [all.get('judged') ?? 0, all.get('onboarded') ?? 0];
+    const judged = all.get('judged') ?? 0;
+    const onboarded = all.get('onboarded') ?? 0;
     const worst =
       onboarded > judged
         ? await plainRows(session, WORST, [...unhealthy, ...own, limit])

@@ -117,7 +117,8 @@ describe('event streams', () => {
     const streaming = rowsWhere(({ responses }) => 'text/event-stream' in (responses['200']?.content ?? {}));
     expect(streaming.length).toBeGreaterThanOrEqual(2);
     for (const { row } of streaming) {
-      const [token, path] = [await tokenOf(customerId), row.at(world.theirs)];
+      const token = await tokenOf(customerId);
+      const path = row.at(world.theirs);
       expect([await open(token, 20, path), await open(token, 1, path)]).toEqual([[200], [429]]);
       requests.at(-2)?.destroy();
       await expect.poll(() => open(token, 1, path)).toEqual([200]);

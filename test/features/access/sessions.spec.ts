@@ -59,7 +59,8 @@ onEachDatabase('browser sessions', (start) => {
   });
 
   it('ends with signing out, and after 12 hours, which it cannot extend', async () => {
-    const [one, two] = [await signedIn(app.admin), await signedIn(app.admin)];
+    const one = await signedIn(app.admin);
+    const two = await signedIn(app.admin);
     await one.delete('/session').expect(204);
     await isEnded(one);
     await two.post('/session').expect(401);
@@ -70,11 +71,9 @@ onEachDatabase('browser sessions', (start) => {
 
   it('ends when its token is revoked, rotated or expires', async () => {
     const expiresAt = new Date(clock.now() + HOUR_MS).toISOString();
-    const [revoked, rotated, expiring] = [
-      await app.tokenFor({ scopes: ['read'] }),
-      await app.tokenFor({ scopes: ['read'] }),
-      await app.tokenFor({ scopes: ['read'], expiresAt }),
-    ];
+    const revoked = await app.tokenFor({ scopes: ['read'] });
+    const rotated = await app.tokenFor({ scopes: ['read'] });
+    const expiring = await app.tokenFor({ scopes: ['read'], expiresAt });
     const pages = await Promise.all([revoked, rotated, expiring].map(({ agent }) => signedIn(agent)));
     for (const page of pages) await page.get('/v1/me').expect(200);
     await app.admin.delete(`/v1/tokens/${revoked.id}`).set('If-Match', '*').expect(204);
@@ -105,7 +104,9 @@ onEachDatabase('browser sessions', (start) => {
 
   it('ends a link after ten minutes, and with its token', async () => {
     const revoked = await app.tokenFor({ scopes: ['read'] });
-    const [ofRevoked, inTime, late] = [await linkOf(revoked.agent), await linkOf(app.admin), await linkOf(app.admin)];
+    const ofRevoked = await linkOf(revoked.agent);
+    const inTime = await linkOf(app.admin);
+    const late = await linkOf(app.admin);
     await app.admin.delete(`/v1/tokens/${revoked.id}`).set('If-Match', '*').expect(204);
     await useLink(ofRevoked).expect(401, /link_expired/);
     clock.advance(10 * MINUTE_MS - 1);

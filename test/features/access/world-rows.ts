@@ -176,7 +176,8 @@ const putJob = async (tx: Transaction, { clock }: TestApp, whose: Whose, { jobId
 
 const putCertificates = async (tx: Transaction, { clock }: TestApp, whose: Whose, ids: OwnRows): Promise<void> => {
   const { low, customerId, clusterId, arbiterId, nodeId } = whose;
-  const [notBefore, notAfter] = [clock.now(), plus(clock.now(), 300 * DAY_MS)];
+  const notBefore = clock.now();
+  const notAfter = plus(clock.now(), 300 * DAY_MS);
   const subject = `CN=${low}-cluster`;
   const sha256 = low.charCodeAt(0).toString(16).repeat(32);
   await insertRows(tx, Certificate, {
@@ -325,7 +326,8 @@ const putApproval = (tx: Transaction, { clock }: TestApp, whose: Whose, { approv
 
 const putReport = async (tx: Transaction, { clock }: TestApp, whose: Whose, { reportId }: OwnRows): Promise<void> => {
   const { low, customerId } = whose;
-  const [at, run] = [clock.now(), randomUUIDv7()];
+  const at = clock.now();
+  const run = randomUUIDv7();
   await insertRows(tx, Report, {
     id: reportId,
     kind: 'changes',

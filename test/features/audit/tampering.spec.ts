@@ -32,14 +32,16 @@ let newestNote: string;
 
 beforeAll(async () => {
   const app = await startApp();
-  const [one, other] = [await app.customer('One'), await app.customer('Other')];
+  const one = await app.customer('One');
+  const other = await app.customer('Other');
   await fillLog(app, [null, one, other], [40, 120, 110, 30]);
   const lines = async (query: string) => (await exported(app.admin, query)).toString('utf8').split('\n').slice(0, -1);
   [whole, partly] = [await lines('format=ndjson'), await lines(`format=ndjson&customerId=${one}`)];
   vkey = ((await app.admin.get('/v1/audit/key').expect(200)).body as { vkey: string }).vkey;
   const { text } = (await app.admin.get('/v1/audit/checkpoint').expect(200)).body as { text: string };
   newestNote = text;
-  const [key, newest] = [readVkey(sha256Bytes, vkey), readCheckpoint(text)];
+  const key = readVkey(sha256Bytes, vkey);
+  const newest = readCheckpoint(text);
   if (!key || !newest) throw new Error('the service gave no key, or no checkpoint');
   // What an auditor keeps: the key and the newest checkpoint.
   options = { sha256: sha256Bytes, sha256Base64, verify: verifyEd25519, key, known: [newest] };

@@ -7,7 +7,8 @@ import { refusing } from '../fake-hosts.ts';
 import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
 import { takeOwnForPrepared } from './own-instance.ts';
 
-const [FIRST, SECOND] = ['10.77.1.1', '10.77.1.2'];
+const FIRST = '10.77.1.1';
+const SECOND = '10.77.1.2';
 const OLD = 'stock';
 
 let app: JobsApp;
@@ -49,8 +50,13 @@ describe('a hand-over (invariant 32)', () => {
     expect(stored).toMatchObject(Array(2).fill({ kind: 'release', side: 'next' }));
     const scripts = [...new Set(app.hosts.changes.map(({ script }) => script.replace('.sh', '')))];
     expect(scripts.slice(scripts.indexOf('prepare-device'), scripts.indexOf('finish-device'))).toEqual([
-      ...['prepare-device', 'claim-device', 'hold-device', 'release-device', 'start-qdevice'],
-      ...['swap-config', 'reload'],
+      'prepare-device',
+      'claim-device',
+      'hold-device',
+      'release-device',
+      'start-qdevice',
+      'swap-config',
+      'reload',
     ]);
     expectSettledAt(next);
   });

@@ -74,7 +74,9 @@ describe('the signal that aborts a job in the middle of a step', () => {
 
   const interruption = () => {
     vi.useFakeTimers();
-    const [lost, frozen, stop] = [new AbortController(), new AbortController(), new AbortController()];
+    const lost = new AbortController();
+    const frozen = new AbortController();
+    const stop = new AbortController();
     const dispose = vi.fn();
     const made = new Interruption({
       lost: lost.signal,

@@ -34,7 +34,8 @@ const repeat = (id: string, count: number): Promise<void> =>
     const commands = await tx.manager.findBy(TranscriptEntry, { jobId: id });
     const onEachHost = [...new Map(commands.map((command) => [command.host, command])).values()];
     for (let index = 0; index < count; index += 1) {
-      const [jobId, at] = [randomUUIDv7(), plus(from, Math.floor((index * DAYS * DAY_MS) / count))];
+      const jobId = randomUUIDv7();
+      const at = plus(from, Math.floor((index * DAYS * DAY_MS) / count));
       await insertRows(tx, Job, { ...job, id: jobId, createdAt: at, startedAt: at, endedAt: at });
       const copies = onEachHost.map((command) => ({ ...command, id: randomUUIDv7(), jobId, startedAt: at }));
       await insertRows(tx, TranscriptEntry, ...copies);

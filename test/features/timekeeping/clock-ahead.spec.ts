@@ -164,7 +164,8 @@ describe.each([
   it('opens, updates and resolves alerts on time', async () => {
     const first = await startAlertsApp(startApp, { clock });
     app = first;
-    const [worse, healed] = [await first.cluster('worse'), await first.cluster('healed')];
+    const worse = await first.cluster('worse');
+    const healed = await first.cluster('healed');
     clock.aheadMs = aheadMs;
     for (const clusterId of [worse, healed]) await first.vote(LOST, clusterId);
     await first.pass(60);

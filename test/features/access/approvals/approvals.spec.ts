@@ -216,7 +216,8 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
 
   it('creates one approval per Idempotency-Key', async () => {
     const post = () => offboard().set('Idempotency-Key', 'once').expect(201);
-    const [first, again] = [await post(), await post()];
+    const first = await post();
+    const again = await post();
     expect((again.body as ShownApproval).id).toBe((first.body as ShownApproval).id);
     expect(await app.database.read.manager.count(Approval)).toBe(1);
   });
@@ -252,7 +253,8 @@ describe('a campaign that waits for a second person', () => {
     });
     const path = `/v1/customers/${app.customerIds[0]}`;
     await app.admin.patch(path).set('If-Match', '*').send({ requiresApproval: true }).expect(200);
-    const [asker, second] = [await app.tokenFor(OPERATE), await app.tokenFor(OPERATE)];
+    const asker = await app.tokenFor(OPERATE);
+    const second = await app.tokenFor(OPERATE);
     const campaign = { kind: 'rotation', reason: 'new keys', selector: { everything: true } };
     const { id } = (await asker.agent.post('/v1/campaigns').send(campaign).expect(201)).body as ShownApproval;
     const approve = async () => (await second.agent.post(`/v1/approvals/${id}/approve`).expect(200)).body as object;
@@ -271,11 +273,13 @@ describe('a campaign that waits for a second person', () => {
     const [customerId = ''] = app.customerIds;
     const path = `/v1/customers/${customerId}`;
     await app.admin.patch(path).set('If-Match', '*').send({ requiresApproval: true }).expect(200);
-    const [asker, second] = [await app.tokenFor(OPERATE), await app.tokenFor(OPERATE)];
+    const asker = await app.tokenFor(OPERATE);
+    const second = await app.tokenFor(OPERATE);
     const campaign = { kind: 'rotation', reason: 'new keys', selector: { customerId } };
     const ask = async (body: object = campaign) =>
       ((await asker.agent.post('/v1/campaigns').send(body).expect(201)).body as ShownApproval).id;
-    const [changed, same] = [await ask(), await ask()];
+    const changed = await ask();
+    const same = await ask();
     expect(app.asked).toEqual([]);
     await second.agent.post(`/v1/approvals/${same}/approve`).expect(200);
     expect(await app.campaign(same)).toMatchObject({ id: same, reason: 'new keys', state: 'running' });

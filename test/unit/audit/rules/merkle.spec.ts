@@ -41,9 +41,9 @@ const consistencyProof = (entries: readonly Uint8Array[], older: number): Uint8A
   consistencyRanges(older, entries.length).map((range) => headOf(entries, range));
 
 /** The leaves, heads and proofs of Certificate Transparency's reference tests (google/certificate-transparency, merkle_tree_test.cc). */
-const LEAVES = [
-  ...['', '00', '10', '2021', '3031', '40414243', '5051525354555657', '606162636465666768696a6b6c6d6e6f'],
-].map(bytes);
+const LEAVES = ['', '00', '10', '2021', '3031', '40414243', '5051525354555657', '606162636465666768696a6b6c6d6e6f'].map(
+  bytes,
+);
 const HEADS = [
   '6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d',
   'fac54203e7cc696cf0dfcb42c92a1d9dbaf70ad9e621f4bd8d98662f00e3c125',
@@ -54,12 +54,10 @@ const HEADS = [
   'ddb89be403809e325750d3d263cd78929c2942b7942a34b77e122c9594a74c8c',
   '5dc9da79a70659a9ad559cb701ded9a2ab9d823aad2f4960cfe370eff4604328',
 ];
-const [H96, H5F, H6B, HCA] = [
-  '96a296d224f285c67bee93c30f8a309157f0daa35dc5b87e410b78630a09cfc7',
-  '5f083f0a1a33ca076a95279832580db3e0ef4584bdff1f54c8a360f50de3031e',
-  '6b47aaf29ee3c2af9af889bc1fb9254dabd31177f16232dd6aab035ca39bf6e4',
-  'ca854ea128ed050b41b35ffc1b87b8eb2bde461e9e3b5596ece6b9d5975a0ae0',
-];
+const H96 = '96a296d224f285c67bee93c30f8a309157f0daa35dc5b87e410b78630a09cfc7';
+const H5F = '5f083f0a1a33ca076a95279832580db3e0ef4584bdff1f54c8a360f50de3031e';
+const H6B = '6b47aaf29ee3c2af9af889bc1fb9254dabd31177f16232dd6aab035ca39bf6e4';
+const HCA = 'ca854ea128ed050b41b35ffc1b87b8eb2bde461e9e3b5596ece6b9d5975a0ae0';
 
 describe('the Merkle tree, against the reference tests of Certificate Transparency', () => {
   it('has their root at each size, including the empty tree', () => {
@@ -110,7 +108,8 @@ describe('the Merkle tree, against the definition of RFC 6962', () => {
   it('reaches the same root from whole subtrees, and refuses misaligned ones', () => {
     fc.assert(
       fc.property(sizes, sizes, (one, other) => {
-        const [from, to] = [Math.min(one, other), Math.max(one, other)];
+        const from = Math.min(one, other);
+        const to = Math.max(one, other);
         const entries = entriesOf(to);
         const tree = new GrowingTree(sha256);
         for (const entry of entries.slice(0, from)) tree.add(leafHash(sha256, entry));
@@ -128,7 +127,8 @@ describe('the Merkle tree, against the definition of RFC 6962', () => {
     fc.assert(
       fc.property(sizes, fc.nat(), fc.nat(), (size, anywhere, elsewhere) => {
         const entries = entriesOf(size);
-        const [seq, wrong] = [anywhere % size, elsewhere % size];
+        const seq = anywhere % size;
+        const wrong = elsewhere % size;
         const leaf = leafHash(sha256, entries[seq] ?? new Uint8Array());
         const claim = { leaf, seq, size, root: mth(entries), proof: inclusionProof(entries, seq) };
         expect(claim.proof.length).toBeLessThanOrEqual(Math.ceil(Math.log2(size)));
@@ -150,7 +150,8 @@ describe('the Merkle tree, against the definition of RFC 6962', () => {
       fc.property(sizes, fc.nat(), fc.nat(), (newer, anywhere, elsewhere) => {
         const entries = entriesOf(newer);
         const older = 1 + (anywhere % newer);
-        const [olderRoot, newerRoot] = [mth(entries.slice(0, older)), mth(entries)];
+        const olderRoot = mth(entries.slice(0, older));
+        const newerRoot = mth(entries);
         const claim = { older, newer, olderRoot, newerRoot, proof: consistencyProof(entries, older) };
         expect(provesConsistency(sha256, claim)).toBe(true);
         const rootsFrom = (root: Uint8Array) => rootsOfConsistency(sha256, { size: older, root }, newer, claim.proof);

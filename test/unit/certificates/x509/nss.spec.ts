@@ -91,7 +91,8 @@ describe('NSS', { tags: 'nss' }, () => {
   });
 
   it('refuses a client as a server, and a certificate of another CA', async () => {
-    const [authority, other] = [await makeAuthority('p256'), await makeAuthority('p256')];
+    const authority = await makeAuthority('p256');
+    const other = await makeAuthority('p256');
     const database = await create('refused');
     await database.add(Nickname.qnetCa, TrustFlags.caWhileVerifying, other.ca.pem);
     await install(database, authority, 'client', await database.request('CN=x'));
@@ -102,7 +103,8 @@ describe('NSS', { tags: 'nss' }, () => {
   });
 
   it('holds two generations of a CA side by side (invariant 18)', async () => {
-    const [first, second] = [await makeAuthority('p256'), await makeAuthority('p256')];
+    const first = await makeAuthority('p256');
+    const second = await makeAuthority('p256');
     const database = await create('generations');
     await database.add('QNet CA', TrustFlags.caWhileVerifying, first.ca.pem);
     await database.add('QNet CA G2', TrustFlags.caWhileVerifying, second.ca.pem);

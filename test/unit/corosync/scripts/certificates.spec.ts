@@ -97,7 +97,8 @@ describe('listing an NSS database', { tags: 'nss' }, () => {
 
   it('finds everything in a new database except expired distrusted certificates', async () => {
     const then = await makeAuthority('p256', plus(authority.now, -2 * 365 * DAY_MS));
-    const [ended, valid] = [await issued(3, then), await issued(2)];
+    const ended = await issued(3, then);
+    const valid = await issued(2);
     await distrust([...ended, ...valid]);
     const stage = join(host.directory, 'stage');
     await cp(database.path, stage, { recursive: true });

@@ -10,9 +10,30 @@ import { REPORT_KINDS } from '../../../../src/reports/rules/report-kind.ts';
 import { report } from '../../reports/rules/world.ts';
 
 const PLANTED = [
-  ...['=cmd()', '+1', '-1', '@SUM(A1)', '\t=1+1', '\r=1+1', '   =1+1', '=HYPERLINK("http://evil.example","x")', "'=1"],
-  ...['x;=1+1;y', 'x; "=1+1', 'x;+1;', 'x\n=1+1', 'x\t=1+1'],
-  ...['=1,2;3', '＝1+1', '00123', '12345678901234567890', '1e5', '10-12', '2026-11', '10.20.0.1', '"=1"', 'plain'],
+  '=cmd()',
+  '+1',
+  '-1',
+  '@SUM(A1)',
+  '\t=1+1',
+  '\r=1+1',
+  '   =1+1',
+  '=HYPERLINK("http://evil.example","x")',
+  "'=1",
+  'x;=1+1;y',
+  'x; "=1+1',
+  'x;+1;',
+  'x\n=1+1',
+  'x\t=1+1',
+  '=1,2;3',
+  '＝1+1',
+  '00123',
+  '12345678901234567890',
+  '1e5',
+  '10-12',
+  '2026-11',
+  '10.20.0.1',
+  '"=1"',
+  'plain',
 ];
 
 /** The report with a payload planted in every externally supplied text. */
@@ -50,7 +71,8 @@ const decoded = (xml: string): string =>
 const openedInGnumeric = (csv: string): Opened => {
   const directory = mkdtempSync(join(tmpdir(), 'umpire-csv-'));
   try {
-    const [from, to] = [join(directory, 'report.csv'), join(directory, 'report.xml')];
+    const from = join(directory, 'report.csv');
+    const to = join(directory, 'report.xml');
     writeFileSync(from, csv);
     execFileSync('ssconvert', ['-T', 'Gnumeric_XmlIO:sax:0', from, to], { stdio: 'pipe' });
     const cells = [...readFileSync(to, 'utf8').matchAll(/<gnm:Cell ([^>]*)>([^<]*)</g)];

@@ -30,7 +30,8 @@ describe('A report drawn in its own thread', () => {
 
   // The main thread may be collecting the garbage of earlier files just then.
   it('hardly uses the main thread', { retry: 2 }, async () => {
-    const [ofThread, ofAll] = [process.threadCpuUsage(), process.cpuUsage()];
+    const ofThread = process.threadCpuUsage();
+    const ofAll = process.cpuUsage();
     await drawInThread(longer(report('availability'), 300), never);
     const worked = ({ user, system }: NodeJS.CpuUsage): number => user + system;
     expect(worked(process.threadCpuUsage(ofThread)) / worked(process.cpuUsage(ofAll))).toBeLessThan(0.2);
