@@ -7,10 +7,10 @@ import { SELECTION } from './selection.ts';
 export type Need = 'tools' | 'shellcheck' | 'lab' | 'other-release' | 'build';
 
 /**
- * Lanes run side by side, and the parts of a lane one after another. Each lane waits much of the time, so it takes three to keep two
- * cores busy. Whatever starts a lab is in one lane, because real daemons miss their deadlines if there are too many.
+ * Lanes run side by side, and the parts of a lane one after another. A third lane would leave each test too little of two
+ * cores. Whatever starts a lab is in one lane, because real daemons miss their deadlines if there are too many.
  */
-export type Lane = 'labs' | 'features' | 'others';
+export type Lane = 'labs' | 'others';
 
 /** One part of `npm test`: a program that exits with 0 on success. */
 export interface Part {
@@ -42,12 +42,8 @@ const CHAOS_SEEDS = ['29', '8', '350', '121', '14', '619', '10'];
 const inLane = (lane: Lane, parts: readonly Omit<Part, 'lane'>[]): Part[] => parts.map((part) => ({ ...part, lane }));
 
 export const allParts = (): Part[] => [
-  // These tests mostly wait for leases and deadlines, so more of them than there are processors run at once.
-  ...inLane('features', [
-    { name: 'build', argv: script('runner/build-service.ts'), needs: [], limitMinutes: 10 },
-    { name: 'features', argv: suite('features', '--maxWorkers=5'), needs: ['tools', 'build'], limitMinutes: 70 },
-  ]),
   ...inLane('others', [
+    { name: 'build', argv: script('runner/build-service.ts'), needs: [], limitMinutes: 10 },
     { name: 'typecheck', argv: tool('@typescript/native/bin/tsc', '--noEmit'), needs: [], limitMinutes: 10 },
     { name: 'typecheck-web', argv: tool('@typescript/native/bin/tsc', '-p', 'web'), needs: [], limitMinutes: 10 },
     { name: 'lint', argv: tool('oxlint/bin/oxlint'), needs: [], limitMinutes: 10 },
@@ -55,6 +51,8 @@ export const allParts = (): Part[] => [
     { name: 'shell', argv: ['shellcheck', ...shellFiles()], needs: ['shellcheck'], limitMinutes: 10 },
     { name: 'unit', argv: suite('unit', '--maxWorkers=3'), needs: ['tools'], limitMinutes: 30 },
     { name: 'package', argv: suite('package'), needs: ['build'], limitMinutes: 30 },
+    // These tests mostly wait for leases and deadlines, so more of them than there are processors run at once.
+    { name: 'features', argv: suite('features', '--maxWorkers=5'), needs: ['tools', 'build'], limitMinutes: 70 },
   ]),
   ...inLane('labs', [
     { name: 'demo', argv: script('demo/demo.ts', '--once'), needs: ['lab', 'build'], limitMinutes: 5 },

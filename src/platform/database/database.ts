@@ -35,6 +35,7 @@ export class Database {
   private readonly underWay = new Set<Promise<unknown>>();
   private readonly sources: DataSources;
   private fullUntil = 0;
+  private isClosed = false;
 
   constructor(sources: DataSources) {
     this.sources = sources;
@@ -65,6 +66,7 @@ export class Database {
   async write<T>(work: (tx: Transaction) => Promise<T>): Promise<T> {
     if (this.inside.getStore())
       throw new Error('a unit of work cannot start inside another one: pass the transaction on');
+    if (this.isClosed) throw new Error('the database is closed');
     const writing = this.transact(work);
     this.underWay.add(writing);
     try {
@@ -128,6 +130,8 @@ export class Database {
   /** Waits for running units of work, then closes the connections. */
   async close(): Promise<void> {
     while (this.underWay.size > 0) await Promise.allSettled(this.underWay);
+    // Work that began now would lose its connection in the middle of its transaction.
+    this.isClosed = true;
     if (this.sources.reader !== this.sources.writer) await this.sources.reader.destroy();
     await this.sources.writer.destroy();
   }

@@ -6,7 +6,7 @@ import { startCampaignApp, type CampaignApp } from '../../renewal/campaigns/camp
 /** The names of the metric families in a scrape, except those about the process itself. */
 const familiesIn = (text: string): string[] =>
   [...text.matchAll(/^# TYPE (umpire_\S+)/gm)].map(([, name = '']) => name).filter((name) => !OWN.test(name));
-const OWN = /^umpire_(http|queue|ssh|reports|deliver|job_duration|backup)/;
+const OWN = /^umpire_(http|queue|ssh|reports|deliver|job_duration|backup|disk)/;
 
 describe('the fleet metrics', () => {
   let app: CampaignApp;

@@ -195,7 +195,7 @@ describe('promtool', { tags: 'prometheus' }, () => {
 
     await expect.poll(() => resultOf('count_over_time(up[1m]) >= 4'), { timeout: 60_000 }).toHaveLength(1);
     expect(new Set((await rules()).map(({ health }) => health))).toEqual(new Set(['ok']));
-    expect(await resultOf(`ALERTS{cluster_id="${app.clusterId}"}`)).not.toEqual([]);
+    await expect.poll(() => resultOf(`ALERTS{cluster_id="${app.clusterId}"}`)).not.toEqual([]);
     const titlesWithData = async (some: readonly Panel[]): Promise<string[]> => {
       const titles = [];
       for (const { title, targets } of some) {
