@@ -150,6 +150,13 @@ const guarantees = (open: () => Promise<TestDatabase>): void => {
     await closing;
   });
 
+  it('a unit of work that begins during the closing is refused', async () => {
+    const beside = await open();
+    const closing = beside[Symbol.asyncDispose]();
+    await expect(beside.database.write((tx) => tx.manager.insert(Note, note('a')))).rejects.toThrow('is closed');
+    await closing;
+  });
+
   it('answers a ping until it is closed', async () => {
     await expect(database.ping()).resolves.toBeUndefined();
     const other = await open();
