@@ -21,6 +21,8 @@ export const EVERYDAY: Readonly<Record<string, string>> = {
   'login URL': 'sign in from another machine',
 };
 
+const OPTIONS = { '-h, --help': 'after a command: explain it', '-V, --version': 'show the version' };
+
 const EPILOGUE = `
 A cluster can be named by its name, customer/name, a unique beginning, the
 address of a node, or a reference such as psa:4711.
@@ -35,10 +37,9 @@ export const everydayHelp = (program: Command): string => {
     `Usage: ${program.name()} COMMAND [options]`,
     program.description(),
     '',
-    ...Object.entries(EVERYDAY).map(([usage, purpose]) => `  ${usage.padEnd(width)}  ${purpose}`),
+    ...Object.entries({ ...EVERYDAY, ...OPTIONS }).map(([usage, purpose]) => `  ${usage.padEnd(width)}  ${purpose}`),
     '',
     'All commands, by task: umpire help all',
-    'About one command:     umpire COMMAND --help',
     '',
   ].join('\n');
 };

@@ -195,7 +195,9 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
   });
 
   it('removes a cluster that has its vote, erases its customer, and removes the empty arbiter', async () => {
-    expect(await succeeds('remove', 'pve', '--yes')).toContain('Umpire can no longer log in to its nodes.');
+    expect(await succeeds('remove', 'pve', '--yes', '--offboard')).toContain(
+      'Umpire can no longer log in to its nodes.',
+    );
     expect(await succeeds('erase', 'Bäckerei Hansen', '--yes')).toMatch(/^Erased /);
     await succeeds('rename', lab.arbiter.address, 'north');
     expect(await succeeds('remove', 'north', '--yes')).toContain('Deleted the arbiter north.');

@@ -10,6 +10,8 @@ interface Flags extends VerifyFlags {
   readonly postgres?: true;
 }
 
+const NOT_CHECKED = 2;
+
 const EXAMPLES = `
 Without the service:
 umpire audit verify EXPORT.ndjson --key VKEY [--checkpoint FILE]...
@@ -21,13 +23,17 @@ const repeated = (text: string, earlier: readonly string[] = []): string[] => [.
 const each = (flag: string, values: string | readonly string[] = []): string[] =>
   [values].flat().map((value) => `${flag}=${value}`);
 
-const verify = (session: Session, file: string | undefined, flags: Flags): Promise<ExitCode> => {
+const verify = async (session: Session, file: string | undefined, flags: Flags): Promise<ExitCode> => {
   const source = [
     ...each('--database', flags.database),
     ...(flags.postgres ? ['--postgres'] : []),
     ...(file === undefined ? [] : ['--', file]),
   ];
-  if (source.length === 0) return verifyService(session, flags);
+  if (source.length === 0) {
+    const exitCode = await verifyService(session, flags);
+    if (exitCode === NOT_CHECKED) session.terminal.say(EXAMPLES);
+    return exitCode;
+  }
   const given = [
     ...each('--key', flags.key),
     ...each('--former-key', flags.formerKey),

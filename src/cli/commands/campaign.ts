@@ -105,7 +105,10 @@ const start = async (
   const waves = plan.waves
     .map((wave, at) => `${at === 0 ? 'Canaries' : `Wave ${at + 1}`}: ${wave.clusters.map(fullName).join(', ')}`)
     .join('\n');
-  if (flags.plan) return (terminal.done(waves, plan), EXIT.yes);
+  if (flags.plan) {
+    terminal.done(waves, plan);
+    return EXIT.yes;
+  }
   terminal.say(waves);
   await session.confirm(
     `Start the ${kind} of ${counted(plan.waves.flatMap((wave) => wave.clusters).length, 'cluster')}?`,

@@ -52,7 +52,10 @@ const apply = async (session: Session, file: string, flags: OnboardFlags): Promi
   const text = changes
     .map(({ action: kind, what, details }) => oneLine(`${SIGNS[kind]} ${what}${details ? `: ${details}` : ''}`))
     .join('\n');
-  if (changes.length === 0 || flags.plan) return (terminal.done(text || 'Nothing to change.', { changes }), EXIT.yes);
+  if (changes.length === 0 || flags.plan) {
+    terminal.done(text || 'Nothing to change.', { changes });
+    return EXIT.yes;
+  }
   terminal.say(text);
   const hasJobs = changes.some((change) => change.action === 'job');
   await session.confirm(

@@ -114,8 +114,10 @@ export const giveVote = async (
   flags: OnboardFlags,
   mayPrepare: boolean,
 ): Promise<ExitCode> => {
-  if (cluster.state === 'onboarded')
-    return (session.terminal.done(`${fullName(cluster)} is already onboarded.`, cluster), EXIT.yes);
+  if (cluster.state === 'onboarded') {
+    session.terminal.done(`${fullName(cluster)} is already onboarded.`, cluster);
+    return EXIT.yes;
+  }
   const { exitCode, results } = await new GiveVotes(session, trust, flags).to([cluster], mayPrepare);
   if (session.terminal.format === 'json') session.terminal.json(results[0]);
   if (exitCode === EXIT.yes && !flags.plan) await warnOfSilence(session);

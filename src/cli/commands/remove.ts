@@ -14,6 +14,7 @@ import { offboarding, withOffboardFlags, type OffboardFlags } from './cluster-jo
 
 interface RemoveFlags extends OffboardFlags {
   readonly keepKey?: boolean;
+  readonly offboard?: boolean;
 }
 
 const showRemoval = ({ terminal }: Session, headline: string, removal: Removal): void =>
@@ -25,13 +26,19 @@ const removeCluster = async (session: Session, cluster: Cluster, flags: RemoveFl
   const name = fullName(cluster);
   const deletion = `${name}${keepKey ? '' : ", and remove Umpire's SSH key and any tunnel from its nodes"}`;
   if (cluster.state === 'onboarded') {
+    // Scripts count on this refusal, and nobody sees their plan.
+    if (session.flags.yes && !flags.offboard && !flags.plan)
+      throw new Stop(EXIT.no, 'cluster_onboarded', `${name} still has its vote. Add --offboard to take it away.`);
     const request = offboarding(cluster, flags);
     if (flags.plan) return showPlan(session, name, await umpire.jobs.plan(request));
     await completeJob(session, name, request, `Take its vote away, delete ${deletion}?`);
   } else {
     // Nobody should be asked about what would be refused.
     const plan = await umpire.clusters.remove(cluster.id, { keepKey, dryRun: true });
-    if (flags.plan) return (showRemoval(session, `This would delete ${deletion}.`, plan), EXIT.yes);
+    if (flags.plan) {
+      showRemoval(session, `This would delete ${deletion}.`, plan);
+      return EXIT.yes;
+    }
     await session.confirm(`Delete ${deletion}?`);
   }
   const removal = await umpire.clusters.remove(cluster.id, { keepKey });
@@ -70,7 +77,10 @@ const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Pr
   if (qnetds.some(({ customerId }) => customerId === null))
     throw new Stop(EXIT.no, 'arbiter_not_empty', `Umpire cannot stop a shared qnetd. Run: umpire forget ${name}`);
   const work = `stop ${counted(qnetds.length, 'qnetd')} on ${arbiter.name}, and delete this arbiter`;
-  if (flags.plan) return (terminal.done(`This would ${work}.`, arbiter), EXIT.yes);
+  if (flags.plan) {
+    terminal.done(`This would ${work}.`, arbiter);
+    return EXIT.yes;
+  }
   for (const { customerId, customerName } of qnetds)
     await retire(session, arbiter, { id: customerId ?? '', name: customerName ?? '' }, flags.arbiterGone);
   await session.confirm(`Delete the arbiter ${arbiter.name}?`);
@@ -140,6 +150,7 @@ export const addRemove = (program: Command): void => {
   withOffboardFlags(program.command('remove <name>'))
     .summary("take a cluster's vote away and delete it, or delete an empty arbiter")
     .description(REMOVE_DESCRIPTION)
+    .option('--offboard', 'with --yes: also if the cluster still has its vote')
     .option('--keep-key', "leave Umpire's SSH key and any tunnel on the nodes")
     .option('--plan', 'only show the plan')
     .action(action(remove));

@@ -66,7 +66,10 @@ export const runJob = async (session: Session, name: string, asked: NewJob, flag
   if (flags.plan || (!plan.allowed && terminal.format === 'json')) return showPlan(session, name, plan);
   terminal.say(planSummary(name, plan));
   if (!plan.allowed) return EXIT.no;
-  if (plan.steps.length === 0) return (terminal.done(`${name} needs no change.`, plan), EXIT.yes);
+  if (plan.steps.length === 0) {
+    terminal.done(`${name} needs no change.`, plan);
+    return EXIT.yes;
+  }
   const keyStays = plan.findings.find(({ code }) => code === 'key_not_removed');
   if (keyStays) terminal.say(`${keyStays.message} To remove it too: ${keyStays.action?.command ?? ''}`);
   if (request.kind !== 'verify') await confirmPlan(session, 'Continue?', plan);

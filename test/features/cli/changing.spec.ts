@@ -144,6 +144,10 @@ it('umpire remove takes a cluster with its vote out of Umpire, after one questio
     exitCode: 1,
     err: expect.stringContaining('still has 1 cluster'),
   });
+  expect(await user.run('remove', DUO, '--yes')).toMatchObject({
+    exitCode: 1,
+    err: expect.stringContaining('Add --offboard'),
+  });
   const removing = user.type('remove', DUO);
   await removing.answer(/Take its vote away, delete .* SSH key/, 'y');
   expect(await removing.ended()).toMatchObject({
