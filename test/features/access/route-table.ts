@@ -208,9 +208,7 @@ const REST: Readonly<Record<string, Row>> = {
   'post /v1/jobs': operate('/v1/jobs', {
     body: ({ clusterId }) => verify({ clusterId }),
     naming: ({ clusterId: mine }, { clusterId, arbiterId, certificateId }) => [
-      verify({ clusterId }),
-      { ...verify({ clusterId }), dryRun: false },
-      verify({ arbiterId }),
+      ...[verify({ clusterId }), { ...verify({ clusterId }), dryRun: false }, verify({ arbiterId })],
       ...['onboard', 'offboard', 'rotate', 'install-agent', 'remove-agent'].map((kind) => ({ kind, clusterId })),
       ...['prepare-arbiter', 'rotate'].map((kind) => ({ kind, arbiterId, dryRun: true })),
       { kind: 'revoke', clusterId: mine, dryRun: true, options: { certificateId, reason: 'superseded' } },
@@ -235,10 +233,8 @@ const REST: Readonly<Record<string, Row>> = {
   'post /v1/campaigns': operate('/v1/campaigns', {
     body: ({ clusterId }) => rotation({ clusterIds: [clusterId] }),
     naming: ({ clusterId: mine }, named) => [
-      rotation({ clusterIds: [named.clusterId] }),
-      rotation({ clusterIds: [mine, named.clusterId] }),
-      rotation({ customerId: named.customerId }),
-      rollover(named),
+      ...[rotation({ clusterIds: [named.clusterId] }), rotation({ clusterIds: [mine, named.clusterId] })],
+      ...[rotation({ customerId: named.customerId }), rollover(named)],
     ],
   }),
   'get /v1/campaigns': read('/v1/campaigns'),
