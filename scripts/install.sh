@@ -87,6 +87,8 @@ require_same_settings() {
 
 # It names the reader of the settings by this release, because the one that a rollback returns to may have none.
 write_unit() {
+  # Versions before 1.0 do not tell systemd when they answer.
+  if [ -e "$BASE/current/dist/src/platform/systemd/notify-ready.js" ]; then type=notify; else type=simple; fi
   [ ! -e "$UNIT" ] || grep -q "$BASE/current" "$UNIT" || cp -p "$UNIT" "$UNIT.before-install"
   cat >"$UNIT" <<TEXT
 # Written by "umpire install". Put settings into $SETTINGS, and other changes into "systemctl edit umpire".
@@ -96,6 +98,9 @@ After=network-online.target
 Wants=network-online.target
 
 [Service]
+Type=$type
+NotifyAccess=all
+TimeoutStartSec=$START_SECONDS
 User=umpire
 Environment=NODE_ENV=production
 ExecStart=$BASE/current/node $release/dist/src/with-settings.js service $SETTINGS $BASE/current/node $BASE/current/dist/src/main.js
@@ -121,8 +126,9 @@ TEXT
 # Fails as soon as the process ends. Migrations can take minutes.
 start() {
   ! is_ready || { echo "Something else already answers at $url." >&2 && return 1; }
+  write_unit || return
   systemctl reset-failed umpire 2>/dev/null || :
-  systemctl start umpire || return
+  systemctl start umpire 2>/dev/null || :
   pid=$(systemctl show -p MainPID --value umpire)
   deadline=$(($(date +%s) + START_SECONDS))
   while [ "$pid" != 0 ] && [ -e "/proc/$pid" ] && [ "$(date +%s)" -lt "$deadline" ]; do
@@ -223,6 +229,7 @@ lock_installation
 node=$(sh "$package/scripts/node.sh" --print process.execPath)
 if [ "${1:-}" = --rollback ]; then
   [ -e "$BASE/previous" ] || fail 'There is no previous version to return to.'
+  release=$(readlink "$BASE/current")
   find_url
   roll_back
   exit
@@ -232,7 +239,6 @@ set_tunnel_address
 find_url
 require_same_settings
 copy_package
-write_unit
 if [ -e "$BASE/current" ]; then upgrade; else first_start; fi
 confirm_tunnel_address
 link_command

@@ -6,6 +6,7 @@ import { KekFileUnusable } from './platform/config/kek-file.ts';
 import { DirectoryInUse } from './platform/database/directory-lock.ts';
 import { SchemaUnclear } from './platform/database/postgres-schema.ts';
 import { openLog } from './platform/log/log.ts';
+import { notifyReady } from './platform/systemd/notify-ready.ts';
 
 /** sysexits(3): EX_TEMPFAIL, "the user is invited to retry the operation at a later time". */
 const EXIT_TRY_LATER = 75;
@@ -42,6 +43,7 @@ const run = async (config: Config): Promise<void> => {
   });
   endOnSignal(umpire, () => log.flushSync());
   say(`listening on ${address}`);
+  await notifyReady().catch((thrown: Error) => complain(`systemd could not be notified: ${thrown.message}`));
 };
 
 const endOnSignal = (umpire: Umpire, flush: () => void): void => {

@@ -1,6 +1,8 @@
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { commandsIn, PAGES_OF_SUITE, pathOfPage } from './e2e/manual/pages.ts';
+import { WORLDS } from './e2e/worlds.ts';
 import { anchorOf } from './reference/markdown.ts';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -60,6 +62,14 @@ describe('the documents', () => {
     for (const page of reached)
       for (const link of linksOf(page)) if (link.includes('.md')) reached.add(targetOf(page, link));
     expect(PAGES.filter((page) => !reached.has(page) && !page.startsWith('docs/decisions/'))).toEqual([]);
+  });
+
+  it('give every page with commands to a suite that runs them', () => {
+    const withCommands = PAGES.filter(
+      (page) => /^docs\/(tutorial|how-to)/.test(page) && commandsIn(textOf(page)).length > 0,
+    );
+    expect(Object.values(PAGES_OF_SUITE).flat().map(pathOfPage).toSorted()).toEqual(withCommands.toSorted());
+    expect(Object.keys(WORLDS)).toEqual(expect.arrayContaining(Object.keys(PAGES_OF_SUITE)));
   });
 
   it('the map of src names only files that exist', () => {

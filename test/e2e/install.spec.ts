@@ -103,11 +103,12 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
     await host.run(`cp -p /etc/umpire.env /root/umpire.env
       printf '\\357\\273\\277export UMPIRE_REQUIRE_APPROVAL=offboard\\r\\nUMPIRE_BACKUP_DIR=/var/backups/umpire/nas#1 # nightly\\n' >>/etc/umpire.env
       systemctl restart umpire`);
-    await expect.poll(running, { timeout: 90_000, interval: 1_000 }).toBe(VERSION);
+    expect(await running()).toBe(VERSION);
     expect(await run('/usr/local/bin/umpire offboard duo --yes')).toMatchObject({ exitCode: 4 });
     expect(await umpire('backup')).toMatch(/^\/var\/backups\/umpire\/nas#1\//);
 
-    await host.run("echo 'UMPIRE_REQUIRE_APPROVAL campaigns' >>/etc/umpire.env; systemctl restart umpire");
+    await host.run("echo 'UMPIRE_REQUIRE_APPROVAL campaigns' >>/etc/umpire.env");
+    expect(await run('systemctl restart umpire')).toMatchObject({ exitCode: 1 });
     const status = async () => (await host.run('systemctl show -p ExecMainStatus --value umpire')).stdout;
     await expect.poll(status, { timeout: 90_000 }).toBe('78\n');
     const refused = { stderr: expect.stringContaining('/etc/umpire.env, line 7: ') };
@@ -115,7 +116,7 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
     expect(await install()).toMatchObject({ exitCode: 1, ...refused });
 
     await host.run('cp -p /root/umpire.env /etc/umpire.env; systemctl restart umpire');
-    await expect.poll(running, { timeout: 90_000, interval: 1_000 }).toBe(VERSION);
+    expect(await running()).toBe(VERSION);
   });
 
   it('does not upgrade while a line that systemd has skipped would take effect', async () => {

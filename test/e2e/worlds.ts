@@ -5,6 +5,7 @@ export interface WorldPlan {
   readonly clusters: readonly string[];
   readonly arbiter: ArbiterKind;
   readonly spareArbiter?: boolean;
+  readonly otherHosts?: readonly string[];
   /** Debian packages, each with the hosts that get it on top of their layers. */
   readonly extraPackages?: Readonly<Record<string, readonly string[]>>;
 }
@@ -12,11 +13,32 @@ export interface WorldPlan {
 /** ufw, and what it needs beyond the lab's own packages. */
 const UFW = ['ufw', 'iptables', 'libip4tc2', 'libip6tc2', 'libxtables12', 'libnetfilter-conntrack3', 'libnfnetlink0'];
 
+/** The cluster of the manual's examples. */
+const ACME_PVE = 'pve=acme-pve:2:pve';
+
 const pairs = (letter: string, length: number): string[] =>
   Array.from({ length }, (_, index) => `${letter}${index + 1}:2`);
 
 /** In starting order: the longest come first, so that all end at about the same time. */
 export const WORLDS: Readonly<Record<string, WorldPlan>> = {
+  'manual-clusters': {
+    clusters: [ACME_PVE, 'bakery=bakery-pve:2:pve', 'works=works-pve:3:pve', 'ha:2:sbd'],
+    arbiter: 'fresh',
+    otherHosts: ['server'],
+    extraPackages: { 'pacemaker-cli-utils': ['ha-1', 'ha-2'] },
+  },
+  'manual-service': { clusters: [ACME_PVE], arbiter: 'fresh', otherHosts: ['server'] },
+  'manual-arbiters': {
+    clusters: [ACME_PVE],
+    arbiter: 'fresh',
+    otherHosts: ['server', 'arbiter-2', 'arbiter-3', 'standby'],
+  },
+  'manual-routers': {
+    clusters: ['dental=dental-pve:2:nat', 'bank:2:bastion'],
+    arbiter: 'fresh',
+    otherHosts: ['server'],
+  },
+  tutorial: { clusters: [ACME_PVE], arbiter: 'fresh' },
   rollover: { clusters: pairs('g', 10), arbiter: 'fresh' },
   'what-if': { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh' },
   'fault-table': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh' },

@@ -31,7 +31,7 @@ quorum {
 ${twoNode}}
 
 totem {
-  cluster_name: ${cluster.site ? SITE_CLUSTER_NAME : cluster.name}
+  cluster_name: ${cluster.corosyncName ?? (cluster.site ? SITE_CLUSTER_NAME : cluster.name)}
   config_version: ${cluster.nodes}
   interface {
     linknumber: 0

@@ -46,6 +46,8 @@ export interface LabOptions {
   arbiter?: ArbiterKind;
   /** Whether there is a second arbiter, which no cluster uses. */
   spareArbiter?: boolean;
+  /** The names of further hosts that are like the arbiter. */
+  otherHosts?: readonly string[];
   progress?: Progress;
 }
 
@@ -85,6 +87,7 @@ export class Lab {
     const state: LabState = {
       arbiter: options.arbiter ?? 'fresh',
       hasSpareArbiter: options.spareArbiter ?? false,
+      otherHosts: options.otherHosts ?? [],
       clusters: placeClusters(specs),
     };
     const lab = new Lab(paths, state, options.progress ?? silentProgress);

@@ -12,6 +12,8 @@ export interface ClusterSpec {
   release?: Release;
   /** The kind of its own network, if it is not on the lab's. */
   site?: SiteKind;
+  /** Its `cluster_name`, if that is not the default. */
+  corosyncName?: string;
 }
 
 /**
@@ -69,10 +71,12 @@ const isSiteKind = (text: string): text is SiteKind => (SITE_KINDS as readonly s
 
 /**
  * Reads `name:nodes[:pve][:bare][:release][:site]` or `name:nodes:sbd`, such as `duo:2`, `pve:2:pve:bare` or `new:2:trixie`.
+ * A name such as `pve=acme-pve` gives the cluster another `cluster_name` than that of its hosts.
  * @throws Error that says what is wrong
  */
 export function parseClusterSpec(text: string): ClusterSpec {
-  const [name = '', count = '', ...options] = text.split(':');
+  const [names = '', count = '', ...options] = text.split(':');
+  const [name = '', corosyncName] = names.split('=');
   if (!CLUSTER_NAME.test(name) || RESERVED_NAMES.includes(name)) {
     throw new Error(`"${name}" is not a valid cluster name: at most 12 of a-z, 0-9 and inner hyphens, a letter first`);
   }
@@ -93,7 +97,16 @@ export function parseClusterSpec(text: string): ClusterSpec {
   if (secondSite) throw new Error(`"${text}": a site is one of ${SITE_KINDS.join(', ')}`);
   if (site && name.length > LONGEST_SITE_NAME)
     throw new Error(`"${text}": the name of a site has at most ${LONGEST_SITE_NAME} characters`);
-  return { name, nodes, pve, bare, sbd, ...(release && { release }), ...(site && { site }) };
+  return {
+    name,
+    nodes,
+    pve,
+    bare,
+    sbd,
+    ...(release && { release }),
+    ...(site && { site }),
+    ...(corosyncName && { corosyncName }),
+  };
 }
 
 /** @throws Error if `text` is not a kind of arbiter */
@@ -153,6 +166,10 @@ export function arbiterHost(): PlannedHost {
 /** Another arbiter of the same kind, which no cluster of the lab uses, so it may be changed while they run. */
 export function spareArbiterHost(): PlannedHost {
   return { name: 'spare', address: SPARE_ARBITER_ADDRESS };
+}
+
+export function otherHost(name: string, position: number): PlannedHost {
+  return { name, address: `10.77.0.${10 + position}` };
 }
 
 /** A hardware address that stays the same across power cuts, so that no neighbour remembers a stale one. */

@@ -3,12 +3,13 @@ import { rename, writeFile } from 'node:fs/promises';
 
 import { LabPaths } from './paths.ts';
 import type { ArbiterKind, PlannedCluster, PlannedHost } from './plan.ts';
-import { arbiterHost, hostsWithBastion, spareArbiterHost } from './plan.ts';
+import { arbiterHost, hostsWithBastion, otherHost, spareArbiterHost } from './plan.ts';
 
 /** What a lab is made of, as written to its run directory. Volatile state (pids, ports) is looked up instead. */
 export interface LabState {
   arbiter: ArbiterKind;
   hasSpareArbiter: boolean;
+  otherHosts: readonly string[];
   clusters: PlannedCluster[];
 }
 
@@ -27,8 +28,8 @@ export async function writeState(paths: LabPaths, state: LabState): Promise<void
 }
 
 /** The hosts of a lab that are in no cluster. */
-export function arbitersOf({ hasSpareArbiter }: Pick<LabState, 'hasSpareArbiter'>): PlannedHost[] {
-  return hasSpareArbiter ? [arbiterHost(), spareArbiterHost()] : [arbiterHost()];
+export function arbitersOf({ hasSpareArbiter, otherHosts }: LabState): PlannedHost[] {
+  return [arbiterHost(), ...(hasSpareArbiter ? [spareArbiterHost()] : []), ...otherHosts.map(otherHost)];
 }
 
 /** Every host of a lab, the arbiter first. */

@@ -14,6 +14,7 @@ export interface Tool {
 const TOOLS: readonly Tool[] = [
   { name: 'alertmanager', programs: ['prometheus-alertmanager'], packages: ['prometheus-alertmanager'] },
   { name: 'chromium', programs: ['chromium'], packages: ['chromium'] },
+  { name: 'manual', programs: ['curl', 'jq'], packages: ['curl', 'jq'] },
   { name: 'nss', programs: ['certutil', 'crlutil'], packages: ['libnss3-tools'] },
   { name: 'pgbouncer', programs: ['pgbouncer'], packages: ['pgbouncer'] },
   { name: 'postgres', programs: ['pg_ctlcluster'], packages: ['postgresql'] },

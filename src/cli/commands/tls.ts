@@ -7,14 +7,7 @@ import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { isValidFor, nameIn, readCertificate } from '../installed/certificate.ts';
 import { lastLogLines, restartService, writeForService } from '../installed/service.ts';
-import {
-  installedSettingsText,
-  localUrlOf,
-  SETTINGS_FILE,
-  valuesIn,
-  withValues,
-  type Values,
-} from '../installed/settings.ts';
+import { installedSettingsText, SETTINGS_FILE, valuesIn, withValues, type Values } from '../installed/settings.ts';
 import type { Session } from '../session.ts';
 
 const PEM_FILE = '/etc/umpire-tls.pem';
@@ -56,10 +49,10 @@ const isServed = ({ UMPIRE_TLS_LISTEN: listen = DEFAULT_PORT }: Values, { raw }:
   });
 
 /** @returns whether the service runs with these settings */
-const applySettings = async (text: string): Promise<boolean> => {
+const applySettings = (text: string): boolean => {
   if (text === installedSettingsText()) return true;
   writeForService(SETTINGS_FILE, text);
-  return restartService(localUrlOf(valuesIn(text)));
+  return restartService();
 };
 
 const switchOn = async ({ terminal }: Session, certFile: string, keyFile: string, address?: string): Promise<void> => {
@@ -74,11 +67,11 @@ const switchOn = async ({ terminal }: Session, certFile: string, keyFile: string
   const earlierPem = existsSync(PEM_FILE) ? readFileSync(PEM_FILE, 'utf8') : null;
   writeForService(PEM_FILE, pem);
   // A renewed certificate is kept even if the service is not running at the moment.
-  if (!isRenewal && !(await applySettings(after))) {
+  if (!isRenewal && !applySettings(after)) {
     const log = lastLogLines();
     if (earlierPem === null) rmSync(PEM_FILE);
     else writeForService(PEM_FILE, earlierPem);
-    await applySettings(before);
+    applySettings(before);
     throw new Stop(
       EXIT.no,
       'failed',
@@ -100,17 +93,17 @@ const switchOn = async ({ terminal }: Session, certFile: string, keyFile: string
   terminal.done(lines.join('\n'), { url, expiresAt });
 };
 
-const switchOff = async ({ terminal }: Session): Promise<void> => {
+const switchOff = ({ terminal }: Session): void => {
   const before = requireSettings();
   if (!valuesIn(before)['UMPIRE_TLS_CERT_FILE']) return terminal.done('TLS is already off.', {});
   const names = ['UMPIRE_TLS_CERT_FILE', 'UMPIRE_TLS_KEY_FILE', 'UMPIRE_TLS_LISTEN', 'UMPIRE_PUBLIC_URL'];
-  const isRunning = await applySettings(withValues(before, Object.fromEntries(names.map((name) => [name, undefined]))));
+  const isRunning = applySettings(withValues(before, Object.fromEntries(names.map((name) => [name, undefined]))));
   rmSync(PEM_FILE, { force: true });
   if (!isRunning) throw new Stop(EXIT.no, 'failed', `${lastLogLines()}\nTLS is off, but the service does not start.`);
   terminal.done('TLS is off.', {});
 };
 
-const tls = (
+const tls = async (
   session: Session,
   certFile: string | undefined,
   keyFile: string | undefined,

@@ -11,7 +11,7 @@ export interface SeenMessage {
   readonly user: string | null;
 }
 
-/** A real mail server on loopback. */
+/** A real mail server. */
 export interface MailServer {
   readonly port: number;
   readonly seen: SeenMessage[];
@@ -23,7 +23,7 @@ export interface MailServer {
 const failure = ({ code, words }: { code: number; words: string }): Error =>
   Object.assign(new Error(words), { responseCode: code });
 
-export const startMailServer = async (options: SMTPServerOptions = {}): Promise<MailServer> => {
+export const startMailServer = async (options: SMTPServerOptions = {}, host = '127.0.0.1'): Promise<MailServer> => {
   const seen: SeenMessage[] = [];
   const server = new SMTPServer({
     disabledCommands: ['STARTTLS', 'AUTH'],
@@ -47,7 +47,7 @@ export const startMailServer = async (options: SMTPServerOptions = {}): Promise<
     },
   });
   server.on('error', () => undefined);
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  await new Promise<void>((resolve) => server.listen(0, host, resolve));
   const mail: MailServer = {
     port: (server.server.address() as AddressInfo).port,
     seen,

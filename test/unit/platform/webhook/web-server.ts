@@ -19,7 +19,7 @@ export interface SeenRequest {
 
 export type Answer = (response: http.ServerResponse, request: SeenRequest, socket: Socket) => void;
 
-/** A web server on loopback that records its requests. */
+/** A web server that records its requests. */
 export interface WebServer {
   readonly port: number;
   readonly seen: SeenRequest[];
@@ -55,7 +55,10 @@ export const selfSigned = (...names: string[]): { key: string; cert: string } =>
 };
 
 /** @param tls a key and a certificate, or null for plain HTTP */
-export const startWebServer = async (tls: { key: string; cert: string } | null = null): Promise<WebServer> => {
+export const startWebServer = async (
+  tls: { key: string; cert: string } | null = null,
+  address = { host: '127.0.0.1', port: 0 },
+): Promise<WebServer> => {
   const seen: SeenRequest[] = [];
   const handle = async (request: http.IncomingMessage, response: http.ServerResponse): Promise<void> => {
     const parts: Buffer[] = [];
@@ -68,7 +71,7 @@ export const startWebServer = async (tls: { key: string; cert: string } | null =
   };
   const listener: http.RequestListener = (request, response) => void handle(request, response).catch(() => undefined);
   const server = tls ? https.createServer(tls, listener) : http.createServer(listener);
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  await new Promise<void>((resolve) => server.listen(address, resolve));
   const web: WebServer = {
     port: (server.address() as AddressInfo).port,
     seen,

@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import type { Running } from '../cli/user.ts';
+import { describeManual } from './manual/describe-manual.ts';
+
+describeManual('manual-routers', 'server', (manual) => {
+  const pasteLines = async (inviting: Running): Promise<void> => {
+    await inviting.says(/Waiting for 2 nodes/);
+    const lines = inviting.out.match(/^.*User \w+.*$/gm) ?? [];
+    for (const [position, node] of manual.lab.cluster('dental').nodes.entries())
+      await node.run(['bash', '-c', lines[position] ?? 'false']);
+  };
+
+  it('lets nodes call in', async () => {
+    const { lab, reader, server } = manual;
+    await manual.publishNames({
+      'umpire.msp.example': server.address,
+      'bastion.bank.example': await lab.site('bank').outsideAddress(),
+    });
+    await manual.linkCommand();
+    expect(await reader.follows('routers', 'sudo umpire install')).toContain('Nodes can call in');
+    await manual.addArbiter();
+    expect(await reader.follows('routers', 'umpire invite', { meanwhile: pasteLines })).toContain(
+      'dental-pve (Dental) has its vote',
+    );
+    expect((await reader.follows('routers', 'umpire tunnels')).match(/connected/g)).toHaveLength(2);
+  });
+
+  it('uses a jump host', async () => {
+    await manual.reader.follows('routers', 'umpire onboard');
+    expect(await manual.voteSourceOf('bank')).toBe(`${manual.lab.arbiter.address}:5411`);
+  });
+
+  it('redirects the vote to port 443', async () => {
+    const { lab, reader } = manual;
+    await reader.follows('routers', 'umpire redirect', {
+      replace: ['203.0.113.7', await lab.site('dental').outsideAddress()],
+    });
+    await reader.follows('routers', 'umpire reconcile');
+    expect(await manual.voteSourceOf('dental')).toBe(`${lab.arbiter.address}:443`);
+  });
+});

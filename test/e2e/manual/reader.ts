@@ -1,0 +1,102 @@
+import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { Running } from '../../cli/user.ts';
+import { HOST_ENVIRONMENT, type LabHost } from '../../lab/host.ts';
+import { PROJECT } from '../../machine/build.ts';
+import { commandsIn, pathOfPage, type Page } from './pages.ts';
+
+export const READER = 'anna';
+
+interface Typing {
+  /** By default 0. */
+  readonly exitCode?: number;
+  /** A value of the example that no lab can have, and the reader's own. */
+  readonly replace?: readonly [example: string, own: string];
+  /** By default the reader's home. */
+  readonly directory?: string;
+  readonly environment?: Readonly<Record<string, string>>;
+  /** What the reader does while the command is running. */
+  readonly meanwhile?: (running: Running) => Promise<unknown>;
+}
+
+const answerYes = (running: Running): void => {
+  let answered = 0;
+  running.process.stdout.on('data', () => {
+    const questions = running.out.match(/\[y\/N/g)?.length ?? 0;
+    for (; answered < questions; answered += 1) running.process.stdin.write('y\n');
+  });
+};
+
+/** Somebody with sudo on Umpire's server, who types the manual's commands into a terminal and answers every question with yes. */
+export class Reader {
+  readonly #server: LabHost;
+  readonly #notRun: Map<Page, string[]>;
+
+  constructor(server: LabHost, pages: readonly Page[]) {
+    this.#server = server;
+    this.#notRun = new Map(
+      pages.map((page) => [page, commandsIn(readFileSync(join(PROJECT, pathOfPage(page)), 'utf8'))]),
+    );
+  }
+
+  get commandsNotRun(): string[] {
+    return [...this.#notRun.values()].flat();
+  }
+
+  /**
+   * Types the page's next command that begins like this.
+   * @returns what it printed
+   */
+  follows(page: Page, beginning: string, typing: Typing = {}): Promise<string> {
+    const commands = this.#notRun.get(page) ?? [];
+    const position = commands.findIndex((command) => command.startsWith(beginning));
+    if (position < 0) throw new Error(`${pathOfPage(page)} has no further command that begins with "${beginning}"`);
+    const [command = ''] = commands.splice(position, 1);
+    return this.types(typing.replace ? command.replace(...typing.replace) : command, typing);
+  }
+
+  /**
+   * Types a command of the reader's own.
+   * @returns what it printed
+   */
+  async types(
+    command: string,
+    { exitCode = 0, directory = `/home/${READER}`, environment, meanwhile }: Typing = {},
+  ): Promise<string> {
+    const inTerminal = [
+      'script',
+      '--quiet',
+      '--return',
+      '--command',
+      `set -eo pipefail; stty cols 200\n${command}`,
+      '/dev/null',
+    ];
+    const [program = '', ...args] = await this.#server.enter([
+      'runuser',
+      '-u',
+      READER,
+      '--',
+      'env',
+      '-C',
+      directory,
+      ...inTerminal,
+    ]);
+    const running = new Running(spawn(program, args, { env: { ...HOST_ENVIRONMENT, ...environment } }));
+    answerYes(running);
+    await meanwhile?.(running);
+    const ran = await running.ended();
+    expect(ran.exitCode, `${command}\n${ran.out}${ran.err}`).toBe(exitCode);
+    return ran.out;
+  }
+
+  /** For `expect.poll`: what a command prints, however it ends. */
+  sees(command: string): Promise<string> {
+    return this.types(`${command} || true`);
+  }
+
+  async saves(name: string, text: string): Promise<void> {
+    await this.#server.run(['runuser', '-u', READER, '--', 'tee', `/home/${READER}/${name}`], { input: text });
+  }
+}
