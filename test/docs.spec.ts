@@ -2,7 +2,7 @@ import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { commandsIn, PAGES_OF_SUITE, pathOfPage } from './e2e/manual/pages.ts';
-import { WORLDS } from './e2e/worlds.ts';
+import { WORLDS } from './e2e/worlds/all.ts';
 import { anchorOf } from './reference/markdown.ts';
 
 const ROOT = join(import.meta.dirname, '..');

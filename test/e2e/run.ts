@@ -9,7 +9,8 @@ import { COMPILE_CACHE, PROJECT } from '../machine/build.ts';
 import { runsEverything, SELECTION } from '../runner/selection.ts';
 import { sideBySide, type Room } from '../runner/side-by-side.ts';
 import { bundleService } from './bundle.ts';
-import { nodesOf, onRelease, QUICK, WORLDS, type WorldPlan } from './worlds.ts';
+import { nodesOf, QUICK, SUITES, WORLDS } from './worlds/all.ts';
+import { onRelease, type WorldPlan } from './worlds/world-plan.ts';
 
 /*
  * Runs the end-to-end suites, each in a lab of its own and from inside its controller's network:
@@ -29,15 +30,14 @@ if (obstacle !== null) {
   process.exit(process.env['CI'] ? 1 : 0);
 }
 
-const all = Object.keys(WORLDS);
 const release = RELEASES.find((name) => process.argv.includes(`--${name}`));
 const wanted = process.argv.slice(2).filter((word) => word !== `--${release}` && word !== '--quick');
 const unknown = wanted.filter((suite) => !(suite in WORLDS));
 if (unknown.length > 0) {
-  process.stderr.write(`no suite ${unknown.join(', ')}; there are ${all.join(', ')}\n`);
+  process.stderr.write(`no suite ${unknown.join(', ')}; there are ${SUITES.join(', ')}\n`);
   process.exit(64);
 }
-const suites = wanted.length > 0 ? [...new Set(wanted)] : runsEverything ? all : QUICK;
+const suites = wanted.length > 0 ? [...new Set(wanted)] : runsEverything ? SUITES : QUICK;
 const selection = wanted.length === 0 || process.argv.includes('--quick') ? SELECTION : [];
 
 const stop = new AbortController();

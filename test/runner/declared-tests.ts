@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import ts from 'typescript';
-import { QUICK } from '../e2e/worlds.ts';
+import { QUICK } from '../e2e/worlds/all.ts';
 
 /** A test as its spec declares it. */
 export interface DeclaredTest {

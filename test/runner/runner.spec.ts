@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { basename, join, matchesGlob } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { QUICK, WORLDS } from '../e2e/worlds.ts';
+import { WORLDS } from '../e2e/worlds/all.ts';
 import { PROJECT } from '../machine/build.ts';
 import { allParts, choose, type Part } from './parts.ts';
 import { runAll } from './run-all.ts';
@@ -82,6 +82,5 @@ describe('Every spec', () => {
   it('in test/e2e has its world', () => {
     const suites = specs.filter((spec) => spec.startsWith('test/e2e/')).map((spec) => basename(spec, '.spec.ts'));
     expect(Object.keys(WORLDS).sort()).toEqual(suites.sort());
-    expect(suites).toEqual(expect.arrayContaining([...QUICK]));
   });
 });

@@ -33,7 +33,9 @@ mount -t tmpfs -o mode=755 tmpfs "$root/dev"
 mkdir "$root/dev/pts" "$root/dev/shm" "$root/dev/mqueue" "$root/run/lock" "$root/run/umpire-lab"
 mount -t devpts -o newinstance,ptmxmode=666,mode=620,gid=5 devpts "$root/dev/pts"
 # Every host needs its own shared memory: libqb's ring buffers of two corosyncs must not collide.
-mount -t tmpfs -o mode=1777,size=256m tmpfs "$root/dev/shm"
+# corosync fills 3 MB here for every connection of a tool. Large pages halve that cost, if the kernel has them.
+mount -t tmpfs -o mode=1777,size=256m,huge=within_size tmpfs "$root/dev/shm" 2>/dev/null ||
+  mount -t tmpfs -o mode=1777,size=256m tmpfs "$root/dev/shm"
 mount -t mqueue mqueue "$root/dev/mqueue"
 for device in null:3 zero:5 full:7 random:8 urandom:9; do
   mknod -m 666 "$root/dev/${device%:*}" c 1 "${device#*:}"

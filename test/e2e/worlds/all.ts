@@ -1,0 +1,20 @@
+import { CERTIFICATES } from './certificates.ts';
+import { FAILURES } from './failures.ts';
+import { JOBS } from './jobs.ts';
+import { MANUAL } from './manual.ts';
+import { SITES } from './sites.ts';
+import { VOTES } from './votes.ts';
+import type { Worlds } from './world-plan.ts';
+
+export const WORLDS: Worlds = { ...CERTIFICATES, ...FAILURES, ...JOBS, ...MANUAL, ...SITES, ...VOTES };
+
+/** In starting order. */
+export const SUITES: readonly string[] = Object.entries(WORLDS)
+  .toSorted(([, one], [, other]) => other.minutes - one.minutes)
+  .map(([suite]) => suite);
+
+export const QUICK: readonly string[] = SUITES.filter((suite) => WORLDS[suite]?.isQuick);
+
+/** How many nodes a suite's lab has. */
+export const nodesOf = (suite: string): number =>
+  (WORLDS[suite]?.clusters ?? []).reduce((sum, cluster) => sum + Number(cluster.split(':')[1]), 0);

@@ -1,0 +1,24 @@
+import { pairs, type Worlds } from './world-plan.ts';
+
+export const CERTIFICATES: Worlds = {
+  rollover: { clusters: pairs('g', 10), arbiter: 'fresh', minutes: 8 },
+  rotation: { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh', minutes: 5 },
+  campaigns: { clusters: pairs('k', 10), arbiter: 'fresh', minutes: 5 },
+  revocation: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 4 },
+  years: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 4 },
+  histories: {
+    clusters: ['revoked', 'rotated', 'offboarded', 'onboarded', 'moved', 'new-ca', 'unheard-of'].map(
+      (name) => `${name}:2`,
+    ),
+    arbiter: 'fresh',
+    minutes: 4,
+  },
+  restore: { clusters: [...pairs('r', 8), 'pve:2:pve', 'quad:4'], arbiter: 'fresh', minutes: 6 },
+  backup: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 2, isQuick: true },
+  'regained-trust': { clusters: ['duo:2'], arbiter: 'fresh:trixie', minutes: 2 },
+  'advice-certificates': { clusters: ['life:2'], arbiter: 'fresh', minutes: 7 },
+  'advice-authorities': { clusters: ['life:2'], arbiter: 'fresh', minutes: 6 },
+  strangers: { clusters: ['duo:2', 'twin:2'], arbiter: 'fresh', minutes: 3, isQuick: true },
+  isolation: { clusters: ['ant:2', 'ape:2', 'bee:2', 'bat:2'], arbiter: 'fresh', minutes: 2 },
+  'nightly-proof': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 1 },
+};

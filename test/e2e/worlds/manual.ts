@@ -1,0 +1,31 @@
+import type { Worlds } from './world-plan.ts';
+
+/** The cluster of the manual's examples. */
+const ACME_PVE = 'pve=acme-pve:2:pve';
+
+export const MANUAL: Worlds = {
+  'manual-clusters': {
+    clusters: [ACME_PVE, 'bakery=bakery-pve:2:pve', 'works=works-pve:3:pve', 'ha:2:sbd'],
+    arbiter: 'fresh',
+    otherHosts: ['server'],
+    extraPackages: { 'pacemaker-cli-utils': ['ha-1', 'ha-2'] },
+    minutes: 8,
+  },
+  'manual-service': { clusters: [ACME_PVE], arbiter: 'fresh', otherHosts: ['server'], minutes: 8 },
+  'manual-arbiters': {
+    clusters: [ACME_PVE],
+    arbiter: 'fresh',
+    otherHosts: ['server', 'arbiter-2', 'arbiter-3', 'standby'],
+    minutes: 8,
+  },
+  'manual-routers': {
+    clusters: ['dental=dental-pve:2:nat', 'bank:2:bastion'],
+    arbiter: 'fresh',
+    otherHosts: ['server'],
+    minutes: 8,
+  },
+  tutorial: { clusters: [ACME_PVE], arbiter: 'fresh', minutes: 2 },
+  'command-line': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', spareArbiter: true, minutes: 3, isQuick: true },
+  'one-server': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1 },
+  install: { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 1 },
+};
