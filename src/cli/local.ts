@@ -10,27 +10,59 @@ import { changeContexts } from './sign-in/contexts.ts';
 
 /* The commands that work on this machine, without the API. They need the whole package, and run in a process of their own. */
 
-const LOCAL: Readonly<Record<string, string>> = {
-  serve: 'run the service in this terminal',
-  install: 'install or upgrade it as a system service; --rollback goes back',
-  uninstall: 'remove the system service; the votes and the data stay',
-};
-const SERVE_USAGE = `umpire serve
-
-Runs the service until you press Ctrl-C. At its first start it signs you in.
+const SERVE_DESCRIPTION = `Runs the service until you press Ctrl-C. At its first start it signs you in.
 Its settings are environment variables, such as UMPIRE_DATA and UMPIRE_LISTEN: see docs/reference/settings.md.`;
+const SERVE_USAGE = `umpire serve\n\n${SERVE_DESCRIPTION}`;
+
+interface LocalCommand {
+  readonly summary: string;
+  readonly description: string;
+  /** Their meanings, by their flags. */
+  readonly options: Readonly<Record<string, string>>;
+}
+
+const LOCAL: Readonly<Record<string, LocalCommand>> = {
+  serve: {
+    summary: 'run the service in this terminal',
+    description: SERVE_DESCRIPTION,
+    options: {},
+  },
+  install: {
+    summary: 'install or upgrade it as a system service; --rollback goes back',
+    description:
+      'Installs this version as the system service "umpire", or upgrades the installed one. Needs root and systemd.',
+    options: {
+      '--arbiter <name>': 'make this server the arbiter too, which nodes dial by this name',
+      '--tunnel-address <name[:port]>': 'let nodes behind a router call in at this name, by default on port 443',
+      '--rollback': 'return to the previous version, and to its database if the upgrade has migrated it',
+    },
+  },
+  uninstall: {
+    summary: 'remove the system service; the votes and the data stay',
+    description:
+      'Stops and removes the system service "umpire", after a question. Needs root. The clusters keep their votes, but their certificates are no longer renewed. The data, the backups, the settings and the key file stay.',
+    options: {
+      '--purge': 'also delete the data, the backups, the settings and the key file',
+      '-y, --yes': 'do not ask',
+    },
+  },
+};
 const SHELL = '/bin/sh';
 const INSTALLED_SETTINGS = '/etc/umpire.env';
 
 /** For the help and for completion. `runLocal` gets their arguments unparsed. */
 export const addLocal = (program: Command): void => {
-  for (const [name, description] of Object.entries(LOCAL))
-    program
+  for (const [name, { summary, description, options }] of Object.entries(LOCAL)) {
+    const command = program
       .command(name)
+      .summary(summary)
       .description(description)
+      .configureHelp({ showGlobalOptions: false })
       .action(() => {
         throw wrongUsage(`Put "${name}" first, before any option.`);
       });
+    for (const [flags, meaning] of Object.entries(options)) command.option(flags, meaning);
+  }
 };
 
 export const isLocal = ([name = '']: readonly string[]): boolean => Object.hasOwn(LOCAL, name);

@@ -64,9 +64,10 @@ export const makeProgram = (): Command => {
     .addOption(new Option('--csv', 'print lists as CSV').conflicts('quiet'))
     .option('-q, --quiet', 'print only names')
     .option('--context <name>', 'use this service')
-    .configureHelp({ showGlobalOptions: true })
     .helpCommand(false)
     .exitOverride();
+  // Commander would also list the options of "audit" under "audit verify", where they have no effect.
+  program.configureHelp({ showGlobalOptions: true, visibleGlobalOptions: () => [...program.options] });
   for (const [heading, adders] of Object.entries(GROUPS)) {
     program.commandsGroup(heading);
     for (const add of adders) add(program);

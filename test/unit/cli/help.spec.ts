@@ -1,7 +1,10 @@
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { EVERYDAY, fullHelp } from '../../../src/cli/help.ts';
 import { makeProgram } from '../../../src/cli/program.ts';
+import { PROJECT } from '../../machine/build.ts';
 
 const pathsBelow = (parent: Command): string[][] =>
   parent.commands.flatMap((command) => [[], ...pathsBelow(command)].map((rest) => [command.name(), ...rest]));
@@ -44,5 +47,17 @@ describe('the help of the umpire command', () => {
   it('explains every command, also one that lacks a required argument or option', async () => {
     for (const path of pathsBelow(program))
       expect(await printedBy([...path, '--help'])).toContain(`Usage: umpire ${path.join(' ')} `);
+  });
+
+  it.each(['install', 'uninstall'])('has the options that the script of "%s" takes', async (name) => {
+    const usage = execFileSync('sh', [join(PROJECT, `scripts/${name}.sh`), '--help'], { encoding: 'utf8' });
+    const flagsIn = (text: string) => new Set(text.match(/--[a-z-]+/g));
+    expect(flagsIn(await printedBy([name, '--help']))).toEqual(flagsIn(`${usage} --help`));
+  });
+
+  it('shows the global options under a subcommand, but not those of the command above it', async () => {
+    const help = await printedBy(['audit', 'verify', '--help']);
+    expect(help).toContain('--context');
+    expect(help).not.toContain('--follow');
   });
 });
