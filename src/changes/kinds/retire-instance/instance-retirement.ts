@@ -41,6 +41,7 @@ type Services = ServicesOf<typeof USES>;
 export const recordRetirement = jobStep({
   name: 'record-retirement',
   title: 'Record the retirement',
+  undoTitle: 'Restore the previous record',
   uses: USES,
 
   async do(work: StepWork<Input>, services): Promise<void> {

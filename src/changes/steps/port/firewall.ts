@@ -45,6 +45,7 @@ export const putFirewall = hostStep({
 export const dropFirewall = hostStep({
   name: 'drop-firewall',
   title: 'Open the port to everybody',
+  undoTitle: 'Restrict the port to the nodes',
   uses: { rules: FirewallRules },
 
   async do(work: HostStepWork<Port>, { rules }): Promise<void> {

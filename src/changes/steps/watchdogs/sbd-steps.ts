@@ -137,6 +137,7 @@ const refresh = async ({ host }: HostStepWork<object>): Promise<void> => {
 const refreshSbdStep = hostStep({
   name: 'refresh-sbd',
   title: 'Tell sbd about the new corosync.conf',
+  undoTitle: 'Tell it again',
   do: refresh,
   undo: refresh,
 });

@@ -14,6 +14,12 @@ describe('the catalogue', () => {
     expect(STEPS.map(({ name }) => name).toSorted()).toEqual(declared.toSorted());
     expect(declared).toEqual(expect.arrayContaining(['guard-devices', 'join-instance', 'hand-over']));
   });
+
+  it('says how each step is undone, because a plan shows a step without those words as having nothing to undo', () => {
+    const wordless = STEPS.filter(({ undo, undoTitle }) => undo !== null && undoTitle === undefined);
+    // This one changes nothing. Its undo only checks that the other steps were undone.
+    expect(wordless.map(({ name }) => name)).toEqual(['prove-acceptance']);
+  });
 });
 
 describe('a declared step', () => {
