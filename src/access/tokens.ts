@@ -75,7 +75,7 @@ export class Tokens {
 
   /**
    * Gives a token a new secret. The previous one stays valid for the overlap; an older one ends now.
-   * Whoever sees the secret of another person's token can act as that person, so approvals treat the two as one.
+   * A person who sees the secret of a colleague's token can act as that colleague, so approvals treat the two as one.
    * @throws a problem: 404; 403 `scope_not_yours`; 409 `token_of_environment`
    */
   async rotate(caller: Caller, id: string, { overlapMinutes }: TokenRotation): Promise<IssuedToken> {

@@ -10,7 +10,7 @@ export const EVERYDAY: Readonly<Record<string, string>> = {
   'mute CLUSTER 2h': 'send no updates about its incident for a while',
   'what-if CLUSTER --down NODE': 'whether it would survive without that node',
   'restart-safe ARBITER': 'whether an arbiter may be restarted now',
-  'maintenance CLUSTER 30m': 'announce a reboot, so that nobody is alerted',
+  'maintenance CLUSTER 30m': 'announce a reboot, and suppress its alerts',
   'onboard --customer NAME NODE': 'give a cluster its vote',
   'invite --customer NAME': 'the same, for a cluster behind a router',
   'reconcile CLUSTER': 'catch up after a node has joined, left or died',

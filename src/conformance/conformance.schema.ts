@@ -51,7 +51,7 @@ type WithResult = Pick<KeptCheck, 'result'>;
 const NOT_CHECKED: WithResult = { result: 'unknown' };
 
 /** Programs send a fix that is nothing but a job as the request that it spells out. People are shown `action` instead. */
-const mendFor = ({ mend, action }: KeptCheck): string | null =>
+const remedyOf = ({ mend, action }: KeptCheck): string | null =>
   action?.request && isDeepStrictEqual(byRunning(action), { mend, action })
     ? `${action.request.method} ${action.request.path} ${JSON.stringify(action.request.body)}`
     : mend;
@@ -67,6 +67,6 @@ export const presentConformance = ({ subject, row, qnetd }: ShownConformance) =>
       shared: qnetd.isShared,
       checkedAt: qnetd.checkedAt && iso(qnetd.checkedAt),
     },
-    checks: results.flat().map((check) => ({ ...check, mend: mendFor(check), since: iso(check.since) })),
+    checks: results.flat().map((check) => ({ ...check, mend: remedyOf(check), since: iso(check.since) })),
   };
 };

@@ -10,7 +10,7 @@ export interface SavedCheckpoint extends TreeHead {
   readonly verifiedAt: string;
 }
 
-/** By the address of the service, not by the name of its log: whoever rewrites the log can choose another name. */
+/** By the address of the service, because an attacker who rewrites the log could also change the log's name. */
 type Saved = Readonly<Record<string, SavedCheckpoint>>;
 
 const FILE = join(CONFIG_DIRECTORY, 'audit-checkpoints.json');

@@ -19,8 +19,9 @@ const COLUMNS = {
   title: ({ title }: Check) => title,
 };
 
-const checkText = ({ code, title, result, subject, mend, action: fix }: Check): string => {
-  const advice = fix ? `Run: ${fix.command}` : mend;
+const checkText = (check: Check): string => {
+  const { code, title, result, subject } = check;
+  const advice = check.action ? `Run: ${check.action.command}` : check.mend;
   const heading = `${result === 'failed' ? 'not met' : 'not known'}: ${subject}: ${title} [${code}]`;
   return advice ? `${heading}\n${indented(advice)}` : heading;
 };

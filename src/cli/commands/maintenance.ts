@@ -97,7 +97,7 @@ const cancel = async (session: Session, text: string): Promise<void> => {
   session.terminal.done(`Cancelled the maintenance of ${oneLine(nameOf(window))} ${periodOf(window)}.`, window);
 };
 
-const DESCRIPTION = `Announces work on a cluster, or on an arbiter or a customer with all its clusters. Votes that fail in that time alert nobody, and reports count the time as maintenance. Announce it first: it does not excuse what has already begun.
+const DESCRIPTION = `Announces work on a cluster, or on an arbiter or a customer with all its clusters. Votes that fail in that time raise no alert, and reports count the time as maintenance. Announce it first: it does not excuse what has already begun.
 Without a duration, it lists what is announced.`;
 
 const EXAMPLES = `
@@ -108,7 +108,7 @@ Examples:
 export const addMaintenance = (program: Command): void => {
   const maintenance = program
     .command('maintenance [name] [duration] [reason...]')
-    .summary('announce a reboot or other work, so that nobody is alerted')
+    .summary('announce a reboot or other work, and suppress its alerts')
     .description(DESCRIPTION)
     .option('--at <time>', 'when it begins, in your time zone: 22:00, or "2027-01-09 22:00"; by default now')
     .addHelpText('after', EXAMPLES)

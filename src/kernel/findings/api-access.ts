@@ -125,8 +125,7 @@ export const API_ACCESS = {
   same_person: {
     refusal: () => 'You cannot approve your own request, nor can a token that the same person created or rotated.',
     status: 403,
-    remedy:
-      'Another person must approve: not whoever requested it, and not with a token that the same person created or rotated.',
+    remedy: 'Ask a colleague to approve it, with a token that the requester has not created or rotated.',
     see: ['how-to/people.md#require-a-second-person'],
   },
   too_many_requests: {

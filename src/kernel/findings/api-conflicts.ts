@@ -61,7 +61,7 @@ export const API_CONFLICTS = {
   ...sharing(
     {
       remedy:
-        'Somebody has already decided, nobody decided within a day, or whoever requested it no longer has access. Request approval again.',
+        'Somebody has already decided, nobody decided within a day, or the requester no longer has access. Request approval again.',
     },
     {
       approval_decided: {
