@@ -91,7 +91,8 @@ export class Connection {
         // Asked before connecting: if it was over by then, the stream has all of its events.
         const isLast = wasOpen && (await isOver?.()) === true;
         const response = await this.send('GET', path, { ...call, headers: id ? { 'Last-Event-ID': id } : {} });
-        [failures, wasOpen] = [0, true];
+        failures = 0;
+        wasOpen = true;
         onConnection?.(true);
         for await (const { event, data, ...block } of readEvents(chunksOf(response, call.signal))) {
           id = block.id ?? id;

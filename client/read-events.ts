@@ -8,7 +8,9 @@ export interface RawEvent {
 /** Parses text/event-stream (WHATWG HTML, 9.2.6). A block that is cut off at the end is dropped. */
 export async function* readEvents(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<RawEvent> {
   const decoder = new TextDecoder();
-  let [rest, block, endedWithReturn]: [string, RawEvent, boolean] = ['', {}, false];
+  let rest = '';
+  let block: RawEvent = {};
+  let endedWithReturn = false;
   for await (const chunk of chunks) {
     const text = decoder.decode(chunk, { stream: true });
     if (text === '') continue;

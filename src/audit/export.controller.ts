@@ -52,7 +52,8 @@ export class ExportController {
     @Query({ schema: exportQuery }) { format, customerId, ...times }: z.output<typeof exportQuery>,
     @Res() response: Response,
   ) {
-    const [from, to] = [times.from, times.to].map(timeBound);
+    const from = timeBound(times.from);
+    const to = timeBound(times.to);
     return this.atOnce.run(caller.scope, async () => {
       const { size, chunks } = await this.exportAudit.begin(caller.scope, { format, customerId, from, to });
       response.set({

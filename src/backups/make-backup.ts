@@ -63,7 +63,8 @@ export const writeBackup = async ({ dataDirectory, databaseUrl }: DatabasePlace,
 const requireSpace = async (directory: string, bytes: number): Promise<void> => {
   const space = await spaceAt(directory);
   if (space === null || space.freeBytes >= bytes + reserveOf(space)) return;
-  const [needed, free] = [bytes + reserveOf(space), space.freeBytes].map(formatBytes);
+  const needed = formatBytes(bytes + reserveOf(space));
+  const free = formatBytes(space.freeBytes);
   throw new Error(
     `a backup needs ${needed} in ${directory}, and only ${free} are free. Delete old backups, or enlarge the disk`,
   );

@@ -51,7 +51,8 @@ export class Session {
 
   /** Says once a day that the service has a newer command. */
   async mentionNewerVersion(): Promise<void> {
-    const [today, { name, url, checkedOn } = {}] = [new Date().toISOString().slice(0, 10), this.login.usedTarget];
+    const today = new Date().toISOString().slice(0, 10);
+    const { name, url, checkedOn } = this.login.usedTarget ?? {};
     if (!process.stderr.isTTY || name === undefined || checkedOn === today) return;
     const { version } = await this.umpire.service.health({ signal: AbortSignal.timeout(2_000) });
     changeContexts(({ contexts }) => Object.assign(contexts[name] ?? {}, { checkedOn: today }));

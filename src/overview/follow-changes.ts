@@ -83,7 +83,8 @@ export class FollowChanges {
         for await (const change of this.describe(scope, query, logged, votes)) yield { id: idOf(from), ...change };
         yield { id: idOf(to) };
       }
-      [from, sent] = [to, judged];
+      from = to;
+      sent = judged;
       await wait(judged.size < BUSY ? EVERY_MS : BUSY_EVERY_MS, null, { signal });
     } while (await caller.isStillValid());
   }

@@ -52,11 +52,14 @@ export const useLive = <Value>(
     const ask = async (): Promise<void> => {
       const own = (asking = new AbortController());
       const wasQuietMs = quietMs;
-      [askedAt, quietMs, isUrgent] = [moment(), Infinity, false];
+      askedAt = moment();
+      quietMs = Infinity;
+      isUrgent = false;
       try {
         const value = await read({ signal: own.signal });
         if (asking !== own) return;
-        [valueAskedAt.current, hasFailed] = [askedAt, false];
+        valueAskedAt.current = askedAt;
+        hasFailed = false;
         setAnswer({ value });
       } catch (error) {
         if (asking !== own) return;

@@ -59,7 +59,8 @@ const candidates = async (program: Command, before: readonly string[], word: str
   for (const [at, earlier] of before.entries()) {
     if (earlier.startsWith('-') || optionNamed(before[at - 1])?.required) continue;
     const inner = position === 0 ? command.commands.find((one) => one.name() === earlier) : undefined;
-    [command, position] = inner ? [inner, 0] : [command, position + 1];
+    command = inner ?? command;
+    position = inner ? 0 : position + 1;
   }
   if (word.startsWith('-')) return [...command.options, ...program.options].flatMap(({ long }) => long ?? []);
   const option = optionNamed(before.at(-1));

@@ -36,10 +36,11 @@ const aMonth = (text: string): Period => {
 
 const monthAt = (time: number): Period => aMonth(monthName(instant(time)));
 
-/** The last month. Whoever has just begun would not expect that, and would get an empty report. */
+/** The last month. The command says so, because a new user would not expect an empty report. */
 const defaultMonth = ({ terminal }: Session, kind: NewReport['kind'], now: number): Period => {
   const month = monthAt(monthAt(now).from - 1);
-  const [last, current] = [month.from, instant(now)].map(monthName);
+  const last = monthName(month.from);
+  const current = monthName(instant(now));
   if (kind !== 'exposure') terminal.say(`This report is about ${last}. For this month so far, add --month ${current}.`);
   return month;
 };

@@ -87,9 +87,8 @@ export class Survey {
   }
 
   customerOf({ customer: name, reference }: Wanted): Customer | undefined {
-    const [byName, byReference] = [name, reference && `${reference.system}:${reference.id}`].map((text) =>
-      text ? this.records.customer(text) : undefined,
-    );
+    const byName = name ? this.records.customer(name) : undefined;
+    const byReference = reference ? this.records.customer(`${reference.system}:${reference.id}`) : undefined;
     if (byReference && byName !== byReference)
       throw wrongUsage(
         `${reference?.system ?? ''}:${reference?.id ?? ''} is the reference of "${byReference.name}", not of "${name}".`,

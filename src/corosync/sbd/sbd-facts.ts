@@ -45,7 +45,8 @@ export const sbdSetup = (sections: Sections): SbdSetup | null => {
   const state = values.get('ActiveState') ?? '';
   const lines = listing(sections, 'pacemaker').split('\n');
   const pairs = lines.flatMap((line) => {
-    const [name, value] = [/ name="([a-z-]{1,40})"/, / value="([^"]{1,100})"/].map((part) => part.exec(line)?.[1]);
+    const name = / name="([a-z-]{1,40})"/.exec(line)?.[1];
+    const value = / value="([^"]{1,100})"/.exec(line)?.[1];
     return name && value ? [[name, value] as const] : [];
   });
   const properties = section(sections, 'pacemaker').exitCode === 0 ? Object.fromEntries(pairs) : null;

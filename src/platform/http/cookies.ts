@@ -20,7 +20,8 @@ export const cookieOptions = (request: Request, publicUrl: string | null): Cooki
  * @throws a problem: 403 `cross_site`
  */
 export const demandOwnSite = (request: Request, publicUrl: string | null): void => {
-  const [site = 'none', origin] = [request.header('sec-fetch-site'), request.header('origin')];
+  const site = request.header('sec-fetch-site') ?? 'none';
+  const origin = request.header('origin');
   const isOwnOrigin =
     origin === undefined
       ? request.method === 'GET' || request.method === 'HEAD'

@@ -66,7 +66,8 @@ const isUptimeKuma = ({ pathname }: URL): boolean => pathname.includes('/api/pus
 
 const send = async (target: URL, request: RequestInit, signal: AbortSignal): Promise<string | null> => {
   const login = target.username && Buffer.from(unescape(`${target.username}:${target.password}`));
-  [target.username, target.password] = ['', ''];
+  target.username = '';
+  target.password = '';
   try {
     const answer = await fetch(target, {
       ...request,

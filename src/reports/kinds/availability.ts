@@ -85,7 +85,10 @@ export class AvailabilitySource implements ReportSource {
       });
       listed += account.incidents.length;
       // Also on the way, to limit the memory.
-      if (listed > 2 * MAX_LISTED_INCIDENTS) [clusters, listed] = [withWorstIncidents(clusters), MAX_LISTED_INCIDENTS];
+      if (listed > 2 * MAX_LISTED_INCIDENTS) {
+        clusters = withWorstIncidents(clusters);
+        listed = MAX_LISTED_INCIDENTS;
+      }
     }
     if (listed > MAX_LISTED_INCIDENTS) clusters = withWorstIncidents(clusters);
     return { clusters, unaccounted, bars, isPartial, onboarded };

@@ -31,4 +31,5 @@ export const operate = made('operate', 200);
 export const admin = made('admin', 200);
 export const anybody = made('any', 200);
 export const open = made('open', 200);
+/** Reports are for outsiders, so their routes need only the scope `report`. */
 export const report = made('report', 200);

@@ -1,10 +1,10 @@
+import { JOB_ROUTES } from './job-routes.ts';
 import { RECORD_ROUTES } from './record-routes.ts';
 import { admin, open, operate, read, report, type Row } from './route-row.ts';
 import { SIGN_IN_ROUTES } from './sign-in-routes.ts';
 import type { Things } from './world.ts';
 
 const NODE_KEY = `SHA256:${'A'.repeat(43)}`;
-const QUIET = { canaries: 1 };
 
 const newCluster = (own: Things, { customerId, credentialId }: Pick<Things, 'customerId' | 'credentialId'>) => ({
   customerId,
@@ -30,15 +30,6 @@ const schedule = (subject: object) => ({
   reason: 'at night',
   ...subject,
 });
-const rotation = (selector: object) => ({
-  kind: 'rotation',
-  reason: 'a test',
-  pace: QUIET,
-  dryRun: true,
-  selector,
-});
-const rollover = ({ arbiterId }: Things) => ({ kind: 'ca-rollover', reason: 'a test', dryRun: true, arbiterId });
-const verify = (subject: object) => ({ kind: 'verify', dryRun: true, ...subject });
 const RULE = { enabled: false, severity: 'info', afterSeconds: 60, resolveAfterSeconds: 60 };
 const tool = { exitCode: 0, stdout: 'nothing that anybody understands', stderr: '' };
 const REPORT = { sequence: 1, sentAt: '2026-11-22T10:00:00.000Z', tools: { quorum: tool, device: tool } };
@@ -64,7 +55,7 @@ const onboarding =
   ({ onboardingId }) =>
     `/v1/onboardings/${onboardingId}${action}`;
 
-const REST: Readonly<Record<string, Row>> = {
+export const ROUTES: Readonly<Record<string, Row>> = {
   'get /healthz': open('/healthz'),
   'get /readyz': open('/readyz'),
   'get /cli': open('/cli'),
@@ -205,52 +196,7 @@ const REST: Readonly<Record<string, Row>> = {
     body: () => ({ reason: 'superseded', dryRun: true }),
   }),
 
-  'post /v1/jobs': operate('/v1/jobs', {
-    body: ({ clusterId }) => verify({ clusterId }),
-    naming: ({ clusterId: mine }, { clusterId, arbiterId, certificateId }) => [
-      ...[verify({ clusterId }), { ...verify({ clusterId }), dryRun: false }, verify({ arbiterId })],
-      ...['onboard', 'offboard', 'rotate', 'install-agent', 'remove-agent'].map((kind) => ({ kind, clusterId })),
-      ...['prepare-arbiter', 'rotate'].map((kind) => ({ kind, arbiterId, dryRun: true })),
-      { kind: 'revoke', clusterId: mine, dryRun: true, options: { certificateId, reason: 'superseded' } },
-      ...['trust-ca', 'distrust-ca'].map((kind) => ({
-        kind,
-        clusterId: mine,
-        dryRun: true,
-        options: { caId: certificateId },
-      })),
-    ],
-  }),
-  'get /v1/jobs': read('/v1/jobs'),
-  'get /v1/jobs/{id}': read(({ jobId }) => `/v1/jobs/${jobId}`),
-  'get /v1/jobs/{id}/events': read(({ jobId }) => `/v1/jobs/${jobId}/events`),
-  'get /v1/jobs/{id}/transcript': read(({ jobId }) => `/v1/jobs/${jobId}/transcript`),
-  'get /v1/jobs/{id}/evidence': read(({ jobId }) => `/v1/jobs/${jobId}/evidence`),
-  'post /v1/jobs/{id}/cancel': operate(({ jobId }) => `/v1/jobs/${jobId}/cancel`, { own: 409 }),
-  'post /v1/jobs/{id}/retry': operate(({ jobId }) => `/v1/jobs/${jobId}/retry`, { own: 409 }),
-  'post /v1/jobs/{id}/abandon': operate(({ jobId }) => `/v1/jobs/${jobId}/abandon`, { own: 409 }),
-  'post /v1/jobs/{id}/undo': operate(({ jobId }) => `/v1/jobs/${jobId}/undo`, { own: 409 }),
-
-  'post /v1/campaigns': operate('/v1/campaigns', {
-    body: ({ clusterId }) => rotation({ clusterIds: [clusterId] }),
-    naming: ({ clusterId: mine }, named) => [
-      ...[rotation({ clusterIds: [named.clusterId] }), rotation({ clusterIds: [mine, named.clusterId] })],
-      ...[rotation({ customerId: named.customerId }), rollover(named)],
-    ],
-  }),
-  'get /v1/campaigns': read('/v1/campaigns'),
-  'get /v1/campaigns/{id}': read(({ campaignId }) => `/v1/campaigns/${campaignId}`),
-  'get /v1/campaigns/{id}/members': read(({ campaignId }) => `/v1/campaigns/${campaignId}/members`),
-  'post /v1/campaigns/{id}/pause': operate(({ campaignId }) => `/v1/campaigns/${campaignId}/pause`),
-  'post /v1/campaigns/{id}/resume': operate(({ campaignId }) => `/v1/campaigns/${campaignId}/resume`),
-  'post /v1/campaigns/{id}/abort': operate(({ campaignId }) => `/v1/campaigns/${campaignId}/abort`),
-
-  'get /v1/approvals': read('/v1/approvals'),
-  'get /v1/approvals/{id}': read(({ approvalId }) => `/v1/approvals/${approvalId}`),
-  // Its requester no longer has access.
-  'post /v1/approvals/{id}/approve': operate(({ approvalId }) => `/v1/approvals/${approvalId}/approve`, { own: 409 }),
-  'post /v1/approvals/{id}/reject': operate(({ approvalId }) => `/v1/approvals/${approvalId}/reject`, {
-    body: () => ({ reason: 'not now' }),
-  }),
+  ...JOB_ROUTES,
 
   'get /v1/renewals': read('/v1/renewals'),
   'get /v1/renewals/weeks': read('/v1/renewals/weeks'),
@@ -425,6 +371,3 @@ function targetRoutes(kind: string, idOf: Row['at'], deliveryOf: Row['at']): Rec
     [`delete /v1/${kind}/{id}`]: admin(at, { own: 204 }),
   };
 }
-
-/** Reports are for outsiders, so their routes need only the scope `report`. */
-export const ROUTES: Readonly<Record<string, Row>> = REST;
