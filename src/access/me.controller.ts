@@ -20,6 +20,7 @@ const scopes = z.array(z.enum(TOKEN_SCOPES));
 const meSchema = resource('Me', {
   id: uuid.describe('Appears as `tokenId` in the audit log.'),
   name: z.string().describe('The name of the token, its holder, or the subject at the identity provider.'),
+  userName: z.string().nullable().describe('A readable name for a user of an identity provider, if it gives one.'),
   issuer: z.string().nullable().describe('Only for users of an identity provider.'),
   scopes,
   can: scopes.describe('The scopes, together with those that they include.'),
@@ -58,10 +59,11 @@ export class MeController {
   @Requires('any')
   @Answers(200, 'The owner of the token, and their rights.', meSchema)
   async me(@TheCaller() { tokenId: id, actor, scope, expiresAt = null, ...caller }: Caller) {
-    const { issuer = null, subject } = actor.kind === 'token' ? actor : {};
+    const { issuer = null, subject, userName = null } = actor.kind === 'token' ? actor : {};
     return {
       id,
       name: subject ?? (await this.tokens.find(this.database.read, scope, id))?.name ?? '',
+      userName,
       issuer,
       scopes: caller.scopes,
       can: TOKEN_SCOPES.filter((needed) => mayDo(caller.scopes, needed)),

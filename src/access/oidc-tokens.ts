@@ -60,8 +60,8 @@ export class OidcTokens {
     if (verifier === null || config.oidc === null) throw unauthenticated('token_invalid', { reason: 'unknown' });
     const verified = await verifier.verify(shown, nonce);
     if (verified.kind !== 'good') throw this.refusalOf(verified);
-    const { subject, groups, expiresAt } = verified;
-    return { issuer: config.oidc.issuer, subject, groups, expiresAt };
+    const { subject, userName, groups, expiresAt } = verified;
+    return { issuer: config.oidc.issuer, subject, userName, groups, expiresAt };
   }
 
   /** The person who has just signed in at the provider. */
@@ -72,7 +72,7 @@ export class OidcTokens {
   }
 
   /** The rights that a person has now. */
-  async admit({ issuer, subject, groups, expiresAt }: ProvenPerson): Promise<Identity> {
+  async admit({ issuer, subject, userName, groups, expiresAt }: ProvenPerson): Promise<Identity> {
     const mapping = this.config.oidc?.issuer === issuer ? this.config.oidc.mapping : [];
     const id = idOfPerson({ issuer, subject });
     if (await this.isRefused(id)) throw forbidden('subject_refused');
@@ -84,7 +84,7 @@ export class OidcTokens {
       bearer: { id, lineage: [] },
       scopes,
       expiresAt,
-      person: { issuer, subject },
+      person: { issuer, subject, ...(userName !== undefined && { userName }) },
       scope: customerId === null ? EVERYTHING : onlyCustomer(customerId),
       isStillValid: async () => expiresAt > this.clock.now() && !(await this.isRefused(id)),
     };

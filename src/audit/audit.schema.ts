@@ -29,6 +29,10 @@ export const actorSchema = z
         .string()
         .optional()
         .describe('The user at the identity provider, or the holder of the first admin token.'),
+      userName: z
+        .string()
+        .optional()
+        .describe('A readable name for a user of an identity provider. Only `subject` is unique and stable.'),
       campaignId: uuid.optional().describe('Only for what a campaign does on behalf of the person who requested it.'),
     }),
     z.object({ kind: z.literal('job'), jobId: uuid }),

@@ -2,7 +2,13 @@
 export interface Person {
   readonly issuer: string;
   readonly subject: string;
+  /** Only for display. It can change, and at some providers the user chooses it, so it must never decide anything. */
+  readonly userName?: string;
 }
+
+/** For records that an auditor or an approver relies on: the subject stays visible, because only it is unique. */
+export const nameWithSubject = (subject: string, userName?: string | null): string =>
+  userName ? `${userName} (${subject})` : subject;
 
 /**
  * For an OIDC token, `tokenId` is the id of its subject, and `issuer` and `subject` identify the user. For the first admin token, `subject`

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Token } from '../access/token.entity.ts';
-import type { Actor, Person, TokenActor } from '../kernel/actor.ts';
+import { nameWithSubject, type Actor, type Person, type TokenActor } from '../kernel/actor.ts';
 import type { ReportQuestion } from './report-source.ts';
 import type { Words } from './rules/words/words.ts';
 import { parseInstant } from '../kernel/time.ts';
@@ -41,7 +41,7 @@ export class KnownActors {
     const names = new Map(tokens.map((token) => [token.id, nameOf(token, words)]));
     return (actor) => {
       if (actor?.kind !== 'token') return words.access.theService;
-      if (isPerson(actor)) return `${actor.subject} (${actor.issuer})`;
+      if (isPerson(actor)) return `${nameWithSubject(actor.subject, actor.userName)} (${actor.issuer})`;
       return actor.subject ?? names.get(actor.tokenId) ?? actor.tokenId;
     };
   }

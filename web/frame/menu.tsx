@@ -75,7 +75,7 @@ export const Menu = () => {
         {t('Help')} <kbd aria-hidden="true">?</kbd>
       </button>
       <button class="me" onClick={showPreferences}>
-        <b>{me.value?.name}</b> <small>{t('Preferences, sign out')}</small>
+        <b>{me.value?.userName ?? me.value?.name}</b> <small>{t('Preferences, sign out')}</small>
       </button>
     </nav>
   );

@@ -41,7 +41,7 @@ const Preference = ({ name, label, value, options, apply }: PreferenceProps) => 
 
 export const showPreferences = (): void =>
   show(
-    me.value?.name ?? '',
+    me.value?.userName ?? me.value?.name ?? '',
     <>
       <p class="soft">{t('Rights: {scopes}', { scopes: listed(me.value?.can.map((scope) => SCOPES[scope]) ?? []) })}</p>
       <Preference

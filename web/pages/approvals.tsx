@@ -11,7 +11,7 @@ import { List, Table } from '../parts/table.tsx';
 import { useLive } from '../service/live.ts';
 import { me } from '../service/session.ts';
 import { umpire, type Approval, type Plan, type Rejection, type Waves } from '../service/umpire.ts';
-import { nameOf } from '../words/format.ts';
+import { fullNameOf } from '../words/format.ts';
 import { CHANGE_KINDS } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
 import { Effects, Steps } from './jobs/steps.tsx';
@@ -29,7 +29,7 @@ export const ApprovalsPage = () => (
         columns={[
           [t('State'), ({ state }) => <State is={state} />],
           [t('Job'), ({ id, kind, subject }) => <a href={`/approvals/${id}`}>{`${CHANGE_KINDS[kind]}: ${subject}`}</a>],
-          [t('Who'), ({ askedBy }) => nameOf(askedBy), 'wide'],
+          [t('Who'), ({ askedBy }) => fullNameOf(askedBy), 'wide'],
           [t('When'), ({ askedAt }) => <When at={askedAt} />, 'wide'],
         ]}
       />
@@ -98,10 +98,10 @@ export const ApprovalPage = ({ id }: { id: string }) => {
           <Section title={t('Facts')}>
             <Facts
               rows={[
-                [t('Asked by'), nameOf(askedBy)],
+                [t('Asked by'), fullNameOf(askedBy)],
                 [t('When'), <When at={approval.askedAt} />],
                 [t('Expires'), state === 'awaiting' && <When at={approval.expiresAt} />],
-                [t('Decided by'), decidedBy && nameOf(decidedBy)],
+                [t('Decided by'), decidedBy && fullNameOf(decidedBy)],
                 [t('Reason'), approval.reason],
               ]}
             />

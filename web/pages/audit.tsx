@@ -11,7 +11,7 @@ import { Chips, When } from '../parts/section.tsx';
 import { List } from '../parts/table.tsx';
 import { useLive } from '../service/live.ts';
 import { umpire, type Activity, type AuditEvent, type AuditListData } from '../service/umpire.ts';
-import { dayAndTime, exactClock, nameOf } from '../words/format.ts';
+import { dayAndTime, exactClock, fullNameOf } from '../words/format.ts';
 import { say } from '../words/service/say.ts';
 import STEP_TITLES from '../words/service/steps.json' with { type: 'json' };
 import { ALERT_TITLES, CHANGE_KINDS, STATES, type Tone } from '../words/terms.ts';
@@ -123,7 +123,7 @@ const People = ({ filter }: { filter: AuditFilter }) => (
     empty={t('No person has done anything that matches. Umpire’s own steps are under “Everything”.')}
     columns={[
       [t('When'), ({ at }) => <When at={at} />],
-      [t('Who'), ({ actor }) => nameOf(actor)],
+      [t('Who'), ({ actor }) => fullNameOf(actor)],
       [t('Event'), (event) => <ActivityDetails event={event} />],
       [t('Where'), (event) => <Where event={event} />],
       [t('Customer'), (event) => <CustomerLink of={event} />, 'wide'],
@@ -138,7 +138,7 @@ const Everything = ({ filter }: { filter: AuditFilter }) => (
     empty={t('No event matches.')}
     columns={[
       [t('When'), ({ at }) => <When at={at} />],
-      [t('Who'), ({ actor }) => nameOf(actor)],
+      [t('Who'), ({ actor }) => fullNameOf(actor)],
       [t('Event'), (event) => <EventDetails event={event} />],
       [t('Customer'), (event) => <CustomerLink of={event} />, 'wide'],
     ]}

@@ -45,7 +45,11 @@ export const percent = (share: number): string =>
 export const listed = (names: readonly string[]): string => new Intl.ListFormat(locale).format(names);
 
 export const nameOf = (who: Actor | Party | null): string =>
-  who && 'tokenId' in who ? (who.subject ?? who.tokenName ?? t('somebody')) : 'Umpire';
+  who && 'tokenId' in who ? (who.userName ?? who.subject ?? who.tokenName ?? t('somebody')) : 'Umpire';
+
+/** With the subject, which a lockout needs, and which tells two people of the same name apart. */
+export const fullNameOf = (who: Actor | Party): string =>
+  'tokenId' in who && who.userName ? `${who.userName} (${who.subject ?? ''})` : nameOf(who);
 
 /** As one word of a POSIX shell command. */
 export const quoted = (text: string): string =>

@@ -20,6 +20,10 @@ const party = resource('Party', {
   tokenId: z.string(),
   issuer: z.string().nullable().describe('Only for tokens from an identity provider.'),
   subject: z.string().nullable(),
+  userName: z
+    .string()
+    .nullable()
+    .describe('A readable name for a user of an identity provider. Only `subject` is unique and stable.'),
   requestId: z.string(),
   remoteAddress: z.string(),
 });
@@ -49,10 +53,11 @@ export const approvalSchema = resource('Approval', {
 });
 export const approvalPageSchema = pageOf(approvalSchema);
 
-const presentParty = ({ actor: { tokenId, issuer, subject, requestId, remoteAddress } }: Party) => ({
+const presentParty = ({ actor: { tokenId, issuer, subject, userName, requestId, remoteAddress } }: Party) => ({
   tokenId,
   issuer: issuer ?? null,
   subject: subject ?? null,
+  userName: userName ?? null,
   requestId,
   remoteAddress,
 });

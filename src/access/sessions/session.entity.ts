@@ -1,10 +1,9 @@
+import type { Person } from '../../kernel/actor.ts';
 import { instant, json, word } from '../../platform/database/columns.ts';
 import { table, type Row } from '../../platform/database/table.ts';
 
 /** What the identity provider said about a user at sign-in. */
-export interface SignedInPerson {
-  readonly issuer: string;
-  readonly subject: string;
+export interface SignedInPerson extends Person {
   readonly groups: unknown;
 }
 

@@ -23,7 +23,13 @@ export const freezeSchema = resource('Freeze', {
   frozen: z.boolean(),
   reason: z.string().nullable().describe('null while nothing is frozen.'),
   since: time.nullable(),
-  by: withNames({ tokenId: z.string(), requestId: z.string(), remoteAddress: z.string() })
+  by: withNames({
+    tokenId: z.string(),
+    requestId: z.string(),
+    remoteAddress: z.string(),
+    subject: z.string().optional().describe('As in the audit log.'),
+    userName: z.string().optional().describe('As in the audit log.'),
+  })
     .nullable()
     .describe(nullUnlessMsp),
   version: z.int(),
@@ -37,6 +43,12 @@ export const presentFreeze = ({ frozen, reason, since, by, version }: Freeze, sc
   by:
     scope.kind === 'customer' || by?.kind !== 'token'
       ? null
-      : { tokenId: by.tokenId, requestId: by.requestId, remoteAddress: by.remoteAddress },
+      : {
+          tokenId: by.tokenId,
+          requestId: by.requestId,
+          remoteAddress: by.remoteAddress,
+          subject: by.subject,
+          userName: by.userName,
+        },
   version,
 });

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { Approval, Plan } from '../../../client/umpire.ts';
+import { nameWithSubject } from '../../kernel/actor.ts';
 import { folded } from '../../kernel/folded.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
@@ -8,7 +9,8 @@ import { planDetails, planSummary } from '../jobs/plan-text.ts';
 import type { Session } from '../session.ts';
 import { age, fullName } from '../terminal/text.ts';
 
-const askerOf = ({ askedBy }: Approval): string => askedBy.subject ?? askedBy.tokenName ?? 'somebody';
+const askerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): string =>
+  subject ? nameWithSubject(subject, userName) : (tokenName ?? 'somebody');
 const subjectOf = ({ subject: name, customerName }: Approval) => ({ name, customerName });
 
 const awaiting = ({ umpire }: Session): Promise<Approval[]> => collect(umpire.approvals.all({ state: 'awaiting' }));

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { Activity, Actor, AuditEvent, AuditListData } from '../../../client/umpire.ts';
+import { nameWithSubject } from '../../kernel/actor.ts';
 import { action, collect, milliseconds } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { idOf } from '../find.ts';
@@ -10,10 +11,13 @@ import { addAuditVerify } from './audit-verify.ts';
 
 export const actorName = (actor: Actor): string =>
   actor.kind === 'token'
-    ? (actor.subject ?? actor.tokenName ?? 'another token')
+    ? (actor.userName ?? actor.subject ?? actor.tokenName ?? 'another token')
     : actor.kind === 'job'
       ? 'a job'
       : 'the service';
+
+const fullNameOf = (actor: Actor): string =>
+  actor.kind === 'token' && actor.subject ? nameWithSubject(actor.subject, actor.userName) : actorName(actor);
 
 /** Ids and digests mean nothing to a reader. */
 const detailsOf = ({ data }: AuditEvent): string =>
@@ -24,7 +28,7 @@ const detailsOf = ({ data }: AuditEvent): string =>
 
 const COLUMNS = {
   time: ({ at }: AuditEvent) => `${at.slice(0, 19)}Z`,
-  who: ({ actor }: AuditEvent) => actorName(actor),
+  who: ({ actor }: AuditEvent) => fullNameOf(actor),
   what: ({ kind }: AuditEvent) => kind,
   customer: ({ customerName }: AuditEvent) => customerName,
   details: detailsOf,

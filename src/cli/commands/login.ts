@@ -9,8 +9,8 @@ import { changeContexts, readContexts, serviceUrl } from '../sign-in/contexts.ts
 import { isLoopback } from '../sign-in/address-for-people.ts';
 import { signInByDevice } from '../sign-in/device-flow.ts';
 
-const describe = ({ name, scopes, customerName, expiresAt }: Me, url: string): string =>
-  `${name} at ${url}, with the scope ${scopes.join(', ')}${customerName ? ` for ${customerName}` : ''}${expiresAt ? `, until ${expiresAt}` : ''}`;
+const describe = ({ name, userName, scopes, customerName, expiresAt }: Me, url: string): string =>
+  `${userName ?? name} at ${url}, with the scope ${scopes.join(', ')}${customerName ? ` for ${customerName}` : ''}${expiresAt ? `, until ${expiresAt}` : ''}`;
 
 const tokenFrom = async ({ terminal }: Session) => {
   const typed = terminal.canAsk ? await terminal.ask('Token:', { isSecret: true }) : textOfFile('-');

@@ -11,7 +11,7 @@ type Handled = Pick<Alert, 'takenBy' | 'ticket' | 'mutedUntil'>;
 /** Who is working on it, its ticket, and whether it is muted. */
 export const handlingOf = ({ takenBy, ticket, mutedUntil }: Handled): string =>
   [
-    takenBy?.kind === 'token' && (takenBy.subject ?? takenBy.tokenName ?? 'somebody'),
+    takenBy?.kind === 'token' && (takenBy.userName ?? takenBy.subject ?? takenBy.tokenName ?? 'somebody'),
     ticket?.id,
     Date.parse(mutedUntil ?? '') > Date.now() && 'muted',
   ]

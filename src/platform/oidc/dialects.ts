@@ -49,6 +49,19 @@ export const groupsIn = (payload: JWTPayload, setting: string): string[] =>
     .flatMap((claim) => valueAt(payload, claim))
     .filter((group) => typeof group === 'string');
 
+/** Google has only the address, and Cognito its own claim. */
+const NAME_CLAIMS = ['preferred_username', 'email', 'cognito:username', 'name'];
+/** Without brackets and invisible characters, so that it cannot pass for a name with its subject or for the admin token's holder. */
+const PLAIN_NAME = /^[\p{L}\p{N}_][\p{L}\p{M}\p{N}_.,@+'’\\ -]{0,127}$/u;
+
+/** At most providers the subject is an opaque id. @returns undefined if the token has no better name */
+export const userNameIn = (payload: JWTPayload): string | undefined => {
+  const name = NAME_CLAIMS.filter((claim) => !isUnproven(payload, claim))
+    .map((claim) => payload[claim])
+    .find((value): value is string => typeof value === 'string' && PLAIN_NAME.test(value));
+  return name === payload.sub ? undefined : name;
+};
+
 /** Keycloak writes a group at the top as the path `/noc`. Ids and addresses are the same in any letter case. */
 export const plainGroup = (group: string, issuer: string): string => {
   if (GROUP_ID.test(group) || (issuer === GOOGLE && /^[!-~]+$/.test(group))) return group.toLowerCase();

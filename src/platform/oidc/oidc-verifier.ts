@@ -3,7 +3,7 @@ import { asDate, DAY_MS, instant, SECOND_MS, type Clock, type Instant } from '..
 import type { OidcConfig } from '../config/oidc-config.ts';
 import { CodeFlow } from './code-flow.ts';
 import { IssuerKeys, IssuerUnavailable } from './issuer-keys.ts';
-import { claimsIn, groupsIn, hasTooManyGroups, isMeantFor, spellingsOf } from './dialects.ts';
+import { claimsIn, groupsIn, hasTooManyGroups, isMeantFor, spellingsOf, userNameIn } from './dialects.ts';
 import { EntraGroups } from './entra-groups.ts';
 
 /** Only asymmetric ones: with HS256 the public key would be the secret, and `none` is no signature. */
@@ -16,7 +16,13 @@ const LONGEST_MS = DAY_MS;
 const MAX_CHARACTERS = 255;
 
 export type VerifiedToken =
-  | { readonly kind: 'good'; readonly subject: string; readonly groups: readonly string[]; readonly expiresAt: Instant }
+  | {
+      readonly kind: 'good';
+      readonly subject: string;
+      readonly userName: string | undefined;
+      readonly groups: readonly string[];
+      readonly expiresAt: Instant;
+    }
   | { readonly kind: 'bad' | 'expired' | 'unavailable' | 'overage'; readonly why: string };
 
 /** Accepts tokens of one issuer that are meant for this service. */
@@ -70,7 +76,7 @@ export class OidcVerifier {
       hasTooManyGroups(payload) && claimsIn(groupsClaim).includes('groups') ? await this.entra.of(payload) : [];
     const groups = [...groupsIn(payload, groupsClaim), ...(leftOut ?? [])];
     if (leftOut === null && groups.length === 0) return { kind: 'overage', why: 'it has no room for the groups' };
-    return { kind: 'good', subject: sub, groups, expiresAt };
+    return { kind: 'good', subject: sub, userName: userNameIn(payload), groups, expiresAt };
   }
 }
 

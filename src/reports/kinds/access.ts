@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { JobsStore } from '../../changes/engine/records/jobs.store.ts';
-import type { TokenActor } from '../../kernel/actor.ts';
+import { nameWithSubject, type TokenActor } from '../../kernel/actor.ts';
 import type { Body } from '../rules/document.ts';
 import { accessBody, type SessionInReport, type TokenInReport } from '../rules/kinds/access.ts';
 import { sessionsIn } from '../rules/sessions.ts';
@@ -96,7 +96,7 @@ const peopleIn = (activities: ReadonlyMap<string, Activity>): TokenInReport[] =>
   [...activities.values()].flatMap((activity) =>
     isPerson(activity.actor)
       ? {
-          name: activity.actor.subject,
+          name: nameWithSubject(activity.actor.subject, activity.actor.userName),
           owner: activity.actor.issuer,
           scopes: [],
           expiresAt: null,

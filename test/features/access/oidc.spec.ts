@@ -2,7 +2,8 @@ import { createHmac } from 'node:crypto';
 import { exportSPKI, importJWK, type CryptoKey } from 'jose';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
-import { GENEROUS, startApp, TestClock, type TestApp } from '../app.ts';
+import { User } from '../../cli/user.ts';
+import { ADMIN_TOKEN, GENEROUS, startApp, TestClock, type TestApp } from '../app.ts';
 import { TestIssuer, type Wishes } from './issuer.ts';
 
 const CUSTOMER = '01900000-0000-7000-8000-00000000000c';
@@ -66,6 +67,34 @@ describe('a token of the identity provider', () => {
     });
     const { actor } = (body as { items: { actor: { tokenId: string } }[] }).items[0] ?? expect.fail('no event');
     expect(actor.tokenId).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-8[0-9a-f]{3}-[0-9a-f]{12}$/);
+  });
+
+  it('is recorded under a readable name if it has one, which decides nothing', async () => {
+    const signedIn = async (subject: string, claims: Wishes['claims']) =>
+      app.as(await issuer.token(subject, ['admins'], { claims }));
+    const meWith = async (claims: Wishes['claims']) => (await (await signedIn('00u1', claims)).get('/v1/me')).body;
+    const nameless = await meWith({});
+    expect(nameless).toMatchObject({ name: '00u1', userName: null });
+    for (const [claims, userName] of [
+      [{ preferred_username: 'jürgen', email: 'j@msp.example' }, 'jürgen'],
+      [{ email: 'j@msp.example', name: 'Jürgen' }, 'j@msp.example'],
+      [{ email: 'boss@msp.example', email_verified: false, name: 'Jürgen' }, 'Jürgen'],
+      [{ preferred_username: 'anna (admin token)', email: 7, name: 'anna\u202e' }, null],
+      [{ preferred_username: '00u1' }, null],
+    ] as const)
+      expect(await meWith(claims)).toEqual({ ...nameless, userName });
+
+    const anna = await signedIn('00u1', { preferred_username: 'anna' });
+    const by = { subject: '00u1', userName: 'anna' };
+    await anna.post('/v1/customers').send({ name: 'Made by Anna' }).expect(201);
+    expect((await app.admin.get('/v1/audit/events?kind=customer.created')).body.items).toMatchObject([{ actor: by }]);
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    expect((await user.run('audit', '--kind', 'customer.created')).out).toContain('anna (00u1)');
+    expect((await anna.post('/v1/freeze').send({ reason: 'a test' })).body).toMatchObject({ by });
+
+    await app.admin.post('/v1/refused-subjects').send({ subject: '00u1', reason: 'has left' }).expect(201);
+    await (await signedIn('00u1', { preferred_username: 'renamed' })).get('/v1/me').expect(403);
+    await (await signedIn('00u2', { preferred_username: 'anna' })).get('/v1/me').expect(200);
   });
 
   it.each(['ES256', 'EdDSA'])('may be signed with %s', async (alg) => {

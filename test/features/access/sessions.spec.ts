@@ -139,11 +139,13 @@ onEachDatabase('browser sessions', (start) => {
   });
 
   it('returns from the identity provider to the requested page, as the same person as with a token', async () => {
-    issuer.user = { sub: 'ada', groups: ['noc'] };
+    const wishes = { claims: { preferred_username: 'Ada L.' } };
+    issuer.user = { sub: 'ada', groups: ['noc'], wishes };
     const { at, cookie } = await throughProvider('/alerts/1?x=%20y');
     expect(at).toBe('/alerts/1?x=%20y');
     const page = pageWith(app.url, cookie);
-    const { body } = await app.as(await issuer.token('ada', ['noc'])).get('/v1/me');
+    const { body } = await app.as(await issuer.token('ada', ['noc'], wishes)).get('/v1/me');
+    expect(body).toMatchObject({ name: 'ada', userName: 'Ada L.' });
     await page.get('/v1/me').expect(200, body);
     clock.advance(6 * MINUTE_MS);
     await isEnded(page);

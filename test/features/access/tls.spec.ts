@@ -1,12 +1,15 @@
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import supertest from 'supertest';
 import { expect, it, onTestFinished } from 'vitest';
+import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { readConfig } from '../../../src/platform/config/config.ts';
 import { User } from '../../cli/user.ts';
-import { selfSigned } from '../../unit/platform/webhook/web-server.ts';
+import { selfSigned, selfSignedFor } from '../../unit/platform/webhook/web-server.ts';
 import { freePort } from '../alerts/alertmanager.ts';
-import { ADMIN_TOKEN, startApp } from '../app.ts';
+import { startAlertsApp } from '../alerts/alerts-app.ts';
+import { ADMIN_TOKEN, startApp, TestClock } from '../app.ts';
 
 /* `umpire tls` itself needs an installed service: test/e2e/install.spec.ts. */
 
@@ -37,6 +40,41 @@ it('answers over TLS, takes a renewed certificate without a restart, and keeps t
     Object.assign(user.env, { UMPIRE_URL: address, NODE_EXTRA_CA_CERTS: tls.certFile });
     expect(await user.run('open')).toMatchObject({ exitCode: 0, out: expect.stringContaining(`${url}/#link=`) });
   }
+});
+
+it('opens one incident before its certificate expires, and resolves it after a renewal', async () => {
+  using user = new User();
+  const { validFromDate, validToDate } = new X509Certificate(first.cert);
+  const clock = new TestClock();
+  clock.advance(validFromDate.getTime() - clock.now());
+  const listen = { host: '127.0.0.1', port: await freePort() };
+  const tls = { certFile: user.file('cert', first.cert), keyFile: user.file('key', first.key), listen };
+  const app = await startAlertsApp(startApp, { clock, config: { tls } });
+  onTestFinished(() => app.close());
+  const incidents = async () => (await app.admin.get('/v1/incidents?state=open').expect(200)).body.items as object[];
+  const passHours = async (hours: number) => {
+    clock.advance(hours * HOUR_MS);
+    for (const seconds of [60, 300, 300]) await app.pass(seconds);
+  };
+
+  // It lasts 48 hours, and a program such as certbot would renew it after 32.
+  await passHours(33);
+  expect(await incidents()).toEqual([]);
+  await passHours(6);
+  expect(await app.alerts()).toMatchObject([{ rule: 'tls_ends_soon', subject: { kind: 'service' } }]);
+  const what = `Umpire’s own TLS certificate is valid only until ${validToDate.toISOString().slice(0, 10)}.`;
+  expect(await incidents()).toMatchObject([{ diagnosis: { cause: 'umpire_tls_ends_soon', what } }]);
+
+  user.file('cert', 'half a renewal');
+  await passHours(10);
+  expect(await incidents()).toHaveLength(1);
+  expect(app.notices.map(({ event }) => event)).toEqual(['alert.opened']);
+
+  const longer = selfSignedFor(90, '127.0.0.1');
+  user.file('cert', longer.cert);
+  user.file('key', longer.key);
+  await passHours(0);
+  expect(await incidents()).toEqual([]);
 });
 
 it.each([

@@ -229,6 +229,8 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   'RefusedSubject.subject': 'anna',
   'Actor.issuer': 'https://login.msp.example',
   'Actor.subject': 'anna',
+  userName: 'anna@msp.example',
+  ...same(null, 'Me.userName', 'Party.userName'),
   code: finding.code,
   message: finding.message,
   remedy: finding.remedy,

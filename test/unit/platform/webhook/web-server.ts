@@ -28,7 +28,9 @@ export interface WebServer {
 }
 
 /** A self-signed certificate for these names. */
-export const selfSigned = (...names: string[]): { key: string; cert: string } => {
+export const selfSigned = (...names: string[]): { key: string; cert: string } => selfSignedFor(2, ...names);
+
+export const selfSignedFor = (days: number, ...names: string[]): { key: string; cert: string } => {
   const folder = mkdtempSync(join(tmpdir(), 'umpire-web-'));
   const key = join(folder, 'key');
   const cert = join(folder, 'cert');
@@ -41,12 +43,12 @@ export const selfSigned = (...names: string[]): { key: string; cert: string } =>
     'ec_paramgen_curve:P-256',
     '-nodes',
     '-days',
-    '2',
+    String(days),
     '-subj',
     '/CN=test',
   ];
-  const names_ = names.map((name) => (/^[\d.]+$|:/.test(name) ? `IP:${name}` : `DNS:${name}`)).join(',');
-  execFileSync('openssl', [...ask, '-addext', `subjectAltName=${names_}`, '-keyout', key, '-out', cert], {
+  const altNames = names.map((name) => (/^[\d.]+$|:/.test(name) ? `IP:${name}` : `DNS:${name}`)).join(',');
+  execFileSync('openssl', [...ask, '-addext', `subjectAltName=${altNames}`, '-keyout', key, '-out', cert], {
     stdio: 'pipe',
   });
   const made = { key: readFileSync(key, 'utf8'), cert: readFileSync(cert, 'utf8') };
