@@ -25,6 +25,7 @@ import { ConformanceSource } from './sources/conformance.ts';
 import { DisksSource } from './sources/disks.ts';
 import { InstancesSource } from './sources/instances.ts';
 import { JobsSource } from './sources/jobs.ts';
+import { OwnTlsSource } from './sources/own-tls.ts';
 import { RegisteredClustersSource } from './sources/registered-clusters.ts';
 import { UnwatchedSource } from './sources/unwatched.ts';
 import { VotesSource } from './sources/votes.ts';
@@ -78,6 +79,7 @@ import { TicketsController } from './tickets/tickets.controller.ts';
     CertificatesSource,
     ConformanceSource,
     DisksSource,
+    OwnTlsSource,
     UnwatchedSource,
     KeepAlerts,
     SendAlertNotice,

@@ -14,6 +14,7 @@ import { ConformanceSource } from './sources/conformance.ts';
 import { DisksSource } from './sources/disks.ts';
 import { InstancesSource } from './sources/instances.ts';
 import { JobsSource } from './sources/jobs.ts';
+import { OwnTlsSource } from './sources/own-tls.ts';
 import { RegisteredClustersSource } from './sources/registered-clusters.ts';
 import { UnwatchedSource } from './sources/unwatched.ts';
 import { VotesSource } from './sources/votes.ts';
@@ -44,6 +45,7 @@ export class WatchAlerts {
     certificates: CertificatesSource,
     conformance: ConformanceSource,
     disks: DisksSource,
+    ownTls: OwnTlsSource,
     unwatched: UnwatchedSource,
     private readonly database: Database,
     private readonly evaluate: EvaluateSubject,
@@ -51,7 +53,7 @@ export class WatchAlerts {
     @Inject(CLOCK) private readonly clock: Clock,
     private readonly workerLoops: WorkerLoops,
   ) {
-    const sources = [votes, registered, instances, jobs, certificates, conformance, disks, unwatched];
+    const sources = [votes, registered, instances, jobs, certificates, conformance, disks, ownTls, unwatched];
     this.loops = sources.map((source) => this.loopOver(source));
     this.incidentsLoop = workerLoops.add({
       everyMs: INCIDENTS_EVERY_MS,

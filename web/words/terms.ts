@@ -104,6 +104,7 @@ export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   standby_not_ready: t('Standby not ready'),
   bad_line: t('Bad line to the arbiter'),
   certificate_ends_soon: t('Certificate expires soon'),
+  tls_ends_soon: t('TLS certificate expires soon'),
   not_conformant: t('Configuration not conformant'),
 };
 

@@ -204,6 +204,18 @@ export const ALERT_RULES = [
     remedy: 'Look up in the list of renewals what blocks it, fix that, and run "umpire rotate".',
   },
   {
+    name: 'tls_ends_soon',
+    title: 'TLS certificate expires soon',
+    about: ['service'],
+    enabled: true,
+    severity: 'warning',
+    afterSeconds: 0,
+    resolveAfterSeconds: 0,
+    quietInMaintenance: false,
+    why: 'At most 14 days, or a fifth of a shorter lifetime, are left. After that, browsers, the command and the agents refuse to connect over HTTPS. The votes continue.',
+    remedy: 'Renew it. Then run "umpire tls" with the new files, or replace the file in UMPIRE_TLS_CERT_FILE.',
+  },
+  {
     name: 'not_conformant',
     title: 'Configuration not conformant',
     about: ['cluster', 'arbiter'],

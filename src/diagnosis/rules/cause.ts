@@ -61,6 +61,7 @@ export const CAUSE_CODES = [
   'standby_not_ready',
   'not_conformant',
   'umpire_disk_low',
+  'umpire_tls_ends_soon',
 ] as const;
 export type CauseCode = (typeof CAUSE_CODES)[number];
 

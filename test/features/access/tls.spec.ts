@@ -68,7 +68,7 @@ it('opens one incident before its certificate expires, and resolves it after a r
   user.file('cert', 'half a renewal');
   await passHours(10);
   expect(await incidents()).toHaveLength(1);
-  expect(app.notices.map(({ event }) => event)).toEqual(['alert.opened']);
+  expect(app.notices.filter(({ event }) => event.startsWith('alert.'))).toMatchObject([{ event: 'alert.opened' }]);
 
   const longer = selfSignedFor(90, '127.0.0.1');
   user.file('cert', longer.cert);

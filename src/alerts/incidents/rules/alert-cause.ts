@@ -26,6 +26,7 @@ export interface Member {
     readonly fix?: Action;
     readonly line?: { readonly extent: Extent };
     readonly disk?: { readonly directories: readonly string[]; readonly usage: string; readonly free?: string };
+    readonly tls?: { readonly notAfter: string };
   };
   readonly since: Instant;
   readonly openedAt: Instant;
@@ -56,6 +57,7 @@ const OWN_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
   not_conformant: 'not_conformant',
   bad_line: 'bad_line',
   disk_low: 'umpire_disk_low',
+  tls_ends_soon: 'umpire_tls_ends_soon',
 };
 
 /** What an alert says by itself, if the readings have changed before it got its incident. */
@@ -122,6 +124,10 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
       detail: disk.usage,
       amount: disk.free,
     };
+  if (code === 'umpire_tls_ends_soon') {
+    const day = alert.details?.tls?.notAfter.slice(0, 10);
+    return { code, key, culprits: [], subject: subject.name, isAboutArbiter: false, action: null, detail: day };
+  }
   const action = actionFor(alert, subject);
   if (subject.customer === null) {
     if (code === 'unknown_client') return unknownClientAt(subject);

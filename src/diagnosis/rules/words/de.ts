@@ -212,6 +212,10 @@ export const DE: Words = {
       what: `Umpire geht der Speicherplatz für ${hosts} aus${amount ? ` (${amount} frei, als es bemerkt wurde)` : ''}.`,
       next: `Vergrößern Sie den Datenträger, oder löschen Sie alte Sicherungen und senken Sie UMPIRE_BACKUP_DAYS. Umpire belegt ${detail}.`,
     }),
+    umpire_tls_ends_soon: ({ detail }) => ({
+      what: `Das TLS-Zertifikat von Umpire selbst gilt nur bis ${detail}.`,
+      next: 'Erneuern Sie es. Führen Sie dann "umpire tls" mit den neuen Dateien aus, oder ersetzen Sie die Datei in UMPIRE_TLS_CERT_FILE.',
+    }),
     not_conformant: ({ subject }) => ({
       what: `${subject} ist nicht mehr so konfiguriert wie nötig.`,
       next: 'Beheben Sie die fehlgeschlagenen Prüfungen nacheinander. Jeder Befund sagt, wie.',

@@ -212,6 +212,10 @@ export const EN: Words = {
       what: `Umpire is running out of disk space for ${hosts}${amount ? ` (${amount} free when this was noticed)` : ''}.`,
       next: `Enlarge the disk, or delete old backups and lower UMPIRE_BACKUP_DAYS. Umpire stores ${detail}.`,
     }),
+    umpire_tls_ends_soon: ({ detail }) => ({
+      what: `Umpire’s own TLS certificate is valid only until ${detail}.`,
+      next: 'Renew it. Then run "umpire tls" with the new files, or replace the file in UMPIRE_TLS_CERT_FILE.',
+    }),
     not_conformant: ({ subject }) => ({
       what: `${subject} is no longer configured as it must be.`,
       next: 'Fix the failed checks, one after another. Each finding says how.',

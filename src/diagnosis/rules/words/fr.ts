@@ -214,6 +214,10 @@ export const FR: Words = {
       what: `Umpire va manquer d’espace disque pour ${hosts}${amount ? ` (${amount} libres lors du constat)` : ''}.`,
       next: `Agrandissez le disque, ou supprimez d’anciennes sauvegardes et réduisez UMPIRE_BACKUP_DAYS. Umpire occupe ${detail}.`,
     }),
+    umpire_tls_ends_soon: ({ detail }) => ({
+      what: `Le certificat TLS d’Umpire lui-même n’est valable que jusqu’au ${detail}.`,
+      next: 'Renouvelez-le. Lancez ensuite "umpire tls" avec les nouveaux fichiers, ou remplacez le fichier de UMPIRE_TLS_CERT_FILE.',
+    }),
     not_conformant: ({ subject }) => ({
       what: `${subject} n’est plus configuré comme il le faut.`,
       next: 'Corrigez les contrôles en échec, l’un après l’autre. Chaque constat indique comment.',

@@ -114,6 +114,7 @@ describe('the rules that apply', () => {
       'disk_low',
       'arbiter_degraded',
       'standby_not_ready',
+      'tls_ends_soon',
     ]);
   });
 });
