@@ -17,6 +17,10 @@ const CORRECTIONS: readonly Correction[] = [
     difference: /^GET \/v1\/sealing: body\.keys\[\w+\]\.sealed was (11 and is 15|25 and is 34)$/,
     reason: 'The URLs of webhooks are sealed too, so there is one more secret for each webhook.',
   },
+  {
+    difference: /^GET \/v1\/jobs\/[\w-]+: body\.steps\[\d+\]\.undo was null and is "Restore the previous record"$/,
+    reason: 'The step `record-retirement` has always had an undo, but the answer said that there was nothing to undo.',
+  },
 ];
 
 export const withoutCorrections = (differences: readonly string[]): string[] =>
