@@ -1,6 +1,7 @@
-import { expect, vi } from 'vitest';
+import { expect } from 'vitest';
 import type { Lab } from '../lab/lab.ts';
 import type { Finding } from './client.ts';
+import { eventually } from './eventually.ts';
 import { stepsOf, type World } from './world.ts';
 
 /**
@@ -25,7 +26,7 @@ const lineOf = ({ code, message }: Finding): string => `${code}: ${message}`;
 
 /** Asks until all of this advice is given at once. */
 export const untilAdvised = (ask: () => Promise<readonly Finding[]>, advice: Advice): Promise<Finding> =>
-  vi.waitFor(async () => expectAdvice(await ask(), advice), { timeout: 90_000, interval: 1_000 });
+  eventually(async () => expectAdvice(await ask(), advice));
 
 export const quotedIn = ({ message }: Finding): string | undefined => /run "(.+?)"/i.exec(message)?.[1];
 

@@ -29,8 +29,10 @@ export interface Course {
   /** By default, the cluster is onboarded. */
   readonly given?: Action;
   readonly obstacles: readonly Obstacle[];
-  /** What gives the cluster a healthy vote after the job, if that takes more than an onboarding. */
+  /** What follows the job. By default the cluster is onboarded, unless it has its vote. */
   readonly finish?: Action;
+  /** The cluster stays without a vote, so no chapter can follow. */
+  readonly isLast?: true;
 }
 
 export const pauses = new StepPauses();

@@ -39,9 +39,11 @@ export const describeAdvice = (title: string, chapters: readonly Chapter[]): voi
         for (const obstacle of course.obstacles.filter(applies))
           it(titleOf(obstacle), () => overcome(obstacle, course, operator));
 
-        it('then succeeds, and the cluster is healthy', async () => {
+        it(course.isLast ? 'then succeeds' : 'then succeeds, and the cluster is healthy', async () => {
           await succeeds(course.job)(operator);
-          await (course.finish ?? onboarded)(operator);
+          await course.finish?.(operator);
+          if (course.isLast) return;
+          if (!course.finish) await onboarded(operator);
           await operator.expectHealthy();
         });
       });

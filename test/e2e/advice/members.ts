@@ -17,6 +17,7 @@ import {
   reconcile,
   succeeds,
   untilNo,
+  withoutLast,
   type Question,
 } from './requests.ts';
 
@@ -37,11 +38,6 @@ const lastLeaves: Action = async ({ cluster }) => {
   await cluster.remove(last);
 };
 const spareJoins: Action = ({ cluster }) => cluster.add(cluster.spare);
-
-const withoutLast = clusterJob('offboard', async (operator) => {
-  const { nodes } = await call<{ nodes: { id: string }[] }>('GET /v1/clusters/{cluster}')(operator);
-  return { absentNodes: [nodes.at(-1)?.id] };
-});
 
 const clusterDown = onNodes([STOP, START]);
 

@@ -1,5 +1,6 @@
-import { expect, vi } from 'vitest';
+import { expect } from 'vitest';
 import type { Answer, Finding, JobView } from '../client.ts';
+import { eventually } from '../eventually.ts';
 import type { Operator } from '../life/operator.ts';
 import { openAlerts } from '../watched-alerts.ts';
 import { stepsOf } from '../world.ts';
@@ -89,11 +90,11 @@ export const allOf =
 const PASSING = new Set(['qnetd_restarting', 'change_in_progress', 'views_differ']);
 
 export const submit = (job: JobRequest, operator: Operator): Promise<Answer<JobView>> =>
-  vi.waitFor(async () => {
+  eventually(async () => {
     const answer = await send<JobView>('POST /v1/jobs', job)(operator);
     expect(findingsIn(answer.body).filter(({ code }) => PASSING.has(code))).toEqual([]);
     return answer;
-  }, PATIENCE);
+  });
 
 export const endOf = (id: string, { world }: Operator): Promise<JobView> =>
   world.client.jobEnd(id, { timeoutMs: 300_000, everyMs: 500 });
@@ -112,10 +113,16 @@ export const reconcile = succeeds(clusterJob('reconcile'));
 export const rotate = succeeds(clusterJob('rotate'));
 export const offboard = succeeds(clusterJob('offboard'));
 
+/** An off-boarding that calls the last node absent. */
+export const withoutLast = clusterJob('offboard', async (operator) => {
+  const { nodes } = await call<{ nodes: { id: string }[] }>('GET /v1/clusters/{cluster}')(operator);
+  return { absentNodes: [nodes.at(-1)?.id] };
+});
+
 export const untilNo =
   (code: string, question: Question): Action =>
   (operator) =>
-    vi.waitFor(async () => expect((await question(operator)).filter((one) => one.code === code)).toEqual([]), PATIENCE);
+    eventually(async () => expect((await question(operator)).filter((one) => one.code === code)).toEqual([]));
 
 /** Prepares the arbiter and onboards the cluster, unless it has its device. */
 export const onboarded: Action = async (operator) => {

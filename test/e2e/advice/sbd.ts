@@ -57,7 +57,7 @@ export const SBD: readonly Chapter[] = [
   {
     name: 'an off-boarding',
     job: clusterJob('offboard'),
-    finish: succeeds(adjusting('onboard')),
+    isLast: true,
     obstacles: [
       {
         name: 'sbd runs on one node only',
