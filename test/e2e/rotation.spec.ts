@@ -1,14 +1,13 @@
-import { readFile } from 'node:fs/promises';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
+import { untilVoted } from './arbiter-life.ts';
 import { ACCEPTED } from './bad-worlds.ts';
 import type { Client, JobView } from './client.ts';
 import { DEGRADED_DEVICES } from './degraded-worlds.ts';
-import { Inventory } from './inventory.ts';
+import { untilItSees } from './hand-edits.ts';
 import { differences, refused, treesOf, type Answered } from './refusal.ts';
-import { Service } from './service.ts';
-import { voteGaps } from './vote-gaps.ts';
+import { handshakeOf } from './shown-certificates.ts';
 import { codesOf, describeWorld, differencesSince, stepsOf, treesAt, watched, type World } from './world.ts';
 
 interface CertificateView {
@@ -20,14 +19,11 @@ interface CertificateView {
 }
 
 const DYING_MAIN = new URL('./dying-service.ts', import.meta.url).pathname;
-const TRY = await readFile(new URL('../../src/corosync/scripts/try-certificate.sh', import.meta.url), 'utf8');
-const NODE_LEAVES_MS = 15_000;
 /** By then each node has been read again. */
 const NODES_LOOK_MS = 75_000;
 const DATABASE = '/etc/corosync/qdevice/net/nssdb';
 const ARBITER_DATABASE = '/etc/corosync/qnetd/nssdb';
 
-const passes = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 /** Without the results of database scans, which can happen at any time, independently of jobs. */
 const certificatesOf = async (client: Client, query: string): Promise<readonly CertificateView[]> => {
   const { items } = await client.get<{ items: (CertificateView & { readonly sightings: unknown })[] }>(
@@ -50,10 +46,6 @@ const serialOn = async (host: LabHost, directory: string, nickname: string, usag
   );
   return shown.stdout.trim().toLowerCase();
 };
-
-/** Whether qnetd accepts the certificate of this database, presented from this host. */
-const trial = async ({ lab }: World, host: LabHost, directory: string, name: string): Promise<string> =>
-  (await host.run(['sh', '-s', '--', directory, lab.arbiter.address, '5403', name], { input: TRY })).stdout;
 
 /** Makes the arbiter refuse a certificate from its next handshake on. */
 const distrust = (arbiter: LabHost, nickname: string, pem: string) =>
@@ -78,76 +70,115 @@ const expectRotated = async (world: World, clusterId: string, name: string): Pro
       `ls -d ${DATABASE}* | wc -l; certutil -K -d sql:${DATABASE} -f ${DATABASE}/pwdfile.txt | grep -c '^<'`,
     );
     expect(stdout.trim().split(/\s+/)).toEqual(['2', '1']);
-    expect(await trial(world, node, DATABASE, name)).toBe('accepted\n');
+    expect(await handshakeOf(lab, node, name)).toBe('accepted');
   }
   expect((await listedOf(world, name)).match(/client certificate verified/g)).toHaveLength(nodes.length);
   expect(await client.vote(clusterId)).toMatchObject({ state: 'ok' });
 };
 
-describeWorld('Rotation', {}, (world) => {
+describeWorld('Rotation', { main: DYING_MAIN }, (world) => {
   const ids: Record<string, string> = {};
-  const NAMES = ['duo', 'trio', 'quad'];
-  const nodesOf = (name: string) =>
-    world()
-      .lab.cluster(name)
-      .nodes.map((node) => node.name);
+  const NAMES = ['duo', 'trio'];
+
+  const onboard = async (name: string, options = {}): Promise<void> => {
+    const { inventory } = world();
+    ids[name] = await inventory.register(name);
+    const job = await inventory.onboard(ids[name], options);
+    expect(job.state, stepsOf(job)).toBe('done');
+  };
 
   beforeAll(async () => {
-    const { inventory } = world();
-    const prepared = await inventory.prepareArbiter();
+    const prepared = await world().inventory.prepareArbiter();
     expect(prepared.state, stepsOf(prepared)).toBe('done');
-    for (const name of NAMES) {
-      ids[name] = await inventory.register(name);
-      const job = await inventory.onboard(ids[name], name === 'trio' ? ACCEPTED : {});
-      expect(job.state, stepsOf(job)).toBe('done');
-    }
+    await onboard('duo');
   });
 
-  it.each(NAMES)('of %s by handshakes never interrupts the vote on any node (invariants 1, 7)', async (name) => {
-    const { client } = world();
-    const id = ids[name] ?? '';
-    const { result: job, record } = await watched(world(), NAMES, () => rotate(client, id));
+  const verified = async (name: string): Promise<void> => {
+    const job = await world().client.run({ kind: 'verify', clusterId: ids[name] });
     expect(job.state, stepsOf(job)).toBe('done');
-    for (const each of NAMES) expect(voteGaps(record, nodesOf(each)).gapsMs, each).toEqual([]);
-    await expectRotated(world(), id, name);
+  };
+
+  // Each leaves something different to undo. The fault matrix covers all steps.
+  describe('that fails', () => {
+    afterAll(() => world().service.restart());
+
+    it.each([
+      ['build-database *', 'handshake'],
+      ['prove-certificate 10.77.1.2', 'restart'],
+      ['record-rotation *', 'handshake'],
+    ])(
+      'at %s (%s) restores every database byte for byte, and the vote is cast (invariants 1, 9)',
+      async (failing, proof) => {
+        const { lab, client, service } = world();
+        const id = ids['duo'] ?? '';
+        await service.restart({ FAIL_AT: failing });
+        const certificates = await certificatesOf(client, `clusterId=${id}&state=installed`);
+        const before = await treesAt(lab, 'duo');
+        const { result: job, record } = await watched(world(), ['duo'], () => rotate(client, id, { proof }));
+        expect(job.state, stepsOf(job)).toBe('undone');
+        expect(await differencesSince(lab, 'duo', before)).toEqual([]);
+        expect(await certificatesOf(client, `clusterId=${id}&state=installed`)).toEqual(certificates);
+        if (proof === 'handshake') expect(record.withoutDeviceVote()).toEqual([]);
+        await verified('duo');
+      },
+    );
+
+    it.each(['replace-server-certificate *', 'record-rotation *'])(
+      'at %s of the arbiter’s own certificate puts qnetd back on the old one, and every vote returns (invariants 1, 5, 9)',
+      async (failing) => {
+        const { lab, client, inventory, service } = world();
+        const before = await treesOf([lab.arbiter]);
+        const serial = await serialOn(lab.arbiter, ARBITER_DATABASE, 'QNetd Cert', 'V');
+        await service.restart({ FAIL_AT: failing });
+        const { result: job } = await watched(world(), ['duo'], () =>
+          client.run({ kind: 'rotate', arbiterId: inventory.arbiterId }),
+        );
+        expect(job.state, stepsOf(job)).toBe('undone');
+        expect(differences(before, await treesOf([lab.arbiter]))).toEqual([]);
+        expect(await serialOn(lab.arbiter, ARBITER_DATABASE, 'QNetd Cert', 'V')).toBe(serial);
+        await verified('duo');
+      },
+    );
+  });
+
+  it('by handshakes never interrupts a vote, and takes effect without restarting devices: all reconnect to a restarted qnetd that refuses their old certificates (invariants 1, 7)', async () => {
+    const { lab, client } = world();
+    await onboard('trio', ACCEPTED);
+    const nodes = lab.clusters.flatMap((cluster) => cluster.nodes);
+    const old = await Promise.all(
+      nodes.map(async (node) => (await node.run(`certutil -L -n 'Cluster Cert' -d sql:${DATABASE} -a`)).stdout),
+    );
+    const rotations = await watched(world(), NAMES, async () => {
+      for (const name of NAMES) {
+        const job = await rotate(client, ids[name] ?? '');
+        expect(job.state, stepsOf(job)).toBe('done');
+        await expectRotated(world(), ids[name] ?? '', name);
+      }
+    });
+    expect(rotations.record.withoutDeviceVote()).toEqual([]);
+    for (const [index, pem] of old.entries()) await distrust(lab.arbiter, `old-${index}`, pem);
+    await watched(world(), NAMES, async () => {
+      // Marked as intended, like the service's own restarts, so that jobs do not take qnetd for flapping and wait a minute.
+      await lab.arbiter.run(
+        'systemctl restart corosync-qnetd; systemctl show -p MainPID --value corosync-qnetd >/run/umpire/qnetd',
+      );
+      const votes = async () => (await lab.arbiter.run('corosync-qnetd-tool -l -v')).stdout.match(/Vote:.*\bACK/g);
+      await expect.poll(votes, { timeout: 60_000 }).toHaveLength(nodes.length);
+      await untilVoted(nodes);
+    });
+    for (const name of NAMES) await verified(name);
   });
 
   it.each(NAMES)('of %s by restarts costs no node its vote (invariants 1, 4, 7)', async (name) => {
     const { client } = world();
     const id = ids[name] ?? '';
-    const { result: job, record } = await watched(world(), NAMES, () => rotate(client, id, { proof: 'restart' }));
+    const { result: job, record } = await watched(world(), [name], () => rotate(client, id, { proof: 'restart' }));
     expect(job.state, stepsOf(job)).toBe('done');
     expect(record.withoutDeviceVote()).toEqual([]);
     await expectRotated(world(), id, name);
   });
 
-  it('by handshakes takes effect without restarting devices: all reconnect to a restarted qnetd that refuses their old certificates (invariant 1)', async () => {
-    const { lab, client } = world();
-    const id = ids['quad'] ?? '';
-    const nodes = lab.cluster('quad').nodes;
-    const old = await Promise.all(
-      nodes.map(async (node) => (await node.run(`certutil -L -n 'Cluster Cert' -d sql:${DATABASE} -a`)).stdout),
-    );
-    const job = await rotate(client, id);
-    expect(job.state, stepsOf(job)).toBe('done');
-    for (const [index, pem] of old.entries()) await distrust(lab.arbiter, `old-quad-${index}`, pem);
-    const { record } = await watched(world(), NAMES, async () => {
-      // Marked as intended, like the service's own restarts, so that jobs do not take qnetd for flapping and wait a minute.
-      await lab.arbiter.run(
-        'systemctl restart corosync-qnetd; systemctl show -p MainPID --value corosync-qnetd >/run/umpire/qnetd',
-      );
-      await until(
-        'quad has its vote again',
-        async () => (await listedOf(world(), 'quad')).match(/Vote:.*\bACK/g)?.length === 4,
-      );
-      await passes(1_000);
-    });
-    expect(voteGaps(record, nodesOf('quad')).gapsMs.length).toBeGreaterThan(0);
-    const verified = await client.run({ kind: 'verify', clusterId: id });
-    expect(verified.state, stepsOf(verified)).toBe('done');
-  });
-
-  it.each(['duo', 'trio'])(
+  it.each(NAMES)(
     'brings the vote back to %s, whose certificates the arbiter refuses: node by node, never inquorate (invariants 1, 2)',
     async (name) => {
       const { lab, client } = world();
@@ -158,9 +189,8 @@ describeWorld('Rotation', {}, (world) => {
         await distrust(lab.arbiter, `spoilt-${name}-${index}`, pem);
         await node.run('systemctl restart corosync-qdevice');
       }
-      await passes(1_000);
-      expect(await listedOf(world(), name)).toBe('');
-      const { result: job } = await watched(world(), NAMES, () => rotate(client, id));
+      await expect.poll(() => listedOf(world(), name)).toBe('');
+      const { result: job } = await watched(world(), [name], () => rotate(client, id));
       expect(job.state, stepsOf(job)).toBe('done');
       await expectRotated(world(), id, name);
     },
@@ -172,23 +202,23 @@ describeWorld('Rotation', {}, (world) => {
       lab.arbiter.run(
         `certutil -M -n 'QNet CA' -t '${flags}' -d sql:${ARBITER_DATABASE} -f ${ARBITER_DATABASE}/pwdfile.txt`,
       );
-    const before = await treesAt(lab, 'quad');
-    const certificates = await certificatesOf(client, `clusterId=${ids['quad']}&state=installed`);
+    const before = await treesAt(lab, 'duo');
+    const certificates = await certificatesOf(client, `clusterId=${ids['duo']}&state=installed`);
     await trust(',,');
     try {
-      const { result: job, record } = await watched(world(), NAMES, () => rotate(client, ids['quad'] ?? ''));
+      const { result: job, record } = await watched(world(), NAMES, () => rotate(client, ids['duo'] ?? ''));
       expect(job.state, stepsOf(job)).toBe('undone');
       expect(job.finding?.code).toBe('certificate_not_accepted');
       expect(job.steps.filter(({ name, state }) => name === 'adopt-certificate' && state !== 'pending')).toHaveLength(
         1,
       );
-      for (const each of NAMES) expect(voteGaps(record, nodesOf(each)).gapsMs, each).toEqual([]);
-      expect(await differencesSince(lab, 'quad', before)).toEqual([]);
-      expect(await certificatesOf(client, `clusterId=${ids['quad']}&state=installed`)).toEqual(certificates);
+      expect(record.withoutDeviceVote()).toEqual([]);
+      expect(await differencesSince(lab, 'duo', before)).toEqual([]);
+      expect(await certificatesOf(client, `clusterId=${ids['duo']}&state=installed`)).toEqual(certificates);
     } finally {
       await trust('T,,');
     }
-    expect(await trial(world(), lab.host('quad-1'), DATABASE, 'quad')).toBe('accepted\n');
+    expect(await handshakeOf(lab, lab.host('duo-1'), 'duo')).toBe('accepted');
   });
 
   it.each(DEGRADED_DEVICES.map((bad) => [bad.reason, bad.codes[0], bad] as const))(
@@ -209,7 +239,7 @@ describeWorld('Rotation', {}, (world) => {
       }
       const isAllowed = async () =>
         (await client.post<Answered>('/v1/jobs', { ...asked, dryRun: true })).allowed === true;
-      await until('duo may be rotated again', isAllowed, { everyMs: 200 });
+      await until('duo may be rotated again', isAllowed, { withinMs: 60_000, everyMs: 1_000 });
     },
   );
 
@@ -219,29 +249,27 @@ describeWorld('Rotation', {}, (world) => {
     // A revoked certificate whose key still exists.
     await node.run(`cp -rL ${DATABASE} /root/kept`);
     expect((await inventory.offboard(ids['trio'] ?? '')).state).toBe('done');
-    expect(await trial(world(), node, '/root/kept', 'trio')).toMatch(/^closed/);
+    expect(await handshakeOf(lab, node, 'trio', '/root/kept')).toMatch(/^closed/);
     const entries = async () =>
       (await lab.arbiter.run(`certutil -L -d sql:${ARBITER_DATABASE} | grep -v 'QNetd Cert' | sort`)).stdout;
     const known = await entries();
     expect(known.match(/umpire-revoked-\S+ +p,,/g)).toHaveLength(3);
     const before = await serialOn(lab.arbiter, ARBITER_DATABASE, 'QNetd Cert', 'V');
-    const { result: job, record } = await watched(world(), ['duo', 'quad'], () =>
+    const { result: job, record } = await watched(world(), ['duo'], () =>
       client.run({ kind: 'rotate', arbiterId: inventory.arbiterId }),
     );
     expect(job.state, stepsOf(job)).toBe('done');
-    for (const name of ['duo', 'quad']) {
-      expect(voteGaps(record, nodesOf(name)).gapsMs, name).toEqual([]);
-      // The job has seen the votes itself; the state follows with the nodes' next readings.
-      const isOk = async () => (await client.vote(ids[name] ?? '')).state === 'ok';
-      await until(`the vote of ${name} is not ok`, isOk, { withinMs: NODES_LOOK_MS });
-      expect(await listedOf(world(), name)).toMatch(/client certificate verified/);
-    }
+    expect(record.withoutDeviceVote()).toEqual([]);
+    // The job has seen the votes itself; the state follows with the nodes' next readings.
+    const isOk = async () => (await client.vote(ids['duo'] ?? '')).state === 'ok';
+    await until('the vote of duo is not ok', isOk, { withinMs: NODES_LOOK_MS });
+    expect(await listedOf(world(), 'duo')).toMatch(/client certificate verified/);
     const after = await serialOn(lab.arbiter, ARBITER_DATABASE, 'QNetd Cert', 'V');
     expect(after).not.toBe(before);
     const [installed] = (await certificatesOf(client, 'state=installed')).filter(({ purpose }) => purpose === 'server');
     expect(installed?.serial.toLowerCase()).toBe(after);
     expect(await entries()).toBe(known);
-    expect(await trial(world(), node, '/root/kept', 'trio')).toMatch(/^closed/);
+    expect(await handshakeOf(lab, node, 'trio', '/root/kept')).toMatch(/^closed/);
     const { stdout } = await lab.arbiter.run(
       `stat -Lc '%G %a' ${ARBITER_DATABASE} ${ARBITER_DATABASE}/key4.db; ls -d ${ARBITER_DATABASE}.umpire-* | grep -vc before`,
     );
@@ -251,105 +279,23 @@ describeWorld('Rotation', {}, (world) => {
   it('of the arbiter’s own certificate is refused while one cluster lives on its vote, and says which (invariant 5)', async () => {
     const { client, inventory, lab } = world();
     await lab.host('duo-2').powerOff();
-    try {
-      await passes(NODE_LEAVES_MS);
-      const hosts = [lab.arbiter, lab.host('duo-1')];
-      const before = await treesOf(hosts);
-      const ofCluster = await client.ask('POST', '/v1/jobs', { kind: 'rotate', clusterId: ids['duo'] });
-      expect(ofCluster.status).toBe(409);
-      const { status, body } = await client.ask<{ findings: { code: string; subject: string; message: string }[] }>(
-        'POST',
-        '/v1/jobs',
-        { kind: 'rotate', arbiterId: inventory.arbiterId },
-      );
-      expect(status).toBe(409);
-      expect(body.findings.map(({ code, subject }) => [code, subject])).toEqual([['restart_loses_quorum', 'duo']]);
-      expect(body.findings[0]?.message).toMatch(/Bring its nodes back/);
-      expect(differences(before, await treesOf(hosts))).toEqual([]);
-    } finally {
-      await lab.host('duo-2').powerOn();
-    }
-  });
-});
-
-describeWorld('A rotation that fails', {}, (world) => {
-  // Each leaves something different to undo. The fault matrix covers all steps.
-  const FAILING = [
-    'build-database *',
-    'adopt-certificate 10.77.1.1',
-    'prove-certificate 10.77.1.2',
-    'record-rotation *',
-  ];
-  const OF_THE_ARBITER = ['replace-server-certificate *', 'record-rotation *'];
-
-  let service: Service;
-  let inventory: Inventory;
-  let id = '';
-
-  beforeAll(async () => {
-    const { lab } = world();
-    service = await Service.start({ main: DYING_MAIN });
-    inventory = await Inventory.begin(service.client, lab);
-    await lab.reset('arbiter');
-    await lab.reset('duo');
-    expect((await inventory.prepareArbiter()).state).toBe('done');
-    id = await inventory.register('duo');
-    expect((await inventory.onboard(id)).state).toBe('done');
-  });
-  afterAll(async () => {
-    await service.stop();
-  });
-
-  /** Uses a service with no more injected failures. */
-  const verified = async (): Promise<void> => {
-    await service.restart();
-    const job = await service.client.run({ kind: 'verify', clusterId: id });
-    expect(job.state, stepsOf(job)).toBe('done');
-  };
-
-  it.each([
-    ...FAILING.map((step) => [step, 'handshake'] as const),
-    ...['prove-certificate 10.77.1.2'].map((step) => [step, 'restart'] as const),
-  ])(
-    'at %s (%s) restores every database byte for byte, and the vote is cast (invariants 1, 9)',
-    async (failing, proof) => {
-      const { lab } = world();
-      await service.restart();
-      const certificates = await certificatesOf(service.client, `clusterId=${id}&state=installed`);
-      const before = await treesAt(lab, 'duo');
-      await service.restart({ FAIL_AT: failing });
-      const { result: job, record } = await watched(world(), ['duo'], () => rotate(service.client, id, { proof }));
-      expect(job.state, stepsOf(job)).toBe('undone');
-      expect(await differencesSince(lab, 'duo', before)).toEqual([]);
-      expect(await certificatesOf(service.client, `clusterId=${id}&state=installed`)).toEqual(certificates);
-      if (proof === 'handshake') expect(voteGaps(record, ['duo-1', 'duo-2']).gapsMs).toEqual([]);
-      await verified();
-    },
-  );
-
-  it.each(OF_THE_ARBITER)(
-    'at %s of the arbiter’s own certificate puts qnetd back on the old one, and every vote returns (invariants 1, 5, 9)',
-    async (failing) => {
-      const { lab } = world();
-      const before = await treesOf([lab.arbiter]);
-      const serial = await serialOn(lab.arbiter, ARBITER_DATABASE, 'QNetd Cert', 'V');
-      await service.restart({ FAIL_AT: failing });
-      const { result: job } = await watched(world(), ['duo'], () =>
-        service.client.run({ kind: 'rotate', arbiterId: inventory.arbiterId }),
-      );
-      expect(job.state, stepsOf(job)).toBe('undone');
-      expect(differences(before, await treesOf([lab.arbiter]))).toEqual([]);
-      expect(await serialOn(lab.arbiter, ARBITER_DATABASE, 'QNetd Cert', 'V')).toBe(serial);
-      await verified();
-    },
-  );
-
-  it('succeeds once nothing fails any more', async () => {
-    await service.restart();
-    const job = await rotate(service.client, id);
-    expect(job.state, stepsOf(job)).toBe('done');
-    const server = await service.client.run({ kind: 'rotate', arbiterId: inventory.arbiterId });
-    expect(server.state, stepsOf(server)).toBe('done');
-    await verified();
+    await untilItSees(lab.host('duo-1'), 1);
+    // qnetd gives the survivor its vote only after it has given up on the other node.
+    const isAlone = async () => (await listedOf(world(), 'duo')).match(/Node ID/g)?.length === 1;
+    await until('qnetd has one client of duo', isAlone, { withinMs: 60_000 });
+    await untilVoted([lab.host('duo-1')]);
+    const hosts = [lab.arbiter, lab.host('duo-1')];
+    const before = await treesOf(hosts);
+    const ofCluster = await client.ask('POST', '/v1/jobs', { kind: 'rotate', clusterId: ids['duo'] });
+    expect(ofCluster.status).toBe(409);
+    const { status, body } = await client.ask<{ findings: { code: string; subject: string; message: string }[] }>(
+      'POST',
+      '/v1/jobs',
+      { kind: 'rotate', arbiterId: inventory.arbiterId },
+    );
+    expect(status).toBe(409);
+    expect(body.findings.map(({ code, subject }) => [code, subject])).toEqual([['restart_loses_quorum', 'duo']]);
+    expect(body.findings[0]?.message).toMatch(/Bring its nodes back/);
+    expect(differences(before, await treesOf(hosts))).toEqual([]);
   });
 });

@@ -29,17 +29,22 @@ const shownBy = async (host: LabHost, database: string, nickname: string): Promi
 };
 
 /**
- * Makes each node present its certificate to the running qnetd and verify qnetd's.
- * @returns the result per node, `accepted` if both were accepted
+ * Makes a node present a certificate to the running qnetd, and verify qnetd's.
+ * @returns `accepted` if both were accepted
  */
+export const handshakeOf = async (
+  lab: Lab,
+  node: LabHost,
+  cluster: string,
+  database = NODES_DATABASE,
+): Promise<string> =>
+  (await node.run(['sh', '-s', '--', database, lab.arbiter.address, '5403', cluster], { input: TRY })).stdout.trim();
+
+/** The result of a handshake from each node of these clusters. */
 export const handshakesOf = async (lab: Lab, clusters: readonly string[]): Promise<Readonly<Record<string, string>>> =>
   Object.fromEntries(
     await Promise.all(
-      nodesOf(lab, clusters).map(async ({ name, node }) => {
-        const args = [NODES_DATABASE, lab.arbiter.address, '5403', name];
-        const { stdout } = await node.run(['sh', '-s', '--', ...args], { input: TRY });
-        return [node.name, stdout.trim()] as const;
-      }),
+      nodesOf(lab, clusters).map(async ({ name, node }) => [node.name, await handshakeOf(lab, node, name)] as const),
     ),
   );
 

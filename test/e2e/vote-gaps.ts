@@ -31,7 +31,3 @@ export const voteGaps = (record: SampleRecord, nodes: readonly string[]): VoteGa
 /** The value at this quantile; `NaN` for an empty list. */
 export const quantile = (values: readonly number[], part: number): number =>
   ascending(values)[Math.min(values.length - 1, Math.floor(values.length * part))] ?? NaN;
-
-/** `0/230/280 ms (min/median/max of 4 nodes)` */
-export const formatGaps = ({ perNodeMs, nodes }: VoteGaps): string =>
-  `${[0, 0.5, 1].map((part) => quantile(perNodeMs, part)).join('/')} ms (min/median/max of ${nodes} nodes)`;

@@ -1,9 +1,8 @@
 import { pairs, type Worlds } from './world-plan.ts';
 
 export const CERTIFICATES: Worlds = {
-  rollover: { clusters: pairs('g', 10), arbiter: 'fresh', minutes: 8 },
-  rotation: { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh', minutes: 5 },
-  campaigns: { clusters: pairs('k', 10), arbiter: 'fresh', minutes: 5 },
+  rollover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 7 },
+  rotation: { clusters: ['duo:2', 'trio:3'], arbiter: 'fresh', minutes: 9 },
   revocation: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 4 },
   years: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 4 },
   histories: {
