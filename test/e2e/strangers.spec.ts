@@ -11,6 +11,7 @@ import { TOKEN } from './service.ts';
 import { codesOf, describeWorld } from './world.ts';
 
 const AUTHKEY = '/etc/corosync/authkey';
+const THOROUGH = { tags: 'thorough' };
 
 const ringIdOf = async (node: LabHost): Promise<string | undefined> =>
   /Ring ID: +(\S+)/.exec((await node.run('corosync-quorumtool -s')).stdout)?.[1];
@@ -106,7 +107,7 @@ describeWorld('Hosts of another customer at a cluster’s ring addresses (invari
     expect(await loginsOn(stranger)).toBe(logins);
   });
 
-  it('the command stops, and takes its key back from the node that it was given', async () => {
+  it('the command stops, and takes its key back from the node that it was given', THOROUGH, async () => {
     const logins = await loginsOn(stranger);
     const { exitCode, err } = await untouched(nodes, () => umpire('onboard', one));
     expect(exitCode, err).toBe(1);
@@ -115,7 +116,7 @@ describeWorld('Hosts of another customer at a cluster’s ring addresses (invari
     expect(await loginsOn(stranger)).toBe(logins);
   });
 
-  it('a stranger that the user names as a node is found out, and keeps no key', async () => {
+  it('a stranger that the user names as a node is found out, and keeps no key', THOROUGH, async () => {
     const { exitCode, err } = await untouched(nodes, () => umpire('onboard', one, stranger));
     expect(exitCode, err).toBe(1);
     expect(err).toContain(`${stranger.address} is not a node of the cluster "twin" that runs on ${one.address}`);
@@ -143,7 +144,7 @@ describeWorld('Hosts of another customer at a cluster’s ring addresses (invari
     expect(plan.findings?.map(({ message }) => message).join()).toContain(`${stranger.address} has left`);
   });
 
-  it('reconcile does not follow the nodelist to the stranger either', async () => {
+  it('reconcile does not follow the nodelist to the stranger either', THOROUGH, async () => {
     const { client, inventory } = world();
     const lost = { ...inventory.nodeOf(two), sshPort: 2222 };
     const clusterId = await inventory.register('twin', { nodes: [inventory.nodeOf(one), lost] });
@@ -154,26 +155,30 @@ describeWorld('Hosts of another customer at a cluster’s ring addresses (invari
     expect(await loginsOn(stranger)).toBe(logins);
   });
 
-  it('nodes whose firewalls let only corosync through the ring are accepted once the user names both', async () => {
-    const { client } = world();
-    const rules =
-      'table inet ring { chain in { type filter hook input priority 0; iifname cable udp dport != 5405 drop; iifname cable tcp dport 22 reject; }; }';
-    await onEach([one, two], (node) => node.run(['nft', rules]));
-    expect((await umpire('add cluster', one)).err).toContain('gets no SSH host key from its ring addresses');
-    expect(await umpire('add cluster', one, two)).toMatchObject({ exitCode: 0 });
-    const { items } = await client.get<{ items: { id: string }[] }>('/v1/clusters');
-    const plan = () =>
-      client.post<{ allowed: boolean; findings: Finding[] }>('/v1/jobs', {
-        kind: 'onboard',
-        clusterId: items[0]?.id,
-        dryRun: true,
-      });
-    await two.run('mv /usr/bin/perl /usr/bin/perl.away');
-    expect(codesOf((await plan()).findings)).toEqual(['membership_not_tested']);
-    await two.run('mv /usr/bin/perl.away /usr/bin/perl');
-    expect(await plan()).toMatchObject({ allowed: true });
-    await onEach([one, two], (node) => node.run('nft delete table inet ring'));
-  });
+  it(
+    'nodes whose firewalls let only corosync through the ring are accepted once the user names both',
+    THOROUGH,
+    async () => {
+      const { client } = world();
+      const rules =
+        'table inet ring { chain in { type filter hook input priority 0; iifname cable udp dport != 5405 drop; iifname cable tcp dport 22 reject; }; }';
+      await onEach([one, two], (node) => node.run(['nft', rules]));
+      expect((await umpire('add cluster', one)).err).toContain('gets no SSH host key from its ring addresses');
+      expect(await umpire('add cluster', one, two)).toMatchObject({ exitCode: 0 });
+      const { items } = await client.get<{ items: { id: string }[] }>('/v1/clusters');
+      const plan = () =>
+        client.post<{ allowed: boolean; findings: Finding[] }>('/v1/jobs', {
+          kind: 'onboard',
+          clusterId: items[0]?.id,
+          dryRun: true,
+        });
+      await two.run('mv /usr/bin/perl /usr/bin/perl.away');
+      expect(codesOf((await plan()).findings)).toEqual(['membership_not_tested']);
+      await two.run('mv /usr/bin/perl.away /usr/bin/perl');
+      expect(await plan()).toMatchObject({ allowed: true });
+      await onEach([one, two], (node) => node.run('nft delete table inet ring'));
+    },
+  );
 
   it('a node with a second address is registered there, and the stranger’s authorized_keys stay as they are', async () => {
     const config = (await one.readFile(CONF)).replace(/ring0_addr: .*\.(\d)$/gm, '$&\n    ring1_addr: 10.77.1.$1');
@@ -189,16 +194,21 @@ describeWorld('Hosts of another customer at a cluster’s ring addresses (invari
     });
   });
 
-  it('a clone with that node’s host key loses the key again, and both real nodes get their vote', async () => {
-    for (const name of ['ssh_host_ed25519_key', 'ssh_host_ed25519_key.pub'])
-      await stranger.writeFile(`/etc/ssh/${name}`, await two.readFile(`/etc/ssh/${name}`), 0o600);
-    await stranger.run('systemctl restart ssh');
-    // For this customer, no address of the node is confirmed yet, so the clone's comes first.
-    await addCustomer('Other Ltd');
-    const { exitCode, out, err } = await untouched([stranger], () => umpire('onboard', one));
-    expect(exitCode, out + err).toBe(0);
-    expect(err).toContain(`${stranger.address} has the SSH host key of twin-2, but is not in one running cluster`);
-    expect(err).toContain(`root@${stranger.address} was not registered, so Umpire's key was removed from it again.`);
-    for (const node of [one, two]) expect((await node.run('corosync-quorumtool -s')).stdout).toMatch(/Total votes: +3/);
-  });
+  it(
+    'a clone with that node’s host key loses the key again, and both real nodes get their vote',
+    THOROUGH,
+    async () => {
+      for (const name of ['ssh_host_ed25519_key', 'ssh_host_ed25519_key.pub'])
+        await stranger.writeFile(`/etc/ssh/${name}`, await two.readFile(`/etc/ssh/${name}`), 0o600);
+      await stranger.run('systemctl restart ssh');
+      // For this customer, no address of the node is confirmed yet, so the clone's comes first.
+      await addCustomer('Other Ltd');
+      const { exitCode, out, err } = await untouched([stranger], () => umpire('onboard', one));
+      expect(exitCode, out + err).toBe(0);
+      expect(err).toContain(`${stranger.address} has the SSH host key of twin-2, but is not in one running cluster`);
+      expect(err).toContain(`root@${stranger.address} was not registered, so Umpire's key was removed from it again.`);
+      for (const node of [one, two])
+        expect((await node.run('corosync-quorumtool -s')).stdout).toMatch(/Total votes: +3/);
+    },
+  );
 });
