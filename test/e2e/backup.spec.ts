@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import Sqlite from 'better-sqlite3';
 import { expect, it } from 'vitest';
 import { User } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
@@ -11,15 +9,20 @@ import { differences, treesOf } from './refusal.ts';
 import { untilVoted } from './arbiter-life.ts';
 import { comparison, copyDatabase, release, restoreCopy, toDo } from './restoring.ts';
 import { TOKEN } from './service.ts';
+import { handshakeOf } from './shown-certificates.ts';
+import { StepPauses } from './step-pauses.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
-const TRY = readFileSync(new URL('../../src/corosync/scripts/try-certificate.sh', import.meta.url), 'utf8');
+const THOROUGH = { tags: 'thorough' };
 const NODE_DATABASE = '/etc/corosync/qdevice/net/nssdb';
 const STOLEN = '/root/stolen';
 const GATEWAYS = '198.51.100.0/24';
 const REFUSED = expect.stringContaining('REVOKED_CERT_ALERT') as string;
 
-describeWorld('A restored backup', {}, (world) => {
+const pauses = new StepPauses();
+const PAUSING = { main: new URL('./timely-service.ts', import.meta.url).pathname, listener: pauses.listener };
+
+describeWorld('A restored backup', PAUSING, (world) => {
   let duo = '';
   let pair = '';
   /** A job that is under way while the backup is made. */
@@ -27,8 +30,8 @@ describeWorld('A restored backup', {}, (world) => {
 
   const backup = (): string => join(world().service.dataDirectory, 'backup.sqlite');
   const done = (job: JobView): void => expect(job.state, stepsOf(job)).toBe('done');
-  const tried = async (node: LabHost, database: string, cluster = 'duo'): Promise<string> =>
-    (await node.run(['sh', '-c', TRY, 'try', database, world().lab.arbiter.address, '5403', cluster])).stdout;
+  const tried = (node: LabHost, database: string, cluster = 'duo'): Promise<string> =>
+    handshakeOf(world().lab, node, cluster, database);
 
   /** Revokes a node's current certificate. Restarting qnetd makes it read the new list at once instead of within a minute. */
   const revoke = async (clusterId: string, nodeId: number): Promise<JobView> => {
@@ -40,7 +43,10 @@ describeWorld('A restored backup', {}, (world) => {
       return publishing?.state === 'done' || !['queued', 'running'].includes(state);
     };
     await until('the list is published', publishedOrEnded, { withinMs: 60_000, everyMs: 200 });
-    await lab.arbiter.run(['systemctl', 'restart', 'corosync-qnetd']);
+    // Marked as intended, so that the next job need not wait a minute.
+    await lab.arbiter.run(
+      'systemctl restart corosync-qnetd; systemctl show -p MainPID --value corosync-qnetd >/run/umpire/qnetd',
+    );
     return client.jobEnd(id, { timeoutMs: 200_000 });
   };
 
@@ -49,13 +55,11 @@ describeWorld('A restored backup', {}, (world) => {
     done(await inventory.prepareArbiter());
     [duo, pair] = [await inventory.register('duo'), await inventory.register('pair')];
     for (const job of await Promise.all([inventory.onboard(duo), inventory.onboard(pair)])) done(job);
+    pauses.set(service, 'issue-certificate');
     unfinished = (await client.post<JobView>('/v1/jobs', { kind: 'rotate', clusterId: pair })).id;
-    const begun = async () =>
-      (await client.get<JobView>(`/v1/jobs/${unfinished}`)).steps.some(({ attempts }) => attempts > 0);
-    await until('the rotation has begun', begun, { withinMs: 30_000, everyMs: 50 });
-    const database = new Sqlite(join(service.dataDirectory, 'umpire.sqlite'), { readonly: true });
-    await database.backup(backup());
-    database.close();
+    await expect.poll(() => pauses.isPaused, { timeout: 60_000 }).toBe(true);
+    await copyDatabase(service, 'backup');
+    pauses.set(service, null);
     done(await client.jobEnd(unfinished));
   });
 
@@ -64,7 +68,7 @@ describeWorld('A restored backup', {}, (world) => {
     const thief = lab.host('duo-1');
     await thief.run(`cp -rL ${NODE_DATABASE} ${STOLEN}`);
     for (const clusterId of [duo, pair, duo, pair]) done(await client.run({ kind: 'verify', clusterId }));
-    expect(await tried(thief, STOLEN)).toBe('accepted\n');
+    expect(await tried(thief, STOLEN)).toBe('accepted');
     done(await revoke(duo, 1));
     expect(await tried(thief, STOLEN)).toEqual(REFUSED);
   });
@@ -85,15 +89,19 @@ describeWorld('A restored backup', {}, (world) => {
     await release(client);
   });
 
-  it('loses no revocation: the first job of the cluster adds to the existing list (invariant 27)', async () => {
-    const { lab } = world();
-    done(await revoke(duo, 2));
-    expect(await tried(lab.host('duo-1'), STOLEN)).toEqual(REFUSED);
-    expect(await tried(lab.host('duo-2'), NODE_DATABASE)).toEqual(REFUSED);
-    expect(await tried(lab.host('pair-1'), NODE_DATABASE, 'pair')).toBe('accepted\n');
-  });
+  it(
+    'loses no revocation: the first job of the cluster adds to the existing list (invariant 27)',
+    THOROUGH,
+    async () => {
+      const { lab } = world();
+      done(await revoke(duo, 2));
+      expect(await tried(lab.host('duo-1'), STOLEN)).toEqual(REFUSED);
+      expect(await tried(lab.host('duo-2'), NODE_DATABASE)).toEqual(REFUSED);
+      expect(await tried(lab.host('pair-1'), NODE_DATABASE, 'pair')).toBe('accepted');
+    },
+  );
 
-  it('allows changes to the other cluster too, which keeps its vote', async () => {
+  it('allows changes to the other cluster too, which keeps its vote', THOROUGH, async () => {
     const { client, lab } = world();
     // The previous test restarted qnetd, so the vote may still be on its way back.
     await until('pair has its vote', async () => (await client.vote(pair)).state === 'ok', {
@@ -104,58 +112,56 @@ describeWorld('A restored backup', {}, (world) => {
     expect(await tried(lab.host('pair-1'), NODE_DATABASE, 'pair')).toEqual(REFUSED);
   });
 
-  it('adopts a firewall that is newer than the backup, with the addresses that a person has admitted', async () => {
-    const { client, service, inventory } = world();
-    const { arbiterId } = inventory;
-    for (const clusterId of [duo, pair]) {
-      // The revocations have just restarted qnetd, and left nodes without a valid certificate.
-      const plan = () => client.post('/v1/jobs', { kind: 'reconcile', clusterId, dryRun: true });
-      await expect.poll(plan, { timeout: 120_000, interval: 2_000 }).toMatchObject({ allowed: true });
-      done(await client.run({ kind: 'reconcile', clusterId }));
-    }
-    await copyDatabase(service, 'open');
-    done(await client.run({ kind: 'firewall', arbiterId, options: { admit: [GATEWAYS] } }));
-    expect(toDo(await restoreCopy(service, 'open'))).toEqual([]);
-    expect(await client.get(`/v1/arbiters/${arbiterId}`)).toMatchObject({
-      instances: [{ firewalled: true, admit: [GATEWAYS] }],
-    });
-    await release(client);
-  });
-
   it(
-    'survives the loss of its key file with every vote and its history, and rotates again',
-    { tags: 'thorough' },
+    'adopts a firewall that is newer than the backup, with the addresses that a person has admitted',
+    THOROUGH,
     async () => {
-      const { client, service, lab } = world();
-      using user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: TOKEN, UMPIRE_DATA: service.dataDirectory });
-      const umpire = async (...args: string[]): Promise<string> => {
-        const { exitCode, out, err } = await user.run(...args, '--yes');
-        expect(exitCode, `umpire ${args.join(' ')}\n${out}${err}`).toBe(0);
-        return out;
-      };
-      const loseKey = async (): Promise<void> => {
-        await service.kill();
-        await rm(join(service.dataDirectory, 'kek'));
-        await umpire('lost-key', 'reset');
-        await service.restart();
-        expect(await umpire('lost-key', 'authorize', '--identity', lab.privateKey)).toContain('5 of 5 hosts');
-      };
-      await untilVoted(lab.clusters.flatMap(({ nodes }) => nodes));
-      await umpire('audit', 'verify');
-      const { record } = await watched(world(), ['duo', 'pair'], async () => {
-        await loseKey();
-        // The first time, the lost SSH key was one that the user had supplied. Now it is a generated one.
-        await loseKey();
-        expect(await umpire('lost-key', 'rollover')).toContain('Every qnetd has a CA that can issue certificates.');
-        done(await client.run({ kind: 'rotate', clusterId: duo }));
+      const { client, service, inventory } = world();
+      const { arbiterId } = inventory;
+      for (const clusterId of [duo, pair]) {
+        // The revocations have just restarted qnetd, and left nodes without a valid certificate.
+        const plan = () => client.post('/v1/jobs', { kind: 'reconcile', clusterId, dryRun: true });
+        await expect.poll(plan, { timeout: 120_000, interval: 2_000 }).toMatchObject({ allowed: true });
+        done(await client.run({ kind: 'reconcile', clusterId }));
+      }
+      await copyDatabase(service, 'open');
+      done(await client.run({ kind: 'firewall', arbiterId, options: { admit: [GATEWAYS] } }));
+      expect(toDo(await restoreCopy(service, 'open'))).toEqual([]);
+      expect(await client.get(`/v1/arbiters/${arbiterId}`)).toMatchObject({
+        instances: [{ firewalled: true, admit: [GATEWAYS] }],
       });
-      expect(record.withoutDeviceVote()).toEqual([]);
-      for (const host of lab.allHosts)
-        expect((await host.readFile('/root/.ssh/authorized_keys')).match(/ umpire-[\da-f-]{36}$/gm)).toHaveLength(1);
-      expect(await client.job(unfinished)).toMatchObject({ kind: 'rotate' });
-      expect(await umpire('audit', 'verify')).toMatch(
-        /Nothing was rewritten[^]*Another key[^]*The audit log is intact/,
-      );
+      await release(client);
     },
   );
+
+  it('survives the loss of its key file with every vote and its history, and rotates again', THOROUGH, async () => {
+    const { client, service, lab } = world();
+    using user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: TOKEN, UMPIRE_DATA: service.dataDirectory });
+    const umpire = async (...args: string[]): Promise<string> => {
+      const { exitCode, out, err } = await user.run(...args, '--yes');
+      expect(exitCode, `umpire ${args.join(' ')}\n${out}${err}`).toBe(0);
+      return out;
+    };
+    const loseKey = async (): Promise<void> => {
+      await service.kill();
+      await rm(join(service.dataDirectory, 'kek'));
+      await umpire('lost-key', 'reset');
+      await service.restart();
+      expect(await umpire('lost-key', 'authorize', '--identity', lab.privateKey)).toContain('5 of 5 hosts');
+    };
+    await untilVoted(lab.clusters.flatMap(({ nodes }) => nodes));
+    await umpire('audit', 'verify');
+    const { record } = await watched(world(), ['duo', 'pair'], async () => {
+      await loseKey();
+      // The first time, the lost SSH key was one that the user had supplied. Now it is a generated one.
+      await loseKey();
+      expect(await umpire('lost-key', 'rollover')).toContain('Every qnetd has a CA that can issue certificates.');
+      done(await client.run({ kind: 'rotate', clusterId: duo }));
+    });
+    expect(record.withoutDeviceVote()).toEqual([]);
+    for (const host of lab.allHosts)
+      expect((await host.readFile('/root/.ssh/authorized_keys')).match(/ umpire-[\da-f-]{36}$/gm)).toHaveLength(1);
+    expect(await client.job(unfinished)).toMatchObject({ kind: 'rotate' });
+    expect(await umpire('audit', 'verify')).toMatch(/Nothing was rewritten[^]*Another key[^]*The audit log is intact/);
+  });
 });
