@@ -1,7 +1,8 @@
+import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { changeOfAlgorithm, move, onProxmox, promotion, withDeadNode } from './model/scenarios.ts';
-import { explore, type Verdict } from './model/search.ts';
-import { FAULTS, RULES, type Fault, type Scenario } from './model/state.ts';
+import { explore, initial, type Verdict } from './model/search.ts';
+import { FAULTS, keyOf, RULES, type Fault, type Scenario, type State } from './model/state.ts';
 
 type Case = [name: string, scenario: Scenario];
 
@@ -44,6 +45,34 @@ describe('a hand-over never has two quorate partitions, can always finish, and l
     ...onBoth('3 nodes going to lms with 2 faults', alone(changeOfAlgorithm(3, 2, 'lms'))),
     ...onBoth('4 nodes going to ffsplit with 1 fault', changeOfAlgorithm(4, 1, 'ffsplit')),
   ])('%s', { tags: 'thorough', timeout: 3_600_000 }, expectSound);
+});
+
+it('the search tells states apart by each of their fields', () => {
+  const OPPOSITES: Record<string, unknown> = { previous: 'next', next: 'previous', A: 'B', on: 'off', claim: 'hold' };
+  const fresh = (): State => {
+    const state = initial(move(2, 1));
+    const order = { ...state.service.order, side: 'next' } as const;
+    const service = { ...state.service, order, stored: { ...order }, sent: [{ ...order }] };
+    return { ...state, service, person: { side: 'next', number: 1, held: 0 } };
+  };
+  const partsOf = (state: State) => {
+    const { nodes, service, person } = state;
+    const parts: unknown[] = [state, ...nodes, service, service.order, service.stored, ...service.sent, person];
+    return parts as Record<string, unknown>[];
+  };
+  const other = (name: string, value: unknown): unknown => {
+    if (value === null) return name === 'claim' ? 0 : 'A';
+    if (Array.isArray(value)) return value.slice(1);
+    if (typeof value === 'string') return OPPOSITES[value];
+    return typeof value === 'number' ? value + 1 : !value;
+  };
+  for (const [index, part] of partsOf(fresh()).entries())
+    for (const [name, value] of Object.entries(part)) {
+      if (partsOf(fresh()).some((inner) => isDeepStrictEqual(inner, value))) continue;
+      const changed = fresh();
+      Object.assign(partsOf(changed)[index] ?? {}, { [name]: other(name, value) });
+      expect(keyOf(changed), name).not.toBe(keyOf(fresh()));
+    }
 });
 
 describe('the search finds what goes wrong without', () => {

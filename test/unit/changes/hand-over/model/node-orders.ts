@@ -13,7 +13,8 @@ const addressOf = (host: Qnetd): QnetdAddress => ({ host, port: 5403, tls: 'requ
 /** @returns null if the order is still at work */
 export const obey = (state: State, scenario: Scenario, node: Node, order: NodeOrder): Answer | null => {
   if (!admits(scenario, node, order)) return { kind: 'superseded', number: node.number };
-  Object.assign(node, { number: order.number, claim: order.claim });
+  node.number = order.number;
+  node.claim = order.claim;
   if (order.kind === 'claim') return { kind: 'done', side: statusOf(scenario, node) };
   return order.kind === 'hold' ? hold(scenario, node) : release(state, scenario, node, order.side as Side);
 };
@@ -43,7 +44,10 @@ const hold = (scenario: Scenario, node: Node): Answer | null => {
 const release = (state: State, scenario: Scenario, node: Node, side: Side): Answer => {
   const { qnetd } = scenario.configs[side];
   if (node.device !== null && node.device !== qnetd) node.vote = false;
-  Object.assign(node, { database: side, side: qnetd, held: false, hasLooked: false });
+  node.database = side;
+  node.side = qnetd;
+  node.held = false;
+  node.hasLooked = false;
   startDevice(state, scenario, node);
   return { kind: 'done' };
 };

@@ -16,7 +16,7 @@ export interface Verdict {
   readonly states: number;
 }
 
-const initial = (scenario: Scenario): State => {
+export const initial = (scenario: Scenario): State => {
   const isAUp = !scenario.startsWithoutA;
   const node = (isAlive: boolean): Node => ({
     ...{ power: isAlive ? 'on' : 'off', missedReload: false },
@@ -30,7 +30,7 @@ const initial = (scenario: Scenario): State => {
 };
 
 const isSplit = (state: State, scenario: Scenario): boolean => {
-  const quorate = state.nodes.flatMap((_, i) => (isQuorate(state, scenario, i) ? i : []));
+  const quorate = state.nodes.map((_, i) => i).filter((i) => isQuorate(state, scenario, i));
   return quorate.some((i) => quorate.some((j) => !together(state, i, j)));
 };
 
@@ -57,13 +57,52 @@ const isAlive = (state: State, scenario: Scenario): boolean => {
   );
 };
 
+/** The edges of a graph, by their target. A list for each of millions of states would take most of the memory. */
+class Edges {
+  /** For each target, the last edge that leads to it. */
+  readonly #last: number[] = [];
+  /** For each edge, its source and the previous edge with the same target. */
+  readonly #sources: number[] = [];
+  readonly #previous: number[] = [];
+
+  add(from: number, to: number): void {
+    while (this.#last.length <= to) this.#last.push(-1);
+    this.#previous.push(this.#last[to] ?? -1);
+    this.#last[to] = this.#sources.push(from) - 1;
+  }
+
+  forEachSource(to: number, use: (from: number) => void): void {
+    for (let edge = this.#last[to] ?? -1; edge >= 0; edge = this.#previous[edge] ?? -1) use(this.#sources[edge] ?? 0);
+  }
+}
+
+/** @returns a state from which no path of these edges leads to a goal, or -1 */
+const deadEnd = (states: number, goals: readonly number[], graphs: readonly Edges[]): number => {
+  const isGood = new Uint8Array(states);
+  const good: number[] = [];
+  const add = (id: number): void => {
+    if (isGood[id] === 0) good.push(id);
+    isGood[id] = 1;
+  };
+  goals.forEach(add);
+  for (const id of good) for (const edges of graphs) edges.forEachSource(id, add);
+  return isGood.indexOf(0);
+};
+
+type Entry = [state: State, id: number];
+
 /** Visits every state that can be reached with at most `scenario.faults` faults. */
 export const explore = (scenario: Scenario): Verdict => {
   const ids = new Map<string, number>();
-  const [parents, labels]: [number[], string[]] = [[], []];
-  const [bySteps, byRepairs]: [number[][], number[][]] = [[], []];
-  const [finished, alive]: [number[], number[]] = [[], []];
-  const layer: [State, number][] = [];
+  const parents: number[] = [];
+  const labels: string[] = [];
+  const bySteps = new Edges();
+  const byRepairs = new Edges();
+  const finished: number[] = [];
+  const alive: number[] = [];
+  /** The states whose steps and repairs, or whose faults, have not been tried yet. */
+  const beforeSteps: Entry[] = [];
+  const beforeFaults: Entry[] = [];
   let split = -1;
   let faultsLeft = scenario.faults;
 
@@ -77,21 +116,22 @@ export const explore = (scenario: Scenario): Verdict => {
     ids.set(key, id);
     parents.push(parent);
     labels.push(label);
-    layer.push([state, id]);
+    beforeSteps.push([state, id]);
+    if (faultsLeft > 0) beforeFaults.push([state, id]);
     if (isFinished(state, scenario)) finished.push(id);
     if (isAlive(state, scenario)) alive.push(id);
     if (split < 0 && isSplit(state, scenario)) split = id;
     return id;
   };
 
-  const expand = ([state, id]: [State, number], withFaults: boolean): void => {
+  const expand = ([state, id]: Entry, withFaults: boolean): void => {
     const take =
-      (edges: number[][] | null): Events['step'] =>
+      (edges: Edges | null): Events['step'] =>
       (label, change) => {
         const next = copy(state);
         change(next);
         const to = visit(next, id, label);
-        if (edges && to !== id) (edges[to] ??= []).push(id);
+        if (to !== id) edges?.add(id, to);
       };
     const skip = (): void => undefined;
     const fault: Events['fault'] = (kind, label, change) => {
@@ -103,26 +143,27 @@ export const explore = (scenario: Scenario): Verdict => {
     for (const offer of [worldEvents, serviceEvents, personEvents]) offer(state, scenario, events);
   };
 
+  /** Follows all that can happen without another fault. Doing so after each state's faults keeps few states in memory. */
+  const settle = (): void => {
+    for (const entry of beforeSteps) if (split < 0) expand(entry, false);
+    beforeSteps.length = 0;
+  };
+
   const traceOf = (id: number): string[] => (id === 0 ? [] : [...traceOf(parents[id] ?? 0), labels[id] ?? '']);
   const verdict = (broken: Verdict['broken'], id = 0): Verdict => ({ broken, trace: traceOf(id), states: ids.size });
 
-  /** @returns a state from which no path of these edges leads to a goal, or -1 */
-  const deadEnd = (goals: readonly number[], graphs: readonly number[][][]): number => {
-    const good = new Set(goals);
-    for (const id of good) for (const edges of graphs) for (const from of edges[id] ?? []) good.add(from);
-    return parents.findIndex((_, id) => !good.has(id));
-  };
-
   visit(initial(scenario), 0, '');
-  for (;;) {
-    for (const entry of layer) if (split < 0) expand(entry, false);
-    if (split >= 0) return verdict('safe', split);
-    if (faultsLeft === 0) break;
+  settle();
+  while (faultsLeft > 0) {
     faultsLeft -= 1;
-    for (const entry of layer.splice(0)) expand(entry, true);
+    for (const entry of beforeFaults.splice(0)) {
+      if (split < 0) expand(entry, true);
+      settle();
+    }
   }
-  const stuck = deadEnd(finished, [bySteps, byRepairs]);
+  if (split >= 0) return verdict('safe', split);
+  const stuck = deadEnd(ids.size, finished, [bySteps, byRepairs]);
   if (stuck >= 0) return verdict('finishes', stuck);
-  const stranded = deadEnd(alive, [bySteps]);
+  const stranded = deadEnd(ids.size, alive, [bySteps]);
   return stranded >= 0 ? verdict('survives', stranded) : verdict(null);
 };

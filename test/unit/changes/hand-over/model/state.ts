@@ -2,7 +2,7 @@ import type { Answer, Order, Side } from '../../../../../src/changes/steps/hand-
 
 /*
  * A model of a hand-over, for an exhaustive search. It has no clock: whatever can happen may happen in any order, so nothing in it is safe
- * by timing. The service's decisions are the real ones, from src/changes/hand-over/rules.
+ * by timing. The service's decisions are the real ones, from src/changes/steps/hand-over/rules.
  */
 
 export type Qnetd = 'A' | 'B';
@@ -123,39 +123,84 @@ export interface Events {
   readonly fault: (kind: Fault, label: string, change: Change) => void;
 }
 
-export const copy = (state: State): State => ({
-  ...state,
-  nodes: state.nodes.map((node) => ({ ...node })),
-  service: { ...state.service },
-});
-
 export const at = (state: State, index: number): Node => state.nodes[index] as Node;
 
-/** A number for each text and number that has occurred in a state. 0 ends a part. */
-const codes = new Map<unknown, number>();
-const codeOf = (value: unknown): number => {
-  if (typeof value === 'boolean') return value ? 1 : 2;
-  if (value === null) return 3;
-  const known = codes.get(value);
-  if (known !== undefined) return known;
-  const code = 4 + codes.size;
-  codes.set(value, code);
-  return code;
+/* The search spends most of its time below. Naming each field is several times as fast as a spread or a loop over the fields. */
+
+const copyOfNode = (node: Node): Node => ({
+  power: node.power,
+  missedReload: node.missedReload,
+  file: node.file,
+  running: node.running,
+  database: node.database,
+  side: node.side,
+  held: node.held,
+  number: node.number,
+  claim: node.claim,
+  device: node.device,
+  vote: node.vote,
+  seesAll: node.seesAll,
+  hasLooked: node.hasLooked,
+});
+
+export const copy = ({ cut, isReloadPending, isAUp, isExcused, nodes, service, person }: State): State => {
+  const { goal, stages, order, stored, answers, sent } = service;
+  return {
+    cut,
+    isReloadPending,
+    isAUp,
+    isExcused,
+    nodes: nodes.map(copyOfNode),
+    service: { goal, stages, order, stored, answers, sent },
+    person,
+  };
 };
 
-/** One character for each value, because the search spends most of its time here. */
+const bit = (isSet: boolean, place: number): number => (isSet ? 1 << place : 0);
+
+/** Each of these takes two bits. */
+const ofSide = (side: Side | null | undefined): number => (side === 'previous' ? 1 : side === 'next' ? 2 : 0);
+const ofQnetd = (qnetd: Qnetd | null): number => (qnetd === 'A' ? 1 : qnetd === 'B' ? 2 : 0);
+
+const STAGES: Service['stages'] = ['orders', 'file', 'finish', 'unfinish'];
+const ORDERS: readonly Order['kind'][] = ['claim', 'hold', 'change', 'release'];
+
+const ofNode = (node: Node): number =>
+  ofQnetd(node.side) |
+  (ofQnetd(node.device) << 2) |
+  bit(node.power === 'on', 4) |
+  bit(node.power === 'off', 5) |
+  bit(node.missedReload, 6) |
+  bit(node.file === 'next', 7) |
+  bit(node.running === 'next', 8) |
+  bit(node.database === 'next', 9) |
+  bit(node.held, 10) |
+  bit(node.vote, 11) |
+  bit(node.seesAll, 12) |
+  bit(node.hasLooked, 13);
+
+const ofAnswer = (answer: Answer | null): number => {
+  if (answer === null) return 0;
+  if (answer.kind === 'failed') return 1;
+  return answer.kind === 'done' ? 2 + ofSide(answer.side) : 5 + answer.number;
+};
+
+const addOrder = (key: number[], { kind, side, isChanged, claim, number }: Order): unknown =>
+  key.push(ORDERS.indexOf(kind) | (ofSide(side) << 2) | bit(isChanged, 4), claim, number);
+
+/** Equal only for states that behave alike. Each character holds 16 bits. */
 export const keyOf = ({ cut, isReloadPending, isAUp, isExcused, nodes, service, person }: State): string => {
-  const key = [cut, isReloadPending, isAUp, isExcused, service.goal].map(codeOf);
-  const add = (part: object | null): void => {
-    for (const name in part) key.push(codeOf(part[name as keyof object]));
-    key.push(0);
-  };
-  key.push(...service.stages.map(codeOf), 0);
-  nodes.forEach(add);
-  add(service.order);
-  add(service.stored);
-  service.answers.forEach(add);
-  service.sent.forEach(add);
-  add(person);
+  const { goal, stages, order, stored, answers, sent } = service;
+  const key = [
+    ofSide(goal) | bit(isReloadPending, 2) | bit(isAUp, 3) | bit(isExcused, 4) | (cut << 5),
+    stages.length | (answers.length << 4) | (sent.length << 8),
+  ];
+  for (const node of nodes) key.push(ofNode(node), node.number, (node.claim ?? -1) + 1);
+  for (const stage of stages) key.push(STAGES.indexOf(stage));
+  for (const answer of answers) key.push(ofAnswer(answer));
+  addOrder(key, order);
+  addOrder(key, stored);
+  for (const earlier of sent) addOrder(key, earlier);
+  if (person !== null) key.push(ofSide(person.side), person.number, person.held);
   return String.fromCharCode(...key);
 };

@@ -7,10 +7,11 @@ import { at, type Events, type Node, type Qnetd, type Scenario, type State } fro
 export const together = (state: State, i: number, j: number): boolean =>
   at(state, i).power === 'on' && at(state, j).power === 'on' && !(((state.cut >> i) ^ (state.cut >> j)) & 1);
 
-const members = (state: State, i: number): number[] => state.nodes.flatMap((_, j) => (together(state, i, j) ? j : []));
+/** A bit for each node in the partition of node `i`. */
+const members = (state: State, i: number): number =>
+  state.nodes.reduce((bits, _, j) => (together(state, i, j) ? bits | (1 << j) : bits), 0);
 
-export const isWhole = (state: State, { nodes }: Scenario): boolean =>
-  members(state, 0).filter((j) => j < nodes).length === nodes;
+export const isWhole = (state: State, { nodes }: Scenario): boolean => (~members(state, 0) & ((1 << nodes) - 1)) === 0;
 
 const isConnected = (state: State, scenario: Scenario, { device, database }: Node): boolean =>
   device !== null &&
@@ -24,15 +25,16 @@ export const isQuorate = (state: State, scenario: Scenario, i: number): boolean 
   const { power, running, vote } = at(state, i);
   const { algorithm, listed } = scenario.configs[running];
   const deviceVotes = algorithm === 'lms' ? listed - 1 : 1;
-  return power === 'on' && members(state, i).length + (vote ? deviceVotes : 0) >= quorumOf(listed + deviceVotes);
+  const nodeVotes = state.nodes.reduce((sum, _, j) => (together(state, i, j) ? sum + 1 : sum), 0);
+  return power === 'on' && nodeVotes + (vote ? deviceVotes : 0) >= quorumOf(listed + deviceVotes);
 };
 
 /** Changes the membership. corosync then counts a vote only after the device has cast it again. */
 const regroup = (state: State, scenario: Scenario, change: () => unknown): void => {
-  const before = state.nodes.map((_, i) => String(members(state, i)));
+  const before = state.nodes.map((_, i) => members(state, i));
   change();
   state.nodes.forEach((node, i) => {
-    if (String(members(state, i)) !== before[i]) node.vote = false;
+    if (members(state, i) !== before[i]) node.vote = false;
     if (isWhole(state, scenario)) node.seesAll = true;
   });
 };
@@ -44,7 +46,9 @@ export const startDevice = (state: State, scenario: Scenario, node: Node, qnetd?
 
 /** As pmxcfs does it: every member of the writer's partition gets the file, and a reload follows. */
 export const writeToPartition = (state: State, side: Side): void => {
-  for (const j of members(state, 0)) at(state, j).file = side;
+  state.nodes.forEach((node, j) => {
+    if (together(state, 0, j)) node.file = side;
+  });
   state.isReloadPending = true;
 };
 
@@ -115,7 +119,8 @@ const deviceEvents = (state: State, scenario: Scenario, { step, fault }: Events,
     (other, j) => isVoting(state, scenario, other) && other.device === node.device && !together(state, i, j),
   );
   if (isConnected(state, scenario, node) && !node.vote && !hasRival)
-    step(`qnetd ${node.device} votes for ${name}`, (next) =>
-      Object.assign(at(next, i), { vote: true, seesAll: isWhole(next, scenario) }),
-    );
+    step(`qnetd ${node.device} votes for ${name}`, (next) => {
+      at(next, i).vote = true;
+      at(next, i).seesAll = isWhole(next, scenario);
+    });
 };
