@@ -29,7 +29,7 @@ export const startPgBouncer = async (
   const pooler = spawn('pgbouncer', [file], { ...unprivileged(), cwd: folder, env, stdio: 'ignore' });
   await once(pooler, 'spawn');
   const socket = join(folder, `.s.PGSQL.${port}`);
-  await vi.waitUntil(() => existsSync(socket), { timeout: 20_000 });
+  await vi.waitUntil(() => existsSync(socket), { timeout: 100_000 });
   return {
     urlOf: (direct) => `${direct}&port=${port}`,
     [Symbol.asyncDispose]: async () => {

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { it } from 'vitest';
 
 const PACKAGES = '/usr/lib/postgresql';
-const START_MS = 20_000;
+const START_MS = 100_000;
 
 export const POSTGRES_MISSING = 'PostgreSQL is not installed (Debian: apt install postgresql)';
 

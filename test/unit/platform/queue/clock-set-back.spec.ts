@@ -1,9 +1,9 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, it, vi } from 'vitest';
-import { DAY_MS } from '../../../../src/kernel/time.ts';
-import { onPostgres, PostgresServer } from '../postgres-server.ts';
+import { DAY_MS, HOUR_MS } from '../../../../src/kernel/time.ts';
+import { onPostgres, type PostgresServer } from '../postgres-server.ts';
 import { eventually } from './eventually.ts';
 import { findRedis } from './redis-server.ts';
-import { inPostgres, inRedis, Opened, type SharedStore } from './stores.ts';
+import { inPostgres, inRedis, Opened, SHORT_LOCK_MS, startPostgres, type SharedStore } from './stores.ts';
 
 const realNow = Date.now;
 
@@ -25,7 +25,7 @@ const guarantees = (make: () => Promise<SharedStore>): void => {
 
   const stopAll = async (): Promise<void> => void (await Promise.all(opened.splice(0).map((one) => one.close())));
   const start = async (): Promise<Opened> => {
-    const one = await Opened.on(store);
+    const one = await Opened.on(store, SHORT_LOCK_MS);
     opened.push(one);
     const process = (id: string): Promise<'done'> => {
       woken.push(id);
@@ -38,7 +38,7 @@ const guarantees = (make: () => Promise<SharedStore>): void => {
   };
   const beats = async (): Promise<void> => {
     woken.length = 0;
-    await eventually('it beats', () => woken.filter((id) => id === 'beat').length >= 3, 20_000);
+    await eventually('it beats', () => woken.filter((id) => id === 'beat').length >= 3);
   };
 
   it.each([
@@ -49,20 +49,20 @@ const guarantees = (make: () => Promise<SharedStore>): void => {
     await beats();
     aheadMs = 400 * DAY_MS;
     await beats();
-    await queue.wake('poll', 'later', { delayMs: 60_000 });
+    await queue.wake('poll', 'later', { delayMs: HOUR_MS });
     if (isRestarted) await stopAll();
     aheadMs = 0;
     if (isRestarted) ({ queue } = await start());
     await beats();
-    await queue.wake('poll', 'later', { delayMs: 100 });
-    await eventually('the delayed wake comes', () => woken.includes('later'), 20_000);
+    await eventually('the wake is taken', async () => (await queue.wake('poll', 'later', { delayMs: 100 })).ok);
+    await eventually('the delayed wake comes', () => woken.includes('later'));
   });
 };
 
 describe('the queue in PostgreSQL, after the clock was ahead', () => {
   onPostgres(() => {
     let server: PostgresServer;
-    beforeAll(async () => void (server = await PostgresServer.start()));
+    beforeAll(async () => void (server = await startPostgres()));
     afterAll(() => server.stop());
     guarantees(() => inPostgres(server));
   });

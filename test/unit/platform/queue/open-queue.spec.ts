@@ -17,7 +17,7 @@ describe('opening the queue in PostgreSQL', () => {
       database = new URL(url).pathname.slice(1);
       server.sql(database, 'CREATE ROLE guest LOGIN');
       url = url.replace('umpire@', 'guest@');
-    }, 60_000);
+    });
     afterAll(() => server.stop());
 
     const open = (isShared: boolean, reported: Finding[] = []) =>

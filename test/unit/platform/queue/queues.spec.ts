@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { onPostgres, PostgresServer } from '../postgres-server.ts';
+import { onPostgres, type PostgresServer } from '../postgres-server.ts';
 import { guaranteesOf, sharedGuaranteesOf } from './conformance.ts';
 import { findRedis } from './redis-server.ts';
-import { inMemory, inPostgres, inRedis } from './stores.ts';
+import { inMemory, inPostgres, inRedis, startPostgres } from './stores.ts';
 
 const REDIS_MISSING = 'redis-server is not installed (Debian: apt install redis-server)';
 
@@ -12,8 +12,8 @@ describe('the queue in PostgreSQL', () => {
   onPostgres(() => {
     let server: PostgresServer;
     beforeAll(async () => {
-      server = await PostgresServer.start();
-    }, 60_000);
+      server = await startPostgres();
+    });
     afterAll(() => server.stop());
     sharedGuaranteesOf(() => inPostgres(server));
   });

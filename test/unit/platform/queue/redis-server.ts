@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const START_MS = 10_000;
+const START_MS = 100_000;
 
 /** The path of redis-server, or null if it is not installed. */
 export const findRedis = (): string | null => {

@@ -1,7 +1,7 @@
 /** Takes work from the queue at a URL, prints its id and never finishes it: `node endless-worker.ts URL`. Its parent kills it. */
-import { openAt } from '../stores.ts';
+import { openAt, SHORT_LOCK_MS } from '../stores.ts';
 
-const queue = await openAt(process.argv[2] ?? '', (finding) => console.error(finding));
+const queue = await openAt(process.argv[2] ?? '', (finding) => console.error(finding), SHORT_LOCK_MS);
 queue.register({
   name: 'poll',
   concurrency: 1,

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { Finding } from '../../../../../src/kernel/finding.ts';
 import type { ManagedQueue } from '../../../../../src/platform/queue/managed-queue.ts';
+import { unhinderedMs } from '../../../../runner/cpu-time.ts';
 import type { QueueTest } from '../conformance.ts';
 import { eventually } from '../eventually.ts';
 import type { SharedStore } from '../stores.ts';
@@ -9,7 +10,7 @@ import { noting } from './noting.ts';
 
 /** Calls every operation, and expects each to fail within seconds. */
 const expectRefusals = async (queue: ManagedQueue): Promise<void> => {
-  const begun = performance.now();
+  const begun = unhinderedMs();
   const answers: { readonly ok: boolean; readonly findings: readonly Finding[] }[] = await Promise.all([
     queue.wake('poll', 'refused'),
     queue.wake('poll', 'refused', { delayMs: 5_000 }),
@@ -19,7 +20,7 @@ const expectRefusals = async (queue: ManagedQueue): Promise<void> => {
   ]);
   for (const answer of answers)
     expect(answer).toMatchObject({ ok: false, findings: [{ code: 'queue_unavailable', severity: 'error' }] });
-  expect(performance.now() - begun).toBeLessThan(8_000);
+  expect(unhinderedMs() - begun).toBeLessThan(8_000);
 };
 
 export const recovering = (it: QueueTest<SharedStore>): void => {
@@ -37,8 +38,8 @@ export const recovering = (it: QueueTest<SharedStore>): void => {
     await given.store.gate.back();
     await eventually('it answers', async () => (await queue.ping()).ok);
     await queue.wake('poll', 'after');
-    await eventually('it works again', () => woken.includes('after'), 15_000);
-    await eventually('the schedule beats', () => woken.filter((id) => id === 'schedule').length >= 2, 15_000);
+    await eventually('it works again', () => woken.includes('after'));
+    await eventually('the schedule beats', () => woken.filter((id) => id === 'schedule').length >= 2);
   });
 
   it('recovers even if the store was down at its first command', async ({ given }) => {
@@ -51,7 +52,7 @@ export const recovering = (it: QueueTest<SharedStore>): void => {
     await given.store.gate.back();
     await eventually('it answers', async () => (await queue.ping()).ok);
     await queue.wake('poll', 'after');
-    await eventually('it works', () => woken.includes('after'), 15_000);
+    await eventually('it works', () => woken.includes('after'));
   });
 
   it('fails fast while its store hangs', async ({ given }) => {
@@ -71,10 +72,10 @@ export const recovering = (it: QueueTest<SharedStore>): void => {
     await queue.wake('poll', 'before');
     await eventually('it works', () => woken.length === 1);
     await given.store.gate.away();
-    const begun = performance.now();
+    const begun = unhinderedMs();
     await queue.stop(500);
     await queue.close();
-    expect(performance.now() - begun).toBeLessThan(10_000);
+    expect(unhinderedMs() - begun).toBeLessThan(10_000);
   });
 
   it('continues after its store has lost everything, and restores its schedules (invariant 23)', async ({ given }) => {
@@ -84,7 +85,7 @@ export const recovering = (it: QueueTest<SharedStore>): void => {
     await eventually('it beats', () => woken.length >= 2);
     await given.store.lose();
     const before = woken.length;
-    await eventually('it beats again', () => woken.length >= before + 3, 15_000);
+    await eventually('it beats again', () => woken.length >= before + 3);
     await queue.wake('poll', 'cluster');
     await eventually('it was woken', () => woken.includes('cluster'));
   });

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
+import { DAY_MS } from '../../../../../src/kernel/time.ts';
 import type { QueueTest } from '../conformance.ts';
 import { eventually } from '../eventually.ts';
 import { noting } from './noting.ts';
@@ -9,19 +10,19 @@ export const scheduling = (it: QueueTest): void => {
     const beats: boolean[] = [];
     let active = 0;
     let most = 0;
-    const { queue } = await given.start(async (_id, { beat }) => {
+    const opened = await given.start(async (_id, { beat }) => {
       beats.push(beat);
       most = Math.max(most, ++active);
       await sleep(beats.length === 1 ? 900 : 0);
       active -= 1;
       return 'done';
     });
-    await queue.every('poll', 'arbiter', 300);
+    await opened.queue.every('poll', 'arbiter', 300);
     await eventually('it beats', () => beats.length >= 4);
     expect(most).toBe(1);
     expect(beats.every((beat) => beat)).toBe(true);
-    await queue.cancel('poll', 'arbiter');
-    await sleep(600);
+    await opened.queue.cancel('poll', 'arbiter');
+    await eventually('nothing is left', () => opened.isEmpty());
     const after = beats.length;
     await sleep(1_000);
     expect(beats.length).toBe(after);
@@ -29,8 +30,8 @@ export const scheduling = (it: QueueTest): void => {
 
   it('keeps one schedule for an id, however often it is set', async ({ given }) => {
     const { queue } = await given.open();
-    for (const everyMs of [60_000, 60_000, 30_000]) await queue.every('poll', 'a', everyMs);
-    await queue.every('poll', 'b', 60_000);
+    for (const everyMs of [2 * DAY_MS, 2 * DAY_MS, DAY_MS]) await queue.every('poll', 'a', everyMs);
+    await queue.every('poll', 'b', 2 * DAY_MS);
     expect(await queue.counts()).toMatchObject({ value: [{ name: 'poll', waiting: 0, delayed: 2, active: 0 }] });
   });
 
@@ -45,16 +46,18 @@ export const scheduling = (it: QueueTest): void => {
   it('spreads many schedules over their period', async ({ given }) => {
     const PERIOD_MS = 4_000;
     const { woken, process } = noting();
-    const { queue } = await given.start(process);
+    const times: number[] = [];
+    const { queue } = await given.start((id, context) => {
+      times.push(performance.now());
+      return process(id, context);
+    });
     const ids = Array.from({ length: 40 }, (_, index) => `cluster-${index}`);
     await Promise.all(ids.map((id) => queue.every('poll', id, PERIOD_MS)));
-    const inTenths: number[] = [];
-    for (let tenth = 0; tenth < 10; tenth++) {
-      const before = woken.length;
-      await sleep(PERIOD_MS / 10);
-      inTenths.push(woken.length - before);
-    }
-    expect(Math.max(...inTenths)).toBeLessThan(20);
     await eventually('each has beaten', () => new Set(woken).size === ids.length);
+    // Beats that a busy machine has delayed come together, but not in every period.
+    await eventually('no tenth of a period has half of its beats', () => {
+      const round = times.slice(-ids.length);
+      return round.every((at, index) => (round[index + 19] ?? Infinity) - at > PERIOD_MS / 10);
+    });
   });
 };

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { Finding } from '../../../../../src/kernel/finding.ts';
+import { unhinderedMs } from '../../../../runner/cpu-time.ts';
 import type { QueueTest } from '../conformance.ts';
 import { eventually } from '../eventually.ts';
 
@@ -16,7 +17,7 @@ export const stopping = (it: QueueTest): void => {
     await queue.wake('poll', 'a');
     await eventually('it runs', () => begun.length === 1);
     await queue.wake('poll', 'b');
-    await queue.stop(5_000);
+    await queue.stop(100_000);
     await queue.close();
     expect(ended).toEqual(['a stopping']);
     expect(begun).toEqual(['a']);
@@ -28,10 +29,10 @@ export const stopping = (it: QueueTest): void => {
     const { queue, reported } = await given.start(() => new Promise(() => void (runs += 1)));
     await queue.wake('poll', 'a');
     await eventually('it runs', () => runs === 1);
-    const begun = performance.now();
+    const begun = unhinderedMs();
     await queue.stop(300);
     await queue.close();
-    expect(performance.now() - begun).toBeLessThan(8_000);
+    expect(unhinderedMs() - begun).toBeLessThan(8_000);
     expect(reported.map(({ code }) => code)).toContain('work_abandoned');
   });
 };

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
+import { HOUR_MS } from '../../../../../src/kernel/time.ts';
 import type { QueueTest } from '../conformance.ts';
 import { eventually } from '../eventually.ts';
 import { noting } from './noting.ts';
@@ -8,13 +9,10 @@ import { noting } from './noting.ts';
 export const waking = (it: QueueTest): void => {
   it('wakes an id, and forgets it when it is done (invariant 23)', async ({ given }) => {
     const { woken, process } = noting();
-    const { queue } = await given.start(process);
-    expect(await queue.wake('poll', 'cluster-1')).toMatchObject({ ok: true });
+    const opened = await given.start(process);
+    expect(await opened.queue.wake('poll', 'cluster-1')).toMatchObject({ ok: true });
     await eventually('it was woken', () => woken.length === 1);
-    await eventually('nothing is left', async () => {
-      const counts = await queue.counts();
-      return counts.ok && counts.value.every(({ waiting, delayed, active }) => waiting + delayed + active === 0);
-    });
+    await eventually('nothing is left', () => opened.isEmpty());
     expect(woken).toEqual(['cluster-1']);
   });
 
@@ -33,9 +31,11 @@ export const waking = (it: QueueTest): void => {
 
   it('keeps the earliest of several delayed wakes, whichever came first', async ({ given }) => {
     const { woken, process } = noting();
-    const { queue } = await given.start(process);
-    for (const delayMs of [60_000, 30_000, 1_000, 90_000]) await queue.wake('poll', 'a', { delayMs });
+    const { queue } = await given.open();
+    for (const delayMs of [2 * HOUR_MS, HOUR_MS, 1_000, 3 * HOUR_MS]) await queue.wake('poll', 'a', { delayMs });
     expect(await queue.counts()).toMatchObject({ value: [{ name: 'poll', delayed: 1, waiting: 0, active: 0 }] });
+    queue.register({ name: 'poll', concurrency: 1, process });
+    queue.start();
     await eventually('it was woken early', () => woken.length === 1);
     await eventually('no other wake is left', async () => {
       const counts = await queue.counts();
@@ -46,7 +46,7 @@ export const waking = (it: QueueTest): void => {
   it('lets an immediate wake through while a delayed one is pending', async ({ given }) => {
     const { woken, process } = noting();
     const { queue } = await given.start(process);
-    await queue.wake('poll', 'a', { delayMs: 60_000 });
+    await queue.wake('poll', 'a', { delayMs: HOUR_MS });
     await queue.wake('poll', 'a');
     await eventually('it was woken', () => woken.length === 1);
   });
@@ -55,16 +55,19 @@ export const waking = (it: QueueTest): void => {
     let active = 0;
     let most = 0;
     let runs = 0;
+    const mayEnd = Promise.withResolvers<void>();
     const { queue } = await given.start(async () => {
       runs += 1;
       most = Math.max(most, ++active);
-      await sleep(500);
+      await mayEnd.promise;
       active -= 1;
       return 'done';
     });
     await queue.wake('poll', 'a');
     await eventually('it runs', () => runs === 1);
     for (let i = 0; i < 5; i++) await queue.wake('poll', 'a');
+    await sleep(500);
+    mayEnd.resolve();
     await eventually('it ran again', () => runs >= 2 && active === 0);
     await sleep(1_000);
     expect(most).toBe(1);
@@ -77,15 +80,19 @@ export const waking = (it: QueueTest): void => {
     let active = 0;
     let most = 0;
     let runs = 0;
+    const mayEnd = Promise.withResolvers<void>();
     const { queue } = await given.start(async () => {
       most = Math.max(most, ++active);
+      await mayEnd.promise;
       await sleep(20);
       active -= 1;
       runs += 1;
       return 'done';
     }, 3);
-    await Promise.all(Array.from({ length: 30 }, (_, index) => queue.wake('poll', `cluster-${index}`)));
-    await eventually('all were woken', () => runs === 30, 20_000);
+    for (let index = 0; index < 30; index++) await queue.wake('poll', `cluster-${index}`);
+    await eventually('three run', () => active >= 3);
+    mayEnd.resolve();
+    await eventually('all were woken', () => runs === 30);
     expect(most).toBe(3);
   });
 
