@@ -21,8 +21,10 @@ export default defineConfig({
           isolate: false,
           expect: patient,
           // Only meant to end tests that hang. Speed is measured in test/bench.
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
+          testTimeout: 240_000,
+          hookTimeout: 240_000,
+          // Node loads the model itself, because a call between modules that Vitest has loaded is several times as slow.
+          server: { deps: { external: [/hand-over\/model\//] } },
           include: [
             'test/unit/**/*.spec.ts',
             'test/*.spec.ts',
@@ -40,8 +42,8 @@ export default defineConfig({
           include: ['test/{features,released}/**/*.spec.ts'],
           globalSetup: ['test/runner/scratch.ts', 'test/features/prepared-databases.ts'],
           // These run at a low priority beside the labs, and then get a tenth of a core.
-          testTimeout: 240_000,
-          hookTimeout: 240_000,
+          testTimeout: 600_000,
+          hookTimeout: 600_000,
         },
       },
       { test: { name: 'package', include: ['test/package/**/*.spec.ts'], testTimeout: 900_000, hookTimeout: 300_000 } },

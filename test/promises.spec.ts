@@ -8,8 +8,12 @@ import { declaredTests, type DeclaredTest } from './runner/declared-tests.ts';
 
 const PROMISES = Object.values(PROMISES_BY_SUBJECT).flat();
 
-const testsIn = (file: string): DeclaredTest[] =>
-  existsSync(join(PROJECT, file)) ? declaredTests(file, readFileSync(join(PROJECT, file), 'utf8')) : [];
+const parsed = new Map<string, DeclaredTest[]>();
+const testsIn = (file: string): DeclaredTest[] => {
+  const path = join(PROJECT, file);
+  if (!parsed.has(file) && existsSync(path)) parsed.set(file, declaredTests(file, readFileSync(path, 'utf8')));
+  return parsed.get(file) ?? [];
+};
 
 const testsOf = ([file, words]: Proof): DeclaredTest[] =>
   testsIn(`test/${file}`).filter(({ titles }) => titles.some((title) => title.includes(words)));

@@ -16,7 +16,6 @@ const told = (finds: readonly Find[]): readonly unknown[] => finds.map(({ index,
 describe('a short run of mutated inputs', () => {
   it.each(sharesOf(TARGETS, INPUTS).map(([target, share]) => [target.name, share, target] as const))(
     'finds nothing in the reader %s: none of %i inputs throws, is slow, or turns garbage into a healthy result (invariant 21)',
-    { timeout: 120_000 },
     (_, count, target) => {
       const finds: Find[] = [];
       const understood = runSlice({ target, seed: SEED, from: 0, count }, (find) => finds.push(find));

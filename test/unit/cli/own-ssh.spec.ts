@@ -36,7 +36,7 @@ beforeAll(async () => {
   writeFileSync(identity, privateKey.reveal(), { mode: 0o600 });
   const key = await new Ssh2Connector(standingClock).readHostKey(address, port, { deadlineMs: 30_000 });
   host = { user, address, sshPort: port, fingerprint: key.fingerprint, publicKey: `${key.keyType} ${key.base64}` };
-}, 60_000);
+});
 afterAll(async () => {
   vi.unstubAllEnvs();
   await sshd[Symbol.asyncDispose]();
@@ -51,7 +51,7 @@ const greet = (target: PinnedHost): Promise<SshOutput> =>
     script: 'echo hello',
   });
 
-describe("the user's own ssh", { timeout: 60_000 }, () => {
+describe("the user's own ssh", () => {
   it('runs its script, whatever is configured for interactive sessions', async () => {
     expect(await greet(host)).toMatchObject({ exitCode: 0, stdout: 'hello\n' });
   });
@@ -69,7 +69,7 @@ describe("the user's own ssh", { timeout: 60_000 }, () => {
   });
 });
 
-describe("the user's ssh configuration", { timeout: 60_000 }, () => {
+describe("the user's ssh configuration", () => {
   it.each([
     ['acme_1', { alias: 'acme_1', user: 'admin', address: '192.0.2.11', sshPort: 2222 }],
     ['root@acme_1:22', { alias: 'acme_1', user: 'root', address: '192.0.2.11', sshPort: 22 }],

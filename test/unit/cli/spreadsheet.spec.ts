@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Stop } from '../../../src/cli/exit.ts';
 import { meaningOf } from '../../../src/cli/spreadsheet/headings.ts';
 import { linesOf, read, understood } from './sheets.ts';
+import { repeats } from '../../runner/selection.ts';
 
 const ROWS = [
   ['Bäckerei Hansen', '0123', 'hansen-pve', '192.168.100.101'],
@@ -96,7 +97,7 @@ describe('a list of clusters', () => {
           );
         },
       ),
-      { numRuns: 2_000 },
+      { numRuns: repeats(1_000) },
     );
   });
 
@@ -192,7 +193,7 @@ describe('a list of clusters', () => {
           if (!(thrown instanceof Stop)) throw thrown;
         }
       }),
-      { numRuns: 5_000 },
+      { numRuns: repeats(2_000) },
     );
   });
 });

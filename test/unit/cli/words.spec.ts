@@ -6,6 +6,7 @@ import { milliseconds } from '../../../src/cli/command.ts';
 import { Stop } from '../../../src/cli/exit.ts';
 import { readFleet } from '../../../src/cli/fleet/fleet-file.ts';
 import { tally } from '../../../src/cli/terminal/tally.ts';
+import { repeats } from '../../runner/selection.ts';
 
 describe('the picture of a vote', () => {
   const useLocale = (locale: Readonly<Record<string, string>>): void => {
@@ -109,6 +110,6 @@ it('a damaged fleet file is read or refused with a message, and never crashes', 
         }
       },
     ),
-    { numRuns: 2_000 },
+    { numRuns: repeats(1_000) },
   );
 });

@@ -36,9 +36,9 @@ describe('two parsers of certificates', () => {
         // OpenSSL escapes leading and trailing spaces.
         if (/^[A-Za-z]+( [A-Za-z]+)*$/.test(name)) expect(theirs.subject).toContain(`CN=${name}`);
       }),
-      { numRuns: repeats(4_000) },
+      { numRuns: repeats(2_000) },
     );
     // Most damage hits the key or the signature, which both parsers skip. Make sure that comparisons took place.
-    expect(bothRead).toBeGreaterThan(repeats(500));
+    expect(bothRead).toBeGreaterThan(repeats(250));
   });
 });

@@ -56,7 +56,7 @@ describe('garbage', () => {
         const found = judged(place, section, { exitCode, stdout, stderr: '' });
         for (const code of codes) expect(found[code], code).not.toBe('met');
       }),
-      { numRuns: 200 },
+      { numRuns: repeats(200) },
     );
   });
 

@@ -119,7 +119,7 @@ describe('a misbehaving server', () => {
   it('is left with no open connection', async () => {
     const port = await serve((socket) => socket.resume());
     await probe(port, { deadlineMs: 50 });
-    await expect.poll(() => sockets.size, { timeout: 2_000 }).toBe(0);
+    await expect.poll(() => sockets.size).toBe(0);
   });
 });
 
@@ -170,7 +170,7 @@ describe.skipIf(!existsSync(QNETD))('a real corosync-qnetd', () => {
 
   it('is unaffected: no probe creates a cluster or stays connected', async () => {
     for (let i = 0; i < 10; i += 1) await probe(required.port);
-    await expect.poll(() => required.tool('-s'), { timeout: 3_000 }).toMatch(/Connected clients:\s+0\s/);
+    await expect.poll(() => required.tool('-s')).toMatch(/Connected clients:\s+0\s/);
     expect(required.tool('-s')).toMatch(/Connected clusters:\s+0\s/);
     expect(required.tool('-l').trim()).toBe('');
   });

@@ -32,7 +32,7 @@ class RunningAgent implements AsyncDisposable {
     const { directory } = this;
     await this.program(
       'curl',
-      `n=$(ls "${directory}/sent" | wc -l)\ncat >"${directory}/sent/part"\nmv "${directory}/sent/part" "${directory}/sent/$(printf %04d "$n")"\necho "$*" >"${directory}/arguments"\nprintf %s ${status}`,
+      `n=$(ls "${directory}/sent" | wc -l)\ncat >"${directory}/sent/part"\necho "$*" >"${directory}/arguments"\nmv "${directory}/sent/part" "${directory}/sent/$(printf %04d "$n")"\nprintf %s ${status}`,
     );
   }
 
@@ -85,7 +85,7 @@ class RunningAgent implements AsyncDisposable {
   }
 
   async until(count: number): Promise<Report[]> {
-    const end = performance.now() + 10_000;
+    const end = performance.now() + 100_000;
     for (;;) {
       const sent = await this.sent();
       if (sent.length >= count) return sent;
@@ -100,7 +100,7 @@ class RunningAgent implements AsyncDisposable {
   }
 }
 
-describe('the agent of a node', { timeout: 30_000 }, () => {
+describe('the agent of a node', () => {
   let agent: RunningAgent;
   beforeEach(async () => {
     agent = await RunningAgent.make();
@@ -112,10 +112,13 @@ describe('the agent of a node', { timeout: 30_000 }, () => {
     if (!view || !('device' in view) || view.device.kind !== 'known') throw new Error('no such view');
     const printed = printQdeviceStatus(view.device.value);
     await agent.tool('corosync-qdevice-tool', 0, printed);
+    const begun = Date.now();
     agent.start();
     const [first] = await agent.until(1);
     expect(first?.tools.device).toEqual({ exitCode: 0, stdout: printed, stderr: '' });
-    expect(Math.abs(Date.parse(first?.sentAt ?? '') - Date.now())).toBeLessThan(10_000);
+    // The agent's clock has whole seconds.
+    expect(Date.parse(first?.sentAt ?? '')).toBeGreaterThan(begun - 1_100);
+    expect(Date.parse(first?.sentAt ?? '')).toBeLessThanOrEqual(Date.now());
     expect(await readFile(join(agent.directory, 'arguments'), 'utf8')).toMatch(
       /^-q --config \/etc\/umpire-agent\/curl\.conf --data-binary @- /,
     );
@@ -210,9 +213,9 @@ describe('the agent of a node', { timeout: 30_000 }, () => {
     agent.start();
     await agent.until(1);
     await agent.tool('corosync-qdevice-tool', 3, 'changed\n');
-    await wait(2_000);
-    expect(await agent.sent()).toHaveLength(1);
     await agent.answers('204');
-    expect((await agent.until(2)).at(-1)?.tools.device.stdout).toBe('changed\n');
+    const [first, second] = await agent.until(2);
+    expect(Date.parse(second?.sentAt ?? '') - Date.parse(first?.sentAt ?? '')).toBeGreaterThan(2_000);
+    expect(second?.tools.device.stdout).toBe('changed\n');
   });
 });

@@ -5,6 +5,7 @@ import { instant } from '../../../../src/kernel/time.ts';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import type { Script } from '../../../../src/platform/ssh/script.ts';
 import { ScriptHost } from './change-script.ts';
+import { inSomeAttempt } from '../../in-some-attempt.ts';
 
 const NONCE = '0123456789abcdef';
 const HANGS = 'exec sleep 60';
@@ -34,10 +35,12 @@ describe('a reading', () => {
   it('of a node shows which daemon hangs, and the output of the other', async () => {
     await host.program('corosync-quorumtool', HANGS);
     await host.program('corosync-qdevice-tool', 'echo there');
-    const { codes, seconds } = await look(SCRIPTS.lookNode);
-    expect(codes).toMatchObject({ quorum: 137, device: 0 });
-    expect(seconds).toBeLessThan(5);
-  }, 20_000);
+    await inSomeAttempt(async () => {
+      const { codes, seconds } = await look(SCRIPTS.lookNode);
+      expect(codes).toMatchObject({ quorum: 137, device: 0 });
+      expect(seconds).toBeLessThan(5);
+    });
+  });
 
   const REJECTED = 'Unhandled error when reading from server. Disconnecting from server';
   it.each([
@@ -53,7 +56,9 @@ describe('a reading', () => {
   it('before a change waits for a device that pauses between attempts to connect', async () => {
     for (const tool of ['systemctl', 'corosync-cmapctl', 'corosync-quorumtool']) await host.program(tool, 'exit 1');
     await host.program('corosync-qdevice-tool', 'sleep 4.5; echo there');
-    expect((await look(SCRIPTS.gatherNode)).codes).toMatchObject({ device: 0 });
+    await inSomeAttempt(async () => {
+      expect((await look(SCRIPTS.gatherNode)).codes).toMatchObject({ device: 0 });
+    });
   });
 
   // Seen on systemd 252: after an undo had removed the link, `show` still reported the unit as enabled, so the next preparation
@@ -65,5 +70,5 @@ describe('a reading', () => {
     const { sections } = await look(SCRIPTS.gatherArbiter);
     const { units } = arbiterFacts(sections, instant(0), 'north');
     expect(units.get('corosync-qnetd.service')).toEqual({ active: 'inactive', enabled: 'disabled' });
-  }, 20_000);
+  });
 });

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { termsIn, type Term } from '../../../../src/overview/rules/filter-terms.ts';
+import { repeats } from '../../../runner/selection.ts';
 
-const SEEDED = { seed: 18, numRuns: 2_000 };
+const SEEDED = { seed: 18, numRuns: repeats(2_000) };
 
 const written = ({ where, text, isNegated }: Term): string =>
   `${isNegated ? '-' : ''}${where === 'state' ? text : `${where === 'anywhere' ? '' : `${where}:`}"${text}"`}`;

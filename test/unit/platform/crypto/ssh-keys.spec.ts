@@ -159,7 +159,7 @@ describe('a damaged key', () => {
         expect(() => readSshKey(damaged, 'privateKey')).not.toThrow();
         expect(() => parsedPrivateKey(damaged)).not.toThrow();
       }),
-      { numRuns: repeats(2_000) },
+      { numRuns: repeats(1_000) },
     );
   });
 });

@@ -206,7 +206,7 @@ describe('units of work in SQLite', () => {
     other.close();
     await database.write((tx) => tx.manager.insert(Note, note('b')));
     expect(await idsIn(database)).toEqual(['b']);
-  }, 15_000);
+  });
 
   it('shredded data leaves no trace in the files, even with concurrent writers', async () => {
     await using opened = await openTestDatabase(null);

@@ -8,6 +8,7 @@ import { Mailer } from '../../../../src/platform/mail/mailer.ts';
 import { selfSigned } from '../webhook/web-server.ts';
 import { startMailServer, type MailServer } from './mail-server.ts';
 import { unhinderedMs } from '../../../runner/cpu-time.ts';
+import { repeats } from '../../../runner/selection.ts';
 
 const MESSAGE = { to: 'noc@msp.example', subject: 'The vote is lost', text: 'Line one.\nLine two.', id: 'delivery-1' };
 const NEVER = new AbortController().signal;
@@ -81,7 +82,7 @@ describe('an outgoing e-mail', () => {
     ]);
   });
 
-  it('has only our headers, for any subject', { timeout: 30_000 }, async () => {
+  it('has only our headers, for any subject', async () => {
     const mailer = new Mailer(config());
     await fc.assert(
       fc.asyncProperty(fc.string({ unit: 'binary', maxLength: 60 }), async (subject) => {
@@ -89,7 +90,7 @@ describe('an outgoing e-mail', () => {
         await mailer.send({ ...MESSAGE, subject: `a\r\nBcc: b@c.example\r\n${subject}` }, NEVER);
         expect(parts(server.seen[0]?.source ?? '').headers).toHaveLength(9);
       }),
-      { numRuns: 40 },
+      { numRuns: repeats(40) },
     );
   });
 

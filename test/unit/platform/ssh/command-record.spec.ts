@@ -13,8 +13,8 @@ import { Sshd } from './sshd.ts';
 const ssh = new Ssh2Connector(standingClock);
 const echoArguments = loadScript(new URL('./scripts/echo-arguments.sh', import.meta.url));
 const scriptOf = (text: string): Script => ({ name: 'inline.sh', text, sha256: 'none' });
-const DEADLINE = { deadlineMs: 5_000 };
-const SOON = { timeoutMs: 5_000 };
+const DEADLINE = { deadlineMs: 30_000 };
+const SOON = { timeoutMs: 30_000 };
 
 let sshd: Sshd;
 beforeAll(async () => {

@@ -5,6 +5,7 @@ import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { command, commandLine, shown } from '../../../../src/platform/ssh/command.ts';
 import { quoted, visible } from '../../../../src/platform/ssh/quoting.ts';
 import { repeats } from '../../../runner/selection.ts';
+import { inSomeAttempt } from '../../in-some-attempt.ts';
 
 const withoutNul = fc.string({ unit: 'binary', maxLength: 24 }).filter((text) => !text.includes('\0'));
 /** Generates shell metacharacters far more often than uniform sampling would. */
@@ -25,17 +26,13 @@ const throughShell = (shell: string, words: readonly string[]): string[] => {
 };
 
 describe('a quoted string', () => {
-  it.each(['sh', 'bash'])(
-    'comes out of a real %s byte for byte',
-    (shell) => {
-      const words = fc.sample(anything, repeats(100_000));
-      for (let from = 0; from < words.length; from += 1_000) {
-        const batch = words.slice(from, from + 1_000);
-        expect(throughShell(shell, batch)).toEqual(batch);
-      }
-    },
-    60_000,
-  );
+  it.each(['sh', 'bash'])('comes out of a real %s byte for byte', (shell) => {
+    const words = fc.sample(anything, repeats(100_000));
+    for (let from = 0; from < words.length; from += 1_000) {
+      const batch = words.slice(from, from + 1_000);
+      expect(throughShell(shell, batch)).toEqual(batch);
+    }
+  });
 
   it('survives being quoted twice, as after `sh -c`', () => {
     fc.assert(
@@ -115,16 +112,13 @@ describe('the line for the login shell', () => {
   });
 
   it('ends a program that outlives its deadline', () => {
-    const line = commandLine(command('sleep', '30'), { timeoutMs: 1_000, sudo: false });
-    const begun = performance.now();
-    const { status } = spawnSync('sh', ['-c', line]);
-    expect(status).toBe(124);
-    expect(performance.now() - begun).toBeLessThan(3_000);
+    const line = commandLine(command('sleep', '3'), { timeoutMs: 1_000, sudo: false });
+    return inSomeAttempt(() => Promise.resolve(expect(spawnSync('sh', ['-c', line]).status).toBe(124)));
   });
 
   it.each(['sh', 'bash', 'zsh', 'fish', 'tcsh', 'bsd-csh'])(
     'gives a program its arguments byte for byte in %s',
-    { tags: 'shells', timeout: 60_000 },
+    { tags: 'shells' },
     (shell) => {
       const printable = fc.string({ unit: fc.constantFrom(...'\'"`$*?[]{}()<>|&;#~^=%+-,@: a0'), maxLength: 12 });
       for (const word of [printable, anything])

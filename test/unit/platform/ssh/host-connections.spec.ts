@@ -38,7 +38,7 @@ describe('the connections of one job', () => {
     const { server, connections, dialled, logins } = await lab();
     const first = await connections.to('a');
     logins[0]?.end();
-    expect(await eventually(() => !first.isOpen, 2_000)).toBe(true);
+    expect(await eventually(() => !first.isOpen)).toBe(true);
     const [second, third] = await Promise.all([connections.to('a'), connections.to('a')]);
     expect(second).toBe(third);
     expect(second).not.toBe(first);
@@ -92,7 +92,7 @@ describe('the connections of one job', () => {
     await connections.closeAll();
     expect(open.isOpen).toBe(false);
     expect((await opening).code).toBe('ssh_aborted');
-    expect(await eventually(() => server.isDeserted, 2_000)).toBe(true);
+    expect(await eventually(() => server.isDeserted)).toBe(true);
     await expect(connections.to('a')).rejects.toThrow('these connections are closed');
     await server[Symbol.asyncDispose]();
   });

@@ -10,7 +10,7 @@ import { valid } from './sshd.ts';
 import { unhinderedMs } from '../../../runner/cpu-time.ts';
 
 const ssh = new Ssh2Connector(standingClock);
-const DEADLINE = { deadlineMs: 3_000 };
+const DEADLINE = { deadlineMs: 30_000 };
 const look = command('corosync-quorumtool', '-s');
 
 /** Logs in to a server with this answer to commands, and expects the command to fail. */

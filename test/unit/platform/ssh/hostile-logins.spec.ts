@@ -9,11 +9,11 @@ import { eventually, failing, standingClock, type Failing } from './recording.ts
 import { freePort, LOOPBACK, valid } from './sshd.ts';
 
 const ssh = new Ssh2Connector(standingClock);
-const DEADLINE = { deadlineMs: 3_000 };
+const DEADLINE = { deadlineMs: 30_000 };
 
-const failingLogin = async (malice: Malice, change: Partial<SshTarget> = {}, deadlineMs = 3_000): Promise<Failing> => {
+const failingLogin = async (malice: Malice, change: Partial<SshTarget> = {}): Promise<Failing> => {
   await using server = await HostileServer.start(malice);
-  return await failing(ssh.connect({ ...server.target, ...change }, { deadlineMs }));
+  return await failing(ssh.connect({ ...server.target, ...change }, DEADLINE));
 };
 
 describe('a hostile login', () => {
@@ -22,7 +22,7 @@ describe('a hostile login', () => {
     await using impostor = await HostileServer.start({});
     const target = { ...impostor.target, hostKey: trusted.target.hostKey };
     expect((await failing(ssh.connect(target, DEADLINE))).code).toBe('host_key_mismatch');
-    expect(await eventually(() => impostor.isDeserted, 2_000)).toBe(true);
+    expect(await eventually(() => impostor.isDeserted)).toBe(true);
     expect(impostor.inbound.length).toBeGreaterThan(0);
     expect(impostor.sawAuthentication).toBe(false);
     await (await ssh.connect(trusted.target, DEADLINE)).close();
@@ -40,7 +40,7 @@ describe('a hostile login', () => {
     });
     const target = { ...genuine.target, port: impostor.target.port };
     expect((await failing(ssh.connect(target, DEADLINE))).code).toBe('ssh_protocol_error');
-    expect(await eventually(() => impostor.isDeserted, 2_000)).toBe(true);
+    expect(await eventually(() => impostor.isDeserted)).toBe(true);
     expect(impostor.inbound.length).toBeGreaterThan(0);
     expect(impostor.sawAuthentication).toBe(false);
   });
@@ -53,7 +53,7 @@ describe('a hostile login', () => {
       fingerprint: hostKey,
       keyType: 'ssh-ed25519',
     });
-    expect(await eventually(() => server.isDeserted, 2_000)).toBe(true);
+    expect(await eventually(() => server.isDeserted)).toBe(true);
     expect(server.inbound.length).toBeGreaterThan(0);
     expect(server.sawAuthentication).toBe(false);
   });
@@ -99,7 +99,7 @@ describe('a service that is not SSH', () => {
 
   it('an endless greeting line is abandoned long before it fills the memory', async () => {
     await using babbler = await StrangeListener.start((socket) => flood(socket));
-    const { code, tookMs } = await dialling(babbler.port, 3_000);
+    const { code, tookMs } = await dialling(babbler.port, 30_000);
     expect(code).toBe('ssh_protocol_error');
     expect(tookMs).toBeLessThan(3_500);
   });
@@ -114,19 +114,19 @@ describe('a service that is not SSH', () => {
 
   it('a web server is recognised as not SSH, and learns only our version', async () => {
     await using web = await StrangeListener.start((socket) => void socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
-    expect((await dialling(web.port, 2_000)).code).toBe('ssh_connection_lost');
+    expect((await dialling(web.port, 30_000)).code).toBe('ssh_connection_lost');
     expect(Buffer.concat(web.received).toString('latin1')).toMatch(/^SSH-2\.0-umpire\r\n/);
   });
 
   it('one that hangs up at once is a lost connection', async () => {
     await using shy = await StrangeListener.start((socket) => void socket.destroy());
-    expect((await dialling(shy.port, 2_000)).code).toBe('ssh_connection_lost');
+    expect((await dialling(shy.port, 30_000)).code).toBe('ssh_connection_lost');
   });
 
   it('a closed port is a refused connection, and a name that does not exist is unreachable', async () => {
-    expect((await dialling(await freePort(), 2_000)).code).toBe('ssh_connection_refused');
+    expect((await dialling(await freePort(), 30_000)).code).toBe('ssh_connection_refused');
     const nowhere = valid(hostAddress('no-such-host.invalid'));
-    const { code } = await failingLogin({}, { address: nowhere }, 5_000);
+    const { code } = await failingLogin({}, { address: nowhere });
     expect(code).toBe('ssh_unreachable');
   });
 });

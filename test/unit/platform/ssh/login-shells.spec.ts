@@ -17,7 +17,7 @@ const runWith = async (setting: string, argument = 'a b'): Promise<FinishedComma
   return await connection.script(SCRIPT, [argument], { timeoutMs: 30_000 });
 };
 
-describe('a script on a real sshd', { timeout: 60_000 }, () => {
+describe('a script on a real sshd', () => {
   it.each(['fish', 'tcsh', 'bsd-csh', 'zsh'])('runs under %s', { tags: 'shells' }, async (shell) => {
     const argument = "it's \\ !x\nä";
     const finished = await runWith(`ForceCommand HOME=/nonexistent ${shell} -c "$SSH_ORIGINAL_COMMAND"`, argument);
@@ -42,7 +42,7 @@ describe('a script on a real sshd', { timeout: 60_000 }, () => {
   });
 });
 
-describe('an sshd with few algorithms', { timeout: 60_000 }, () => {
+describe('an sshd with few algorithms', () => {
   it('is reached with the largest Diffie-Hellman group', async () => {
     expect((await runWith('KexAlgorithms diffie-hellman-group18-sha512')).stdout).toBe('out a b');
   });

@@ -5,10 +5,12 @@ import { command } from '../../../../src/platform/ssh/command.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import { failing, standingClock } from './recording.ts';
 import { Sshd } from './sshd.ts';
+import { unhinderedMs } from '../../../runner/cpu-time.ts';
+import { inSomeAttempt } from '../../in-some-attempt.ts';
 
 const ssh = new Ssh2Connector(standingClock);
-const DEADLINE = { deadlineMs: 5_000 };
-const SOON = { timeoutMs: 5_000 };
+const DEADLINE = { deadlineMs: 30_000 };
+const SOON = { timeoutMs: 30_000 };
 /** sshd then logs every authentication message that it receives. */
 const WORDY = ['LogLevel DEBUG1'];
 
@@ -79,16 +81,12 @@ describe('a login on a real sshd', () => {
   it(
     'completes with its first command in a seventh of a second, without waiting for delayed acknowledgements',
     { tags: 'thorough' },
-    async () => {
-      const times: number[] = [];
-      // Delayed acknowledgements would slow every attempt, whereas even a busy machine allows one fast attempt.
-      for (let round = 0; round < 40 && Math.min(...times) >= 150; round += 1) {
-        const begun = performance.now();
+    () =>
+      inSomeAttempt(async () => {
+        const begun = unhinderedMs();
         await using connection = await ssh.connect(sshd.target, DEADLINE);
         await connection.run(command('true'), SOON);
-        times.push(performance.now() - begun);
-      }
-      expect(Math.min(...times)).toBeLessThan(150);
-    },
+        expect(unhinderedMs() - begun).toBeLessThan(150);
+      }),
   );
 });

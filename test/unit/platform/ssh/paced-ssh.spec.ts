@@ -39,7 +39,7 @@ const limited = async (limit: number, code: SshFailureCode, { isLifted = true } 
   return { server, ssh, seen, target, logIn, [Symbol.asyncDispose]: dispose };
 };
 
-describe('a host that limits the rate of connections', { timeout: 60_000 }, () => {
+describe('a host that limits the rate of connections', () => {
   it.each([
     [5, 'ssh_connection_refused', 31_000],
     [2, 'ssh_connect_timeout', 61_000],
@@ -89,7 +89,7 @@ describe('a host that limits the rate of connections', { timeout: 60_000 }, () =
   });
 });
 
-it('a host without a limit gets a new login each time', { timeout: 60_000 }, async () => {
+it('a host without a limit gets a new login each time', async () => {
   await using host = await limited(100, 'ssh_connection_refused');
   await host.logIn(6);
   expect(host.seen).toMatchObject({ waits: [], dialled: 6 });

@@ -40,7 +40,7 @@ export const failing = async (work: Promise<unknown>): Promise<Failing> => {
 };
 
 /** Polls until the condition holds; false if it still does not after `patienceMs`. */
-export const eventually = async (holds: () => boolean, patienceMs: number): Promise<boolean> => {
+export const eventually = async (holds: () => boolean, patienceMs = 50_000): Promise<boolean> => {
   const begun = performance.now();
   while (!holds()) {
     if (performance.now() - begun > patienceMs) return false;

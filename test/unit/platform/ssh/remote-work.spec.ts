@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 /** @module-tag sshd */
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,13 +12,14 @@ import type { SshConnection } from '../../../../src/platform/ssh/ssh.ts';
 import { isAlive, isRunning } from './processes.ts';
 import { eventually, failing, NOON, standingClock } from './recording.ts';
 import { Sshd } from './sshd.ts';
+import { inSomeAttempt } from '../../in-some-attempt.ts';
 
 const ssh = new Ssh2Connector(standingClock);
 const echoArguments = loadScript(new URL('./scripts/echo-arguments.sh', import.meta.url));
 const linger = loadScript(new URL('./scripts/linger.sh', import.meta.url));
 const scriptOf = (text: string): Script => ({ name: 'inline.sh', text, sha256: 'none' });
-const DEADLINE = { deadlineMs: 5_000 };
-const SOON = { timeoutMs: 5_000 };
+const DEADLINE = { deadlineMs: 30_000 };
+const SOON = { timeoutMs: 30_000 };
 
 let sshd: Sshd;
 let directory: string;
@@ -97,7 +99,7 @@ describe('a command on a real sshd', () => {
     expect(tookMs).toBeLessThan(600);
     expect(connection.isOpen).toBe(false);
     expect((await failing(connection.run(command('true'), SOON))).code).toBe('ssh_connection_lost');
-    expect(await eventually(() => !isRunning('98.7654'), 3_000)).toBe(true);
+    expect(await eventually(() => !isRunning('98.7654'))).toBe(true);
   });
 
   it('is aborted within a second of the freeze switch (invariant 29)', async () => {
@@ -204,16 +206,18 @@ describe('a script on a real sshd', { tags: 'root' }, () => {
   });
 
   it('is ended on the host within a second of the freeze switch, children included (invariants 11 and 29)', async () => {
-    const connection = await connect();
-    const file = join(directory, 'frozen');
-    const freeze = new AbortController();
-    const work = failing(connection.script(linger, [file], { timeoutMs: 30_000, signal: freeze.signal }));
-    expect(await eventually(() => existsSync(file), 5_000)).toBe(true);
-    const pids = readFileSync(file, 'utf8').trim().split(' ').map(Number);
-    expect(pids.map(isAlive)).toEqual([true, true]);
-    freeze.abort();
-    expect((await work).code).toBe('ssh_aborted');
-    expect(await eventually(() => !pids.some(isAlive), 1_000)).toBe(true);
-    expect(existsSync(`${file}.finished`)).toBe(false);
+    await inSomeAttempt(async () => {
+      const connection = await connect();
+      const file = join(directory, randomUUID());
+      const freeze = new AbortController();
+      const work = failing(connection.script(linger, [file], { timeoutMs: 30_000, signal: freeze.signal }));
+      expect(await eventually(() => existsSync(file))).toBe(true);
+      const pids = readFileSync(file, 'utf8').trim().split(' ').map(Number);
+      expect(pids.map(isAlive)).toEqual([true, true]);
+      freeze.abort();
+      expect((await work).code).toBe('ssh_aborted');
+      expect(await eventually(() => !pids.some(isAlive), 1_000)).toBe(true);
+      expect(existsSync(`${file}.finished`)).toBe(false);
+    });
   });
 });

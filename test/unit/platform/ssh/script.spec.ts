@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,6 +16,8 @@ import {
 import { scriptOutput } from '../../../../src/platform/ssh/script-output.ts';
 import { isAlive, processGroup } from './processes.ts';
 import { eventually } from './recording.ts';
+import { repeats } from '../../../runner/selection.ts';
+import { inSomeAttempt } from '../../in-some-attempt.ts';
 
 const echoArguments = loadScript(new URL('./scripts/echo-arguments.sh', import.meta.url));
 const linger = loadScript(new URL('./scripts/linger.sh', import.meta.url));
@@ -100,7 +102,7 @@ describe.each(['sh', 'bash'])('a script sent to %s', (shell) => {
         const { stdout } = await runThrough(shell, script, [], { PAYLOAD_ONE: one, PAYLOAD_TWO: new Secret(two) });
         expect(stdout.split('\0')).toEqual([one, two, '']);
       }),
-      { numRuns: 60 },
+      { numRuns: repeats(60) },
     );
   });
 
@@ -127,7 +129,7 @@ describe.each(['sh', 'bash'])('a script sent to %s', (shell) => {
     expect(stdout).toBe(`${input.lastIndexOf('}')} cuts without effect\n`);
     await runThrough(shell, scriptOf(text), [trace], payload);
     expect(readFileSync(trace, 'utf8')).toBe('one\ntwo\n');
-  }, 60_000);
+  });
 
   it.each([
     ['its last line has no newline', 'exit 3', 3],
@@ -144,8 +146,10 @@ describe.each(['sh', 'bash'])('a script sent to %s', (shell) => {
 describe('the payload', () => {
   it('is in no argument list and no environment (invariant 16)', async () => {
     const secret = 'correct horse battery staple';
-    const look = scriptOf(`for file in /proc/[0-9]*/cmdline /proc/[0-9]*/environ; do
-        printf '%s\\n' "$file"; tr '\\0' '\\n' <"$file"; done 2>/dev/null`);
+    const look = scriptOf(`read -r _ _ _ _ ours _ <"/proc/$$/stat"
+      for process in /proc/[0-9]*; do
+        read -r _ _ _ _ group _ <"$process/stat" && [ "$group" = "$ours" ] && cat "$process/cmdline" "$process/environ"
+      done 2>/dev/null`);
     const { stdout } = await runThrough('sh', look, ['marker-of-this-test'], { PAYLOAD_KEY: new Secret(secret) });
     expect(stdout).toContain('marker-of-this-test');
     expect(stdout).not.toContain(secret);
@@ -165,29 +169,31 @@ describe('the payload', () => {
 
 describe('the lifeline', () => {
   it('ends the script and its children within a second of a disconnect (invariants 11 and 29)', async () => {
-    const file = join(directory, 'lifeline');
-    const { child, ended } = start('sh', linger, [file]);
-    expect(await eventually(() => existsSync(file), 5_000)).toBe(true);
-    const pids = readFileSync(file, 'utf8').trim().split(' ').map(Number);
-    expect(pids.map(isAlive)).toEqual([true, true]);
-    child.stdin.end();
-    expect(await eventually(() => !pids.some(isAlive), 1_000)).toBe(true);
-    await ended;
-    expect(existsSync(`${file}.finished`)).toBe(false);
+    await inSomeAttempt(async () => {
+      const file = join(directory, randomUUID());
+      const { child, ended } = start('sh', linger, [file]);
+      expect(await eventually(() => existsSync(file))).toBe(true);
+      const pids = readFileSync(file, 'utf8').trim().split(' ').map(Number);
+      expect(pids.map(isAlive)).toEqual([true, true]);
+      child.stdin.end();
+      expect(await eventually(() => !pids.some(isAlive), 1_000)).toBe(true);
+      await ended;
+      expect(existsSync(`${file}.finished`)).toBe(false);
+    });
   });
 
   it('lets a protected section finish, and stops the script soon after', async () => {
     const file = join(directory, 'shielded');
     const { child, ended } = start('sh', shielded, [file]);
-    expect(await eventually(() => existsSync(file), 5_000)).toBe(true);
+    expect(await eventually(() => existsSync(file))).toBe(true);
     child.stdin.end();
     await ended;
     expect(readFileSync(file, 'utf8')).toBe('finished\n');
-  }, 15_000);
+  });
 
   it('leaves nothing behind when a script ends normally', async () => {
     const { child, ended } = start('sh', scriptOf('exit 9'), []);
     expect((await ended).status).toBe(9);
-    expect(await eventually(() => processGroup(child.pid ?? 0).length === 0, 1_000)).toBe(true);
+    expect(await eventually(() => processGroup(child.pid ?? 0).length === 0)).toBe(true);
   });
 });

@@ -63,14 +63,13 @@ describe('an outgoing webhook', () => {
   });
 
   it('resolves the name once, so DNS rebinding cannot redirect it', async () => {
-    const answers: HostAddress[][] = [[{ address: '93.184.216.34', family: 4 }], [LOOPBACK]];
+    const answers: HostAddress[][] = [[{ address: '127.0.0.2', family: 4 }], [LOOPBACK]];
     let asked = 0;
     const resolve = () => Promise.resolve(answers[asked++] ?? [LOOPBACK]);
     const url = webhookUrl(hooks());
-    const found = url.ok && (await new WebhookTargets([], resolve).find(url.value, false));
-    if (!found || !found.ok) throw new Error('the first answer is public');
-    const soon = AbortSignal.timeout(700);
-    const answer = await sender.send(found.value, MESSAGE, soon);
+    const found = url.ok && (await new WebhookTargets(['127.0.0.2/32'], resolve).find(url.value, true));
+    if (!found || !found.ok) throw new Error('the first answer is allowed');
+    const answer = await sender.send(found.value, MESSAGE, new AbortController().signal);
     expect(answer.kind).not.toBe('answered');
     expect(asked).toBe(1);
     expect(web.seen).toEqual([]);

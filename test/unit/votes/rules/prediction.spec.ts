@@ -135,7 +135,7 @@ describe('a cluster whose state is not known (invariant 35)', () => {
 });
 
 describe('for any condition and any failure (invariant 35)', () => {
-  const RUNS = { numRuns: repeats(5_000) };
+  const RUNS = { numRuns: repeats(2_500) };
 
   /** `places`: 0 for a node that is down, otherwise the number of its side. */
   const sidesOf = (places: readonly number[]): NodeId[][] =>

@@ -86,7 +86,7 @@ describe('a push can lower the state and never raise it (invariant 21)', () => {
       }),
       { numRuns: repeats(1_500) },
     );
-  }, 60_000);
+  });
 
   it('true pushes from a healthy cluster prove nothing without a reading', () => {
     const healthy = world({ nodeCount: NODES });
