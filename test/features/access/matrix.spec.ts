@@ -10,7 +10,7 @@ import { Customer } from '../../../src/customers/customer.entity.ts';
 import { ENTITIES } from '../../../src/entities.ts';
 import { InstallationRow } from '../../../src/inventory/hosts/installation.entity.ts';
 import { WatchLease } from '../../../src/votes/watchers/watchers.entity.ts';
-import type { Agent } from '../app.ts';
+import { startApp, type Agent } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import type { Row } from './route-row.ts';
 import { ROUTES } from './route-table.ts';
@@ -279,4 +279,5 @@ const matrix = (by: 'token' | 'session') => (start: Parameters<typeof startWorld
 };
 
 onEachDatabasePreferringPostgres('the matrix of routes, scopes and owners', matrix('token'));
-onEachDatabasePreferringPostgres('the same matrix for browser sessions', matrix('session'));
+// Behind the sign-in the queries are the same, and sessions.spec.ts tries the sign-in on both databases.
+describe('the same matrix for browser sessions', { tags: 'thorough' }, () => matrix('session')(startApp));

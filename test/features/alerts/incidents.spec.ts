@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Incident } from '../../../client/umpire.ts';
 import { Alert } from '../../../src/alerts/alert.entity.ts';
 import { WorkerLoops } from '../../../src/platform/clock/worker-loops.ts';
@@ -6,7 +6,6 @@ import { WatchedStore } from '../../../src/alerts/watched.store.ts';
 import { Cluster, Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { Arbiter } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Tunnel } from '../../../src/inventory/tunnels/tunnel.entity.ts';
-import type { Finding, Params } from '../../../src/kernel/finding.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { VoteStateRow } from '../../../src/votes/vote.entity.ts';
@@ -14,51 +13,20 @@ import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-
 import { created } from '../changes/jobs-app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
-
-const found = (code: string, subject: string, params: Params = {}): Finding =>
-  ({ code, severity: 'error', subject, message: 'A message.', params }) as Finding;
-const TIMEOUT = { reason: 'ssh_connect_timeout' };
-const ARBITER_AWAY = found('arbiter_unreadable', 'arbiter', TIMEOUT);
-const onBoth = (name: string, code: string, params?: Params) =>
-  [1, 2].map((id) => found(code, `${name}-${id}.example`, params));
-
-type Vote = Partial<VoteStateRow>;
-const absent = (...findings: Finding[]): Vote => ({
-  state: 'at-risk',
-  presence: 'absent',
-  arbiterVote: 'none',
-  lossesWithArbiter: 0,
-  findings,
-});
-const withoutArbiter = (name: string): Vote => absent(ARBITER_AWAY, ...onBoth(name, 'device_not_connected'));
-const reconnecting = (name: string): Vote =>
-  absent(found('cluster_absent_at_arbiter', name), ...onBoth(name, 'device_not_connected'));
-const failure = (name: string): Finding[] => [found('one_failure_from_loss', name)];
-const nodeDown = (name: string): Vote => ({
-  state: 'at-risk',
-  presence: 'degraded',
-  lossesWithArbiter: 0,
-  findings: [...failure(name), found('node_offline', `${name}-2.example`)],
-});
-const stopped = (name: string, ...more: Finding[]): Vote => ({
-  state: 'lost',
-  presence: 'absent',
-  findings: [
-    found('quorum_lost', name),
-    found('node_offline', `${name}-2.example`),
-    found('node_unreachable', `${name}-2.example`, TIMEOUT),
-    ...more,
-  ],
-});
-const silent = (name: string, ...more: Finding[]): Vote => ({
-  state: 'unknown',
-  presence: 'unknown',
-  findings: [found('no_fresh_node_view', name), ...onBoth(name, 'node_unreachable', TIMEOUT), ...more],
-});
-const uncalled = (name: string, reason = 'tunnel_absent', ...more: Finding[]): Vote => ({
-  ...silent(name),
-  findings: [found('no_fresh_node_view', name), ...onBoth(name, 'node_unreachable', { reason }), ...more],
-});
+import {
+  absent,
+  ARBITER_AWAY,
+  failure,
+  found,
+  nodeDown,
+  onBoth,
+  reconnecting,
+  silent,
+  stopped,
+  uncalled,
+  type Vote,
+  withoutArbiter,
+} from './troubled-votes.ts';
 
 onEachDatabasePreferringPostgres('incidents', (start) => {
   let app: AlertsApp;
@@ -256,110 +224,118 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     expect(toProvider()).toHaveLength(1);
   });
 
-  it('a failed jump host is one incident for the clusters behind it, and calls no node down', async () => {
-    const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'j', user: 'jump', generate: true });
-    const jumpHost = { name: 'bastion', customerId: app.customerId, address: 'bastion.example', credentialId };
-    const via = await created(app.admin, '/v1/jump-hosts', jumpHost);
-    await app.database.write((tx) => tx.manager.update(Node, { customerId: app.customerId }, { via }));
-    for (const name of ['duo', 'pair']) {
-      const unreachable = onBoth(name, 'node_unreachable', { reason: 'jump_host_failed' });
-      await vote(name, { ...silent(name), findings: [found('no_fresh_node_view', name), ...unreachable] });
-    }
-    await minutes(10);
-    const what = expect.stringMatching(/^Umpire cannot get through the jump host bastion to (?=.*duo-1)(?=.*pair-2)/);
-    expect(await open()).toMatchObject([{ diagnosis: { cause: 'jump_host_failed', what }, affected: { clusters: 2 } }]);
-  });
-
-  it('an arbiter behind a failed jump host is one incident, which names the hop to the provider only', async () => {
-    const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'j', user: 'jump', generate: true });
-    const via = await created(app.admin, '/v1/jump-hosts', { name: 'gate', address: 'gate.example', credentialId });
-    await app.database.write((tx) => tx.manager.update(Arbiter, { id: app.arbiterId }, { via }));
-    await app.instance({ state: 'unreachable', findings: [found('jump_host_failed', 'north')] });
-    const findings = [found('arbiter_unreadable', 'arbiter', { reason: 'jump_host_failed' })];
-    await all(() => ({ state: 'unknown', presence: 'unknown', arbiterVote: 'unknown', findings }));
-    await minutes(3);
-    const what = 'The arbiter north is behind the jump host gate, and Umpire cannot get through that.';
-    expect(await open()).toMatchObject([{ diagnosis: { what, action: { command: 'umpire test-arbiter north' } } }]);
-    const { agent: customer } = await app.tokenFor({ scopes: ['read'], customerId: millId });
-    const { body } = await customer.get('/v1/incidents').expect(200);
-    expect(body.items[0].diagnosis.what).toBe('The arbiter is behind a jump host, and Umpire cannot get through that.');
-    expect(JSON.stringify(body)).not.toMatch(/gate|north/);
-  });
-
-  it('the missing tunnels of one site are one incident, also if other sites miss theirs while one calls in', async () => {
-    await callIn();
-    await all((name) => (name === 'mill' ? {} : uncalled(name)));
-    await minutes(3);
-    const hosts = ['duo-1.example', 'duo-2.example', 'pair-1.example', 'pair-2.example'];
-    const [incident, ...others] = await open();
-    expect(others).toEqual([]);
-    expect(incident).toMatchObject({ key: `site:${app.customerId}`, diagnosis: { cause: 'only_tunnel_absent' } });
-    expect(incident?.diagnosis.meaning).toContain('still gets the arbiter’s vote');
-    expect(incident?.diagnosis.action?.hosts.toSorted()).toEqual(hosts);
-    await all((name) => (name === 'pair' ? {} : uncalled(name)));
-    await minutes(3);
-    expect((await open()).map(({ key }) => key)).toEqual([`site:${millId}`, `site:${app.customerId}`]);
-  });
-
-  it.each([
-    ['tunnel_absent', 'tunnel_port_blocked'],
-    ['tunnel_server_unreachable', 'tunnel_server_down'],
-  ])('%s at all customers is one incident of the provider, until a site alone stays away', async (reason, cause) => {
-    await app.admin.post('/v1/mail-recipients').send({ address: 'it@mill.example', customerId: millId }).expect(201);
-    await callIn();
-    await all((name) => uncalled(name, reason));
-    await minutes(5);
-    const diagnosis = { cause, action: { command: 'umpire tunnels' } };
-    expect(await open()).toMatchObject([{ key: 'tunnels', customerId: null, diagnosis, affected: { clusters: 3 } }]);
-    await all((name) => (name === 'mill' ? uncalled(name) : {}));
-    await minutes(2);
-    expect(app.incidentNotices).toMatchObject([{ customerId: null }]);
-    await minutes(2);
-    expect(await open()).toMatchObject([{ key: `site:${millId}`, diagnosis: { cause: 'only_tunnel_absent' } }]);
-    expect(toProvider()).toContainEqual(expect.stringMatching(/^Resolved: .*Umpire’s tunnel/));
-  });
-
-  it('a site that goes dark while the tunnel server is down gets an incident of its own', async () => {
-    const reason = 'tunnel_server_unreachable';
-    await all((name) => uncalled(name, reason));
-    await minutes(3);
-    await vote('mill', {
-      ...uncalled('mill', reason, found('cluster_absent_at_arbiter', 'mill')),
-      arbiterVote: 'none',
+  describe('of rarer causes', { tags: 'thorough' }, () => {
+    it('a failed jump host is one incident for the clusters behind it, and calls no node down', async () => {
+      const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'j', user: 'jump', generate: true });
+      const jumpHost = { name: 'bastion', customerId: app.customerId, address: 'bastion.example', credentialId };
+      const via = await created(app.admin, '/v1/jump-hosts', jumpHost);
+      await app.database.write((tx) => tx.manager.update(Node, { customerId: app.customerId }, { via }));
+      for (const name of ['duo', 'pair']) {
+        const unreachable = onBoth(name, 'node_unreachable', { reason: 'jump_host_failed' });
+        await vote(name, { ...silent(name), findings: [found('no_fresh_node_view', name), ...unreachable] });
+      }
+      await minutes(10);
+      const what = expect.stringMatching(/^Umpire cannot get through the jump host bastion to (?=.*duo-1)(?=.*pair-2)/);
+      expect(await open()).toMatchObject([
+        { diagnosis: { cause: 'jump_host_failed', what }, affected: { clusters: 2 } },
+      ]);
     });
-    await app.pass();
-    expect((await open()).map(({ diagnosis }) => diagnosis.cause)).toEqual(['site_dark', 'tunnel_server_down']);
-  });
 
-  it('a contested tunnel is an incident that says to find the clone', async () => {
-    const findings = [found('node_unreachable', 'duo-2.example', { reason: 'tunnel_contested' })];
-    await vote('duo', { state: 'unknown', presence: 'unknown', findings });
-    await minutes(3);
-    expect(toProvider()).toEqual(['[error] Two hosts call in as duo-2.example, so Umpire uses neither. (Bakery/duo)']);
-  });
+    it('an arbiter behind a failed jump host is one incident, which names the hop to the provider only', async () => {
+      const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'j', user: 'jump', generate: true });
+      const via = await created(app.admin, '/v1/jump-hosts', { name: 'gate', address: 'gate.example', credentialId });
+      await app.database.write((tx) => tx.manager.update(Arbiter, { id: app.arbiterId }, { via }));
+      await app.instance({ state: 'unreachable', findings: [found('jump_host_failed', 'north')] });
+      const findings = [found('arbiter_unreadable', 'arbiter', { reason: 'jump_host_failed' })];
+      await all(() => ({ state: 'unknown', presence: 'unknown', arbiterVote: 'unknown', findings }));
+      await minutes(3);
+      const what = 'The arbiter north is behind the jump host gate, and Umpire cannot get through that.';
+      expect(await open()).toMatchObject([{ diagnosis: { what, action: { command: 'umpire test-arbiter north' } } }]);
+      const { agent: customer } = await app.tokenFor({ scopes: ['read'], customerId: millId });
+      const { body } = await customer.get('/v1/incidents').expect(200);
+      expect(body.items[0].diagnosis.what).toBe(
+        'The arbiter is behind a jump host, and Umpire cannot get through that.',
+      );
+      expect(JSON.stringify(body)).not.toMatch(/gate|north/);
+    });
 
-  it('if no host answers, the incident is about Umpire, also for the arbiter that timed out first', async () => {
-    await arbiterAway();
-    await app.pass(31);
-    await all((name) => silent(name, ARBITER_AWAY));
-    await minutes(3);
-    expect(await open()).toMatchObject([{ key: 'umpire', affected: { clusters: 3 } }]);
-    await app.instance({});
-    await all(() => ({}));
-    await minutes(2);
-    expect(await open()).toEqual([]);
-  });
+    it('the missing tunnels of one site are one incident, also if other sites miss theirs while one calls in', async () => {
+      await callIn();
+      await all((name) => (name === 'mill' ? {} : uncalled(name)));
+      await minutes(3);
+      const hosts = ['duo-1.example', 'duo-2.example', 'pair-1.example', 'pair-2.example'];
+      const [incident, ...others] = await open();
+      expect(others).toEqual([]);
+      expect(incident).toMatchObject({ key: `site:${app.customerId}`, diagnosis: { cause: 'only_tunnel_absent' } });
+      expect(incident?.diagnosis.meaning).toContain('still gets the arbiter’s vote');
+      expect(incident?.diagnosis.action?.hosts.toSorted()).toEqual(hosts);
+      await all((name) => (name === 'pair' ? {} : uncalled(name)));
+      await minutes(3);
+      expect((await open()).map(({ key }) => key)).toEqual([`site:${millId}`, `site:${app.customerId}`]);
+    });
 
-  it('clusters that Umpire is too busy to check are one incident, which no customer owns', async () => {
-    await all((name) => ({ state: 'unknown', presence: 'unknown', findings: [found('no_fresh_node_view', name)] }));
-    await minutes(3);
-    expect(await open()).toMatchObject([{ key: 'checks', customerId: null, affected: { clusters: 3 } }]);
-    await all(() => ({}));
-    await minutes(2);
-    expect(toProvider()).toEqual([
-      '[error] Umpire is behind with its checks.',
-      'Resolved: Umpire is behind with its checks.',
-    ]);
+    it.each([
+      ['tunnel_absent', 'tunnel_port_blocked'],
+      ['tunnel_server_unreachable', 'tunnel_server_down'],
+    ])('%s at all customers is one incident of the provider, until a site alone stays away', async (reason, cause) => {
+      await app.admin.post('/v1/mail-recipients').send({ address: 'it@mill.example', customerId: millId }).expect(201);
+      await callIn();
+      await all((name) => uncalled(name, reason));
+      await minutes(5);
+      const diagnosis = { cause, action: { command: 'umpire tunnels' } };
+      expect(await open()).toMatchObject([{ key: 'tunnels', customerId: null, diagnosis, affected: { clusters: 3 } }]);
+      await all((name) => (name === 'mill' ? uncalled(name) : {}));
+      await minutes(2);
+      expect(app.incidentNotices).toMatchObject([{ customerId: null }]);
+      await minutes(2);
+      expect(await open()).toMatchObject([{ key: `site:${millId}`, diagnosis: { cause: 'only_tunnel_absent' } }]);
+      expect(toProvider()).toContainEqual(expect.stringMatching(/^Resolved: .*Umpire’s tunnel/));
+    });
+
+    it('a site that goes dark while the tunnel server is down gets an incident of its own', async () => {
+      const reason = 'tunnel_server_unreachable';
+      await all((name) => uncalled(name, reason));
+      await minutes(3);
+      await vote('mill', {
+        ...uncalled('mill', reason, found('cluster_absent_at_arbiter', 'mill')),
+        arbiterVote: 'none',
+      });
+      await app.pass();
+      expect((await open()).map(({ diagnosis }) => diagnosis.cause)).toEqual(['site_dark', 'tunnel_server_down']);
+    });
+
+    it('a contested tunnel is an incident that says to find the clone', async () => {
+      const findings = [found('node_unreachable', 'duo-2.example', { reason: 'tunnel_contested' })];
+      await vote('duo', { state: 'unknown', presence: 'unknown', findings });
+      await minutes(3);
+      expect(toProvider()).toEqual([
+        '[error] Two hosts call in as duo-2.example, so Umpire uses neither. (Bakery/duo)',
+      ]);
+    });
+
+    it('if no host answers, the incident is about Umpire, also for the arbiter that timed out first', async () => {
+      await arbiterAway();
+      await app.pass(31);
+      await all((name) => silent(name, ARBITER_AWAY));
+      await minutes(3);
+      expect(await open()).toMatchObject([{ key: 'umpire', affected: { clusters: 3 } }]);
+      await app.instance({});
+      await all(() => ({}));
+      await minutes(2);
+      expect(await open()).toEqual([]);
+    });
+
+    it('clusters that Umpire is too busy to check are one incident, which no customer owns', async () => {
+      await all((name) => ({ state: 'unknown', presence: 'unknown', findings: [found('no_fresh_node_view', name)] }));
+      await minutes(3);
+      expect(await open()).toMatchObject([{ key: 'checks', customerId: null, affected: { clusters: 3 } }]);
+      await all(() => ({}));
+      await minutes(2);
+      expect(toProvider()).toEqual([
+        '[error] Umpire is behind with its checks.',
+        'Resolved: Umpire is behind with its checks.',
+      ]);
+    });
   });
 
   it('another cause is told once it has lasted, and muting an alert mutes its incident', async () => {

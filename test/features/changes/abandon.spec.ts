@@ -107,15 +107,19 @@ const REQUESTS: Readonly<Record<Exclude<JobKindName, 'onboard'>, () => object | 
 };
 
 describe('a frozen job that is given up', () => {
-  it.each(JOB_KINDS)('touches no host, and lets the same request through again: %s', async (kind) => {
-    if (kind !== 'onboard') await onboard();
-    const request = kind === 'onboard' ? ofCluster(kind) : await REQUESTS[kind]();
-    const { id } = await abandon(await frozenAt(request));
-    const { body } = await app.admin.post('/v1/jobs').send({ ...request, dryRun: true });
-    expect(body).toMatchObject({ allowed: true });
-    const { items } = (await app.admin.get('/v1/audit/events?kind=job.abandoned').expect(200)).body;
-    expect(items).toMatchObject([{ data: { jobId: id, jobKind: kind } }]);
-  });
+  it.each(JOB_KINDS)(
+    'touches no host, and lets the same request through again: %s',
+    { tags: 'thorough' },
+    async (kind) => {
+      if (kind !== 'onboard') await onboard();
+      const request = kind === 'onboard' ? ofCluster(kind) : await REQUESTS[kind]();
+      const { id } = await abandon(await frozenAt(request));
+      const { body } = await app.admin.post('/v1/jobs').send({ ...request, dryRun: true });
+      expect(body).toMatchObject({ allowed: true });
+      const { items } = (await app.admin.get('/v1/audit/events?kind=job.abandoned').expect(200)).body;
+      expect(items).toMatchObject([{ data: { jobId: id, jobKind: kind } }]);
+    },
+  );
 
   it('was offered as a way out by every refusal, which offers nothing that is refused in turn', async () => {
     await onboard();
@@ -132,7 +136,7 @@ describe('a frozen job that is given up', () => {
       expect(text).toContain(ways);
   });
 
-  it('discards the certificates that no host can be using', async () => {
+  it('discards the certificates that no host can be using', { tags: 'thorough' }, async () => {
     await abandon(await frozenAt(ofCluster('onboard'), 'build-database'));
     expect(await certificateStates()).toEqual(['discarded', 'discarded']);
   });
@@ -156,16 +160,20 @@ describe('a frozen job that is given up', () => {
     expect(app.hosts.cluster.distrusted.size).toBe(4);
   });
 
-  it('leaves a qnetd running that has clients and its certificate, and prepare-arbiter records it without a restart', async () => {
-    await onboard();
-    await abandon(await frozenAt(ofArbiter('rotate'), 'probe-qnetd'));
-    const { body } = await app.admin.post('/v1/jobs').send({ ...ofArbiter('prepare-arbiter'), dryRun: true });
-    expect(body).toMatchObject({
-      steps: ['probe-qnetd', 'enable-qnetd', 'record-preparation'].map((name) => ({ name })),
-    });
-  });
+  it(
+    'leaves a qnetd running that has clients and its certificate, and prepare-arbiter records it without a restart',
+    { tags: 'thorough' },
+    async () => {
+      await onboard();
+      await abandon(await frozenAt(ofArbiter('rotate'), 'probe-qnetd'));
+      const { body } = await app.admin.post('/v1/jobs').send({ ...ofArbiter('prepare-arbiter'), dryRun: true });
+      expect(body).toMatchObject({
+        steps: ['probe-qnetd', 'enable-qnetd', 'record-preparation'].map((name) => ({ name })),
+      });
+    },
+  );
 
-  it('has its restore timers removed by the next job, before that changes anything', async () => {
+  it('has its restore timers removed by the next job, before that changes anything', { tags: 'thorough' }, async () => {
     const { id, finding } = await abandon(await frozenAt(ofCluster('onboard'), 'keep-config'));
     expect(finding?.message).toContain(`"umpire reconcile ${NAME}"`);
     const ran = app.hosts.changes.length;

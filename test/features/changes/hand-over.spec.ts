@@ -61,14 +61,18 @@ describe('a hand-over (invariant 32)', () => {
     expectSettledAt(next);
   });
 
-  it('reloads the other node if the first one has booted from the new corosync.conf', async () => {
-    once('reload.sh', FIRST, () => {
-      for (const node of app.hosts.cluster.nodes.slice(0, 1))
-        Object.assign(node, { runningVersion: versionIn(node.config), named: next });
-    });
-    expect(await move()).toMatchObject({ state: 'done' });
-    expectSettledAt(next);
-  });
+  it(
+    'reloads the other node if the first one has booted from the new corosync.conf',
+    { tags: 'thorough' },
+    async () => {
+      once('reload.sh', FIRST, () => {
+        for (const node of app.hosts.cluster.nodes.slice(0, 1))
+          Object.assign(node, { runningVersion: versionIn(node.config), named: next });
+      });
+      expect(await move()).toMatchObject({ state: 'done' });
+      expectSettledAt(next);
+    },
+  );
 
   it('goes back by another hand-over if the new qnetd gives no vote', async () => {
     app.hosts.before('start-qdevice.sh', () => (devices().includes(OLD) ? undefined : refusing('vote_not_cast')));
@@ -76,7 +80,7 @@ describe('a hand-over (invariant 32)', () => {
     expectSettledAt(OLD);
   });
 
-  it('does not go back to a qnetd that has died meanwhile', async () => {
+  it('does not go back to a qnetd that has died meanwhile', { tags: 'thorough' }, async () => {
     app.hosts.before('reload.sh', () => {
       app.hosts.before('try-port.sh', () => told('failed\nConnection refused\n'));
       return refusing('reload_failed');
@@ -86,19 +90,23 @@ describe('a hand-over (invariant 32)', () => {
     expect(devices()).toEqual([next, next]);
   });
 
-  it('releases all nodes for the old qnetd and begins again if one is slow, and its late hold changes nothing', async () => {
-    let late: Promise<unknown> = Promise.resolve();
-    const between: (string | null)[][] = [];
-    once('hold-device.sh', SECOND, () => (late = wait(4_000)));
-    app.hosts.before('release-device.sh', ({ args }) => void between.push([args[7] ?? null]), FIRST);
-    expect(await move()).toMatchObject({ state: 'done' });
-    await late;
-    await wait(50);
-    expect(between.flat()).toEqual(['5403', next]);
-    expectSettledAt(next);
-  });
+  it(
+    'releases all nodes for the old qnetd and begins again if one is slow, and its late hold changes nothing',
+    { tags: 'thorough' },
+    async () => {
+      let late: Promise<unknown> = Promise.resolve();
+      const between: (string | null)[][] = [];
+      once('hold-device.sh', SECOND, () => (late = wait(4_000)));
+      app.hosts.before('release-device.sh', ({ args }) => void between.push([args[7] ?? null]), FIRST);
+      expect(await move()).toMatchObject({ state: 'done' });
+      await late;
+      await wait(50);
+      expect(between.flat()).toEqual(['5403', next]);
+      expectSettledAt(next);
+    },
+  );
 
-  it('holds all nodes again if a person has given orders meanwhile', async () => {
+  it('holds all nodes again if a person has given orders meanwhile', { tags: 'thorough' }, async () => {
     once('release-device.sh', SECOND, () =>
       Object.assign(app.hosts.cluster.node(SECOND).handOver, { number: 1002, claim: '-' }),
     );
@@ -109,7 +117,7 @@ describe('a hand-over (invariant 32)', () => {
   });
 });
 
-describe('if a node dies during a hand-over, the other keeps the vote of', () => {
+describe('if a node dies during a hand-over, the other keeps the vote of', { tags: 'thorough' }, () => {
   it.each([
     ['the old qnetd, before all devices have ended', 'hold-device.sh', () => OLD],
     ['the new qnetd, once all devices have ended', 'release-device.sh', () => next],
@@ -127,7 +135,7 @@ describe('if a node dies during a hand-over, the other keeps the vote of', () =>
   });
 });
 
-describe('a job that version 0.3 left in its hand-over', () => {
+describe('a job that version 0.3 left in its hand-over', { tags: 'thorough' }, () => {
   /** Stops a move before its hand-over, and rewrites the journal as that version would have written it. */
   const leftByEarlierVersion = async (): Promise<string> => {
     once('claim-device.sh', FIRST, () => app.admin.post('/v1/freeze').send({ reason: 'upgrade' }));

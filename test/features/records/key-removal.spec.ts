@@ -79,35 +79,43 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
     expect(await removal()).toMatchObject({ findings: [] });
   });
 
-  it('waits until no node has leftovers, and is not taken for done after another onboarding', async () => {
-    await onboard();
-    app.hosts.before('delete-database.sh', () => refusing('run_not_written'), SECOND);
-    const { steps } = await app.ended(await app.offboard({ removeKey: true }));
-    expect(steps.slice(-2)).toMatchObject([1, 2].map(() => ({ finding: { params: { reason: 'leftovers' } } })));
-    expect(authorized.size).toBe(1);
-    app.hosts.leave('delete-database.sh');
-    await app.ended(await app.offboard({ removeKey: true }));
-    expect(authorized.size).toBe(0);
+  it(
+    'waits until no node has leftovers, and is not taken for done after another onboarding',
+    { tags: 'thorough' },
+    async () => {
+      await onboard();
+      app.hosts.before('delete-database.sh', () => refusing('run_not_written'), SECOND);
+      const { steps } = await app.ended(await app.offboard({ removeKey: true }));
+      expect(steps.slice(-2)).toMatchObject([1, 2].map(() => ({ finding: { params: { reason: 'leftovers' } } })));
+      expect(authorized.size).toBe(1);
+      app.hosts.leave('delete-database.sh');
+      await app.ended(await app.offboard({ removeKey: true }));
+      expect(authorized.size).toBe(0);
 
-    authorized.add(credential.publicKey);
-    await onboard();
-    await app.ended(await app.offboard());
-    expect(reasonsIn(await removal({ keepKey: true }))).toEqual(onBoth('asked'));
-  });
+      authorized.add(credential.publicKey);
+      await onboard();
+      await app.ended(await app.offboard());
+      expect(reasonsIn(await removal({ keepKey: true }))).toEqual(onBoth('asked'));
+    },
+  );
 
-  it('takes both keys of a rotation, and names a node that does not answer, also in the audit log', async () => {
-    down = SECOND;
-    const { publicKey } = await rotate();
-    expect(authorized.size).toBe(2);
-    await remove(app.admin, cluster).expect(204);
-    expect(authorized.size).toBe(0);
-    const [one, other] = [credential.publicKey, publicKey].map((key: string) => key.split(' ')[1]);
-    const command = `sed -i --follow-symlinks '\\|${one}|d; \\|${other}|d' ~root/.ssh/authorized_keys`;
-    expect(await shown(app.admin, '/v1/audit/events?kind=node.access-left')).toMatchObject({
-      items: [{ data: { address: SECOND, command } }],
-    });
-    expect(await rotate()).toBeNull();
-  });
+  it(
+    'takes both keys of a rotation, and names a node that does not answer, also in the audit log',
+    { tags: 'thorough' },
+    async () => {
+      down = SECOND;
+      const { publicKey } = await rotate();
+      expect(authorized.size).toBe(2);
+      await remove(app.admin, cluster).expect(204);
+      expect(authorized.size).toBe(0);
+      const [one, other] = [credential.publicKey, publicKey].map((key: string) => key.split(' ')[1]);
+      const command = `sed -i --follow-symlinks '\\|${one}|d; \\|${other}|d' ~root/.ssh/authorized_keys`;
+      expect(await shown(app.admin, '/v1/audit/events?kind=node.access-left')).toMatchObject({
+        items: [{ data: { address: SECOND, command } }],
+      });
+      expect(await rotate()).toBeNull();
+    },
+  );
 
   it('leaves a key that the user supplied, and does not even log in', async () => {
     const { privateKey, publicKey } = await generateSshKey('anna@laptop');
@@ -121,7 +129,7 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
     expect(app.hosts.logins).toEqual([]);
   });
 
-  it('leaves it to the last cluster that is registered on one of the machines', async () => {
+  it('leaves it to the last cluster that is registered on one of the machines', { tags: 'thorough' }, async () => {
     const twinId = await created(app.admin, '/v1/clusters', {
       customerId: app.customerId,
       arbiterId: app.arbiterId,
@@ -136,12 +144,12 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
     expect(authorized.size).toBe(0);
   });
 
-  it('says so if sshd still accepts it', async () => {
+  it('says so if sshd still accepts it', { tags: 'thorough' }, async () => {
     app.hosts.before('authorize-key.sh', () => told(''));
     expect(reasonsIn(await removal())).toEqual(onBoth('still-accepted'));
   });
 
-  it('does not take a refused login for proof that it is gone', async () => {
+  it('does not take a refused login for proof that it is gone', { tags: 'thorough' }, async () => {
     authorized.clear();
     expect(reasonsIn(await removal())).toEqual(onBoth('failed'));
   });

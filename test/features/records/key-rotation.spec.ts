@@ -84,7 +84,7 @@ onEachDatabase('rotating an SSH key', (start) => {
     expectRotated(await settled());
   });
 
-  it('does not wait for an attempt that was planned while the clock was ahead', async () => {
+  it('does not wait for an attempt that was planned while the clock was ahead', { tags: 'thorough' }, async () => {
     down.add(SECOND);
     app.clock.advance(60 * MINUTE_MS);
     await rotate();
@@ -93,7 +93,7 @@ onEachDatabase('rotating an SSH key', (start) => {
     expectRotated(await settled());
   });
 
-  it('does not switch to a key that a host refuses, and can be cancelled', async () => {
+  it('does not switch to a key that a host refuses, and can be cancelled', { tags: 'thorough' }, async () => {
     afterEdit = () => authorized.set(FIRST, new Set([old]));
     expect(codesIn((await rotate()).rotation)).toEqual(['new_key_refused']);
     await remove(app.admin, `${path}/rotation`).expect(202);
@@ -101,21 +101,25 @@ onEachDatabase('rotating an SSH key', (start) => {
     expect(keysOnHosts()).toEqual([[old], [old], [old]]);
   });
 
-  it('repairs a host that loses the new key after the switch, and reports one that keeps the old', async () => {
-    afterEdit = (address, action) => {
-      if (address !== FIRST || action !== 'remove') return;
-      authorized
-        .set(SECOND, new Set([old]))
-        .get(FIRST)
-        ?.add(old);
-    };
-    const { rotation, publicKey } = await rotate();
-    expect(codesIn(rotation)).toEqual(['old_key_still_accepted']);
-    expect(authorized.get(SECOND)).toEqual(new Set([publicKey]));
-    expect((await remove(app.admin, `${path}/rotation`)).body.code).toBe('key_rotation_not_cancellable');
-    afterEdit = () => undefined;
-    expectRotated(await rotate());
-  });
+  it(
+    'repairs a host that loses the new key after the switch, and reports one that keeps the old',
+    { tags: 'thorough' },
+    async () => {
+      afterEdit = (address, action) => {
+        if (address !== FIRST || action !== 'remove') return;
+        authorized
+          .set(SECOND, new Set([old]))
+          .get(FIRST)
+          ?.add(old);
+      };
+      const { rotation, publicKey } = await rotate();
+      expect(codesIn(rotation)).toEqual(['old_key_still_accepted']);
+      expect(authorized.get(SECOND)).toEqual(new Set([publicKey]));
+      expect((await remove(app.admin, `${path}/rotation`)).body.code).toBe('key_rotation_not_cancellable');
+      afterEdit = () => undefined;
+      expectRotated(await rotate());
+    },
+  );
 
   it('stops at a freeze, and continues after it (invariant 29)', async () => {
     afterEdit = (address) => address === FIRST && app.admin.post('/v1/freeze').send({ reason: 'stop' });
@@ -138,7 +142,7 @@ onEachDatabase('rotating an SSH key', (start) => {
     expectRotated(await settled());
   });
 
-  it('leaves the old key where another credential needs it', async () => {
+  it('leaves the old key where another credential needs it', { tags: 'thorough' }, async () => {
     const pair = await generateSshKey('shared');
     const privateKey = pair.privateKey.reveal();
     await patch(app.admin, path, { privateKey }).expect(200);

@@ -43,7 +43,7 @@ onEachDatabase('automatic renewal', (start) => {
       (jobs) => jobs.every(({ state }) => state === 'done'),
     );
 
-  it('does nothing while the certificates are new, and shows when they will be due', async () => {
+  it('does nothing while the certificates are new, and shows when they will be due', { tags: 'thorough' }, async () => {
     await app.pass();
     const renewal = await app.renewal();
     expect(renewal).toMatchObject({
@@ -102,59 +102,71 @@ onEachDatabase('automatic renewal', (start) => {
     expect(await app.renewal()).toMatchObject({ reason: 'revoked', failures: 1 });
   });
 
-  it('retries a refused rotation with a growing pause, and immediately when something changes', async () => {
-    app.holdVote();
-    await untilDue();
-    app.rotations = DEGRADED;
-    await app.pass();
-    const first = await app.renewal();
-    expect(first).toMatchObject({
-      state: 'due',
-      waitsFor: 'back_off',
-      failures: 1,
-      finding: { code: 'membership_differs' },
-    });
-    expect(epoch(first.readyAt) - app.clock.now()).toBe(15 * MINUTE_MS);
-    await app.pass();
-    expect((await app.renewal()).failures).toBe(1);
-    app.clock.advance(15 * MINUTE_MS);
-    await app.pass();
-    const second = await app.renewal();
-    expect(second.failures).toBe(2);
-    expect(epoch(second.readyAt) - app.clock.now()).toBe(30 * MINUTE_MS);
-    expect(await asked()).toBe(0);
-    // A new reason allows a new attempt.
-    app.rotations = 'replace';
-    app.clock.advance(11 * MINUTE_MS);
-    await app.change({ state: 'revoked', revokedAt: app.clock.now(), revocationReason: 'superseded' });
-    app.clock.advance(MINUTE_MS);
-    await app.pass();
-    expect(await asked()).toBe(1);
-  });
+  it(
+    'retries a refused rotation with a growing pause, and immediately when something changes',
+    { tags: 'thorough' },
+    async () => {
+      app.holdVote();
+      await untilDue();
+      app.rotations = DEGRADED;
+      await app.pass();
+      const first = await app.renewal();
+      expect(first).toMatchObject({
+        state: 'due',
+        waitsFor: 'back_off',
+        failures: 1,
+        finding: { code: 'membership_differs' },
+      });
+      expect(epoch(first.readyAt) - app.clock.now()).toBe(15 * MINUTE_MS);
+      await app.pass();
+      expect((await app.renewal()).failures).toBe(1);
+      app.clock.advance(15 * MINUTE_MS);
+      await app.pass();
+      const second = await app.renewal();
+      expect(second.failures).toBe(2);
+      expect(epoch(second.readyAt) - app.clock.now()).toBe(30 * MINUTE_MS);
+      expect(await asked()).toBe(0);
+      // A new reason allows a new attempt.
+      app.rotations = 'replace';
+      app.clock.advance(11 * MINUTE_MS);
+      await app.change({ state: 'revoked', revokedAt: app.clock.now(), revocationReason: 'superseded' });
+      app.clock.advance(MINUTE_MS);
+      await app.pass();
+      expect(await asked()).toBe(1);
+    },
+  );
 
-  it('counts a job that leaves the target due as a failure, so that it does not loop', async () => {
-    app.holdVote();
-    await untilDue();
-    app.rotations = 'change-nothing';
-    await app.pass();
-    await settled();
-    const left = await eventually(
-      async () => {
-        await app.pass();
-        return app.renewal();
-      },
-      ({ state }) => state === 'due',
-    );
-    expect(left).toMatchObject({ waitsFor: 'back_off', failures: 1, finding: { code: 'rotation_left_it_due' } });
-    await app.pass();
-    expect(await asked()).toBe(1);
-  });
+  it(
+    'counts a job that leaves the target due as a failure, so that it does not loop',
+    { tags: 'thorough' },
+    async () => {
+      app.holdVote();
+      await untilDue();
+      app.rotations = 'change-nothing';
+      await app.pass();
+      await settled();
+      const left = await eventually(
+        async () => {
+          await app.pass();
+          return app.renewal();
+        },
+        ({ state }) => state === 'due',
+      );
+      expect(left).toMatchObject({ waitsFor: 'back_off', failures: 1, finding: { code: 'rotation_left_it_due' } });
+      await app.pass();
+      expect(await asked()).toBe(1);
+    },
+  );
 
-  it('does not replace a certificate that was revoked for good, which would give a thief a new one', async () => {
-    await app.change({ state: 'revoked', revokedAt: app.clock.now(), revocationReason: 'keyCompromise' });
-    await app.pass();
-    expect(await asked()).toBe(0);
-  });
+  it(
+    'does not replace a certificate that was revoked for good, which would give a thief a new one',
+    { tags: 'thorough' },
+    async () => {
+      await app.change({ state: 'revoked', revokedAt: app.clock.now(), revocationReason: 'keyCompromise' });
+      await app.pass();
+      expect(await asked()).toBe(0);
+    },
+  );
 
   it('waits during a freeze, and continues afterwards (invariant 29)', async () => {
     await untilDue();
@@ -190,7 +202,7 @@ onEachDatabase('automatic renewal', (start) => {
     expect(body.items[0].data.because).toBe('last_call');
   });
 
-  it('begins within its schedule, at the next pass if it missed the opening', async () => {
+  it('begins within its schedule, at the next pass if it missed the opening', { tags: 'thorough' }, async () => {
     const { clock } = app;
     const schedule = {
       clusterId: app.clusterId,
@@ -213,7 +225,7 @@ onEachDatabase('automatic renewal', (start) => {
     expect(await asked()).toBe(1);
   });
 
-  it('does not begin outside its schedule after missing the whole window', async () => {
+  it('does not begin outside its schedule after missing the whole window', { tags: 'thorough' }, async () => {
     const { clock } = app;
     const schedule = { clusterId: app.clusterId, cron: '0 3 * * *', timeZone: 'UTC', durationMinutes: 60 };
     await app.admin
@@ -230,7 +242,7 @@ onEachDatabase('automatic renewal', (start) => {
     expect(await app.renewal()).toMatchObject({ waitsFor: 'schedule', readyAt: iso(plus(clock.now(), 20 * HOUR_MS)) });
   });
 
-  it('begins during a maintenance window for the target', async () => {
+  it('begins during a maintenance window for the target', { tags: 'thorough' }, async () => {
     const schedule = { cron: '0 3 1 1 *', timeZone: 'UTC', durationMinutes: 60, reason: 'New year' };
     await app.admin.post('/v1/rotation-schedules').send(schedule).expect(201);
     await untilDue();
@@ -254,7 +266,7 @@ onEachDatabase('automatic renewal', (start) => {
     expect(await asked()).toBe(1);
   });
 
-  it('waits while the limit of concurrent rotations is reached', async () => {
+  it('waits while the limit of concurrent rotations is reached', { tags: 'thorough' }, async () => {
     await untilDue();
     const { database, customerId } = app;
     const [model] = await database.read.manager.findBy(Job, { kind: 'onboard' });
@@ -280,42 +292,50 @@ onEachDatabase('automatic renewal', (start) => {
     expect(await asked()).toBe(3);
   });
 
-  it('waits for a frozen job only if that job holds the same cluster or arbiter (invariant 17)', async () => {
-    await untilDue();
-    const { database, customerId, clusterId } = app;
-    const [model] = await database.read.manager.findBy(Job, { kind: 'onboard' });
-    const [cluster] = await database.read.manager.findBy(Cluster, { id: clusterId });
-    const frozen = { kind: 'rotate', clusterId: randomUUIDv7(), customerId, state: 'frozen' } as const;
-    const ids = Array.from({ length: 5 }, () => randomUUIDv7());
-    const occupy = (jobId: string | null) => (tx: Transaction) =>
-      tx.manager.update(QnetdInstance, { id: cluster?.instanceId ?? '' }, { jobId });
-    await database.write(async (tx) => {
-      for (const id of ids) await tx.manager.insert(Job, { ...(model as object), ...frozen, id });
-      await tx.manager.update(Renewal, { id: cluster?.instanceId ?? '' }, { state: 'due', failures: 1 });
-      await occupy(ids[0] ?? '')(tx);
-    });
-    await app.pass();
-    expect(await asked()).toBe(ids.length);
-    expect(await app.renewal()).toMatchObject({ state: 'due', waitsFor: 'turn', failures: 0 });
-    await database.write(occupy(null));
-    await app.pass();
-    expect(await asked()).toBe(ids.length + 1);
-  });
+  it(
+    'waits for a frozen job only if that job holds the same cluster or arbiter (invariant 17)',
+    { tags: 'thorough' },
+    async () => {
+      await untilDue();
+      const { database, customerId, clusterId } = app;
+      const [model] = await database.read.manager.findBy(Job, { kind: 'onboard' });
+      const [cluster] = await database.read.manager.findBy(Cluster, { id: clusterId });
+      const frozen = { kind: 'rotate', clusterId: randomUUIDv7(), customerId, state: 'frozen' } as const;
+      const ids = Array.from({ length: 5 }, () => randomUUIDv7());
+      const occupy = (jobId: string | null) => (tx: Transaction) =>
+        tx.manager.update(QnetdInstance, { id: cluster?.instanceId ?? '' }, { jobId });
+      await database.write(async (tx) => {
+        for (const id of ids) await tx.manager.insert(Job, { ...(model as object), ...frozen, id });
+        await tx.manager.update(Renewal, { id: cluster?.instanceId ?? '' }, { state: 'due', failures: 1 });
+        await occupy(ids[0] ?? '')(tx);
+      });
+      await app.pass();
+      expect(await asked()).toBe(ids.length);
+      expect(await app.renewal()).toMatchObject({ state: 'due', waitsFor: 'turn', failures: 0 });
+      await database.write(occupy(null));
+      await app.pass();
+      expect(await asked()).toBe(ids.length + 1);
+    },
+  );
 
-  it('requests only one rotation when three processes find the target at the same time', async () => {
-    await untilDue();
-    const { read } = app.database;
-    const get = <T>(type: new (...parts: never[]) => T): T => app.umpire.app.get(type, { strict: false });
-    const row = await get(RenewalsStore).find(read, EVERYTHING, app.clusterId);
-    if (!row) throw new Error('nobody looks after the cluster');
-    const ask = get(RequestRotation);
-    await Promise.all([ask.run(row), ask.run(row), ask.run({ ...row })]);
-    expect(await asked()).toBe(1);
-    const { body } = await app.admin.get('/v1/audit/events?kind=rotation.asked').expect(200);
-    expect(body.items).toHaveLength(1);
-  });
+  it(
+    'requests only one rotation when three processes find the target at the same time',
+    { tags: 'thorough' },
+    async () => {
+      await untilDue();
+      const { read } = app.database;
+      const get = <T>(type: new (...parts: never[]) => T): T => app.umpire.app.get(type, { strict: false });
+      const row = await get(RenewalsStore).find(read, EVERYTHING, app.clusterId);
+      if (!row) throw new Error('nobody looks after the cluster');
+      const ask = get(RequestRotation);
+      await Promise.all([ask.run(row), ask.run(row), ask.run({ ...row })]);
+      expect(await asked()).toBe(1);
+      const { body } = await app.admin.get('/v1/audit/events?kind=rotation.asked').expect(200);
+      expect(body.items).toHaveLength(1);
+    },
+  );
 
-  it('waits if a campaign has used up the limit since the target was chosen', async () => {
+  it('waits if a campaign has used up the limit since the target was chosen', { tags: 'thorough' }, async () => {
     await untilDue();
     const { arbiterId, customerId } = app;
     const row = await app.database.read.manager.findOneByOrFail(Renewal, { id: app.clusterId });
@@ -328,7 +348,7 @@ onEachDatabase('automatic renewal', (start) => {
     expect(await asked()).toBe(1);
   });
 
-  it('stops watching a cluster once it is off-boarded', async () => {
+  it('stops watching a cluster once it is off-boarded', { tags: 'thorough' }, async () => {
     await app.pass();
     await app.renewal();
     const ended = await app.ended(await app.offboard());
@@ -363,7 +383,7 @@ onEachDatabase('automatic renewal', (start) => {
     expect((await owner.get('/v1/renewals').expect(200)).body.items).toMatchObject([{ id: app.clusterId }]);
   });
 
-  it('exports the number of due certificates by reason', async () => {
+  it('exports the number of due certificates by reason', { tags: 'thorough' }, async () => {
     const due = async () =>
       Object.fromEntries(
         [

@@ -152,84 +152,106 @@ const everythingIsOnTime = async (aheadMs: number, isRestarted: boolean, databas
   }));
 };
 
-describe.each([
-  { by: '400 days', aheadMs: 400 * DAY_MS, isRestarted: false },
-  { by: '400 days', aheadMs: 400 * DAY_MS, isRestarted: true },
-  { by: '3 hours', aheadMs: 3 * HOUR_MS, isRestarted: false },
-  { by: '3 hours', aheadMs: 3 * HOUR_MS, isRestarted: true },
-])('a service whose clock was $by ahead (restarted: $isRestarted)', ({ aheadMs, isRestarted }) => {
+const alertsAreOnTime = async (aheadMs: number, isRestarted: boolean): Promise<void> => {
+  const first = await startAlertsApp(startApp, { clock });
+  app = first;
+  const worse = await first.cluster('worse');
+  const healed = await first.cluster('healed');
+  clock.aheadMs = aheadMs;
+  for (const clusterId of [worse, healed]) await first.vote(LOST, clusterId);
+  await first.pass(60);
+  await first.vote(AT_RISK);
+  await first.vote({ ...LOST, findings: AT_RISK.findings ?? [] }, worse);
+  await first.vote(HEALTHY, healed);
+  await first.pass();
+  const lostOf = async (hands: Pick<typeof first, 'alerts'>, clusterId: string) =>
+    hands.alerts(`?clusterId=${clusterId}&rule=vote_lost`);
+  expect(await first.alerts('?rule=vote_at_risk')).toEqual([]);
+  expect(await lostOf(first, worse)).toMatchObject([{ updates: 0 }]);
+  expect(await lostOf(first, healed)).toMatchObject([{ state: 'open' }]);
+
+  await setBack(isRestarted);
+  const next = isRestarted ? handsOn(app, first) : first;
+  await next.pass(300);
+  expect(await next.alerts('?rule=vote_at_risk')).toMatchObject([{ state: 'open' }]);
+  expect(await lostOf(next, worse)).toMatchObject([{ updates: 1 }]);
+  expect(await lostOf(next, healed)).toMatchObject([{ state: 'resolved' }]);
+};
+
+describe('a service whose clock was 400 days ahead', () => {
   it('renews, proves, checks, backs up, delivers and reports on time (invariant 17)', () =>
-    everythingIsOnTime(aheadMs, isRestarted, null));
+    everythingIsOnTime(400 * DAY_MS, false, null));
 
-  it('opens, updates and resolves alerts on time', async () => {
-    const first = await startAlertsApp(startApp, { clock });
-    app = first;
-    const worse = await first.cluster('worse');
-    const healed = await first.cluster('healed');
-    clock.aheadMs = aheadMs;
-    for (const clusterId of [worse, healed]) await first.vote(LOST, clusterId);
-    await first.pass(60);
-    await first.vote(AT_RISK);
-    await first.vote({ ...LOST, findings: AT_RISK.findings ?? [] }, worse);
-    await first.vote(HEALTHY, healed);
-    await first.pass();
-    const lostOf = async (hands: Pick<typeof first, 'alerts'>, clusterId: string) =>
-      hands.alerts(`?clusterId=${clusterId}&rule=vote_lost`);
-    expect(await first.alerts('?rule=vote_at_risk')).toEqual([]);
-    expect(await lostOf(first, worse)).toMatchObject([{ updates: 0 }]);
-    expect(await lostOf(first, healed)).toMatchObject([{ state: 'open' }]);
-
-    await setBack(isRestarted);
-    const next = isRestarted ? handsOn(app, first) : first;
-    await next.pass(300);
-    expect(await next.alerts('?rule=vote_at_risk')).toMatchObject([{ state: 'open' }]);
-    expect(await lostOf(next, worse)).toMatchObject([{ updates: 1 }]);
-    expect(await lostOf(next, healed)).toMatchObject([{ state: 'resolved' }]);
-  });
+  it('opens, updates and resolves alerts on time', () => alertsAreOnTime(400 * DAY_MS, true));
 });
 
-it('a rollover goes on after a refusal and after its rest, although both began while the clock was ahead', async () => {
-  const fleet = await startRolloverApp((options) => startApp({ ...options, clock }));
-  app = fleet;
-  const aheadForAMinute = async (id: string): Promise<void> => {
-    clock.aheadMs = 3 * HOUR_MS;
-    await fleet.settle(id);
-    const isAhead = async (): Promise<boolean> =>
-      (await rows(Rollover)).some(({ overSince }) => (overSince ?? 0) > clock.now() + HOUR_MS) ||
-      (await rows(CampaignMember)).some(({ notBefore }) => (notBefore ?? 0) > clock.now() + HOUR_MS);
-    clock.aheadMs = 0;
+describe('a service whose clock was ahead', { tags: 'thorough' }, () => {
+  const BRIEFLY = [
+    { by: '3 hours', aheadMs: 3 * HOUR_MS, isRestarted: false },
+    { by: '3 hours', aheadMs: 3 * HOUR_MS, isRestarted: true },
+  ];
+
+  it.each([...BRIEFLY, { by: '400 days', aheadMs: 400 * DAY_MS, isRestarted: true }])(
+    'by $by puts nothing off (restarted: $isRestarted)',
+    ({ aheadMs, isRestarted }) => everythingIsOnTime(aheadMs, isRestarted, null),
+  );
+
+  it.each([...BRIEFLY, { by: '400 days', aheadMs: 400 * DAY_MS, isRestarted: false }])(
+    'by $by delays no alert (restarted: $isRestarted)',
+    ({ aheadMs, isRestarted }) => alertsAreOnTime(aheadMs, isRestarted),
+  );
+});
+
+it(
+  'a rollover goes on after a refusal and after its rest, although both began while the clock was ahead',
+  { tags: 'thorough' },
+  async () => {
+    const fleet = await startRolloverApp((options) => startApp({ ...options, clock }));
+    app = fleet;
+    const aheadForAMinute = async (id: string): Promise<void> => {
+      clock.aheadMs = 3 * HOUR_MS;
+      await fleet.settle(id);
+      const isAhead = async (): Promise<boolean> =>
+        (await rows(Rollover)).some(({ overSince }) => (overSince ?? 0) > clock.now() + HOUR_MS) ||
+        (await rows(CampaignMember)).some(({ notBefore }) => (notBefore ?? 0) > clock.now() + HOUR_MS);
+      clock.aheadMs = 0;
+      clock.advance(MINUTE_MS);
+      await eventually(isAhead, (isSo) => !isSo);
+    };
+    fleet.refusals.set('trust-ca c1', new Refusal('conflict', 'change_in_progress', 'Another job is changing c1.'));
+    const id = await fleet.begin({ restMinutes: 60 });
+    await aheadForAMinute(id);
+    const asked = (): number => fleet.did.filter((what) => what === 'trust-ca c1').length;
+    const before = asked();
     clock.advance(MINUTE_MS);
-    await eventually(isAhead, (isSo) => !isSo);
-  };
-  fleet.refusals.set('trust-ca c1', new Refusal('conflict', 'change_in_progress', 'Another job is changing c1.'));
-  const id = await fleet.begin({ restMinutes: 60 });
-  await aheadForAMinute(id);
-  const asked = (): number => fleet.did.filter((what) => what === 'trust-ca c1').length;
-  const before = asked();
-  clock.advance(MINUTE_MS);
-  await fleet.settle(id);
-  expect(asked()).toBeGreaterThan(before);
+    await fleet.settle(id);
+    expect(asked()).toBeGreaterThan(before);
 
-  fleet.refusals.clear();
-  await aheadForAMinute(id);
-  expect((await fleet.settle(id)).rollover).toMatchObject({ phase: 'trust', waitsFor: [{ code: 'rollover_rests' }] });
-  clock.advance(HOUR_MS);
-  expect((await fleet.settle(id)).rollover.phase).toBe('clients');
-});
+    fleet.refusals.clear();
+    await aheadForAMinute(id);
+    expect((await fleet.settle(id)).rollover).toMatchObject({ phase: 'trust', waitsFor: [{ code: 'rollover_rests' }] });
+    clock.advance(HOUR_MS);
+    expect((await fleet.settle(id)).rollover.phase).toBe('clients');
+  },
+);
 
-it('a pause that is longer than any can be is ended, even if nothing else shows that the clock was ahead', async () => {
-  const fleet = await startJobsApp({ start: startWithTrueHosts });
-  app = fleet;
-  await fleet.ended(await fleet.onboard());
-  await part(WatchRenewals).pass();
-  const heldUntil = plus(clock.now(), 400 * DAY_MS);
-  await app.database.write((tx) => tx.manager.update(Renewal, { id: fleet.clusterId }, { heldUntil }));
-  await setBack(true);
-  const renewal = await app.database.read.manager.findOneByOrFail(Renewal, { id: fleet.clusterId });
-  expect(renewal.heldUntil ?? 0).toBeLessThanOrEqual(clock.now());
-});
+it(
+  'a pause that is longer than any can be is ended, even if nothing else shows that the clock was ahead',
+  { tags: 'thorough' },
+  async () => {
+    const fleet = await startJobsApp({ start: startWithTrueHosts });
+    app = fleet;
+    await fleet.ended(await fleet.onboard());
+    await part(WatchRenewals).pass();
+    const heldUntil = plus(clock.now(), 400 * DAY_MS);
+    await app.database.write((tx) => tx.manager.update(Renewal, { id: fleet.clusterId }, { heldUntil }));
+    await setBack(true);
+    const renewal = await app.database.read.manager.findOneByOrFail(Renewal, { id: fleet.clusterId });
+    expect(renewal.heldUntil ?? 0).toBeLessThanOrEqual(clock.now());
+  },
+);
 
-describe('a clock that was ahead, on PostgreSQL', () => {
+describe('a clock that was ahead, on PostgreSQL', { tags: 'thorough' }, () => {
   onPostgres(() => {
     const server = PostgresServer.running(inject('postgresFolder') ?? '');
     afterAll(() => server.dropCreatedDatabases());

@@ -108,31 +108,35 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     await approve(id).expect(200);
   });
 
-  it('cannot be approved by one admin using a token they rotated, or a second token of their own', async () => {
-    const admin = await app.tokenFor({ scopes: ['admin'] });
-    const secret = async (answer: Promise<{ body: unknown }>) => ((await answer).body as { token: string }).token;
-    const { id } = (await offboard(admin.agent).expect(201)).body as ShownApproval;
-    const rotated = await secret(admin.agent.post(`/v1/tokens/${second.id}/rotate`).send({}).expect(200));
-    expect((await approve(id, app.as(rotated)).expect(403)).body).toMatchObject({ code: 'same_person' });
-    const made = async () =>
-      app.as(
-        await secret(
-          admin.agent
-            .post('/v1/tokens')
-            .send({ name: 'made', ...OPERATE })
-            .expect(201),
-        ),
-      );
-    const another = (await offboard(await made()).expect(201)).body as ShownApproval;
-    expect((await approve(another.id, await made()).expect(403)).body).toMatchObject({ code: 'same_person' });
-    expect(await jobs()).toBe(0);
-    // Rotating your own token does not change your identity.
-    const own = await app.tokenFor({ scopes: ['admin'] });
-    const renewed = await secret(own.agent.post(`/v1/tokens/${own.id}/rotate`).send({}).expect(200));
-    await approve(id, app.as(renewed)).expect(200);
-  });
+  it(
+    'cannot be approved by one admin using a token they rotated, or a second token of their own',
+    { tags: 'thorough' },
+    async () => {
+      const admin = await app.tokenFor({ scopes: ['admin'] });
+      const secret = async (answer: Promise<{ body: unknown }>) => ((await answer).body as { token: string }).token;
+      const { id } = (await offboard(admin.agent).expect(201)).body as ShownApproval;
+      const rotated = await secret(admin.agent.post(`/v1/tokens/${second.id}/rotate`).send({}).expect(200));
+      expect((await approve(id, app.as(rotated)).expect(403)).body).toMatchObject({ code: 'same_person' });
+      const made = async () =>
+        app.as(
+          await secret(
+            admin.agent
+              .post('/v1/tokens')
+              .send({ name: 'made', ...OPERATE })
+              .expect(201),
+          ),
+        );
+      const another = (await offboard(await made()).expect(201)).body as ShownApproval;
+      expect((await approve(another.id, await made()).expect(403)).body).toMatchObject({ code: 'same_person' });
+      expect(await jobs()).toBe(0);
+      // Rotating your own token does not change your identity.
+      const own = await app.tokenFor({ scopes: ['admin'] });
+      const renewed = await secret(own.agent.post(`/v1/tokens/${own.id}/rotate`).send({}).expect(200));
+      await approve(id, app.as(renewed)).expect(200);
+    },
+  );
 
-  it('cannot be approved by a token that could not request it', async () => {
+  it('cannot be approved by a token that could not request it', { tags: 'thorough' }, async () => {
     const { id } = await asked();
     const reader = await app.tokenFor({ scopes: ['read'] });
     await approve(id, reader.agent).expect(403);
@@ -140,13 +144,13 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     await approve(id, elsewhere.agent).expect(404);
   });
 
-  it('can be approved by the customer who owns the cluster', async () => {
+  it('can be approved by the customer who owns the cluster', { tags: 'thorough' }, async () => {
     const { id } = await asked();
     const customers = await app.tokenFor({ ...OPERATE, customerId: app.customerId });
     expect((await approve(id, customers.agent).expect(200)).body).toMatchObject({ state: 'approved', resultId: id });
   });
 
-  it('is refused without starting if the plan has changed', async () => {
+  it('is refused without starting if the plan has changed', { tags: 'thorough' }, async () => {
     const { id } = await asked();
     await app.database.write((tx) => tx.manager.update(Approval, { id }, { digest: 'of another plan' }));
     expect((await approve(id).expect(409)).body).toMatchObject({ code: 'plan_changed' });
@@ -166,7 +170,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     expect(await jobs()).toBe(0);
   });
 
-  it('is refused if a gate now blocks it', async () => {
+  it('is refused if a gate now blocks it', { tags: 'thorough' }, async () => {
     const { id } = await asked();
     app.ssh.answer = ({ address }) => Promise.reject(new SshFailure('ssh_connect_timeout', address));
     await approve(id).expect(409);
@@ -174,7 +178,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     expect(await jobs()).toBe(0);
   });
 
-  it('expires after a day, or when the requester loses access', async () => {
+  it('expires after a day, or when the requester loses access', { tags: 'thorough' }, async () => {
     const late = await asked();
     app.clock.advance(DAY_MS);
     expect(await shown(late.id)).toMatchObject({ state: 'expired' });
@@ -199,14 +203,14 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     expect(await jobs()).toBe(0);
   });
 
-  it('resumes if the service died between the approval and the job', async () => {
+  it('resumes if the service died between the approval and the job', { tags: 'thorough' }, async () => {
     const { id } = await asked();
     await app.database.write((tx) => tx.manager.update(Approval, { id }, { state: 'approved' }));
     expect((await approve(id).expect(200)).body).toMatchObject({ state: 'approved', resultId: id });
     expect(await app.ended(id)).toMatchObject({ state: 'done' });
   });
 
-  it('does not resume after the approval has expired', async () => {
+  it('does not resume after the approval has expired', { tags: 'thorough' }, async () => {
     const { id } = await asked();
     await app.database.write((tx) => tx.manager.update(Approval, { id }, { state: 'approved' }));
     app.clock.advance(DAY_MS);
@@ -214,7 +218,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     expect(await jobs()).toBe(0);
   });
 
-  it('creates one approval per Idempotency-Key', async () => {
+  it('creates one approval per Idempotency-Key', { tags: 'thorough' }, async () => {
     const post = () => offboard().set('Idempotency-Key', 'once').expect(201);
     const first = await post();
     const again = await post();
@@ -222,7 +226,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
     expect(await app.database.read.manager.count(Approval)).toBe(1);
   });
 
-  it('fails at once if planning refuses it, without creating an approval', async () => {
+  it('fails at once if planning refuses it, without creating an approval', { tags: 'thorough' }, async () => {
     app.ssh.answer = ({ address }) => Promise.reject(new SshFailure('ssh_connect_timeout', address));
     await offboard().expect(409);
     expect(await app.database.read.manager.count(Approval)).toBe(0);
@@ -243,30 +247,34 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
 });
 
 describe('a campaign that waits for a second person', () => {
-  it('is reported as started even if two approve at once or the service died before recording the start', async () => {
-    const app = await startCampaignApp();
-    const work = app.umpire.app.get(RequestCampaign, { strict: false });
-    const begin = work.begin.bind(work);
-    const twice = vi.spyOn(work, 'begin').mockImplementation(async (...given) => {
-      await begin(...given);
-      await begin(...given);
-    });
-    const path = `/v1/customers/${app.customerIds[0]}`;
-    await app.admin.patch(path).set('If-Match', '*').send({ requiresApproval: true }).expect(200);
-    const asker = await app.tokenFor(OPERATE);
-    const second = await app.tokenFor(OPERATE);
-    const campaign = { kind: 'rotation', reason: 'new keys', selector: { everything: true } };
-    const { id } = (await asker.agent.post('/v1/campaigns').send(campaign).expect(201)).body as ShownApproval;
-    const approve = async () => (await second.agent.post(`/v1/approvals/${id}/approve`).expect(200)).body as object;
-    expect(await approve()).toMatchObject({ state: 'approved', resultId: id, finding: null });
-    expect(twice).toHaveBeenCalledOnce();
-    await app.database.write((tx) => tx.manager.update(Approval, { id }, { resultId: null }));
-    // By now the clusters have changed and the requester has lost access.
-    await app.database.write((tx) => tx.manager.query(`UPDATE clusters SET state = 'registered' WHERE name = 'c1'`));
-    await app.admin.delete(`/v1/tokens/${asker.id}`).set('If-Match', asker.etag).expect(204);
-    expect(await approve()).toMatchObject({ state: 'approved', resultId: id, finding: null });
-    await app.close();
-  });
+  it(
+    'is reported as started even if two approve at once or the service died before recording the start',
+    { tags: 'thorough' },
+    async () => {
+      const app = await startCampaignApp();
+      const work = app.umpire.app.get(RequestCampaign, { strict: false });
+      const begin = work.begin.bind(work);
+      const twice = vi.spyOn(work, 'begin').mockImplementation(async (...given) => {
+        await begin(...given);
+        await begin(...given);
+      });
+      const path = `/v1/customers/${app.customerIds[0]}`;
+      await app.admin.patch(path).set('If-Match', '*').send({ requiresApproval: true }).expect(200);
+      const asker = await app.tokenFor(OPERATE);
+      const second = await app.tokenFor(OPERATE);
+      const campaign = { kind: 'rotation', reason: 'new keys', selector: { everything: true } };
+      const { id } = (await asker.agent.post('/v1/campaigns').send(campaign).expect(201)).body as ShownApproval;
+      const approve = async () => (await second.agent.post(`/v1/approvals/${id}/approve`).expect(200)).body as object;
+      expect(await approve()).toMatchObject({ state: 'approved', resultId: id, finding: null });
+      expect(twice).toHaveBeenCalledOnce();
+      await app.database.write((tx) => tx.manager.update(Approval, { id }, { resultId: null }));
+      // By now the clusters have changed and the requester has lost access.
+      await app.database.write((tx) => tx.manager.query(`UPDATE clusters SET state = 'registered' WHERE name = 'c1'`));
+      await app.admin.delete(`/v1/tokens/${asker.id}`).set('If-Match', asker.etag).expect(204);
+      expect(await approve()).toMatchObject({ state: 'approved', resultId: id, finding: null });
+      await app.close();
+    },
+  );
 
   it('starts with exactly the clusters shown, and is refused if it would change others', async () => {
     const app = await startCampaignApp();

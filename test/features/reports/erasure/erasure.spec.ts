@@ -117,11 +117,11 @@ onEachDatabase('the erasure of a customer', (start) => {
     expect(await runVerify([file, '--key', vkey])).toMatchObject({ exitCode: 0 });
   });
 
-  it('cannot be repeated', async () => {
+  it('cannot be repeated', { tags: 'thorough' }, async () => {
     await erase(app, app.customerId, 'The customer').expect(404);
   });
 
-  it('also works for a deleted customer', async () => {
+  it('also works for a deleted customer', { tags: 'thorough' }, async () => {
     const id = await app.customer('Gone before');
     const period = { from: iso(plus(app.clock.now(), -DAY_MS)), to: iso(app.clock.now()) };
     await ended(app.admin, await ask(app.admin, { kind: 'changes', format: 'csv', customerId: id, ...period }));
@@ -132,7 +132,7 @@ onEachDatabase('the erasure of a customer', (start) => {
     await erase(app, id, 'Gone before').expect(404);
   });
 
-  describe('of a long history', () => {
+  describe('of a long history', { tags: 'thorough' }, () => {
     let customerId: string;
     beforeEach(async () => {
       customerId = await app.customer('Old');

@@ -1,0 +1,49 @@
+import type { Finding, Params } from '../../../src/kernel/finding.ts';
+import type { VoteStateRow } from '../../../src/votes/vote.entity.ts';
+
+/* The vote states of a two-node cluster in each kind of outage. */
+
+export const found = (code: string, subject: string, params: Params = {}): Finding =>
+  ({ code, severity: 'error', subject, message: 'A message.', params }) as Finding;
+const TIMEOUT = { reason: 'ssh_connect_timeout' };
+export const ARBITER_AWAY = found('arbiter_unreadable', 'arbiter', TIMEOUT);
+export const onBoth = (name: string, code: string, params?: Params) =>
+  [1, 2].map((id) => found(code, `${name}-${id}.example`, params));
+
+export type Vote = Partial<VoteStateRow>;
+export const absent = (...findings: Finding[]): Vote => ({
+  state: 'at-risk',
+  presence: 'absent',
+  arbiterVote: 'none',
+  lossesWithArbiter: 0,
+  findings,
+});
+export const withoutArbiter = (name: string): Vote => absent(ARBITER_AWAY, ...onBoth(name, 'device_not_connected'));
+export const reconnecting = (name: string): Vote =>
+  absent(found('cluster_absent_at_arbiter', name), ...onBoth(name, 'device_not_connected'));
+export const failure = (name: string): Finding[] => [found('one_failure_from_loss', name)];
+export const nodeDown = (name: string): Vote => ({
+  state: 'at-risk',
+  presence: 'degraded',
+  lossesWithArbiter: 0,
+  findings: [...failure(name), found('node_offline', `${name}-2.example`)],
+});
+export const stopped = (name: string, ...more: Finding[]): Vote => ({
+  state: 'lost',
+  presence: 'absent',
+  findings: [
+    found('quorum_lost', name),
+    found('node_offline', `${name}-2.example`),
+    found('node_unreachable', `${name}-2.example`, TIMEOUT),
+    ...more,
+  ],
+});
+export const silent = (name: string, ...more: Finding[]): Vote => ({
+  state: 'unknown',
+  presence: 'unknown',
+  findings: [found('no_fresh_node_view', name), ...onBoth(name, 'node_unreachable', TIMEOUT), ...more],
+});
+export const uncalled = (name: string, reason = 'tunnel_absent', ...more: Finding[]): Vote => ({
+  ...silent(name),
+  findings: [found('no_fresh_node_view', name), ...onBoth(name, 'node_unreachable', { reason }), ...more],
+});
