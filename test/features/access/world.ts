@@ -16,6 +16,7 @@ import type { Agent, TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
 import { created, FINGERPRINT } from '../changes/jobs-app.ts';
 import { putRowsOf, type OwnRows } from './world-rows.ts';
+import { WebhookSender } from '../../../src/platform/webhook/webhook-sender.ts';
 
 /** One of each resource that a customer can own, as identified in the route's path. */
 export interface Things extends OwnRows {
@@ -66,6 +67,8 @@ export const startWorld = async (start: Start): Promise<World> => {
   vi.spyOn(WatchRenewals.prototype, 'pass').mockResolvedValue();
   vi.spyOn(WorkReports.prototype, 'onApplicationBootstrap').mockResolvedValue();
   vi.spyOn(WorkReports.prototype, 'wake').mockResolvedValue();
+  // A customer's token can register only a public address, which must not be dialled.
+  vi.spyOn(WebhookSender.prototype, 'send').mockResolvedValue({ kind: 'timeout' });
   const app = await start({ config: { webhookAllow: ['127.0.0.0/8'], smtp: SMTP } });
   app.ssh.answer = ({ address }) => Promise.reject(new SshFailure('ssh_connect_timeout', address));
   const arbiterId = await arbiterIn(app);
