@@ -49,6 +49,10 @@ const tryOften = async (id: string): Promise<void> => {
     await wait(300);
   }
 };
+const runningJobs = async (): Promise<number | undefined> => {
+  const counts = await app.umpire.app.get(WorkQueue, { strict: false }).counts();
+  return counts.ok ? counts.value.find(({ name }) => name === RUN_JOB)?.active : undefined;
+};
 const endedByItself = async (id: string) => {
   await wake(id);
   return app.ended(id);
@@ -96,8 +100,8 @@ describe('while the audit log cannot be written (invariant 22)', () => {
       });
       const id = await app.onboard();
       while (ran === 0) await wait(10);
-      // A concurrent step has already recorded its intent, and finishes.
-      await wait(500);
+      // A concurrent step has already recorded its intent, and finishes before the run ends.
+      await expect.poll(runningJobs).toBe(0);
       const calls = scripts().length;
       await tryOften(id);
       expect(scripts()).toHaveLength(calls);

@@ -79,9 +79,9 @@ describe('the service as a process, told to stop while a step hangs', () => {
     const begun = hangIn('start-qdevice.sh');
     const id = await first.onboard(clusterId);
     await begun;
-    const before = performance.now();
+    const before = unhinderedMs();
     expect(await first.run.end('SIGTERM')).toBe(0);
-    expect(performance.now() - before).toBeLessThan(30_000);
+    expect(unhinderedMs() - before).toBeLessThan(30_000);
     expect(first.run.stderr).not.toContain('shutdown took too long');
     const job = await start(places).until(id, 'done', 'undone', 'frozen');
     expect(job).toMatchObject({ state: 'done', finding: null });

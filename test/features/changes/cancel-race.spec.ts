@@ -22,7 +22,7 @@ it('a job that is cancelled just as a runner is about to start it stays cancelle
   const id = await app.onboard();
   expect(await cancelled.promise).toBe('cancelled');
   const { signal } = new AbortController();
-  await vi.waitUntil(async () => (await app.umpire.app.get(RunJob, { strict: false }).run(id, { signal })) === 'done');
+  await expect.poll(() => app.umpire.app.get(RunJob, { strict: false }).run(id, { signal })).toBe('done');
   expect(await app.job(id)).toMatchObject({ state: 'cancelled' });
   expect(app.hosts.changes).toEqual([]);
 });

@@ -6,6 +6,7 @@ import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { startApp, type Agent, type TestApp, type TestOptions } from '../app.ts';
 import { addressOf, ARBITER_ADDRESS, CLUSTER_NAME } from '../fake-cluster.ts';
 import { FakeHosts } from '../fake-hosts.ts';
+import { unhinderedMs } from '../../runner/cpu-time.ts';
 
 export const FINGERPRINT = `SHA256:${'A'.repeat(43)}`;
 
@@ -59,8 +60,8 @@ export interface Wishes {
   readonly start?: (options: TestOptions) => Promise<TestApp>;
 }
 
-/** An undo alone is tried for 16 s before its job freezes. */
-const PATIENCE_MS = 80_000;
+/** Only meant to end tests that hang. An undo alone is tried for 16 s before its job freezes. */
+const PATIENCE_MS = 200_000;
 
 export const startJobsApp = async ({
   nodeCount = 2,
@@ -120,11 +121,11 @@ export const created = async (agent: Agent, path: string, body: object, status =
 
 /** Polls until the result is acceptable. The pauses grow, or asking would cost more than the work that is waited for. */
 export const eventually = async <T>(ask: () => Promise<T>, isGood: (value: T) => boolean): Promise<T> => {
-  const begun = performance.now();
+  const begun = unhinderedMs();
   for (;;) {
     const value = await ask();
     if (isGood(value)) return value;
-    const waitedMs = performance.now() - begun;
+    const waitedMs = unhinderedMs() - begun;
     if (waitedMs > PATIENCE_MS) throw new Error(`still not so: ${JSON.stringify(value)}`);
     await wait(Math.min(50 + waitedMs / 5, 500));
   }

@@ -46,7 +46,7 @@ it('a slow first attempt that a second one took over returns the same job', asyn
   const { promise: goOn, resolve: letGo } = Promise.withResolvers<void>();
   app.hosts.before('gather-node.sh', () => goOn);
   const slow = ask('onboard').then((answer) => answer);
-  await vi.waitUntil(() => app.hosts.calls.some(({ script }) => script === 'gather-node.sh'));
+  await expect.poll(() => app.hosts.calls.map(({ script }) => script)).toContain('gather-node.sh');
   app.hosts.leave('gather-node.sh');
   app.clock.advance(MINUTE_MS);
   const quick = await ask('onboard').expect(202);

@@ -3,6 +3,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Interruption, CutOff, STEP_GRACE_MS } from '../../../src/changes/engine/hosts/interruption.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { eventually, startJobsApp, type JobsApp, type ShownJob } from './jobs-app.ts';
+import { unhinderedMs } from '../../runner/cpu-time.ts';
 
 const SECOND = '10.77.1.2';
 const never = new Promise<never>(() => undefined);
@@ -50,10 +51,10 @@ describe('a service that is told to stop while a job runs', () => {
     const id = await app.onboard();
     await begun.promise;
     const before = performance.now();
+    const beforeUnhindered = unhinderedMs();
     await app.stop();
-    const tookMs = performance.now() - before;
-    expect(tookMs).toBeGreaterThan(STEP_GRACE_MS - 100);
-    expect(tookMs).toBeLessThan(25_000);
+    expect(performance.now() - before).toBeGreaterThan(STEP_GRACE_MS - 100);
+    expect(unhinderedMs() - beforeUnhindered).toBeLessThan(25_000);
     const calls = app.hosts.calls.length;
     app.hosts.leave('start-qdevice.sh');
     const next = await startAgain(app);

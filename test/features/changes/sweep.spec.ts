@@ -23,7 +23,7 @@ it('neither the start nor the rest of a sweep waits for a host that presents no 
   const pruned = vi.spyOn(PruneHistory.prototype, 'run');
   const next = await startApp({ dataDirectory: first.config.dataDirectory });
   await next.nobody.get('/readyz').expect(200);
-  await vi.waitUntil(() => pruned.mock.calls.length > 0);
+  await expect.poll(() => pruned).toHaveBeenCalled();
   expect(looks).toHaveBeenCalledOnce();
   silent.reject(new SshFailure('ssh_connect_timeout', 'silent.example' as HostAddress));
   await next.close();

@@ -53,10 +53,10 @@ onEachDatabase('a running report', (start) => {
     app = await start();
     instead(app, () => Promise.reject(new Error('the disk is full')));
     const path = await ask(app.admin, CHANGES);
-    for (let turn = 0; turn < 4; turn += 1) {
-      await wait(150);
-      await wake(app);
-    }
+    await eventually(
+      () => wake(app).then(() => shown(app.admin, path)),
+      ({ state }) => state === 'failed',
+    );
     expect(await ended(app.admin, path)).toMatchObject({ state: 'failed', finding: { code: 'report_gave_up' } });
     const { body } = await app.admin.get(`${path}/file`).expect(409);
     expect(body).toMatchObject({ code: 'report_failed', findings: [{ code: 'report_gave_up' }] });

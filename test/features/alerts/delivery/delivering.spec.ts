@@ -5,6 +5,7 @@ import { startWebServer, type SeenRequest, type WebServer } from '../../../unit/
 import type { TestApp } from '../../app.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { ALLOWED, deliveriesOf, enqueue, registerAt, type MadeWebhook } from './receiver.ts';
+import { WebhookSender } from '../../../../src/platform/webhook/webhook-sender.ts';
 
 /** Checks a signature as a receiver would, with the package of the specification's authors. */
 const isSignedBy = ({ secret }: Pick<MadeWebhook, 'secret'>, { headers, body }: SeenRequest): boolean => {
@@ -227,18 +228,18 @@ onEachDatabase('notices for webhooks', (start) => {
   });
 
   it('are not delayed by receivers that hang, which get one attempt at a time', async () => {
+    // Their attempts never end, so a delivery that waited for one would never arrive.
+    const patient = new WebhookSender(HOUR_MS);
+    using _ = vi.spyOn(app.umpire.app.get(WebhookSender), 'send').mockImplementation(patient.send.bind(patient));
     const hanging = await startWebServer();
     hanging.answer = () => undefined;
     const asked = { name: 'hangs', events: ['alert.updated'] };
     const slow = await Promise.all(Array.from({ length: 50 }, () => registerAt(app, hanging, asked)));
     for (let n = 0; n < 2; n += 1) await enqueue(app, { event: 'alert.updated' });
-    await expect.poll(() => hanging.seen.length, { timeout: 8_000 }).toBe(50);
+    await expect.poll(() => hanging.seen.length).toBe(50);
     const quick = await registerAt(app, web, { name: 'quick' });
-    const before = performance.now();
     for (let n = 0; n < 20; n += 1) await enqueue(app, { data: { n } });
     await seen(20);
-    // Their attempts would end after 15 s.
-    expect(performance.now() - before).toBeLessThan(14_000);
     expect(hanging.seen).toHaveLength(50);
     await expect.poll(() => stateOf(quick.id)).toEqual(Array(20).fill('delivered'));
     await Promise.all(slow.map(({ id }) => app.admin.delete(`/v1/webhooks/${id}`).set('If-Match', '*').expect(204)));
