@@ -17,8 +17,7 @@ const OPTIONS: WorldOptions = {
   listener: () => undefined,
   env: {
     WITHOUT_RENEWALS: 'yes',
-    UMPIRE_ARBITER_EVERY_SECONDS: '2',
-    UMPIRE_NODES_EVERY_SECONDS: '5',
+    UMPIRE_NODES_EVERY_SECONDS: '10',
     UMPIRE_WEBHOOK_ALLOW: '127.0.0.0/8',
     UMPIRE_SMTP_URL: `smtp://127.0.0.1:${mail.port}`,
     UMPIRE_MAIL_FROM: 'umpire@msp.example',
@@ -38,19 +37,6 @@ describeWorld('One cause is one incident, with one sentence and a command that e
   const run = async (trial: Trial, fault: Fault): Promise<void> => {
     const { what, action } = await trial.run(fault);
     results.push(`${fault.name}\n    ${what}\n    ${action?.command ?? '(by hand)'}\n`);
-  };
-
-  const expectNoAlertFrom = async (command: string): Promise<void> => {
-    const alerts = async () => (await world().client.get<{ items: unknown[] }>('/v1/alerts?limit=500')).items;
-    await trialOfAll().untilWell();
-    const before = await alerts();
-    await onCall.follow({ command, hosts: [] });
-    // Alerts are evaluated in order, so once a later fault has come and gone, none is still to come.
-    const [later] = CLUSTER_FAULTS['duo'] ?? [];
-    const { clusterId } = sceneOf('duo');
-    await new Trial(onCall, sceneOf('duo'), [sceneOf('duo')]).run(later ?? expect.fail('duo has no fault'));
-    const opened = (await alerts()).slice(0, -before.length || undefined);
-    expect(opened).toEqual(opened.map(() => expect.objectContaining({ clusterId })));
   };
 
   beforeAll(async () => {
@@ -77,14 +63,22 @@ describeWorld('One cause is one incident, with one sentence and a command that e
     for (const fault of WIDE_FAULTS) it(fault.name, { tags: tagsOf(fault) }, () => run(trialOfAll(), fault));
   });
 
-  describe('no alert opens', { tags: ['thorough'] }, () => {
-    it('for a planned move', async () => {
-      const prepared = await world().inventory.prepareArbiter('shared');
-      expect(prepared.state, stepsOf(prepared)).toBe('done');
-      await expectNoAlertFrom('umpire move pair --to shared');
-    });
-
-    it('for a planned off-boarding', () => expectNoAlertFrom('umpire offboard pair'));
+  it('no alert opens for a planned move and a planned off-boarding', { tags: ['thorough'] }, async () => {
+    const { client, inventory } = world();
+    const alerts = async () => (await client.get<{ items: unknown[] }>('/v1/alerts?limit=500')).items;
+    const prepared = await inventory.prepareArbiter('shared');
+    expect(prepared.state, stepsOf(prepared)).toBe('done');
+    await trialOfAll().untilWell();
+    const before = await alerts();
+    await onCall.follow({ command: 'umpire move pair --to shared', hosts: [] });
+    await trialOfAll().untilWell();
+    await onCall.follow({ command: 'umpire offboard pair', hosts: [] });
+    // Alerts are evaluated in order, so once a later fault has come and gone, none is still to come.
+    const [later] = CLUSTER_FAULTS['duo'] ?? [];
+    const { clusterId } = sceneOf('duo');
+    await new Trial(onCall, sceneOf('duo'), [sceneOf('duo')]).run(later ?? expect.fail('duo has no fault'));
+    const opened = (await alerts()).slice(0, -before.length || undefined);
+    expect(opened).toEqual(opened.map(() => expect.objectContaining({ clusterId })));
   });
 
   it(EXPIRY.name, { tags: tagsOf(EXPIRY) }, () => run(new Trial(onCall, sceneOf('pve'), [sceneOf('pve')]), EXPIRY));

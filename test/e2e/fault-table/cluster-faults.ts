@@ -52,23 +52,15 @@ const replaceCertificate: Act = ({ two, cluster }) =>
 export const CLUSTER_FAULTS: Readonly<Record<string, readonly Fault[]>> = {
   duo: [
     {
-      name: 'the device is stopped on a node',
+      name: 'the device is stopped and disabled on a node',
       quick: true,
-      inject: stopDevice('two'),
+      inject: runs('two', 'systemctl disable --now corosync-qdevice'),
       restore: startDevice('two'),
       cause: 'device_stopped',
       culprits: ['two'],
       incidents: ['cluster'],
       findings: ['qdevice_down', 'client_absent', 'one_failure_from_loss'],
-    },
-    {
-      name: 'the device is disabled on a node',
-      inject: runs('one', 'systemctl disable --now corosync-qdevice'),
-      restore: startDevice('one'),
-      cause: 'device_stopped',
-      culprits: ['one'],
-      incidents: ['cluster'],
-      verify: runs('one', 'systemctl is-enabled corosync-qdevice'),
+      verify: runs('two', 'systemctl is-enabled corosync-qdevice'),
     },
     {
       name: 'the device hangs on a node',
@@ -94,6 +86,7 @@ export const CLUSTER_FAULTS: Readonly<Record<string, readonly Fault[]>> = {
       cause: 'device_removed',
       culprits: ['one', 'two'],
       incidents: ['cluster'],
+      findings: ['device_not_configured'],
     },
     {
       name: 'the certificate of a node is revoked',

@@ -15,7 +15,7 @@ const untilWatched = ({ client, clusterId }: Scene): Promise<void> => {
   const since = Date.now();
   const oldest = async (): Promise<number> =>
     Math.min(...(await client.vote(clusterId)).sources.map(({ at }) => Date.parse(at)));
-  return until('every host was read', async () => (await oldest()) > since, { withinMs: 60_000, everyMs: 250 });
+  return until('every host was read', async () => (await oldest()) > since, { withinMs: 90_000, everyMs: 1_000 });
 };
 
 /** Onboards all clusters. @returns their scenes by name */

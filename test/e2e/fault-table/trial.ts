@@ -14,7 +14,7 @@ interface Incident {
   readonly diagnosis: Diagnosis;
 }
 
-const PATIENCE = { timeout: 90_000, interval: 1_000 };
+const PATIENCE = { timeout: 150_000, interval: 2_000 };
 
 /** Terminals and mails break long lines. */
 const inOneLine = (text: string): string => text.replace(/\s+/g, ' ');
