@@ -65,7 +65,15 @@ const CHAPTER_ADVICE = Object.values(CHAPTERS)
 const TABLE_ADVICE = [...OF_A_CLUSTER, ...OF_THE_ARBITER, ...MISHAPS].map(({ advice = {} }) => advice);
 const ADVICE = [...CHAPTER_ADVICE, ...TABLE_ADVICE].flatMap((advice) => Object.entries(advice));
 
+/** Further reasons for a refusal that a chapter follows. `unit/certificates/x509` causes each of them. */
+const SAME_REMEDY = Object.entries({
+  request_too_large: 'request_unreadable key_unreadable possession_not_proven',
+  key_kind_refused: `curve_refused point_compressed rsa_key_too_short rsa_key_too_long rsa_modulus_even
+    rsa_exponent_refused`,
+}).flatMap(([followed, codes]) => wordsOf(codes).filter((code) => remedyFor(code) === remedyFor(followed)));
+
 const FOLLOWED = [
+  ...SAME_REMEDY,
   ...[...BAD_WORLDS, ...DEGRADED_WORLDS].flatMap(({ codes, follow }) => (follow === null ? [] : codes[0])),
   ...[...Object.values(CLUSTER_FAULTS).flat(), ...WIDE_FAULTS].flatMap(({ findings = [] }) => findings),
   ...FAULTY_FILES.map(([code]) => code),

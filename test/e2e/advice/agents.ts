@@ -1,4 +1,3 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import type { Chapter } from './describe-advice.ts';
 import {
   inTurn,
@@ -12,7 +11,7 @@ import {
   unstartable,
   unstoppable,
 } from './faults.ts';
-import { clusterJob, succeeds, theVote, untilNo, type JobRequest } from './requests.ts';
+import { clusterJob, theVote, untilNo, type JobRequest } from './requests.ts';
 
 const reportingTo = (reportTo: string): JobRequest => clusterJob('install-agent', { reportTo });
 const install = reportingTo('http://10.77.0.1:8750');
@@ -56,17 +55,11 @@ export const AGENTS: readonly Chapter[] = [
         ...webServer,
         advice: { agent_heard_elsewhere: /Check where its address for reports leads/ },
       },
-      {
-        name: 'there are agents already',
-        cause: succeeds(install),
-        follow: succeeds(remove),
-        advice: { agent_installed: /Choose "Remove the agent"/ },
-      },
     ],
   },
   {
     name: 'an agent is stopped',
-    cause: inTurn(silence.cause, () => wait(120_000)),
+    cause: silence.cause,
     advice: { agent_silent: /Run "journalctl -u umpire-agent"/ },
     follow: inTurn(
       nodeRuns('journalctl -u umpire-agent | grep Stopped'),
@@ -79,6 +72,7 @@ export const AGENTS: readonly Chapter[] = [
     job: remove,
     finish: nodeRuns('test ! -e /usr/local/lib/umpire-agent'),
     obstacles: [
+      { name: 'they are installed again', job: install, advice: { agent_installed: /Choose "Remove the agent"/ } },
       {
         name: 'an agent cannot be stopped',
         ...onNode(unstoppable('umpire-agent')),

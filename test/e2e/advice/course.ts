@@ -31,8 +31,7 @@ export interface Course {
   readonly obstacles: readonly Obstacle[];
   /** What follows the job. By default the cluster is onboarded, unless it has its vote. */
   readonly finish?: Action;
-  /** The cluster stays without a vote, so no chapter can follow. */
-  readonly isLast?: true;
+  readonly endsWithoutVote?: true;
 }
 
 export const pauses = new StepPauses();

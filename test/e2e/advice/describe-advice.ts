@@ -8,7 +8,14 @@ import { describeWorld, IS_TRIXIE } from '../world.ts';
 import { type Course, overcome, pauses, time } from './course.ts';
 import { onboarded, succeeds, theVote } from './requests.ts';
 
-export type Chapter = Course | Mishap;
+/** A mishap that begins with a vote and ends with a healthy one, unless it says otherwise. */
+interface Episode extends Mishap {
+  /** It begins where the one before it ended. */
+  readonly beginsWithoutVote?: true;
+  readonly endsWithoutVote?: true;
+}
+
+export type Chapter = Course | Episode;
 
 const SERVICE = {
   main: new URL('../timely-service.ts', import.meta.url).pathname,
@@ -21,7 +28,7 @@ const titleOf = ({ name, advice }: Pick<Mishap, 'name' | 'advice'>): string =>
 
 const applies = ({ notOnTrixie }: Pick<Mishap, 'notOnTrixie'>): boolean => notOnTrixie === undefined || !IS_TRIXIE;
 
-/** Takes the lab's cluster `life` through these chapters, in this order. Each ends with a healthy vote. */
+/** Takes the lab's cluster `life` through these chapters, in this order. */
 export const describeAdvice = (title: string, chapters: readonly Chapter[]): void =>
   describeWorld(title, SERVICE, (world) => {
     let operator: Operator;
@@ -39,18 +46,26 @@ export const describeAdvice = (title: string, chapters: readonly Chapter[]): voi
         for (const obstacle of course.obstacles.filter(applies))
           it(titleOf(obstacle), () => overcome(obstacle, course, operator));
 
-        it(course.isLast ? 'then succeeds' : 'then succeeds, and the cluster is healthy', async () => {
+        it(course.endsWithoutVote ? 'then succeeds' : 'then succeeds, and the cluster is healthy', async () => {
           await succeeds(course.job)(operator);
           await course.finish?.(operator);
-          if (course.isLast) return;
+          if (course.endsWithoutVote) return;
           if (!course.finish) await onboarded(operator);
           await operator.expectHealthy();
         });
       });
 
-    const describeMishap = ({ name, cause, ask = theVote, advice, follow }: Mishap) =>
+    const describeMishap = ({
+      name,
+      cause,
+      ask = theVote,
+      advice,
+      follow,
+      beginsWithoutVote,
+      endsWithoutVote,
+    }: Episode) =>
       it(titleOf({ name, advice }), async () => {
-        await onboarded(operator);
+        if (!beginsWithoutVote) await onboarded(operator);
         await cause?.(operator);
         const finding = await untilAdvised(() => ask(operator), advice).catch(async (wrong: unknown) => {
           // The next test needs a healthy cluster all the same.
@@ -58,7 +73,7 @@ export const describeAdvice = (title: string, chapters: readonly Chapter[]): voi
           throw wrong;
         });
         await follow(operator, finding);
-        await operator.expectHealthy();
+        if (!endsWithoutVote) await operator.expectHealthy();
       });
 
     for (const chapter of chapters) {

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { vi } from 'vitest';
+import { eventually } from '../eventually.ts';
 import { CONF } from '../hand-edits.ts';
 import { cancel, type Course } from './course.ts';
 import { onAll } from '../life/living-cluster.ts';
@@ -27,7 +27,7 @@ import {
   type Action,
   type Fault,
 } from './faults.ts';
-import { arbiterJob, clusterJob, offboard, onboarded, PATIENCE, succeeds } from './requests.ts';
+import { arbiterJob, clusterJob, offboard, onboarded, succeeds, withoutLast } from './requests.ts';
 import { IS_TRIXIE } from '../world.ts';
 
 /** An edit that is saved, but not loaded. */
@@ -35,7 +35,7 @@ const saved = (script: string): Fault => onNodes([`sed -i.right '${script}' ${CO
 
 const hurried = clusterJob('onboard', { restoreAfterSeconds: 60 });
 const untilRestored: Action = ({ cluster }) =>
-  vi.waitFor(() => cluster.first.run('! corosync-cmapctl -g quorum.device.model'), { ...PATIENCE, timeout: 240_000 });
+  eventually(() => cluster.first.run('! corosync-cmapctl -g quorum.device.model'), 240_000);
 
 export const ONBOARDING: Course = {
   name: 'an onboarding',
@@ -56,6 +56,11 @@ export const ONBOARDING: Course = {
       name: 'a node id was edited',
       ...saved('s/nodeid: 2/nodeid: 7/'),
       advice: { node_id_differs: /Write "nodeid: 2"/ },
+    },
+    {
+      name: 'qnetd may open too few files',
+      ...onArbiter(andThen(dropIn('corosync-qnetd', '[Service]\nLimitNOFILE=90'), RESTART_QNETD)),
+      advice: { arbiter_full: /raise the limit on open files/ },
     },
     {
       name: 'someone edits the file',
@@ -100,6 +105,13 @@ export const ONBOARDING: Course = {
       advice: { vote_not_confirmed: 'says what was found' },
     },
     {
+      name: 'an undo cannot stop a device',
+      at: 'confirm-vote',
+      cause: inTurn(stuckDevice.cause, cancel),
+      follow: inTurn(stuckDevice.follow, nodeRuns('systemctl stop corosync-qdevice')),
+      advice: { qdevice_not_stopped: 'Stop it by hand' },
+    },
+    {
       name: 'the confirmation comes too late',
       job: hurried,
       at: 'keep-config',
@@ -126,11 +138,23 @@ const unforgiving = onArbiter(
 export const OFFBOARDING: Course = {
   name: 'an off-boarding',
   job: clusterJob('offboard'),
+  finish: nodeRuns('test ! -e /etc/corosync/qdevice'),
+  endsWithoutVote: true,
   obstacles: [
     {
       name: 'an unknown node is called absent',
       job: clusterJob('offboard', { absentNodes: [crypto.randomUUID()] }),
       advice: { absent_node_unknown: 'Name only nodes of this cluster' },
+    },
+    {
+      name: 'a living node is called absent',
+      job: withoutLast,
+      advice: { absent_node_online: /Remove it from the list/ },
+    },
+    {
+      name: 'a living arbiter is called gone',
+      job: clusterJob('offboard', { arbiterGone: true }),
+      advice: { arbiter_not_gone: /Leave --arbiter-gone out/ },
     },
     {
       name: 'systemd always restarts the device',
@@ -172,13 +196,6 @@ export const OFFBOARDING: Course = {
       advice: { packages_needed: 'Remove those first', leftovers_kept: /run "umpire offboard" again/ },
     },
     {
-      name: 'a key cannot be deleted',
-      at: 'clear-leftovers',
-      cause: readOnlyNode.cause,
-      follow: inTurn(readOnlyNode.follow, offboard, nodeRuns('test ! -e /etc/corosync/qdevice'), onboarded),
-      advice: { leftovers_kept: /cannot be deleted/ },
-    },
-    {
       name: 'the port closes',
       at: 'prove-refusal',
       cause: closedPort.cause,
@@ -192,20 +209,11 @@ export const OFFBOARDING: Course = {
       follow: onboarded,
       advice: { refusal_not_proven: /could not confirm/ },
     },
-  ],
-};
-
-export const UNDONE_ONBOARDING: Course = {
-  name: 'a second onboarding',
-  job: clusterJob('onboard'),
-  given: inTurn(onboarded, offboard),
-  obstacles: [
     {
-      name: 'an undo cannot stop a device',
-      at: 'confirm-vote',
-      cause: inTurn(stuckDevice.cause, cancel),
-      follow: inTurn(stuckDevice.follow, nodeRuns('systemctl stop corosync-qdevice')),
-      advice: { qdevice_not_stopped: 'Stop it by hand' },
+      name: 'a key cannot be deleted',
+      at: 'clear-leftovers',
+      ...readOnlyNode,
+      advice: { leftovers_kept: /cannot be deleted/ },
     },
   ],
 };

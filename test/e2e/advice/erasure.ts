@@ -1,7 +1,7 @@
 import type { Chapter } from './describe-advice.ts';
 import { goOn, pauseAt, untilPaused } from './course.ts';
 import { inTurn, untilHealthy, type Action } from './faults.ts';
-import { allOf, answerTo, arbiterJob, call, clusterJob, offboard, onboarded, submit, succeeds } from './requests.ts';
+import { allOf, answerTo, arbiterJob, call, clusterJob, offboard, submit, succeeds } from './requests.ts';
 
 let customerId = '';
 const erasure = (name: string) => [() => `POST /v1/customers/${customerId}/erasure`, { name }] as const;
@@ -15,8 +15,9 @@ const registerForLeaver: Action = async (operator) => {
 
 export const ERASURE: Chapter = {
   name: 'a customer is erased too early',
+  beginsWithoutVote: true,
+  endsWithoutVote: true,
   cause: inTurn(
-    removeCluster,
     registerForLeaver,
     ofItsQnetd('prepare-arbiter'),
     pauseAt('request-key'),
@@ -30,13 +31,5 @@ export const ERASURE: Chapter = {
     instance_still_there: /with "umpire retire"/,
     job_still_there: 'first remove what the finding names',
   },
-  follow: inTurn(
-    goOn,
-    untilHealthy,
-    removeCluster,
-    ofItsQnetd('retire-instance'),
-    call(...erasure('Leaver')),
-    (operator) => operator.register(),
-    onboarded,
-  ),
+  follow: inTurn(goOn, untilHealthy, removeCluster, ofItsQnetd('retire-instance'), call(...erasure('Leaver'))),
 };

@@ -3,7 +3,6 @@ import {
   andThen,
   arbiterRuns,
   blocked,
-  dropIn,
   hanging,
   inTurn,
   missing,
@@ -15,20 +14,8 @@ import {
   unstartable,
   unstoppable,
   untrusted,
-  type Action,
 } from './faults.ts';
-import {
-  allOf,
-  arbiterJob,
-  call,
-  clusterJob,
-  ofCustomer,
-  offboard,
-  onboarded,
-  planOf,
-  succeeds,
-  theVote,
-} from './requests.ts';
+import { allOf, arbiterJob, call, clusterJob, ofCustomer, onboarded, planOf, succeeds, theVote } from './requests.ts';
 
 const OWN = '/var/lib/private/umpire-qnetd/5410';
 const prepareOwn = arbiterJob('prepare-arbiter', ofCustomer);
@@ -42,9 +29,6 @@ const plainText = onArbiter(
   ),
 );
 
-const openFiles = (limit: number): Action =>
-  inTurn(onArbiter(dropIn('corosync-qnetd', `[Service]\nLimitNOFILE=${limit}`)).cause, arbiterRuns(RESTART_QNETD));
-
 const ofNewCustomer = arbiterJob('prepare-arbiter', async (operator) => ({
   customerId: (await call('POST /v1/customers', { name: 'Second GmbH' })(operator)).id,
 }));
@@ -55,13 +39,6 @@ export const INSTANCES: readonly Chapter[] = [
     ...plainText,
     ask: allOf(planOf(clusterJob('reconcile')), theVote),
     advice: { arbiter_tls_not_required: /Run it with "-s req"/, arbiter_accepts_plaintext: /Run it with "-s req"/ },
-  },
-  {
-    name: 'qnetd may open too few files',
-    cause: inTurn(offboard, openFiles(90)),
-    ask: planOf(clusterJob('onboard')),
-    advice: { arbiter_full: /raise the limit on open files/ },
-    follow: inTurn(openFiles(4096), onboarded),
   },
   {
     name: 'the rotation of an arbiter',

@@ -34,29 +34,15 @@ const otherCertutil = onArbiter(
   ),
 );
 
-const badRequest =
-  (words: string) =>
-  (code: string): Obstacle => ({
-    name: 'another certutil makes a bad request',
-    cause: inTurn(otherCertutil.cause, ({ world }) => {
-      const [, , make] =
-        [...refusedKeys, ...refusedRequests].find((refused) => refused[1] === code) ?? expect.fail(code);
-      return world.lab.arbiter.writeFile('/root/request', make());
-    }),
-    follow: otherCertutil.follow,
-    advice: { [code]: words },
-  });
-
-const DAMAGED = ['request_too_large', 'request_unreadable', 'key_unreadable', 'possession_not_proven'];
-const WRONG_KEYS = [
-  'key_kind_refused',
-  'curve_refused',
-  'point_compressed',
-  'rsa_key_too_short',
-  'rsa_key_too_long',
-  'rsa_modulus_even',
-  'rsa_exponent_refused',
-];
+const badRequest = (code: string, words: string): Obstacle => ({
+  name: 'another certutil makes a bad request',
+  cause: inTurn(otherCertutil.cause, ({ world }) => {
+    const [, , make] = [...refusedKeys, ...refusedRequests].find((refused) => refused[1] === code) ?? expect.fail(code);
+    return world.lab.arbiter.writeFile('/root/request', make());
+  }),
+  follow: otherCertutil.follow,
+  advice: { [code]: words },
+});
 
 const stopQnetd = arbiterRuns('systemctl stop corosync-qnetd');
 
@@ -129,8 +115,8 @@ export const PREPARATION: Course = {
       advice: { stage_not_writable: 'read-only' },
     },
     { name: 'certutil is broken', ...onArbiter(shadowed('certutil')), advice: { key_not_made: '`certutil` failed' } },
-    ...DAMAGED.map(badRequest('check `certutil` on that host')),
-    ...WRONG_KEYS.map(badRequest('Check which `certutil` is installed')),
+    badRequest('request_too_large', 'check `certutil` on that host'),
+    badRequest('key_kind_refused', 'Check which `certutil` is installed'),
     {
       name: 'someone deletes the new database',
       at: 'install-certificate',

@@ -2,7 +2,7 @@ import { removeHa, startHa } from '../../lab/ha.ts';
 import type { Chapter } from './describe-advice.ts';
 import { RECONCILE } from '../advice.ts';
 import { inTurn, nodeRuns, onNodes, shadowed, type Action, type Fault } from './faults.ts';
-import { arbiterJob, call, clusterJob, offboard, planOf, reconcile, succeeds } from './requests.ts';
+import { arbiterJob, clusterJob, offboard, planOf, reconcile, succeeds } from './requests.ts';
 
 const written = (right: string, wrong: string): Fault => ({
   cause: ({ cluster }) => cluster.edit((text) => text.replace(right, wrong)),
@@ -65,13 +65,13 @@ export const PROXMOX: readonly Chapter[] = [
     ],
     finish: ({ cluster }) => removeHa(cluster.hosts),
   },
-  {
-    name: 'it is registered as a plain cluster',
-    cause: inTurn(offboard, call('DELETE /v1/clusters/{cluster}'), (operator) =>
-      operator.register({ kind: 'corosync' }),
-    ),
-    ask: planOf(clusterJob('onboard')),
-    advice: { is_pve: RECONCILE },
-    follow: reconcile,
-  },
 ];
+
+export const MISTAKEN_KIND: Chapter = {
+  name: 'Proxmox VE is registered as a plain cluster',
+  beginsWithoutVote: true,
+  cause: (operator) => operator.register({ kind: 'corosync' }),
+  ask: planOf(clusterJob('onboard')),
+  advice: { is_pve: RECONCILE },
+  follow: reconcile,
+};

@@ -14,7 +14,6 @@ import {
   failedChecks,
   ofCustomer,
   offboard,
-  onboarded,
   planOf,
   reconcile,
   succeeds,
@@ -62,7 +61,6 @@ const nodeOfTwin = async (operator: Operator): Promise<string> => {
 };
 
 const GUEST = '/etc/pve/nodes/life-1/qemu-server/100.conf';
-const registerAgain: Action = (operator) => operator.register();
 
 export const RECORDS: readonly Chapter[] = [
   {
@@ -191,6 +189,7 @@ export const RECORDS: readonly Chapter[] = [
     name: 'a voting cluster is forgotten',
     ask: answerTo('POST /v1/clusters/{cluster}/forget', {}),
     advice: { still_voting: /Off-board instead/ },
-    follow: inTurn(offboard, call('POST /v1/clusters/{cluster}/forget', {}), registerAgain, onboarded),
+    follow: inTurn(offboard, call('POST /v1/clusters/{cluster}/forget', {})),
+    endsWithoutVote: true,
   },
 ];

@@ -57,7 +57,7 @@ export const SBD: readonly Chapter[] = [
   {
     name: 'an off-boarding',
     job: clusterJob('offboard'),
-    isLast: true,
+    endsWithoutVote: true,
     obstacles: [
       {
         name: 'sbd runs on one node only',

@@ -2,8 +2,6 @@ import { expect } from 'vitest';
 import { optionsIn, RECONCILE, runQuoted, type Advice } from '../advice.ts';
 import type { Finding, JobView } from '../client.ts';
 import { addLine, removeLine, rewrite } from '../hand-edits.ts';
-import { stepsOf } from '../world.ts';
-import { removeDevice } from './events.ts';
 import { onAll } from './living-cluster.ts';
 import type { Operator } from './operator.ts';
 
@@ -53,12 +51,6 @@ const SHORT_TIMEOUT = 'timeout: 5000';
 /** They happen in this order to one cluster, which begins with two nodes. */
 export const MISHAPS: readonly Mishap[] = [
   {
-    name: 'another tool removed the device',
-    cause: ({ cluster }) => removeDevice(cluster),
-    advice: { device_not_configured: /Run "umpire reconcile" to restore it/ },
-    follow: reconcile,
-  },
-  {
     name: 'it was off-boarded',
     cause: (operator) => operator.run('offboard'),
     ask: async (operator) => [
@@ -78,14 +70,33 @@ export const MISHAPS: readonly Mishap[] = [
     },
   },
   {
-    name: 'the algorithm was edited',
+    name: 'the algorithm was edited, and the timeout is too short for a hand-over',
     cause: async (operator) => {
       await onAll(operator.cluster.hosts, 'systemctl stop corosync-qdevice');
-      await operator.cluster.edit((text) => text.replace('ffsplit', 'lms').replace(/^ *votes: 1\n/m, ''));
+      await operator.cluster.edit((text) =>
+        addLine(
+          'device',
+          SHORT_TIMEOUT,
+        )(text)
+          .replace('ffsplit', 'lms')
+          .replace(/^ *votes: 1\n/m, ''),
+      );
       await restartDevices(operator);
     },
-    advice: { device_differs: RECONCILE, arbiter_device_differs: RECONCILE },
-    follow: reconcile,
+    ask: async (operator) => [
+      ...(await operator.world.client.vote(operator.id)).findings,
+      ...(await planOf('reconcile')(operator)),
+    ],
+    advice: {
+      device_differs: RECONCILE,
+      arbiter_device_differs: RECONCILE,
+      device_timeout_too_short: /Remove quorum.device.timeout .* reload it, and restart corosync-qdevice/,
+    },
+    follow: async (operator, finding) => {
+      await operator.cluster.edit(removeLine(SHORT_TIMEOUT));
+      await restartDevices(operator);
+      await reconcile(operator, finding);
+    },
   },
   {
     name: 'the port was edited',
@@ -102,20 +113,6 @@ export const MISHAPS: readonly Mishap[] = [
     ask: planOf('rotate'),
     advice: { qdevice_hung: RECONCILE },
     follow: reconcile,
-  },
-  {
-    name: 'the device has too short a timeout for a hand-over',
-    cause: async (operator) => {
-      await operator.cluster.edit((text) => addLine('device', SHORT_TIMEOUT)(text).replace('tls: required', 'tls: on'));
-      await restartDevices(operator);
-    },
-    ask: planOf('reconcile'),
-    advice: { device_timeout_too_short: /Remove quorum.device.timeout .* reload it, and restart corosync-qdevice/ },
-    follow: async (operator, finding) => {
-      await operator.cluster.edit(removeLine(SHORT_TIMEOUT));
-      await restartDevices(operator);
-      await reconcile(operator, finding);
-    },
   },
   {
     name: 'the service reaches no node',
@@ -150,20 +147,6 @@ export const MISHAPS: readonly Mishap[] = [
     ask: planOf('reconcile', { deadNodes: [2] }),
     advice: { dead_node_online: /Remove it from the list/ },
     follow: reconcile,
-  },
-  {
-    name: 'living hosts are called gone',
-    ask: async (operator) => [
-      ...(await planOf('offboard', { arbiterGone: true })(operator)),
-      ...(await planOf('offboard', { absentNodes: [await lastId(operator)] })(operator)),
-    ],
-    advice: { absent_node_online: /Remove it from the list/, arbiter_not_gone: /Leave --arbiter-gone out/ },
-    follow: async (operator) => {
-      for (const kind of ['offboard', 'onboard']) {
-        const job = await operator.run(kind);
-        expect(job.state, stepsOf(job)).toBe('done');
-      }
-    },
   },
   slip('host:', 'hots:', { device_host_missing: /Set quorum.device.net.host/ }),
   slip('ffsplit', 'fsplit', { device_value_not_allowed: /Allowed: ffsplit or lms/ }),
