@@ -10,7 +10,7 @@ export interface Counted {
   readonly quorate: boolean;
 }
 
-const SETTLING = { timeout: 150_000, interval: 700 };
+const SETTLING = { timeout: 150_000, interval: 2_000 };
 
 const numbersIn = (text = ''): number[] => (text.match(/\d+/g) ?? []).map(Number).toSorted((a, b) => a - b);
 
