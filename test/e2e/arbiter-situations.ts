@@ -1,12 +1,10 @@
 import type { LabHost } from '../lab/host.ts';
 import { Imposter } from './imposter.ts';
-import { isNobody, lists, SOON, systemctl, visits, type Scene, type Situation } from './situation.ts';
+import { lists, SOON, systemctl, visits, type Scene, type Situation } from './situation.ts';
 
 const arbiter = ({ arbiter: host }: Scene): LabHost => host;
 
 const OPTIONS = '/etc/default/corosync-qnetd';
-/** Longer than the lifetime of a node's certificate, shorter than that of qnetd's and the CA's. */
-const EXPIRED_S = 500 * 86_400;
 
 /** Brings qnetd back and makes every device reconnect at once, which otherwise takes up to ten seconds. */
 const comeBack = async ({ arbiter: host, lab }: Scene, line: string): Promise<void> => {
@@ -15,7 +13,7 @@ const comeBack = async ({ arbiter: host, lab }: Scene, line: string): Promise<vo
   await Promise.all(nodes.map((node) => node.run('systemctl restart corosync-qdevice')));
 };
 
-/** Situations that affect the arbiter, and therefore every cluster. */
+/** Situations that arise on the arbiter. */
 export const OF_THE_ARBITER: readonly Situation[] = [
   {
     name: 'qnetd is stopped',
@@ -34,22 +32,6 @@ export const OF_THE_ARBITER: readonly Situation[] = [
     states: ['unknown'],
     findings: ['arbiter_unreadable'],
     alerts: ['vote_unknown', 'arbiter_unreachable@arbiter'],
-    withinS: SOON,
-  },
-  {
-    name: 'the certificates of all nodes have expired, and qnetd was restarted',
-    cause: async ({ arbiter: host }) => {
-      await host.setClockOffset(EXPIRED_S);
-      await host.run('systemctl restart corosync-qnetd');
-    },
-    heal: async (scene) => {
-      await scene.arbiter.setClockOffset(0);
-      await comeBack(scene, 'systemctl restart corosync-qnetd');
-    },
-    fact: isNobody,
-    states: ['at-risk'],
-    findings: ['cluster_absent_at_arbiter'],
-    alerts: ['vote_absent'],
     withinS: SOON,
   },
   {

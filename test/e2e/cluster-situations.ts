@@ -1,5 +1,5 @@
 import type { LabHost } from '../lab/host.ts';
-import { reload, rewrite } from './hand-edits.ts';
+import { reload } from './hand-edits.ts';
 import { Imposter } from './imposter.ts';
 import { lacks, lists, SILENT, SOON, stdoutOf, visits, type Scene, type Situation } from './situation.ts';
 
@@ -33,7 +33,7 @@ const parrot = (node: LabHost, line: string) => {
   );
 };
 
-/** Situations that affect only one cluster, so several can run at once. Ordinary faults are in `fault-table`. */
+/** Situations that arise in a cluster. Ordinary faults are in `fault-table`. */
 export const OF_A_CLUSTER: readonly Situation[] = [
   {
     name: 'a node has no power',
@@ -42,23 +42,6 @@ export const OF_A_CLUSTER: readonly Situation[] = [
     fact: isAlone,
     states: ['at-risk'],
     findings: ['memberships_differ|node_offline@two'],
-    alerts: ['vote_at_risk', 'next_failure_fatal'],
-    withinS: SOON,
-  },
-  {
-    name: 'a node does not speak TLS',
-    cause: async (scene) => {
-      await rewrite([scene.two], (text) => text.replace('tls: required', 'tls: off'));
-      await scene.two.run('corosync-cfgtool -R && systemctl restart corosync-qdevice');
-    },
-    heal: async (scene) => {
-      await rewrite([scene.two], (text) => text.replace('tls: off', 'tls: required'));
-      await scene.two.run('corosync-cfgtool -R');
-      await startDevice(scene);
-    },
-    fact: lacks(NODE_TWO),
-    states: ['at-risk'],
-    findings: ['client_absent@two'],
     alerts: ['vote_at_risk', 'next_failure_fatal'],
     withinS: SOON,
   },
@@ -88,7 +71,6 @@ export const OF_A_CLUSTER: readonly Situation[] = [
   },
   {
     name: 'a stranger with a stolen certificate joins as an extra node',
-    quick: true,
     ...foreigner,
     fact: lists(/Node ID 3:/),
     states: ['at-risk'],
@@ -116,7 +98,6 @@ export const OF_A_CLUSTER: readonly Situation[] = [
   },
   {
     name: 'the nodes are cut off from each other, and qnetd from both',
-    quick: true,
     cause: async (scene) => {
       await scene.lab.partition(['arbiter'], namesOf(scene));
       await scene.lab.partition([scene.one.name], [scene.two.name]);

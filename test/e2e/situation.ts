@@ -16,8 +16,6 @@ export interface Scene {
 /** Something that happens to a cluster, and what the service must report about it. */
 export interface Situation {
   readonly name: string;
-  /** Also run by `npm test`. */
-  readonly quick?: boolean;
   readonly cause: (scene: Scene) => Promise<unknown>;
   /** Undoes the cause; a node that was off is on again, but may still be on its way back. */
   readonly heal: (scene: Scene) => Promise<unknown>;
@@ -55,16 +53,11 @@ const listed = async ({ arbiter, cluster }: Scene): Promise<string> => {
 export const lists = (pattern: RegExp) => async (scene: Scene) => pattern.test(await listed(scene));
 export const lacks = (pattern: RegExp) => async (scene: Scene) => !pattern.test(await listed(scene));
 
-export const isNobody = async (scene: Scene): Promise<boolean> => (await listed(scene)) === '';
-
 export const systemctl = (verb: string, unit: string, host: (scene: Scene) => LabHost) => (scene: Scene) =>
   host(scene).run(`systemctl ${verb} ${unit}`);
 
 /** A client that stays connected from the cause until it is healed. */
 export const visits = (come: (scene: Scene) => Promise<Imposter>): Pick<Situation, 'cause' | 'heal'> => {
-  const guests = new Map<string, Imposter>();
-  return {
-    cause: async (scene) => guests.set(scene.cluster.name, await come(scene)),
-    heal: async ({ cluster }) => guests.get(cluster.name)?.leave(),
-  };
+  let guest: Imposter | undefined;
+  return { cause: async (scene) => (guest = await come(scene)), heal: async () => guest?.leave() };
 };

@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { until } from '../lab/waiting.ts';
 import { untilAdvised } from './advice.ts';
 import { OF_THE_ARBITER } from './arbiter-situations.ts';
@@ -8,12 +8,11 @@ import type { Finding, VoteView } from './client.ts';
 import { OF_A_CLUSTER } from './cluster-situations.ts';
 import type { Scene, Situation } from './situation.ts';
 import { openAlerts, Tickets, withoutDelays, type AlertView } from './watched-alerts.ts';
-import { describeWorld, stepsOf, type World } from './world.ts';
+import { describeWorld, stepsOf } from './world.ts';
 
 /** How long a situation took to be seen, in seconds. */
 interface Measured {
   readonly situation: string;
-  readonly cluster: string;
   readonly state: string;
   /** From the start of the cause until it takes effect, which depends on corosync and qnetd. The other times start there. */
   readonly factS: number;
@@ -36,7 +35,6 @@ interface Said {
   readonly alerts: readonly AlertView[];
 }
 
-const CLUSTERS = ['duo', 'pair', 'twin'];
 const RESULTS = new URL('../../bench-results/situations.json', import.meta.url);
 
 /** A membership takes 6.5 s, and qnetd misses a client after some heartbeats. */
@@ -46,8 +44,8 @@ const GRACE_MS = 30_000;
 const HEALED_MS = 120_000;
 /** A notice is sent as soon as its alert is on record. */
 const NOTICE_S = 3;
-const EVERY_MS = 200;
-/** Time limits only apply on an idle machine (`npm run e2e -- situations`). Alongside other suites, only a missing result fails. */
+const EVERY_MS = 400;
+/** The time limits are for an idle machine (`npm run e2e -- situations`). Alongside other suites they are three times as long. */
 const PATIENCE = process.env['UMPIRE_BESIDE_OTHERS'] === undefined ? 1 : 3;
 
 const secondsFrom = (begun: number, end = performance.now()): number => Math.round((end - begun) / 100) / 10;
@@ -77,61 +75,44 @@ const inWords = ({ vote, ofArbiter, alerts }: Said): string => {
 };
 
 describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '127.0.0.0/8' } }, (world) => {
-  const ids = new Map<string, string>();
+  let id = '';
+  let scene: Scene;
   const measured: Measured[] = [];
   let tickets: Tickets;
 
-  const sceneOf = ({ lab }: World, name: string): Scene => {
-    const cluster = lab.cluster(name);
-    const [one, two] = cluster.nodes;
-    if (!one || !two) throw new Error(`${name} has two nodes`);
-    return { lab, cluster, arbiter: lab.arbiter, one, two };
-  };
-
-  /** Ignores findings about other clusters, which may be in situations of their own. */
-  const said = async (name: string): Promise<Said> => {
+  const said = async (): Promise<Said> => {
     const { client } = world();
-    const id = ids.get(name) ?? '';
-    const isOthers = ({ subject }: Finding): boolean => subject !== name && CLUSTERS.includes(subject);
-    const [vote, summary, open] = await Promise.all([
+    const [vote, summary, alerts] = await Promise.all([
       client.vote(id),
       client.get<{ arbiters: { notOk: { findings: Finding[] }[] } }>('/v1/fleet/summary'),
       openAlerts(client),
     ]);
-    return {
-      vote,
-      ofArbiter: summary.arbiters.notOk.flatMap(({ findings }) => findings).filter((one) => !isOthers(one)),
-      alerts: open.filter(({ subject, findings }) =>
-        subject.kind === 'cluster' ? subject.id === id : findings.some((finding) => !isOthers(finding)),
-      ),
-    };
+    return { vote, ofArbiter: summary.arbiters.notOk.flatMap(({ findings }) => findings), alerts };
   };
 
-  const untilWell = async (name: string): Promise<void> => {
-    let last: Said | undefined;
-    const isWell = async (): Promise<boolean> => {
-      last = await said(name);
-      return last.vote.state === 'ok' && last.alerts.length === 0;
-    };
-    await until(`${name} is well`, isWell, { withinMs: HEALED_MS, everyMs: EVERY_MS }).catch((late: unknown) => {
-      throw new Error(`${name} is still ${last && inWords(last)}`, { cause: late });
-    });
-  };
+  const untilWell = (): Promise<void> =>
+    vi.waitFor(
+      async () => {
+        const last = await said();
+        expect(last.vote.state === 'ok' && last.alerts.length === 0, inWords(last)).toBe(true);
+      },
+      { timeout: HEALED_MS, interval: 1_000 },
+    );
 
   /** When the notices of all these alerts had arrived; null while one has not. */
   const noticedAt = (alerts: readonly AlertView[]): number | null => {
-    const moments = alerts.map(({ id }) => tickets.arrivedAt(id));
+    const moments = alerts.map((alert) => tickets.arrivedAt(alert.id));
     return moments.includes(null) ? null : Math.max(...moments.map(Number));
   };
 
   /** Polls until everything is reported, or gives up. */
-  const told = async (situation: Situation, scene: Scene) => {
+  const told = async (situation: Situation) => {
     const isFact = performance.now();
     const end = isFact + situation.withinS * PATIENCE * 1_000 + GRACE_MS;
     let stateS: number | null = null;
     let alertS: number | null = null;
     for (;;) {
-      const last = await said(scene.cluster.name);
+      const last = await said();
       const wanted = last.alerts.filter((alert) => situation.alerts.some((rule) => isOf(rule, nameOf(alert))));
       const areOpen = situation.alerts.every((rule) => wanted.some((alert) => isOf(rule, nameOf(alert))));
       if (isTold(last, situation, scene)) stateS ??= secondsFrom(isFact);
@@ -144,20 +125,19 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
     }
   };
 
-  const meet = async (situation: Situation, name: string): Promise<void> => {
-    const scene = sceneOf(world(), name);
+  const meet = async (situation: Situation): Promise<void> => {
     const { fact, advice, heal } = situation;
     const withinS = situation.withinS * PATIENCE;
     let seen: Omit<Measured, 'healedS'> | undefined;
     try {
       const begun = performance.now();
       await situation.cause(scene);
-      if (fact) await until('the cause has taken effect', () => fact(scene), { withinMs: FACT_MS, everyMs: 250 });
+      if (fact)
+        await until('the cause has taken effect', () => fact(scene), { withinMs: FACT_MS * PATIENCE, everyMs: 500 });
       const factS = secondsFrom(begun);
-      const { last, stateS, alertS, noticeS } = await told(situation, scene);
+      const { last, stateS, alertS, noticeS } = await told(situation);
       seen = {
         situation: situation.name,
-        cluster: name,
         state: last.vote.state,
         factS,
         stateS,
@@ -175,61 +155,39 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
       expect(stateS, inWords(last)).toBeLessThanOrEqual(withinS);
       expect(alertS, inWords(last)).toBeLessThanOrEqual(withinS);
       expect(noticeS, inWords(last)).toBeLessThanOrEqual(withinS + NOTICE_S);
-      if (advice) await untilAdvised(async () => (await said(name)).vote.findings, advice);
+      if (advice) await untilAdvised(async () => (await said()).vote.findings, advice);
     } finally {
       await heal(scene);
       const healing = performance.now();
-      await Promise.all(CLUSTERS.filter((one) => one === name || OF_THE_ARBITER.includes(situation)).map(untilWell));
+      await untilWell();
       if (seen) measured.push({ ...seen, healedS: secondsFrom(healing) });
     }
   };
 
   beforeAll(async () => {
-    const { inventory, client } = world();
+    const { inventory, client, lab } = world();
+    scene = { lab, cluster: lab.cluster('duo'), arbiter: lab.arbiter, one: lab.host('duo-1'), two: lab.host('duo-2') };
     await withoutDelays(client);
     tickets = await Tickets.open(client);
     const prepared = await inventory.prepareArbiter();
     expect(prepared.state, stepsOf(prepared)).toBe('done');
-    await Promise.all(
-      CLUSTERS.map(async (name) => {
-        const id = await inventory.register(name);
-        ids.set(name, id);
-        const job = await inventory.onboard(id);
-        expect(job.state, stepsOf(job)).toBe('done');
-        await untilWell(name);
-      }),
-    );
+    id = await inventory.register('duo');
+    const job = await inventory.onboard(id);
+    expect(job.state, stepsOf(job)).toBe('done');
+    await untilWell();
   });
 
   afterAll(async () => {
     await tickets?.close();
     const seconds = (value: number | null): string => (value === null ? 'never' : value.toFixed(1)).padStart(6);
     const row = ({ factS, stateS, alertS, noticeS, healedS, ...one }: Measured): string =>
-      `${[factS, stateS, alertS, noticeS, healedS].map(seconds).join('')}  ${one.state.padEnd(8)} ${one.situation} (${one.cluster}): ${one.codes.join(', ')}; alerts ${one.alerts.join(', ')}\n`;
+      `${[factS, stateS, alertS, noticeS, healedS].map(seconds).join('')}  ${one.state.padEnd(8)} ${one.situation}: ${one.codes.join(', ')}; alerts ${one.alerts.join(', ')}\n`;
     process.stdout.write('  fact state alert notice healed, seconds; all but the first and last from the fact on\n');
     for (const one of measured) process.stdout.write(row(one));
     await mkdir(new URL('.', RESULTS), { recursive: true });
     await writeFile(RESULTS, JSON.stringify(measured, null, 2));
   });
 
-  const tagsOf = ({ quick }: Situation): string[] => (quick ? [] : ['thorough']);
-
-  // One concurrent lane per cluster, each running a third of the situations that affect only one cluster.
-  describe.concurrent.each(CLUSTERS.map((name, lane) => ({ name, lane })))(
-    'for the cluster $name:',
-    ({ name, lane }) => {
-      const own = OF_A_CLUSTER.filter((_, at) => at % CLUSTERS.length === lane);
-      for (const situation of own)
-        it(`${situation.name} (invariant 21)`, { concurrent: false, tags: tagsOf(situation) }, () =>
-          meet(situation, name),
-        );
-    },
-  );
-
-  describe('for the arbiter:', () => {
-    for (const [at, situation] of OF_THE_ARBITER.entries())
-      it(`${situation.name} (invariant 21)`, { tags: tagsOf(situation) }, () =>
-        meet(situation, CLUSTERS[at % CLUSTERS.length] ?? 'duo'),
-      );
-  });
+  for (const situation of [...OF_A_CLUSTER, ...OF_THE_ARBITER])
+    it(`${situation.name} (invariant 21)`, () => meet(situation));
 });

@@ -6,29 +6,34 @@ import { describeWorld, stepsOf } from './world.ts';
 const PORT = 8750;
 
 describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` } }, (world) => {
-  const ids = new Map<string, string>();
-  const idOf = (cluster: string): string => ids.get(cluster) ?? '';
-  const { vote, alertsOf, opened, untilWell, type, repair, resolveAtOnce } = twoVoteAlerts(world, idOf);
+  let id = '';
+  const { vote, alertsOf, opened, untilWell, type, repair, resolveAtOnce } = twoVoteAlerts(world, () => id);
 
   beforeAll(async () => {
     const { inventory, client, lab } = world();
     expect((await inventory.prepareArbiter()).state).toBe('done');
     await startOtherQnetd(lab.arbiter);
-    await Promise.all(
-      lab.clusters.map(async ({ name }) => {
-        ids.set(name, await inventory.register(name));
-        const job = await inventory.onboard(idOf(name));
-        expect(job.state, stepsOf(job)).toBe('done');
-        await untilWell(name);
-      }),
-    );
+    id = await inventory.register('duo');
+    const job = await inventory.onboard(id);
+    expect(job.state, stepsOf(job)).toBe('done');
+    await untilWell('duo');
     await resolveAtOnce();
     const to = new Date(Date.now() + 3_600_000).toISOString();
     const window = { customerId: inventory.customerId, from: new Date().toISOString(), to, reason: 'new switches' };
     await client.post('/v1/maintenance-windows', window);
   });
 
-  describe.concurrent('even during maintenance', () => {
+  describe('even during maintenance', () => {
+    it('stay silent while the node with the vote is cut off, and both nodes say "Quorate: Yes" for a while', async () => {
+      const { lab } = world();
+      await lab.partition(['duo-1'], ['duo-2', 'arbiter']);
+      const codes = async () => (await vote('duo')).findings.map(({ code }) => code);
+      await expect.poll(codes, PATIENCE).toContain('node_inquorate');
+      await lab.rejoin(['duo-1'], ['duo-2', 'arbiter']);
+      await untilWell('duo');
+      expect(await alertsOf('duo')).toEqual([]);
+    });
+
     it('name the side to stop in a split brain, which the printed command does', async () => {
       const { lab } = world();
       await useOtherQnetd(lab.host('duo-1'));
@@ -53,42 +58,32 @@ describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `
     });
 
     it('report nodes on two qnetds and a held device, which the printed command repairs', async () => {
-      const node = world().lab.host('pair-2');
+      const node = world().lab.host('duo-2');
       await useOtherQnetd(node);
-      const { severity, finding } = await opened('pair', 'two_qnetds');
+      const { severity, finding } = await opened('duo', 'two_qnetds');
       expect(severity).toBe('critical');
-      expect(finding).toMatchObject({ code: 'nodes_on_two_qnetds', params: { stop: ['pair-2'], keep: ['pair-1'] } });
+      expect(finding).toMatchObject({ code: 'nodes_on_two_qnetds', params: { stop: ['duo-2'], keep: ['duo-1'] } });
       await repair(finding);
-      await untilWell('pair');
+      await untilWell('duo');
 
       await hold(node);
-      const held = await opened('pair', 'device_held');
-      expect(JSON.stringify(await vote('pair'))).not.toContain('systemctl start corosync-qdevice');
+      const held = await opened('duo', 'device_held');
+      expect(JSON.stringify(await vote('duo'))).not.toContain('systemctl start corosync-qdevice');
       await repair(held.finding);
-      await untilWell('pair');
+      await untilWell('duo');
     });
 
     it('come from agents when the service cannot reach the nodes', async () => {
       const { lab, client } = world();
       const options = { reportTo: `http://10.77.0.1:${PORT}` };
-      const job = await client.run({ kind: 'install-agent', clusterId: idOf('far'), options });
+      const job = await client.run({ kind: 'install-agent', clusterId: id, options });
       expect(job.state, stepsOf(job)).toBe('done');
-      for (const name of ['far-1', 'far-2']) await lab.refuse(name, 22);
-      await useOtherQnetd(lab.host('far-2'));
-      await lab.partition(['far-1'], ['far-2']);
-      expect((await opened('far', 'split_brain')).summary).toContain('Stop far-2 now');
-      await hold(lab.host('far-2'));
-      await opened('far', 'device_held');
-    });
-
-    it('stay silent while the node with the vote is cut off, and both nodes say "Quorate: Yes" for a while', async () => {
-      const { lab } = world();
-      await lab.partition(['calm-1'], ['calm-2', 'arbiter']);
-      const codes = async () => (await vote('calm')).findings.map(({ code }) => code);
-      await expect.poll(codes, PATIENCE).toContain('node_inquorate');
-      await lab.rejoin(['calm-1'], ['calm-2', 'arbiter']);
-      await untilWell('calm');
-      expect(await alertsOf('calm')).toEqual([]);
+      for (const name of ['duo-1', 'duo-2']) await lab.refuse(name, 22);
+      await useOtherQnetd(lab.host('duo-2'));
+      await lab.partition(['duo-1'], ['duo-2']);
+      expect((await opened('duo', 'split_brain')).summary).toContain('Stop duo-2 now');
+      await hold(lab.host('duo-2'));
+      await opened('duo', 'device_held');
     });
   });
 });

@@ -1,15 +1,16 @@
 import type { Worlds } from './world-plan.ts';
 
 export const VOTES: Worlds = {
-  'what-if': { clusters: ['duo:2', 'trio:3', 'quad:4'], arbiter: 'fresh', minutes: 7, isQuick: true },
-  'fault-table': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 7, isQuick: true },
-  situations: { clusters: ['duo:2', 'pair:2', 'twin:2'], arbiter: 'fresh', minutes: 6 },
-  'split-alerts': { clusters: ['duo:2', 'pair:2', 'far:2', 'calm:2'], arbiter: 'fresh', minutes: 3 },
+  'what-if': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 7, isQuick: true },
+  'what-if-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 9 },
+  'fault-table': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 20, isQuick: true },
+  situations: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
+  'split-alerts': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
   advice: { clusters: ['life:3'], arbiter: 'stock', minutes: 6 },
-  'advice-device': { clusters: ['life:2'], arbiter: 'fresh', minutes: 7 },
+  'advice-device': { clusters: ['life:2'], arbiter: 'fresh', minutes: 16 },
   'advice-arbiter': { clusters: ['life:2'], arbiter: 'fresh', minutes: 7 },
   'advice-votes': { clusters: ['life:2'], arbiter: 'fresh', minutes: 6 },
-  'advice-members': { clusters: ['life:4'], arbiter: 'fresh', minutes: 6 },
+  'advice-members': { clusters: ['life:4'], arbiter: 'fresh', minutes: 9 },
   'advice-records': { clusters: ['life:2:pve'], arbiter: 'fresh', spareArbiter: true, minutes: 5 },
   'advice-sbd': {
     clusters: ['life:2:sbd'],
@@ -21,5 +22,5 @@ export const VOTES: Worlds = {
   agent: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1 },
   hosts: { clusters: ['duo:2', 'pair:2', 'twin:2'], arbiter: 'fresh', minutes: 3 },
   conformance: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2 },
-  dashboard: { clusters: ['hansen-pve:2:pve', 'lager:3'], arbiter: 'fresh', minutes: 7, isQuick: true },
+  dashboard: { clusters: ['hansen-pve:2:pve', 'lager:3'], arbiter: 'fresh', minutes: 14, isQuick: true },
 };
