@@ -81,33 +81,40 @@ export class Visitor {
     await this.page.locator('[aria-busy=true]').first().waitFor({ state: 'detached' });
   }
 
-  /** Takes a screenshot in each theme and at phone width. @returns what axe finds, and where the page is too wide */
+  /**
+   * Looks at the page in each theme and width. It takes a screenshot if something is wrong, or if `UMPIRE_SCREENSHOTS` is set.
+   * @returns what axe finds, and where the page is too wide
+   */
   async inspect(name: string, looks: readonly Look[] = LOOKS): Promise<string[]> {
     const { page } = this;
     const found: string[] = [];
     mkdirSync(SCREENSHOTS, { recursive: true });
     if (await page.evaluate('typeof axe === "undefined"')) await page.evaluate(axe.source);
-    for (const [look, colorScheme, size] of looks) {
+    for (const [look, colorScheme, size, rules] of looks) {
+      const known = found.length;
       await Promise.all([page.emulateMedia({ colorScheme }), page.setViewportSize(size)]);
       if (await page.evaluate('document.documentElement.scrollWidth > innerWidth'))
         found.push(`${name} is too wide: ${look}`);
       if (size === ZOOMED) continue;
-      await page.screenshot({ path: join(SCREENSHOTS, `${name}-${look}.png`), fullPage: true });
+      const options = JSON.stringify({ resultTypes: ['violations'], preload: false, runOnly: rules });
       const { violations } = await page.evaluate<axe.AxeResults>(
-        `axe.run({ resultTypes: ['violations'], preload: false })`,
+        `axe.run(${options}).then(({ violations }) => ({ violations }))`,
       );
       found.push(...violations.map(({ id, nodes }) => `${name}, ${look}: ${id} in ${nodes[0]?.html.slice(0, 150)}`));
+      if (found.length > known || process.env['UMPIRE_SCREENSHOTS'])
+        await page.screenshot({ path: join(SCREENSHOTS, `${name}-${look}.png`), fullPage: true });
     }
     await Promise.all([page.emulateMedia({ colorScheme: 'light' }), page.setViewportSize(DESKTOP)]);
     return found;
   }
 }
 
-type Look = readonly [name: string, theme: 'light' | 'dark', size: typeof DESKTOP];
+type Look = readonly [name: string, theme: 'light' | 'dark', size: typeof DESKTOP, onlyRules?: readonly string[]];
 
 export const LOOKS: readonly Look[] = [
   ['light', 'light', DESKTOP],
   ['phone', 'dark', PHONE],
   ['zoomed', 'light', ZOOMED],
-  ['dark', 'dark', DESKTOP],
+  // Only its colours differ from the first.
+  ['dark', 'dark', DESKTOP, ['color-contrast', 'link-in-text-block']],
 ];

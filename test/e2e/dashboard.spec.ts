@@ -27,11 +27,12 @@ import { Service, TOKEN } from './service.ts';
 const PORT = 8750;
 const URL = `http://127.0.0.1:${PORT}`;
 const MARKUP = '<img src=x onerror=alert(1)> & Söhne';
+const THOROUGH = { tags: ['thorough'] };
 
 describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has not read the manual', () => {
   const directory = mkdtempSync(join(tmpdir(), 'umpire-dashboard-'));
   const blemishes: string[] = [];
-  const paths = { cluster: '', odd: '' };
+  const paths = { cluster: '' };
   let lab: Lab,
     service: Service,
     issuer: TestIssuer,
@@ -73,9 +74,9 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     rmSync(directory, { recursive: true });
   });
 
-  /** `npm test` looks at each page in the light theme, and in the dark one on a phone. */
+  /** `npm test` looks at each page in the light theme only. */
   const inspect = async (name: string, visitor = admin): Promise<void> =>
-    void blemishes.push(...(await visitor.inspect(name, runsEverything ? LOOKS : LOOKS.slice(0, 3))));
+    void blemishes.push(...(await visitor.inspect(name, runsEverything ? LOOKS : LOOKS.slice(0, 1))));
   const here = (): string => admin.page.url().replace(URL, '');
   /** Does what the page asks: runs its command on the hosts. */
   const printedBy = async (...hosts: readonly LabHost[]): Promise<string> => {
@@ -144,7 +145,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     paths.cluster = here();
   });
 
-  it('asks for each risk of an odd cluster, and shows a job live until it is undone', async () => {
+  it('asks for each risk of an odd cluster, and shows a job live until it is undone', THOROUGH, async () => {
     const { nodes } = lab.cluster('lager');
     await admin.open('/onboard');
     await admin.fill(/^Customer/, MARKUP);
@@ -178,10 +179,9 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.click('lager');
     await admin.heading('This cluster has no vote yet');
     await admin.sees(MARKUP);
-    paths.odd = here();
   });
 
-  it('adds a mail recipient, changes an alert rule and makes a report', async () => {
+  it('adds a mail recipient, changes an alert rule and makes a report', THOROUGH, async () => {
     await admin.sees('Nobody would hear of a lost vote.');
     await admin.click('Set up a receiver');
     await admin.heading('Settings');
@@ -250,7 +250,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.heading('survives 1 loss');
   });
 
-  it('shows a power cut in seven tabs, as what-if predicted', async () => {
+  it('shows a power cut in seven tabs, as what-if predicted', THOROUGH, async () => {
     await admin.open(paths.cluster);
     await inspect('cluster');
     await admin.click(/^hansen-pve-2/);
@@ -276,7 +276,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.click('Back to now');
   });
 
-  it('leads from a link in a mail through the identity provider to the incident', async () => {
+  it('leads from a link in a mail through the identity provider to the incident', THOROUGH, async () => {
     const linkIn = (): string | undefined =>
       /http:\S+\/incidents\/\S+/.exec(mail.seen.at(-1)?.source.replaceAll('=\r\n', '') ?? '')?.[0];
     await expect.poll(linkIn, { timeout: 60_000 }).toBeDefined();
@@ -293,7 +293,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await inspect('incident', second);
   });
 
-  it('says who would not survive the next failure, also on a page for the customer', async () => {
+  it('says who would not survive the next failure, also on a page for the customer', THOROUGH, async () => {
     await handleIncident(admin, service.client);
     const { customerId } = await service.client.get<{ customerId: string }>(`/v1${paths.cluster}`);
     const stranger = await Visitor.of(browser, URL);
@@ -303,7 +303,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await stranger.page.context().close();
   });
 
-  it('has every page', async () => {
+  it('has every page', THOROUGH, async () => {
     const pages = everyPage(await service.client.get(`/v1${paths.cluster}`));
     for (const [name, path] of Object.entries(pages)) {
       await admin.open(path);
@@ -312,22 +312,22 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     }
   });
 
-  it('shows what people did, with Umpire’s own steps folded under them', async () => {
+  it('shows what people did, with Umpire’s own steps folded under them', THOROUGH, async () => {
     await readAudit(admin);
     await inspect('audit-steps');
   });
 
-  it('offers only the changes that apply, and has the whole menu on a phone', async () => {
+  it('offers only the changes that apply, and has the whole menu on a phone', THOROUGH, async () => {
     await openMenus(admin, paths.cluster, inspect);
   });
 
-  it('filters clusters, keeps rows still under the pointer, and shows notes about a customer', async () => {
+  it('filters clusters, keeps rows still under the pointer, and shows notes about a customer', THOROUGH, async () => {
     await filterClusters(admin);
     await pointAtList(admin, service.client);
     await writeNotes(admin, paths.cluster, `Call Ms Hansen first: ${MARKUP}`);
   });
 
-  it('prints a cluster on one page, speaks German and French, and works by keyboard', async () => {
+  it('prints a cluster on one page, speaks German and French, and works by keyboard', THOROUGH, async () => {
     await admin.page.keyboard.press('/');
     await admin.page.keyboard.type('hansen-pve\n');
     await admin.heading('at risk');
@@ -341,11 +341,11 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await readTranslations(admin, (options) => Visitor.of(browser, URL, options), inspect);
   });
 
-  it('changes the settings, and changes them back', { tags: ['thorough'] }, () =>
+  it('changes the settings, and changes them back', THOROUGH, () =>
     changeSettings(admin, paths.cluster, `${issuer.url}/hook`),
   );
 
-  it('shows a customer only its own, and offers a reader no change', async () => {
+  it('shows a customer only its own, and offers a reader no change', THOROUGH, async () => {
     const { customerId } = await service.client.get<{ customerId: string }>(`/v1${paths.cluster}`);
     const { token } = await service.client.post<{ token: string }>('/v1/tokens', {
       name: 'Hansen',
@@ -375,7 +375,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await customer.page.context().close();
   });
 
-  it('replaces the certificates of selected clusters in a campaign', { tags: ['thorough'] }, async () => {
+  it('replaces the certificates of selected clusters in a campaign', THOROUGH, async () => {
     await lab.host('hansen-pve-2').powerOn();
     await admin.open('/clusters');
     await admin.page.locator('td .state.ok').waitFor();
@@ -388,12 +388,12 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await inspect('campaign');
   });
 
-  it('rehearses the drastic changes, and erases a customer', { tags: ['thorough'] }, async () => {
+  it('rehearses the drastic changes, and erases a customer', THOROUGH, async () => {
     const { arbiterId } = await service.client.get<{ arbiterId: string }>(`/v1${paths.cluster}`);
     await rehearseChanges(admin, { cluster: paths.cluster, arbiter: `/arbiters/${arbiterId}` });
   });
 
-  it('shows the end of an incident, and repairs the next one by its button', async () => {
+  it('shows the end of an incident, and repairs the next one by its button', THOROUGH, async () => {
     if ((await lab.host('hansen-pve-2').pid()) === null) await lab.host('hansen-pve-2').powerOn();
     await admin.open(paths.cluster);
     await admin.heading('ok');
@@ -402,7 +402,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await repairByButton(admin, paths.cluster, lab.host('hansen-pve-1'));
   });
 
-  it('takes a vote away only when a second person approves', async () => {
+  it('takes a vote away only when a second person approves', THOROUGH, async () => {
     await admin.open(paths.cluster);
     await admin.click('Plan a job…');
     await admin.click('Take the vote away');
