@@ -4,12 +4,13 @@ runs_it() {
   [ "$(sha256sum </etc/corosync/corosync.conf)" = "$1  -" ] || return 1
   case $(corosync-cmapctl -g totem.config_version 2>/dev/null) in *" = $2") return 0 ;; *) return 1 ;; esac
 }
-tries=$(($3 * 8))
+read -r begun _ </proc/uptime
 until runs_it "$1" "$2"; do
-  tries=$((tries - 1))
-  if [ "$tries" -le 0 ]; then
+  read -r now _ </proc/uptime
+  waited=$((${now%.*} - ${begun%.*}))
+  if [ "$waited" -gt "$3" ]; then
     printf 'umpire: config_not_running: corosync does not run configuration version %s\n' "$2" >&2
     exit 70
   fi
-  sleep 0.1
+  if [ "$waited" -le 2 ]; then sleep 0.1; else sleep 0.5; fi
 done

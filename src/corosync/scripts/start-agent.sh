@@ -8,10 +8,11 @@ ln -sf "/etc/systemd/system/$unit" "/etc/systemd/system/multi-user.target.wants/
 if systemctl -q is-active "$unit"; then systemctl stop "$unit"; fi
 systemctl start "$unit" || refuse agent_not_started 'systemctl start umpire-agent failed'
 answer='no answer yet'
-tries=$(($1 * 4))
-while [ "$tries" -gt 0 ]; do
+read -r begun _ </proc/uptime
+now=$begun
+while [ $((${now%.*} - ${begun%.*})) -le "$1" ]; do
   sleep 0.25
-  tries=$((tries - 1))
+  read -r now _ </proc/uptime
   [ -e /run/umpire-agent/answer ] || continue
   answer=$(tr '\n' ' ' </run/umpire-agent/answer | tr -cd '\40-\176' | head -c 200)
   case $answer in 204*) exit 0 ;; esac
