@@ -3,14 +3,17 @@ import { join } from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { beforeAll, expect, it } from 'vitest';
 import { User } from '../cli/user.ts';
-import { haStateOn, startHa } from '../lab/ha.ts';
+import { haStateOn, startHa, type HaState } from '../lab/ha.ts';
 import { expectAdvice, hostCommandIn, runQuoted } from './advice.ts';
-import type { Finding } from './client.ts';
+import type { Finding, JobView } from './client.ts';
+import { beginWith, cancelledAt, PAUSABLE } from './job-moments.ts';
 import { codesOf, describeWorld, stepsOf } from './world.ts';
 
 const LOCK = '/etc/pve/priv/lock/file-corosync_conf';
 const STATUS = '/etc/pve/ha/manager_status';
-const PATIENCE = { timeout: 60_000, interval: 250 };
+const LOG = '/etc/pve/ha/log';
+const PATIENCE = { timeout: 60_000, interval: 500 };
+const THOROUGH = { tags: 'thorough' };
 
 /** `ha-manager status` on a busy host. */
 const SLOW_HA_MANAGER = '#!/bin/sh\n[ "$1" != status ] || sleep 6\nexec /usr/sbin/ha-manager "$@"\n';
@@ -22,7 +25,7 @@ interface Plan {
 }
 
 // The key of this user is not in /etc/pve.
-describeWorld('Proxmox VE with a lock, a slow HA manager or a stopped pve-cluster', { user: 'umpire' }, (world) => {
+describeWorld('Proxmox VE with HA, a lock or a stopped pve-cluster', { ...PAUSABLE, user: 'umpire' }, (world) => {
   let clusterId = '';
 
   const nodes = () => world().lab.cluster('pve').nodes;
@@ -31,12 +34,24 @@ describeWorld('Proxmox VE with a lock, a slow HA manager or a stopped pve-cluste
   const planOf = (kind: string, options = {}) =>
     world().client.post<Plan>('/v1/jobs', { kind, clusterId, options, dryRun: true });
   const kind = async () => (await world().client.get(`/v1/clusters/${clusterId}`))['kind'];
-  const expectDone = async (jobKind: string): Promise<void> => {
+  const expectDone = async (jobKind: string): Promise<JobView> => {
     const job = await world().client.run({ kind: jobKind, clusterId });
     expect(job.state, stepsOf(job)).toBe('done');
+    return job;
   };
   const untilAllowed = (jobKind: string) =>
     expect.poll(() => planOf(jobKind), PATIENCE).toMatchObject({ allowed: true });
+  const untilHaIs = (state: HaState) => expect.poll(() => haStateOn(first()), PATIENCE).toBe(state);
+  /** HA is disarmed before corosync.conf changes, and armed after so many changes. No timer or mark is left. */
+  const expectDisarmedFor = async <T>(changes: number, work: () => Promise<T>): Promise<T> => {
+    const { stdout } = await first().run(`rm -f ${LOG}; corosync-cmapctl -g totem.config_version | sed 's/.* = //'`);
+    const version = Number(stdout);
+    const result = await work();
+    expect(await first().readFile(LOG)).toBe(`disarming ${version}\ndisarmed ${version}\narmed ${version + changes}\n`);
+    for (const listing of await onAll('ls /etc/pve; systemctl list-units --all'))
+      expect(listing.stdout).not.toContain('umpire-arm-ha');
+    return result;
+  };
 
   beforeAll(async () => {
     await world().inventory.prepareArbiter();
@@ -48,16 +63,31 @@ describeWorld('Proxmox VE with a lock, a slow HA manager or a stopped pve-cluste
     expect(codesOf((await planOf('onboard')).findings).filter((code) => code.startsWith('ha_'))).toEqual([]);
   });
 
-  it('is not changed under a live lock, but takes over an expired one', async () => {
+  it('is not changed while the state of HA is unknown, unless the request accepts that', async () => {
+    await first().run(`mkdir -p /etc/pve/ha && echo '{"timest' >${STATUS}`);
+    const refused = await planOf('onboard');
+    const accepted = await planOf('onboard', { disarmHa: false });
+    await first().run(`rm ${STATUS}`);
+    expectAdvice(refused.findings, { ha_state_unknown: /disarmHa=false/ });
+    expect([refused.allowed, accepted.allowed, codesOf(accepted.findings)]).toEqual([
+      false,
+      true,
+      expect.arrayContaining(['ha_stays_armed']),
+    ]);
+  });
+
+  it('is not changed under a live lock, but takes over an expired one, and has HA disarmed meanwhile', async () => {
+    await startHa(nodes());
     await first().run(`mkdir ${LOCK}`);
     expectAdvice((await planOf('onboard')).findings, { config_being_edited: /file-corosync_conf/ });
     await first().run('echo 121 >/etc/pve/.age-locks');
     expect(await planOf('onboard')).toMatchObject({ allowed: true });
-    await expectDone('onboard');
+    const job = await expectDisarmedFor(1, () => expectDone('onboard'));
+    expect(codesOf(job.findings)).toContain('ha_disarmed_meanwhile');
     await expect.poll(async () => (await first().run('ls /etc/pve/priv/lock')).stdout).toBe('');
   });
 
-  it('names a stopped pve-cluster as the cause everywhere, and stays Proxmox VE', async () => {
+  it('names a stopped pve-cluster as the cause everywhere, and stays Proxmox VE', THOROUGH, async () => {
     const { client, inventory, lab } = world();
     const privateKey = await readFile(lab.privateKey, 'utf8');
     const root = await client.post<{ id: string }>('/v1/ssh-credentials', { name: 'root', user: 'root', privateKey });
@@ -84,44 +114,34 @@ describeWorld('Proxmox VE with a lock, a slow HA manager or a stopped pve-cluste
     }
   });
 
-  it('gets its record back after an earlier version took it for plain corosync, and wrote the local file', async () => {
-    const { service } = world();
-    await service.kill();
-    const database = new Sqlite(join(service.dataDirectory, 'umpire.sqlite'));
-    database.exec("UPDATE clusters SET kind = 'corosync'");
-    database.close();
-    await service.restart();
-    await onAll("sed -i -E 's/(config_version: ).*/\\150/' /etc/corosync/corosync.conf");
-    await first().run('corosync-cfgtool -R');
-    const finding = expectAdvice((await planOf('reconcile')).findings, { pve_not_in_step: /edited directly/ });
-    await first().run(hostCommandIn(finding) ?? '');
-    await untilAllowed('reconcile');
-    await expectDone('reconcile');
-    expect(await kind()).toBe('pve');
-  });
-
-  it('is not changed while the state of HA is unknown, unless the request accepts that', async () => {
-    await first().run(`mkdir -p /etc/pve/ha && echo '{"timest' >${STATUS}`);
-    const refused = await planOf('offboard');
-    const accepted = await planOf('offboard', { disarmHa: false });
-    await first().run(`rm ${STATUS}`);
-    expectAdvice(refused.findings, { ha_state_unknown: /disarmHa=false/ });
-    expect([refused.allowed, accepted.allowed, codesOf(accepted.findings)]).toEqual([
-      false,
-      true,
-      expect.arrayContaining(['ha_stays_armed']),
-    ]);
-  });
+  it(
+    'gets its record back after an earlier version took it for plain corosync, and wrote the local file',
+    THOROUGH,
+    async () => {
+      const { service } = world();
+      await service.kill();
+      const database = new Sqlite(join(service.dataDirectory, 'umpire.sqlite'));
+      database.exec("UPDATE clusters SET kind = 'corosync'");
+      database.close();
+      await service.restart();
+      await onAll("sed -i -E 's/(config_version: ).*/\\150/' /etc/corosync/corosync.conf");
+      await first().run('corosync-cfgtool -R');
+      const finding = expectAdvice((await planOf('reconcile')).findings, { pve_not_in_step: /edited directly/ });
+      await first().run(hostCommandIn(finding) ?? '');
+      await untilAllowed('reconcile');
+      await expectDone('reconcile');
+      expect(await kind()).toBe('pve');
+    },
+  );
 
   it('starts no job that would leave out the disarming of HA that was confirmed (invariant 36)', async () => {
     const { client } = world();
-    await startHa(nodes());
     using user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: client.token });
     const asking = user.type('offboard', 'pve');
     await asking.answer(/\[y\/N/, 'd');
     await asking.says(/Disarm/);
     await first().run('ha-manager crm-command disarm-ha freeze');
-    await expect.poll(() => haStateOn(first()), PATIENCE).toBe('disarmed');
+    await untilHaIs('disarmed');
     await asking.answer(/\[y\/N[^]*\[y\/N/, 'y');
     expect(await asking.ended()).toMatchObject({
       exitCode: 1,
@@ -129,9 +149,24 @@ describeWorld('Proxmox VE with a lock, a slow HA manager or a stopped pve-cluste
     });
 
     await first().run('ha-manager crm-command arm-ha');
-    await expect.poll(() => haStateOn(first()), PATIENCE).toBe('armed');
-    await first().run('rm /etc/pve/ha/log');
-    expect((await user.run('offboard', 'pve', '--yes')).exitCode).toBe(0);
-    expect(await first().readFile('/etc/pve/ha/log')).toMatch(/^disarming \d+\ndisarmed \d+\narmed/);
+    await untilHaIs('armed');
+    expect(codesOf((await planOf('offboard')).findings)).toContain('ha_disarmed_meanwhile');
+    expect((await expectDisarmedFor(1, () => user.run('offboard', 'pve', '--yes'))).exitCode).toBe(0);
+  });
+
+  it('has HA armed again after a cancelled job has restored corosync.conf', THOROUGH, async () => {
+    const job = await expectDisarmedFor(2, () => cancelledAt(world(), { kind: 'onboard', clusterId }, 'await-config'));
+    expect(job.state, stepsOf(job)).toBe('cancelled');
+  });
+
+  it('keeps HA disarmed if an administrator disarms it after the plan was made', THOROUGH, async () => {
+    const id = await beginWith(world(), { kind: 'onboard', clusterId }, 'request-key', async () => {
+      await first().run('ha-manager crm-command disarm-ha ignore');
+      await untilHaIs('disarmed');
+    });
+    const job = await world().client.jobEnd(id);
+    expect(job.state, stepsOf(job)).toBe('done');
+    expect(stepsOf(job)).toContain(' arm-ha pve done');
+    expect(await haStateOn(first())).toBe('disarmed');
   });
 });

@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { until } from '../lab/waiting.ts';
 import type { JobView } from './client.ts';
-import { cancelledAt } from './job-moments.ts';
+import { cancelledAt, PAUSABLE } from './job-moments.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
 const PROPERTIES = ['stonith-watchdog-timeout', 'stonith-timeout', 'maintenance-mode'];
@@ -13,8 +13,9 @@ const SETTINGS = 'cat /etc/default/sbd';
 const RUNNING_TIMEOUT = "tr '\\0' '\\n' </proc/$(pidof pacemakerd)/environ | sed -n 's/^SBD_WATCHDOG_TIMEOUT=//p'";
 /** What sbd logs when it starts to count down to a reset. This shows a danger without waiting for the timeout. */
 const ALARMS = "journalctl -t sbd | grep -E 'requires both nodes|distrusted|No liveness' || true";
+const PATIENTLY = { withinMs: 120_000, everyMs: 1_000 };
 
-describeWorld('No change resets a node that runs Pacemaker and diskless sbd (invariant 31)', {}, (world) => {
+describeWorld('No change resets a node that runs Pacemaker and diskless sbd (invariant 31)', PAUSABLE, (world) => {
   let clusterId = '';
   let undisturbed: unknown;
   let original: unknown;
@@ -25,8 +26,7 @@ describeWorld('No change resets a node that runs Pacemaker and diskless sbd (inv
   const properties = () => Promise.all(PROPERTIES.map((name) => on(0, `crm_attribute -n ${name} -Gq -d unset`)));
   const life = async () => ({
     boots: await Promise.all(nodes().map((node) => node.pid())),
-    corosync: await onAll('pidof corosync'),
-    daemons: await onAll('systemctl is-active sbd pacemaker'),
+    daemons: await onAll('pidof corosync && systemctl is-active sbd pacemaker'),
     resource: await onAll(RESOURCE_STARTED),
     alarms: await onAll(ALARMS),
   });
@@ -41,7 +41,12 @@ describeWorld('No change resets a node that runs Pacemaker and diskless sbd (inv
     expect(job.steps).not.toEqual([]);
     return job;
   };
-  const run = (kind: string, options = {}) => ends('done', () => world().client.run({ kind, clusterId, options }));
+  /** Restarting Pacemaker on one node after the other takes longer than most jobs. */
+  const request = async (body: object): Promise<JobView> => {
+    const { client } = world();
+    return client.jobEnd((await client.post<JobView>('/v1/jobs', body)).id, { timeoutMs: 400_000 });
+  };
+  const run = (kind: string, options = {}) => ends('done', () => request({ kind, clusterId, options }));
   const adjusting = () => ({ kind: 'onboard', clusterId, options: { adjustSbd: true } });
 
   beforeAll(async () => {
@@ -50,9 +55,9 @@ describeWorld('No change resets a node that runs Pacemaker and diskless sbd (inv
     clusterId = await inventory.register('duo');
     await inventory.prepareArbiter('per-customer');
     const members = `cibadmin -Q | grep -c 'join="member"' || true`;
-    await until('both nodes have joined', async () => (await on(0, members)) === '2', { everyMs: 500 });
+    await until('both nodes have joined', async () => (await on(0, members)) === '2', PATIENTLY);
     await on(0, `crm_attribute -n stonith-watchdog-timeout -v 10s && cibadmin -C -o resources -X '${RESOURCE}'`);
-    await until('the resource runs', async () => (await on(0, RESOURCE_STARTED)) !== '', { everyMs: 500 });
+    await until('the resource runs', async () => (await on(0, RESOURCE_STARTED)) !== '', PATIENTLY);
     undisturbed = await life();
     original = await setup();
   });
@@ -67,14 +72,14 @@ describeWorld('No change resets a node that runs Pacemaker and diskless sbd (inv
     const check = "/bin/sh -c '! grep -q TIMEOUT=35 /etc/default/sbd || ! sleep 7'";
     await nodes()[0]?.writeFile(dropIn, `[Service]\nExecStartPre=${check}\n`);
     await on(0, 'systemctl daemon-reload');
-    const job = await ends('undone', () => world().client.run(adjusting()));
+    const job = await ends('undone', () => request(adjusting()));
     await on(0, `rm ${dropIn}; systemctl daemon-reload`);
     expect(job.finding?.code, stepsOf(job)).toBe('sbd_not_restarted');
     expect(await setup()).toEqual(original);
   });
 
   it('an onboarding that is cancelled with the device in place is undone exactly', async () => {
-    await ends('cancelled', () => cancelledAt(world().client, adjusting(), 'start-qdevice'));
+    await ends('cancelled', () => cancelledAt(world(), adjusting(), 'start-qdevice'));
     expect(await setup()).toEqual(original);
   });
 
@@ -94,7 +99,6 @@ describeWorld('No change resets a node that runs Pacemaker and diskless sbd (inv
   });
 
   it.each([
-    ['rotate', { proof: 'handshake' }],
     ['rotate', { proof: 'restart' }],
     ['move', { to: 'own' }],
   ])('%s with %o', async (kind, options) => {
@@ -120,7 +124,7 @@ describeWorld('No change resets a node that runs Pacemaker and diskless sbd (inv
 
   it('revoke ends the connection of a node, and rotate brings it back', async () => {
     await run('revoke', { nodeId: 1, now: true });
-    await run('rotate');
+    await run('rotate', { proof: 'handshake' });
     expect((await world().client.vote(clusterId)).state).toBe('ok');
   });
 
@@ -134,7 +138,7 @@ describeWorld('No change resets a node that runs Pacemaker and diskless sbd (inv
 
   it('with the device, a node outlives the other, also after a cancelled off-boarding', async () => {
     await run('onboard', { adjustSbd: true });
-    await ends('cancelled', () => cancelledAt(world().client, { kind: 'offboard', clusterId }, 'await-config'));
+    await ends('cancelled', () => cancelledAt(world(), { kind: 'offboard', clusterId }, 'await-config'));
     const before = await life();
     expect(before).toEqual(undisturbed);
     undisturbed = null;

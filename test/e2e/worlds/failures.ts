@@ -22,7 +22,6 @@ export const FAILURES: Worlds = {
     minutes: 7,
   },
   sbd: { clusters: ['duo:2:sbd'], arbiter: 'fresh', minutes: 2, isQuick: true },
-  'proxmox-ha': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 2 },
   'proxmox-states': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 2, isQuick: true },
   'debian-13': { clusters: ['old:2', 'new:2:pve:trixie'], arbiter: 'fresh:trixie', minutes: 2 },
 };
