@@ -1,4 +1,5 @@
 import type { LabHost } from '../lab/host.ts';
+import { untilTrueOn } from './node-moments.ts';
 
 export interface HeldCommand {
   /** Resolves when a job runs the command. */
@@ -19,7 +20,7 @@ const hold = async (host: LabHost, program: string, pattern: string): Promise<He
   ];
   await host.writeFile(program, script.join('\n'), 0o755);
   return {
-    reached: () => host.run('until [ -e /run/held ]; do sleep 0.05; done'),
+    reached: () => untilTrueOn(host, "-e '/run/held'"),
     fail: () => host.run(`rm -f /run/held && mv /root/held-program ${program}`),
   };
 };
