@@ -14,8 +14,8 @@ import {
 } from './arbiter-life.ts';
 import type { Finding, JobView } from './client.ts';
 import { announceAddresses, CLUSTERS, expectSplitDecided, moveAll, nodesOf, SOON } from './duo-and-pair.ts';
+import { beginWith, PAUSABLE } from './job-moments.ts';
 import { differences, treesOf } from './refusal.ts';
-import { StepPauses } from './step-pauses.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { openAlerts } from './watched-alerts.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
@@ -23,9 +23,6 @@ import { expectNoVoteAt, refusedBy } from './wrong-host.ts';
 
 const THOROUGH = { tags: 'thorough' };
 const SLOW_SYSTEMCTL = '/usr/local/bin/systemctl';
-
-const pauses = new StepPauses();
-const PAUSABLE = { main: new URL('./timely-service.ts', import.meta.url).pathname, listener: pauses.listener };
 
 describeWorld('The life of an arbiter', PAUSABLE, (world) => {
   const ids: Record<string, string> = {};
@@ -90,7 +87,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
     expect(backlogs.stdout).toBe('1024\n1024\n');
   });
 
-  it('proves each qnetd with a stand-in cluster, which no real cluster notices', async () => {
+  it('proves each qnetd with a stand-in cluster, which no real cluster notices', THOROUGH, async () => {
     const before = await treesOf(nodes());
     const { record } = await watched(world(), CLUSTERS, async () => {
       for (const options of [{}, own]) done(await run('prove-arbiter', options));
@@ -102,7 +99,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
       .toEqual([true, true]);
   });
 
-  it('names the command that starts the stopped qnetd of a customer', async () => {
+  it('names the command that starts the stopped qnetd of a customer', THOROUGH, async () => {
     const { lab, client } = world();
     await lab.arbiter.run(`systemctl disable --now umpire-qnetd@${OWN}`);
     const findings = async () => (await client.vote(ids['pair'] ?? '')).findings;
@@ -148,23 +145,27 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
     expect(await ours()).toEqual([]);
   });
 
-  it('is rebuilt at its address by one call, after which every node refuses the old host (invariants 1, 32)', async () => {
-    const { lab } = world();
-    const before = await treesOf(nodes());
-    await lab.reset('arbiter');
-    expectAdvice((await plan('/rebuild')).findings, { old_host_unconfirmed: /with the confirmation that it is off/ });
-    await lab.refuse('duo-2', 22);
-    await replace('/rebuild', { oldHostIsOff: true }, lab.arbiter);
-    await expect.poll(() => Promise.all(nodes().map(refusedBy)), SOON).toEqual([1, 0, 1, 1]);
-    await expect.poll(oldHostFixes, SOON).toEqual([expect.stringContaining('yet: duo.')]);
-    await lab.heal();
-    // The end of such a job saves the wait for the next attempt.
-    done(await run('prepare-arbiter'));
-    await expect.poll(oldHostFixes, SOON).toEqual([]);
-    expect(await Promise.all(nodes().map(refusedBy))).toEqual([1, 1, 1, 1]);
-    expect(await changedSince(before)).toEqual([]);
-    expect((await lab.arbiter.run('nft list ruleset')).stdout).toContain(lab.host('pair-1').address);
-  });
+  it(
+    'is rebuilt at its address, after which every node refuses the old host (invariants 1, 32)',
+    THOROUGH,
+    async () => {
+      const { lab } = world();
+      const before = await treesOf(nodes());
+      await lab.reset('arbiter');
+      expectAdvice((await plan('/rebuild')).findings, { old_host_unconfirmed: /with the confirmation that it is off/ });
+      await lab.refuse('duo-2', 22);
+      await replace('/rebuild', { oldHostIsOff: true }, lab.arbiter);
+      await expect.poll(() => Promise.all(nodes().map(refusedBy)), SOON).toEqual([1, 0, 1, 1]);
+      await expect.poll(oldHostFixes, SOON).toEqual([expect.stringContaining('yet: duo.')]);
+      await lab.heal();
+      // The end of such a job saves the wait for the next attempt.
+      done(await run('prepare-arbiter'));
+      await expect.poll(oldHostFixes, SOON).toEqual([]);
+      expect(await Promise.all(nodes().map(refusedBy))).toEqual([1, 1, 1, 1]);
+      expect(await changedSince(before)).toEqual([]);
+      expect((await lab.arbiter.run('nft list ruleset')).stdout).toContain(lab.host('pair-1').address);
+    },
+  );
 
   it('gets a standby that is made ready without being asked, and runs no qnetd', async () => {
     const { lab, inventory, client } = world();
@@ -177,7 +178,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
     expect((await lab.spareArbiter.run('nft list ruleset')).stdout).toContain(lab.host('pair-1').address);
   });
 
-  it('is not replaced by a standby that has failed its test, until it is repaired (invariant 26)', async () => {
+  it('is not replaced by a standby that failed its test, until it is repaired (invariant 26)', THOROUGH, async () => {
     const { lab, client } = world();
     await lab.partition(['duo-2'], ['spare']);
     const { finding } = await run('sync-standby').finally(() => lab.heal());
@@ -246,7 +247,7 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
   });
 
   it('lets a node vote at only one of its two hosts, whichever corosync.conf names (invariant 32)', async () => {
-    const { lab, client, service } = world();
+    const { lab, client } = world();
     const node = lab.host('duo-2');
     await node.powerOn();
     await untilVoted(nodes());
@@ -255,12 +256,10 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
       expect.poll(() => client.post('/v1/jobs', { ...request, dryRun: true }), SOON).toMatchObject({ allowed: true });
     const before = await refusedBy(node);
     await isAllowed();
-    pauses.set(service, 'prove-handshake');
-    const { id } = await client.post<JobView>('/v1/jobs', request);
-    await expect.poll(() => pauses.isPaused, SOON).toBe(true);
-    await expectNoVoteAt(node, lab.spareArbiter.address);
-    await client.post(`/v1/jobs/${id}/cancel`);
-    pauses.set(service, null);
+    const id = await beginWith(world(), request, 'prove-handshake', async (jobId) => {
+      await expectNoVoteAt(node, lab.spareArbiter.address);
+      await client.post(`/v1/jobs/${jobId}/cancel`);
+    });
     expect((await client.jobEnd(id)).state).toBe('cancelled');
     expect(await refusedBy(node)).toBe(before);
 
@@ -389,19 +388,15 @@ describeWorld('The life of an arbiter', PAUSABLE, (world) => {
     await untilVoted(nodes());
   });
 
-  it(
-    'is given another address by a campaign, in which no node loses its vote (invariants 1, 20)',
-    THOROUGH,
-    async () => {
-      const { lab, client, inventory } = world();
-      await client.ask('PATCH', path(), hostOf(lab.spareArbiter), { 'if-match': '*' });
-      await moveAll(world(), Object.values(ids), { selector: { arbiterId: inventory.arbiterId } });
-      for (const node of nodes())
-        expect(await node.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${lab.spareArbiter.address}`);
-      await lab.spareArbiter.run(`ip addr del ${lab.arbiter.address}/16 dev eth0`);
-      await announceAddresses(lab);
-    },
-  );
+  it('gets another address by a campaign, without a gap in any vote (invariants 1, 20)', THOROUGH, async () => {
+    const { lab, client, inventory } = world();
+    await client.ask('PATCH', path(), hostOf(lab.spareArbiter), { 'if-match': '*' });
+    await moveAll(world(), Object.values(ids), { selector: { arbiterId: inventory.arbiterId } });
+    for (const node of nodes())
+      expect(await node.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${lab.spareArbiter.address}`);
+    await lab.spareArbiter.run(`ip addr del ${lab.arbiter.address}/16 dev eth0`);
+    await announceAddresses(lab);
+  });
 
   it(
     'gives all its clusters to another arbiter, canary first and without a gap in any vote (invariants 1, 20)',
