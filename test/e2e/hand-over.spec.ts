@@ -12,6 +12,7 @@ import { Operator } from './life/operator.ts';
 import { configsAt, describeWorld, differencesSince, stepsOf, treesAt } from './world.ts';
 
 const DYING_MAIN = new URL('./dying-service.ts', import.meta.url).pathname;
+const THOROUGH = { tags: 'thorough' };
 
 /* Every case tries to adopt a stock device, which changes the most: qnetd, CA, database and corosync.conf. */
 describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: DYING_MAIN }, (world) => {
@@ -41,7 +42,7 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     expect((await world().inventory.prepareArbiter()).state).toBe('done');
   });
 
-  it('is undone by another hand-over, exactly and without losing the vote (invariants 1, 9)', async () => {
+  it('is undone by another hand-over, exactly and without losing the vote (invariants 1, 9)', THOROUGH, async () => {
     const { lab, service } = world();
     const trees = await treesAt(lab, 'duo');
     const configs = await configsAt(lab, 'duo');
@@ -54,7 +55,7 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     expect(await clients(SHARED)).toBe(2);
   });
 
-  it('leaves the survivor quorate if a node dies while no device runs (invariant 1)', async () => {
+  it('leaves the survivor quorate if a node dies while no device runs (invariant 1)', THOROUGH, async () => {
     const { client } = world();
     const sampler = new Sampler([{ ...cluster.labCluster, nodes: [cluster.first] }]);
     await sampler.start();
@@ -78,20 +79,16 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     await expectClients(SHARED, 2);
   });
 
-  it(
-    'is given up if a node is too slow, and the old qnetd goes on voting: hand_over_too_slow',
-    { tags: 'thorough' },
-    async () => {
-      const { host } = cluster.last;
-      // Only the hold asks for the time in this form.
-      await host.run('mv /usr/bin/date /root/date');
-      await host.writeFile('/usr/bin/date', '#!/bin/sh\n[ "$*" != +%s ] || sleep 13\nexec /root/date "$@"\n', 0o755);
-      const { job } = await operator.watch(() => operator.run('reconcile'), 'undone');
-      await host.run('mv /root/date /usr/bin/date');
-      expect(job.finding?.code).toBe('hand_over_too_slow');
-      await expectClients(SHARED, 2);
-    },
-  );
+  it('is given up if a node is too slow, and the old qnetd goes on voting: hand_over_too_slow', THOROUGH, async () => {
+    const { host } = cluster.last;
+    // Only the hold asks for the time in this form.
+    await host.run('mv /usr/bin/date /root/date');
+    await host.writeFile('/usr/bin/date', '#!/bin/sh\n[ "$*" != +%s ] || sleep 13\nexec /root/date "$@"\n', 0o755);
+    const { job } = await operator.watch(() => operator.run('reconcile'), 'undone');
+    await host.run('mv /root/date /usr/bin/date');
+    expect(job.finding?.code).toBe('hand_over_too_slow');
+    await expectClients(SHARED, 2);
+  });
 
   let interrupted = '';
 
@@ -151,7 +148,7 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
     expect((await world().lab.arbiter.run('ls /etc/corosync/qnetd/nssdb')).stdout).toContain('key4.db');
   });
 
-  it('leaves the stock qnetd running until its last cluster is adopted: stock_qnetd_kept', async () => {
+  it('leaves the stock qnetd running until its last cluster is adopted: stock_qnetd_kept', THOROUGH, async () => {
     const { client, inventory, lab } = world();
     expect(adoption.steps.at(-1)?.finding?.code).toBe('stock_qnetd_kept');
     const clusterId = await inventory.register('other');

@@ -6,11 +6,12 @@ import { until } from '../lab/waiting.ts';
 import { expectAdvice, RECONCILE, runQuoted, untilAdvised } from './advice.ts';
 import type { Finding, JobView } from './client.ts';
 import { CONF } from './hand-edits.ts';
+import { beginWith, PAUSABLE } from './job-moments.ts';
 import { hasNoTimers, hasTimer, makeTimersDue, restoreAll, restoreNow } from './left-alone.ts';
 import { LivingCluster, onAll } from './life/living-cluster.ts';
+import { untilTrueOn } from './node-moments.ts';
 import { codesOf, describeWorld, stepsOf } from './world.ts';
 
-const DYING_MAIN = new URL('./dying-service.ts', import.meta.url).pathname;
 const MASTER = '/etc/pve/corosync.conf';
 const THOROUGH = { tags: 'thorough' };
 const PATIENCE = { timeout: 180_000, interval: 500 };
@@ -21,13 +22,13 @@ const pausing = async (node: LabHost, program: string, pattern: string) => {
   const pause = `case "$*" in ${pattern}) : >/run/paused; while [ -e /run/paused ]; do sleep 0.05; done ;; esac`;
   await node.writeFile(
     path,
-    `#!/bin/sh\n[ -e /run/resumed-${program} ] || ${pause}\nexec /usr/bin/${program} "$@"\n`,
+    `#!/bin/sh\n[ -e /root/resumed-${program} ] || ${pause}\nexec /usr/bin/${program} "$@"\n`,
     0o755,
   );
   return async (work: () => Promise<unknown>): Promise<void> => {
-    await node.run('until [ -e /run/paused ]; do sleep 0.05; done');
+    await untilTrueOn(node, "-e '/run/paused'");
     await work();
-    await node.run(`: >/run/resumed-${program}; rm /run/paused`);
+    await node.run(`: >/root/resumed-${program}; rm /run/paused`);
   };
 };
 
@@ -37,7 +38,7 @@ const untilExited = (node: LabHost): Promise<void> => {
   return until(`corosync on ${node.name} has exited`, hasExited, { withinMs: 120_000, everyMs: 500 });
 };
 
-describeWorld('Power cuts during a change of corosync.conf', { main: DYING_MAIN }, (world) => {
+describeWorld('Power cuts during a change of corosync.conf', PAUSABLE, (world) => {
   const ids = { pve: '', duo: '' };
   const nodesOf = (name: keyof typeof ids) => world().lab.cluster(name).nodes as [LabHost, LabHost];
   const request = (kind: string, options = {}) =>
@@ -55,20 +56,20 @@ describeWorld('Power cuts during a change of corosync.conf', { main: DYING_MAIN 
   /** The service dies once corosync.conf is written. @returns what starts it again, and expects the job to be undone */
   const abandonOffboarding = async (): Promise<() => Promise<unknown>> => {
     const { service } = world();
-    await service.restart({ DIE_AT: 'intended await-config *' });
-    const { id } = await request('offboard');
-    await service.died();
+    const id = await beginWith(world(), { kind: 'offboard', clusterId: ids.pve }, 'await-config', () => service.kill());
     return () => service.restart().then(() => expectEnd(id, 'undone'));
   };
 
-  beforeAll(async () => {
+  const onboard = async (name: keyof typeof ids): Promise<void> => {
     const { inventory, lab } = world();
-    await Promise.all(lab.clusters.map(({ name }) => new LivingCluster(lab, name).begin(2)));
-    await inventory.prepareArbiter();
-    for (const name of ['pve', 'duo'] as const) {
-      ids[name] = await inventory.register(name);
-      await expectEnd((await inventory.onboard(ids[name])).id, 'done');
-    }
+    await new LivingCluster(lab, name).begin(2);
+    ids[name] = await inventory.register(name);
+    await expectEnd((await inventory.onboard(ids[name])).id, 'done');
+  };
+
+  beforeAll(async () => {
+    await world().inventory.prepareArbiter();
+    await onboard('pve');
   });
 
   it(
@@ -128,32 +129,37 @@ describeWorld('Power cuts during a change of corosync.conf', { main: DYING_MAIN 
     await expectHealthy(ids.pve);
   });
 
-  it('a plain node that missed an edit is brought back by a reconcile job, unless its own file was edited (invariant 12)', async () => {
-    const { client, lab } = world();
-    const [first, second] = nodesOf('duo');
-    const missEdit = async (version: number): Promise<void> => {
-      await second.run('systemctl stop corosync; journalctl --rotate --vacuum-time=1s');
-      await first.run(`sed -i 's/config_version: .*/config_version: ${version}/' ${CONF} && corosync-cfgtool -R`);
-      await second.run('systemctl reset-failed; systemctl start corosync', { allowFailure: true });
-      await untilExited(second);
-    };
+  it(
+    'a plain node that missed an edit is brought back by a reconcile job, unless its own file was edited (invariant 12)',
+    THOROUGH,
+    async () => {
+      const { client, lab } = world();
+      const [first, second] = nodesOf('duo');
+      const missEdit = async (version: number): Promise<void> => {
+        await second.run('systemctl stop corosync; journalctl --rotate --vacuum-time=1s');
+        await first.run(`sed -i 's/config_version: .*/config_version: ${version}/' ${CONF} && corosync-cfgtool -R`);
+        await second.run('systemctl reset-failed; systemctl start corosync', { allowFailure: true });
+        await untilExited(second);
+      };
 
-    await missEdit(10);
-    const obstacles = await planOf('rotate', ids.duo);
-    expectAdvice(obstacles, { config_outdated: RECONCILE });
-    expect(codesOf(obstacles)).not.toContain('versions_differ');
-    const job = await client.run({ kind: 'reconcile', clusterId: ids.duo });
-    expect(job.state, stepsOf(job)).toBe('done');
-    expectAdvice(job.findings, { node_rejoins: /only brings the node back/ });
-    await expectHealthy(ids.duo);
+      await onboard('duo');
+      await missEdit(10);
+      const obstacles = await planOf('rotate', ids.duo);
+      expectAdvice(obstacles, { config_outdated: RECONCILE });
+      expect(codesOf(obstacles)).not.toContain('versions_differ');
+      const job = await client.run({ kind: 'reconcile', clusterId: ids.duo });
+      expect(job.state, stepsOf(job)).toBe('done');
+      expectAdvice(job.findings, { node_rejoins: /only brings the node back/ });
+      await expectHealthy(ids.duo);
 
-    await missEdit(11);
-    await second.run(`sed -i 's/config_version: .*/config_version: 12/' ${CONF}`);
-    const refusal = expectAdvice(await planOf('reconcile', ids.duo), { node_cannot_rejoin: /edited since.* copy/ });
-    await second.writeFile(CONF, await first.readFile(CONF));
-    await runQuoted(lab, refusal);
-    await untilFormed([first, second]);
-  });
+      await missEdit(11);
+      await second.run(`sed -i 's/config_version: .*/config_version: 12/' ${CONF}`);
+      const refusal = expectAdvice(await planOf('reconcile', ids.duo), { node_cannot_rejoin: /edited since.* copy/ });
+      await second.writeFile(CONF, await first.readFile(CONF));
+      await runQuoted(lab, refusal);
+      await untilFormed([first, second]);
+    },
+  );
 
   it('Proxmox VE restores its file and arms HA without the service, after a stop of pve-cluster and a power cut (invariant 14)', async () => {
     const nodes = nodesOf('pve');
@@ -163,6 +169,8 @@ describeWorld('Power cuts during a change of corosync.conf', { main: DYING_MAIN 
       'disarmed',
       expect.not.stringContaining('device {'),
     ]);
+    for (const node of nodes)
+      expect((await node.run("systemctl is-active 'umpire-arm-ha-*.timer'")).stdout).toBe('active\n');
     await onAll(nodes, 'systemctl stop pve-cluster');
     for (const node of nodes) await restoreNow(node);
     expect.soft(await Promise.all(nodes.map(hasTimer)), 'a missing file is not an edit').toEqual([true, true]);
@@ -170,8 +178,8 @@ describeWorld('Power cuts during a change of corosync.conf', { main: DYING_MAIN 
     await Promise.all(nodes.map(makeTimersDue));
     await Promise.all(nodes.map((node) => node.powerOff()));
     await Promise.all(nodes.map((node) => node.powerOn()));
-    await expect.poll(() => hasNoTimers(nodes), PATIENCE).toBe(true);
-    await expect.poll(() => haStateOn(nodes[0]), { timeout: 30_000 }).toBe('armed');
+    await expect.poll(() => hasNoTimers(nodes), { ...PATIENCE, interval: 2_000 }).toBe(true);
+    await expect.poll(() => haStateOn(nodes[0]), PATIENCE).toBe('armed');
     for (const node of nodes) expect((await node.run('corosync-quorumtool -s')).stdout).toMatch(/Total votes: +3/);
   });
 });

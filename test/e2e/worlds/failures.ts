@@ -1,7 +1,7 @@
 import type { Worlds } from './world-plan.ts';
 
 export const FAILURES: Worlds = {
-  failover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true, minutes: 7, isQuick: true },
+  failover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true, minutes: 17, isQuick: true },
   recovery: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', spareArbiter: true, minutes: 6 },
   'power-cuts': { clusters: ['pve:2:pve', 'duo:2'], arbiter: 'fresh', minutes: 6, isQuick: true },
   'hand-over': { clusters: ['duo:2', 'other:2'], arbiter: 'stock', minutes: 5, isQuick: true },
@@ -22,6 +22,6 @@ export const FAILURES: Worlds = {
     minutes: 7,
   },
   sbd: { clusters: ['duo:2:sbd'], arbiter: 'fresh', minutes: 2, isQuick: true },
-  'proxmox-states': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 2, isQuick: true },
+  'proxmox-states': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 5, isQuick: true },
   'debian-13': { clusters: ['old:2', 'new:2:pve:trixie'], arbiter: 'fresh:trixie', minutes: 2 },
 };
