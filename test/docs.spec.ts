@@ -65,9 +65,7 @@ describe('the documents', () => {
   });
 
   it('give every page with commands to a suite that runs them', () => {
-    const withCommands = PAGES.filter(
-      (page) => /^docs\/(tutorial|how-to)/.test(page) && commandsIn(textOf(page)).length > 0,
-    );
+    const withCommands = PAGES.filter((page) => /^docs\/(tutorial|how-to)/.test(page) && commandsIn(page).length > 0);
     expect(Object.values(PAGES_OF_SUITE).flat().map(pathOfPage).toSorted()).toEqual(withCommands.toSorted());
     expect(Object.keys(WORLDS)).toEqual(expect.arrayContaining(Object.keys(PAGES_OF_SUITE)));
   });

@@ -6,6 +6,8 @@ import { Lab, labObstacle } from '../lab/lab.ts';
 import { STRICTNESS } from './world.ts';
 import { printedKeysOf, runningQnetds } from './arbiter-life.ts';
 
+const THOROUGH = { tags: ['thorough'] };
+
 describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () => {
   const user = new User({
     UMPIRE_LISTEN: '127.0.0.1:0',
@@ -136,7 +138,7 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
       .toMatch(/duo +ACME GmbH +by itself/);
   });
 
-  it('verifies, reconciles, rotates and revokes', async () => {
+  it('verifies, reconciles, rotates and revokes', THOROUGH, async () => {
     expect(await succeeds('verify', 'duo')).toContain('verify is done');
     await lab.host('duo-2').run('systemctl stop corosync-qdevice');
     expect(await succeeds('reconcile', 'duo', '--yes')).toContain('reconcile is done');
@@ -150,7 +152,7 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     await succeeds('wait', 'duo');
   });
 
-  it('adds an arbiter, and moves clusters to it by command and by file', async () => {
+  it('adds an arbiter, and moves clusters to it by command and by file', THOROUGH, async () => {
     await succeeds('add', 'arbiter', lab.spareArbiter.address, '--name', 'south', '--yes', ...ownKey);
     await succeeds('prepare', 'south', '--customer', 'ACME GmbH', '--yes');
     await succeeds('move', 'duo', '--to', 'south', '--yes');
@@ -163,7 +165,7 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     await succeeds('firewall', 'south', '--customer', 'ACME GmbH', '--yes');
   });
 
-  it('runs a campaign that can be paused, resumed and aborted', async () => {
+  it('runs a campaign that can be paused, resumed and aborted', THOROUGH, async () => {
     const campaign = ['campaign', 'rotate', '--all', '--reason', 'a test', '--yes'];
     expect(await succeeds(...campaign, '--plan')).toMatch(/^Canaries: /);
     await succeeds(...campaign, '--detach');
@@ -187,14 +189,14 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     ).toContain('duo');
   });
 
-  it('off-boards a cluster, and onboards it again from a file', async () => {
+  it('off-boards a cluster, and onboards it again from a file', THOROUGH, async () => {
     const fleet = user.file('fleet.yaml', await succeeds('export'));
     await succeeds('offboard', 'pve', '--yes');
     expect(await succeeds('add', 'cluster', at('pve-1'), '--customer', 'psa:4711')).toContain('is registered');
     expect(await succeeds('apply', fleet, '--yes')).toContain('has its vote');
   });
 
-  it('removes a cluster that has its vote, erases its customer, and removes the empty arbiter', async () => {
+  it('removes a cluster that has its vote, erases its customer, and removes the empty arbiter', THOROUGH, async () => {
     expect(await succeeds('remove', 'pve', '--yes', '--offboard')).toContain(
       'Umpire can no longer log in to its nodes.',
     );
@@ -204,7 +206,7 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     expect(await runningQnetds(lab.arbiter)).toBe(0);
   });
 
-  it('promotes a standby, and rebuilds the arbiter at its address', async () => {
+  it('promotes a standby, and rebuilds the arbiter at its address', THOROUGH, async () => {
     // Both are refused while the hosts are not ready for them.
     const untilAllowed = (...args: string[]) =>
       expect.poll(async () => (await user.run(...args, '--yes')).out, { timeout: 120_000, interval: 3_000 });
@@ -227,7 +229,7 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     expect((await user.run('conformance', 'south', '--now')).out).toMatch(/^south meets \d+ of \d+ checks/);
   });
 
-  it('says that the arbiter must stay up while a node is off, and backs up the service', async () => {
+  it('says that the arbiter must stay up while a node is off, and backs up the service', THOROUGH, async () => {
     await lab.host('duo-2').powerOff();
     await expect
       .poll(async () => (await user.run('status')).out, { timeout: 90_000 })

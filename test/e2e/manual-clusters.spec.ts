@@ -1,15 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { PROJECT } from '../machine/build.ts';
 import { hasVote, printedKeysOf } from './arbiter-life.ts';
 import { describeManual, PATIENTLY, type Manual } from './manual/describe-manual.ts';
-import { pathOfPage } from './manual/pages.ts';
+import { exampleOn } from './manual/pages.ts';
 import { holdReload } from './held-command.ts';
-
-const EXAMPLE_SHEET = /^```csv\n([^]*?)^```$/m.exec(
-  readFileSync(join(PROJECT, pathOfPage('add-clusters')), 'utf8'),
-)?.[1];
 
 /** Starts a job, and freezes Umpire while it is in the middle of a step. */
 const freezeJob = async ({ lab, reader }: Manual, command: string, freeze: () => Promise<unknown>): Promise<void> => {
@@ -36,7 +29,7 @@ describeManual('manual-clusters', 'server', (manual) => {
     await reader.types('sudo umpire install');
     await manual.addArbiter();
     expect(await reader.follows('add-clusters', 'umpire onboard')).toContain('acme-pve (ACME) has its vote');
-    await reader.saves('clusters.csv', EXAMPLE_SHEET ?? '');
+    await reader.saves('clusters.csv', exampleOn('add-clusters', 'csv'));
     expect(await reader.follows('add-clusters', 'umpire import')).toContain('bakery-1.example');
     expect(await reader.follows('add-clusters', 'umpire import')).toContain('bakery-pve (Bakery) has its vote');
     await reader.follows('add-clusters', 'umpire export');

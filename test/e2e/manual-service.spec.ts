@@ -1,6 +1,7 @@
 import { afterAll, expect, it } from 'vitest';
 import { selfSigned } from '../unit/platform/webhook/web-server.ts';
 import { describeManual, PATIENTLY } from './manual/describe-manual.ts';
+import { exampleOn } from './manual/pages.ts';
 import { startReceivers, type Receivers } from './manual/receivers.ts';
 
 const NAME = 'umpire.msp.example';
@@ -29,6 +30,8 @@ describeManual('manual-service', 'server', (manual) => {
   });
 
   it('changes a setting', async () => {
+    await manual.server.run('cat >>/etc/umpire.env', { input: exampleOn('people', 'ini') });
+    await manual.server.writeFile('/etc/umpire/groups.json', '[{ "group": "noc", "scopes": ["operate"] }]');
     await manual.reader.follows('operate', 'echo');
     await manual.reader.follows('operate', 'sudo systemctl restart');
   });
@@ -112,7 +115,7 @@ describeManual('manual-service', 'server', (manual) => {
     await reader.follows('scripts', 'curl', { directory });
     const signedIn = await reader.follows('scripts', './umpire login', {
       directory,
-      environment: { XDG_CONFIG_HOME: directory, NODE_EXTRA_CA_CERTS: '/home/anna/fullchain.pem' },
+      environment: { XDG_CONFIG_HOME: `${directory}/config`, NODE_EXTRA_CA_CERTS: '/home/anna/fullchain.pem' },
       meanwhile: (running) => running.answer(/Token:/, token),
     });
     expect(signedIn).toContain('carol');

@@ -1,12 +1,15 @@
 import type { RedisServer } from '../unit/platform/queue/redis-server.ts';
 import type { Cell, FaultKind } from './cell.ts';
 import type { FaultyService } from './faulty.ts';
+import type { Order } from './orders.ts';
 
 /** Where a fault strikes: the service has stopped at the cell's moment. */
 export interface Scene {
   readonly service: FaultyService;
   readonly redis: RedisServer | null;
   readonly jobId: string;
+  /** The order for the moments that are still to come. */
+  readonly nextStops: Order;
 }
 
 /** Something that disrupts the service's work. Faults of hosts and networks belong to the chaos run. */
@@ -26,16 +29,17 @@ export const FAULTS: readonly Fault[] = [
   {
     name: 'kill-9',
     moments: { do: ['intended', 'effected', 'recorded'], undo: ['effected'] },
+    oncePer: 'step',
     stop: 'die',
-    strike: async ({ service }) => {
+    strike: async ({ service, nextStops }) => {
       await service.process.died();
-      await service.process.restart();
+      await service.restartWith(nextStops);
     },
   },
   {
     name: 'delivered-twice',
     moments: { do: ['effected'], undo: [] },
-    ofQueue: true,
+    oncePer: 'shape',
     stop: 'wait',
     strike: async ({ service, jobId }) => {
       await service.order({ kind: 'deliver-twice', jobId });
@@ -51,7 +55,7 @@ export const FAULTS: readonly Fault[] = [
   {
     name: 'redis-flushed',
     moments: { do: ['effected'], undo: [] },
-    ofQueue: true,
+    oncePer: 'shape',
     stop: 'wait',
     redis: true,
     strike: async ({ service, redis }) => {

@@ -46,15 +46,14 @@ describe('The cells', () => {
     expect(cellsOf([plan({ rows })], [fault()]).map(({ part }) => part)).toEqual(['node-1', 'node-2', 'node-1']);
   });
 
-  it('can share a step out among the kinds that have it, with one fault of the queue for each kind', () => {
+  it('can share a step out among the kinds that have it, with one fault of the queue for each shape', () => {
     const moments = { do: ['effected'], undo: [] } as const;
-    const faults = [fault({ moments }), fault({ name: 'flushed', moments, ofQueue: true })];
+    const faults = [fault({ moments, oncePer: 'step' }), fault({ name: 'flushed', moments, oncePer: 'shape' })];
     const cells = cellsOf([plan(), plan({ kind: 'offboard' })], faults);
     expect(withoutRepeats(cells, faults).map(({ kind, step, fault }) => `${kind} ${step} ${fault}`)).toEqual([
       'onboard write kill-9',
       'offboard confirm kill-9',
       'onboard write flushed',
-      'offboard confirm flushed',
     ]);
   });
 

@@ -23,8 +23,8 @@ export interface KindPlan {
 export interface FaultKind {
   readonly name: string;
   readonly moments: Readonly<Record<Way, readonly Moment[]>>;
-  /** Whether it strikes the queue of work, and not the step. */
-  readonly ofQueue?: boolean;
+  /** What it needs to strike only once: a step, although several kinds of job share it, or a shape, if no step notices it. */
+  readonly oncePer?: 'step' | 'shape';
 }
 
 /** One experiment: this fault at this moment of this step of a job of this kind. */
@@ -51,16 +51,21 @@ export const cellsOf = (plans: readonly KindPlan[], faults: readonly FaultKind[]
   return byTurns(all, (cell) => idOf({ ...cell, part: '' }));
 };
 
-/**
- * Leaves out what proves the same thing again. A step that several kinds of job share meets each fault in one of them, and a fault of
- * the queue, which no step notices, strikes each kind once.
- */
-export const withoutRepeats = (cells: readonly Cell[], faults: readonly FaultKind[]): Cell[] => {
-  const ofQueue = faults.filter(({ ofQueue }) => ofQueue).map(({ name }) => name);
-  return byTurns(cells, (cell) =>
-    ofQueue.includes(cell.fault) ? `${cell.kind}/${cell.fault}` : idOf({ ...cell, kind: '', part: '' }),
+/** Leaves out what proves the same thing again. */
+export const withoutRepeats = (cells: readonly Cell[], faults: readonly FaultKind[]): Cell[] =>
+  byTurns(cells, (cell) => {
+    const oncePer = faults.find(({ name }) => name === cell.fault)?.oncePer;
+    if (oncePer === 'shape') return `${cell.shape}/${cell.fault}`;
+    return idOf(oncePer === 'step' ? { ...cell, kind: '', part: '' } : cell);
+  });
+
+/** Cells that are tried in one job: the same fault at several of its steps. */
+export type Trial = readonly [Cell, ...Cell[]];
+
+export const trialsOf = (cells: readonly Cell[]): Trial[] =>
+  [...Map.groupBy(cells, ({ kind, shape, way, fault }) => [kind, shape, way, fault].join('/')).values()].flatMap(
+    ([first, ...others]): Trial[] => (first ? [[first, ...others]] : []),
   );
-};
 
 /** One of each group of cells with the same key: the first of the first group, the second of the second, and so on. */
 const byTurns = (cells: readonly Cell[], keyOf: (cell: Cell) => string): Cell[] =>

@@ -1,33 +1,36 @@
-import { idOf, type Cell } from './cell.ts';
+import { idOf, trialsOf, type Cell, type Trial } from './cell.ts';
 import { faultNamed } from './catalogue.ts';
 import { kindNamed } from './kinds.ts';
 import type { Lane } from './lane.ts';
 import { Passage } from './passage.ts';
-import { runCell, type CellResult } from './run-cell.ts';
+import { runTrial, type CellResult } from './run-trial.ts';
 
-/** The number of attempts for a cell that is inconclusive because the machine was too busy. */
+/** The number of attempts for a trial that is inconclusive because the machine was too busy. */
 const TRIES = 3;
 
 export interface CrewOptions {
   readonly stop: AbortSignal;
-  readonly told: (result: CellResult) => void;
+  readonly onResults: (results: readonly CellResult[]) => void;
 }
 
-/** Runs cells on concurrent lanes until none is left or the run is stopped between cells. */
-export const runCells = async (
+/** Runs trials on concurrent lanes until every cell has a result, or the run is stopped. */
+export const runTrials = async (
   lanes: readonly Lane[],
-  cells: readonly Cell[],
-  { stop, told }: CrewOptions,
+  trials: readonly Trial[],
+  { stop, onResults }: CrewOptions,
 ): Promise<void> => {
-  const open = [...cells];
+  const open = [...trials];
   const revocations = new Passage();
+  const runOne = async (lane: Lane, trial: Trial): Promise<void> => {
+    const work = (): Promise<CellResult[]> => runUntilConclusive(lane, trial);
+    const results = await (writesRevocationList(trial) ? revocations.alone(work) : work());
+    onResults(results);
+    open.push(...trialsOf(trial.filter((cell) => !results.some((result) => result.cell === cell))));
+  };
   await Promise.all(
     lanes.map(async (lane) => {
-      for (let cell = takeFor(lane, open); cell && !stop.aborted; cell = takeFor(lane, open)) {
-        const next = cell;
-        const work = (): Promise<CellResult> => seenClearly(lane, next);
-        told(await (writesRevocationList(next) ? revocations.alone(work) : work()));
-      }
+      for (let trial = takeFor(lane, open); trial && !stop.aborted; trial = takeFor(lane, open))
+        await runOne(lane, trial);
     }),
   );
 };
@@ -36,13 +39,16 @@ export const runCells = async (
  * The lanes' services are copies of one installation and share its revocation list. One that finds another's revocation there keeps it for
  * good, as it must after a restored backup, so the other could no longer undo it.
  */
-const writesRevocationList = ({ kind }: Cell): boolean => kind === 'revoke';
+const writesRevocationList = ([{ kind }]: Trial): boolean => kind === 'revoke';
 
-const seenClearly = async (lane: Lane, cell: Cell): Promise<CellResult> => {
+const runUntilConclusive = async (lane: Lane, trial: Trial): Promise<CellResult[]> => {
   for (let tries = 1; ; tries += 1) {
-    const result = await runCell(lane, cell).catch((thrown: unknown) => broken(lane, cell, thrown));
-    if (result.outcome === 'FAILED') await lane.keepLog(result.id);
-    if (!result.blind || tries === TRIES) return result;
+    const results = await runTrial(lane, trial).catch((thrown: unknown) =>
+      trial.map((cell) => broken(lane, cell, thrown)),
+    );
+    const [first] = results;
+    if (first?.outcome === 'FAILED') await lane.keepLog(first.id);
+    if (!first?.blind || tries === TRIES) return results;
   }
 };
 
@@ -65,16 +71,13 @@ const broken = (lane: Lane, cell: Cell, thrown: unknown): CellResult => {
   };
 };
 
-/** The next cell of this lane's shape, preferably one that begins near where the last one ended and needs the service as it is. */
-const takeFor = (lane: Lane, open: Cell[]): Cell | undefined => {
-  const fits = open.filter(({ shape }) => shape === lane.shape.name);
-  const cost = (cell: Cell): number =>
-    lane.distanceTo(kindNamed(cell.kind).from) +
-    ((faultNamed(cell.fault).redis ?? false) === (lane.redis !== null) ? 0 : 2);
-  const best = fits.reduce<Cell | undefined>(
-    (found, cell) => (!found || cost(cell) < cost(found) ? cell : found),
-    undefined,
-  );
+/** The next trial of this lane's shape, preferably one that begins near where the last one ended and needs the service as it is. */
+const takeFor = (lane: Lane, open: Trial[]): Trial | undefined => {
+  const cost = ([{ kind, fault }]: Trial): number =>
+    lane.distanceTo(kindNamed(kind).from) + ((faultNamed(fault).redis ?? false) === (lane.redis !== null) ? 0 : 2);
+  const [best] = open
+    .filter(([{ shape }]) => shape === lane.shape.name)
+    .toSorted((one, other) => cost(one) - cost(other));
   if (best) open.splice(open.indexOf(best), 1);
   return best;
 };

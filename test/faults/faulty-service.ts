@@ -1,9 +1,10 @@
+import { once } from 'node:events';
+import { isDeepStrictEqual } from 'node:util';
 import type { JobStep } from '../../src/changes/engine/records/job.entity.ts';
-import type { StepMoment } from '../../src/changes/engine/run/step-watch.ts';
 import type { Step } from '../../src/changes/engine/step.ts';
 import { loadService } from '../e2e/bundle.ts';
 import type { Way } from './cell.ts';
-import type { Numbered, Order, Report } from './orders.ts';
+import { AWAIT_ORDER, type Numbered, type Order, type Point, type Report } from './orders.ts';
 
 const { createApp, Database, JobsStore, readConfig, RUN_JOB, RunJob, Steps, StepWatch, WorkQueue } =
   await loadService();
@@ -20,23 +21,19 @@ const { app } = umpire;
 let stop: Extract<Order, { kind: 'stop-at' }> | null = null;
 let goOn: () => void = () => undefined;
 let failsLast = false;
+const firstOrder = process.env[AWAIT_ORDER] ? once(process, 'message') : null;
 
-const report = (told: Report): void => void process.send?.(told);
+const report = (told: Report): Promise<unknown> => new Promise((sent) => process.send?.(told, sent));
 
-const isThere = (moment: StepMoment, step: JobStep, way: Way): boolean =>
-  stop !== null &&
-  stop.point.moment === moment &&
-  stop.point.way === way &&
-  stop.point.step === step.name &&
-  stop.point.subject === step.subject;
-
-/** Only once: a second runner passes this point undisturbed. */
-const standStill = async (): Promise<void> => {
-  if (stop?.then === 'die') process.kill(process.pid, 'SIGKILL');
-  stop = null;
+/** Only once at each point: a second runner passes it undisturbed. */
+const stopIfOrdered = async (here: Point): Promise<void> => {
+  if (!stop?.points.some((point) => isDeepStrictEqual(point, here))) return;
+  const { then, points } = stop;
+  stop = { ...stop, points: points.filter((point) => !isDeepStrictEqual(point, here)) };
   const { promise, resolve } = Promise.withResolvers<void>();
   goOn = resolve;
-  report({ kind: 'reached' });
+  await report({ kind: 'reached', point: here });
+  if (then === 'die') process.kill(process.pid, 'SIGKILL');
   await promise;
 };
 
@@ -48,29 +45,30 @@ const isLast = async (step: JobStep): Promise<boolean> => {
 };
 
 app.get(StepWatch).observe(async (moment, step, way) => {
-  if (isThere(moment, step, way)) await standStill();
+  await firstOrder;
+  await stopIfOrdered({ way, step: step.name, subject: step.subject, moment });
   if (failsLast && way === 'do' && moment === 'effected' && (await isLast(step)))
     throw new Error('made to fail by a test');
 });
 
-const doubled: { readonly step: Step; readonly way: Way; readonly once: Step[Way] }[] = [];
+const doubled: { readonly step: Step; readonly way: Way; readonly original: Step[Way] }[] = [];
 
 const runTwice = (step: Step, way: Way): void => {
-  const once = step[way];
+  const original = step[way];
   // A step without an undo has nothing to run twice.
-  if (once === null) return;
+  if (original === null) return;
   const twice: Step['do'] = async (work) => {
-    await once(work);
-    return once(work);
+    await original(work);
+    return original(work);
   };
   Object.assign(step, { [way]: twice });
-  doubled.unshift({ step, way, once });
+  doubled.unshift({ step, way, original });
 };
 
 const forget = (): void => {
   stop = null;
   failsLast = false;
-  for (const { step, way, once } of doubled.splice(0)) Object.assign(step, { [way]: once });
+  for (const { step, way, original } of doubled.splice(0)) Object.assign(step, { [way]: original });
 };
 
 const deliverTwice = async (jobId: string): Promise<void> => {

@@ -1,6 +1,6 @@
 import { Service, type ServiceOptions } from '../e2e/service.ts';
 import { until } from '../lab/waiting.ts';
-import type { Order, Report } from './orders.ts';
+import { AWAIT_ORDER, type Order, type Point, type Report } from './orders.ts';
 
 const MAIN = new URL('./faulty-service.ts', import.meta.url).pathname;
 
@@ -16,7 +16,7 @@ export class FaultyService {
   }
 
   static async start(options: Pick<ServiceOptions, 'dataDirectory' | 'env' | 'listenOn'>): Promise<FaultyService> {
-    const heard: Heard = { reached: 0, obeyed: new Set() };
+    const heard: Heard = { reached: [], obeyed: new Set() };
     const listener = (told: unknown): void => hear(heard, told as Report);
     // Lanes start from copies of one database, on hosts that they reset at will.
     const env = { UMPIRE_START_FROZEN: 'no', ...options.env };
@@ -38,18 +38,24 @@ export class FaultyService {
     this.process.tell({ kind: 'go-on', number: (this.#number += 1) });
   }
 
-  /** How often it reached its stop point. */
-  get timesReached(): number {
-    return this.#heard.reached;
+  /** The order is in force before a job continues. */
+  async restartWith(order: Order): Promise<void> {
+    await this.process.restart({ [AWAIT_ORDER]: 'yes' });
+    await this.order(order);
+  }
+
+  /** The stop point that it has reached since the last call, if any. */
+  takeReached(): Point | undefined {
+    return this.#heard.reached.shift();
   }
 }
 
 interface Heard {
-  reached: number;
+  readonly reached: Point[];
   readonly obeyed: Set<number>;
 }
 
 const hear = (heard: Heard, told: Report): void => {
-  if (told.kind === 'reached') heard.reached += 1;
+  if (told.kind === 'reached') heard.reached.push(told.point);
   else heard.obeyed.add(told.number);
 };

@@ -16,8 +16,8 @@ import type { Base } from './base.ts';
 import { KINDS, wayBetween, type JobKindRow, type Shape, type Stage } from './kinds.ts';
 import { snapshotOf, type Snapshot } from './snapshot.ts';
 
-/** The sampler starts a new file after this many cells, because its record is always read in full. */
-const CELLS_PER_RECORD = 25;
+/** The sampler starts a new file after this many trials, because its record is always read in full. */
+const TRIALS_PER_RECORD = 8;
 /** The service treats a new qnetd as flapping for ten seconds, or for a minute if systemd had to restart it. */
 const SETTLES_MS = 75_000;
 /** The lab's network is private, so a lane's service can listen on this port plus its cluster's number. */
@@ -37,7 +37,7 @@ export class Lane {
   #looked: Snapshot | null = null;
   #service: FaultyService | null = null;
   #redis: RedisServer | null = null;
-  #cells = 0;
+  #trials = 0;
 
   private constructor(lab: Lab, base: Base, name: string, shape: Shape, data: DataDirectory) {
     this.#lab = lab;
@@ -220,10 +220,10 @@ export class Lane {
     await writeFile(join(directory, `${title.replaceAll('/', ' ')}.log`), this.#service?.process.log ?? '');
   }
 
-  /** To be called before each cell. */
-  async beginCell(): Promise<void> {
-    this.#cells += 1;
-    if (this.#cells % CELLS_PER_RECORD !== 0) return;
+  /** To be called before each trial. */
+  async beginTrial(): Promise<void> {
+    this.#trials += 1;
+    if (this.#trials % TRIALS_PER_RECORD !== 0) return;
     await this.#sampler?.stop();
     await this.#sampler?.start();
   }

@@ -1,9 +1,8 @@
 import { Lab } from '../lab/lab.ts';
 import { makeBase, makeSpareBase } from './base.ts';
 import { FAULTS } from './catalogue.ts';
-import { cellsOf, idOf, withoutRepeats, type Cell, type KindPlan } from './cell.ts';
-import { runCells } from './crew.ts';
-import { formatDuration, timeLeft } from './estimate.ts';
+import { cellsOf, idOf, trialsOf, withoutRepeats, type Cell, type KindPlan, type Trial } from './cell.ts';
+import { runTrials } from './crew.ts';
 import { ARBITER, DUO } from './kinds.ts';
 import { Lane } from './lane.ts';
 import { plansOf } from './plans.ts';
@@ -16,6 +15,8 @@ export interface MatrixOptions {
   readonly kinds: readonly string[] | undefined;
   /** Whether a step that several kinds share is tried in each of them; see `withoutRepeats`. */
   readonly repeats: boolean;
+  /** Whether each cell gets a job of its own. */
+  readonly singly: boolean;
   readonly results: string;
   /** Whether to skip cells that already have a result. */
   readonly goOn: boolean;
@@ -58,24 +59,27 @@ const chosenOf = ({ isChosen, repeats, goOn, results }: MatrixOptions, plans: re
   return (repeats ? all : withoutRepeats(all, FAULTS)).filter((cell) => isChosen(cell) && !ran.has(idOf(cell)));
 };
 
-const runSome = async (options: MatrixOptions, lanes: readonly Lane[], cells: readonly Cell[]) => {
-  const { results, say, stop } = options;
-  const left = cells.map(({ fault }) => fault);
-  const seen = readResults(results).map(({ cell, ms }) => ({ fault: cell.fault, ms }));
+const runSome = async (
+  { results, singly, say, stop }: MatrixOptions,
+  lanes: readonly Lane[],
+  cells: readonly Cell[],
+) => {
+  const trials = singly ? cells.map((cell): Trial => [cell]) : trialsOf(cells);
+  let left = cells.length;
   let failed = 0;
-  say(`${cells.length} cells on ${lanes.length} lanes, about ${formatDuration(timeLeft(left, seen, lanes.length))}`);
-  await runCells(lanes, cells, {
+  say(`${cells.length} cells in ${trials.length} jobs, on ${lanes.length} lanes`);
+  await runTrials(lanes, trials, {
     stop,
-    told: (result) => {
-      appendResult(results, result);
-      left.splice(left.indexOf(result.cell.fault), 1);
-      seen.push({ fault: result.cell.fault, ms: result.ms });
-      if (result.outcome === 'FAILED') failed += 1;
-      const why = [result.finding ?? '', ...result.troubles].filter(Boolean).join('; ');
-      const rest = `${left.length} left, about ${formatDuration(timeLeft(left, seen, lanes.length))}`;
-      say(
-        `${result.outcome.padEnd(6)} ${(result.ms / 1000).toFixed(1).padStart(5)} s  ${result.id}  ${why}  [${rest}]`,
-      );
+    onResults: (ofTrial) => {
+      for (const result of ofTrial) {
+        appendResult(results, result);
+        left -= 1;
+        if (result.outcome === 'FAILED') failed += 1;
+        const why = [result.finding ?? '', ...result.troubles].filter(Boolean).join('; ');
+        say(
+          `${result.outcome.padEnd(6)} ${(result.ms / 1000).toFixed(1).padStart(5)} s  ${result.id}  ${why}  [${left} left]`,
+        );
+      }
     },
   });
   return failed === 0;

@@ -12,8 +12,8 @@ export interface Point {
 export type Order =
   /** Forgets every order before this one. */
   | { readonly kind: 'forget' }
-  /** At this point, once: die by kill -9, or stop and report. */
-  | { readonly kind: 'stop-at'; readonly point: Point; readonly then: 'die' | 'wait' }
+  /** At each of these points, once: report, and then die by kill -9 or wait. */
+  | { readonly kind: 'stop-at'; readonly points: readonly Point[]; readonly then: 'die' | 'wait' }
   /** Continues from where it stopped. */
   | { readonly kind: 'go-on' }
   /** Makes the last step of a job fail after its effect, so that everything is undone. */
@@ -23,9 +23,12 @@ export type Order =
   /** Delivers a job twice more while it runs: by the queue, and by two runners at once. */
   | { readonly kind: 'deliver-twice'; readonly jobId: string };
 
+/** With this variable set, a new process holds its steps until it has got an order. */
+export const AWAIT_ORDER = 'AWAIT_ORDER';
+
 export type Numbered = Order & { readonly number: number };
 
 export type Report =
   | { readonly kind: 'obeyed'; readonly number: number }
-  /** It has reached its stop point. */
-  | { readonly kind: 'reached' };
+  /** It has reached a stop point. */
+  | { readonly kind: 'reached'; readonly point: Point };

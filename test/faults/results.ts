@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { PROJECT } from '../machine/build.ts';
-import type { CellResult } from './run-cell.ts';
+import type { CellResult } from './run-trial.ts';
 
 export const RESULTS = join(PROJECT, 'test-results', 'faults.jsonl');
 

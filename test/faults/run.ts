@@ -43,6 +43,7 @@ interface MatrixFlags {
   readonly continue?: string;
   readonly lanes: string;
   readonly repeats?: boolean;
+  readonly singly?: boolean;
 }
 
 const matrix = async (flags: MatrixFlags, kinds?: readonly string[]): Promise<number> => {
@@ -52,6 +53,7 @@ const matrix = async (flags: MatrixFlags, kinds?: readonly string[]): Promise<nu
     isChosen,
     kinds,
     repeats: flags.repeats ?? false,
+    singly: flags.singly ?? false,
     say,
     stop: stop.signal,
     results: flags.continue ?? RESULTS,
@@ -78,6 +80,7 @@ program
   .description('faults at each step of each kind of job')
   .option('--only <text>', 'the cells whose id contains all of these comma-separated texts')
   .option('--repeats', 'each fault at each step of each kind, also where kinds share a step')
+  .option('--singly', 'each cell in a job of its own, to find out which fault did the damage')
   .option('--continue <file>', 'skips the cells in this results file, and appends to it')
   .option('--lanes <number>', 'of clusters on which cells run side by side', '2')
   .action(async (flags: MatrixFlags) => {
@@ -90,7 +93,7 @@ program
   .action(async () => {
     const cells = runsEverything
       ? matrix({ lanes: '4' })
-      : matrix({ lanes: '2', only: '/do/,/effected/kill-9' }, ['onboard']);
+      : matrix({ lanes: '1', only: '/do/,/effected/kill-9' }, ['onboard']);
     const kills = process.env[INSIDE] ? 0 : durability({ kills: runsEverything ? '10' : '3' });
     process.exitCode = (await Promise.all([cells, kills])).find((code) => code !== 0) ?? 0;
   });

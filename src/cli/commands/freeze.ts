@@ -1,7 +1,22 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { Command } from 'commander';
+import type { Freeze, Restore } from '../../../client/umpire.ts';
+import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
 import { restoreBehind } from '../restore-behind.ts';
+import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
+
+/** Waits until the hosts have been read, so that nobody agrees to half a list. */
+const comparedRestore = async ({ umpire, terminal }: Session, freeze: Freeze): Promise<Restore | null> => {
+  let restore = await restoreBehind(umpire, freeze);
+  if (restore?.comparedAt === null) terminal.say('Waiting until the hosts have been compared with the backup…');
+  while (restore?.comparedAt === null) {
+    await pause(SECOND_MS);
+    restore = await umpire.restore.get();
+  }
+  return restore;
+};
 
 export const addFreeze = (program: Command): void => {
   program
@@ -22,7 +37,7 @@ export const addFreeze = (program: Command): void => {
         const freeze = await umpire.freeze.get();
         if (!freeze.frozen) return terminal.done('Nothing is frozen.', freeze);
         // After a restore, the release is the agreement to what was found on the hosts.
-        const restore = await restoreBehind(umpire, freeze);
+        const restore = await comparedRestore(session, freeze);
         if (restore) {
           terminal.say(findingsText([...restore.adopted, ...restore.unresolved]));
           await session.confirm('A backup was restored. Continue with the records as they are now?');

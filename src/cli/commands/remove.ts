@@ -84,6 +84,7 @@ const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Pr
   for (const { customerId, customerName } of qnetds)
     await retire(session, arbiter, { id: customerId ?? '', name: customerName ?? '' }, flags.arbiterGone);
   await session.confirm(`Delete the arbiter ${arbiter.name}?`);
+  await awaitJobsOf(session, arbiter);
   await umpire.arbiters.delete(arbiter.id, { ifMatch: '*' });
   terminal.done(`Deleted the arbiter ${arbiter.name}. Umpire's SSH key stays in its authorized_keys.`, arbiter);
   return EXIT.yes;

@@ -187,7 +187,7 @@ export const API_CONFLICTS = {
   ),
   restore_pending: {
     refusal: () => 'The hosts are still being compared with the restored database.',
-    remedy: 'The hosts are still being compared with the restored database. Try again when that is done.',
+    remedy: 'Run `umpire unfreeze`, which waits until all hosts have been compared with the restored database.',
   },
   ...sharing(
     { remedy: "This is not possible in the campaign's present state.", see: ['how-to/certificates.md#campaigns'] },

@@ -1,3 +1,7 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { PROJECT } from '../../machine/build.ts';
+
 /** The pages whose commands each suite runs. */
 export const PAGES_OF_SUITE = {
   tutorial: ['tutorial'],
@@ -25,6 +29,14 @@ export const pathOfPage = (page: Page): string => (page === 'tutorial' ? 'docs/t
 /** A line that ends with a pipe, or sets a variable, belongs to the next one. */
 const END_OF_COMMAND = /(?<!\||^\w+=.*)\n/m;
 
-/** The commands in a page's `sh` blocks. */
-export const commandsIn = (markdown: string): string[] =>
-  [...markdown.matchAll(/^```sh\n([^]*?)\n```$/gm)].flatMap(([, block = '']) => block.split(END_OF_COMMAND));
+const blocksIn = (path: string, language: string): string[] =>
+  [...readFileSync(join(PROJECT, path), 'utf8').matchAll(/^```(\w+)\n([^]*?)^```$/gm)]
+    .filter((block) => block[1] === language)
+    .map((block) => block[2] ?? '');
+
+/** The commands in a file's `sh` blocks. */
+export const commandsIn = (path: string): string[] =>
+  blocksIn(path, 'sh').flatMap((block) => block.trimEnd().split(END_OF_COMMAND));
+
+/** A page's first example in this language. */
+export const exampleOn = (page: Page, language: string): string => blocksIn(pathOfPage(page), language)[0] ?? '';

@@ -1,10 +1,7 @@
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect } from 'vitest';
 import { Running } from '../../cli/user.ts';
 import { HOST_ENVIRONMENT, type LabHost } from '../../lab/host.ts';
-import { PROJECT } from '../../machine/build.ts';
 import { commandsIn, pathOfPage, type Page } from './pages.ts';
 
 export const READER = 'anna';
@@ -36,9 +33,7 @@ export class Reader {
 
   constructor(server: LabHost, pages: readonly Page[]) {
     this.#server = server;
-    this.#notRun = new Map(
-      pages.map((page) => [page, commandsIn(readFileSync(join(PROJECT, pathOfPage(page)), 'utf8'))]),
-    );
+    this.#notRun = new Map(pages.map((page) => [page, commandsIn(pathOfPage(page))]));
   }
 
   get commandsNotRun(): string[] {

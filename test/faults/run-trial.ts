@@ -1,13 +1,15 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { JobView } from '../e2e/client.ts';
 import { apartFromDeviceControl } from '../e2e/device-control.ts';
 import { until } from '../lab/waiting.ts';
-import { idOf, type Cell } from './cell.ts';
+import { idOf, type Cell, type Trial } from './cell.ts';
 import { faultNamed, type Fault } from './catalogue.ts';
 import type { FaultyService } from './faulty.ts';
 import { judge, type Evidence, type JobEnd, type Verdict } from './judge.ts';
 import { kindNamed, type JobKindRow } from './kinds.ts';
 import { clearLeftovers } from './leftovers.ts';
 import type { Lane } from './lane.ts';
+import type { Order, Point } from './orders.ts';
 import { differencesOf } from './snapshot.ts';
 
 /** From the end of the fault; an undo alone is tried for 16 s, and a command may wait for its deadline (docs/how-to/jobs.md). */
@@ -19,6 +21,7 @@ const VOTE_MS = 60_000;
 export interface CellResult extends Verdict {
   readonly id: string;
   readonly cell: Cell;
+  /** Of its whole trial. */
   readonly ms: number;
   readonly end: JobEnd | null;
   readonly thawed: JobEnd | null;
@@ -27,24 +30,27 @@ export interface CellResult extends Verdict {
   readonly jobId: string;
 }
 
-/** Runs one cell on a lane: its job, the fault at its moment, and the judgement of what is left. */
-export const runCell = async (lane: Lane, cell: Cell): Promise<CellResult> => {
-  const fault = faultNamed(cell.fault);
-  const kind = kindNamed(cell.kind);
-  await lane.beginCell();
+/**
+ * Runs a job on a lane, injects the fault at the moment of each cell, and evaluates what is left.
+ * @returns a result for each cell whose moment came. A job that is undone after one fault does not get to the later ones.
+ */
+export const runTrial = async (lane: Lane, trial: Trial): Promise<CellResult[]> => {
+  const fault = faultNamed(trial[0].fault);
+  const kind = kindNamed(trial[0].kind);
+  await lane.beginTrial();
   const expected = await lane.expected(kind.to);
   await lane.bring(kind.from);
   const service = await lane.service({ redis: fault.redis ?? false });
   const before = await lane.look();
   const from = Date.now();
-  const run = await carried(lane, service, cell, fault, kind);
+  const run = await runJob(lane, service, trial, fault, kind);
   const last = run.thawed ?? run.end;
   const vote = last === 'done' && kind.givesVote ? await voteOf(lane) : null;
   const left = last === 'done' ? await clearLeftovers(lane, kind, await lane.client.job(run.jobId)) : null;
   const after = await lane.look();
   const stage = last === 'done' ? kind.to : kind.from;
   const differences = last === 'done' ? differencesOf(expected, after, { alike: true }) : differencesOf(before, after);
-  const { finding, jobId, ...seen } = run;
+  const { finding, jobId, cells, ...seen } = run;
   const evidence: Evidence = {
     ...seen,
     mishaps: left === null ? seen.mishaps : [...seen.mishaps, left],
@@ -58,64 +64,93 @@ export const runCell = async (lane: Lane, cell: Cell): Promise<CellResult> => {
   const verdict = judge(evidence);
   lane.stage = verdict.outcome === 'FAILED' && !verdict.blind ? null : stage;
   const { end, thawed } = run;
-  return { id: idOf(cell), cell, ...verdict, ms: Date.now() - from, end, thawed, finding, jobId };
+  return cells.map((cell) => ({
+    id: idOf(cell),
+    cell,
+    ...verdict,
+    ms: Date.now() - from,
+    end,
+    thawed,
+    finding,
+    jobId,
+  }));
 };
 
 type Run = Pick<Evidence, 'end' | 'thawed' | 'mishaps'> & {
+  readonly cells: readonly Cell[];
   readonly finding: string | null;
   readonly jobId: string;
 };
 
 /** The job from its request to its end, with the fault injected along the way. */
-const carried = async (
+const runJob = async (
   lane: Lane,
   service: FaultyService,
-  cell: Cell,
+  trial: Trial,
   fault: Fault,
   kind: JobKindRow,
 ): Promise<Run> => {
   await service.order({ kind: 'forget' });
-  await fault.prepare?.(service, cell);
-  if (cell.way === 'undo') await service.order({ kind: 'fail-last' });
-  const { way, step, moment } = cell;
-  const point = { way, step, subject: lane.subjectOf(cell.part), moment };
-  if (fault.stop !== 'none') await service.order({ kind: 'stop-at', point, then: fault.stop });
-  const reachedBefore = service.timesReached;
+  for (const cell of trial) await fault.prepare?.(service, cell);
+  if (trial[0].way === 'undo') await service.order({ kind: 'fail-last' });
+  await service.order(stopsAt(lane, fault, trial));
   const { id: jobId } = await lane.ask(kind);
-  const mishaps: string[] = [];
-  if (await reached(service, fault, reachedBefore, lane, jobId))
-    await fault.strike?.({ service, redis: lane.redis, jobId });
-  else mishaps.push('the moment of the fault never came');
+  const struck = await strikeEach(lane, service, trial, fault, jobId);
   const ended = await endOf(lane, jobId);
   const thawed = ended?.state === 'frozen' ? await thaw(lane, jobId) : null;
-  const end = ended === null ? null : (ended.state as JobEnd);
-  return { end, thawed, mishaps, finding: causeOf(ended), jobId };
+  const cells = fault.stop === 'none' ? trial.filter((cell) => hasBegun(ended, cell)) : struck;
+  const run = { end: (ended?.state as JobEnd | undefined) ?? null, thawed, finding: causeOf(ended), jobId };
+  return cells.length > 0
+    ? { ...run, cells, mishaps: [] }
+    : { ...run, cells: trial, mishaps: ['the moment of the fault never came'] };
 };
 
-/** Whether the service reached the moment of the fault. A job that has already ended never will. */
-const reached = async (
-  service: FaultyService,
-  { stop }: Fault,
-  before: number,
+const hasBegun = (job: JobView | null, { step }: Cell): boolean =>
+  job?.steps.some(({ name, attempts }) => name === step && attempts > 0) ?? false;
+
+const pointOf = (lane: Lane, { way, step, part, moment }: Cell): Point => ({
+  way,
+  step,
+  subject: lane.subjectOf(part),
+  moment,
+});
+
+const stopsAt = (lane: Lane, { stop }: Fault, cells: readonly Cell[]): Order => ({
+  kind: 'stop-at',
+  points: stop === 'none' ? [] : cells.map((cell) => pointOf(lane, cell)),
+  then: stop === 'die' ? 'die' : 'wait',
+});
+
+/** @returns the cells whose moment came */
+const strikeEach = async (
   lane: Lane,
+  service: FaultyService,
+  trial: Trial,
+  fault: Fault,
   jobId: string,
-): Promise<boolean> => {
-  if (stop === 'none') return true;
-  let over = false;
-  const isThere = (): boolean => (stop === 'die' ? !service.process.alive : service.timesReached > before);
-  const watch = (async () => {
-    while (!over && !isThere()) {
-      const job = await lane.client.job(jobId).catch(() => null);
-      if (job && ['done', 'undone', 'frozen', 'cancelled'].includes(job.state)) over = true;
-      await new Promise((resolve) => setTimeout(resolve, 200));
-    }
-  })();
-  await until('the moment of the fault', () => isThere() || over, { withinMs: REACH_MS, everyMs: 5 }).catch(
+): Promise<Cell[]> => {
+  let ahead: readonly Cell[] = trial;
+  while (fault.strike && ahead.length > 0) {
+    const point = await nextStop(lane, service, jobId);
+    if (!point) break;
+    ahead = ahead.filter((cell) => !isDeepStrictEqual(pointOf(lane, cell), point));
+    await fault.strike({ service, redis: lane.redis, jobId, nextStops: stopsAt(lane, fault, ahead) });
+  }
+  return trial.filter((cell) => !ahead.includes(cell));
+};
+
+/** Where the service stops next; nowhere if the job ends first. */
+const nextStop = async (lane: Lane, service: FaultyService, jobId: string): Promise<Point | undefined> => {
+  let point: Point | undefined;
+  const hasStoppedOrEnded = async (): Promise<boolean> => {
+    const job = await lane.client.job(jobId).catch(() => null);
+    point = service.takeReached();
+    return point !== undefined || (job !== null && job.state !== 'queued' && job.state !== 'running');
+  };
+  await until('the moment of the fault', hasStoppedOrEnded, { withinMs: REACH_MS, everyMs: 200 }).catch(
     () => undefined,
   );
-  over = true;
-  await watch;
-  return isThere();
+  return point;
 };
 
 const endOf = (lane: Lane, jobId: string): Promise<JobView | null> =>
