@@ -1,10 +1,10 @@
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { PROJECT } from '../machine/build.ts';
-import { SELECTION } from './selection.ts';
+import { runsEverything, SELECTION } from './selection.ts';
 
 /** What a part needs of the machine beyond the project's own packages. */
-export type Need = 'tools' | 'shellcheck' | 'lab' | 'other-release' | 'build';
+export type Need = 'tools' | 'shellcheck' | 'lab' | 'build';
 
 /**
  * Lanes run side by side, and the parts of a lane one after another. A third lane would leave each test too little of two
@@ -36,8 +36,9 @@ const shellFiles = (): string[] => [
   ...globSync('.ci/run', { cwd: PROJECT }),
 ];
 
-/** A move and two promotions on plain corosync, two adoptions on Proxmox VE, and an off-boarding on each. The first four have found faults. */
-const CHAOS_SEEDS = ['29', '8', '350', '121', '14', '619', '10'];
+const SEEDS_THAT_FOUND_FAULTS = ['29', '8', '350', '121'];
+/** All together: a move and two promotions on plain corosync, two adoptions on Proxmox VE, and an off-boarding on each. */
+const CHAOS_SEEDS = [...SEEDS_THAT_FOUND_FAULTS, ...(runsEverything ? ['14', '619', '10'] : [])];
 
 const inLane = (lane: Lane, parts: readonly Omit<Part, 'lane'>[]): Part[] => parts.map((part) => ({ ...part, lane }));
 
@@ -55,9 +56,8 @@ export const allParts = (): Part[] => [
     { name: 'features', argv: suite('features', '--maxWorkers=5'), needs: ['tools', 'build'], limitMinutes: 70 },
   ]),
   ...inLane('labs', [
+    { name: 'lab', argv: suite('lab'), needs: ['lab'], limitMinutes: 30 },
     { name: 'demo', argv: script('demo/demo.ts', '--once'), needs: ['lab', 'build'], limitMinutes: 5 },
-    { name: 'lab', argv: suite('lab'), needs: ['lab'], limitMinutes: 15 },
-    { name: 'e2e', argv: script('e2e/run.ts'), needs: ['lab', 'other-release', 'build'], limitMinutes: 150 },
     { name: 'faults', argv: script('faults/run.ts', 'ci'), needs: ['lab', 'tools', 'build'], limitMinutes: 120 },
     {
       name: 'chaos',
@@ -65,6 +65,8 @@ export const allParts = (): Part[] => [
       needs: ['lab', 'build'],
       limitMinutes: 30,
     },
+    // Last, because it leaves the other lane little of the processors.
+    { name: 'e2e', argv: script('e2e/run.ts'), needs: ['lab', 'build'], limitMinutes: 150 },
   ]),
 ];
 

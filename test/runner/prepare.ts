@@ -1,4 +1,3 @@
-import { makeRoot } from '../lab/releases.ts';
 import { installLab, installTools } from '../machine/packages.ts';
 import { isInstalled } from '../machine/tools.ts';
 import { takeOrphansDown } from './orphan-labs.ts';
@@ -20,8 +19,6 @@ export const prepareFor = async (parts: readonly Part[], show: (line: string) =>
     await takeOrphansDown(show);
     const obstacle = await installLab();
     if (obstacle !== null) obstacles.set('lab', obstacle);
-    // Takes a minute or two on a new machine. The suite that needs it comes last, waits for it, and reports a failure.
-    else if (needs.has('other-release')) void makeRoot('trixie').catch(() => undefined);
   }
   return obstacles;
 };

@@ -64,6 +64,12 @@ const retire = (session: Session, arbiter: Arbiter, customer: Pick<Hit, 'id' | '
     'Stop it, and delete its key?',
   );
 
+/** The service starts some by itself, such as the test of a standby. */
+const awaitJobsOf = async ({ umpire }: Session, { id: arbiterId }: Arbiter): Promise<void> => {
+  for (const state of ['queued', 'running'] as const)
+    for (const job of await collect(umpire.jobs.all({ arbiterId, state }))) await umpire.jobs.follow(job);
+};
+
 const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   const name = quoted(hit.name);
