@@ -75,7 +75,7 @@ describeManual('manual-clusters', 'server', (manual) => {
       .run(
         `rm ${key}*; ssh-keygen -q -t ed25519 -N '' -f ${key}; systemctl restart ssh; pkill -f '^sshd: root' ; ssh-keygen -lf ${key}`,
       );
-    await expect.poll(() => reader.sees('umpire keys'), PATIENTLY).toContain('changed');
+    await expect.poll(() => reader.sees('umpire keys'), PATIENTLY).toContain('CHANGED');
     expect(await reader.follows('nodes', 'umpire keys')).toContain(lab.host('works-2').address);
     await reader.saves('keys.txt', printedKeysOf([lab.host('works-1')]) + renewed.stdout);
     expect(await reader.follows('nodes', 'umpire keys confirm')).toContain('confirmed');
@@ -135,6 +135,8 @@ describeManual('manual-clusters', 'server', (manual) => {
     await reader.types('umpire onboard acme-pve');
     await freezeJob(manual, 'umpire offboard acme-pve', () => reader.types('umpire freeze a test'));
     await reader.types('umpire unfreeze');
+    // The reload that was held has failed.
+    await lab.host('pve-1').run('corosync-cfgtool -R');
     await reader.follows('jobs', 'umpire abandon');
     await reader.follows('jobs', 'umpire reconcile');
     expect(await manual.voteSourceOf('pve')).toBe(`${lab.arbiter.address}:5410`);
