@@ -155,7 +155,8 @@ describeManual('manual-service', 'server', (manual) => {
     expect(await reader.follows('install', 'sudo umpire install')).toContain('Upgraded from');
     await reader.follows('install', 'sudo umpire uninstall');
     await reader.follows('install', 'sudo umpire uninstall --purge');
-    expect(await reader.types('find /etc /opt /var/lib -maxdepth 1 -name "umpire*"')).toBe('');
+    // The reader has made this folder for the groups.
+    expect(await reader.types('find /etc /opt /var/lib -maxdepth 1 -name "umpire*"')).toBe('/etc/umpire\n');
     expect(await manual.voteSourceOf('pve')).toBe(`${lab.arbiter.address}:5410`);
   });
 });
