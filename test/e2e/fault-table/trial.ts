@@ -16,6 +16,9 @@ interface Incident {
 
 const PATIENCE = { timeout: 150_000, interval: 2_000 };
 
+/** The commands print any diagnosis in the same way, so they run only for the first fault with these kinds of incident. */
+const printedKinds = new Set<string>();
+
 /** Terminals and mails break long lines. */
 const inOneLine = (text: string): string => text.replace(/\s+/g, ' ');
 
@@ -69,10 +72,14 @@ export class Trial {
 
   async #injectAndRepair(fault: Fault): Promise<Diagnosis> {
     const scene = this.#scene;
+    const kinds = fault.incidents.join();
+    const isFirstOfItsKind = !printedKinds.has(kinds);
+    printedKinds.add(kinds);
     await fault.inject(scene);
     const diagnosis = await vi.waitFor(async () => {
       const { ofVote, ofIncident } = await this.#diagnoses(fault);
       this.#expectMessages(ofIncident);
+      if (!isFirstOfItsKind) return ofIncident;
       await this.#expectPrinted('umpire status', ofIncident);
       await this.#expectPrinted(`umpire vote ${scene.cluster.name}`, ofVote);
       await this.#expectPrinted(`umpire check ${scene.cluster.name}`, { ...ofVote, action: null });

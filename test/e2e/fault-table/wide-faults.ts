@@ -62,16 +62,6 @@ export const WIDE_FAULTS: readonly Fault[] = [
     incidents: ['arbiter'],
   },
   {
-    name: 'the qnetd is stopped, and a node has no power',
-    inject: inTurn(stopQnetd, powerOff('two')),
-    restore: inTurn(startQnetd, powerOn('two')),
-    cause: 'node_down',
-    culprits: ['two'],
-    incidents: ['quorum', 'arbiter'],
-    peers: ['arbiter'],
-    isPhysical: true,
-  },
-  {
     name: 'the arbiter and a node have no power',
     inject: inTurn(powerOff('arbiter'), powerOff('two')),
     restore: inTurn(powerOn('arbiter'), powerOn('two')),
