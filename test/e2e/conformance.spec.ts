@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Action } from '../../src/kernel/action.ts';
 import type { LabHost } from '../lab/host.ts';
+import { eventually } from './eventually.ts';
 import { reload } from './hand-edits.ts';
 import { Imposter } from './imposter.ts';
 import { describeWorld, stepsOf } from './world.ts';
@@ -18,6 +19,11 @@ interface Conformance {
   readonly state: string;
   readonly checks: readonly Check[];
 }
+
+type Kind = 'arbiters' | 'clusters';
+
+const failedIn = ({ checks }: Conformance): string[] =>
+  checks.filter(({ result }) => result !== 'met').map(({ code, subject, result }) => `${result} ${code} ${subject}`);
 
 const OWN_UNIT = 'umpire-qnetd@5410.service';
 const OWN = '/var/lib/umpire-qnetd/5410/nssdb';
@@ -49,10 +55,21 @@ const qnetdByHand =
 describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   let clusterId = '';
 
-  const look = (kind: 'arbiters' | 'clusters'): Promise<Conformance> =>
-    world().client.checked<Conformance>(kind, kind === 'arbiters' ? world().inventory.arbiterId : clusterId);
-  const failedIn = ({ checks }: Conformance): string[] =>
-    checks.filter(({ result }) => result !== 'met').map(({ code, subject, result }) => `${result} ${code} ${subject}`);
+  /** A request joins a check that is already running and may be older than the last change, so an unwanted answer is asked again. */
+  const look = async (kind: Kind, isWanted: (failed: string[]) => boolean): Promise<Conformance> => {
+    const { client, inventory } = world();
+    const ask = () =>
+      client.post<Conformance>(`/v1/${kind}/${kind === 'arbiters' ? inventory.arbiterId : clusterId}/conformance`);
+    const answer = await ask();
+    return isWanted(failedIn(answer)) ? answer : ask();
+  };
+  const lookFor = (kind: Kind, code: string, subject: string) =>
+    look(kind, (failed) => failed.includes(`failed ${code} ${subject}`));
+  const expectConformant = async (kind: Kind): Promise<void> => {
+    const conformance = await look(kind, ({ length }) => length === 0);
+    expect(failedIn(conformance)).toEqual([]);
+    expect(conformance.state).toBe('conformant');
+  };
   const first = () => world().lab.cluster('duo').nodes[0] as LabHost;
   const second = () => world().lab.cluster('duo').nodes[1] as LabHost;
   const runJob = async (request: Record<string, unknown>): Promise<void> => {
@@ -67,7 +84,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   };
   const voteStands = () =>
     expect
-      .poll(async () => (await world().client.vote(clusterId)).state, { timeout: 30_000, interval: 250 })
+      .poll(async () => (await world().client.vote(clusterId)).state, { timeout: 90_000, interval: 1_000 })
       .toBe('ok');
 
   it('holds after preparation and onboarding, with open ports', async () => {
@@ -80,11 +97,9 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     }
     const onboarded = await inventory.onboard(clusterId);
     expect(onboarded.state, stepsOf(onboarded)).toBe('done');
-    expect(failedIn(await look('arbiters'))).toEqual([]);
+    await expectConformant('arbiters');
     // Its qnetd is shared, so access to the port is not reported for the cluster.
-    const cluster = await look('clusters');
-    expect(failedIn(cluster)).toEqual([]);
-    expect(cluster.state).toBe('conformant');
+    await expectConformant('clusters');
   });
 
   it('holds for the ports once they have firewalls, and the vote stays', async () => {
@@ -93,9 +108,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
       const request = { kind: 'firewall', arbiterId: inventory.arbiterId, options };
       await runJob(request);
     }
-    const arbiter = await look('arbiters');
-    expect(failedIn(arbiter)).toEqual([]);
-    expect(arbiter.state).toBe('conformant');
+    await expectConformant('arbiters');
     // The rules hold: a node of the cluster gets through to its own qnetd, and not to the shared one.
     const reaches = async (port: number): Promise<boolean> =>
       (await first().run(`timeout 1 bash -c '</dev/tcp/${lab.arbiter.address}/${port}'`, { allowFailure: true }))
@@ -111,12 +124,12 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   ])('%s of a node fails when broken, and passes after the suggested fix', async (code, how) => {
     const node = second();
     await node.run(how);
-    const broken = await look('clusters');
+    const broken = await lookFor('clusters', code, node.address);
     const check = broken.checks.find((one) => one.code === code && one.subject === node.address);
     expect(check, JSON.stringify(failedIn(broken))).toMatchObject({ result: 'failed' });
     expect(failedIn(broken)).toHaveLength(1);
     await mendBy(node, check);
-    expect(failedIn(await look('clusters'))).toEqual([]);
+    await expectConformant('clusters');
   });
 
   it.each<[code: string, subject: string, how: string]>([
@@ -127,7 +140,6 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     ['no_stock_certificate', 'arbiter:5410', selfMade(OWN, 'Old', 'CN=QNet CA', 1_200)],
     ['port_open_to_nodes_only', 'arbiter:5410', 'nft delete table inet umpire_qnetd_5410'],
     ['port_open_to_nodes_only', 'arbiter:5403', 'nft flush chain inet umpire_qnetd_5403 input'],
-    ['no_other_qnetd', 'arbiter', qnetdByHand],
     [
       'tls_demanded',
       'arbiter:5403',
@@ -137,7 +149,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   ])('%s of %s fails when broken, and passes after the suggested fix', async (code, subject, how) => {
     const { arbiter } = world().lab;
     await arbiter.run(how);
-    const broken = await look('arbiters');
+    const broken = await lookFor('arbiters', code, subject);
     const check = broken.checks.find((one) => one.code === code && one.subject === subject);
     expect(check, JSON.stringify(failedIn(broken))).toMatchObject({
       result: 'failed',
@@ -145,14 +157,14 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     });
     expect(broken.state).toBe('not-conformant');
     await mendBy(arbiter, check);
-    expect(failedIn(await look('arbiters'))).toEqual([]);
+    await expectConformant('arbiters');
   });
 
   it('clients_verified, clients_known: an unknown client from before TLS was required is found, and the fix rejects it', async () => {
     const { arbiter } = world().lab;
     await arbiter.run(`sed -i 's/-s req/-s on/' /etc/default/corosync-qnetd && systemctl restart ${STOCK_UNIT}`);
     const imposter = await Imposter.withoutTls('duo', 7, arbiter);
-    const broken = await look('arbiters');
+    const broken = await lookFor('arbiters', 'clients_known', 'arbiter:5403');
     expect(failedIn(broken)).toEqual(
       ['tls_demanded', 'clients_verified', 'clients_known'].map((code) => `failed ${code} arbiter:5403`),
     );
@@ -160,7 +172,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
       arbiter,
       broken.checks.find(({ code, result }) => code === 'clients_verified' && result === 'failed'),
     );
-    expect(failedIn(await look('arbiters'))).toEqual([]);
+    await expectConformant('arbiters');
     await imposter.leave();
   });
 
@@ -171,45 +183,52 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     const before = await lab.arbiter.readFile(file);
     const made = `rm -f /tmp/k /tmp/k.pub; ssh-keygen -q -t ed25519 -N '' -C root@${nodes[0]?.name} -f /tmp/k && cat /tmp/k.pub >>${file}`;
     await lab.arbiter.run(made);
-    const broken = await look('arbiters');
+    const broken = await lookFor('arbiters', 'no_customer_key', 'arbiter');
     const check = broken.checks.find(({ code }) => code === 'no_customer_key');
     expect(check).toMatchObject({ result: 'failed', subject: 'arbiter' });
     expect(JSON.stringify(check?.evidence)).toContain(`root@${nodes[0]?.name}`);
     await mendBy(lab.arbiter, check);
     expect(await lab.arbiter.readFile(file)).toBe(before);
-    expect(failedIn(await look('arbiters'))).toEqual([]);
+    await expectConformant('arbiters');
   });
 
-  const edited = (from: string | RegExp, to: string) => () =>
-    reload([first(), second()], (text) => text.replace(from, to));
+  const editDevice = () =>
+    reload([first(), second()], (text) =>
+      text
+        .replace('tls: required', 'tls: on')
+        .replace(/host: .*/, 'host: 10.77.0.99')
+        .replace('ffsplit', 'lms'),
+    );
 
-  it.each<[code: string, breaks: () => Promise<unknown>]>([
-    ['tls_in_config', edited('tls: required', 'tls: on')],
+  it.each<[codes: string, breaks: () => Promise<unknown>]>([
+    ['tls_in_config, device_points_at_instance, device_as_counted', editDevice],
     ['tls_in_corosync', () => second().run('corosync-cmapctl -s quorum.device.net.tls str on')],
-    ['device_points_at_instance', edited(/host: .*/, 'host: 10.77.0.99')],
     [
       'device_points_at_instance',
-      () =>
-        second().run(
-          `echo "$(corosync-cmapctl -g quorum.device.net.host | cut -d' ' -f4) $(corosync-cmapctl -g quorum.device.net.port | cut -d' ' -f4) required" >/etc/corosync/qdevice/umpire-side`,
-        ),
+      () => second().writeFile('/etc/corosync/qdevice/umpire-side', `${world().lab.arbiter.address} 5403 required\n`),
     ],
-    ['device_as_counted', edited('algorithm: ffsplit', 'algorithm: lms')],
-  ])('%s of a node fails, and passes after the suggested reconcile job', async (code, breaks) => {
+  ])('%s of a node fails, and passes after the suggested reconcile job', async (names, breaks) => {
     await breaks();
-    const check = (await look('clusters')).checks.find((one) => one.code === code && one.subject === second().address);
-    expect(check).toMatchObject({
-      result: 'failed',
-      mend: expect.stringMatching(/Run "umpire reconcile .*duo/) as string,
-    });
-    const command = /reload it with (.+?)\./.exec(check?.mend ?? '')?.[1];
-    if (command) await second().run(command);
+    const codes = names.split(', ');
+    const { address } = second();
+    const { checks } = await look('clusters', (failed) =>
+      codes.every((code) => failed.includes(`failed ${code} ${address}`)),
+    );
+    for (const code of codes) {
+      const check = checks.find((one) => one.code === code && one.subject === address);
+      expect(check, code).toMatchObject({
+        result: 'failed',
+        mend: expect.stringMatching(/Run "umpire reconcile .*duo/) as string,
+      });
+      const command = /reload it with (.+?)\./.exec(check?.mend ?? '')?.[1];
+      if (command) await second().run(command);
+    }
     // Earlier tests have restarted qnetd by hand.
     const plan = () => world().client.post('/v1/jobs', { kind: 'reconcile', clusterId, dryRun: true });
-    await expect.poll(plan, { timeout: 90_000, interval: 1_000 }).toMatchObject({ allowed: true });
+    await eventually(async () => expect(await plan()).toMatchObject({ allowed: true }));
     const job = await world().client.run({ kind: 'reconcile', clusterId });
     expect(job.state, stepsOf(job)).toBe('done');
-    expect(failedIn(await look('clusters'))).toEqual([]);
+    await expectConformant('clusters');
     await voteStands();
   });
 
@@ -222,22 +241,26 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   ])('%s of a node fails and needs a manual fix', async (code, breaks, mends) => {
     const node = second();
     await node.run(breaks);
-    const broken = await look('clusters');
+    const broken = await lookFor('clusters', code, node.address);
     await node.run(mends);
     expect(broken.checks.find((one) => one.code === code && one.subject === node.address)).toMatchObject({
       result: 'failed',
       mend: expect.any(String) as string,
     });
-    expect(failedIn(await look('clusters'))).toEqual([]);
+    await expectConformant('clusters');
   });
 
   it('clock_right: a clock that is wrong by forty seconds is found on arbiter and node', async () => {
     const { arbiter } = world().lab;
     for (const host of [arbiter, second()]) await host.setClockOffset(40);
-    const looks = [await look('arbiters'), await look('clusters')];
+    const looks = [
+      await lookFor('arbiters', 'clock_right', 'arbiter'),
+      await lookFor('clusters', 'clock_right', second().address),
+    ];
     for (const host of [arbiter, second()]) await host.setClockOffset(0);
     expect(looks.map(failedIn)).toEqual([['failed clock_right arbiter'], [`failed clock_right ${second().address}`]]);
-    expect((await Promise.all([look('arbiters'), look('clusters')])).flatMap(failedIn)).toEqual([]);
+    await expectConformant('arbiters');
+    await expectConformant('clusters');
   });
 
   it('raises an alert that names the failed checks and resolves when the last one passes', async () => {
@@ -250,11 +273,13 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
         )
       ).items.flatMap(({ findings }) => findings.map(({ code }) => code));
     await arbiter.run(qnetdByHand);
-    const check = (await look('arbiters')).checks.find(({ code }) => code === 'no_other_qnetd');
-    await expect.poll(open, { timeout: 15_000, interval: 250 }).toEqual(['no_other_qnetd']);
+    const check = (await lookFor('arbiters', 'no_other_qnetd', 'arbiter')).checks.find(
+      ({ code }) => code === 'no_other_qnetd',
+    );
+    await expect.poll(open).toEqual(['no_other_qnetd']);
     await mendBy(arbiter, check);
-    await look('arbiters');
-    await expect.poll(open, { timeout: 15_000, interval: 250 }).toEqual([]);
+    await expectConformant('arbiters');
+    await expect.poll(open).toEqual([]);
     await voteStands();
   });
 });

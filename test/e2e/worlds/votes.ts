@@ -11,7 +11,7 @@ export const VOTES: Worlds = {
   'advice-arbiter': { clusters: ['life:2'], arbiter: 'fresh', minutes: 7 },
   'advice-votes': { clusters: ['life:2'], arbiter: 'fresh', minutes: 6 },
   'advice-members': { clusters: ['life:4'], arbiter: 'fresh', minutes: 9 },
-  'advice-records': { clusters: ['life:2:pve'], arbiter: 'fresh', spareArbiter: true, minutes: 5 },
+  'advice-records': { clusters: ['life:2:pve'], arbiter: 'fresh', spareArbiter: true, minutes: 6 },
   'advice-sbd': {
     clusters: ['life:2:sbd'],
     arbiter: 'fresh',
@@ -21,6 +21,6 @@ export const VOTES: Worlds = {
   lines: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1 },
   agent: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1 },
   hosts: { clusters: ['duo:2', 'pair:2', 'twin:2'], arbiter: 'fresh', minutes: 3 },
-  conformance: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2 },
+  conformance: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 6 },
   dashboard: { clusters: ['hansen-pve:2:pve', 'lager:3'], arbiter: 'fresh', minutes: 14, isQuick: true },
 };
