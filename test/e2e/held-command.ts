@@ -21,11 +21,13 @@ const hold = async (host: LabHost, program: string, pattern: string): Promise<He
   await host.writeFile(program, script.join('\n'), 0o755);
   return {
     reached: () => untilTrueOn(host, "-e '/run/held'"),
-    fail: () => host.run(`rm -f /run/held && mv /root/held-program ${program}`),
+    fail: () => host.run(`mv /root/held-program ${program} && rm -f /run/held`),
   };
 };
 
 export const holdReload = (node: LabHost): Promise<HeldCommand> => hold(node, '/usr/sbin/corosync-cfgtool', '*');
+export const holdDeviceStart = (node: LabHost): Promise<HeldCommand> =>
+  hold(node, '/usr/bin/systemctl', "'start corosync-qdevice.service'");
 
 /* In a hand-over, both of these happen while the node's device is held: before the new side is stored, and after that. */
 export const holdEndOfHold = (node: LabHost): Promise<HeldCommand> =>
