@@ -1,11 +1,22 @@
-import { expect, it } from 'vitest';
-import type { JobView, VoteView } from './client.ts';
-import { codesOf, describeWorld, stepsOf, treesOf, watched } from './world.ts';
-
-interface Problem {
-  readonly code: string;
-  readonly findings: readonly { readonly code: string; readonly severity: string }[];
-}
+import { beforeAll, describe, expect, it } from 'vitest';
+import { treeDiff } from '../lab/tree.ts';
+import {
+  doneSafely,
+  DYING_MAIN,
+  expectDone,
+  offboardCleanly,
+  remember,
+  undoneAt,
+  type ExpectAsBefore,
+} from './as-before.ts';
+import type { JobView } from './client.ts';
+import { apartFromDeviceControl } from './device-control.ts';
+import { firstOf } from './hand-edits.ts';
+import { Intruder } from './intruder.ts';
+import { apartFromLateHandOvers } from './late-hand-over.ts';
+import { Door, JUDGED } from './qnetd-verdicts.ts';
+import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
+import { codesOf, configsAt, describeWorld, stepsOf, treesOf, watched } from './world.ts';
 
 interface Transcript {
   readonly items: readonly {
@@ -16,8 +27,20 @@ interface Transcript {
   }[];
 }
 
-describeWorld('Onboarding', {}, (world) => {
+const CLUSTERS = ['duo', 'trio', 'pve'];
+
+describeWorld('Clusters of each kind, from onboarding to off-boarding', { main: DYING_MAIN }, (world) => {
   const ids: Record<string, string> = {};
+  const expectAsAtFirst: Record<string, ExpectAsBefore> = {};
+  const onboard = (name: string) => world().inventory.onboard(ids[name] ?? '', { acceptOddNodeRisk: name === 'trio' });
+  const move = (name: string) => world().client.run({ kind: 'move', clusterId: ids[name], options: { to: 'own' } });
+
+  beforeAll(async () => {
+    for (const name of CLUSTERS) {
+      ids[name] = await world().inventory.register(name);
+      expectAsAtFirst[name] = await remember(world().lab, name);
+    }
+  });
 
   it('prepares a fresh arbiter: TLS required, unprivileged, a certificate from our CA', async () => {
     const { inventory, client, lab } = world();
@@ -48,8 +71,7 @@ describeWorld('Onboarding', {}, (world) => {
   });
 
   it('plans without touching a file of any node', async () => {
-    const { inventory, client } = world();
-    ids['duo'] = await inventory.register('duo');
+    const { client } = world();
     const before = await treesOf(world(), 'duo');
     const { result: plan } = await watched(world(), ['duo'], () =>
       client.post<{
@@ -74,10 +96,31 @@ describeWorld('Onboarding', {}, (world) => {
     expect(await treesOf(world(), 'duo')).toEqual(before);
   });
 
+  // The fault matrix undoes all steps on two plain nodes. These failures leave something else: a half-way state, or another kind of cluster.
+  it.each([
+    ['duo', 'write-config'],
+    ['duo', 'reload'],
+    ['trio', 'confirm-vote'],
+    ['pve', 'start-qdevice'],
+  ])('leaves %s exactly as it was except for config_version, if %s fails (invariants 1, 9, 13)', async (name, step) => {
+    await undoneAt(world(), name, step, () => onboard(name));
+    await expectAsAtFirst[name]?.();
+  });
+
+  it('leaves nothing on the arbiter of a qnetd that could not be prepared (invariant 9)', async () => {
+    const { lab, service, inventory } = world();
+    const before = await lab.arbiter.tree();
+    await service.restart({ FAIL_AT: 'install-certificate *' });
+    const job = await inventory.prepareArbiter('per-customer');
+    await service.restart();
+    expect(job.state, stepsOf(job)).toBe('undone');
+    expect(treeDiff(before, await lab.arbiter.tree())).toEqual([]);
+  });
+
   it('gives two nodes their vote, with no inquorate moment (invariants 1, 2, 7, 13)', async () => {
-    const { inventory, lab, client } = world();
+    const { lab, client } = world();
     const before = await lab.host('duo-1').readFile('/etc/corosync/corosync.conf');
-    const { result: job, record } = await watched(world(), ['duo'], () => inventory.onboard(ids['duo'] ?? ''));
+    const { result: job, record } = await watched(world(), ['duo'], () => onboard('duo'));
     expect(job.state, stepsOf(job)).toBe('done');
     for (const node of lab.cluster('duo').nodes) {
       const { stdout } = await node.run('corosync-quorumtool -siH', { allowFailure: true });
@@ -125,40 +168,21 @@ describeWorld('Onboarding', {}, (world) => {
     const { items } = await client.get<{
       items: { state: string; purpose: string; subject: string; notAfter: string }[];
     }>(`/v1/clusters/${ids['duo']}/certificates`);
-    expect(items).toHaveLength(2);
-    for (const item of items) {
+    // The others belong to the onboardings that were undone.
+    const kept = items.filter(({ state }) => state !== 'discarded');
+    expect(kept).toHaveLength(2);
+    for (const item of kept) {
       expect(item).toMatchObject({ state: 'installed', purpose: 'client', subject: 'CN=duo' });
       expect(Date.parse(item.notAfter)).toBeLessThan(Date.now() + 366 * 86_400_000);
     }
   });
 
-  it('refuses three nodes until the risk is accepted, and says what the risk is', async () => {
-    const { inventory, client } = world();
-    ids['trio'] = await inventory.register('trio');
-    const before = await treesOf(world(), 'trio');
-    const answer = await client.ask<Problem>('POST', '/v1/jobs', { kind: 'onboard', clusterId: ids['trio'] });
-    expect(answer.status).toBe(409);
-    expect(codesOf(answer.body.findings)).toEqual(
-      expect.arrayContaining([
-        'odd_node_risk_not_accepted',
-        'qdevice_single_point_of_failure',
-        'last_node_overload',
-        'ceph_stops_without_majority',
-      ]),
-    );
-    expect(await treesOf(world(), 'trio')).toEqual(before);
-  });
-
   it.each([
-    ['quad', {}, { expected: 5, total: 5, quorum: 3, qdevice: 1 }],
-    ['trio', { acceptOddNodeRisk: true }, { expected: 5, total: 5, quorum: 3, qdevice: 2 }],
-    ['pve', {}, { expected: 3, total: 3, quorum: 2, qdevice: 1 }],
-  ])('gives %s its vote, with no inquorate moment (invariant 1)', async (name, options, votes) => {
-    const { inventory, client } = world();
-    ids[name] ??= await inventory.register(name);
-    const { result: job } = await watched(world(), [name], () => inventory.onboard(ids[name] ?? '', options));
-    expect(job.state, stepsOf(job)).toBe('done');
-    expect(await client.vote(ids[name] ?? '')).toMatchObject({ state: 'ok', votes });
+    ['trio', { expected: 5, total: 5, quorum: 3, qdevice: 2 }],
+    ['pve', { expected: 3, total: 3, quorum: 2, qdevice: 1 }],
+  ])('gives %s its vote, with no inquorate moment (invariant 1)', async (name, votes) => {
+    await doneSafely(world(), name, () => onboard(name));
+    expect(await world().client.vote(ids[name] ?? '')).toMatchObject({ state: 'ok', votes });
   });
 
   it('writes Proxmox VE’s master copy, and every node follows it', async () => {
@@ -170,42 +194,59 @@ describeWorld('Onboarding', {}, (world) => {
     expect(await second?.readFile('/etc/corosync/corosync.conf')).toBe(master);
   });
 
-  it('sees a node die, while the vote keeps the other one quorate', async () => {
-    const { lab, client } = world();
-    const id = ids['duo'] ?? '';
-    const sampler = lab.sampler(['duo']);
-    await sampler.start();
-    const survivor = lab.host('duo-1');
-    const since = (await survivor.run('date +%s')).stdout.trim();
-    await lab.host('duo-2').powerOff();
-    try {
-      await voteBecomes(
-        () => client.vote(id),
-        (vote) => vote.state === 'at-risk' && vote.lossesSurvived.withArbiter === 0,
-        60_000,
-      );
-      const record = await sampler.stop();
-      expect(record.inquorate('duo-1')).toEqual([]);
-      expect(record.count('duo-1')).toBeGreaterThan(40);
-      // While corosync forms the new membership and asks the device (up to quorum.device.sync_timeout, 30 s), its libraries do not
-      // answer. Its journal is the evidence for the time that the sampler cannot see.
-      const { stdout } = await survivor.run(`journalctl -u corosync -o cat --no-pager --since @${since}`);
-      expect(stdout).toMatch(/Sync left\[1\]: 2/);
-      expect(stdout).not.toMatch(/non-primary component/);
-    } finally {
-      await lab.host('duo-2').powerOn();
-    }
-    await voteBecomes(
-      () => client.vote(id),
-      ({ state }) => state === 'ok',
-      150_000,
+  it('prepares a qnetd for the customer alone', async () => {
+    expectDone(await world().inventory.prepareArbiter('per-customer'));
+  });
+
+  it('leaves a cluster where it was if its move fails before corosync.conf has followed (invariants 1, 9, 13)', async () => {
+    const expectAsBefore = await remember(world().lab, 'duo');
+    await undoneAt(world(), 'duo', 'hand-over-devices', () => move('duo'));
+    await expectAsBefore(apartFromDeviceControl);
+    expect(await clientsOf(world().lab.arbiter, SHARED)).toHaveLength(7);
+  });
+
+  describe('once no step fails any more', () => {
+    beforeAll(() => world().service.restart());
+
+    it.each(['trio', 'pve'])(
+      'moves %s with no inquorate moment, and two instances never vote for it (invariants 1, 13)',
+      async (name) => {
+        const { client, lab } = world();
+        const { nodes } = lab.cluster(name);
+        const addresses = nodes.map(({ address }) => address).toSorted();
+        const node = firstOf(nodes);
+        const intruder = await Intruder.on(node);
+        const shared = new Door(lab.arbiter, SHARED);
+        const own = new Door(lab.arbiter, OWN);
+        const before = await intruder.steal(node);
+        expect(await intruder.tryWith(before, shared, name)).toBe(JUDGED.accepted);
+        const configs = await configsAt(lab, name);
+        const { result: job, record } = await watched(world(), [name], () => move(name));
+        expectDone(job);
+        expect((await clientsOf(lab.arbiter, SHARED)).filter((address) => addresses.includes(address))).toEqual([]);
+        expect((await clientsOf(lab.arbiter, OWN)).filter((address) => addresses.includes(address))).toEqual(addresses);
+        expect(apartFromLateHandOvers(record, record.withoutDeviceVote())).toEqual([]);
+        await expect.poll(async () => (await client.vote(ids[name] ?? '')).state).toBe('ok');
+        expect((await configsAt(lab, name)).map((text) => text.replace(/\n *port: 5410/, ''))).toEqual(configs);
+        // Neither qnetd accepts the old certificate any more.
+        expect(await intruder.tryWith(before, shared, name)).toBe(JUDGED.distrusted);
+        expect(await intruder.tryWith(before, own, name)).toBe(JUDGED.unknownCa);
+        expect(await intruder.tryOwn(own, name)).toBe(JUDGED.accepted);
+        await node.run('rm -r /root/intruder');
+      },
     );
-    const history = await client.get<{ items: { from: string | null; to: string }[] }>(
-      `/v1/clusters/${id}/vote-history`,
+
+    it('does not move a cluster that is already there', async () => {
+      expect(await move('pve')).toMatchObject({ state: 'done', steps: [] });
+    });
+
+    it.each(['trio', 'pve'])(
+      'leaves %s as it was before its onboarding except for config_version, and its certificates refused (invariants 1, 2, 9, 13, 27)',
+      async (name) => {
+        await offboardCleanly(world(), name, ids[name] ?? '');
+        await expectAsAtFirst[name]?.();
+      },
     );
-    // In between, only the returning node's view may be missing, which makes the state briefly unknown.
-    const known = history.items.map(({ to }) => to).filter((to) => to !== 'unknown');
-    expect(known.slice(0, 2)).toEqual(['ok', 'at-risk']);
   });
 });
 
@@ -218,19 +259,4 @@ const linesLost = (before: string, after: string): string[] => {
     .filter((line) => !kept.has(line))
     .map((line) => line.split(':')[0] ?? '')
     .sort();
-};
-
-const voteBecomes = async (
-  look: () => Promise<VoteView>,
-  asWanted: (vote: VoteView) => boolean,
-  timeoutMs: number,
-): Promise<void> => {
-  const until = performance.now() + timeoutMs;
-  for (;;) {
-    const vote = await look();
-    if (asWanted(vote)) return;
-    if (performance.now() > until)
-      throw new Error(`the vote did not reach the expected state: ${JSON.stringify(vote)}`);
-    await new Promise((resolve) => setTimeout(resolve, 500));
-  }
 };

@@ -27,6 +27,6 @@ export const FILES: readonly SafetyPromise[] = [
       ['e2e/tour.spec.ts', 'stops an onboarding at a freeze, and undoes it when asked'],
       ['features/changes/undo.spec.ts', 'ends undone with the reason, and with every file byte for byte as it was'],
     ],
-    more: [['e2e/undo.spec.ts', 'exactly as it was except for config_version, whichever step fails']],
+    more: [['e2e/onboarding.spec.ts', 'exactly as it was except for config_version, if %s fails']],
   },
 ];

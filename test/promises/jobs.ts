@@ -96,7 +96,7 @@ export const JOBS: readonly SafetyPromise[] = [
     never: '**Wait forever for a host that does not answer**, or let other work wait for it.',
     invariants: [28],
     proofs: [['features/inventory/hosts/black-holes.spec.ts', 'a host that swallows what it is sent']],
-    more: [['e2e/black-holes.spec.ts', 'while a long command runs on it ends the step within a minute']],
+    more: [['e2e/bare-hosts.spec.ts', 'while a long command runs on it ends the step within a minute']],
   },
   {
     never:

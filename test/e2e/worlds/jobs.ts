@@ -2,17 +2,13 @@ import type { Worlds } from './world-plan.ts';
 
 export const JOBS: Worlds = {
   reconcile: { clusters: ['life:3'], arbiter: 'stock', spareArbiter: true, minutes: 6 },
-  walk: { clusters: ['plain:5', 'pve:5:pve', 'pcs:5'], arbiter: 'stock', minutes: 5 },
-  move: { clusters: ['duo:2', 'trio:3', 'pve:2:pve'], arbiter: 'fresh', minutes: 3 },
-  undo: { clusters: ['duo:2', 'trio:3', 'pve:2:pve', 'raw:2:bare'], arbiter: 'fresh', minutes: 3 },
-  onboarding: { clusters: ['duo:2', 'quad:4', 'trio:3', 'pve:2:pve'], arbiter: 'fresh', minutes: 2 },
-  offboarding: { clusters: ['duo:2', 'quad:4', 'trio:3', 'pve:2:pve', 'raw:2:bare'], arbiter: 'fresh', minutes: 4 },
+  walk: { clusters: ['plain:4', 'pve:3:pve', 'pcs:3'], arbiter: 'stock', minutes: 5 },
+  onboarding: { clusters: ['duo:2', 'trio:3', 'pve:2:pve'], arbiter: 'fresh', minutes: 2 },
+  offboarding: { clusters: ['duo:2', 'quad:4'], arbiter: 'fresh', minutes: 4 },
   refusals: { clusters: ['duo:2', 'trio:3', 'other:2'], arbiter: 'stock', minutes: 5 },
   'before-adoption': { clusters: ['duo:2', 'pair:2'], arbiter: 'stock', minutes: 3 },
   'real-files': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 2 },
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare', minutes: 1 },
-  'black-holes': { clusters: ['raw:2:bare'], arbiter: 'fresh', minutes: 4 },
-  freeze: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1 },
   records: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 2 },
-  tour: { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 4, isQuick: true },
+  tour: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 4, isQuick: true },
 };
