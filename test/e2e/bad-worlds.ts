@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { setTimeout as wait } from 'node:timers/promises';
 import { command } from '../lab/command.ts';
 import { untilFormed } from '../lab/formation.ts';
 import type { LabHost } from '../lab/host.ts';
@@ -42,6 +43,8 @@ export interface BadWorld {
 /** Where corosync-qdevice looks for its certificates. */
 const NSS = '/etc/corosync/qdevice/net/nssdb';
 const SUDOERS = '/etc/sudoers.d/nosudo';
+/** For so long, jobs wait for a qnetd that a person has started. */
+export const QNETD_IS_NEW_MS = 10_000;
 /** Clusters with an odd node count need the risk accepted; for others the option has no effect. */
 export const ACCEPTED = { acceptOddNodeRisk: true };
 
@@ -284,19 +287,12 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     }),
   },
   {
-    reason: 'the arbiter is not prepared',
-    codes: ['arbiter_not_prepared'],
-    says: /run "umpire prepare" first/,
-    registration: async (world) => ({ arbiterId: await arbiterAt(world, 'unprepared', world.lab.arbiter) }),
-    follow: null,
-  },
-  {
     reason: 'qnetd is stopped on the arbiter',
     codes: ['qnetd_down'],
     says: /Check whether its unit is running/,
     on: 'arbiter',
     spoil: ({ lab }) => lab.arbiter.run('systemctl stop corosync-qnetd'),
-    mend: ({ lab }) => lab.arbiter.run('systemctl start corosync-qnetd'),
+    mend: ({ lab }) => lab.arbiter.run('systemctl start corosync-qnetd').then(() => wait(QNETD_IS_NEW_MS)),
   },
   {
     reason: 'a node’s clock is a minute fast (invariant 19)',
@@ -334,10 +330,16 @@ export const BAD_WORLDS: readonly BadWorld[] = [
   },
   {
     reason: 'nobody accepted the risk of an odd number of nodes',
-    codes: ['odd_node_risk_not_accepted', 'qdevice_single_point_of_failure', 'last_node_overload'],
+    codes: [
+      'odd_node_risk_not_accepted',
+      'qdevice_single_point_of_failure',
+      'last_node_overload',
+      'ceph_stops_without_majority',
+    ],
     says: /repeat this with --accept-odd-node-risk/,
     cluster: 'trio',
-    follow: onboardedBy('onboard', ACCEPTED),
+    // From then on, it is requested with that option.
+    follow: () => Promise.resolve(),
   },
   {
     reason: 'the cluster has another name',

@@ -1,12 +1,14 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { LabHost } from '../lab/host.ts';
-import { duo, type BadWorld } from './bad-worlds.ts';
+import { duo, QNETD_IS_NEW_MS, type BadWorld } from './bad-worlds.ts';
 import { onEach, untilItSees } from './hand-edits.ts';
 import type { World } from './world.ts';
 
 type Spoiling = Pick<BadWorld, 'spoil' | 'mend'>;
 
-/** A foreign command that runs on a host until the world is repaired. */
+const READY = '/run/somebody-ready';
+
+/** A foreign command that runs on a host until the world is repaired. It creates `READY` once it is in the way. */
 const running = (host: string, line: string): Spoiling => ({
   spoil: ({ lab }) => lab.host(host).run(inBackground(line)),
   mend: ({ lab }) => lab.host(host).run(ENDED),
@@ -14,8 +16,8 @@ const running = (host: string, line: string): Spoiling => ({
 
 /** Its process group outlives the shell that starts it; `exec` keeps the process id, and the name is the program's. */
 const inBackground = (line: string): string =>
-  `cd /tmp && { setsid sh -c 'echo $$ >/run/somebody; exec ${line}' >/dev/null 2>&1 & } && sleep 0.5`;
-const ENDED = 'kill -- -"$(cat /run/somebody)" && rm /run/somebody';
+  `cd /tmp && { setsid sh -c 'echo $$ >/run/somebody; exec ${line}' >/dev/null 2>&1 & } && until [ -e ${READY} ]; do sleep 0.1; done`;
+const ENDED = `kill -- -"$(cat /run/somebody)" && rm /run/somebody ${READY}`;
 
 /** A program of that name which does nothing, for a while. */
 const idle = (name: string): string => `/tmp/${name} add`;
@@ -23,7 +25,7 @@ const withIdle = (host: string, name: string): Spoiling => {
   const { spoil, mend } = running(host, idle(name));
   return {
     spoil: async (world) => {
-      await world.lab.host(host).writeFile(`/tmp/${name}`, '#!/bin/sh\nsleep 300\n', 0o755);
+      await world.lab.host(host).writeFile(`/tmp/${name}`, `#!/bin/sh\n: >${READY}\nsleep 300\n`, 0o755);
       await spoil?.(world);
     },
     mend,
@@ -31,7 +33,7 @@ const withIdle = (host: string, name: string): Spoiling => {
 };
 
 /** Holds the lock of dpkg as dpkg does: by fcntl(2). */
-const LOCKING = `python3 -c "import fcntl,time; f=open(\\"/var/lib/dpkg/lock-frontend\\",\\"a\\"); fcntl.lockf(f,fcntl.LOCK_EX); time.sleep(300)"`;
+const LOCKING = `python3 -c "import fcntl,time; f=open(\\"/var/lib/dpkg/lock-frontend\\",\\"a\\"); fcntl.lockf(f,fcntl.LOCK_EX); open(\\"${READY}\\",\\"w\\"); time.sleep(300)"`;
 
 /** A file or directory that exists until the world is repaired. */
 const present = (host: string, path: string, content = 'somebody was here\n'): Spoiling => ({
@@ -64,7 +66,7 @@ const corosync = (nodes: readonly LabHost[], verb: 'start' | 'stop') =>
   onEach(nodes, (node) => node.run(`systemctl ${verb} corosync`));
 
 const FORCED_RESTART = 'systemctl kill -s KILL corosync; systemctl restart corosync';
-/** For so long after an unplanned start of qnetd, the advice is to wait. */
+/** For so long after systemd has restarted qnetd, the advice is to wait. */
 const SETTLING_MS = 60_000;
 const SHUTDOWN = '/run/systemd/shutdown/scheduled';
 
@@ -127,7 +129,7 @@ export const DEGRADED_WORLDS: readonly BadWorld[] = [
   {
     reason: 'Proxmox VE’s tools hold the lock of corosync.conf',
     codes: ['config_being_edited'],
-    says: /Finish or remove it/,
+    says: /Try again when it is gone or two minutes old/,
     on: 'duo-2',
     ...present('duo-2', '/etc/pve/priv/lock/file-corosync_conf/now'),
   },
@@ -161,7 +163,8 @@ export const DEGRADED_WORLDS: readonly BadWorld[] = [
     on: 'arbiter',
     spoil: ({ lab }) =>
       lab.arbiter.run(
-        'systemctl kill --kill-whom=main -s SEGV corosync-qnetd && sleep 1 && systemctl is-active corosync-qnetd',
+        `systemctl kill --kill-whom=main -s SEGV corosync-qnetd &&
+        until [ "$(systemctl show -p NRestarts --value corosync-qnetd)" != 0 ] && corosync-qnetd-tool -s; do sleep 0.2; done`,
       ),
     mend: () => wait(SETTLING_MS),
   },
@@ -171,7 +174,7 @@ export const DEGRADED_WORLDS: readonly BadWorld[] = [
     says: /Restart it only while all nodes/,
     on: 'arbiter',
     ...stopped('arbiter', 'corosync-qnetd'),
-    follow: ({ lab }) => lab.arbiter.run('systemctl restart corosync-qnetd').then(() => wait(SETTLING_MS)),
+    follow: ({ lab }) => lab.arbiter.run('systemctl restart corosync-qnetd').then(() => wait(QNETD_IS_NEW_MS)),
   },
 ];
 

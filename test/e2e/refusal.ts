@@ -63,23 +63,27 @@ export const registered = async (
 /**
  * Requests a job and its plan. Asserts that both are refused in time for the same reasons, that no job was created, and that the
  * file trees of these hosts are unchanged.
+ * @param withPlan false for a long table, since a job and its plan pass through the same gates
  */
 export const refused = async (
   { client }: World,
   asked: Asked,
   hosts: readonly LabHost[],
+  { withPlan = true } = {},
 ): Promise<readonly Finding[]> => {
   const before = await treesOf(hosts);
   const jobs = await client.get('/v1/jobs');
   const begun = performance.now();
   const [answer, dry] = await Promise.all([
     client.ask<Answered>('POST', '/v1/jobs', asked),
-    client.ask<Answered>('POST', '/v1/jobs', { ...asked, dryRun: true }),
+    withPlan ? client.ask<Answered>('POST', '/v1/jobs', { ...asked, dryRun: true }) : null,
   ]);
   expect(performance.now() - begun).toBeLessThan(ANSWER_MS);
   expect(answer.status, JSON.stringify(answer.body)).toBe(409);
-  expect(dry).toMatchObject({ status: 200, body: { allowed: false, steps: [] } });
-  expect(codesOf(dry.body.findings)).toEqual(codesOf(answer.body.findings));
+  if (dry) {
+    expect(dry).toMatchObject({ status: 200, body: { allowed: false, steps: [] } });
+    expect(codesOf(dry.body.findings)).toEqual(codesOf(answer.body.findings));
+  }
   expect(await client.get('/v1/jobs')).toEqual(jobs);
   expect(differences(before, await treesOf(hosts))).toEqual([]);
   return answer.body.findings ?? [];

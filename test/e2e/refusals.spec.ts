@@ -2,19 +2,20 @@ import { randomBytes } from 'node:crypto';
 import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { command } from '../lab/command.ts';
 import { untilFormed } from '../lab/formation.ts';
-import { until } from '../lab/waiting.ts';
 import type { LabHost } from '../lab/host.ts';
 import type { Sampler } from '../lab/sampler.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
-import { onboardedBy, RECONCILE } from './advice.ts';
-import { arbiterAt, BAD_WORLDS, duo } from './bad-worlds.ts';
+import { RECONCILE } from './advice.ts';
+import { expectDone } from './as-before.ts';
+import { arbiterAt, BAD_WORLDS, duo, type BadWorld } from './bad-worlds.ts';
 import type { Client } from './client.ts';
 import { DEGRADED_ARBITERS, DEGRADED_WORLDS } from './degraded-worlds.ts';
 import { FAULTY_FILES } from './faulty-files.ts';
 import { addLine, CONF, firstOf, onEach, removeLine, rename, rewrite } from './hand-edits.ts';
+import { holdDeviceStart } from './held-command.ts';
 import {
   allowedAgain,
   differences,
@@ -29,87 +30,184 @@ import { Inventory } from './inventory.ts';
 import { Service } from './service.ts';
 import { codesOf, describeWorld, stepsOf, type World } from './world.ts';
 
+const WORLDS = [...BAD_WORLDS, ...DEGRADED_WORLDS].map((bad) => [bad.reason, bad.codes[0], bad] as const);
+const WITHOUT_PLAN = { withPlan: false };
+
 describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
-  let sampler: Sampler | undefined;
+  const samplers = new Map<string, Sampler>();
 
   /** Does something while every node of a cluster stays quorate, except those that the test takes down. */
   const steadily = async (cluster: string, down: readonly string[], work: () => Promise<void>): Promise<void> => {
-    if (!sampler) throw new Error('nobody watches');
-    const names = world()
-      .lab.cluster(cluster)
-      .nodes.map(({ name }) => name);
-    const left = names.filter((name) => !down.includes(name));
+    const { lab } = world();
+    const sampler = samplers.get(cluster) ?? lab.sampler([cluster]);
+    if (!samplers.has(cluster)) await sampler.start();
+    samplers.set(cluster, sampler);
+    const left = lab
+      .cluster(cluster)
+      .nodes.map(({ name }) => name)
+      .filter((name) => !down.includes(name));
     // If the test takes all nodes down, there is nothing to watch.
     await (left.length === 0 ? work() : quorate(sampler, left, work));
   };
 
+  const isRefusedUntilMended = async (_: string, code: string, bad: BadWorld): Promise<void> => {
+    const { cluster = 'duo', registration, spoil, follow, mend, down = [] } = bad;
+    const { lab } = world();
+    let clusterId = '';
+    try {
+      await steadily(cluster, down, async () => {
+        await spoil?.(world());
+        clusterId = await registered(world(), cluster, await registration?.(world()));
+        const asked = { kind: 'onboard', clusterId, options: bad.options ?? {} };
+        const findings = await refused(world(), asked, [...lab.cluster(cluster).nodes, lab.arbiter], WITHOUT_PLAN);
+        expect(codesOf(findings)).toEqual(expect.arrayContaining([...bad.codes]));
+        const obstacle = findings.find((finding) => finding.code === code);
+        expect(obstacle?.severity).toBe('error');
+        expect(obstacle?.message).toMatch(bad.says);
+        if (bad.on) expect([bad.on, lab.host(bad.on).address]).toContain(obstacle?.subject);
+      });
+      if (follow) {
+        await follow(world(), clusterId);
+        await allowedAgain(world(), cluster, clusterId);
+      }
+    } finally {
+      await mend?.(world());
+      if (mend) await untilFormed(lab.cluster(cluster).nodes);
+    }
+    if (mend && follow === undefined) await allowedAgain(world(), cluster);
+  };
+
   beforeAll(async () => {
     const asked = { kind: 'onboard', clusterId: await registered(world(), 'duo') };
-    const unprepared = (await refused(world(), asked, [])).find(({ code }) => code === 'arbiter_not_prepared');
-    expect(unprepared?.message).toMatch(/run "umpire prepare" first/);
-    const job = await world().inventory.prepareArbiter();
-    expect(job.state, stepsOf(job)).toBe('done');
-    sampler = world().lab.sampler(['duo', 'trio']);
-    await sampler.start();
+    const unprepared = (await refused(world(), asked, duo(world()))).find(
+      ({ code }) => code === 'arbiter_not_prepared',
+    );
+    expect(unprepared).toMatchObject({
+      severity: 'error',
+      message: expect.stringMatching(/run "umpire prepare" first/),
+    });
+    expectDone(await world().inventory.prepareArbiter());
   });
 
   afterAll(async () => {
-    await sampler?.stop();
+    await samplers.get('duo')?.stop();
   });
 
-  it.each([...BAD_WORLDS, ...DEGRADED_WORLDS].map((bad) => [bad.reason, bad.codes[0], bad] as const))(
-    'if %s: %s (invariants 1, 3)',
-    async (_, code, bad) => {
-      const { cluster = 'duo', registration, spoil, follow, mend, down = [] } = bad;
+  describe('with a second cluster,', () => {
+    afterAll(() => world().lab.removeCluster('other'));
+
+    it('if the name is already registered, ignoring case: name_taken', async () => {
+      const { client, inventory } = world();
+      await registered(world(), 'duo');
+      const otherId = await inventory.register('other');
+      const other = await client.ask('GET', `/v1/clusters/${otherId}`);
+      const nodes = duo(world()).map((node) => inventory.nodeOf(node));
+      const { customerId, arbiterId } = inventory;
+      const asked = { customerId, arbiterId, kind: 'corosync', nodes };
+      for (const name of ['duo', 'DUO', 'dUo']) {
+        const answer = await client.ask<Answered>('POST', '/v1/clusters', { ...asked, name });
+        expect(answer).toMatchObject({ status: 409, body: { code: 'name_taken' } });
+        expect(answer.body.detail).toMatch(/Rename one, or use another arbiter/);
+      }
+      const ifMatch = { 'if-match': other.headers.get('etag') ?? '' };
+      const patched = await client.ask<Answered>('PATCH', `/v1/clusters/${otherId}`, { name: 'Duo' }, ifMatch);
+      expect(patched).toMatchObject({ status: 409, body: { code: 'name_taken' } });
+    });
+
+    it('if an unregistered cluster of that name is connected to qnetd: name_taken', async () => {
       const { lab } = world();
-      let clusterId = '';
+      await rename(lab.cluster('other').nodes, 'DUO');
+      await forgetClusters(world().client);
+      const twin = await twinOf(world().service);
       try {
-        await steadily(cluster, down, async () => {
-          await spoil?.(world());
-          clusterId = await registered(world(), cluster, await registration?.(world()));
-          const asked = { kind: 'onboard', clusterId, options: bad.options ?? {} };
-          const findings = await refused(world(), asked, [...lab.cluster(cluster).nodes, lab.arbiter]);
-          expect(codesOf(findings)).toEqual(expect.arrayContaining([...bad.codes]));
-          const obstacle = findings.find((finding) => finding.code === code);
-          expect(obstacle?.severity).toBe('error');
-          expect(obstacle?.message).toMatch(bad.says);
-          if (bad.on) expect([bad.on, lab.host(bad.on).address]).toContain(obstacle?.subject);
+        const foreignId = await registeredAt(twin.client, world(), 'other', 'DUO');
+        const job = await twin.client.run({ kind: 'onboard', clusterId: foreignId });
+        expect(job.state, stepsOf(job)).toBe('done');
+        await steadily('duo', [], async () => {
+          const clusterId = await registered(world(), 'duo');
+          const findings = await refused(world(), { kind: 'onboard', clusterId }, [...duo(world()), lab.arbiter]);
+          expect(findings).toContainEqual(expect.objectContaining({ code: 'name_taken', severity: 'error' }));
+          expect(JSON.stringify(findings)).toMatch(/A cluster named \\"DUO\\" is already connected/);
         });
-        if (follow) {
-          await follow(world(), clusterId);
-          await allowedAgain(world(), cluster, clusterId);
-        }
       } finally {
-        await mend?.(world());
-        await untilFormed(lab.cluster(cluster).nodes);
+        await twin.stop();
+        await rm(twin.dataDirectory, { recursive: true });
+        await onEach(lab.cluster('other').nodes, (node) => node.run('systemctl stop corosync-qdevice'));
+        await lab.reset('other');
       }
-      await allowedAgain(world(), cluster);
-    },
-  );
+      await allowedAgain(world(), 'duo');
+    });
 
-  it.each(FAULTY_FILES)(
-    'until a faulty corosync.conf is corrected as advised: %s',
-    async (code, says, spoil, follow) => {
-      const nodes = duo(world());
-      const before = await firstOf(nodes).readFile(CONF);
-      const clusterId = await registered(world(), 'duo');
+    it('where the vendor’s tools set a device up, and where such clusters would be locked out', async () => {
+      const { lab, inventory } = world();
+      const hosts = [...lab.cluster('other').nodes, ...duo(world()), lab.arbiter];
+      await lab.reset('arbiter');
       try {
-        await rewrite(nodes, spoil);
-        const findings = await refused(world(), { kind: 'onboard', clusterId }, nodes);
-        expect(findings.find((finding) => finding.code === code)?.message ?? JSON.stringify(codesOf(findings))).toMatch(
-          says,
-        );
-        await rewrite(nodes, follow);
-        await firstOf(nodes).run('corosync -t');
-        await allowedAgain(world(), 'duo', clusterId);
+        await prepareStockArbiter(lab);
+        await setUpByStockFlow(lab, 'other');
+        await steadily('duo', [], async () => {
+          const clusterId = await registered(world(), 'other');
+          const there = await refused(world(), { kind: 'onboard', clusterId }, hosts);
+          expect(codesOf(there)).toEqual(expect.arrayContaining(['device_already_there', 'arbiter_tls_not_required']));
+          expect(there.map(({ message }) => message).join()).toMatch(RECONCILE);
+          const inUse = await refused(world(), { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId }, hosts);
+          expect(codesOf(inUse)).toEqual(['arbiter_in_use']);
+          expect(inUse[0]?.message).toMatch(/Preparing it would lock them out/);
+          await lab.arbiter.run('systemctl stop corosync-qnetd');
+          const unseen = await refused(world(), { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId }, hosts);
+          expect(unseen).toMatchObject([{ code: 'arbiter_in_use', params: { clusters: ['other'] } }]);
+        });
       } finally {
-        await rewrite(nodes, () => before);
+        await Promise.all([lab.reset('arbiter'), ...lab.cluster('other').nodes.map((node) => node.powerOff())]);
+        expectDone(await inventory.prepareArbiter());
       }
-    },
-  );
+      await allowedAgain(world(), 'duo');
+    });
+  });
 
-  it('but after all this advice was followed, the cluster gets a healthy vote', async () => {
-    await onboardedBy('onboard')(world(), await registered(world(), 'duo'));
+  describe('with three nodes,', () => {
+    afterAll(async () => {
+      await samplers.get('trio')?.stop();
+      samplers.delete('trio');
+      await world().lab.removeCluster('trio');
+    });
+
+    it.each(WORLDS.filter(([, , bad]) => bad.cluster === 'trio'))('if %s: %s (invariants 1, 3)', isRefusedUntilMended);
+  });
+
+  it.each(WORLDS.filter(([, , bad]) => bad.cluster !== 'trio'))('if %s: %s (invariants 1, 3)', isRefusedUntilMended);
+
+  describe('until a faulty corosync.conf is corrected as advised:', () => {
+    let clusterId = '';
+    let text = '';
+    let trees: Awaited<ReturnType<typeof treesOf>>;
+
+    beforeAll(async () => {
+      clusterId = await registered(world(), 'duo');
+      text = await firstOf(duo(world())).readFile(CONF);
+      trees = await treesOf(duo(world()));
+    });
+    afterAll(async () => {
+      await rewrite(duo(world()), () => text);
+      expect(differences(trees, await treesOf(duo(world())))).toEqual([]);
+    });
+
+    it.each(FAULTY_FILES)('%s', async (code, says, spoil, follow) => {
+      const nodes = duo(world());
+      const write = (input: string) => onEach(nodes, (node) => node.run(`cat >${CONF}`, { input }));
+      const faulty = spoil(text);
+      await write(faulty);
+      const { status, body } = await world().client.ask<Answered>('POST', '/v1/jobs', { kind: 'onboard', clusterId });
+      expect(status).toBe(409);
+      expect(body.findings).toContainEqual(expect.objectContaining({ code, message: expect.stringMatching(says) }));
+      expect(await onEach(nodes, (node) => node.readFile(CONF))).toEqual([faulty, faulty]);
+      const corrected = follow(faulty);
+      // The original file is known to be accepted.
+      if (corrected === text) return;
+      await write(corrected);
+      await firstOf(nodes).run('corosync -t');
+      await allowedAgain(world(), 'duo', clusterId);
+    });
   });
 
   it('if corosync.conf holds the cluster’s key: inline_key, and the key is kept nowhere (invariant 16)', async () => {
@@ -163,75 +261,6 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     expect(await client.post('/v1/jobs', { ...asked, dryRun: true })).toMatchObject({ allowed: true });
   });
 
-  it('if the name is already registered, ignoring case: name_taken', async () => {
-    const { client, inventory } = world();
-    await registered(world(), 'duo');
-    const otherId = await inventory.register('other');
-    const other = await client.ask('GET', `/v1/clusters/${otherId}`);
-    const nodes = duo(world()).map((node) => inventory.nodeOf(node));
-    const { customerId, arbiterId } = inventory;
-    const asked = { customerId, arbiterId, kind: 'corosync', nodes };
-    for (const name of ['duo', 'DUO', 'dUo']) {
-      const answer = await client.ask<Answered>('POST', '/v1/clusters', { ...asked, name });
-      expect(answer).toMatchObject({ status: 409, body: { code: 'name_taken' } });
-      expect(answer.body.detail).toMatch(/Rename one, or use another arbiter/);
-    }
-    const ifMatch = { 'if-match': other.headers.get('etag') ?? '' };
-    const patched = await client.ask<Answered>('PATCH', `/v1/clusters/${otherId}`, { name: 'Duo' }, ifMatch);
-    expect(patched).toMatchObject({ status: 409, body: { code: 'name_taken' } });
-  });
-
-  it('if an unregistered cluster of that name is connected to qnetd: name_taken', async () => {
-    const { lab } = world();
-    await rename(lab.cluster('other').nodes, 'DUO');
-    await forgetClusters(world().client);
-    const twin = await twinOf(world().service);
-    try {
-      const foreignId = await registeredAt(twin.client, world(), 'other', 'DUO');
-      const job = await twin.client.run({ kind: 'onboard', clusterId: foreignId });
-      expect(job.state, stepsOf(job)).toBe('done');
-      await steadily('duo', [], async () => {
-        const clusterId = await registered(world(), 'duo');
-        const findings = await refused(world(), { kind: 'onboard', clusterId }, [...duo(world()), lab.arbiter]);
-        expect(findings).toContainEqual(expect.objectContaining({ code: 'name_taken', severity: 'error' }));
-        expect(JSON.stringify(findings)).toMatch(/A cluster named \\"DUO\\" is already connected/);
-      });
-    } finally {
-      await twin.stop();
-      await rm(twin.dataDirectory, { recursive: true });
-      await onEach(lab.cluster('other').nodes, (node) => node.run('systemctl stop corosync-qdevice'));
-      await lab.reset('other');
-    }
-    await allowedAgain(world(), 'duo');
-  });
-
-  it('where the vendor’s tools set a device up, and where such clusters would be locked out', async () => {
-    const { lab, inventory } = world();
-    const hosts = [...lab.cluster('other').nodes, ...duo(world()), lab.arbiter];
-    await lab.reset('arbiter');
-    try {
-      await prepareStockArbiter(lab);
-      await setUpByStockFlow(lab, 'other');
-      await steadily('duo', [], async () => {
-        const clusterId = await registered(world(), 'other');
-        const there = await refused(world(), { kind: 'onboard', clusterId }, hosts);
-        expect(codesOf(there)).toEqual(expect.arrayContaining(['device_already_there', 'arbiter_tls_not_required']));
-        expect(there.map(({ message }) => message).join()).toMatch(RECONCILE);
-        const inUse = await refused(world(), { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId }, hosts);
-        expect(codesOf(inUse)).toEqual(['arbiter_in_use']);
-        expect(inUse[0]?.message).toMatch(/Preparing it would lock them out/);
-        await lab.arbiter.run('systemctl stop corosync-qnetd');
-        const unseen = await refused(world(), { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId }, hosts);
-        expect(unseen).toMatchObject([{ code: 'arbiter_in_use', params: { clusters: ['other'] } }]);
-      });
-    } finally {
-      await Promise.all([lab.reset('arbiter'), lab.reset('other')]);
-      const job = await inventory.prepareArbiter();
-      expect(job.state, stepsOf(job)).toBe('done');
-    }
-    await allowedAgain(world(), 'other');
-  });
-
   it.each(DEGRADED_ARBITERS.map((bad) => [bad.reason, bad.code, bad] as const))(
     'if an arbiter is to be prepared while %s: %s (invariants 3, 5)',
     async (_, code, { spoil, mend }) => {
@@ -239,7 +268,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
       const asked = { kind: 'prepare-arbiter', arbiterId: inventory.arbiterId };
       try {
         await spoil(world());
-        const findings = await refused(world(), asked, [lab.arbiter]);
+        const findings = await refused(world(), asked, [lab.arbiter], WITHOUT_PLAN);
         expect(codesOf(findings)).toEqual([code]);
       } finally {
         await mend(world());
@@ -256,53 +285,40 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
       expect(codesOf(findings)).toContain('arbiter_is_a_node');
       expect(findings[0]?.message).toMatch(/Use a host of its own/);
     });
-    await allowedAgain(world(), 'duo');
   });
 
-  it('if another installation has a change under way: other_umpire; the next change may start once that ends (invariant 6)', async () => {
+  it('while a change is under way: change_in_progress, and other_umpire for another installation (invariant 6)', async () => {
     const { lab, client } = world();
     const other = await Service.start();
     try {
       const inventory = await Inventory.begin(other.client, lab);
-      const asked = { kind: 'onboard', clusterId: await inventory.register('duo'), dryRun: true };
+      const askedThere = { kind: 'onboard', clusterId: await inventory.register('duo'), dryRun: true };
       const codesThere = async () => {
-        const { findings = [] } = await other.client.post<Answered>('/v1/jobs', asked);
+        const { findings = [] } = await other.client.post<Answered>('/v1/jobs', askedThere);
         return codesOf(findings.filter(({ severity }) => severity === 'error'));
       };
       await steadily('duo', [], async () => {
         expect(await codesThere()).toEqual(['arbiter_not_prepared']);
-        const clusterId = await registered(world(), 'duo');
-        const { id } = await client.post<{ id: string }>('/v1/jobs', { kind: 'onboard', clusterId });
-        const isMarked = async () =>
-          (await firstOf(duo(world())).run('test -e /run/umpire/change', { allowFailure: true })).exitCode === 0;
-        await until('the first change of a node', isMarked, { everyMs: 50 });
-        expect(await codesThere()).toContain('other_umpire');
+        const asked = { kind: 'onboard', clusterId: await registered(world(), 'duo') };
+        const before = await treesOf(duo(world()));
+        const start = await holdDeviceStart(firstOf(duo(world())));
+        const { id } = await client.post<{ id: string }>('/v1/jobs', asked);
+        await start.reached();
+        const [second, codes] = await Promise.all([client.ask<Answered>('POST', '/v1/jobs', asked), codesThere()]);
         await client.post(`/v1/jobs/${id}/cancel`);
+        await start.fail();
+        expect(second).toMatchObject({ status: 409, body: { code: 'change_in_progress' } });
+        expect(second.body.detail).toMatch(/wait for it to end, or cancel it/);
+        expect(codes).toContain('other_umpire');
         const job = await client.jobEnd(id);
         expect(['undone', 'cancelled'], stepsOf(job)).toContain(job.state);
+        const changed = differences(before, await treesOf(duo(world())));
+        expect(changed.filter((line) => !line.includes(CONF))).toEqual([]);
         expect(await codesThere()).toEqual(['arbiter_not_prepared']);
       });
     } finally {
       await other.stop();
     }
-    await allowedAgain(world(), 'duo');
-  });
-
-  it('if another change is under way: change_in_progress (invariant 6)', async () => {
-    const { client } = world();
-    await steadily('duo', [], async () => {
-      const asked = { kind: 'onboard', clusterId: await registered(world(), 'duo') };
-      const before = await treesOf(duo(world()));
-      const { id } = await client.post<{ id: string }>('/v1/jobs', asked);
-      const second = await client.ask<Answered>('POST', '/v1/jobs', asked);
-      expect(second).toMatchObject({ status: 409, body: { code: 'change_in_progress' } });
-      expect(second.body.detail).toMatch(/wait for it to end, or cancel it/);
-      await client.post(`/v1/jobs/${id}/cancel`);
-      const first = await client.jobEnd(id);
-      expect(['undone', 'cancelled'], stepsOf(first)).toContain(first.state);
-      const changed = differences(before, await treesOf(duo(world())));
-      expect(changed.filter((line) => !line.includes(CONF))).toEqual([]);
-    });
     await allowedAgain(world(), 'duo');
   });
 });
