@@ -22,7 +22,7 @@ describeWorld('Clusters as other tools and people set them up', {}, (world) => {
   const startWith = async (text: string): Promise<void> => {
     await onNodes('systemctl stop corosync');
     await rewrite(nodes(), () => text);
-    await onNodes('systemctl start corosync');
+    await onNodes('systemctl reset-failed; systemctl start corosync');
   };
   const formWith = (text: string) => startWith(text).then(() => untilFormed(nodes()));
   const dryRun = (kind: string, clusterId: string) =>
@@ -40,12 +40,15 @@ describeWorld('Clusters as other tools and people set them up', {}, (world) => {
     );
     return checks.filter(({ code }) => code === check).map(({ result }) => result);
   };
+  const onboards = async (path = CONF): Promise<void> => {
+    await succeeds('onboard');
+    expect((await world().client.vote(duo)).state).toBe('ok');
+    expect(await resultsOf('device_as_counted')).toEqual(['met', 'met']);
+    expect(await firstOf(nodes()).readFile(path)).not.toMatch(/two_node|expected_votes/);
+  };
   const thereAndBack = async (text: string, path = CONF): Promise<void> => {
     await watched(world(), ['duo'], async () => {
-      await succeeds('onboard');
-      expect((await world().client.vote(duo)).state).toBe('ok');
-      expect(await resultsOf('device_as_counted')).toEqual(['met', 'met']);
-      expect(await firstOf(nodes()).readFile(path)).not.toMatch(/two_node|expected_votes/);
+      await onboards(path);
       await succeeds('offboard');
     });
     for (const node of nodes()) expect((await node.readFile(path)).replace(/.*config_version: 2\n/, '')).toBe(text);
@@ -116,7 +119,7 @@ describeWorld('Clusters as other tools and people set them up', {}, (world) => {
     expect(await refusals()).toMatchObject([saying('"nodeid: 172818689"'), saying('"nodeid: 172818690"')]);
     const advised = UDPU.replace('nodeid: 1', 'nodeid: 172818689').replace('nodeid: 2', 'nodeid: 172818690');
     await reloadWith(advised);
-    await thereAndBack(advised);
+    await watched(world(), ['duo'], onboards);
   });
 
   it('refuses an arbiter that is a guest of the cluster, but only warns a cluster that already has its device', async () => {

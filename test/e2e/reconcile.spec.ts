@@ -1,9 +1,9 @@
-import { walk } from './life/walk.ts';
 import { EVENTS, removeDevice, setUpStockDevice } from './life/events.ts';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { Sampler } from '../lab/sampler.ts';
 import { prepareStockArbiter } from '../lab/stock-flow.ts';
 import type { JobView } from './client.ts';
+import { apartFromLateHandOvers } from './late-hand-over.ts';
 import { LivingCluster } from './life/living-cluster.ts';
 import { Operator } from './life/operator.ts';
 import { clientsOf, OWN } from './two-qnetds.ts';
@@ -66,56 +66,53 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
     expect(await certificates('revoked')).toBe(1);
   });
 
-  it(
-    'replaces a dead node of two while the other keeps quorum throughout (invariants 1, 4)',
-    { tags: 'thorough' },
-    async () => {
-      const { last: dead, spare } = cluster;
-      await cluster.powerOff(dead);
-      const sampler = new Sampler([{ ...cluster.labCluster, nodes: cluster.hosts }]);
-      await sampler.start();
-      const waiting = await operator.run('reconcile', { deadNodes: [dead.host.name] });
-      expect(waiting).toMatchObject({ state: 'done', findings: [{ code: 'awaiting_replacement' }] });
-      await cluster.remove(dead);
-      await cluster.add(spare);
-      const job = await operator.run('reconcile', { hostKeys: [spare.fingerprint] });
-      expect(job.state, stepsOf(job)).toBe('done');
-      // corosync answers nobody for some seconds while its membership changes.
-      (await sampler.stop()).assertNeverInquorate({ maxGapMs: 10_000, minPerSecond: 4 });
-      await cluster.reinstall(dead);
-    },
-  );
+  it('replaces a dead node of two while the other keeps quorum throughout (invariants 1, 4)', async () => {
+    const { last: dead, spare } = cluster;
+    await cluster.powerOff(dead);
+    const sampler = new Sampler([{ ...cluster.labCluster, nodes: cluster.hosts }]);
+    await sampler.start();
+    const waiting = await operator.run('reconcile', { deadNodes: [dead.host.name] });
+    expect(waiting).toMatchObject({ state: 'done', findings: [{ code: 'awaiting_replacement' }] });
+    await cluster.remove(dead);
+    await cluster.add(spare);
+    const job = await operator.run('reconcile', { hostKeys: [spare.fingerprint] });
+    expect(job.state, stepsOf(job)).toBe('done');
+    const record = await sampler.stop();
+    // corosync answers nobody for some seconds while its membership changes.
+    record.assertNeverInquorate({ maxGapMs: 10_000, minPerSecond: 4 });
+    const isInAJob = (at: number): boolean =>
+      [waiting, job].some(({ createdAt, endedAt }) => at >= Date.parse(createdAt) && at <= Date.parse(endedAt ?? ''));
+    const gaps = record.withoutDeviceVote().filter(({ start }) => isInAJob(start));
+    expect(apartFromLateHandOvers(record, gaps)).toEqual([]);
+    await cluster.reinstall(dead);
+  });
 
-  it('gives a reinstalled node its device, and leaves the other alone', { tags: 'thorough' }, async () => {
+  it('gives a reinstalled node its device, and leaves the other alone', async () => {
     const pid = async (): Promise<string> => (await cluster.first.run('pidof corosync-qdevice')).stdout;
     const before = await pid();
     await EVENTS.reinstall.happen(operator, cluster.last);
     expect(await pid()).toBe(before);
   });
 
-  it(
-    'is found again when the SSH address of a node is gone, without another question about its key',
-    { tags: 'thorough' },
-    async () => {
-      const management = '10.77.1.200';
-      await cluster.first.run(`ip addr add ${management}/16 dev eth0`);
-      expect((await operator.reconcile({ addresses: [management] })).findings[0]?.message).toContain(
-        `now reached at ${management}`,
-      );
-      await cluster.first.run(`ip addr del ${management}/16 dev eth0`);
-      const job = await world().client.run({ kind: 'reconcile', clusterId: operator.id });
-      expect(job.state, stepsOf(job)).toBe('done');
-      expect(namesOf(job)).not.toContain('hand-over-devices');
-      expect((await operator.watch(() => operator.run('rotate', { proof: 'restart' }))).gaps).toEqual([]);
-    },
-  );
+  it('is found again when the SSH address of a node is gone, without another question about its key', async () => {
+    const management = '10.77.1.200';
+    await cluster.first.run(`ip addr add ${management}/16 dev eth0`);
+    expect((await operator.reconcile({ addresses: [management] })).findings[0]?.message).toContain(
+      `now reached at ${management}`,
+    );
+    await cluster.first.run(`ip addr del ${management}/16 dev eth0`);
+    const job = await world().client.run({ kind: 'reconcile', clusterId: operator.id });
+    expect(job.state, stepsOf(job)).toBe('done');
+    expect(namesOf(job)).not.toContain('hand-over-devices');
+    expect((await operator.watch(() => operator.run('rotate', { proof: 'restart' }))).gaps).toEqual([]);
+  });
 
-  it('is renamed by following the findings', { tags: 'thorough' }, async () => {
+  it('is renamed by following the findings', async () => {
     await EVENTS.rename.happen(operator, cluster.last);
     expect(await certificates('installed')).toBe(2);
   });
 
-  it('gets back a device that another tool removed, or is off-boarded without it', { tags: 'thorough' }, async () => {
+  it('gets back a device that another tool removed, or is off-boarded without it', async () => {
     expect(namesOf(await EVENTS['remove by hand'].happen(operator))).toContain('start-qdevice');
     await removeDevice(cluster);
     expect(await operator.run('offboard')).toMatchObject({
@@ -144,10 +141,5 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
     expect(await clientsOf(lab.arbiter, OWN)).toEqual([]);
     expect(await clientsOf(lab.spareArbiter, OWN)).toHaveLength(2);
     expect(await client.get(`/v1/clusters/${operator.id}`)).toMatchObject({ arbiterId });
-  });
-
-  it('survives a short random walk', async () => {
-    await prepareStockArbiter(world().lab);
-    await walk(operator, 3, 2);
   });
 });

@@ -10,7 +10,8 @@ import { describeWorld } from './world.ts';
  * UMPIRE_WALK_EVENTS is the number for each cluster, UMPIRE_WALK_SEED chooses another walk.
  */
 const EVENTS_EACH = Number(process.env['UMPIRE_WALK_EVENTS'] ?? 2);
-const SEED = Number(process.env['UMPIRE_WALK_SEED'] ?? 1);
+/** The default renames four nodes and loses one, loses and adds a node of Proxmox VE, and readdresses and reinstalls one of pcs. */
+const SEED = Number(process.env['UMPIRE_WALK_SEED'] ?? 212_796);
 const EVENT_MS = 240_000;
 
 describeWorld('A random walk', { isolation: 'per-customer' }, (world) => {
