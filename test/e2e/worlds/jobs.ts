@@ -1,14 +1,14 @@
 import type { Worlds } from './world-plan.ts';
 
 export const JOBS: Worlds = {
-  reconcile: { clusters: ['life:3'], arbiter: 'stock', spareArbiter: true, minutes: 6 },
-  walk: { clusters: ['plain:4', 'pve:3:pve', 'pcs:3'], arbiter: 'stock', minutes: 5 },
-  onboarding: { clusters: ['duo:2', 'trio:3', 'pve:2:pve'], arbiter: 'fresh', minutes: 2 },
-  offboarding: { clusters: ['duo:2', 'quad:4'], arbiter: 'fresh', minutes: 4 },
-  refusals: { clusters: ['duo:2', 'trio:3', 'other:2'], arbiter: 'stock', minutes: 5 },
+  reconcile: { clusters: ['life:3'], arbiter: 'stock', spareArbiter: true, minutes: 7 },
+  walk: { clusters: ['plain:4', 'pve:3:pve', 'pcs:3'], arbiter: 'stock', minutes: 3 },
+  onboarding: { clusters: ['duo:2', 'trio:3', 'pve:2:pve'], arbiter: 'fresh', minutes: 6 },
+  offboarding: { clusters: ['duo:2', 'quad:4'], arbiter: 'fresh', minutes: 6 },
+  refusals: { clusters: ['duo:2', 'trio:3', 'other:2'], arbiter: 'stock', minutes: 13 },
   'before-adoption': { clusters: ['duo:2', 'pair:2'], arbiter: 'stock', minutes: 3 },
   'real-files': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 2 },
-  'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare', minutes: 1 },
-  records: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 2 },
-  tour: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 4, isQuick: true },
+  'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare', minutes: 6 },
+  records: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 6 },
+  tour: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 5, isQuick: true },
 };
