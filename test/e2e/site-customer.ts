@@ -6,7 +6,7 @@ import type { JobView, VoteView } from './client.ts';
 import { addJumpHost, callIn, type Access } from './site-access.ts';
 import { stepsOf, watched, type World } from './world.ts';
 
-export const PATIENTLY = { timeout: 120_000, interval: 500 };
+export const PATIENTLY = { timeout: 120_000, interval: 1_000 };
 
 /** A customer whose one cluster stands in a site of the lab. It is reached through its bastion if it has one, or else calls in. */
 export class SiteCustomer {

@@ -10,7 +10,7 @@ import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 const FIRST = '10.77.200.1';
 const SECOND = '10.77.200.2';
 const THOROUGH = { tags: 'thorough' };
-const PATIENTLY = { timeout: 300_000, interval: 500 };
+const PATIENTLY = { timeout: 300_000, interval: 1_000 };
 const ANY_VERSION = { 'if-match': '*' };
 
 const pauses = new StepPauses();
