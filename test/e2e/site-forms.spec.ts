@@ -5,26 +5,26 @@ import { launchBrowser, LOOKS, Visitor } from '../browser/browser.ts';
 import { User, type Ran } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
-import { BASTION_PORT } from '../lab/site.ts';
+import { BASTION_PORT, packetsSentDirectly } from '../lab/site.ts';
 import { prepareStockArbiter } from '../lab/stock-flow.ts';
 import { printedKeysOf, untilVoted } from './arbiter-life.ts';
 import { setUpStockDevice } from './life/events.ts';
 import { LivingCluster } from './life/living-cluster.ts';
 import { Service, TOKEN } from './service.ts';
 import { TUNNELS_ON } from './site-access.ts';
+import { STRICTNESS } from './world.ts';
 
 const VOTE_ADDRESS = '10.77.200.1';
 const KEYS = '/root/.ssh/authorized_keys';
 const forwardedPort = (index: number): number => 2201 + index;
 
-/* Every site has a cluster named `office`. The third nodes of `shop` and `acme` join later. */
+/* Every site has a cluster named `office`. The third nodes of `shop` and `acme` join later. `cafe` may only go out on port 443. */
 describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow', { timeout: 400_000 }, () => {
   let lab: Lab, service: Service, user: User, browser: Browser, admin: Visitor;
   let shop: LivingCluster, acme: LivingCluster;
 
   beforeAll(async () => {
-    const env = { ...TUNNELS_ON, UMPIRE_ARBITER_TESTS_CRON: 'off', UMPIRE_ARBITER_EVERY_SECONDS: '5' };
-    [lab, service, browser] = await Promise.all([Lab.attach(), Service.start({ env }), launchBrowser()]);
+    [lab, service, browser] = await Promise.all([Lab.attach(), Service.start({ env: TUNNELS_ON }), launchBrowser()]);
     user = new User({ UMPIRE_URL: service.client.url, UMPIRE_TOKEN: TOKEN });
     admin = await Visitor.of(browser, service.client.url);
     [shop, acme] = [new LivingCluster(lab, 'shop'), new LivingCluster(lab, 'acme')];
@@ -56,10 +56,11 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
     for (const node of nodes)
       expect(await node.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${VOTE_ADDRESS}`);
   };
-  const openCluster = async (customer: string): Promise<void> => {
+  const clusterOf = async (customer: string): Promise<string> => {
     const { items } = await service.client.get<{ items: Cluster[] }>('/v1/clusters');
-    await admin.open(`/clusters/${items.find(({ customerName }) => customerName === customer)?.id ?? ''}`);
+    return items.find(({ customerName }) => customerName === customer)?.id ?? '';
   };
+  const openCluster = async (customer: string): Promise<void> => admin.open(`/clusters/${await clusterOf(customer)}`);
 
   it('the page adds an arbiter with a vote address', async () => {
     await admin.signIn(TOKEN, '/onboard');
@@ -96,6 +97,16 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
     await admin.click('Next: compare the host keys');
     await admin.fill('Paste what it printed', await runShown(...nodes));
     await onboardFound(nodes);
+  });
+
+  it('the page recognises a cluster by its address behind its jump host', async () => {
+    await admin.open('/onboard');
+    await admin.fill(/^Customer/, 'Bank');
+    await admin.fill('Address of any one node', lab.host('bank-1').address);
+    await admin.page.getByLabel('Jump host').selectOption({ index: 1 });
+    await admin.click('Next: compare the host keys');
+    await admin.page.waitForURL(/\/clusters\/[\da-f-]{36}$/);
+    await admin.sees('bank-1');
   });
 
   it('the page onboards nodes at the forwarded ports of one address', async () => {
@@ -148,6 +159,40 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
     expect(await invite(acme.hosts, '--customer', 'ACME')).toMatch(/would take over[^]*office \(ACME\) has its vote/);
     expect(await acme.config()).toContain(`host: ${VOTE_ADDRESS}`);
     await untilVoted(acme.hosts);
+  });
+
+  it('the page invites a site that may only go out on port 443, also across a reload (invariants 1, 33)', async () => {
+    const { nodes } = lab.cluster('cafe');
+    const pasteShownLine = async (node: string) =>
+      lab.host(node).run(['bash', '-c', await admin.page.locator('.command code').first().innerText()]);
+    const traces = () => Promise.all([packetsSentDirectly(lab.network), ...acme.hosts.map((host) => host.treeHash())]);
+    const qnetd = [lab.arbiter.address, '--customer', 'Cafe', '--yes'];
+    passed(await user.run('add', 'customer', 'Cafe'));
+    passed(await user.run('prepare', ...qnetd));
+    passed(await user.run('redirect', ...qnetd, '--from', await lab.site('cafe').outsideAddress()));
+    const before = await traces();
+
+    await admin.open('/clusters');
+    await admin.click('Invite a cluster');
+    await admin.fill(/^Customer/, 'Cafe');
+    await admin.click('Show the lines');
+    await pasteShownLine('cafe-1');
+    await admin.sees('has not called in');
+    expect(await admin.inspect('invite', LOOKS.slice(0, 3))).toEqual([]);
+    await admin.page.reload();
+    await admin.click('Show new lines for the missing nodes');
+    await pasteShownLine('cafe-2');
+    const sampler = lab.sampler(['cafe']);
+    await sampler.start();
+    await admin.click('Onboard: office');
+    await admin.heading('done: office survives 1 loss');
+    await untilVoted(nodes);
+    (await sampler.stop()).assertNeverInquorate(STRICTNESS);
+
+    // ACME calls in too, from nodes with the same addresses.
+    expect(await traces()).toEqual(before);
+    for (const id of await Promise.all(['Cafe', 'ACME'].map(clusterOf)))
+      await expect.poll(() => service.client.vote(id), { timeout: 120_000 }).toMatchObject({ state: 'ok' });
   });
 
   it('invite --cluster lets a node that has joined call in, and gives it the vote', async () => {
