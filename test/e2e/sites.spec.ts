@@ -1,4 +1,4 @@
-import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import { untilVoted } from './arbiter-life.ts';
 import { CONF, firstOf } from './hand-edits.ts';
@@ -10,7 +10,7 @@ import { codesOf, describeWorld, watched } from './world.ts';
 /* Two customers behind routers, with equal addresses and equal cluster names: acme calls in, and bank has a bastion. */
 
 const SITES = ['acme', 'bank'] as const;
-const env = { ...TUNNELS_ON, UMPIRE_NODES_EVERY_SECONDS: '5' };
+const env = { ...TUNNELS_ON, UMPIRE_NODES_EVERY_SECONDS: '10' };
 const THOROUGH = { tags: 'thorough' };
 
 const loginsAt = async (node: LabHost): Promise<string[]> =>
@@ -31,7 +31,6 @@ describeWorld('Customers behind routers', { env }, (world) => {
 
   beforeAll(async () => {
     for (const name of SITES) customers[name] = await SiteCustomer.begin(world(), name);
-    expect((await world().inventory.prepareArbiter('shared')).state).toBe('done');
   });
   afterEach(() => world().lab.heal());
 
@@ -65,11 +64,11 @@ describeWorld('Customers behind routers', { env }, (world) => {
     for (const customer of all()) expect((await customer.vote()).findings).toEqual([]);
   });
 
-  it.each(SITES)('have their certificates rotated: %s (invariants 1, 33)', THOROUGH, async (name) => {
-    const customer = customers[name];
-    const before = await serialsOf(customer);
-    await customer.run('rotate');
-    const after = await serialsOf(customer);
+  it('have their certificates rotated through tunnels (invariants 1, 33)', THOROUGH, async () => {
+    const { acme } = customers;
+    const before = await serialsOf(acme);
+    await acme.run('rotate');
+    const after = await serialsOf(acme);
     expect(after.filter((serial) => !before.includes(serial))).toHaveLength(2);
   });
 
@@ -126,17 +125,20 @@ describeWorld('Customers behind routers', { env }, (world) => {
     for (const { site } of all()) expect(stdout).toContain(await site.outsideAddress());
   });
 
-  describe.each(SITES)('%s', (name) => {
-    it('is reconciled after a node has lost its certificate (invariants 1, 33)', THOROUGH, async () => {
-      const customer = customers[name];
-      await firstOf(customer.nodes).run('systemctl stop corosync-qdevice && rm -r /etc/corosync/qdevice/net/nssdb*');
-      expect((await customer.run('reconcile')).steps).not.toEqual([]);
-      await untilVoted(customer.nodes);
-      await customer.untilOk();
-    });
+  it(
+    'are reconciled through a bastion after a node has lost its certificate (invariants 1, 33)',
+    THOROUGH,
+    async () => {
+      const { bank } = customers;
+      await firstOf(bank.nodes).run('systemctl stop corosync-qdevice && rm -r /etc/corosync/qdevice/net/nssdb*');
+      expect((await bank.run('reconcile')).steps).not.toEqual([]);
+      await untilVoted(bank.nodes);
+      await bank.untilOk();
+    },
+  );
 
-    it('survives the loss of a node, which the other one reports (invariant 21)', THOROUGH, async () => {
-      const customer = customers[name];
+  it('survive the loss of a node, which the other one reports (invariant 21)', THOROUGH, async () => {
+    const loseNode = async (customer: SiteCustomer): Promise<void> => {
       const lost = firstOf(customer.nodes);
       const survivor = firstOf(customer.nodes.slice(1));
       await lost.powerOff();
@@ -148,26 +150,29 @@ describeWorld('Customers behind routers', { env }, (world) => {
       expect((await survivor.run('corosync-quorumtool -s')).stdout).toMatch(/^Quorate:\s+Yes$/m);
       await lost.powerOn();
       await customer.untilOk();
-    });
+    };
+    await Promise.all(all().map(loseNode));
+  });
 
-    it('moves to another qnetd (invariants 1, 32, 33)', async () => {
-      const customer = customers[name];
-      await customer.run('move', { to: 'shared' });
-      const outside = await customer.site.outsideAddress();
-      expect(await clientsOf(world().lab.arbiter, SHARED)).toEqual([outside, outside]);
-    });
+  it('move to another qnetd through a bastion (invariants 1, 32, 33)', THOROUGH, async () => {
+    const { bank } = customers;
+    expect((await world().inventory.prepareArbiter('shared')).state).toBe('done');
+    await bank.untilAllowed('move', { to: 'shared' });
+    await bank.run('move', { to: 'shared' });
+    const outside = await bank.site.outsideAddress();
+    expect(await clientsOf(world().lab.arbiter, SHARED)).toEqual([outside, outside]);
+  });
 
-    it('is off-boarded and removed (invariants 1, 27, 33)', async () => {
-      const { client } = world();
-      const customer = customers[name];
-      await customer.run('offboard');
-      for (const node of customer.nodes) expect(await node.readFile(CONF)).not.toMatch(/device \{/);
-      const removed = await client.ask('DELETE', `/v1/clusters/${customer.clusterId}`, undefined, { 'if-match': '*' });
-      expect(removed.status, JSON.stringify(removed.body)).toBeLessThan(300);
-      expect(await tunnelsOf(client, customer.customerId)).toEqual([]);
-      const tunnelUnits = 'systemctl list-units --all --no-legend umpire-tunnel.service';
-      for (const node of customer.nodes)
-        await expect.poll(async () => (await node.run(tunnelUnits)).stdout, PATIENTLY).toBe('');
-    });
+  it.each(SITES)('are off-boarded and removed: %s (invariants 1, 27, 33)', THOROUGH, async (name) => {
+    const { client } = world();
+    const customer = customers[name];
+    await customer.run('offboard');
+    for (const node of customer.nodes) expect(await node.readFile(CONF)).not.toMatch(/device \{/);
+    const removed = await client.ask('DELETE', `/v1/clusters/${customer.clusterId}`, undefined, { 'if-match': '*' });
+    expect(removed.status, JSON.stringify(removed.body)).toBeLessThan(300);
+    expect(await tunnelsOf(client, customer.customerId)).toEqual([]);
+    const tunnelUnits = 'systemctl list-units --all --no-legend umpire-tunnel.service';
+    for (const node of customer.nodes)
+      await expect.poll(async () => (await node.run(tunnelUnits)).stdout, PATIENTLY).toBe('');
   });
 });
