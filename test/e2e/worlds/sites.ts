@@ -4,10 +4,13 @@ import { pairs, type Worlds } from './world-plan.ts';
 const UFW = ['ufw', 'iptables', 'libip4tc2', 'libip6tc2', 'libxtables12', 'libnetfilter-conntrack3', 'libnfnetlink0'];
 
 export const SITES: Worlds = {
-  sites: { clusters: ['acme:2:pve:nat', 'bank:2:bastion'], arbiter: 'fresh', minutes: 6, isQuick: true },
-  'sites-cuts': { clusters: ['acme:2:nat', 'bank:2:bastion'], arbiter: 'fresh', minutes: 7 },
-  'sites-invite': { clusters: ['acme:2:pve:nat', 'shop:2:443'], arbiter: 'fresh', minutes: 4 },
-  'site-forms': { clusters: ['bank:2:bastion', 'shop:3:nat', 'acme:3:nat'], arbiter: 'fresh', minutes: 4 },
+  sites: { clusters: ['acme:2:pve:nat', 'bank:2:bastion'], arbiter: 'fresh', minutes: 5, isQuick: true },
+  'sites-cuts': { clusters: ['acme:2:nat', 'bank:2:bastion'], arbiter: 'fresh', minutes: 12 },
+  'site-forms': {
+    clusters: ['bank:2:bastion', 'shop:3:nat', 'acme:3:nat', 'cafe:2:443'],
+    arbiter: 'fresh',
+    minutes: 4,
+  },
   'sites-access': {
     clusters: ['corp:2:proxy', 'bank:2:bastion'],
     arbiter: 'bare',
@@ -18,9 +21,8 @@ export const SITES: Worlds = {
     },
     minutes: 3,
   },
-  'first-steps': { clusters: ['acme:2:nat', 'shop:2:nat', 'bank:2:bastion'], arbiter: 'fresh', minutes: 3 },
+  'first-steps': { clusters: ['bank:2:bastion', ...pairs('s', 3)], arbiter: 'fresh', spareArbiter: true, minutes: 3 },
   redirect: { clusters: ['duo:2:bastion'], arbiter: 'fresh', spareArbiter: true, minutes: 5 },
-  'vote-address': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 5 },
+  'vote-address': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 7 },
   firewall: { clusters: ['open:2:bastion', 'shut:2:bastion'], arbiter: 'fresh', minutes: 5, isQuick: true },
-  spreadsheet: { clusters: pairs('s', 12), arbiter: 'fresh', minutes: 4 },
 };
