@@ -11,29 +11,27 @@ import type {
   Vote,
   VoteChange,
 } from '../../client/umpire.ts';
-import { COMMAND, User, type Ran, type Running } from '../cli/user.ts';
+import { IN_A_SHELL, User, type Ran } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { CONTROLLER } from '../lab/network.ts';
 import { BASTION_PORT } from '../lab/site.ts';
 import { printedKeysOf } from './arbiter-life.ts';
+import { Service, TOKEN } from './service.ts';
 
-/** Each question starts the command, which costs a quarter of a second. */
-const PATIENTLY = { timeout: 150_000, interval: 3_000 };
+const PATIENTLY = { timeout: 150_000, interval: 1_000 };
+const THOROUGH = { tags: 'thorough' };
 const CUSTOMERS = { open: 'ACME GmbH', shut: "O'Neill & Co" };
 const OPEN = `${CUSTOMERS.open}/office`;
 const SHUT = `${CUSTOMERS.shut}/office`;
 const SCANNER = '10.77.7.7';
 
+type SiteName = keyof typeof CUSTOMERS;
+
 /** Two sites: `open` at 10.77.1.1 is onboarded by default, `shut` at 10.77.2.1 with a firewall. */
 describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter', () => {
-  const user = new User({
-    UMPIRE_LISTEN: '127.0.0.1:0',
-    UMPIRE_ARBITER_TESTS_CRON: 'off',
-    UMPIRE_NODES_EVERY_SECONDS: '10',
-  });
-  let lab: Lab;
-  let service: Running;
+  let lab: Lab, service: Service, user: User;
+  const clusterIds = { open: '', shut: '' };
 
   const nodesOf = (cluster: string): readonly LabHost[] => lab.cluster(cluster).nodes;
   const passed = ({ exitCode, out, err }: Ran): string => {
@@ -43,22 +41,22 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
   const succeeds = async (...args: string[]): Promise<string> => passed(await user.run(...args));
   /** Runs a command of a finding in a shell, as it was printed. */
   const paste = async (line: unknown): Promise<string> => {
-    const shell = new User({ HOME: user.home }, ['sh', '-c']);
-    const ran = await shell.run(`umpire() { '${process.execPath}' '${COMMAND}' "$@" --yes; }; ${String(line)}`);
-    shell[Symbol.dispose]();
-    return passed(ran);
+    using shell = new User(user.env, IN_A_SHELL);
+    return passed(await shell.run(`${String(line)} --yes`));
   };
-  const voteOf = (cluster: string) => user.json<Vote>('vote', cluster);
+  const list = async <Item>(path: string): Promise<Item[]> =>
+    (await service.client.get<{ items: Item[] }>(`/v1/${path}`)).items;
+  const voteOf = (site: SiteName) => service.client.get<Vote>(`/v1/clusters/${clusterIds[site]}/vote`);
   /** Waits until qnetd has both nodes at their new address, and the vote is counted. */
-  const votesFrom = async (cluster: string, address: string): Promise<void> => {
+  const votesFrom = async (site: SiteName, address: string): Promise<void> => {
     const clients = async () =>
       (await lab.arbiter.run('for s in /run/umpire-qnetd/*/qnetd.sock; do corosync-qnetd-tool -p $s -l; done')).stdout;
     await expect.poll(async () => (await clients()).split(`${address}:`).length - 1, PATIENTLY).toBe(2);
-    await expect.poll(async () => (await voteOf(cluster)).votes.qdevice, PATIENTLY).toBe(1);
+    await expect.poll(async () => (await voteOf(site)).votes.qdevice, PATIENTLY).toBe(1);
   };
   const failedChecks = async (): Promise<string[]> => {
-    const { items } = await user.json<{ items: { id: string }[] }>('arbiters');
-    const { checks } = await user.json<Conformance>('api', 'POST', `arbiters/${items[0]?.id}/conformance`);
+    const [arbiter] = await list<{ id: string }>('arbiters');
+    const { checks } = await service.client.checked<Conformance>('arbiters', arbiter?.id ?? '');
     return checks.filter(({ result }) => result === 'failed').map(({ code, subject }) => `${code} ${subject}`);
   };
   const configs = () =>
@@ -72,8 +70,7 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
   const changeAddress = async (name: string): Promise<void> => {
     const site = lab.site(name);
     const old = await site.outsideAddress();
-    const { items } = await user.json<{ items: JumpHost[] }>('jump-hosts');
-    const id = items.find(({ address }) => address === old)?.id;
+    const id = (await list<JumpHost>('jump-hosts')).find(({ address }) => address === old)?.id;
     await succeeds('api', 'PATCH', `jump-hosts/${id}`, `address=${await site.changeAddress()}`);
     await site.resetManagement(old);
   };
@@ -84,22 +81,27 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
     const knock = () => connect({ ...target, signal: AbortSignal.timeout(500) }).on('error', () => undefined);
     return setInterval(knock, 500);
   };
+  const trusting = (): string[] => {
+    const hostKeys = user.file('host-keys', printedKeysOf(lab.allHosts));
+    return ['--identity', lab.privateKey, '--host-keys', hostKeys, '--yes'];
+  };
+  const addCluster = async (site: SiteName): Promise<void> => {
+    const customer = CUSTOMERS[site];
+    const via = ['--via', `root@${await lab.site(site).outsideAddress()}:${BASTION_PORT}`];
+    await succeeds('add', 'cluster', lab.host(`${site}-1`).address, '--customer', customer, ...via, ...trusting());
+    await succeeds('prepare', 'north', '--customer', customer, '--yes');
+    clusterIds[site] =
+      (await list<Cluster>('clusters')).find(({ customerName }) => customerName === customer)?.id ?? '';
+  };
 
   beforeAll(async () => {
-    lab = await Lab.attach();
-    service = user.start('serve');
-    await service.says(/listening on/);
-    const hostKeys = user.file('host-keys', printedKeysOf(lab.allHosts));
-    const trusting = ['--identity', lab.privateKey, '--host-keys', hostKeys, '--yes'];
-    await succeeds('add', 'arbiter', lab.arbiter.address, '--name', 'north', ...trusting);
-    for (const [site, customer] of Object.entries(CUSTOMERS)) {
-      const via = ['--via', `root@${await lab.site(site).outsideAddress()}:${BASTION_PORT}`];
-      await succeeds('add', 'cluster', lab.host(`${site}-1`).address, '--customer', customer, ...via, ...trusting);
-      await succeeds('prepare', 'north', '--customer', customer, '--yes');
-    }
+    [lab, service] = await Promise.all([Lab.attach(), Service.start({ env: { UMPIRE_NODES_EVERY_SECONDS: '10' } })]);
+    user = new User({ UMPIRE_URL: service.client.url, UMPIRE_TOKEN: TOKEN });
+    await succeeds('add', 'arbiter', lab.arbiter.address, '--name', 'north', ...trusting());
+    await addCluster('open');
   });
   afterAll(async () => {
-    await service.stop('SIGINT');
+    await service.stop();
     user[Symbol.dispose]();
   });
 
@@ -134,79 +136,81 @@ describe.skipIf(labObstacle() !== null)('The way from the nodes to the arbiter',
     expect(await configs()).toEqual(before);
   });
 
-  it('gets a firewall only on request, with a warning if the nodes are behind a translation (invariant 34)', async () => {
-    const [open, shut] = await Promise.all([
-      succeeds('onboard', OPEN, '--yes'),
-      succeeds('onboard', SHUT, '--firewall', '--yes'),
-    ]);
-    expect(open).not.toMatch(/firewall/i);
+  it('gets no firewall by default (invariant 34)', async () => {
+    expect(await succeeds('onboard', OPEN, '--yes')).not.toMatch(/firewall/i);
+    expect((await lab.arbiter.run('nft list tables')).stdout).toBe('');
+  });
+
+  it('gets one on request, with a warning if the nodes are behind a translation (invariant 34)', THOROUGH, async () => {
+    await addCluster('shut');
+    const shut = await succeeds('onboard', SHUT, '--firewall', '--yes');
     expect(shut).toMatch(/warning: .*address translation \(NAT\), from 10\.77\.2\.1\b.*\[firewall_behind_nat\]/);
     expect((await lab.arbiter.run('nft list tables')).stdout).toBe('table inet umpire_qnetd_5411\n');
     expect(await failedChecks()).toEqual(['firewall_addresses_fixed north:5411']);
 
-    const warning = async () => (await voteOf(SHUT)).findings.find(({ code }) => code === 'firewall_behind_nat');
+    const warning = async () => (await voteOf('shut')).findings.find(({ code }) => code === 'firewall_behind_nat');
     await expect.poll(warning, PATIENTLY).toBeDefined();
     expect(await paste((await warning())?.params['command'])).not.toContain('firewall_behind_nat');
     expect(await failedChecks()).toEqual([]);
   });
 
-  let dropped: Finding | undefined;
-
   it('stays open by default when the outside address changes (invariant 34)', async () => {
     await changeAddress('open');
-    await changeAddress('shut');
-    await votesFrom(OPEN, '10.77.1.2');
+    await votesFrom('open', '10.77.1.2');
   });
 
-  it('is named first when the firewall drops the nodes, with their address and not that of a scanner', async () => {
+  let dropped: Finding | undefined;
+
+  it('is named first when the firewall drops the nodes, with their address and not a scanner’s', THOROUGH, async () => {
+    await changeAddress('shut');
     using _ = await scanner(5411);
-    const first = async () => (dropped = (await voteOf(SHUT)).findings[0]);
+    const first = async () => (dropped = (await voteOf('shut')).findings[0]);
     const params = { addresses: ['10.77.2.2'], confirmed: true };
     await expect.poll(first, PATIENTLY).toMatchObject({ code: 'firewall_drops_node', params });
     const command = `umpire firewall ${lab.arbiter.address} --customer 'O'\\''Neill & Co' --admit 10.77.2.2`;
     expect(dropped?.params['command']).toBe(command);
-    expect((await user.run('vote', SHUT)).out).toContain('\n\nUmpire’s own firewall drops the nodes');
-    expect((await user.run('vote', SHUT)).out).toContain(`\n  ${command}\n`);
+    const { out } = await user.run('vote', SHUT);
+    expect(out).toContain('\n\nUmpire’s own firewall drops the nodes');
+    expect(out).toContain(`\n  ${command}\n`);
 
-    const { items: clusters } = await user.json<{ items: Cluster[] }>('clusters');
-    const id = clusters.find(({ customerName }) => customerName === CUSTOMERS.shut)?.id;
-    const alerts = async () => (await user.json<{ items: Alert[] }>('api', 'GET', 'alerts?state=open')).items;
+    const id = clusterIds.shut;
+    const alerts = () => list<Alert>('alerts?state=open');
     const absent = async () =>
       (await alerts()).find(({ rule, clusterId }) => rule === 'vote_absent' && clusterId === id)?.findings[0];
     await expect.poll(absent, PATIENTLY).toMatchObject({ code: 'firewall_drops_node', params });
 
     // The firewall was already suspected when the vote went.
-    const { items: history } = await user.json<{ items: VoteChange[] }>('api', 'GET', `clusters/${id}/vote-history`);
+    const history = await list<VoteChange>(`clusters/${id}/vote-history`);
     expect(history.map((change) => change.findings[0]?.code)).toContain('firewall_may_drop_node');
 
     const { findings } = await user.json<Plan>('reconcile', SHUT, '--plan');
     expect(findings[0]).toMatchObject({ code: 'arbiter_port_closed', params: { reason: 'umpire-firewall', command } });
   });
 
-  it('is named with a probable address if the nodes cannot be reached either', { tags: ['thorough'] }, async () => {
+  it('is named with a probable address if the nodes cannot be reached either', THOROUGH, async () => {
     await lab.site('shut').cutManagement('reset');
     const params = { addresses: ['10.77.2.2'], confirmed: false, command: dropped?.params['command'] };
     await expect
-      .poll(async () => (await voteOf(SHUT)).findings[0], PATIENTLY)
+      .poll(async () => (await voteOf('shut')).findings[0], PATIENTLY)
       .toMatchObject({ code: 'firewall_drops_node', params });
     await lab.site('shut').restoreManagement();
   });
 
-  it('is restored by the command of that finding, which keeps what was admitted before', async () => {
+  it('is restored by the command of that finding, which keeps what was admitted before', THOROUGH, async () => {
     await paste(dropped?.params['command']);
-    await votesFrom(SHUT, '10.77.2.2');
-    const { items } = await user.json<{ items: { instances: object[] }[] }>('arbiters');
-    expect(items[0]?.instances).toContainEqual(expect.objectContaining({ admit: ['10.77.2.1', '10.77.2.2'] }));
+    await votesFrom('shut', '10.77.2.2');
+    const [arbiter] = await list<{ instances: object[] }>('arbiters');
+    expect(arbiter?.instances).toContainEqual(expect.objectContaining({ admit: ['10.77.2.1', '10.77.2.2'] }));
   });
 
-  it('stays open for any address of an admitted range', async () => {
+  it('stays open for any address of an admitted range', THOROUGH, async () => {
     const ranges = '10.77.2.0/24,10.77.2.0/25,2001:DB8::/32,2001:db8:1::/48';
     const firewall = ['firewall', 'north', '--customer', "O'Neill & Co", '--yes'];
     const hundred = Array.from({ length: 100 }, (_, at) => `10.77.6.${at}`).join();
     expect((await user.run(...firewall, '--admit', hundred)).err).toMatch(/--admit-only.*\[firewall_list_full\]/);
     await succeeds(...firewall, '--admit-only', ranges);
     await changeAddress('shut');
-    await votesFrom(SHUT, '10.77.2.3');
+    await votesFrom('shut', '10.77.2.3');
     expect(await failedChecks()).toEqual([]);
     await paste(dropped?.params['offCommand']);
     expect((await lab.arbiter.run('nft list tables')).stdout).toBe('');
