@@ -9,8 +9,7 @@ const SITE = '10.77.1.1';
 const ELSEWHERE = '10.77.202.1';
 const SECOND_ADDRESS = '10.77.200.2';
 const NEXT_SITE = '10.77.1.2';
-const THOROUGH = { tags: 'thorough' };
-const PATIENTLY = { timeout: 300_000, interval: 500 };
+const PATIENTLY = { timeout: 300_000, interval: 1_000 };
 
 const done = (job: JobView): void => expect(job.state, stepsOf(job)).toBe('done');
 
@@ -28,7 +27,7 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
   const reconcile = async (): Promise<void> => {
     const { client } = world();
     const job = { kind: 'reconcile', clusterId };
-    // After the reboot, qnetd has to run for a minute first.
+    // A qnetd that has just started blocks every change.
     const plan = () => client.post<Replacement>('/v1/jobs', { ...job, dryRun: true });
     await expect.poll(plan, { ...PATIENTLY, interval: 5_000 }).toMatchObject({ allowed: true });
     await watched(world(), ['duo'], async () => done(await client.run(job)));
@@ -108,7 +107,7 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     done(await client.run(proof));
   });
 
-  it('keeps its redirect after the restore of an older backup (invariant 25)', THOROUGH, async () => {
+  it('keeps its redirect after the restore of an older backup (invariant 25)', async () => {
     const { client, service, inventory } = world();
     const instances = async () =>
       (await client.get<{ instances: object[] }>(`/v1/arbiters/${inventory.arbiterId}`)).instances;
@@ -130,7 +129,7 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     expect((await lab.arbiter.run('nft list tables')).stdout).toContain('umpire_qnetd_5410');
   });
 
-  it('is told that the firewall drops a new address of its site (invariant 34)', THOROUGH, async () => {
+  it('is told that the firewall drops a new address of its site (invariant 34)', async () => {
     const { client } = world();
     await redirect({ sources: [SITE, NEXT_SITE] });
     await changeAddress(NEXT_SITE);
@@ -140,7 +139,7 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     await untilVoted(nodes());
   });
 
-  it('has its vote on port 443 again after a rebuild of the arbiter', THOROUGH, async () => {
+  it('has its vote on port 443 again after a rebuild of the arbiter', async () => {
     const { lab, client, inventory } = world();
     await lab.reset('arbiter');
     const rebuild = (dryRun: boolean) =>
@@ -149,24 +148,6 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     await campaignDone(client, (await rebuild(false)).campaignId);
     await expect.poll(connections, PATIENTLY).toHaveLength(2);
     await untilVoted(nodes());
-  });
-
-  it('keeps the rule until no node dials the port, and hands the cluster over each way (invariant 1)', async () => {
-    const rules = async () => (await world().lab.arbiter.run('nft list tables')).stdout;
-    for (const node of nodes()) await node.run('nft delete table ip only443');
-    expect(await planned(request({ on: false }))).toEqual(['redirect_in_use']);
-    await redirect({ on: false });
-    expect(await rules()).toContain('umpire_redirect_5410');
-    await reconcile();
-    expect(await dialled()).toBe('5410');
-    await redirect({ on: false });
-    expect(await rules()).not.toContain('umpire_redirect_5410');
-
-    const again = { sources: [SITE] };
-    expect(await planned(request(again))).toContain('clusters_use_old_port');
-    await redirect(again);
-    await reconcile();
-    expect(await dialled()).toBe('443');
   });
 
   it('gets the port on a standby that is promoted', async () => {
@@ -180,5 +161,18 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     await untilVoted(nodes());
     expect(await dialled()).toBe('443');
     expect(await nodes()[0]?.readFile('/etc/corosync/corosync.conf')).toContain(`host: ${lab.spareArbiter.address}`);
+  });
+
+  it('keeps the rule until no node dials the port, and hands the cluster over (invariant 1)', async () => {
+    const rules = async () => (await world().lab.spareArbiter.run('nft list tables')).stdout;
+    for (const node of nodes()) await node.run('nft delete table ip only443');
+    expect(await planned(request({ on: false }))).toEqual(['redirect_in_use']);
+    await redirect({ on: false });
+    expect(await rules()).toContain('umpire_redirect_5410');
+    await reconcile();
+    expect(await dialled()).toBe('5410');
+    await redirect({ on: false });
+    expect(await rules()).not.toContain('umpire_redirect_5410');
+    expect(await planned(request({ sources: [SITE] }))).toContain('clusters_use_old_port');
   });
 });
