@@ -8,7 +8,8 @@ import { printedKeysOf, untilVoted } from './arbiter-life.ts';
 import { TUNNELS_ON } from './site-access.ts';
 import { STRICTNESS } from './world.ts';
 
-const PATIENTLY = { timeout: 180_000, interval: 2_000 };
+/** Each question starts the command. */
+const PATIENTLY = { timeout: 180_000, interval: 4_000 };
 const PROXY_PORT = 3128;
 
 /** The packages are only unpacked, so this begins with what their installation does. */

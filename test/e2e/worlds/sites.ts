@@ -19,10 +19,10 @@ export const SITES: Worlds = {
       'tinyproxy-bin': ['corp-jump'],
       ...Object.fromEntries(UFW.map((name) => [name, ['arbiter', 'bank-jump']])),
     },
-    minutes: 3,
+    minutes: 4,
   },
-  'first-steps': { clusters: ['bank:2:bastion', ...pairs('s', 3)], arbiter: 'fresh', spareArbiter: true, minutes: 3 },
+  'first-steps': { clusters: ['bank:2:bastion', ...pairs('s', 3)], arbiter: 'fresh', spareArbiter: true, minutes: 4 },
   redirect: { clusters: ['duo:2:bastion'], arbiter: 'fresh', spareArbiter: true, minutes: 5 },
   'vote-address': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 7 },
-  firewall: { clusters: ['open:2:bastion', 'shut:2:bastion'], arbiter: 'fresh', minutes: 5, isQuick: true },
+  firewall: { clusters: ['open:2:bastion', 'shut:2:bastion'], arbiter: 'fresh', minutes: 4, isQuick: true },
 };
