@@ -48,8 +48,13 @@ const isAlive = (state: State, scenario: Scenario): boolean => {
   const isWithoutQnetd = !state.isAUp && order.side !== 'next';
   const isStrict = scenario.how === 'in-gap' && kindOfReload(scenario.nodes) === 'strict';
   const hasNoWay = isWithoutQnetd || (isStrict && (order.kind === 'change' || order.side === null));
+  // Someone's corosync.conf leads the devices to a qnetd that they refuse, and the job that repairs it has changed nothing yet.
+  const isMisled = ({ power, side, running, database }: Node): boolean =>
+    power !== 'on' || (side === null && scenario.configs[running].qnetd !== scenario.configs[database].qnetd);
+  const awaitsRepair = order.kind === 'claim' && state.nodes.every(isMisled);
   return (
     state.isExcused ||
+    awaitsRepair ||
     isOver ||
     hasNoWay ||
     state.nodes.some((node) => isVoting(state, scenario, node)) ||
