@@ -80,30 +80,34 @@ describe('the package, on a machine without a compiler', () => {
     await expect(check()).rejects.toMatchObject({ stdout: expect.stringContaining('"risky"') });
   });
 
-  it('is installed from git, and gives "umpire install" all that runs and nothing else', async () => {
-    const repository = join(directory, 'repository');
-    copySources(repository);
-    const git = (...args: string[]) =>
-      run('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...args], repository);
-    await git('init', '--quiet');
-    await git('add', '--all');
-    await git('commit', '--quiet', '--message', 'A copy');
-    // The other test covers a machine whose Node is too old.
-    rmSync(join(bin, 'node'));
-    symlinkSync(process.execPath, join(bin, 'node'));
-    const prefix = join(directory, 'from-git');
-    const installed = await install(`git+file://${repository}`, prefix);
-    expect((await run(join(prefix, 'bin/umpire'), ['--version'])).stdout).toBe(`${VERSION}\n`);
+  it(
+    'is installed from git, and gives "umpire install" all that runs and nothing else',
+    { tags: 'thorough' },
+    async () => {
+      const repository = join(directory, 'repository');
+      copySources(repository);
+      const git = (...args: string[]) =>
+        run('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...args], repository);
+      await git('init', '--quiet');
+      await git('add', '--all');
+      await git('commit', '--quiet', '--message', 'A copy');
+      // The other test covers a machine whose Node is too old.
+      rmSync(join(bin, 'node'));
+      symlinkSync(process.execPath, join(bin, 'node'));
+      const prefix = join(directory, 'from-git');
+      const installed = await install(`git+file://${repository}`, prefix);
+      expect((await run(join(prefix, 'bin/umpire'), ['--version'])).stdout).toBe(`${VERSION}\n`);
 
-    const release = join(directory, 'release');
-    await copyRelease(installed, release);
-    expect(globSync(['**/*.{ts,map}', 'node_modules/{typescript,vite,vitest}'], { cwd: release })).toEqual([]);
-    await expectToWork(join(release, 'dist/umpire.cjs'));
-    // These load only with PostgreSQL or Redis.
-    await run(
-      join(release, 'node'),
-      ['--eval', 'for (const name of ["pg", "ioredis", "bullmq"]) import(name)'],
-      release,
-    );
-  });
+      const release = join(directory, 'release');
+      await copyRelease(installed, release);
+      expect(globSync(['**/*.{ts,map}', 'node_modules/{typescript,vite,vitest}'], { cwd: release })).toEqual([]);
+      await expectToWork(join(release, 'dist/umpire.cjs'));
+      // These load only with PostgreSQL or Redis.
+      await run(
+        join(release, 'node'),
+        ['--eval', 'for (const name of ["pg", "ioredis", "bullmq"]) import(name)'],
+        release,
+      );
+    },
+  );
 });
