@@ -8,6 +8,7 @@ import { probeQnetd, type ProbeOptions } from '../../../../src/corosync/probe/qn
 import { makeAuthority, must, type TestAuthority } from '../../certificates/x509/authority.ts';
 import { QNETD, startQnetd, type RealQnetd } from './real-qnetd.ts';
 import { unhinderedMs } from '../../../runner/cpu-time.ts';
+import { refuseInvalidNames } from '../../../machine/invalid-names.ts';
 
 const LOOPBACK = must(hostAddress('127.0.0.1'));
 const probe = (port: number, options?: ProbeOptions) => probeQnetd({ host: LOOPBACK, port }, options);
@@ -111,6 +112,7 @@ describe('a misbehaving server', () => {
   });
 
   it('that has no address yields a finding', async () => {
+    refuseInvalidNames();
     const host = must(hostAddress('no-such-host.invalid'));
     const result = await probeQnetd({ host, port: 5403 }, { deadlineMs: 3_000 });
     expect(['qnetd_unreachable', 'qnetd_timeout']).toContain(result.findings[0]?.code);

@@ -7,6 +7,7 @@ import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { parsedPrivateKey } from '../../../../src/platform/ssh/user-key.ts';
 import { eventually, failing, standingClock, type Failing } from './recording.ts';
 import { freePort, LOOPBACK, valid } from './sshd.ts';
+import { refuseInvalidNames } from '../../../machine/invalid-names.ts';
 
 const ssh = new Ssh2Connector(standingClock);
 const DEADLINE = { deadlineMs: 30_000 };
@@ -125,6 +126,7 @@ describe('a service that is not SSH', () => {
 
   it('a closed port is a refused connection, and a name that does not exist is unreachable', async () => {
     expect((await dialling(await freePort(), 30_000)).code).toBe('ssh_connection_refused');
+    refuseInvalidNames();
     const nowhere = valid(hostAddress('no-such-host.invalid'));
     const { code } = await failingLogin({}, { address: nowhere });
     expect(code).toBe('ssh_unreachable');
