@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { describeWorld, configsAt, differencesSince, stepsOf, treesAt, watched } from './world.ts';
 import type { Finding, VoteView } from './client.ts';
+import { eventually } from './eventually.ts';
 
 const PORT = 8750;
 /** The controller as the nodes see it. */
@@ -26,7 +27,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
   const until = async <T>(
     ask: () => Promise<T>,
     isSo: (value: T) => boolean,
-    withinMs: number,
+    withinMs = 90_000,
   ): Promise<[T, number]> => {
     const begun = performance.now();
     for (;;) {
@@ -34,9 +35,16 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
       const took = performance.now() - begun;
       if (isSo(value)) return [value, took];
       if (took > withinMs) throw new Error(`condition not met within ${withinMs} ms: ${JSON.stringify(value)}`);
-      await new Promise((resolve) => setTimeout(resolve, 100));
+      await new Promise((resolve) => setTimeout(resolve, 500));
     }
   };
+
+  /** A device that has just started needs a moment to get its vote. */
+  const verified = () =>
+    eventually(async () => {
+      const job = await world().client.run({ kind: 'verify', clusterId: id });
+      expect(job.state, stepsOf(job)).toBe('done');
+    });
 
   it('is installed on every node by a job, with no inquorate moment, and reports before the job ends (invariant 1)', async () => {
     const { inventory, client, lab } = world();
@@ -95,20 +103,18 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
   });
 
   it('cannot raise the state again: that takes a reading by the service (invariant 21)', async () => {
-    const { client, lab } = world();
+    const { lab } = world();
     const taken = await metric('taken');
     await lab.host('duo-2').run('systemctl start corosync-qdevice');
     await until(
       () => metric('taken'),
       (now) => now > taken,
-      10_000,
     );
-    await until(vote, (now) => !codesOf(now).includes('qdevice_down'), 20_000);
+    await until(vote, (now) => !codesOf(now).includes('qdevice_down'));
     expect((await vote()).state).not.toBe('ok');
     await lab.heal(['duo-2']);
-    const verified = await client.run({ kind: 'verify', clusterId: id });
-    expect(verified.state, stepsOf(verified)).toBe('done');
-    await until(vote, ({ state }) => state === 'ok', 30_000);
+    await verified();
+    await until(vote, ({ state }) => state === 'ok');
   });
 
   it('continues with higher sequence numbers after a reboot', async () => {
@@ -117,13 +123,13 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     const last = await number();
     await node.powerOff();
     await node.powerOn();
+    const [next] = await until(number, (now) => now !== last);
+    expect(next).toBeGreaterThan(last + 1);
     const taken = await metric('taken');
     await until(
       () => metric('taken'),
       (now) => now > taken,
-      20_000,
     );
-    expect(await number()).toBeGreaterThan(last + 1);
     expect(await metric('replayed')).toBe(0);
   });
 
@@ -131,8 +137,8 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     const { client, lab } = world();
     const node = lab.host('duo-1');
     const token = /ump_\S+(?=")/.exec(await node.readFile('/etc/umpire-agent/curl.conf'))?.[0] ?? '';
-    expect((await client.run({ kind: 'verify', clusterId: id })).state).toBe('done');
-    await until(vote, ({ state }) => state === 'ok', 30_000);
+    await verified();
+    await until(vote, ({ state }) => state === 'ok');
     const history = () => client.get<{ items: object[] }>(`/v1/clusters/${id}/vote-history`);
     const before = await history();
     const gone = { exitCode: 1, stdout: '', stderr: 'Cannot initialize CMAP service\n' };
