@@ -2,11 +2,11 @@ import type { Worlds } from './world-plan.ts';
 
 export const VOTES: Worlds = {
   'what-if': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 7, isQuick: true },
-  'what-if-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 9 },
+  'what-if-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 7 },
   'fault-table': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 20, isQuick: true },
   situations: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
   'split-alerts': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
-  advice: { clusters: ['life:3'], arbiter: 'stock', minutes: 6 },
+  advice: { clusters: ['life:3'], arbiter: 'stock', minutes: 7 },
   'advice-device': { clusters: ['life:2'], arbiter: 'fresh', minutes: 16 },
   'advice-arbiter': { clusters: ['life:2'], arbiter: 'fresh', minutes: 7 },
   'advice-votes': { clusters: ['life:2'], arbiter: 'fresh', minutes: 6 },
