@@ -7,7 +7,7 @@ export const JOBS: Worlds = {
   offboarding: { clusters: ['duo:2', 'quad:4'], arbiter: 'fresh', minutes: 6 },
   refusals: { clusters: ['duo:2', 'trio:3', 'other:2'], arbiter: 'stock', minutes: 13 },
   'before-adoption': { clusters: ['duo:2', 'pair:2'], arbiter: 'stock', minutes: 3 },
-  'real-files': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 2 },
+  'real-files': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 3 },
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare', minutes: 6 },
   records: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 6 },
   tour: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 5, isQuick: true },
