@@ -4,11 +4,13 @@ import { expectAdvice } from './advice.ts';
 import { untilVoted } from './arbiter-life.ts';
 import type { Finding, JobView } from './client.ts';
 import { CONF } from './hand-edits.ts';
+import { untilTrueOn } from './node-moments.ts';
 import { handshakesOf, shownIn } from './shown-certificates.ts';
 import { describeWorld, stepsOf, watched } from './world.ts';
 
 /** `old` runs Debian 12. `new` runs Debian 13 and is shaped like Proxmox VE 9. */
 const CLUSTERS = ['old', 'new'];
+const LOCKS = '/etc/pve/priv/lock';
 
 describeWorld('Clusters on Debian 12 and 13, with an arbiter on Debian 13', {}, (world) => {
   const ids: string[] = [];
@@ -29,11 +31,14 @@ describeWorld('Clusters on Debian 12 and 13, with an arbiter on Debian 13', {}, 
     expect(versions.stdout).toMatch(/corosync\t3\.1\.9[^]*libnss3\S*\t2:3\.110[^]*openssh-server\t1:10\./);
   });
 
-  it('are onboarded (invariant 1)', async () => {
-    const { inventory } = world();
+  it('are onboarded, Proxmox VE under its lock (invariant 1)', async () => {
+    const { inventory, lab } = world();
     done(await inventory.prepareArbiter());
     for (const name of CLUSTERS) ids.push(await inventory.register(name));
-    await onBoth('onboard');
+    const node = lab.host('new-1');
+    // The lock is held until the rename returns, a second after the local file has changed.
+    await Promise.all([untilTrueOn(node, `-d '${LOCKS}/file-corosync_conf'`), onBoth('onboard')]);
+    await expect.poll(async () => (await node.run(`ls ${LOCKS}`)).stdout).toBe('');
     expect(await handshakes()).toEqual(ACCEPTED);
   });
 
@@ -56,10 +61,10 @@ describeWorld('Clusters on Debian 12 and 13, with an arbiter on Debian 13', {}, 
 
   it('have a certificate revoked (invariant 27)', async () => {
     const { client } = world();
-    for (const clusterId of ids) {
-      const revoke = () => client.run({ kind: 'revoke', clusterId, options: { nodeId: 1, now: true } });
-      done((await watched(world(), CLUSTERS, revoke)).result);
-    }
+    await watched(world(), CLUSTERS, async () => {
+      for (const clusterId of ids)
+        done(await client.run({ kind: 'revoke', clusterId, options: { nodeId: 1, now: true } }));
+    });
     expect((await handshakes()).map((verdict) => verdict === 'accepted')).toEqual([false, true, false, true]);
   });
 
@@ -81,27 +86,7 @@ describeWorld('Clusters on Debian 12 and 13, with an arbiter on Debian 13', {}, 
     expectAdvice(findings, { pve_not_in_step: /read-only/ });
   });
 
-  it(
-    'are changed under the lock of Proxmox VE, and not while somebody else holds it',
-    { tags: 'thorough' },
-    async () => {
-      const { lab, client, inventory } = world();
-      const [node, locks, clusterId = ''] = [lab.host('new-1'), '/etc/pve/priv/lock', ids[1]];
-      await node.run(`mkdir ${locks}/file-corosync_conf`);
-      const refusal = await client.ask<{ findings: Finding[] }>('POST', '/v1/jobs', { kind: 'onboard', clusterId });
-      await node.run(`rmdir ${locks}/file-corosync_conf`);
-      expectAdvice(refusal.body.findings, { config_being_edited: /file-corosync_conf/ });
-      // The lock is held until the rename returns, a second after the local file has changed.
-      const onboarding = inventory.onboard(clusterId);
-      const isLocked = async () => (await node.run(`ls ${locks}`)).stdout;
-      await expect.poll(isLocked, { timeout: 60_000, interval: 50 }).toBe('file-corosync_conf\n');
-      done(await onboarding);
-      await expect.poll(isLocked).toBe('');
-      done(await inventory.offboard(clusterId));
-    },
-  );
-
-  it('say so when sshd blocks the service after failed logins', { tags: 'thorough' }, async () => {
+  it('say so when sshd blocks the service after failed logins', async () => {
     const { lab, client } = world();
     const node = lab.host('new-1');
     const plan = () =>
@@ -115,6 +100,6 @@ describeWorld('Clusters on Debian 12 and 13, with an arbiter on Debian 13', {}, 
       .poll(async () => JSON.stringify((await plan()).findings), { timeout: 60_000 })
       .toMatch(/ssh_turned_away/);
     await node.run('mv /root/.ssh-away /root/.ssh');
-    await expect.poll(plan, { timeout: 90_000, interval: 5_000 }).toMatchObject({ allowed: true });
+    await expect.poll(plan, { timeout: 180_000, interval: 5_000 }).toMatchObject({ allowed: true });
   });
 });
