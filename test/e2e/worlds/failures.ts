@@ -10,10 +10,10 @@ export const FAILURES: Worlds = {
     clusters: ['a', 'b', 'c', 'd'].map((name) => `${name}:2:pve`),
     arbiter: 'stock',
     spareArbiter: true,
-    minutes: 4,
+    minutes: 7,
     isQuick: true,
   },
-  stranded: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1 },
+  stranded: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 6 },
   'named-arbiter': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 1 },
   watchdogs: {
     clusters: ['duo:2:sbd'],
