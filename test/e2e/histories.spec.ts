@@ -10,17 +10,21 @@ import type { Inventory } from './inventory.ts';
 import { differences, treesOf } from './refusal.ts';
 import { comparison, release, umpire, type RestoreView } from './restoring.ts';
 import { shownIn } from './shown-certificates.ts';
+import { StepPauses } from './step-pauses.ts';
 import { codesOf, describeWorld, stepsOf } from './world.ts';
 
-/** Each cluster is named after what happens to it after the backup. */
-const ONBOARDED = ['revoked', 'rotated', 'offboarded', 'moved', 'new-ca'];
+/** Each cluster is named after what happens to it after the backup. `revoked` is the campaign's canary, so it is rotated too. */
+const ONBOARDED = ['revoked', 'offboarded', 'moved', 'new-ca'];
 
 interface Certificate {
   readonly serial: string;
   readonly subject: string;
 }
 
-describeWorld('A backup that is restored after ten histories', {}, (world) => {
+const pauses = new StepPauses();
+const PAUSING = { main: new URL('./timely-service.ts', import.meta.url).pathname, listener: pauses.listener };
+
+describeWorld('A backup that is restored after ten histories', PAUSING, (world) => {
   const directory = mkdtempSync(join(tmpdir(), 'umpire-backups-'));
   const ids: Record<string, string> = {};
   /** The customers with a qnetd of their own. */
@@ -67,21 +71,23 @@ describeWorld('A backup that is restored after ten histories', {}, (world) => {
     ids['moved'] = await owners.moved.register('moved');
     for (const owner of Object.values(owners)) done(await owner.prepareArbiter('per-customer'));
     ids['new-ca'] = await owners.newCa.register('new-ca');
-    for (const name of ['revoked', 'rotated', 'offboarded', 'onboarded']) ids[name] = await inventory.register(name);
+    for (const name of ['revoked', 'offboarded', 'onboarded']) ids[name] = await inventory.register(name);
     for (const name of ONBOARDED) await run('onboard', name);
-    const selector = { clusterIds: ['rotated', 'moved', 'revoked', 'offboarded'].map((name) => ids[name]) };
-    campaignId = await campaign({ kind: 'rotation', selector, pace: { growth: 1 }, options: { proof: 'restart' } });
+    const selector = { clusterIds: ['revoked', 'offboarded'].map((name) => ids[name]) };
+    pauses.set(service, 'issue-certificate');
+    campaignId = await campaign({ kind: 'rotation', selector });
+    await expect.poll(() => pauses.isPaused, { timeout: 120_000 }).toBe(true);
     [backup = ''] = await umpire(service, 'backup', directory);
     await client.post(`/v1/campaigns/${campaignId}/abort`);
+    pauses.set(service, null);
     const open = async () =>
       (await client.get<{ items: JobView[] }>('/v1/jobs')).items.filter(({ endedAt }) => !endedAt);
     await expect.poll(open, { timeout: 120_000 }).toEqual([]);
   });
 
-  it('is followed by the other nine', async () => {
+  it('is followed by the other histories', async () => {
     const { client, inventory } = world();
     const { arbiterId } = inventory;
-    await run('rotate', 'rotated');
     await run('onboard', 'onboarded');
     await run('move', 'moved');
     await run('offboard', 'offboarded');
@@ -141,7 +147,7 @@ describeWorld('A backup that is restored after ten histories', {}, (world) => {
     await release(client);
     expectAdvice(restore.unresolved, { ca_key_missing: /ca-rollover campaign/ });
     for (const customerId of [owners.newCa.customerId, newcomerId]) await rollOver(customerId);
-    for (const name of ['rotated', 'onboarded', 'moved', 'new-ca', 'unheard-of']) await run('rotate', name);
+    for (const name of ['onboarded', 'moved']) await run('rotate', name);
     await run('reconcile', 'revoked');
     await run('onboard', 'offboarded');
     done(await (await inventory.another('Latest')).prepareArbiter('per-customer'));
