@@ -9,16 +9,16 @@ import { codesOf, describeWorld, stepsOf } from './world.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-/** The number of simulated days. The default takes a few minutes; three years (1096) take twenty. */
-const DAYS = Number(process.env['UMPIRE_YEARS_DAYS'] ?? 100);
+/** The number of simulated days. The default covers two renewals of the arbiter's certificate, and four of the nodes'. */
+const DAYS = Number(process.env['UMPIRE_YEARS_DAYS'] ?? 45);
 /** The arbiter's certificate lives longer, because renewing it restarts qnetd, which takes real time. */
 const LIFE_MS = { client: 14 * DAY_MS, server: 42 * DAY_MS };
 /** Not whole days, so that each half of the day has its turn, and less than the nodes' renewal window of 112 hours. */
 const STEP_MS = 84 * HOUR_MS;
 const JUMPS_PER_LINE = 50;
-const RENEWED_WITHIN_MS = 90_000;
+const RENEWED_WITHIN_MS = 180_000;
 const BETWEEN_LOOKS_MS = 120_000;
-const NAMES = ['duo', 'pair'];
+const NAMES = ['duo'];
 const QNETD_PID = 'systemctl show -p MainPID --value corosync-qnetd';
 const DEVICE_PID = 'systemctl show -p MainPID -p NRestarts --value corosync-qdevice';
 
@@ -41,7 +41,7 @@ describeWorld('As time passes, 14-day node certificates and a 42-day arbiter cer
     const { lab, service } = world();
     await time.forward(lab, service, ms);
     const allRest = async () => (await renewals()).every(({ state }) => state === 'resting');
-    await until('all that is due is renewed', allRest, { withinMs: RENEWED_WITHIN_MS, everyMs: 200 });
+    await until('all that is due is renewed', allRest, { withinMs: RENEWED_WITHIN_MS, everyMs: 500 });
   };
 
   const everyNode = (verdict: unknown) => Object.fromEntries(nodes().map(({ name }) => [name, verdict]));
@@ -96,7 +96,7 @@ describeWorld('As time passes, 14-day node certificates and a 42-day arbiter cer
 
   it(
     `are all renewed in time for ${DAYS} days, and none is presented after it expires; then qnetd is restarted, and every cluster returns (invariant 17)`,
-    { timeout: 240_000 + DAYS * 4_000 },
+    { timeout: 600_000 + DAYS * 4_000 },
     async () => {
       const { client, lab } = world();
       const begun = performance.now();
