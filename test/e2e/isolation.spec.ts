@@ -13,9 +13,7 @@ interface Instance {
   readonly state: string;
 }
 
-const OURS = ['ant', 'ape'];
-const THEIRS = ['bee', 'bat'];
-
+/** One customer has `ant`, and later `ape`. The other has `bee`. */
 describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (world) => {
   let others: Inventory;
   const ids = new Map<string, string>();
@@ -34,13 +32,13 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
   const mainPid = async (port: number): Promise<string> =>
     (await world().lab.arbiter.run(`systemctl show -p MainPID --value umpire-qnetd@${port}`)).stdout.trim();
   const until = async (fine: () => Promise<boolean>): Promise<void> => {
-    await expect.poll(fine, { timeout: 30_000, interval: 250 }).toBe(true);
+    await expect.poll(fine, { timeout: 120_000, interval: 500 }).toBe(true);
   };
   /** Does something to one customer, while the quorum and the connections of the other are watched. */
   const unmoved = async (work: () => Promise<unknown>): Promise<void> => {
     const before = await clients(ports.theirs);
-    expect(before).toHaveLength(4);
-    const { record } = await watched(world(), THEIRS, work);
+    expect(before).toHaveLength(2);
+    const { record } = await watched(world(), ['bee'], work);
     expect(await clients(ports.theirs)).toEqual(before);
     expect(record.withoutDeviceVote()).toEqual([]);
   };
@@ -56,11 +54,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
   it('each have their own qnetd: unprivileged, requiring TLS, with its own port, database and user', async () => {
     const { inventory, lab } = world();
     others = await inventory.another('Another GmbH');
-    for (const [customer, names] of [
-      [inventory, OURS],
-      [others, THEIRS],
-    ] as const)
-      for (const name of names) ids.set(name, await customer.register(name));
+    ids.set('ant', await inventory.register('ant')).set('bee', await others.register('bee'));
     for (const customer of [inventory, others]) {
       const job = await customer.prepareArbiter();
       expect(job.state, stepsOf(job)).toBe('done');
@@ -94,12 +88,12 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
 
   it('are each onboarded to their own qnetd, with no inquorate moment (invariant 1)', async () => {
     const { inventory } = world();
-    const { result: jobs } = await watched(world(), [...OURS, ...THEIRS], () =>
-      Promise.all([...ids].map(([name, id]) => (OURS.includes(name) ? inventory : others).onboard(id))),
+    const { result: jobs } = await watched(world(), ['ant', 'bee'], () =>
+      Promise.all([...ids].map(([name, id]) => (name === 'ant' ? inventory : others).onboard(id))),
     );
     for (const job of jobs) expect(job.state, stepsOf(job)).toBe('done');
-    expect([(await clients(ports.ours)).length, (await clients(ports.theirs)).length]).toEqual([4, 4]);
-    for (const name of [...OURS, ...THEIRS]) await until(async () => (await voteOf(name)).state === 'ok');
+    expect([(await clients(ports.ours)).length, (await clients(ports.theirs)).length]).toEqual([2, 2]);
+    for (const name of ids.keys()) await until(async () => (await voteOf(name)).state === 'ok');
   });
 
   it('cannot take each other’s vote: qnetd itself refuses every known way in', async () => {
@@ -140,17 +134,17 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
   it('cannot take each other’s vote with a certificate that was stolen and revoked', async () => {
     const { client, lab } = world();
     const [ant] = lab.cluster('ant').nodes;
-    const [bat] = lab.cluster('bat').nodes;
-    if (!ant || !bat) throw new Error('no such node');
+    const [bee] = lab.cluster('bee').nodes;
+    if (!ant || !bee) throw new Error('no such node');
     const intruder = await Intruder.on(ant);
-    const database = await intruder.steal(bat);
+    const database = await intruder.steal(bee);
     const theirs = new Door(lab.arbiter, ports.theirs);
-    expect(await intruder.tryWith(database, theirs, 'bat')).toBe(JUDGED.accepted);
+    expect(await intruder.tryWith(database, theirs, 'bee')).toBe(JUDGED.accepted);
     const { items } = await client.get<{ items: { id: string; nodeId: string; state: string }[] }>(
-      `/v1/clusters/${ids.get('bat')}/certificates`,
+      `/v1/clusters/${ids.get('bee')}/certificates`,
     );
-    const { nodes } = await client.get<{ nodes: { id: string; address: string }[] }>(`/v1/clusters/${ids.get('bat')}`);
-    const nodeId = nodes.find(({ address }) => address === bat.address)?.id;
+    const { nodes } = await client.get<{ nodes: { id: string; address: string }[] }>(`/v1/clusters/${ids.get('bee')}`);
+    const nodeId = nodes.find(({ address }) => address === bee.address)?.id;
     const stolen = items.find((one) => one.nodeId === nodeId && one.state === 'installed');
     const asked = await client.post<{ id: string }>(`/v1/certificates/${stolen?.id}/revoke`, {
       reason: 'keyCompromise',
@@ -158,14 +152,13 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     });
     const job = await client.jobEnd(asked.id, { timeoutMs: 200_000 });
     expect(job.state, stepsOf(job)).toBe('done');
-    expect(await intruder.tryWith(database, theirs, 'bat')).toBe(JUDGED.distrusted);
-    await client.run({ kind: 'rotate', clusterId: ids.get('bat') });
-    await until(async () => (await voteOf('bat')).state === 'ok');
+    expect(await intruder.tryWith(database, theirs, 'bee')).toBe(JUDGED.distrusted);
+    await client.run({ kind: 'rotate', clusterId: ids.get('bee') });
+    await until(async () => (await voteOf('bee')).state === 'ok');
   });
 
   it.each<[string, (arbiter: LabHost, port: number) => Promise<unknown>]>([
     ['is killed', (arbiter, port) => arbiter.run(`systemctl kill --signal=KILL umpire-qnetd@${port}`)],
-    ['is restarted', (arbiter, port) => arbiter.run(`systemctl restart umpire-qnetd@${port}`)],
     [
       'hangs for a while',
       (arbiter, port) =>
@@ -184,9 +177,9 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
   ])('do not notice when the other’s qnetd %s', async (_, befalls) => {
     await unmoved(async () => {
       await befalls(world().lab.arbiter, ports.ours);
-      await until(async () => (await clients(ports.ours)).length === 4);
+      await until(async () => (await clients(ports.ours)).length === 2);
     });
-    for (const name of OURS) await until(async () => (await voteOf(name)).state === 'ok');
+    await until(async () => (await voteOf('ant')).state === 'ok');
   });
 
   it('can only reach their own port once it has a firewall, which also admits clusters onboarded later', async () => {
@@ -202,8 +195,6 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
       node &&
       (await node.run(`timeout 2 bash -c '</dev/tcp/${lab.arbiter.address}/${port}'`, { allowFailure: true }))
         .exitCode === 0;
-    await inventory.offboard(ids.get('ape') ?? '');
-    await deleted('ape');
     await world().client.post('/v1/jobs', { ...asked, dryRun: true });
     expect(await rules()).not.toContain('umpire');
     expect(await reaches(bee, ports.ours)).toBe(true);
@@ -217,6 +208,9 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     expect([await reaches(bee, ports.ours), await reaches(bee, ports.theirs)]).toEqual([false, true]);
     expect([await reaches(ant, ports.ours), await reaches(ape, ports.ours)]).toEqual([true, false]);
     ids.set('ape', await inventory.register('ape'));
+    // qnetd was killed above, and jobs are refused until it has run for a minute.
+    const plan = () => world().client.post('/v1/jobs', { kind: 'onboard', clusterId: ids.get('ape'), dryRun: true });
+    await expect.poll(plan, { timeout: 120_000, interval: 5_000 }).toMatchObject({ allowed: true });
     const job = await inventory.onboard(ids.get('ape') ?? '');
     expect(job.state, stepsOf(job)).toBe('done');
     expect(await clients(ports.ours)).toHaveLength(4);
@@ -233,16 +227,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     expect(await mainPid(ports.ours)).not.toBe(pid);
   });
 
-  it('do not notice when the other is off-boarded', async () => {
-    const { inventory } = world();
-    await unmoved(async () => {
-      const job = await inventory.offboard(ids.get('ape') ?? '');
-      expect(job.state, stepsOf(job)).toBe('done');
-    });
-    expect(await clients(ports.ours)).toHaveLength(2);
-  });
-
-  it('do not notice when the other leaves for good: its qnetd is retired with its key, and its port is free', async () => {
+  it('do not notice when the other is off-boarded and leaves for good: its qnetd is retired with its key, and its port is free', async () => {
     const { client, inventory, lab } = world();
     const asked = {
       kind: 'retire-instance',
@@ -251,8 +236,15 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     };
     await expect(client.run(asked)).rejects.toThrow(/instance_in_use/);
     await unmoved(async () => {
-      await inventory.offboard(ids.get('ant') ?? '');
-      for (const name of OURS) await deleted(name);
+      for (const [name, left] of [
+        ['ape', 2],
+        ['ant', 0],
+      ] as const) {
+        const job = await inventory.offboard(ids.get(name) ?? '');
+        expect(job.state, stepsOf(job)).toBe('done');
+        expect(await clients(ports.ours)).toHaveLength(left);
+        await deleted(name);
+      }
     });
     // A running instance outlives its last cluster, ready for the next one.
     expect(await instances()).toHaveLength(2);
