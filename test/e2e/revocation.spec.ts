@@ -1,7 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import type { JobView } from './client.ts';
+import { handshakeOf } from './shown-certificates.ts';
 import { describeWorld, stepsOf, watched } from './world.ts';
 
 interface Shown {
@@ -14,8 +15,6 @@ interface Shown {
   readonly sightings: readonly { readonly host: string; readonly nickname: string; readonly goneAt: string | null }[];
 }
 
-const TRY = readFileSync(new URL('../../src/corosync/scripts/try-certificate.sh', import.meta.url), 'utf8');
-const NODE_DATABASE = '/etc/corosync/qdevice/net/nssdb';
 const ARBITER_DATABASE = '/etc/corosync/qnetd/nssdb';
 /** The lifetime of the NSS cache, plus a margin for a busy machine. */
 const EFFECTIVE_MS = 90_000;
@@ -37,10 +36,7 @@ describeWorld('A revocation', {}, (world) => {
     if (!shown) throw new Error(`${host} has no certificate`);
     return shown;
   };
-  const tried = async (node: LabHost): Promise<string> => {
-    const words = ['sh', '-c', TRY, 'try', NODE_DATABASE, world().lab.arbiter.address, '5403', 'duo'];
-    return (await node.run(words)).stdout;
-  };
+  const tried = (node: LabHost): Promise<string> => handshakeOf(world().lab, node, 'duo');
   /** Each connection with its port, which changes on a reconnect. */
   const connections = async (): Promise<string[]> => {
     const { stdout } = await world().lab.arbiter.run('corosync-qnetd-tool -l -v');
@@ -73,7 +69,7 @@ describeWorld('A revocation', {}, (world) => {
     const { client, lab } = world();
     const { id: certificateId } = await certificateOf('duo-1');
     const { id: jobId } = await client.post<JobView>(`/v1/certificates/${certificateId}/revoke`, {});
-    while ((await listNumber()) === null) await new Promise((resolve) => setTimeout(resolve, 200));
+    await expect.poll(listNumber, { timeout: 120_000, interval: 500 }).not.toBeNull();
     await client.post('/v1/freeze', { reason: 'a test' });
     expect((await client.jobEnd(jobId)).state).toBe('frozen');
     await client.ask('DELETE', '/v1/freeze', undefined, { 'if-match': '*' });
@@ -82,7 +78,7 @@ describeWorld('A revocation', {}, (world) => {
     expect(undone.state, stepsOf(undone)).toBe('undone');
     expect(await listNumber()).toBeNull();
     expect((await certificateOf('duo-1')).state).toBe('installed');
-    expect(await tried(lab.host('duo-1'))).toBe('accepted\n');
+    expect(await tried(lab.host('duo-1'))).toBe('accepted');
   });
 
   it('blocks new handshakes within about a minute, with no inquorate moment and no connection touched (invariants 1, 27)', async () => {
@@ -95,7 +91,7 @@ describeWorld('A revocation', {}, (world) => {
     process.stdout.write(`refused ${effectiveMs} ms after the list was published\n`);
     expect(effectiveMs).toBeLessThan(EFFECTIVE_MS);
     expect(await tried(lab.host('duo-1'))).toContain('REVOKED_CERT_ALERT');
-    expect(await tried(lab.host('duo-2'))).toBe('accepted\n');
+    expect(await tried(lab.host('duo-2'))).toBe('accepted');
     // An open connection outlives it: that is what "now" is for.
     expect(await connections()).toEqual(before);
     for (const node of record.nodes) expect(record.withoutDeviceVote(node), node).toEqual([]);
@@ -125,9 +121,9 @@ describeWorld('A revocation', {}, (world) => {
     expect(kept[0]).toContain(lab.host('duo-2').address);
     expect(record.withoutDeviceVote('duo-2')).toEqual([]);
     // The device retries every few seconds, and is refused each time.
-    await new Promise((resolve) => setTimeout(resolve, 12_000));
+    await pause(12_000);
     expect(await connections()).toEqual(kept);
-    expect(await tried(lab.host('duo-2'))).toBe('accepted\n');
+    expect(await tried(lab.host('duo-2'))).toBe('accepted');
   });
 
   it('appears on the CA’s revocation list along with off-boarded certificates', async () => {
@@ -145,21 +141,18 @@ describeWorld('A revocation', {}, (world) => {
 
   it('is followed within a minute or two by a scan that locates every certificate', async () => {
     const { client, lab } = world();
-    const until = performance.now() + 150_000;
-    for (;;) {
-      const shown = await certificateOf('duo-2');
-      const [seen] = shown.sightings;
-      if (seen) {
-        expect(seen).toMatchObject({ host: lab.host('duo-2').address, nickname: 'Cluster Cert', goneAt: null });
-        expect(shown.origin).toBe('ours');
-        break;
-      }
-      if (performance.now() > until) throw new Error('the certificate of duo-2 was not seen');
-      await new Promise((resolve) => setTimeout(resolve, 1_000));
-    }
+    const sightings = async () => (await certificateOf('duo-2')).sightings;
+    await expect.poll(sightings, { timeout: 150_000, interval: 2_000 }).not.toEqual([]);
+    const shown = await certificateOf('duo-2');
+    expect(shown.sightings[0]).toMatchObject({
+      host: lab.host('duo-2').address,
+      nickname: 'Cluster Cert',
+      goneAt: null,
+    });
+    expect(shown.origin).toBe('ours');
     const { items } = await client.get<{ items: { kind: string; data: { sha256: string } }[] }>(
       '/v1/audit/events?kind=certificate.seen&limit=100',
     );
-    expect(items.map(({ data }) => data.sha256)).toContain((await certificateOf('duo-2')).sha256);
+    expect(items.map(({ data }) => data.sha256)).toContain(shown.sha256);
   });
 });
