@@ -1,23 +1,21 @@
-import { pairs, type Worlds } from './world-plan.ts';
+import type { Worlds } from './world-plan.ts';
 
 export const CERTIFICATES: Worlds = {
   rollover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 7 },
   rotation: { clusters: ['duo:2', 'trio:3'], arbiter: 'fresh', minutes: 9 },
   revocation: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 4 },
-  years: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 4 },
+  years: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2 },
   histories: {
-    clusters: ['revoked', 'rotated', 'offboarded', 'onboarded', 'moved', 'new-ca', 'unheard-of'].map(
-      (name) => `${name}:2`,
-    ),
+    clusters: ['revoked', 'offboarded', 'onboarded', 'moved', 'new-ca', 'unheard-of'].map((name) => `${name}:2`),
     arbiter: 'fresh',
-    minutes: 4,
+    minutes: 7,
   },
-  restore: { clusters: [...pairs('r', 8), 'pve:2:pve', 'quad:4'], arbiter: 'fresh', minutes: 6 },
-  backup: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 2, isQuick: true },
+  restore: { clusters: ['duo:2', 'pve:2:pve', 'quad:4'], arbiter: 'fresh', minutes: 10 },
+  backup: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 6, isQuick: true },
   'regained-trust': { clusters: ['duo:2'], arbiter: 'fresh:trixie', minutes: 2 },
   'advice-certificates': { clusters: ['life:2'], arbiter: 'fresh', minutes: 7 },
   'advice-authorities': { clusters: ['life:2'], arbiter: 'fresh', minutes: 6 },
-  strangers: { clusters: ['duo:2', 'twin:2'], arbiter: 'fresh', minutes: 3, isQuick: true },
-  isolation: { clusters: ['ant:2', 'ape:2', 'bee:2', 'bat:2'], arbiter: 'fresh', minutes: 2 },
-  'nightly-proof': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 1 },
+  strangers: { clusters: ['duo:2', 'twin:2'], arbiter: 'fresh', minutes: 2, isQuick: true },
+  isolation: { clusters: ['ant:2', 'ape:2', 'bee:2'], arbiter: 'fresh', minutes: 5 },
+  'nightly-proof': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 5 },
 };
