@@ -78,10 +78,20 @@ const plainSession = (host: Login): string[] => {
   );
 };
 
+/** Behind a jump host, the limit includes the login there, and with it the time to type a password. */
+const connectSeconds = (login: JumpLogin | PinnedHost, mayAsk: boolean): number => {
+  if (!('jump' in login && login.jump)) return 10;
+  return mayAsk ? 120 : 40;
+};
+
 /** Without `IdentitiesOnly`, the keys of an agent come first, and may use up the host's `MaxAuthTries`. */
 const loginArguments = (login: JumpLogin | PinnedHost, { flags: { identity }, mayAsk }: Call): string[] => [
   ...configArguments(),
-  ...asOptions(`BatchMode=${mayAsk ? 'no' : 'yes'}`, 'ConnectTimeout=10', 'LogLevel=ERROR'),
+  ...asOptions(
+    `BatchMode=${mayAsk ? 'no' : 'yes'}`,
+    `ConnectTimeout=${connectSeconds(login, mayAsk)}`,
+    'LogLevel=ERROR',
+  ),
   ...(identity ? ['-i', identity, ...asOptions('IdentitiesOnly=yes')] : []),
   ...(login.alias ? asOptions(`HostName=${login.address}`) : []),
   '-p',
