@@ -53,7 +53,7 @@ describe('The cells', () => {
     expect(withoutRepeats(cells, faults).map(({ kind, step, fault }) => `${kind} ${step} ${fault}`)).toEqual([
       'onboard write kill-9',
       'offboard confirm kill-9',
-      'onboard write flushed',
+      'offboard write flushed',
     ]);
   });
 

@@ -13,7 +13,7 @@ export const refuseInvalidNames = (): void => {
     }),
     vi
       .spyOn(dns.promises, 'lookup')
-      .mockImplementation((name, options) =>
+      .mockImplementation((name: string, options: dns.LookupOneOptions = {}) =>
         name.endsWith('.invalid') ? Promise.reject(notFound(name)) : real.promised(name, options),
       ),
   ];
