@@ -89,8 +89,8 @@ require_same_settings() {
 write_unit() {
   # Versions before 1.0 do not tell systemd when they answer.
   if [ -e "$BASE/current/dist/src/platform/systemd/notify-ready.js" ]; then type=notify; else type=simple; fi
-  [ ! -e "$UNIT" ] || grep -q "$BASE/current" "$UNIT" || cp -p "$UNIT" "$UNIT.before-install"
-  cat >"$UNIT" <<TEXT
+  [ ! -e "$UNIT" ] || grep -q "$BASE/current" "$UNIT" || cp -p "$UNIT" "$UNIT.before-install" || return
+  cat >"$UNIT" <<TEXT || return
 # Written by "umpire install". Put settings into $SETTINGS, and other changes into "systemctl edit umpire".
 [Unit]
 Description=Umpire, the external votes of many Corosync clusters
@@ -119,8 +119,7 @@ ReadWritePaths=$DATA $BACKUPS
 [Install]
 WantedBy=multi-user.target
 TEXT
-  systemctl daemon-reload
-  systemctl enable --quiet umpire
+  systemctl daemon-reload && systemctl enable --quiet umpire
 }
 
 # Fails as soon as the process ends. Migrations can take minutes.

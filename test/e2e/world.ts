@@ -68,7 +68,10 @@ export const watched = async <T>(
 ): Promise<{ result: T; record: SampleRecord }> => {
   const sampler = lab.sampler([...clusters]);
   await sampler.start();
-  const result = await work().finally(() => undefined);
+  const result = await work().catch(async (thrown: unknown) => {
+    await sampler.stop();
+    throw thrown;
+  });
   const record = await sampler.stop();
   record.assertNeverInquorate({ ...STRICTNESS, ...only });
   return { result, record };

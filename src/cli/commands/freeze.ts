@@ -7,7 +7,7 @@ import { restoreBehind } from '../restore-behind.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 
-/** Waits until the hosts have been read, so that nobody agrees to half a list. */
+/** Waits until all hosts have been read, because the findings that the user confirms are incomplete before that. */
 const comparedRestore = async ({ umpire, terminal }: Session, freeze: Freeze): Promise<Restore | null> => {
   let restore = await restoreBehind(umpire, freeze);
   if (restore?.comparedAt === null) terminal.say('Waiting until the hosts have been compared with the backup…');

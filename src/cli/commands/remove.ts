@@ -64,7 +64,7 @@ const retire = (session: Session, arbiter: Arbiter, customer: Pick<Hit, 'id' | '
     'Stop it, and delete its key?',
   );
 
-/** The service starts some by itself, such as the test of a standby. */
+/** The service starts some jobs by itself, such as the test of a standby, and they would block the deletion. */
 const awaitJobsOf = async ({ umpire }: Session, { id: arbiterId }: Arbiter): Promise<void> => {
   for (const state of ['queued', 'running'] as const)
     for (const job of await collect(umpire.jobs.all({ arbiterId, state }))) await umpire.jobs.follow(job);
