@@ -21,7 +21,7 @@ const { app } = umpire;
 let stop: Extract<Order, { kind: 'stop-at' }> | null = null;
 let goOn: () => void = () => undefined;
 let failsLast = false;
-const firstOrder = process.env[AWAIT_ORDER] ? once(process, 'message') : null;
+let nextOrder = process.env[AWAIT_ORDER] ? once(process, 'message') : null;
 
 const report = (told: Report): Promise<unknown> => new Promise((sent) => process.send?.(told, sent));
 
@@ -45,7 +45,7 @@ const isLast = async (step: JobStep): Promise<boolean> => {
 };
 
 app.get(StepWatch).observe(async (moment, step, way) => {
-  await firstOrder;
+  await nextOrder;
   await stopIfOrdered({ way, step: step.name, subject: step.subject, moment });
   if (failsLast && way === 'do' && moment === 'effected' && (await isLast(step)))
     throw new Error('made to fail by a test');
@@ -82,6 +82,9 @@ const obey = async (order: Order): Promise<void> => {
   switch (order.kind) {
     case 'forget':
       return forget();
+    case 'hold':
+      nextOrder = once(process, 'message');
+      return;
     case 'stop-at':
       stop = order;
       return;

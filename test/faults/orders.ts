@@ -12,6 +12,8 @@ export interface Point {
 export type Order =
   /** Forgets every order before this one. */
   | { readonly kind: 'forget' }
+  /** Holds the steps of every job until the next order. */
+  | { readonly kind: 'hold' }
   /** At each of these points, once: report, and then die by kill -9 or wait. */
   | { readonly kind: 'stop-at'; readonly points: readonly Point[]; readonly then: 'die' | 'wait' }
   /** Continues from where it stopped. */
@@ -23,7 +25,7 @@ export type Order =
   /** Delivers a job twice more while it runs: by the queue, and by two runners at once. */
   | { readonly kind: 'deliver-twice'; readonly jobId: string };
 
-/** With this variable set, a new process holds its steps until it has got an order. */
+/** With this variable set, a new process begins as after the order `hold`. */
 export const AWAIT_ORDER = 'AWAIT_ORDER';
 
 export type Numbered = Order & { readonly number: number };

@@ -93,8 +93,10 @@ const runJob = async (
   await service.order({ kind: 'forget' });
   for (const cell of trial) await fault.prepare?.(service, cell);
   if (trial[0].way === 'undo') await service.order({ kind: 'fail-last' });
-  await service.order(stopsAt(lane, fault, trial));
+  // Otherwise a kill at the first step could come before the answer with the job's id.
+  await service.order({ kind: 'hold' });
   const { id: jobId } = await lane.ask(kind);
+  await service.order(stopsAt(lane, fault, trial));
   const struck = await strikeEach(lane, service, trial, fault, jobId);
   const ended = await endOf(lane, jobId);
   const thawed = ended?.state === 'frozen' ? await thaw(lane, jobId) : null;

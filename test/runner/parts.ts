@@ -66,7 +66,7 @@ export const allParts = (): Part[] => [
       limitMinutes: 30,
     },
     // Last, because it leaves the other lane little of the processors.
-    { name: 'e2e', argv: script('e2e/run.ts'), needs: ['lab', 'build'], limitMinutes: 150 },
+    { name: 'e2e', argv: script('e2e/run.ts'), needs: ['lab', 'tools', 'build'], limitMinutes: 150 },
   ]),
 ];
 

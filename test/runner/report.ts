@@ -30,8 +30,8 @@ export const whatFailed = (log: readonly string[]): string[] => {
 
 /** A line of Vitest's report, except for end-to-end suites: ` ✓ |unit| test/unit/a.spec.ts (3 tests) 1234ms`. */
 const OF_VITEST = /^ [✓❯×] +(?:\|?\w+\|? +)?(?!test\/e2e)(?<suite>\S+\.spec\.ts) \(.*\) (?<ms>\d+)ms$/u;
-/** A suite of `test/e2e/run.ts`: `end to end, tour: passed in 123 s`. */
-const OF_E2E = /^(?<suite>end to end, [\w-]+): \w+ in (?<seconds>\d+) s$/u;
+/** A suite of `test/e2e/run.ts`: `end to end, tour: passed in 123 s, with 45 s of processor time`. */
+const OF_E2E = /^(?<suite>end to end, [\w-]+): \w+ in (?<seconds>\d+) s,/u;
 
 /** One line for each suite in the logs, slowest first. */
 export const durations = (log: readonly string[]): string[] =>

@@ -45,6 +45,22 @@ RateLimitIntervalSec=0
 RuntimeMaxUse=32M
 CONF
 
+# corosync spins for up to a millisecond before each timer, because libqb rounds its waits down. With dozens of nodes on one
+# machine that adds up to a tenth of its processors. Timer slack ends the spinning, but real-time threads get none, so the main
+# thread gets the highest ordinary priority instead.
+cat >/usr/lib/umpire-lab-timer-slack <<'SCRIPT'
+#!/bin/sh
+chrt --other --pid 0 "$1"
+echo 2000000 >"/proc/$1/timerslack_ns"
+echo -20 >"/proc/$1/autogroup"
+SCRIPT
+chmod 755 /usr/lib/umpire-lab-timer-slack
+install -d /usr/lib/systemd/system/corosync.service.d
+cat >/usr/lib/systemd/system/corosync.service.d/lab.conf <<'CONF'
+[Service]
+ExecStartPost=-/usr/lib/umpire-lab-timer-slack $MAINPID
+CONF
+
 cat >/usr/lib/systemd/system/umpire-lab-sampler.service <<'UNIT'
 [Unit]
 Description=Lab: records the quorum of this node
@@ -56,7 +72,7 @@ StartLimitIntervalSec=0
 # The sampler stamps real time even where the lab has moved the host's clock.
 Environment=FAKETIME=+0
 ExecStart=/usr/bin/python3 -I /run/umpire-lab/lib/sampler.py /run/umpire-lab/sampling
-# A real-time priority, below corosync's own: on a busy machine the sampler still runs on time. It needs 1 % of a core.
+# A real-time priority: on a busy machine the sampler still runs on time. It needs 1 % of a core.
 CPUSchedulingPolicy=rr
 CPUSchedulingPriority=1
 Restart=always
