@@ -42,16 +42,9 @@ export class SessionChannels {
 
   /** @returns a channel in which nothing has run, or why the host gave none */
   async take(): Promise<ClientChannel | Error> {
-    while (this.#spare) {
-      const opening = this.#spare;
-      this.#spare = null;
-      const spare = await opening;
-      if (spare instanceof Error) this.#opensAhead = false;
-      else if (isOpen(spare)) return spare;
-    }
-    const channel = await this.#open();
+    const channel = await this.#spareOrNew();
     // sshd frees a closed session only after all packets that it has read together, so it may have counted the one that has just ended.
-    return channel instanceof Error && 'reason' in channel ? this.#open() : channel;
+    return channel instanceof Error && 'reason' in channel ? this.#spareOrNew() : channel;
   }
 
   /** @param onAnswer called before any output of the line is read */
@@ -61,6 +54,17 @@ export class SessionChannels {
     callbacks.push(onAnswer);
     this.#client._protocol.exec(outgoing.id, line, true);
     if (this.#opensAhead) this.#spare ??= this.#open();
+  }
+
+  async #spareOrNew(): Promise<ClientChannel | Error> {
+    while (this.#spare) {
+      const opening = this.#spare;
+      this.#spare = null;
+      const spare = await opening;
+      if (spare instanceof Error) this.#opensAhead = false;
+      else if (isOpen(spare)) return spare;
+    }
+    return this.#open();
   }
 
   #open(): Promise<ClientChannel | Error> {
