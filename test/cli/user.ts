@@ -6,17 +6,15 @@ import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { vi } from 'vitest';
 import { COMPILE_CACHE, PROJECT } from '../machine/build.ts';
+import { QUICK_START } from '../machine/node.ts';
 
 export const COMMAND = join(PROJECT, 'dist/umpire.cjs');
+const UMPIRE = [process.execPath, ...QUICK_START, COMMAND];
+
+const inShell = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
 
 /** For a `User` whose one argument is a line of shell, in which `umpire` is the command. */
-export const IN_A_SHELL = [
-  'sh',
-  '-c',
-  'node=$0 command=$1; umpire() { "$node" "$command" "$@"; }; eval "$2"',
-  process.execPath,
-  COMMAND,
-];
+export const IN_A_SHELL = ['sh', '-c', `umpire() { ${UMPIRE.map(inShell).join(' ')} "$@"; }; eval "$0"`];
 
 export interface Ran {
   readonly exitCode: number | null;
@@ -63,15 +61,13 @@ export class Running {
   }
 }
 
-const inShell = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
-
 /** Somebody who runs the built `umpire` command, with a home directory of their own. */
 export class User implements Disposable {
   readonly home = mkdtempSync(join(tmpdir(), 'umpire-user-'));
   readonly env: Record<string, string | undefined>;
   readonly #command: readonly string[];
 
-  constructor(env: Record<string, string | undefined> = {}, command: readonly string[] = [process.execPath, COMMAND]) {
+  constructor(env: Record<string, string | undefined> = {}, command: readonly string[] = UMPIRE) {
     this.env = {
       PATH: process.env['PATH'],
       HOME: this.home,

@@ -7,6 +7,7 @@ import { expect } from 'vitest';
 import { COMMAND } from '../cli/user.ts';
 import type { Client, Finding } from './client.ts';
 import { TOKEN, type Service } from './service.ts';
+import { QUICK_START } from '../machine/node.ts';
 
 const CLI = new URL('../../dist/src/local-commands.js', import.meta.url).pathname;
 
@@ -20,9 +21,9 @@ export interface RestoreView {
 
 /** Runs the `umpire` command with the settings of a service. @returns the lines that it printed */
 export const umpire = async ({ dataDirectory }: Service, ...args: string[]): Promise<string[]> =>
-  (await promisify(execFile)(process.execPath, [CLI, ...args], { env: { UMPIRE_DATA: dataDirectory } })).stdout.split(
-    '\n',
-  );
+  (
+    await promisify(execFile)(process.execPath, [...QUICK_START, CLI, ...args], { env: { UMPIRE_DATA: dataDirectory } })
+  ).stdout.split('\n');
 
 export const comparison = async (client: Client): Promise<RestoreView> => {
   const look = () => client.get<RestoreView>('/v1/restore');

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Client } from './client.ts';
 import { COMPILE_CACHE } from '../machine/build.ts';
+import { QUICK_START } from '../machine/node.ts';
 
 const MAIN = new URL('./plain-service.ts', import.meta.url).pathname;
 export const TOKEN = 'an-admin-token-for-tests-only-0123456789';
@@ -122,7 +123,7 @@ const launch = (
   directory: string,
   port: number,
 ): ChildProcess => {
-  const child = spawn(process.execPath, [main], {
+  const child = spawn(process.execPath, [...QUICK_START, main], {
     stdio: ['ignore', 'pipe', 'pipe', ...(listener ? (['ipc'] as const) : [])],
     env: {
       PATH: process.env['PATH'],

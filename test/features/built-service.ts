@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { COMPILE_CACHE, isStale, PROJECT } from '../machine/build.ts';
+import { QUICK_START } from '../machine/node.ts';
 
 /** A start takes seconds of processor time, of which a busy machine may give it a tenth. */
 const START_MS = 100_000;
@@ -49,7 +50,7 @@ export class Run {
   readonly #ended: Promise<number | string>;
 
   constructor(build: Build, env: Readonly<Record<string, string>>) {
-    this.process = spawn(process.execPath, [build.main], {
+    this.process = spawn(process.execPath, [...QUICK_START, build.main], {
       env: { PATH: process.env['PATH'], NODE_COMPILE_CACHE: COMPILE_CACHE, UMPIRE_LISTEN: '127.0.0.1:0', ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
     });

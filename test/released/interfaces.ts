@@ -4,6 +4,7 @@ import * as client from '../../client/umpire.ts';
 import { makeProgram } from '../../src/cli/program.ts';
 import { SETTING_NAMES } from '../../src/platform/config/config.ts';
 import { COMMAND } from '../cli/user.ts';
+import { QUICK_START } from '../machine/node.ts';
 
 /**
  * What scripts and programs rely on besides the API, one sentence each. A later version keeps every sentence of `offers` true,
@@ -51,7 +52,9 @@ const requirementsOf = ([name, { options, registeredArguments }]: [string, Comma
 ];
 
 const localFlagsOf = (name: string): string[] => {
-  const { stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...name.split(' '), '--help'], { encoding: 'utf8' });
+  const { stdout, stderr } = spawnSync(process.execPath, [...QUICK_START, COMMAND, ...name.split(' '), '--help'], {
+    encoding: 'utf8',
+  });
   const usage = `${stdout}${stderr}`.split('\n').filter((line) => line.startsWith(`umpire ${name}`));
   return [...new Set(usage.join(' ').match(/--[a-z-]+/g))].map((flag) => `umpire ${name} takes ${flag}`);
 };

@@ -4,6 +4,7 @@ import { Agent, get, type IncomingMessage, type RequestOptions } from 'node:http
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { COMPILE_CACHE } from '../machine/build.ts';
+import { QUICK_START } from '../machine/node.ts';
 import { answerOf, type Answer } from './answer.ts';
 
 /** Recorded data knows this token, so that the service keeps it when it starts. */
@@ -39,7 +40,7 @@ export const startOffline = async (options: OfflineOptions): Promise<OfflineServ
   const socketPath = join(dataDirectory, 'http.sock');
   const service = fork(join(import.meta.dirname, 'serve.ts'), [main, String(time), socketPath], {
     execPath: 'unshare',
-    execArgv: [...UNSHARE, process.execPath],
+    execArgv: [...UNSHARE, process.execPath, ...QUICK_START],
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     env: {
       PATH: process.env['PATH'],
