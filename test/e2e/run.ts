@@ -6,7 +6,6 @@ import { Lab, labObstacle } from '../lab/lab.ts';
 import { unpackOn } from '../lab/packages.ts';
 import { RELEASES } from '../lab/plan.ts';
 import { COMPILE_CACHE, PROJECT } from '../machine/build.ts';
-import { QUICK_START } from '../machine/node.ts';
 import { runsEverything, SELECTION } from '../runner/selection.ts';
 import { sideBySide, type Room } from '../runner/side-by-side.ts';
 import { bundleService } from './bundle.ts';
@@ -46,16 +45,7 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal
 
 /** Prints the suite's output when it has ended. @returns whether it passed */
 const runVitest = async (suite: string, lab: Lab): Promise<boolean> => {
-  const vitest = [
-    process.execPath,
-    ...QUICK_START,
-    VITEST,
-    'run',
-    '--project',
-    'e2e',
-    ...selection,
-    `test/e2e/${suite}.spec.ts`,
-  ];
+  const vitest = [process.execPath, VITEST, 'run', '--project', 'e2e', ...selection, `test/e2e/${suite}.spec.ts`];
   const [program = '', ...args] = lab.network.inController(vitest);
   // In a session of its own, it gets a share of the processors of its own (sched(7), "autogroup").
   const child = spawn(program, args, {

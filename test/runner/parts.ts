@@ -7,10 +7,10 @@ import { runsEverything, SELECTION } from './selection.ts';
 export type Need = 'tools' | 'shellcheck' | 'lab' | 'build';
 
 /**
- * Lanes run side by side, and the parts of a lane one after another. A third lane would leave each test too little of two
- * cores. Whatever starts a lab is in one lane, because real daemons miss their deadlines if there are too many.
+ * Lanes run side by side, and the parts of a lane one after another. Whatever starts a lab is in one lane, because real daemons
+ * miss their deadlines if there are too many. Installing the package uses only one core, so it must not be left for the end.
  */
-export type Lane = 'labs' | 'others';
+export type Lane = 'labs' | 'package' | 'others';
 
 /** One part of `npm test`: a program that exits with 0 on success. */
 export interface Part {
@@ -50,11 +50,11 @@ export const allParts = (): Part[] => [
     { name: 'lint', argv: tool('oxlint/bin/oxlint'), needs: [], limitMinutes: 10 },
     { name: 'format', argv: tool('oxfmt/bin/oxfmt', '--check'), needs: [], limitMinutes: 10 },
     { name: 'shell', argv: ['shellcheck', ...shellFiles()], needs: ['shellcheck'], limitMinutes: 10 },
-    { name: 'unit', argv: suite('unit', '--maxWorkers=3'), needs: ['tools'], limitMinutes: 30 },
-    { name: 'package', argv: suite('package'), needs: ['build'], limitMinutes: 30 },
+    { name: 'unit', argv: suite('unit', '--maxWorkers=3'), needs: ['tools'], limitMinutes: 45 },
     // These tests mostly wait for leases and deadlines, so more of them than there are processors run at once.
-    { name: 'features', argv: suite('features', '--maxWorkers=5'), needs: ['tools', 'build'], limitMinutes: 70 },
+    { name: 'features', argv: suite('features', '--maxWorkers=5'), needs: ['tools', 'build'], limitMinutes: 120 },
   ]),
+  { name: 'package', lane: 'package', argv: suite('package'), needs: ['build'], limitMinutes: 30 },
   ...inLane('labs', [
     { name: 'lab', argv: suite('lab'), needs: ['lab'], limitMinutes: 30 },
     { name: 'demo', argv: script('demo/demo.ts', '--once'), needs: ['lab', 'build'], limitMinutes: 5 },
