@@ -10,13 +10,16 @@ describe.skipIf(labObstacle() !== null)('One server that is both Umpire and the 
   let lab: Lab;
   const run = (line: string) => lab.arbiter.run(line, { allowFailure: true, timeoutMs: 300_000 });
   const umpire = (args: string) => run(`/usr/local/bin/umpire ${args}`);
+  const setUpServer = async (): Promise<void> => {
+    // As on a cloud machine, the name leads to no interface of the server itself.
+    await lab.arbiter.run(`echo '10.77.200.9 ${NAME}' >>/etc/hosts`);
+  };
 
   beforeAll(async () => {
     lab = await Lab.attach();
     await unpackPackage(lab.arbiter);
+    await setUpServer();
     for (const node of lab.cluster('duo').nodes) await node.run(`echo '${lab.arbiter.address} ${NAME}' >>/etc/hosts`);
-    // As on a cloud machine, the name leads to no interface of the server itself.
-    await lab.arbiter.run(`echo '10.77.200.9 ${NAME}' >>/etc/hosts`);
   });
 
   it('is installed by one command, which says that it needs the heartbeat', async () => {
@@ -65,5 +68,35 @@ describe.skipIf(labObstacle() !== null)('One server that is both Umpire and the 
     expect(await umpire(`${redirect} --port 80`)).toMatchObject({ exitCode: 0 });
     expect(await umpire('reconcile duo --yes')).toMatchObject({ exitCode: 0 });
     expect(await lab.cluster('duo').nodes[0]?.readFile('/etc/corosync/corosync.conf')).toContain('port: 80\n');
+  });
+
+  it('is replaced by a new server, with nothing but a backup and the key file', async () => {
+    const succeeds = async (line: string): Promise<string> => {
+      const { exitCode, stdout, stderr } = await run(`PATH=$PATH:/usr/local/bin; ${line}`);
+      expect(exitCode, `${line}\n${stdout}${stderr}`).toBe(0);
+      return stdout;
+    };
+    const [backup] = (await succeeds('umpire backup')).split('\n');
+    const saved = {
+      backup: await succeeds(`base64 ${backup}`),
+      'umpire-kek': await succeeds('base64 /etc/umpire-kek'),
+    };
+    await lab.reset('arbiter');
+    await setUpServer();
+    await succeeds('cd /etc/ssh && rm ssh_host_* && ssh-keygen -A && systemctl restart ssh');
+    for (const [name, text] of Object.entries(saved))
+      await lab.arbiter.writeFile(`/root/${name}`, Buffer.from(text, 'base64'), 0o600);
+
+    await succeeds(`${INSTALL} --tunnel-address ${NAME}`);
+    await succeeds('systemctl stop umpire');
+    await succeeds('install -o umpire -m 0600 /root/umpire-kek /etc/umpire-kek');
+    await succeeds('umpire restore /root/backup');
+    await succeeds('systemctl start umpire');
+    await succeeds('umpire unfreeze --yes');
+    await succeeds(`umpire rebuild ${NAME} --old-host-is-off --yes`);
+
+    await succeeds('umpire wait duo');
+    for (const node of lab.cluster('duo').nodes) expect(await hasVote(node), node.name).toBe(true);
+    expect(await succeeds('grep umpire /root/.ssh/authorized_keys')).toMatch(/^restrict,from="127.0.0.1" .*\n$/);
   });
 });

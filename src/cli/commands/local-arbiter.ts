@@ -1,10 +1,8 @@
 import type { Credential } from '../../../client/umpire.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { authoriseLocally, localSshd } from '../hosts/local-sshd.ts';
+import { authoriseLocally, localSshd, LOOPBACK } from '../hosts/local-sshd.ts';
 import { Records } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
-
-const LOOPBACK = '127.0.0.1';
 
 const ADVICE = `Let the nodes reach TCP ports 5410 to 5909 of this server; each customer gets the next one.
 If this server fails, the votes and the alerts fail together, so it needs an outside heartbeat:

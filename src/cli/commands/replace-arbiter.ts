@@ -3,6 +3,7 @@ import type { Arbiter, Credential, Promotion, Replacement } from '../../../clien
 import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { find } from '../find.ts';
+import { authoriseLocally, canAuthoriseLocally } from '../hosts/local-sshd.ts';
 import { hostLabel, type Login } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
@@ -67,10 +68,13 @@ const rebuild = async (session: Session, name: string, text: string | undefined,
   const trust = new Trust(session, flags);
   const host = await trust.scan({ ...login, user: credential.user });
   if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
+  const isLocal = canAuthoriseLocally(host);
+  if (isLocal) trust.add([host.fingerprint]);
   const wasAsked = await trust.confirm([host]);
   if (!flags.plan) {
     if (!wasAsked) await session.confirm(`Add Umpire's SSH key to ${host.user}@${hostLabel(host)}?`);
-    await trust.letIn(host, credential);
+    if (isLocal) authoriseLocally(credential.publicKey);
+    else await trust.letIn(host, credential);
   }
   const { address, sshPort, via, fingerprint: hostKeyFingerprint } = host;
   const { voteAddress, oldHostIsOff, oldHostAddress } = flags;

@@ -1,13 +1,16 @@
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { fingerprintsIn } from './fingerprints.ts';
+import type { PinnedHost } from './own-ssh.ts';
 
 /* The SSH server of the machine on which the command runs. */
 
+export const LOOPBACK = '127.0.0.1';
 const SSHD = '/usr/sbin/sshd';
+const HOST_KEYS = '/etc/ssh';
 
 const textOf = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
 
@@ -31,6 +34,22 @@ export const localSshd = (): { sshPort: number; fingerprints: string[] } => {
     fingerprints: valuesOf('hostkey').flatMap((path) => fingerprintsIn(textOf(`${path}.pub`))),
   };
 };
+
+/** A loopback port may also be forwarded to another host, so the host key decides. */
+const isThisMachine = ({ address, via, fingerprint }: PinnedHost): boolean =>
+  address === LOOPBACK &&
+  !via &&
+  existsSync(SSHD) &&
+  readdirSync(HOST_KEYS)
+    .filter((name) => name.endsWith('_key.pub'))
+    .some((name) => fingerprintsIn(textOf(join(HOST_KEYS, name))).includes(fingerprint));
+
+/**
+ * Whether the command can let a key in to this host without SSH.
+ * @throws Stop if the host is this machine, but its sshd would refuse root
+ */
+export const canAuthoriseLocally = (host: PinnedHost): boolean =>
+  userInfo().uid === 0 && host.user === 'root' && isThisMachine(host) && localSshd().sshPort === host.sshPort;
 
 export const localLineOf = (publicKey: string): string => `restrict,from="127.0.0.1" ${publicKey.trim()}`;
 
