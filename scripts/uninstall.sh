@@ -66,7 +66,7 @@ TEXT
     echo '- The tunnels to this server end. No vote passes through them. Their nodes keep trying to call in,'
     echo '  until you run "sh /etc/umpire-tunnel/remove" on each.'
   fi
-  echo 'To take the vote, the key, the agent and the tunnel off a cluster, first run: umpire offboard NAME --remove-key'
+  echo 'To take the vote, the key, the agent and the tunnel off a cluster, first run: umpire remove NAME'
   echo
 }
 
