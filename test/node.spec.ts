@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
@@ -157,17 +158,13 @@ describe('scripts/node.sh, which finds the Node that the project runs on', () =>
     expect(await run(root)).toEqual({ code: 0, said: 'Installing Node 24 for Umpire\nno channel\n42\n' });
   });
 
-  it.skipIf(isMicromambaSkipped)(
-    `uses conda-forge's if possible${whyMicromambaSkipped}`,
-    { tags: 'thorough' },
-    async () => {
-      expect(MICROMAMBA, NO_MICROMAMBA).not.toBe('');
-      const root = project({ node: '20.20.2', tools: { micromamba: `exec '${MICROMAMBA}' "$@"\n` } });
-      downloads = 0;
-      const { code, said } = await run(root, 'process.version');
-      expect({ code, downloads }).toEqual({ code: 0, downloads: 0 });
-      expect(said).toMatch(/^Installing Node 24 for Umpire\n(?:.*\n)*v24\./);
-      expect((await run(root, 'process.version')).said).toMatch(/^v24\.\S+\n$/);
-    },
-  );
+  it.skipIf(isMicromambaSkipped)(`uses conda-forge's if possible${whyMicromambaSkipped}`, async () => {
+    expect(MICROMAMBA, NO_MICROMAMBA).not.toBe('');
+    const root = project({ node: '20.20.2', tools: { micromamba: `exec '${MICROMAMBA}' "$@"\n` } });
+    downloads = 0;
+    const { code, said } = await run(root, 'process.version');
+    expect({ code, downloads }).toEqual({ code: 0, downloads: 0 });
+    expect(said).toMatch(/^Installing Node 24 for Umpire\n(?:.*\n)*v24\./);
+    expect((await run(root, 'process.version')).said).toMatch(/^v24\.\S+\n$/);
+  });
 });

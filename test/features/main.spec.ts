@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import {
   chmodSync,
   existsSync,
@@ -63,27 +64,23 @@ describe('the service as a process', () => {
     expect(run.stderr).not.toContain(ADMIN);
   });
 
-  it('listens on IPv6, and prints a URL that a browser accepts', { tags: 'thorough' }, async () => {
+  it('listens on IPv6, and prints a URL that a browser accepts', async () => {
     const url = await start({ UMPIRE_LISTEN: '[::1]:0' }).listening();
     expect(url).toMatch(/^http:\/\/\[::1\]:\d+$/);
     await supertest(url).get('/healthz').expect(200);
   });
 
-  it.each(['SIGTERM', 'SIGINT'] as const)(
-    'exits with 0 on %s, and releases everything',
-    { tags: 'thorough' },
-    async (signal) => {
-      const run = start();
-      await run.listening();
-      expect(await run.end(signal)).toBe(0);
-      expect(readdirSync(data).filter((name) => name.endsWith('-wal'))).toEqual([]);
-      const again = start();
-      await again.listening();
-      expect(await again.end('SIGTERM')).toBe(0);
-    },
-  );
+  it.each(['SIGTERM', 'SIGINT'] as const)('exits with 0 on %s, and releases everything', async (signal) => {
+    const run = start();
+    await run.listening();
+    expect(await run.end(signal)).toBe(0);
+    expect(readdirSync(data).filter((name) => name.endsWith('-wal'))).toEqual([]);
+    const again = start();
+    await again.listening();
+    expect(await again.end('SIGTERM')).toBe(0);
+  });
 
-  it('finishes the current request before it exits', { tags: 'thorough' }, async () => {
+  it('finishes the current request before it exits', async () => {
     const run = start();
     const url = await run.listening();
     const posting = Array.from({ length: 20 }, (_, index) =>
@@ -102,7 +99,7 @@ describe('the service as a process', () => {
     expect(items.length).toBeGreaterThanOrEqual(acknowledged);
   });
 
-  it('keeps what it acknowledged after kill -9 (invariants 8 and 24)', { tags: 'thorough' }, async () => {
+  it('keeps what it acknowledged after kill -9 (invariants 8 and 24)', async () => {
     const run = start();
     const url = await run.listening();
     const answer = await supertest(url).post('/v1/customers').auth(ADMIN, { type: 'bearer' }).send({ name: 'Kept' });
@@ -125,24 +122,20 @@ describe('the service as a process', () => {
     expect(readdirSync(data)).toEqual([]);
   });
 
-  it(
-    'exits with 75 if another process uses the same data; a killed one leaves no lock',
-    { tags: 'thorough' },
-    async () => {
-      const first = start();
-      const url = await first.listening();
-      const second = start();
-      expect(await second.ended).toBe(75);
-      expect(second.stderr.trim()).toBe(
-        `process ${first.process.pid} of this service is already using the data directory ${data}. Stop it first.`,
-      );
-      await customers(url).expect(200);
-      await first.end('SIGKILL');
-      await start().listening();
-    },
-  );
+  it('exits with 75 if another process uses the same data; a killed one leaves no lock', async () => {
+    const first = start();
+    const url = await first.listening();
+    const second = start();
+    expect(await second.ended).toBe(75);
+    expect(second.stderr.trim()).toBe(
+      `process ${first.process.pid} of this service is already using the data directory ${data}. Stop it first.`,
+    );
+    await customers(url).expect(200);
+    await first.end('SIGKILL');
+    await start().listening();
+  });
 
-  it('ends with "umpire serve", even if that is killed', { tags: 'thorough' }, async () => {
+  it('ends with "umpire serve", even if that is killed', async () => {
     using user = new User({ UMPIRE_DATA: data, UMPIRE_LISTEN: '127.0.0.1:0' });
     const serving = user.start('serve');
     await serving.says(/listening on/);
@@ -151,7 +144,7 @@ describe('the service as a process', () => {
     expect(readdirSync(data).filter((name) => /-wal$|\.pid$/.test(name))).toEqual([]);
   });
 
-  it('reports a port that is in use and exits instead of hanging', { tags: 'thorough' }, async () => {
+  it('reports a port that is in use and exits instead of hanging', async () => {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
@@ -174,7 +167,7 @@ describe('the service as a process', () => {
     expect(second.stdout).not.toContain('ump_');
   });
 
-  describe('and its key-encryption key', { tags: 'thorough' }, () => {
+  describe('and its key-encryption key', () => {
     const credential = (url: string) =>
       supertest(url)
         .post('/v1/ssh-credentials')

@@ -1,4 +1,7 @@
-/** @module-tag pgbouncer */
+/**
+ * @module-tag pgbouncer
+ * @module-tag thorough
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

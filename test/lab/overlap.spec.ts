@@ -16,7 +16,7 @@ const OVERLAP = ['two quorate halves: {1} and {2}'];
 /* docs/explanation/safety.md, "What corosync itself allows". Node 2 loses every split. */
 describeInOwnLab(
   'a link failure that corosync has not noticed yet',
-  { quick: true, clusters: CLUSTERS.map((name) => `${name}:2`) },
+  { clusters: CLUSTERS.map((name) => `${name}:2`) },
   (lab) => {
     const nodesOf = (name: string) => lab().cluster(name).nodes as [LabHost, LabHost];
 

@@ -12,7 +12,6 @@ const MASTER = '/etc/pve/corosync.conf';
 const LOCAL = '/etc/corosync/corosync.conf';
 const LOCK = '/etc/pve/priv/lock/file-corosync_conf';
 const RUNNING = "corosync-cmapctl -g totem.config_version | sed 's/.*= //'";
-const SLOW = { tags: 'thorough' };
 
 /** What a command prints, also if it fails. */
 const on = async (host: LabHost, line: string): Promise<string> =>
@@ -25,7 +24,7 @@ const membersOn = async (host: LabHost): Promise<unknown> => JSON.parse(await ho
 const reloadsOn = async (host: LabHost): Promise<number> =>
   Number(await on(host, "journalctl --sync; journalctl -u corosync | grep -c 'Config reload requested'"));
 
-describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'], quick: true }, (lab) => {
+describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'] }, (lab) => {
   const one = () => lab().host('pve-1');
   const two = () => lab().host('pve-2');
   const onBoth = (line: string): Promise<string[]> => Promise.all([on(one(), line), on(two(), line)]);
@@ -142,7 +141,7 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'], q
     await formed();
   });
 
-  it("keeps a copy on each node, and loses one side's writes when two quorate halves merge", SLOW, async () => {
+  it("keeps a copy on each node, and loses one side's writes when two quorate halves merge", async () => {
     await lab().partition(['pve-1'], ['pve-2']);
     for (const node of [one(), two()]) {
       await eventually(() => on(node, 'corosync-quorumtool -s')).toMatch(/Quorate: +No/);
@@ -155,7 +154,7 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'], q
     expect((await onBoth('cd /etc/pve; ls from-*')).join()).toMatch(/^(from-pve-\d),\1$/);
   });
 
-  it('completes a waiting write on the node that keeps quorum, and the other cannot rejoin', SLOW, async () => {
+  it('completes a waiting write on the node that keeps quorum, and the other cannot rejoin', async () => {
     await prepareStockArbiter(lab());
     await setUpByStockFlow(lab(), 'pve');
     expect(await one().readFile(MASTER)).toMatch(/host: 10.77.0.2\n +tls: on\n/);
@@ -170,7 +169,7 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'], q
     await formed();
   });
 
-  it('changes nodes as pvecm does: keys sorted, comments dropped, the device left alone', SLOW, async () => {
+  it('changes nodes as pvecm does: keys sorted, comments dropped, the device left alone', async () => {
     const before = await one().readFile(MASTER);
     await one().run('pvecm addnode pve-3 --nodeid 3 --link0 10.77.1.3 && pvecm delnode pve-3');
     const expected = before.replace('# a comment\n', '').replace('config_version: 9', 'config_version: 11');
@@ -178,7 +177,7 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'], q
     expect(await on(one(), 'ls /etc/pve/nodes')).toContain('pve-3');
   });
 
-  it('has a failed unit and a row without votes once the device is removed', SLOW, async () => {
+  it('has a failed unit and a row without votes once the device is removed', async () => {
     await one().writeFile(MASTER, withoutDevice(await one().readFile(MASTER)));
     await eventually(() => on(one(), 'systemctl is-active corosync-qdevice')).toBe('failed');
     await removeByStockFlow(lab(), 'pve');
@@ -187,7 +186,7 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'], q
     expect(await on(one(), 'ls /etc/corosync')).not.toContain('qdevice');
   });
 
-  it('stores the state of HA as JSON, and keeps HA disarmed over a power cut', SLOW, async () => {
+  it('stores the state of HA as JSON, and keeps HA disarmed over a power cut', async () => {
     await startHa([one(), two()]);
     expect(await on(two(), 'ha-manager status')).toMatch(/fencing armed.*\nlrm pve-1 .*\nlrm pve-2 /);
     await two().run('ha-manager crm-command disarm-ha freeze');
@@ -204,7 +203,7 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'], q
     await eventually(() => on(one(), 'ha-manager status')).toContain('fencing standby');
   });
 
-  it('has no node list without a cluster, and its initial /etc/pve after a reset', SLOW, async () => {
+  it('has no node list without a cluster, and its initial /etc/pve after a reset', async () => {
     await two().run(`systemctl stop corosync pve-cluster; rm ${LOCAL} /var/lib/pve-cluster/config.db`);
     await two().run('systemctl start pve-cluster');
     expect(await membersOn(two())).toEqual({ nodename: 'pve-2', version: 0 });

@@ -48,7 +48,7 @@ describe.skipIf(isSkipped)('a program that reads data written by', () => {
     });
 
     onPostgres(() => {
-      it('gets the same answers from PostgreSQL', async () => {
+      it('gets the same answers from PostgreSQL', { tags: 'thorough' }, async () => {
         const url = PostgresServer.running(inject('postgresFolder') ?? '').createDatabase(MIGRATED);
         await copyToPostgres(join(dataDirectory, 'umpire.sqlite'), url);
         expect(await differences(url), 'programs that ask this get another answer').toEqual([]);

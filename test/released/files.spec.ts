@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';

@@ -36,9 +36,11 @@ const shellFiles = (): string[] => [
   ...globSync('.ci/run', { cwd: PROJECT }),
 ];
 
-const SEEDS_THAT_FOUND_FAULTS = ['29', '8', '350', '121'];
-/** All together: a move and two promotions on plain corosync, two adoptions on Proxmox VE, and an off-boarding on each. */
-const CHAOS_SEEDS = [...SEEDS_THAT_FOUND_FAULTS, ...(runsEverything ? ['14', '619', '10'] : [])];
+/**
+ * A move and two promotions on plain corosync, two adoptions on Proxmox VE, and an off-boarding on each. The first four seeds have
+ * found faults.
+ */
+const CHAOS_SEEDS = ['29', '8', '350', '121', '14', '619', '10'].slice(0, runsEverything ? undefined : 2);
 
 const inLane = (lane: Lane, parts: readonly Omit<Part, 'lane'>[]): Part[] => parts.map((part) => ({ ...part, lane }));
 

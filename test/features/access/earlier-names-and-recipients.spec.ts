@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { expect, it } from 'vitest';
 import { MailLimits1764000047200 } from '../../../migrations/1764000047200-mail-limits.ts';
 import { MailRecipient } from '../../../src/alerts/delivery/mail-recipient.entity.ts';

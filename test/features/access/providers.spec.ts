@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { writeFileSync } from 'node:fs';
 import { randomUUID } from 'node:crypto';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { RepeatIncidents } from '../../../src/alerts/incidents/repeat-incidents.ts';
 import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';

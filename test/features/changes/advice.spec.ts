@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Finding } from '../../../client/umpire.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { User } from '../../cli/user.ts';
 import { takeForOnboarded } from '../vote-rows.ts';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, describe, expect, it } from 'vitest';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { User, type Running } from '../../cli/user.ts';

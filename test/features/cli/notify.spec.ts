@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { User } from '../../cli/user.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';

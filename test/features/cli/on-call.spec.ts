@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { User } from '../../cli/user.ts';
 import { ABSENT, found, LOST, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { SendToMailbox } from '../../../src/alerts/delivery/send-to-mailbox.ts';
 import { SendToWebhook } from '../../../src/alerts/delivery/send-to-webhook.ts';

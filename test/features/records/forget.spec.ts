@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { HOUR_MS } from '../../../src/kernel/time.ts';

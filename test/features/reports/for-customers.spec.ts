@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ConformanceStore } from '../../../src/conformance/conformance.store.ts';
 import { keepChecks } from '../../../src/conformance/rules/judge.ts';

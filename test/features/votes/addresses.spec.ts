@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import { anyError } from '../../unit/any-finding.ts';

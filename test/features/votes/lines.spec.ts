@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Vote } from '../../../client/umpire.ts';
 import type { TcpConnection } from '../../../src/corosync/tools/ss.ts';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, inject, it, vi } from 'vitest';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
 import { KeepReadings } from '../../../src/votes/keep-readings.ts';

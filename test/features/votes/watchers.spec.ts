@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, describe, expect, inject, it, vi } from 'vitest';
 import { LocalQueue } from '../../../src/platform/queue/local-queue.ts';
 import { FreshnessStore } from '../../../src/votes/freshness.store.ts';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { DeliverNotices } from '../../../../src/alerts/delivery/deliver-notices.ts';
 import { SendHeartbeat } from '../../../../src/alerts/send-heartbeat.ts';

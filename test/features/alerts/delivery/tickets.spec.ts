@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { iso, plus } from '../../../../src/kernel/time.ts';
 import { startWebServer, type WebServer } from '../../../unit/platform/webhook/web-server.ts';

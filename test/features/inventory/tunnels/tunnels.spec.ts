@@ -1,4 +1,7 @@
-/** @module-tag sshd */
+/**
+ * @module-tag sshd
+ * @module-tag thorough
+ */
 import { once } from 'node:events';
 import { appendFileSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';

@@ -1,3 +1,4 @@
+/** @module-tag thorough */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Finding } from '../../../../src/kernel/finding.ts';
 import { SystemClock } from '../../../../src/platform/clock/clock.ts';

@@ -1,6 +1,7 @@
 /**
  * @module-tag sshd
  * @module-tag root
+ * @module-tag thorough
  */
 import { describe, expect, it } from 'vitest';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
