@@ -112,7 +112,7 @@ describeWorld('Hosts of another customer at a cluster’s ring addresses (invari
     const { exitCode, err } = await untouched(nodes, () => umpire('onboard', one));
     expect(exitCode, err).toBe(1);
     expect(err).toContain(`The host that the service reaches at ${stranger.address} is not twin-2`);
-    expect(err).toContain(`root@${one.address} was not registered, so Umpire's key was removed from it again.`);
+    expect(err).toContain(`did not register root@${one.address}, so it has removed the key`);
     expect(await loginsOn(stranger)).toBe(logins);
   });
 
@@ -206,7 +206,7 @@ describeWorld('Hosts of another customer at a cluster’s ring addresses (invari
       const { exitCode, out, err } = await untouched([stranger], () => umpire('onboard', one));
       expect(exitCode, out + err).toBe(0);
       expect(err).toContain(`${stranger.address} has the SSH host key of twin-2, but is not in one running cluster`);
-      expect(err).toContain(`root@${stranger.address} was not registered, so Umpire's key was removed from it again.`);
+      expect(err).toContain(`did not register root@${stranger.address}, so it has removed the key`);
       for (const node of [one, two])
         expect((await node.run('corosync-quorumtool -s')).stdout).toMatch(/Total votes: +3/);
     },

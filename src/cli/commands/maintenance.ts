@@ -28,6 +28,13 @@ const precautionFor = (hit: Hit): string[] => {
   return hit.type === 'cluster' ? [`Just before you restart a node: umpire what-if ${name} --down NODE`] : [];
 };
 
+/** The next failure could stop such a cluster, and the window would hide that. */
+const warningFor = async ({ umpire }: Session, hit: Hit): Promise<string[]> => {
+  if (hit.type !== 'cluster') return [];
+  const { state, diagnosis } = await umpire.votes.get(hit.id);
+  return state !== 'ok' && diagnosis ? [`Warning: its vote is not ok now. ${diagnosis.what}`] : [];
+};
+
 const beginning = (at: string | undefined, now: number): number => {
   const from = at === undefined ? now : parseTime(at, now);
   if (from === null) throw wrongUsage('Write --at like 22:00, or like "2027-01-09 22:00".');
@@ -37,8 +44,10 @@ const beginning = (at: string | undefined, now: number): number => {
 
 const announce = async (session: Session, name: string, time: string, words: string[], at: string | undefined) => {
   const ms = milliseconds(time);
-  const from = beginning(at, await serviceNow(session));
+  const now = await serviceNow(session);
+  const from = beginning(at, now);
   const hit = await findSubject(session, name);
+  const [earlier, warning] = await Promise.all([windowsOf(session, hit, now), warningFor(session, hit)]);
   const window = await session.umpire.maintenanceWindows.create({
     ...subjectOf(hit),
     from: new Date(from).toISOString(),
@@ -48,6 +57,8 @@ const announce = async (session: Session, name: string, time: string, words: str
   const lines = [
     `Maintenance of ${subjectText(hit)} ${periodOf(window)}.`,
     'A vote that fails in that time alerts nobody, unless it is still missing at the end.',
+    ...earlier.map((other) => `Also announced: ${periodOf(other)}, ${oneLine(other.reason)}`),
+    ...warning,
     ...precautionFor(hit),
   ];
   session.terminal.done(lines.join('\n'), window);

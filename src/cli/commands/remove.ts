@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { AwaitsApproval, type Arbiter, type Cluster, type Hit, type Removal } from '../../../client/umpire.ts';
+import { exactHits } from '../../kernel/exact-hits.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { find, findPreferring, pathOf, quoted } from '../find.ts';
@@ -96,8 +97,18 @@ const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Pr
   return EXIT.yes;
 };
 
+/** For a customer's name, the usual suggestion would be to remove a cluster with a similar one. */
+const findRemoved = (session: Session, name: string): Promise<Hit> =>
+  findPreferring(session, name, ['cluster'], ['arbiter']).catch(async (thrown: unknown) => {
+    if (!(thrown instanceof Stop) || thrown.code !== 'not_found') throw thrown;
+    const [customer] = exactHits((await session.umpire.search.find({ q: name, type: 'customer' })).items);
+    if (!customer) throw thrown;
+    const advice = `${oneLine(customer.name)} is a customer. To delete it: umpire erase ${quoted(customer.name)}`;
+    throw new Stop(EXIT.usage, 'not_found', advice);
+  });
+
 const remove = async (session: Session, name: string, flags: RemoveFlags): Promise<ExitCode> => {
-  const hit = await findPreferring(session, name, ['cluster'], ['arbiter']);
+  const hit = await findRemoved(session, name);
   return hit.type === 'arbiter'
     ? removeArbiter(session, hit, flags)
     : removeCluster(session, await session.umpire.clusters.get(hit.id), flags);

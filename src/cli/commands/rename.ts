@@ -1,11 +1,20 @@
 import type { Command } from 'commander';
+import type { Hit } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
-import { findPreferring } from '../find.ts';
+import { find, findPreferring } from '../find.ts';
 import type { Session } from '../session.ts';
 import { oneLine } from '../terminal/text.ts';
 
-const rename = async (session: Session, text: string, name: string): Promise<void> => {
+/** Names match in any case, but "acme" must not rename the customer ACME if a cluster is spelled exactly like that. */
+const findRenamed = async (session: Session, text: string): Promise<Hit> => {
   const hit = await findPreferring(session, text, ['arbiter', 'customer'], ['cluster']);
+  if (hit.name === text) return hit;
+  const { items } = await session.umpire.search.find({ q: text, type: 'cluster' });
+  return items.some(({ name }) => name === text) ? find(session, text, 'cluster') : hit;
+};
+
+const rename = async (session: Session, text: string, name: string): Promise<void> => {
+  const hit = await findRenamed(session, text);
   const renamed = await session.umpire[`${hit.type}s`].update(hit.id, { name }, { ifMatch: '*' });
   const warnings = renamed.findings.map(({ message }) => message);
   for (const warning of warnings) session.terminal.say(warning);

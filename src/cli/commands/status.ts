@@ -9,6 +9,7 @@ import {
 import { action, collect } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
+import { clustersInMaintenance } from '../in-maintenance.ts';
 import { silenceLines } from '../receivers/receivers.ts';
 import { invitationText, unfinishedInvitations } from '../onboarding/invitations.ts';
 import { isAboutLowDisk, readinessTrouble } from '../service-trouble.ts';
@@ -62,19 +63,22 @@ const keyOf = ({ id, vote }: ClusterWithVote): string => vote?.diagnosis?.key ??
 
 const status = async (session: Session): Promise<ExitCode> => {
   const { umpire, terminal } = session;
-  const [summary, freeze, clusters, open, unready, onboardings] = await Promise.all([
+  const [summary, freeze, clusters, open, unready, onboardings, inMaintenance] = await Promise.all([
     umpire.fleet.summary(),
     umpire.freeze.get(),
     collect(umpire.clusters.all({ state: 'not-ok', sort: 'trouble', limit: 500 })),
     collect(umpire.incidents.all({ state: 'open', limit: 500 })),
     readinessTrouble(session),
     umpire.onboardings.list({ limit: RECENT_ONBOARDINGS }),
+    clustersInMaintenance(session),
   ]);
   const incidents = open.toSorted((a, b) => urgencyOf(a) - urgencyOf(b));
   const lasting = new Map(incidents.filter(({ clearedAt }) => clearedAt === null).map((one) => [one.key, one]));
   const byKey = new Map<string, ClusterWithVote[]>();
   for (const cluster of clusters) byKey.set(keyOf(cluster), [...(byKey.get(keyOf(cluster)) ?? []), cluster]);
-  const withoutIncident = [...byKey].filter(([key]) => !lasting.has(key)).map(([, alike]) => troubleText(alike));
+  const withoutIncident = [...byKey]
+    .filter(([key]) => !lasting.has(key))
+    .map(([, alike]) => troubleText(alike, inMaintenance));
   const others = otherTrouble(summary, freeze, new Set([...lasting.keys(), ...byKey.keys()]));
   const columns = {
     ...columnsFor(session),

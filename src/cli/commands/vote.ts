@@ -3,6 +3,7 @@ import type { Cluster, RestartImpact, Vote, VoteState, WhatIf } from '../../../c
 import { action, several } from '../command.ts';
 import { EXIT, Stop, type ExitCode } from '../exit.ts';
 import { find, findCluster, findNode, pathOf, quoted } from '../find.ts';
+import { clustersInMaintenance } from '../in-maintenance.ts';
 import type { Session } from '../session.ts';
 import { diagnosisText } from '../terminal/diagnosis.ts';
 import { linesText } from '../terminal/lines.ts';
@@ -35,10 +36,15 @@ const findingsBelow = ({ diagnosis, findings }: Vote, isAsked = false): string =
     ? `To see ${counted(findings.length, 'finding')} behind this, add --findings.`
     : findingsText(findings);
 
-const showVote = async ({ umpire, terminal }: Session, cluster: Cluster, flags: VoteFlags): Promise<ExitCode> => {
-  const vote = await umpire.votes.get(cluster);
+const showVote = async (session: Session, cluster: Cluster, flags: VoteFlags): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const [vote, inMaintenance] = await Promise.all([
+    umpire.votes.get(cluster),
+    clustersInMaintenance(session, cluster.customerId),
+  ]);
   const text = [
     `${stateLabel(vote.state)}  ${fullName(cluster)}  ${tally(vote.votes, cluster.device?.votes ?? 0)}  ${countOf(vote)}${vote.since ? `, for ${age(vote.since)}` : ''}`,
+    inMaintenance.has(cluster.id) && 'It is in maintenance. "umpire maintenance" says why, and until when.',
     vote.diagnosis && diagnosisText(vote.diagnosis),
     table(vote.nodes, NODE_COLUMNS),
     findingsBelow(vote, flags.findings),

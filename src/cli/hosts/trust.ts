@@ -117,7 +117,7 @@ export class Trust {
       const outcome = await removeKey(host, publicKey, this.manner(terminal.canAsk));
       terminal.say(
         outcome.state === 'removed'
-          ? `${login} was not registered, so Umpire's key was removed from it again.`
+          ? `This command did not register ${login}, so it has removed the key that it had added there.`
           : `${whatSshSaid(outcome, login)}${login} was not registered, but still has Umpire's key. Remove this line from its ~/.ssh/authorized_keys:\n${publicKey}`,
       );
     }

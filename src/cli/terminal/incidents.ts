@@ -34,17 +34,19 @@ export const subjectText = ({ clusterName, customerName, arbiterName }: Incident
 export const incidentText = (incident: Incident): string => {
   const { severity, diagnosis, takenBy, since, clearedAt, note } = incident;
   const subject = subjectText(incident);
-  if (clearedAt !== null) return `over  ${subject}  for ${age(clearedAt)}. It was: ${diagnosis.what}`;
+  if (clearedAt !== null) return `over  ${subject}  ended ${age(clearedAt)} ago. It was: ${diagnosis.what}`;
   const handling = `${takenBy?.kind === 'token' ? 'taken by ' : ''}${handlingOf(incident)}`;
   const body = [diagnosisText(diagnosis), ...affectedText(incident), ...(note ? [`Note: ${note}`] : [])];
   return `${severity}  ${subject}  for ${age(since)}${handling && `  (${handling})`}\n${indented(body.join('\n'))}`;
 };
 
 /** Clusters with one diagnosis that has no incident: its alert still waits, or maintenance was announced. */
-export const troubleText = (clusters: readonly ClusterWithVote[]): string => {
+export const troubleText = (clusters: readonly ClusterWithVote[], inMaintenance: ReadonlySet<string>): string => {
   const vote = clusters[0]?.vote;
   if (!vote?.diagnosis) return '';
-  const names = listed(clusters.map(pathOf), clusters.length);
+  const nameOf = (cluster: ClusterWithVote): string =>
+    `${pathOf(cluster)}${inMaintenance.has(cluster.id) ? ' (in maintenance)' : ''}`;
+  const names = listed(clusters.map(nameOf), clusters.length);
   const lasting = vote.since ? `  for ${age(vote.since)}` : '';
   return `${stateLabel(vote.state)}  ${names}${lasting}\n${indented(diagnosisText(vote.diagnosis))}`;
 };

@@ -54,7 +54,7 @@ export const SSH = {
   },
   ssh_authentication_failed: {
     message: () =>
-      'The host refused the login. Add the public key to the user’s authorized_keys, and check that sshd allows this user to log in. On Proxmox VE, first check that pve-cluster runs: without it, /etc/pve is empty and none of root’s keys work. To start it, run "systemctl start pve-cluster" on the console.',
+      'The host refused the login. If the user name is right, add the public key to the user’s authorized_keys, and check that sshd allows this user to log in. On Proxmox VE, first check that pve-cluster runs: without it, /etc/pve is empty and none of root’s keys work. To start it, run "systemctl start pve-cluster" on the console.',
     remedy:
       "The public key is not in that user's `authorized_keys`, or sshd does not allow the login. On Proxmox VE, root's keys also fail while `pve-cluster` is stopped: run `systemctl start pve-cluster` on the console.",
   },

@@ -270,6 +270,29 @@ describe('the umpire command on a small fleet', () => {
     expect(await user.json('maintenance')).toEqual({ items: [] });
   });
 
+  it('maintenance warns of a vote that is not ok and of an earlier window, and status and vote show it', async () => {
+    // The clock of this service stands still, so a window from the command would not have begun.
+    const period = { from: new Date(app.clock.now()), to: new Date(Date.now() + 3_600_000) };
+    await app.admin
+      .post('/v1/maintenance-windows')
+      .send({ clusterId: app.id('Bäckerei Hansen/hansen-pve'), ...period, reason: 'new disk' })
+      .expect(201);
+    expect((await user.run('maintenance', 'hansen-pve', '5m')).out).toMatch(
+      /^Also announced: from .*, new disk\nWarning: its vote is not ok now\./m,
+    );
+    expect((await user.run('status')).out.match(/\S+ \(in maintenance\)/g)).toEqual([
+      'Hansen/hansen-pve (in maintenance)',
+    ]);
+    expect((await user.run('vote', 'hansen-pve')).out).toContain('It is in maintenance.');
+  });
+
+  it('does not take a customer for a cluster, or a cluster for a customer', async () => {
+    await app.customer('LAGER-NORD');
+    expect((await user.run('rename', 'lager-nord', 'x')).exitCode).toBe(1);
+    expect((await user.run('rename', 'LAGER-NORD', 'Lager-Süd')).out).toContain('The customer LAGER-NORD is now');
+    expect((await user.run('remove', 'Lager-Süd')).err).toMatch(/is a customer\. To delete it: umpire erase/);
+  });
+
   it('rename gives an arbiter and a customer another name, but not a cluster that has its vote', async () => {
     expect((await user.run('rename', '192.0.2.2', 'north')).out).toBe('The arbiter arb-fra-1 is now called north.\n');
     expect(await user.json('rename', '100% Straße', 'Lane')).toMatchObject({ id: app.id('100% Straße'), name: 'Lane' });
