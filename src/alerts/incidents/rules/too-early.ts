@@ -1,4 +1,5 @@
 import type { Assessment, CauseCode } from '../../../diagnosis/rules/cause.ts';
+import type { Finding } from '../../../kernel/finding.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import { ownKeyOf, type Member } from './alert-cause.ts';
 
@@ -51,3 +52,17 @@ export const mayWorsen = ({ rule, severity, incidentId, openedAt, clearedAt }: M
   FIRST_SIGNS.includes(rule) &&
   severity !== 'critical' &&
   (clearedAt ?? now) - openedAt < WORSENING_MS;
+
+const saysOnlyArbiterLacksIt = ({ code, params }: Finding): boolean =>
+  code === 'cluster_absent_at_arbiter' || (code === 'views_disagree' && params['nodeSays'] === 'cast');
+
+/**
+ * Whether an alert may rest on an old reading of the arbiter: the nodes count its vote, as when they have just reconnected. If the
+ * next reading ends the alert, it opens no incident.
+ */
+export const mayBeOutdated = (alert: Member, now: Instant): boolean =>
+  alert.incidentId === null &&
+  alert.rule === 'vote_absent' &&
+  hasFinding(alert, 'views_disagree') &&
+  alert.findings.every(saysOnlyArbiterLacksIt) &&
+  (alert.clearedAt ?? now) - alert.since < SYNC_MS;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../../../../src/alerts/incidents/rules/alert-cause.ts';
-import { isTooEarly, mayWorsen } from '../../../../src/alerts/incidents/rules/too-early.ts';
+import { isTooEarly, mayBeOutdated, mayWorsen } from '../../../../src/alerts/incidents/rules/too-early.ts';
 import type { Assessment, CauseCode } from '../../../../src/diagnosis/rules/cause.ts';
 import { instant, SECOND_MS } from '../../../../src/kernel/time.ts';
 
@@ -68,4 +68,24 @@ describe.each(['next_failure_fatal', 'arbiter_unreachable'] as const)('an alert 
   it('opens no incident if it has ended by then', () => {
     expect([4, 5].map((seconds) => after(60, { clearedAt: instant(seconds * SECOND_MS) }))).toEqual([true, false]);
   });
+});
+
+describe('an alert about a vote that the nodes count, but the arbiter does not list', () => {
+  const ABSENT = { code: 'cluster_absent_at_arbiter', params: {} };
+  const saying = (nodeSays: string) => ({ code: 'views_disagree', params: { nodeSays } });
+  const after = (seconds: number, more: object = {}): boolean => {
+    const alert = { ...alertOf('vote_absent'), findings: [ABSENT, saying('cast'), saying('cast')], ...more };
+    return mayBeOutdated(alert as Member, instant(seconds * SECOND_MS));
+  };
+
+  it('opens an incident after 30 s, and none if it has ended by then', () => {
+    expect([after(29), after(30)]).toEqual([true, false]);
+    expect([29, 30].map((seconds) => after(90, { clearedAt: instant(seconds * SECOND_MS) }))).toEqual([true, false]);
+  });
+
+  it.each([
+    [[ABSENT]],
+    [[ABSENT, saying('cast'), saying('not-cast')]],
+    [[ABSENT, saying('cast'), { code: 'device_not_connected', params: {} }]],
+  ])('does not wait with the findings %j', (findings) => expect(after(0, { findings })).toBe(false));
 });
