@@ -41,7 +41,7 @@ export default defineConfig({
           expect: patient,
           include: ['test/{features,released}/**/*.spec.ts'],
           globalSetup: ['test/runner/scratch.ts', 'test/features/prepared-databases.ts'],
-          // These run at a low priority beside the labs, and then get a tenth of a core.
+          // These run beside the labs, and may then get only a tenth of a core.
           testTimeout: 600_000,
           hookTimeout: 600_000,
         },

@@ -12,6 +12,8 @@ const freezeJob = async ({ lab, reader }: Manual, command: string, freeze: () =>
   await freeze();
   await expect.poll(() => reader.sees('umpire jobs --state frozen -q'), PATIENTLY).toBe('acme-pve\n');
   for (const reload of reloads) await reload.fail();
+  // On a slow machine the held write is killed under the lock of Proxmox VE, which then expires after two minutes.
+  await lab.host('pve-1').run('echo 121 >/etc/pve/.age-locks');
 };
 
 describeManual('manual-clusters', 'server', (manual) => {

@@ -7,10 +7,11 @@ import { runsEverything, SELECTION } from './selection.ts';
 export type Need = 'tools' | 'shellcheck' | 'lab' | 'build';
 
 /**
- * Lanes run side by side, and the parts of a lane one after another. Whatever starts a lab is in one lane, because real daemons
+ * Lanes run side by side, and the parts of a lane one after another. Parts that start a lab never overlap, because real daemons
  * miss their deadlines if there are too many. Installing the package uses only one core, so it must not be left for the end.
+ * `alone` begins when the others have ended, because the end-to-end suites would leave them almost nothing of the processors.
  */
-export type Lane = 'labs' | 'package' | 'others';
+export type Lane = 'labs' | 'package' | 'others' | 'alone';
 
 /** One part of `npm test`: a program that exits with 0 on success. */
 export interface Part {
@@ -54,7 +55,7 @@ export const allParts = (): Part[] => [
     { name: 'shell', argv: ['shellcheck', ...shellFiles()], needs: ['shellcheck'], limitMinutes: 10 },
     { name: 'unit', argv: suite('unit', '--maxWorkers=3'), needs: ['tools'], limitMinutes: 45 },
     // These tests mostly wait for leases and deadlines, so more of them than there are processors run at once.
-    { name: 'features', argv: suite('features', '--maxWorkers=5'), needs: ['tools', 'build'], limitMinutes: 120 },
+    { name: 'features', argv: suite('features', '--maxWorkers=5'), needs: ['tools', 'build'], limitMinutes: 70 },
   ]),
   { name: 'package', lane: 'package', argv: suite('package'), needs: ['build'], limitMinutes: 30 },
   ...inLane('labs', [
@@ -67,9 +68,8 @@ export const allParts = (): Part[] => [
       needs: ['lab', 'build'],
       limitMinutes: 30,
     },
-    // Last, because it leaves the other lane little of the processors.
-    { name: 'e2e', argv: script('e2e/run.ts'), needs: ['lab', 'tools', 'build'], limitMinutes: 150 },
   ]),
+  { name: 'e2e', lane: 'alone', argv: script('e2e/run.ts'), needs: ['lab', 'tools', 'build'], limitMinutes: 150 },
 ];
 
 /** The requested parts, or the unknown names. */

@@ -26,7 +26,10 @@ export const runAll = async (parts: readonly Part[], options: RunAll): Promise<O
     return outcomes;
   };
   const lanes = Map.groupBy(parts, ({ lane }) => lane);
+  const last = lanes.get('alone') ?? [];
+  lanes.delete('alone');
   const outcomes = (await Promise.all(Array.from(lanes.values(), runLane))).flat();
+  outcomes.push(...(await runLane(last)));
   return parts.flatMap(({ name }) => outcomes.filter(({ part }) => part === name));
 };
 
