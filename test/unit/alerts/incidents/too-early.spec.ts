@@ -75,7 +75,7 @@ describe('an alert about a vote that the nodes count, but the arbiter does not l
   const saying = (nodeSays: string) => ({ code: 'views_disagree', params: { nodeSays } });
   const after = (seconds: number, more: object = {}): boolean => {
     const alert = { ...alertOf('vote_absent'), findings: [ABSENT, saying('cast'), saying('cast')], ...more };
-    return mayBeOutdated(alert as Member, instant(seconds * SECOND_MS));
+    return mayBeOutdated(alert as unknown as Member, instant(seconds * SECOND_MS));
   };
 
   it('opens an incident after 30 s, and none if it has ended by then', () => {
