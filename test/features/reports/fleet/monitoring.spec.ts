@@ -195,7 +195,7 @@ describe('promtool', { tags: 'prometheus' }, () => {
       (await api.get('/query').query({ query }).expect(200)).body.data.result;
 
     await expect.poll(() => resultOf('count_over_time(up[1m]) >= 4'), { timeout: 60_000 }).toHaveLength(1);
-    expect(new Set((await rules()).map(({ health }) => health))).toEqual(new Set(['ok']));
+    await expect.poll(async () => new Set((await rules()).map(({ health }) => health))).toEqual(new Set(['ok']));
     await expect.poll(() => resultOf(`ALERTS{cluster_id="${app.clusterId}"}`)).not.toEqual([]);
     const titlesWithData = async (some: readonly Panel[]): Promise<string[]> => {
       const titles = [];
@@ -207,7 +207,8 @@ describe('promtool', { tags: 'prometheus' }, () => {
       }
       return titles;
     };
-    expect(await titlesWithData(panels)).toEqual(panels.map(({ title }) => title));
+    // On a busy machine a scrape may miss its second, and there is no data until the next one.
+    await expect.poll(() => titlesWithData(panels), { interval: 500 }).toEqual(panels.map(({ title }) => title));
 
     await app.stop();
     const figures = panels.filter(({ type }) => type === 'stat');
