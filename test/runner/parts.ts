@@ -59,8 +59,7 @@ export const allParts = (): Part[] => [
   ]),
   { name: 'package', lane: 'package', argv: suite('package'), needs: ['build'], limitMinutes: 30 },
   ...inLane('labs', [
-    { name: 'lab', argv: suite('lab'), needs: ['lab'], limitMinutes: 30 },
-    { name: 'demo', argv: script('demo/demo.ts', '--once'), needs: ['lab', 'build'], limitMinutes: 5 },
+    // The busiest first, so that it has ended when the feature tests begin.
     { name: 'faults', argv: script('faults/run.ts', 'ci'), needs: ['lab', 'tools', 'build'], limitMinutes: 120 },
     {
       name: 'chaos',
@@ -68,6 +67,8 @@ export const allParts = (): Part[] => [
       needs: ['lab', 'build'],
       limitMinutes: 30,
     },
+    { name: 'lab', argv: suite('lab'), needs: ['lab'], limitMinutes: 30 },
+    { name: 'demo', argv: script('demo/demo.ts', '--once'), needs: ['lab', 'build'], limitMinutes: 5 },
   ]),
   { name: 'e2e', lane: 'alone', argv: script('e2e/run.ts'), needs: ['lab', 'tools', 'build'], limitMinutes: 150 },
 ];
