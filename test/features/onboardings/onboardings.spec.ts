@@ -35,7 +35,7 @@ onEachDatabase('an onboarding', (start) => {
     expect((await create({ ...BY_ADDRESS, customer: 'acme  gmbh' })).id).toBe(begun.id);
     const keyOf = (node: number) => [{ address: addressOf(node), fingerprint: keyOfNode(node) }];
     expect(await next(begun)).toMatchObject({ stage: 'host-keys', unconfirmedKeys: keyOf(1) });
-    expect(app.hosts.logins).toEqual([]);
+    expect(app.hosts.nodeLogins).toEqual([]);
 
     const closed = new Set([FIRST]);
     app.ssh.answer = (target, options) =>

@@ -126,7 +126,7 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
       hosts: [FIRST],
       command: expect.stringContaining(publicKey.split(' ')[1] ?? '?'),
     });
-    expect(app.hosts.logins).toEqual([]);
+    expect(app.hosts.nodeLogins).toEqual([]);
   });
 
   it('leaves it to the last cluster that is registered on one of the machines', { tags: 'thorough' }, async () => {

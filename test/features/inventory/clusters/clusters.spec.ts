@@ -35,7 +35,7 @@ describe('clusters', () => {
       ['node.example', null],
     ]);
     expect((await app.admin.get(headers['location'] ?? '').expect(200)).body).toEqual(cluster);
-    expect(app.hosts.logins).toEqual([]);
+    expect(app.hosts.nodeLogins).toEqual([]);
   });
 
   it.each(['taken', 'TAKEN', 'Taken'])(
