@@ -10,13 +10,12 @@ import { WorkReports } from '../../../src/reports/work-reports.ts';
 import { WorkerLoops } from '../../../src/platform/clock/worker-loops.ts';
 import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
 import { WatchClosely } from '../../../src/votes/watch-closely.ts';
-import { WatchVotes } from '../../../src/votes/watch-votes.ts';
-import { Watchers } from '../../../src/votes/watchers/watchers.ts';
 import type { Agent, TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
 import { created, FINGERPRINT } from '../changes/jobs-app.ts';
 import { putRowsOf, type OwnRows } from './world-rows.ts';
 import { WebhookSender } from '../../../src/platform/webhook/webhook-sender.ts';
+import { disableRegularChecks } from '../regular-checks.ts';
 
 /** One of each resource that a customer can own, as identified in the route's path. */
 export interface Things extends OwnRows {
@@ -60,8 +59,7 @@ const SMTP = { host: '127.0.0.1', port: 9, isTls: false, login: null, from: 'ump
 
 export const startWorld = async (start: Start): Promise<World> => {
   // No polling and no background work, so only requests change anything.
-  vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
-  vi.spyOn(Watchers.prototype, 'listen').mockReturnValue();
+  disableRegularChecks();
   vi.spyOn(WatchClosely.prototype, 'extend').mockReturnValue();
   vi.spyOn(WorkerLoops.prototype, 'start').mockReturnValue();
   vi.spyOn(WatchRenewals.prototype, 'pass').mockResolvedValue();

@@ -11,12 +11,12 @@ import { EnqueueNotice } from '../../../src/alerts/delivery/enqueue-notice.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { InstanceStateRow, VoteStateRow } from '../../../src/votes/vote.entity.ts';
-import { WatchVotes } from '../../../src/votes/watch-votes.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { startApp, type TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
 import { created, FINGERPRINT } from '../changes/jobs-app.ts';
 import { withOwnTime } from '../vote-rows.ts';
+import { disableRegularChecks } from '../regular-checks.ts';
 
 export const POLL_MS = 2 * SECOND_MS;
 
@@ -87,7 +87,7 @@ export const startAlertsApp = async (
   options: Parameters<Start>[0] = {},
 ): Promise<AlertsApp> => {
   // The hosts do not exist, so they are not polled. Only the test sets states, even after a restart.
-  vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
+  disableRegularChecks();
   const app = await start(options);
   const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'c', user: 'root', generate: true });
   const bakery = { name: 'Bakery', externalRefs: [{ system: 'psa', id: '4711' }] };

@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { WatchVotes } from '../../../src/votes/watch-votes.ts';
 import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
+import { disableRegularChecks } from '../regular-checks.ts';
 
 let app: JobsApp;
 beforeAll(async () => {
   // Only the jobs read the hosts, so that no later reading makes up for what they leave out.
-  vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
+  disableRegularChecks();
   vi.spyOn(WatchVotes.prototype, 'soon').mockResolvedValue();
   app = await startJobsApp();
 });

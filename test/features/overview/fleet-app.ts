@@ -1,10 +1,9 @@
 import type { State } from '../../../src/votes/rules/vote-state.ts';
-import { WatchVotes } from '../../../src/votes/watch-votes.ts';
-import { vi } from 'vitest';
 import { startApp, type TestApp, type TestOptions } from '../app.ts';
 import { created, FINGERPRINT } from '../changes/jobs-app.ts';
 import type { Start } from '../each-database.ts';
 import { putState, takeForOnboarded } from '../vote-rows.ts';
+import { disableRegularChecks } from '../regular-checks.ts';
 
 /** customer, cluster, state of its vote; in order of registration. */
 const CLUSTERS = [
@@ -32,7 +31,7 @@ export interface FleetApp extends TestApp {
 
 export const startFleetApp = async (start: Start = startApp, options?: TestOptions): Promise<FleetApp> => {
   // The hosts do not exist.
-  vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
+  disableRegularChecks();
   const app = await start(options);
   const credentialId = await created(app.admin, '/v1/ssh-credentials', {
     name: 'all hosts',

@@ -11,12 +11,13 @@ import { LOST, startAlertsApp } from '../alerts/alerts-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { refusing } from '../fake-hosts.ts';
 import { codesIn, patch, remove, shown } from './requests.ts';
+import { disableRegularChecks } from '../regular-checks.ts';
 
 onEachDatabase('forgetting', (start) => {
   let app: JobsApp;
   let cluster: string;
   const begin = async (before = () => {}) => {
-    vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
+    disableRegularChecks();
     vi.spyOn(WatchVotes.prototype, 'soon').mockResolvedValue();
     app = await startJobsApp({ start });
     onTestFinished(() => app.close());

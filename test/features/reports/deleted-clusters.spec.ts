@@ -9,6 +9,7 @@ import { CLUSTER_NAME } from '../fake-cluster.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { putState, putTransition } from '../vote-rows.ts';
 import { readJson, type JsonReport } from './reports-app.ts';
+import { disableRegularChecks } from '../regular-checks.ts';
 
 onEachDatabase('an availability report', (start) => {
   let app: JobsApp;
@@ -17,7 +18,7 @@ onEachDatabase('an availability report', (start) => {
   beforeEach(async () => {
     // The clock jumps by minutes here, and the service would add what it sees in between to this history.
     vi.spyOn(WatchVotes.prototype, 'soon').mockResolvedValue();
-    vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
+    disableRegularChecks();
     app = await startJobsApp({ start });
     await app.umpire.app.get(WatchFreshness, { strict: false }).loop.stop();
     const begun = plus(app.clock.now(), -2 * DAY_MS);

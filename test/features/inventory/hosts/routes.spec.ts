@@ -1,14 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Cluster, Discovery } from '../../../../client/umpire.ts';
 import { Node } from '../../../../src/inventory/clusters/cluster.entity.ts';
 import { Routes, type OwnedRoute } from '../../../../src/inventory/hosts/routes.ts';
 import type { Place } from '../../../../src/inventory/hosts/rules/place.ts';
 import { fingerprintOfKey } from '../../../../src/platform/crypto/ssh-keys.ts';
-import { WatchVotes } from '../../../../src/votes/watch-votes.ts';
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { addressOf, ARBITER_ADDRESS } from '../../fake-cluster.ts';
 import { codesIn } from '../../records/requests.ts';
+import { disableRegularChecks } from '../../regular-checks.ts';
 
 const FIRST = addressOf(1);
 const SECOND = addressOf(2);
@@ -44,7 +44,7 @@ describe('the route of a host (invariant 33)', () => {
   };
 
   beforeAll(async () => {
-    vi.spyOn(WatchVotes.prototype, 'schedule').mockResolvedValue();
+    disableRegularChecks();
     app = await startJobsApp();
     app.umpire.app.get(Routes, { strict: false }).register({
       find: (id) => Promise.resolve(routes.get(id) ?? null),
