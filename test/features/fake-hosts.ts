@@ -93,11 +93,6 @@ export class FakeHosts {
     this.clock = clock;
   }
 
-  /** Without the arbiter, which the service may read at any time. */
-  get nodeLogins(): string[] {
-    return this.logins.filter((address) => address !== ARBITER_ADDRESS);
-  }
-
   /** The runs that changed something, in order. */
   get changes(): readonly Call[] {
     return this.calls.filter(({ script }) => ![...LOOKS, ...WAITS, ...REMEMBERED, ...READS].includes(script));

@@ -1,4 +1,4 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { DiscoverCluster } from '../../../src/inventory/clusters/discover-cluster.ts';
 import { TunnelAccess } from '../../../src/inventory/tunnels/tunnel-access.ts';
 import { error } from '../../../src/kernel/finding.ts';
@@ -14,6 +14,7 @@ import { addressOf, CLUSTER_NAME, told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { codesIn, remove, shown } from '../records/requests.ts';
 import { keyOfNode, PATH, requestsOf, runLine, startUnregistered } from './onboardings-app.ts';
+import { disableRegularChecks } from '../regular-checks.ts';
 
 const FIRST = addressOf(1);
 const SECOND = addressOf(2);
@@ -28,6 +29,8 @@ const customerNames = async (): Promise<string[]> =>
 
 onEachDatabase('an onboarding', (start) => {
   it('says what it waits for, from an address to the vote, and repeating a call is harmless', async () => {
+    disableRegularChecks();
+    onTestFinished(() => void vi.restoreAllMocks());
     app = await startUnregistered({ start });
     const { create, next, approve, afterJob } = requestsOf(app.admin);
     const begun = await create(BY_ADDRESS);
@@ -35,7 +38,7 @@ onEachDatabase('an onboarding', (start) => {
     expect((await create({ ...BY_ADDRESS, customer: 'acme  gmbh' })).id).toBe(begun.id);
     const keyOf = (node: number) => [{ address: addressOf(node), fingerprint: keyOfNode(node) }];
     expect(await next(begun)).toMatchObject({ stage: 'host-keys', unconfirmedKeys: keyOf(1) });
-    expect(app.hosts.nodeLogins).toEqual([]);
+    expect(app.hosts.logins).toEqual([]);
 
     const closed = new Set([FIRST]);
     app.ssh.answer = (target, options) =>

@@ -8,6 +8,7 @@ import { onEachDatabase } from '../each-database.ts';
 import { addressOf, told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { codesIn, keyOf, patch, remove, shown } from './requests.ts';
+import { disableRegularChecks } from '../regular-checks.ts';
 
 const FIRST = addressOf(1);
 const SECOND = addressOf(2);
@@ -30,6 +31,7 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
   let down: string | null;
 
   beforeEach(async () => {
+    disableRegularChecks();
     app = await startJobsApp({ start });
     cluster = `/v1/clusters/${app.clusterId}`;
     const own = { name: 'own', user: 'root', generate: true, customerId: app.customerId };
@@ -126,7 +128,7 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
       hosts: [FIRST],
       command: expect.stringContaining(publicKey.split(' ')[1] ?? '?'),
     });
-    expect(app.hosts.nodeLogins).toEqual([]);
+    expect(app.hosts.logins).toEqual([]);
   });
 
   it('leaves it to the last cluster that is registered on one of the machines', { tags: 'thorough' }, async () => {

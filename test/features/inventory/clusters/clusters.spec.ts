@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
+import { disableRegularChecks } from '../../regular-checks.ts';
 
 const ABSENT = '01900000-0000-7000-8000-000000000000';
 
@@ -7,6 +8,7 @@ describe('clusters', () => {
   let app: JobsApp;
   let serial = 0;
   beforeAll(async () => {
+    disableRegularChecks();
     app = await startJobsApp();
   });
   afterAll(() => app.close());
@@ -35,7 +37,7 @@ describe('clusters', () => {
       ['node.example', null],
     ]);
     expect((await app.admin.get(headers['location'] ?? '').expect(200)).body).toEqual(cluster);
-    expect(app.hosts.nodeLogins).toEqual([]);
+    expect(app.hosts.logins).toEqual([]);
   });
 
   it.each(['taken', 'TAKEN', 'Taken'])(

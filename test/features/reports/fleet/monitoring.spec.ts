@@ -195,7 +195,8 @@ describe('promtool', { tags: 'prometheus' }, () => {
       (await api.get('/query').query({ query }).expect(200)).body.data.result;
 
     await expect.poll(() => resultOf('count_over_time(up[1m]) >= 4'), { timeout: 60_000 }).toHaveLength(1);
-    await expect.poll(async () => new Set((await rules()).map(({ health }) => health))).toEqual(new Set(['ok']));
+    await expect.poll(async () => (await rules()).map(({ health }) => health)).not.toContain('unknown');
+    expect(new Set((await rules()).map(({ health }) => health))).toEqual(new Set(['ok']));
     await expect.poll(() => resultOf(`ALERTS{cluster_id="${app.clusterId}"}`)).not.toEqual([]);
     const titlesWithData = async (some: readonly Panel[]): Promise<string[]> => {
       const titles = [];
