@@ -28,6 +28,15 @@ export const nodeDown = (name: string): Vote => ({
   lossesWithArbiter: 0,
   findings: [...failure(name), found('node_offline', `${name}-2.example`)],
 });
+/** The second node is a member again, but the last attempt to log in on it failed. */
+export const rejoined = (name: string, reason: string): Vote => ({
+  state: 'at-risk',
+  presence: 'degraded',
+  findings: [
+    found('client_vote_refused', `${name}-2.example`),
+    found('node_unreachable', `${name}-2.example`, { reason }),
+  ],
+});
 export const stopped = (name: string, ...more: Finding[]): Vote => ({
   state: 'lost',
   presence: 'absent',

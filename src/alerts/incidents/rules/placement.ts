@@ -1,6 +1,7 @@
 import { KEYS, type Assessment, type CauseCode } from '../../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
 import { isQuorumRule, lineKeyOf, ownKeyOf, type Member } from './alert-cause.ts';
+import { statusIn } from './cause-status.ts';
 
 /**
  * For this long after its cause has ended, an incident keeps its alerts. Devices reconnect and nodes are read one after another, and each
@@ -33,6 +34,16 @@ const WHILE_RECONNECTING: readonly CauseCode[] = [
   'not_read_yet',
   'site_unreachable',
   'jump_host_failed',
+  'only_tunnel_absent',
+];
+
+/** A node that boots can rejoin its cluster before Umpire has read it again. */
+const WHILE_BOOTING: readonly (CauseCode | undefined)[] = [
+  'ssh_refused',
+  'pve_login_refused',
+  'node_unreachable',
+  'node_unreadable',
+  'tunnel_absent',
   'only_tunnel_absent',
 ];
 
@@ -91,13 +102,21 @@ const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: 
   );
 };
 
+/** The incident of a cluster whose node is back. Its cause must be over, or it would hide the new alert for good. */
+const rebootOf = ({ clusterId }: Member, { assessment, open, now }: Surroundings): string | undefined => {
+  const key = KEYS.cluster(clusterId ?? '');
+  const incident = open.get(key);
+  const isBooting = WHILE_BOOTING.includes(assessment?.causes[0]?.code) && statusIn(key, assessment) === 'over';
+  return isBooting && incident && keepsItsAlerts(incident, now) ? key : undefined;
+};
+
 const firstKeyOf = (alert: Member, surroundings: Surroundings): string => {
   const [cause] = surroundings.assessment?.causes ?? [];
   const own = ownKeyOf(alert);
   if (own !== null)
     return cause && FAILED_WORK.includes(alert.rule) && HOST_AWAY.includes(cause.code) ? cause.key : own;
   const fallback = alert.clusterId === null ? KEYS.arbiter(alert.arbiterId ?? '') : KEYS.cluster(alert.clusterId);
-  return recoveryOf(alert, cause?.code, surroundings) ?? cause?.key ?? fallback;
+  return recoveryOf(alert, cause?.code, surroundings) ?? rebootOf(alert, surroundings) ?? cause?.key ?? fallback;
 };
 
 /** @returns the key of the incident that an open alert belongs to */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../../../../src/alerts/incidents/rules/alert-cause.ts';
 import { placeAlert, RECOVERY_MS } from '../../../../src/alerts/incidents/rules/placement.ts';
-import type { CauseCode } from '../../../../src/diagnosis/rules/cause.ts';
+import type { CauseCode, Meaning } from '../../../../src/diagnosis/rules/cause.ts';
 import { HOUR_MS, instant, plus, type Instant } from '../../../../src/kernel/time.ts';
 
 const NOW = instant(HOUR_MS);
@@ -15,15 +15,16 @@ interface Case {
   /** The open incidents, each with the time since which its cause is gone. */
   readonly open?: Readonly<Record<string, Instant | null>>;
   readonly current?: string;
+  readonly meaning?: Meaning;
 }
 
-const placed = ({ rule, cause: [code, key], open = {}, current }: Case): string => {
+const placed = ({ rule, cause: [code, key], open = {}, current, meaning = 'vote_missing' }: Case): string => {
   const ids = { subjectId: 'C', customerId: 'K', clusterId: 'C', arbiterId: 'A', incidentId: current ?? null };
   const times = { since: NOW, openedAt: NOW, clearedAt: null };
   const alert: Member = { id: '1', dedupKey: `${rule}:C`, rule, severity: 'error', findings: [], ...ids, ...times };
   const causes = [{ code, key, culprits: [], subject: 'duo', isAboutArbiter: false, action: null }];
   return placeAlert(alert, {
-    assessment: { key, causes, meaning: 'vote_missing' },
+    assessment: { key, causes, meaning },
     current: current ? { id: current, key: current, clusterId: null, clearedAt: open[current] ?? null } : null,
     open: new Map(Object.entries(open).map(([one, clearedAt]) => [one, { clearedAt }])),
     now: NOW,
@@ -61,6 +62,16 @@ describe('an alert', () => {
       'cluster:C',
     ],
     [
+      'of a cluster that cannot be read does not hide in an incident that may never end',
+      {
+        rule: 'vote_unknown',
+        cause: ['pve_login_refused', 'access:C'],
+        meaning: 'unknown',
+        open: { 'cluster:C': LASTS },
+      },
+      'access:C',
+    ],
+    [
       'that outlasts a recovery gets its own',
       { rule: 'vote_absent', cause: BLOCKED, open: { 'arbiter:A': ENDED_LONG_AGO }, current: 'arbiter:A' },
       'site:K',
@@ -78,5 +89,19 @@ describe('an alert', () => {
     ],
   ])('%s', (_, given, key) => {
     expect(placed(given)).toBe(key);
+  });
+
+  it.each<CauseCode>([
+    'ssh_refused',
+    'node_unreachable',
+    'node_unreadable',
+    'pve_login_refused',
+    'tunnel_absent',
+    'only_tunnel_absent',
+  ])('of a booting node joins the cluster’s, until that has been over for too long: %s', (code) => {
+    const keys = [LASTS, JUST_ENDED, ENDED_LONG_AGO].map((clearedAt) =>
+      placed({ rule: 'vote_at_risk', cause: [code, 'access:C'], open: { 'cluster:C': clearedAt } }),
+    );
+    expect(keys).toEqual(['cluster:C', 'cluster:C', 'access:C']);
   });
 });
