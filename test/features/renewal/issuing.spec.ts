@@ -36,6 +36,7 @@ onEachDatabase('an issued certificate', (start) => {
   it('is replaced within a day if the policy is shortened', async () => {
     const renewing: RenewalApp = await startRenewalApp(start);
     app = renewing;
+    renewing.holdVote();
     await renewing.pass();
     expect(await renewing.renewal()).toMatchObject({ state: 'resting' });
     renewing.clock.advance(DAY_MS);

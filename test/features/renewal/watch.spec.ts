@@ -85,6 +85,7 @@ onEachDatabase('automatic renewal', (start) => {
   });
 
   it('detects a revoked certificate or a retiring CA within one pass', async () => {
+    app.holdVote();
     await app.pass();
     app.rotations = DEGRADED;
     app.clock.advance(MINUTE_MS);
