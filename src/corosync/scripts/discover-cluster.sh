@@ -20,7 +20,10 @@ members() { sed -nE 's/^ *"([^"]+)": \{.*"ip": "([^"]+)".*/\1 \2/p' /etc/pve/.me
 # may limit their number. Arguments: ADDRESS PORT
 host_key() {
   for type in ed25519 ecdsa rsa; do
-    timeout 4 ssh-keyscan -T 3 -t "$type" -p "$2" "$1" 2>/dev/null | grep -v '^#' && return
+    scanned=$(timeout 9 ssh-keyscan -T 10 -t "$type" -p "$2" "$1" 2>/dev/null)
+    # A host that is only slow may well have this type, so a key of the next one would make it look like a stranger.
+    [ $? != 124 ] || return
+    printf '%s' "$scanned" | grep -v '^#' && return
   done
 }
 
