@@ -1,4 +1,5 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { lastAttemptIn } from '../corosync/tools/device-attempt.ts';
 import { holdIn } from '../corosync/tools/device-hold.ts';
 import { hasDeviceModel } from '../corosync/tools/device-model.ts';
 import { qdeviceTool } from '../corosync/tools/qdevice-tool.ts';
@@ -77,6 +78,7 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
   const isConfigured = hasDeviceModel(section(sections, 'deviceModel'));
   const hold = holdIn(section(sections, 'hold'));
   const versionExit = versionExitIn(section(sections, 'versionExit'));
+  const lastAttempt = lastAttemptIn(section(sections, 'rejected'));
   return {
     quorum: quorumtool.parse(section(sections, 'quorum'), subject),
     device: qdeviceTool.parse(section(sections, 'device'), subject),
@@ -84,7 +86,7 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
     ...(hold === null ? {} : { hold }),
     ...(versionExit ? { versionExit } : {}),
     ...(isPveClusterStopped(sections) ? { isPveClusterStopped: true } : {}),
-    ...(section(sections, 'rejected').exitCode === 0 ? { isRejected: true } : {}),
+    ...(lastAttempt ? { lastAttempt } : {}),
     ...(addresses.length > 0 ? { addresses } : {}),
     ...(raw.report ? { clockOffsetMs: raw.report.clockOffsetMs } : {}),
   };

@@ -3,11 +3,13 @@
 section quorum timeout -s KILL 3 corosync-quorumtool -s
 corosync_has_lasted || section versionExit version_exit
 section device timeout -s KILL 3 corosync-qdevice-tool -sv
-# A device that does not run (3) may have been removed from the configuration. Both questions are skipped on healthy nodes.
+# A device that does not run (3) may have been removed from the configuration. One that does not answer (137) may be pausing after a
+# failed attempt to connect, for up to 4.5 s. These questions are skipped on healthy nodes.
 # shellcheck disable=SC2154
 case $code in
 3) section deviceModel timeout -s KILL 1 corosync-cmapctl -g quorum.device.model ;;
 0) grep -q '^State:.*Connected$' "$out" || section rejected device_is_rejected ;;
+137) section rejected device_is_rejected --since=-10s ;;
 esac
 section hold device_hold
 section ownAddresses hostname -I

@@ -14,6 +14,7 @@ import {
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
+import { rejectedNodes } from './node-causes.ts';
 import { missingTunnels } from './tunnel-causes.ts';
 
 /** Whether SSH gets through to no node. */
@@ -65,6 +66,7 @@ export const unseenHosts: CauseRule = (facts) => {
   const unreadable = without(nodesWith(facts, 'node_unreadable', 'qdevice_unreadable'), [
     ...explained,
     ...nodesWith(facts, 'device_not_alive'),
+    ...rejectedNodes(facts),
   ]);
   return [
     ...ofNodes(facts, 'tunnel_contested', contested, { key }),

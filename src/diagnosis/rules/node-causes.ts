@@ -39,6 +39,15 @@ const withCommand = (facts: ClusterFacts, code: CauseCode, nodes: readonly Known
 export const unseenNodes = (facts: ClusterFacts): KnownNode[] =>
   nodesWith(facts, 'node_unreachable', 'node_view_stale', 'node_not_read', 'node_unreadable');
 
+/** The nodes whose device reaches qnetd, but fails in the TLS handshake. */
+export const rejectedNodes = (facts: ClusterFacts): KnownNode[] =>
+  nodesIn(
+    facts,
+    findingsOf(facts, 'device_not_connected', 'qdevice_unreadable').filter(
+      (finding) => reasonOf(finding) === 'handshake_failed',
+    ),
+  );
+
 /**
  * The nodes that are missing from the cluster although they run. A node that has just died still has a recent view, in which it is quorate.
  * One that is only cut off says that it is not.
@@ -87,7 +96,8 @@ export const absentNodes: CauseRule = (facts) => {
 
 /** The device of a node that is out of the cluster is a consequence, unless the node itself reports that it has stopped. */
 export const stoppedDevices: CauseRule = (facts) => {
-  const hung = without(nodesWith(facts, 'device_not_alive'), nodesWith(facts, 'qdevice_down'));
+  // A device that has just started answers, but is not alive until its first attempt to connect has ended.
+  const hung = without(nodesWith(facts, 'device_not_alive'), nodesWith(facts, 'qdevice_down', 'device_not_connected'));
   return [
     ...ofNodes(facts, 'device_held', nodesWith(facts, 'device_held'), { action: repair(facts) }),
     ...ofNodes(facts, 'device_removed', nodesWith(facts, 'device_not_configured'), { action: repair(facts) }),

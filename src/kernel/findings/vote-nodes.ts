@@ -149,10 +149,7 @@ export const VOTE_NODES = {
     action: onNode('corosync-qdevice-tool -sv'),
   },
   device_not_connected: {
-    message: (
-      subject: string,
-      { state, host, port }: { state: string; host: string; port: number; reason?: 'handshake_failed' },
-    ) =>
+    message: (subject: string, { state, host, port }: { state: string; host: string; port: number; reason?: string }) =>
       `corosync-qdevice on ${subject} is not connected to ${host}:${port} (${state}). Check that qnetd runs, and the network to it. If both are fine, run "umpire reconcile", which corrects the certificate and the address.`,
     remedy:
       'Check that qnetd runs, and the connection to it. If both are fine, run `umpire reconcile`, which corrects the certificate and the address.',

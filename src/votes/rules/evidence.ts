@@ -2,6 +2,7 @@ import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { warning, type Finding } from '../../kernel/finding.ts';
 import type { NodeId } from '../../kernel/names.ts';
 import type { Period } from '../../kernel/time.ts';
+import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
 import type { Hold } from '../../corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
 import { listContradictsStatus } from '../../corosync/tools/qnetd-list.ts';
@@ -52,8 +53,7 @@ export interface NodeEvidence {
   /** Set if corosync has exited because the node missed a change of corosync.conf. */
   readonly versionExit?: VersionExit;
   readonly isPveClusterStopped?: boolean;
-  /** The device reaches qnetd, but its TLS handshake fails. */
-  readonly isRejected?: boolean;
+  readonly lastAttempt?: LastAttempt;
   /** Its registered address, and those that it last reported. */
   readonly addresses: readonly string[];
 }
@@ -122,7 +122,7 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: VoteE
       device: settle(reading.device),
       // The reports of an agent contain none of these, so the last reading still counts.
       versionExit: ownReading?.versionExit,
-      isRejected: ownReading?.isRejected,
+      lastAttempt: ownReading?.lastAttempt,
       isPveClusterStopped: ownReading?.isPveClusterStopped,
       lacksItsDevice:
         inventory.device !== null &&

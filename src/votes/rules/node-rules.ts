@@ -96,7 +96,7 @@ export const deviceIsConnected: NodeRule = ({ inventory }, node) => {
         state: daemon.net.state,
         host: daemon.net.host,
         port: daemon.net.port,
-        ...(node.isRejected && { reason: 'handshake_failed' }),
+        ...(node.lastAttempt && { reason: node.lastAttempt }),
       })
     : null;
 };

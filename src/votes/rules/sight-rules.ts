@@ -92,7 +92,8 @@ export const deviceDaemonIsSeen: NodeRule = ({ inventory }, node) => {
   if (node.device.kind === 'down') {
     return voteError('qdevice_down', about(node), { reason: node.device.finding.code });
   }
-  return node.device.kind === 'unreadable'
-    ? voteWarning('qdevice_unreadable', about(node), because(node.device.finding))
-    : null;
+  if (node.device.kind !== 'unreadable') return null;
+  // A device that qnetd has refused does not answer while it waits for its next attempt.
+  const refusal = node.lastAttempt === 'handshake_failed' && { reason: node.lastAttempt };
+  return voteWarning('qdevice_unreadable', about(node), { ...because(node.device.finding), ...refusal });
 };

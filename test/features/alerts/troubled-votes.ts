@@ -28,6 +28,17 @@ export const nodeDown = (name: string): Vote => ({
   lossesWithArbiter: 0,
   findings: [...failure(name), found('node_offline', `${name}-2.example`)],
 });
+/** The device of the second node runs, but has no connection. */
+export const disconnected = (name: string, reason: string): Vote => ({
+  state: 'at-risk',
+  presence: 'degraded',
+  lossesWithArbiter: 0,
+  findings: [
+    ...failure(name),
+    found('device_not_connected', `${name}-2.example`, { reason }),
+    found('client_absent', `${name}-2.example`),
+  ],
+});
 /** The second node is a member again, but the last attempt to log in on it failed. */
 export const rejoined = (name: string, reason: string): Vote => ({
   state: 'at-risk',

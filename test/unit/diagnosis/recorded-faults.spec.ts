@@ -85,4 +85,17 @@ describe('the diagnosis of findings from real daemons', () => {
       action: { command: 'umpire reconcile Acme/duo' },
     });
   });
+
+  it('does not say that a device hangs if it answers, although it is not alive before its first attempt has ended', () => {
+    const starting = [found('device_not_alive', TWO), disconnected(TWO), found('client_absent', TWO)];
+    expect(diagnose(...starting)).toMatchObject({ what: 'duo-2 cannot connect to qnetd, which is running.' });
+  });
+
+  it('says the same of a refused device that pauses between two attempts, and so does not answer', () => {
+    const rejected = { reason: 'handshake_failed' };
+    const absent = found('client_absent', TWO);
+    expect(diagnose(found('qdevice_unreadable', TWO, rejected), absent)).toEqual(
+      diagnose(disconnected(TWO, rejected), absent),
+    );
+  });
 });

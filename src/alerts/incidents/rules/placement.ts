@@ -94,6 +94,8 @@ const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: 
     // After a power cut, the nodes boot one after another.
     holds(KEYS.site(customerId ?? ''), isUnexplained || cause === 'views_differ') ??
     (cause === 'job_running' ? holds(KEYS.certificate(clusterId), true) : undefined) ??
+    // Only its log tells a refused device from a blocked one, and a busy node may not show that in time.
+    (cause === 'port_blocked' ? holds(KEYS.certificate(clusterId), false) : undefined) ??
     (isReconnecting
       ? (holds(KEYS.arbiter(arbiterId ?? ''), isUnexplained) ??
         holds(KEYS.umpire, isUnexplained) ??

@@ -24,6 +24,9 @@ export interface Outlook {
 
 const hasFinding = ({ findings }: Member, wanted: string): boolean => findings.some(({ code }) => code === wanted);
 
+const isFailedAttempt = ({ code, params }: Finding): boolean =>
+  code === 'device_not_connected' && params['reason'] !== 'attempt_pending';
+
 /** A device says that it has lost the arbiter, whose last reading still lists it. */
 const contradictsArbiter = (alert: Member): boolean =>
   hasFinding(alert, 'device_not_connected') && hasFinding(alert, 'views_disagree');
@@ -35,8 +38,8 @@ export const isTooEarly = (alert: Member, { assessment, isFallingSilent, now }: 
   if (alert.rule === 'arbiter_unreachable') return isFallingSilent && ageMs < NODE_CHECKS_MS;
   const cause = assessment?.causes[0]?.code;
   if (cause === 'port_blocked' && contradictsArbiter(alert)) return ageMs < ARBITER_CHECK_MS;
-  // The last reading of a node that has just died still says that it is connected.
-  const isUnconfirmed = cause === 'port_blocked' && !hasFinding(alert, 'device_not_connected');
+  // The last reading of a node that has just died still says that it is connected. A device that has just started may yet be refused.
+  const isUnconfirmed = cause === 'port_blocked' && !alert.findings.some(isFailedAttempt);
   return (isUnconfirmed || PASSING.includes(cause)) && now - alert.since < SYNC_MS;
 };
 

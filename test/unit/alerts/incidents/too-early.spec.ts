@@ -10,7 +10,7 @@ const alertOf = (rule: Member['rule'], codes: readonly string[] = [], incidentId
     incidentId,
     since: instant(0),
     openedAt: instant(0),
-    findings: codes.map((code) => ({ code })),
+    findings: codes.map((code) => ({ code, params: {} })),
   }) as unknown as Member;
 
 const waits = (alert: Member, cause: CauseCode, seconds: number, isFallingSilent = false): boolean => {
@@ -35,6 +35,20 @@ describe('an alert about a device that the arbiter still lists', () => {
   it('never waits if the quorum is lost, or if it has an incident', () => {
     expect(waits(alertOf('vote_lost', CONTRADICTION), 'port_blocked', 0)).toBe(false);
     expect(waits(alertOf('vote_absent', CONTRADICTION, 'an incident'), 'port_blocked', 0)).toBe(false);
+  });
+});
+
+describe('an alert about a device whose first attempt to connect has not ended', () => {
+  const PENDING = { code: 'device_not_connected', params: { reason: 'attempt_pending' } };
+  const alertWith = (...findings: object[]) => ({ ...alertOf('next_failure_fatal'), findings }) as unknown as Member;
+
+  it('waits up to 30 s before it blames the port', () => {
+    expect([29, 30].map((seconds) => waits(alertWith(PENDING), 'port_blocked', seconds))).toEqual([true, false]);
+  });
+
+  it('does not wait if an attempt of another device has failed, or the cause is another', () => {
+    expect(waits(alertWith(PENDING, { code: 'device_not_connected', params: {} }), 'port_blocked', 0)).toBe(false);
+    expect(waits(alertWith(PENDING), 'qnetd_stopped', 0)).toBe(false);
   });
 });
 

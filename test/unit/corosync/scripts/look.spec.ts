@@ -46,11 +46,19 @@ describe('a reading', () => {
   it.each([
     ['Connecting', ['Connect timeout', REJECTED], 0],
     ['Connect failed', [REJECTED, 'Connect timeout'], 1],
+    ['Connecting', [REJECTED, 'Starting corosync-qdevice.service - Corosync Qdevice daemon...'], 2],
+    ['Connecting', [], 2],
     ['Connected', [REJECTED], undefined],
   ])('of a node whose device is "%s" after %j tells whether qnetd rejects it', async (state, log, rejected) => {
     await host.program('corosync-qdevice-tool', `printf 'State:\\t\\t\\t${state}\\n'`);
     await host.program('journalctl', `printf '%s\\n' '${log.join("' '")}'`);
     expect((await look(SCRIPTS.lookNode)).codes['rejected']).toBe(rejected);
+  });
+
+  it('of a node whose device does not answer asks only the latest lines of its log', async () => {
+    await host.program('corosync-qdevice-tool', HANGS);
+    await host.program('journalctl', `case "$*" in *--since=-10s*) echo '${REJECTED}' ;; esac`);
+    expect((await look(SCRIPTS.lookNode)).codes).toMatchObject({ device: 137, rejected: 0 });
   });
 
   it('before a change waits for a device that pauses between attempts to connect', async () => {
