@@ -131,7 +131,7 @@ const placeAll = (
 ): Map<string, Alert[]> => {
   const byId = new Map(incidents.map((incident) => [incident.id, incident]));
   const stopped = alerts.filter(({ rule }) => isQuorumRule(rule)).map(({ subjectId }) => KEYS.quorum(subjectId));
-  const open = new Map<string, Pick<Incident, 'clearedAt'>>([
+  const open = new Map<string, Incident | Pick<Incident, 'clearedAt'>>([
     ...stopped.map((key) => [key, { clearedAt: null }] as const),
     ...incidents.map((incident) => [incident.key, incident] as const),
   ]);

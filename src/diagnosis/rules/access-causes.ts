@@ -2,19 +2,21 @@ import { onHosts, umpireCommand } from '../../kernel/action.ts';
 import { authorizeKey, isJumpHostFailure, isTunnelMissing, isUnanswered } from './access.ts';
 import { KEYS, type Cause } from './cause.ts';
 import {
+  findingsOf,
   has,
   namesOf,
+  nodesIn,
   nodesWith,
   ofCluster,
   ofNodes,
   pathOf,
+  reasonOf,
   unreachableBecause,
   without,
   type CauseRule,
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
-import { rejectedNodes } from './node-causes.ts';
 import { missingTunnels } from './tunnel-causes.ts';
 
 /** Whether SSH gets through to no node. */
@@ -46,6 +48,16 @@ const refusedLogins = (facts: ClusterFacts, nodes: readonly KnownNode[], key: st
     : ofNodes(facts, 'login_refused', nodes, { key, action: login && onHosts(alike, authorizeKey(login)) });
 };
 
+/** A device without a connection does not answer while it waits for its next attempt, which is not a fault of its own. */
+const pausingDevices = (facts: ClusterFacts): KnownNode[] => {
+  const unanswered = findingsOf(facts, 'qdevice_unreadable').filter((finding) =>
+    ['qdevice_hung', 'handshake_failed'].includes(reasonOf(finding)),
+  );
+  const mayAllBeCutOff = has(facts, 'cluster_absent_at_arbiter', 'qnetd_down', 'arbiter_unreadable');
+  const disconnected = mayAllBeCutOff ? facts.nodes : nodesWith(facts, 'client_absent');
+  return nodesIn(facts, unanswered).filter((node) => disconnected.includes(node));
+};
+
 /** Why Umpire cannot see nodes that may be fine. */
 export const unseenHosts: CauseRule = (facts) => {
   const behind = unreachableBecause(facts, isJumpHostFailure);
@@ -66,7 +78,7 @@ export const unseenHosts: CauseRule = (facts) => {
   const unreadable = without(nodesWith(facts, 'node_unreadable', 'qdevice_unreadable'), [
     ...explained,
     ...nodesWith(facts, 'device_not_alive'),
-    ...rejectedNodes(facts),
+    ...pausingDevices(facts),
   ]);
   return [
     ...ofNodes(facts, 'tunnel_contested', contested, { key }),

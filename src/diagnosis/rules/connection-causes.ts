@@ -4,6 +4,7 @@ import { KEYS, type Cause } from './cause.ts';
 import {
   findingsOf,
   has,
+  nodesIn,
   nodesWith,
   ofCluster,
   ofNodes,
@@ -15,7 +16,7 @@ import {
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
-import { rejectedNodes, unseenNodes } from './node-causes.ts';
+import { unseenNodes } from './node-causes.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
 
 export const failedArbiter: CauseRule = (facts) => {
@@ -67,7 +68,10 @@ export const blockedConnections: CauseRule = (facts) => {
   const firewall = firewallCause(facts);
   if (firewall) return [firewall];
   const disconnected = disconnectedNodes(facts);
-  const refused = disconnected.filter((node) => node.isRefused || rejectedNodes(facts).includes(node));
+  const handshakes = findingsOf(facts, 'device_not_connected', 'qdevice_unreadable').filter(
+    (finding) => reasonOf(finding) === 'handshake_failed',
+  );
+  const refused = disconnected.filter((node) => node.isRefused || nodesIn(facts, handshakes).includes(node));
   // A rotation expects the certificate that is on record.
   const action = refused.every(({ isRefused }) => isRefused) ? rotate(facts) : repair(facts);
   const blocked = without(disconnected, refused);

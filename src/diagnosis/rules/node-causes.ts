@@ -39,15 +39,6 @@ const withCommand = (facts: ClusterFacts, code: CauseCode, nodes: readonly Known
 export const unseenNodes = (facts: ClusterFacts): KnownNode[] =>
   nodesWith(facts, 'node_unreachable', 'node_view_stale', 'node_not_read', 'node_unreadable');
 
-/** The nodes whose device reaches qnetd, but fails in the TLS handshake. */
-export const rejectedNodes = (facts: ClusterFacts): KnownNode[] =>
-  nodesIn(
-    facts,
-    findingsOf(facts, 'device_not_connected', 'qdevice_unreadable').filter(
-      (finding) => reasonOf(finding) === 'handshake_failed',
-    ),
-  );
-
 /**
  * The nodes that are missing from the cluster although they run. A node that has just died still has a recent view, in which it is quorate.
  * One that is only cut off says that it is not.

@@ -29,13 +29,13 @@ export const nodeDown = (name: string): Vote => ({
   findings: [...failure(name), found('node_offline', `${name}-2.example`)],
 });
 /** The device of the second node runs, but has no connection. */
-export const disconnected = (name: string, reason: string): Vote => ({
+export const disconnected = (name: string, params?: Params): Vote => ({
   state: 'at-risk',
   presence: 'degraded',
   lossesWithArbiter: 0,
   findings: [
     ...failure(name),
-    found('device_not_connected', `${name}-2.example`, { reason }),
+    found('device_not_connected', `${name}-2.example`, params),
     found('client_absent', `${name}-2.example`),
   ],
 });

@@ -15,8 +15,8 @@ const found = (code: VoteFindingCode, subject: string, params: Params = {}): Vot
   params,
 });
 
-const diagnose = (...findings: VoteFinding[]) => {
-  const assessment = assessCluster({
+const assess = (...findings: VoteFinding[]) =>
+  assessCluster({
     id: 'c1',
     name: 'duo',
     kind: 'corosync',
@@ -28,6 +28,9 @@ const diagnose = (...findings: VoteFinding[]) => {
     job: null,
     isUmpireCutOff: false,
   });
+
+const diagnose = (...findings: VoteFinding[]) => {
+  const assessment = assess(...findings);
   return assessment && diagnosisOf(assessment, 'provider');
 };
 
@@ -91,11 +94,27 @@ describe('the diagnosis of findings from real daemons', () => {
     expect(diagnose(...starting)).toMatchObject({ what: 'duo-2 cannot connect to qnetd, which is running.' });
   });
 
+  it.each([
+    found('arbiter_unreadable', 'arbiter', { reason: 'ssh_connect_timeout' }),
+    found('qnetd_down', 'arbiter'),
+    found('cluster_absent_at_arbiter', 'duo'),
+    found('client_absent', TWO),
+  ])('does not mention a device that pauses between two attempts beside $code', (finding) => {
+    const unreadable = (reason: string) => found('qdevice_unreadable', TWO, { reason });
+    expect(assess(finding, unreadable('qdevice_hung'))).toEqual(assess(finding));
+    expect(assess(finding, unreadable('qdevice_unreadable'))?.causes.at(-1)?.code).toBe('node_unreadable');
+  });
+
+  it('mentions a device that does not answer although it is connected', () => {
+    const hung = found('qdevice_unreadable', TWO, { reason: 'qdevice_hung' });
+    expect(diagnose(hung)).toMatchObject({ cause: 'node_unreadable' });
+  });
+
   it('says the same of a refused device that pauses between two attempts, and so does not answer', () => {
     const rejected = { reason: 'handshake_failed' };
     const absent = found('client_absent', TWO);
-    expect(diagnose(found('qdevice_unreadable', TWO, rejected), absent)).toEqual(
-      diagnose(disconnected(TWO, rejected), absent),
+    expect(assess(found('qdevice_unreadable', TWO, rejected), absent)).toEqual(
+      assess(disconnected(TWO, rejected), absent),
     );
   });
 });
