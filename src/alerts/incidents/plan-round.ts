@@ -84,7 +84,7 @@ export class PlanRound {
     const cleared = open.map((one) =>
       fleetWide.get(one.key) === 'over' ? { ...one, clearedAt: one.clearedAt ?? now } : one,
     );
-    const placed = placeAll(await this.withoutEarly(alerts, evidence, now), cleared, evidence, now);
+    const placed = placeAll(await this.withoutEarly(alerts, open, evidence, now), cleared, evidence, now);
     const statuses = new Map(
       [...placed].map(([key, own]) => [key, statusOfAll(own.map((one) => statusOf(key, one, evidence)))]),
     );
@@ -99,11 +99,17 @@ export class PlanRound {
     return { now, open, moves, statuses };
   }
 
-  private async withoutEarly(alerts: readonly Alert[], { assessments }: Evidence, now: Instant): Promise<Alert[]> {
+  private async withoutEarly(
+    alerts: readonly Alert[],
+    open: readonly Incident[],
+    { assessments }: Evidence,
+    now: Instant,
+  ): Promise<Alert[]> {
     const isArbiterNew = alerts.some(({ rule, incidentId }) => rule === 'arbiter_unreachable' && incidentId === null);
     const isFallingSilent = isArbiterNew && (await this.assess.isFleetFallingSilent());
+    const blocked = new Set(open.filter(isStillBlocked).map(({ key }) => key));
     return alerts.filter(
-      (alert) => !isTooEarly(alert, { assessment: assessments.get(subjectIdOf(alert)), isFallingSilent, now }),
+      (alert) => !isTooEarly(alert, { assessment: assessments.get(subjectIdOf(alert)), isFallingSilent, blocked, now }),
     );
   }
 
@@ -123,6 +129,9 @@ export class PlanRound {
   }
 }
 
+const isStillBlocked = ({ clearedAt, assessment }: Incident): boolean =>
+  clearedAt === null && assessment.causes[0]?.code === 'port_blocked';
+
 const placeAll = (
   alerts: readonly Alert[],
   incidents: readonly Incident[],
@@ -131,7 +140,7 @@ const placeAll = (
 ): Map<string, Alert[]> => {
   const byId = new Map(incidents.map((incident) => [incident.id, incident]));
   const stopped = alerts.filter(({ rule }) => isQuorumRule(rule)).map(({ subjectId }) => KEYS.quorum(subjectId));
-  const open = new Map<string, Incident | Pick<Incident, 'clearedAt'>>([
+  const open = new Map<string, Pick<Incident, 'clearedAt'>>([
     ...stopped.map((key) => [key, { clearedAt: null }] as const),
     ...incidents.map((incident) => [incident.key, incident] as const),
   ]);

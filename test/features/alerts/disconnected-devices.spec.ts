@@ -52,15 +52,30 @@ onEachDatabasePreferringPostgres('a device without a connection', (start) => {
   });
 
   describe('while its site has an incident', () => {
-    it('joins it while that is about the same port, and gets its own if it outlasts it', async () => {
+    const openKeys = async () => (await incidents('?state=open')).map(({ key }) => key).toSorted();
+    /** @returns the id of another cluster of the customer, none of whose devices gets through */
+    const blockOtherCluster = async (): Promise<string> => {
       const pairId = await app.cluster('pair');
       await app.vote(reconnecting('pair'), pairId);
       await seconds(180, {});
+      return pairId;
+    };
+
+    it('joins it if the same port opens again soon, and gets its own if it outlasts it', async () => {
+      const pairId = await blockOtherCluster();
+      await seconds(20, disconnected('duo'));
+      expect(await openKeys()).toEqual([`site:${app.customerId}`]);
+      await app.vote({}, pairId);
       await seconds(20, disconnected('duo'));
       expect(await incidents()).toMatchObject([{ key: `site:${app.customerId}`, affected: { clusters: 2 } }]);
-      await app.vote({}, pairId);
-      await seconds(200, disconnected('duo'));
-      expect((await incidents('?state=open')).map(({ key }) => key)).toEqual([`cluster:${app.clusterId}`]);
+      await seconds(180, disconnected('duo'));
+      expect(await openKeys()).toEqual([`cluster:${app.clusterId}`]);
+    });
+
+    it('gets its own if the other cluster stays blocked', async () => {
+      await blockOtherCluster();
+      await seconds(60, disconnected('duo'));
+      expect(await openKeys()).toEqual([`cluster:${app.clusterId}`, `site:${app.customerId}`]);
     });
 
     it('gets its own if that is about something else', async () => {

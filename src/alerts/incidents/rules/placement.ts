@@ -22,7 +22,7 @@ export interface Surroundings {
   /** The incident that the alert is in. */
   readonly current: OpenIncident | null;
   /** The open incidents by their keys, including those that are opened in this round. */
-  readonly open: ReadonlyMap<string, Pick<OpenIncident, 'clearedAt'> & { readonly assessment?: Assessment }>;
+  readonly open: ReadonlyMap<string, Pick<OpenIncident, 'clearedAt'>>;
   readonly now: Instant;
 }
 
@@ -88,14 +88,11 @@ const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: 
   const isReconnecting = cause === undefined || WHILE_RECONNECTING.includes(cause);
   // In the rush of an outage, a reading may be late.
   const isUnexplained = cause === undefined || cause === 'not_read_yet';
-  const site = KEYS.site(customerId ?? '');
-  // When a port is open again, the devices get through one after another.
-  const isSameBlock = cause === 'port_blocked' && open.get(site)?.assessment?.causes[0]?.code === cause;
   // The first three are cleared only at the end of the round in which the cluster begins to recover, or even later.
   return (
     holds(KEYS.quorum(clusterId), true) ??
     // After a power cut, the nodes boot one after another.
-    holds(site, isUnexplained || isSameBlock || cause === 'views_differ') ??
+    holds(KEYS.site(customerId ?? ''), isUnexplained || cause === 'views_differ') ??
     (cause === 'job_running' ? holds(KEYS.certificate(clusterId), true) : undefined) ??
     // Only its log tells a refused device from a blocked one, and a busy node may not show that in time.
     (cause === 'port_blocked' ? holds(KEYS.certificate(clusterId), false) : undefined) ??

@@ -1,4 +1,4 @@
-import type { Assessment, CauseCode } from '../../../diagnosis/rules/cause.ts';
+import { KEYS, type Assessment, type CauseCode } from '../../../diagnosis/rules/cause.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import { ownKeyOf, type Member } from './alert-cause.ts';
@@ -19,6 +19,8 @@ export interface Outlook {
   readonly assessment: Assessment | undefined;
   /** No cluster is known and some are silent, but too few to blame Umpire's own network. */
   readonly isFallingSilent: boolean;
+  /** The keys of the incidents whose port is still blocked. */
+  readonly blocked: ReadonlySet<string>;
   readonly now: Instant;
 }
 
@@ -31,11 +33,20 @@ const isFailedAttempt = ({ code, params }: Finding): boolean =>
 const contradictsArbiter = (alert: Member): boolean =>
   hasFinding(alert, 'device_not_connected') && hasFinding(alert, 'views_disagree');
 
+/** When a site's port is open again, its devices get through one after another. */
+const mayBeLastToReconnect = ({ customerId }: Member, { assessment, blocked }: Outlook): boolean => {
+  const site = KEYS.site(customerId ?? '');
+  const cause = assessment?.causes[0];
+  return blocked.has(site) && cause?.code === 'port_blocked' && cause.key !== site;
+};
+
 /** Whether a new alert waits for its incident, because the checks that are under way may show another cause. */
-export const isTooEarly = (alert: Member, { assessment, isFallingSilent, now }: Outlook): boolean => {
+export const isTooEarly = (alert: Member, outlook: Outlook): boolean => {
+  const { assessment, isFallingSilent, now } = outlook;
   if (alert.incidentId !== null || ownKeyOf(alert) !== null) return false;
   const ageMs = now - alert.openedAt;
   if (alert.rule === 'arbiter_unreachable') return isFallingSilent && ageMs < NODE_CHECKS_MS;
+  if (mayBeLastToReconnect(alert, outlook)) return ageMs < SYNC_MS;
   const cause = assessment?.causes[0]?.code;
   if (cause === 'port_blocked' && contradictsArbiter(alert)) return ageMs < ARBITER_CHECK_MS;
   // The last reading of a node that has just died still says that it is connected. A device that has just started may yet be refused.

@@ -15,7 +15,7 @@ const alertOf = (rule: Member['rule'], codes: readonly string[] = [], incidentId
 
 const waits = (alert: Member, cause: CauseCode, seconds: number, isFallingSilent = false): boolean => {
   const assessment = { causes: [{ code: cause }] } as unknown as Assessment;
-  return isTooEarly(alert, { assessment, isFallingSilent, now: instant(seconds * SECOND_MS) });
+  return isTooEarly(alert, { assessment, isFallingSilent, blocked: new Set(), now: instant(seconds * SECOND_MS) });
 };
 
 const CONTRADICTION = ['device_not_connected', 'views_disagree'];
@@ -49,6 +49,25 @@ describe('an alert about a device whose first attempt to connect has not ended',
   it('does not wait if an attempt of another device has failed, or the cause is another', () => {
     expect(waits(alertWith(PENDING, { code: 'device_not_connected', params: {} }), 'port_blocked', 0)).toBe(false);
     expect(waits(alertWith(PENDING), 'qnetd_stopped', 0)).toBe(false);
+  });
+});
+
+describe('an alert while a port of its site is blocked', () => {
+  const alert = { ...alertOf('vote_at_risk', ['device_not_connected']), customerId: 'bakery' };
+  const waitsWith = (code: CauseCode, key: string, seconds: number, site = 'site:bakery'): boolean => {
+    const assessment = { causes: [{ code, key }] } as unknown as Assessment;
+    const now = instant(seconds * SECOND_MS);
+    return isTooEarly(alert, { assessment, isFallingSilent: false, blocked: new Set([site]), now });
+  };
+
+  it('waits up to 30 s for the last node to reconnect', () => {
+    expect([29, 30].map((seconds) => waitsWith('port_blocked', 'cluster:duo', seconds))).toEqual([true, false]);
+  });
+
+  it('does not wait if its whole cluster is blocked, its cause is another, or the site is another', () => {
+    expect(waitsWith('port_blocked', 'site:bakery', 0)).toBe(false);
+    expect(waitsWith('node_down', 'cluster:duo', 0)).toBe(false);
+    expect(waitsWith('port_blocked', 'cluster:duo', 0, 'site:garage')).toBe(false);
   });
 });
 
