@@ -1,3 +1,4 @@
+import { until } from '../lab/waiting.ts';
 import type { RedisServer } from '../unit/platform/queue/redis-server.ts';
 import type { Cell, FaultKind } from './cell.ts';
 import type { FaultyService } from './faulty.ts';
@@ -32,7 +33,7 @@ export const FAULTS: readonly Fault[] = [
     oncePer: 'step',
     stop: 'die',
     strike: async ({ service, nextStops }) => {
-      await service.process.died();
+      await until('the service kills itself', () => !service.process.alive, { everyMs: 5 });
       await service.restartWith(nextStops);
     },
   },

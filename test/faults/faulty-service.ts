@@ -19,7 +19,8 @@ const umpire = await createApp(read.config);
 const { app } = umpire;
 
 let stop: Extract<Order, { kind: 'stop-at' }> | null = null;
-let goOn: () => void = () => undefined;
+/** Lets the steps that have stopped go on, in the order of their reports. */
+const waiting: (() => void)[] = [];
 let failsLast = false;
 let nextOrder = process.env[AWAIT_ORDER] ? once(process, 'message') : null;
 
@@ -29,9 +30,10 @@ const report = (told: Report): Promise<unknown> => new Promise((sent) => process
 const stopIfOrdered = async (here: Point): Promise<void> => {
   if (!stop?.points.some((point) => isDeepStrictEqual(point, here))) return;
   const { then, points } = stop;
-  stop = { ...stop, points: points.filter((point) => !isDeepStrictEqual(point, here)) };
+  // A process dies only once, so a step that runs beside this one must not report its point too.
+  stop = then === 'die' ? null : { ...stop, points: points.filter((point) => !isDeepStrictEqual(point, here)) };
   const { promise, resolve } = Promise.withResolvers<void>();
-  goOn = resolve;
+  waiting.push(resolve);
   await report({ kind: 'reached', point: here });
   if (then === 'die') process.kill(process.pid, 'SIGKILL');
   await promise;
@@ -89,7 +91,7 @@ const obey = async (order: Order): Promise<void> => {
       stop = order;
       return;
     case 'go-on':
-      goOn();
+      waiting.shift()?.();
       return;
     case 'fail-last':
       failsLast = true;
