@@ -145,11 +145,12 @@ export const runLocal = async (args: readonly string[]): Promise<number> => {
     return 0;
   }
   const launch = launchOf(packageRoot(), args);
+  // Before the child starts, or a signal could end this process and leave the child running.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => child.kill(signal));
   // The service's input ends with this process, even after kill -9.
   const streams = name === 'serve' ? 'pipe' : 'inherit';
   const child = spawn(SHELL, launch.args, { env: launch.env, stdio: [streams, streams, 'inherit'] });
   if (child.stdout) signInFrom(child.stdout);
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => child.kill(signal));
   const [exitCode] = (await once(child, 'close')) as [number | null];
   return exitCode ?? 1;
 };

@@ -15,10 +15,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import supertest from 'supertest';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { User } from '../cli/user.ts';
+import { COMMAND, User } from '../cli/user.ts';
 import { buildService, Run, type Build } from './built-service.ts';
 
 const ADMIN = 'an-admin-token-of-this-test-that-is-long-enough';
+const SIGNAL_AT_SPAWN = join(import.meta.dirname, '../machine/signal-at-spawn.ts');
 
 describe('the service as a process', () => {
   let build: Build;
@@ -142,6 +143,15 @@ describe('the service as a process', () => {
     // This waits for all that write to its error output, and so for the service.
     await serving.stop('SIGKILL');
     expect(readdirSync(data).filter((name) => /-wal$|\.pid$/.test(name))).toEqual([]);
+  });
+
+  it('gets a signal that reaches "umpire serve" while it starts the service', async () => {
+    const command = [process.execPath, '--import', SIGNAL_AT_SPAWN, COMMAND];
+    using user = new User({ UMPIRE_DATA: data, UMPIRE_LISTEN: '127.0.0.1:0' }, command);
+    const serving = user.start('serve');
+    // Its input stays open, so only the signal can end it.
+    await serving.ended();
+    expect(serving.process.signalCode).toBeNull();
   });
 
   it('reports a port that is in use and exits instead of hanging', async () => {
