@@ -101,8 +101,8 @@ describe.skipIf(labObstacle() !== null)(
     it.each([100, 600, 1500, 2500])('cleans up after an "up" that was killed after %d ms', async (ms) => {
       const env = { ...process.env, UMPIRE_LAB: first };
       const up = spawn(process.execPath, [CLI, 'up', '--clusters', 'duo:2,trio:3'], { env, stdio: 'ignore' });
-      await new Promise((resolve) => setTimeout(resolve, ms));
       const ended = new Promise((resolve) => up.once('close', resolve));
+      await new Promise((resolve) => setTimeout(resolve, ms));
       up.kill('SIGKILL');
       await ended;
       await command([process.execPath, CLI, 'down'], { env });

@@ -66,9 +66,10 @@ onEachDatabase('a long-running export of the audit log', (start) => {
   it('ends when the token does', async () => {
     const { id, token, etag } = await app.tokenFor({ scopes: ['read'] });
     const response = await begun(token);
+    const closed = new Promise((resolve) => response.once('close', resolve));
     response.resume();
     await app.admin.delete(`/v1/tokens/${id}`).set('If-Match', etag).expect(204);
-    await new Promise((resolve) => response.once('close', resolve));
+    await closed;
     expect(response.complete).toBe(false);
     expect(app.logged()).not.toContain('an export of the audit log');
   });
