@@ -69,6 +69,26 @@ describe('a reading', () => {
     });
   });
 
+  it.each([
+    ['corosync-cmapctl', 'runningVersion', SCRIPTS.gatherNode],
+    ['corosync-qnetd-tool', 'clients', SCRIPTS.gatherArbiter],
+  ])('before a change waits for %s on a busy host', async (slow, name, script) => {
+    for (const tool of ['systemctl', 'corosync-quorumtool', 'corosync-qdevice-tool'])
+      await host.program(tool, 'exit 1');
+    await host.program(slow, 'case "$*" in *nodelist.* | *" -l "*) sleep 3.5 ;; esac; echo there');
+    await inSomeAttempt(async () => {
+      expect((await look(script)).codes).toMatchObject({ [name]: 0 });
+    });
+  });
+
+  it('before a change gives up on a corosync that hangs (invariant 28)', async () => {
+    for (const tool of ['systemctl', 'corosync-qdevice-tool']) await host.program(tool, 'exit 1');
+    // Without `exec`, because the watchdog recognises a tool by its name.
+    for (const tool of ['corosync-cmapctl', 'corosync-quorumtool'])
+      await host.program(tool, 'while sleep 0.2; do :; done');
+    expect((await look(SCRIPTS.gatherNode)).codes).toMatchObject({ runningVersion: 137, quorum: 137, signs: 0 });
+  });
+
   // Seen on systemd 252: after an undo had removed the link, `show` still reported the unit as enabled, so the next preparation
   // assumed that an administrator had enabled it.
   it('of an arbiter checks on disk whether qnetd is enabled, not in systemd’s cache', async () => {
