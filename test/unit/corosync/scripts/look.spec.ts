@@ -89,6 +89,15 @@ describe('a reading', () => {
     expect((await look(SCRIPTS.gatherNode)).codes).toMatchObject({ runningVersion: 137, quorum: 137, signs: 0 });
   });
 
+  it('before a change does not wait as long again for a corosync that has just hung', async () => {
+    for (const tool of ['systemctl', 'corosync-qdevice-tool']) await host.program(tool, 'exit 1');
+    await host.program('corosync-cmapctl', 'while sleep 0.2; do :; done');
+    await host.program('corosync-quorumtool', 'sleep 4; echo there');
+    await inSomeAttempt(async () => {
+      expect((await look(SCRIPTS.gatherNode)).codes).toMatchObject({ runningVersion: 137, quorum: 137 });
+    });
+  });
+
   // Seen on systemd 252: after an undo had removed the link, `show` still reported the unit as enabled, so the next preparation
   // assumed that an administrator had enabled it.
   it('of an arbiter checks on disk whether qnetd is enabled, not in systemd’s cache', async () => {
