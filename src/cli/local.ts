@@ -145,7 +145,7 @@ export const runLocal = async (args: readonly string[]): Promise<number> => {
     return 0;
   }
   const launch = launchOf(packageRoot(), args);
-  // Before the child starts, or a signal could end this process and leave the child running.
+  // Listen before the child starts. Otherwise a signal could end this process and leave the child running.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => child.kill(signal));
   // The service's input ends with this process, even after kill -9.
   const streams = name === 'serve' ? 'pipe' : 'inherit';

@@ -10,7 +10,7 @@ const FORWARDED = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2
 export function runInPlace(argv: readonly string[], env: NodeJS.ProcessEnv = process.env): Promise<number> {
   const [program = '', ...args] = argv;
   return new Promise((resolve, reject) => {
-    // Before the child starts, or a signal could end this process and leave the child running.
+    // Listen before the child starts. Otherwise a signal could end this process and leave the child running.
     for (const signal of FORWARDED) {
       process.on(signal, () => {
         // A terminal's Ctrl-C already reaches the whole foreground group; a second one is harmless if the child handles it.

@@ -30,7 +30,7 @@ section runningVersion corosync-cmapctl totem.config_version totem.cluster_name 
 section quorum corosync-quorumtool -s
 corosync_has_lasted || section versionExit version_exit
 # A device that qnetd refuses sleeps for up to 4.5 s before each new attempt, and does not answer meanwhile (qdevice-model-net.c).
-# The watchdog would take that for a hang, and so block the rotation that repairs it.
+# The watchdog could take that for a hang, and so block the rotation that repairs it.
 section device timeout -s KILL 7 corosync-qdevice-tool -sv
 section files files
 section database nss_database /etc/corosync/qdevice/net/nssdb
