@@ -7,7 +7,7 @@ import type { Act, Fault } from './fault.ts';
 /** The shortest that a policy allows. */
 const LIFETIME_MINUTES = 60;
 
-/** Only a qnetd that starts afterwards follows the clock, so this also rotates its certificate, which restarts it. */
+/** Only a qnetd that starts afterwards follows the clock, so this also rotates its certificate, which restarts qnetd. */
 export const letQnetdFollowClock: Act = async ({ client, clusterId, customerId, arbiter }) => {
   await arbiter.setClockOffset(1);
   await arbiter.letDaemonsFollowClock();
@@ -26,7 +26,7 @@ export const EXPIRY: Fault = {
     expect(job.state, stepsOf(job)).toBe('done');
     await onEach([arbiter, ...cluster.nodes], (host) => host.setClockOffset(LIFETIME_MINUTES * 60));
     service.tell({ aheadMs: LIFETIME_MINUTES * 60_000 } satisfies TimeOrder);
-    // qnetd checks a certificate only when its client connects. Restarting it would be a second fault, with its own incident.
+    // qnetd checks a certificate only when its client connects. Restarting qnetd would be a second fault, with its own incident.
     const { stdout: closed } = await arbiter.run(`ss --kill -Htn state established 'sport = :${qnetd.port}'`);
     for (const { address } of cluster.nodes) expect(closed, 'the closed connections').toContain(address);
   },
