@@ -1,4 +1,4 @@
-import { beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { ClusterWatch } from '../chaos/cluster-watch.ts';
 import type { LabHost } from '../lab/host.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
@@ -96,33 +96,37 @@ describeWorld('Proxmox VE whose link fails during a hand-over', { isolation: 'pe
     );
   });
 
-  it.concurrent.each([
-    ['a move', 'the new corosync.conf has reached both nodes', 'a', move, fileHasChanged],
-    ['an adoption', 'the new corosync.conf has reached both nodes', 'b', adoption, fileHasChanged],
-    ['a move', 'the devices have ended', 'c', move, deviceHasEnded],
-    ['an adoption', 'the devices have ended', 'd', adoption, deviceHasEnded],
-  ])(
-    'has no split brain if %s is cut when %s, and is healthy again afterwards (invariant 32)',
-    async (_change, _moment, name, prepare, moment) => {
-      const { client, lab } = world();
-      const [one, two] = lab.cluster(name).nodes as [LabHost, LabHost];
-      const request = await prepare(name);
-      const waits = await Promise.all([one, two].map(async (node) => ({ node, line: await moment(node) })));
-      await using watch = new ClusterWatch([one, two]);
-      const { id } = await client.post<JobView>('/v1/jobs', request);
-      await Promise.all(waits.map(({ node, line }) => node.run(line)));
-      await lab.partition([one.name], [two.name]);
-      await expectOneQuorateHalf(id, watch, one);
+  // Two clusters at a time: watching all four takes most of two cores, and logins then time out beside other suites.
+  describe.each([
+    ['the new corosync.conf has reached both nodes', fileHasChanged, 'a', 'b'],
+    ['the devices have ended', deviceHasEnded, 'c', 'd'],
+  ])('when %s', (_moment, moment, moved, adopted) => {
+    it.concurrent.each([
+      ['a move', moved, move],
+      ['an adoption', adopted, adoption],
+    ])(
+      'has no split brain if %s is cut, and is healthy again afterwards (invariant 32)',
+      async (_change, name, prepare) => {
+        const { client, lab } = world();
+        const [one, two] = lab.cluster(name).nodes as [LabHost, LabHost];
+        const request = await prepare(name);
+        const waits = await Promise.all([one, two].map(async (node) => ({ node, line: await moment(node) })));
+        await using watch = new ClusterWatch([one, two]);
+        const { id } = await client.post<JobView>('/v1/jobs', request);
+        await Promise.all(waits.map(({ node, line }) => node.run(line)));
+        await lab.partition([one.name], [two.name]);
+        await expectOneQuorateHalf(id, watch, one);
 
-      await lab.rejoin([one.name], [two.name]);
-      await untilMet(one, two);
-      await followAdvice(id, request.clusterId);
-      const isOk = async (): Promise<void> =>
-        expect(await client.vote(request.clusterId)).toMatchObject({ state: 'ok' });
-      await vi.waitFor(isOk, { timeout: 90_000, interval: 500 });
-      expect(await one.readFile(CONF)).toBe(await two.readFile(CONF));
-    },
-  );
+        await lab.rejoin([one.name], [two.name]);
+        await untilMet(one, two);
+        await followAdvice(id, request.clusterId);
+        const isOk = async (): Promise<void> =>
+          expect(await client.vote(request.clusterId)).toMatchObject({ state: 'ok' });
+        await vi.waitFor(isOk, { timeout: 90_000, interval: 500 });
+        expect(await one.readFile(CONF)).toBe(await two.readFile(CONF));
+      },
+    );
+  });
 });
 
 /** The nodes have met again: they are one cluster, or one of them has left it because it runs an older configuration. */

@@ -75,7 +75,7 @@ export const QUORUM: readonly SafetyPromise[] = [
         'never has two quorate partitions, can always finish, and leaves a survivor its vote',
       ],
       ['e2e/split-brain-promotion.spec.ts', 'A promotion that is interrupted, after which the old arbiter comes back'],
-      ['e2e/split-brain-proxmox.spec.ts', 'has no split brain if %s is cut when %s'],
+      ['e2e/split-brain-proxmox.spec.ts', 'has no split brain if %s is cut'],
       ['e2e/hand-over.spec.ts', 'lets no device start, whatever is restarted, if the service dies while all are held'],
     ],
   },
