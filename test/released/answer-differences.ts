@@ -5,6 +5,9 @@ export type Answers = Readonly<Record<string, Answer>>;
 /** Fields for people to read. Their wording may change. */
 const WORDING = new Set(['description', 'detail', 'mend', 'message', 'remedy', 'summary', 'text', 'title', 'why']);
 
+/** A refusal names the request that it answers, and each request has its own id. */
+const mayDiffer = (field: string): boolean => WORDING.has(field) || field === 'requestId';
+
 type Fields = Readonly<Record<string, unknown>>;
 
 const isFields = (value: unknown): value is Fields =>
@@ -28,8 +31,8 @@ const differences = (was: unknown, is: unknown, at: string): string[] => {
   if (isFields(was) && isFields(is))
     return Object.keys(was).flatMap((key) => {
       if (!(key in is)) return [`${at}.${key} is missing`];
-      const isWording = WORDING.has(key) && typeof was[key] === 'string' && typeof is[key] === 'string';
-      return isWording ? [] : differences(was[key], is[key], `${at}.${key}`);
+      const isOtherText = mayDiffer(key) && typeof was[key] === 'string' && typeof is[key] === 'string';
+      return isOtherText ? [] : differences(was[key], is[key], `${at}.${key}`);
     });
   return was === is ? [] : [`${at} was ${shown(was)} and is ${shown(is)}`];
 };
