@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Secret } from '../crypto/secret.ts';
-import { command, type Command } from './command.ts';
+import { command, GRACE_SECONDS, type Command } from './command.ts';
 import { quoted } from './quoting.ts';
 import { BEGINS, ENDS } from './script-output.ts';
 
@@ -48,8 +48,9 @@ const assignment = ([name, value]: [string, string | Secret]): string => {
  *   shell never reads its input again, and the script's own commands read from `/dev/null`.
  * - The payload is included as assignments quoted by the one quoting function.
  * - The lifeline: we keep standard input open and send nothing more. When we go away (freeze switch, lost lease, killed
- *   service) sshd closes it, `read` returns, and the script's process group gets SIGTERM, `timeout` included, which
- *   kills what is left after its grace. A script that must not be cut in two says `trap '' TERM` for that stretch.
+ *   service) sshd closes it, `read` returns, and the script's process group gets SIGTERM, and SIGKILL after a grace
+ *   period. `timeout` cannot be trusted with the second: before coreutils 9.5, it just exits if SIGTERM comes during
+ *   its fork. A script that must not be cut in two says `trap '' TERM` for that stretch.
  *   The outer shell catches SIGTERM only to wait for the script, which runs in a subshell with default traps.
  * - A line before and after the script's output tells it from what the login shell prints (see `scriptOutput`).
  */
@@ -61,7 +62,7 @@ export const scriptInput = (script: Script, payload: Payload = {}): string =>
     'export PATH LC_ALL',
     ...Object.entries(payload).map(assignment),
     'exec 3<&0 </dev/null',
-    '( read -r _ <&3; kill -TERM 0 ) >/dev/null 2>&1 &',
+    `( read -r _ <&3; trap '' TERM; kill -TERM 0; sleep ${GRACE_SECONDS}; kill -KILL 0 ) >/dev/null 2>&1 &`,
     'umpire_lifeline=$!',
     'trap : TERM',
     `echo ${BEGINS}; echo ${BEGINS} >&2`,

@@ -23,9 +23,6 @@ export const isAlive = (pid: number): boolean => {
   return state !== '' && state !== 'Z';
 };
 
-/** Whether it waits for an event, rather than running or waiting for a processor. */
-export const isSleeping = (pid: number): boolean => stat(pid)[0] === 'S';
-
 /** Whether a running process has this among its arguments. */
 export const isRunning = (argument: string): boolean =>
   pids().some((pid) => isAlive(pid) && read(pid, 'cmdline').includes(argument));

@@ -14,7 +14,7 @@ import {
   type Script,
 } from '../../../../src/platform/ssh/script.ts';
 import { scriptOutput } from '../../../../src/platform/ssh/script-output.ts';
-import { isAlive, isSleeping, processGroup } from './processes.ts';
+import { isAlive, processGroup } from './processes.ts';
 import { eventually } from './recording.ts';
 import { repeats } from '../../../runner/selection.ts';
 import { inSomeAttempt } from '../../in-some-attempt.ts';
@@ -186,10 +186,19 @@ describe('the lifeline', () => {
     const file = join(directory, 'shielded');
     const { child, ended } = start('sh', shielded, [file]);
     expect(await eventually(() => existsSync(file))).toBe(true);
-    // A signal that reaches `timeout` (coreutils 9.1) before it has returned from its fork ends it, and nothing is killed.
-    expect(await eventually(() => isSleeping(child.pid ?? 0))).toBe(true);
     child.stdin.end();
     await ended;
+    expect(readFileSync(file, 'utf8')).toBe('finished\n');
+  });
+
+  // Before coreutils 9.5, `timeout` exits without killing anything if SIGTERM reaches it before it has returned from its fork.
+  it('stops a protected script without the help of `timeout` (invariants 11 and 29)', async () => {
+    const file = join(directory, 'without-timeout');
+    const { child } = start('sh', shielded, [file]);
+    expect(await eventually(() => existsSync(file))).toBe(true);
+    child.kill('SIGKILL');
+    child.stdin.end();
+    expect(await eventually(() => processGroup(child.pid ?? 0).length === 0, 20_000)).toBe(true);
     expect(readFileSync(file, 'utf8')).toBe('finished\n');
   });
 
