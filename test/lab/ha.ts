@@ -7,17 +7,37 @@ import { until } from './waiting.ts';
 
 export type HaState = 'armed' | 'disarming' | 'disarmed';
 
-/** Gives the nodes of a Proxmox-shaped cluster the imitation of HA, with one resource, and waits for its first round. */
+const GUESTS = '/run/lab-guests';
+
+/** The guest that `startHa` gives to the node at this index: `vm:100`, `vm:101`, … */
+export const guestOf = (index: number): string => `vm:${100 + index}`;
+
+/** Gives a Proxmox-shaped cluster the imitation of HA, with one guest on each node, and waits until they all run. */
 export async function startHa(nodes: readonly LabHost[]): Promise<void> {
+  const configs = nodes.map(({ name }, index) => {
+    const directory = `/etc/pve/nodes/${name}/qemu-server`;
+    return `mkdir -p ${directory} && echo 'memory: 512' >${directory}/${100 + index}.conf`;
+  });
+  await nodes[0]?.run(['mkdir -p /etc/pve/ha', ...configs].join(' && '));
+  const resources = nodes.map((_, index) => `vm: ${100 + index}\n\tstate started\n`);
+  await nodes[0]?.writeFile('/etc/pve/ha/resources.cfg', resources.join('\n'));
   const command = await readFile(join(SCRIPTS, 'ha-manager.sh'));
   for (const node of nodes) await node.writeFile('/usr/sbin/ha-manager', command, 0o755);
-  for (const node of nodes) await until(`HA runs on ${node.name}`, async () => (await haStateOn(node)) !== null);
+  for (const [index, node] of nodes.entries())
+    await until(`HA runs a guest on ${node.name}`, async () => (await guestsOn(node)).includes(guestOf(index)));
 }
 
-/** Takes HA away again, with the state that it has stored. */
+/** Takes HA away again, with its guests and the state that it has stored. */
 export async function removeHa(nodes: readonly LabHost[]): Promise<void> {
-  for (const node of nodes) await node.run('rm /usr/sbin/ha-manager && systemctl stop pve-ha.service');
-  await nodes[0]?.run('rm -rf /etc/pve/ha /etc/pve/nodes/*/lrm_status*');
+  for (const node of nodes)
+    await node.run(`rm /usr/sbin/ha-manager && systemctl stop pve-ha.service && rm -rf ${GUESTS}`);
+  await nodes[0]?.run('rm -rf /etc/pve/ha /etc/pve/nodes/*/lrm_status* /etc/pve/nodes/*/qemu-server');
+}
+
+/** The guests that really run on a node, whatever HA's status says. */
+export async function guestsOn(node: LabHost): Promise<string[]> {
+  const { stdout } = await node.run(`[ ! -d ${GUESTS} ] || ls ${GUESTS}`);
+  return stdout.split('\n').filter(Boolean);
 }
 
 /** The state that HA has stored, as a node sees it; null if there is none. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { withoutDevice } from './corosync-conf.ts';
 import { untilFormed } from './formation.ts';
-import { haStateOn, startHa } from './ha.ts';
+import { guestsOn, haStateOn, startHa } from './ha.ts';
 import type { LabHost } from './host.ts';
 import { describeInOwnLab } from './own-lab.ts';
 import { SshSession } from './ssh-session.ts';
@@ -199,6 +199,7 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'] },
       disarm: { mode: 'freeze', state: 'disarmed' },
       service_status: { 'vm:100': { state: 'freeze' } },
     });
+    expect([await guestsOn(one()), await guestsOn(two())]).toEqual([[], []]);
     await one().run(': >/etc/pve/ha/resources.cfg; ha-manager crm-command arm-ha');
     await eventually(() => on(one(), 'ha-manager status')).toContain('fencing standby');
   });
