@@ -1,3 +1,4 @@
+import { DE_ACCESS } from './de-access.ts';
 import type { Words } from './words.ts';
 
 export const DE: Words = {
@@ -104,70 +105,7 @@ export const DE: Words = {
       what: `${hosts} hat eine schlechte Leitung zu den meisten seiner Cluster.`,
       next: 'Prüfen Sie sein Netzwerk und seine Last. Bleiben sie schlecht, ziehen Sie die Cluster auf einen anderen Arbiter um.',
     }),
-    umpire_cut_off: () => ({
-      what: 'Kein Host antwortet Umpire, also ist wahrscheinlich sein eigenes Netz ausgefallen.',
-      next: 'Prüfen Sie Netz, VPN und Namensauflösung des Servers, auf dem Umpire läuft.',
-    }),
-    site_dark: ({ hosts }) => ({
-      what: `${hosts} erreichen weder Umpire noch den Arbiter.`,
-      next: 'Prüfen Sie Strom und Internetleitung des Standorts.',
-    }),
-    site_unreachable: ({ hosts }) => ({
-      what: `Umpire erreicht ${hosts} nicht.`,
-      next: 'Prüfen Sie VPN, Routen und SSH-Ports zwischen Umpire und dem Standort.',
-    }),
-    jump_host_failed: ({ hosts, detail }) => ({
-      what: `Umpire kommt über den Jump-Host ${detail} nicht zu ${hosts}.`,
-      next: 'Prüfen Sie den Jump-Host. Die Befunde nennen, was dort fehlschlug.',
-    }),
-    tunnel_absent: ({ hosts, isPlural }) => ({
-      what: `Umpire erreicht ${hosts} nicht, weil ${isPlural ? 'die Tunnel nicht verbunden sind' : 'der Tunnel nicht verbunden ist'}.`,
-      next: `${hosts} ${isPlural ? 'laufen' : 'läuft'} vielleicht noch. Prüfen Sie Strom und Netz am Standort, dann den Tunnel an der Konsole.`,
-    }),
-    only_tunnel_absent: ({ hosts, isPlural }) => ({
-      what: `${isPlural ? 'Die' : 'Der'} Tunnel von ${hosts} ${isPlural ? 'sind' : 'ist'} nicht verbunden, aber der Arbiter sieht ${isPlural ? 'die' : 'den'} Knoten noch.`,
-      next: 'Starten Sie den Tunnel an der Konsole, sofern der Kunde ihn nicht absichtlich gestoppt hat. Verbindet er sich nicht, prüfen Sie Firewall, Proxy und DNS des Standorts sowie Umpires eigenen Tunnel-Port.',
-    }),
-    tunnel_contested: ({ hosts, isPlural }) => ({
-      what: `${isPlural ? 'Je zwei' : 'Zwei'} Hosts melden sich als ${hosts}, daher nutzt Umpire keinen von beiden.`,
-      next: 'Suchen Sie den Klon, etwa eine kopierte oder wiederhergestellte virtuelle Maschine. Schalten Sie ihn aus, oder führen Sie nur auf dem Klon "sh /etc/umpire-tunnel/remove" aus. Umpire nutzt den Tunnel binnen zwei Minuten wieder.',
-    }),
-    tunnel_server_down: () => ({
-      what: 'Umpires Tunnel-Server ist aus oder antwortet nicht.',
-      next: 'Starten Sie den Prozess, der ihn ausführt, und prüfen Sie UMPIRE_TUNNEL_ADDRESS und UMPIRE_TUNNEL_SERVER. Die Knoten melden sich von selbst wieder.',
-    }),
-    tunnel_port_blocked: () => ({
-      what: 'Die Knoten keines Kunden melden sich, also ist Umpires Tunnel-Port wahrscheinlich blockiert.',
-      next: 'Prüfen Sie die Firewall vor Umpire und ob der Name in UMPIRE_TUNNEL_ADDRESS noch dorthin führt. Die Knoten melden sich von selbst wieder.',
-    }),
-    host_key_changed: ({ hosts, isPlural }) => ({
-      what: `${hosts} ${isPlural ? 'zeigen' : 'zeigt'} einen anderen SSH-Hostschlüssel als den bestätigten.`,
-      next: 'Wenn Sie den Host neu installiert oder seinen Schlüssel ersetzt haben, bestätigen Sie den neuen. Sonst fängt vielleicht jemand die Verbindung ab.',
-    }),
-    login_refused: ({ hosts, isPlural }) => ({
-      what: `${hosts} ${isPlural ? 'lehnen' : 'lehnt'} Umpires SSH-Schlüssel ab.`,
-      next: 'Tragen Sie den Schlüssel wieder ein.',
-    }),
-    pve_login_refused: ({ hosts, isPlural }) => ({
-      what: `${hosts} ${isPlural ? 'lehnen' : 'lehnt'} Umpires SSH-Schlüssel ab, wahrscheinlich weil pve-cluster nicht läuft.`,
-      next: 'Starten Sie es auf der Konsole. Läuft es, tragen Sie Umpires Schlüssel wieder in die authorized_keys von root ein.',
-    }),
-    ssh_refused: ({ hosts, isPlural }) => ({
-      what: `${hosts} ${isPlural ? 'lehnen' : 'lehnt'} SSH-Verbindungen ab.`,
-      next: 'Starten Sie sshd an der Konsole. Läuft er schon, prüfen Sie seinen Port und die Firewall.',
-    }),
-    node_unreachable: ({ hosts }) => ({
-      what: `Umpire kann sich auf ${hosts} nicht anmelden.`,
-      next: 'Prüfen Sie dort sshd und den Weg zum SSH-Port. Hat sich die Adresse geändert, gleichen Sie den Cluster ab.',
-    }),
-    node_unreadable: ({ hosts }) => ({
-      what: `Corosync oder sein Quorum-Device gibt auf ${hosts} keine brauchbare Antwort.`,
-      next: 'Prüfen Sie dort, ob beide noch reagieren. Ihre Antwort steht in den Befunden.',
-    }),
-    not_read_yet: () => ({
-      what: 'Umpire ist mit seinen Prüfungen im Rückstand.',
-      next: 'Warten Sie eine Minute. Bleibt es so, prüfen Sie, ob Umpires Worker läuft und nicht überlastet ist.',
-    }),
+    ...DE_ACCESS,
     unknown_client: ({ subject }) => ({
       what: `${subject} hat an qnetd einen Client, der keiner der bekannten Knoten ist.`,
       next: 'Finden Sie heraus, wer die Adresse in den Befunden nutzt. So ein Client kann die Stimme wegnehmen.',

@@ -1,0 +1,69 @@
+import type { Words } from './words.ts';
+
+/** The causes on Umpire's own way to the hosts. */
+export const EN_ACCESS = {
+  umpire_cut_off: () => ({
+    what: 'No host answers Umpire, so its own network has probably failed.',
+    next: 'Check the network, the VPN and the name resolution of the server that Umpire runs on.',
+  }),
+  site_dark: ({ hosts }) => ({
+    what: `${hosts} reach neither Umpire nor the arbiter.`,
+    next: 'Check the power and the internet line of the site.',
+  }),
+  site_unreachable: ({ hosts }) => ({
+    what: `Umpire cannot reach ${hosts}.`,
+    next: 'Check the VPN, the routes and the SSH ports between Umpire and the site.',
+  }),
+  jump_host_failed: ({ hosts, detail }) => ({
+    what: `Umpire cannot get through the jump host ${detail} to ${hosts}.`,
+    next: 'Check the jump host. The findings say what failed there.',
+  }),
+  tunnel_absent: ({ hosts, isPlural }) => ({
+    what: `Umpire cannot reach ${hosts}, because ${isPlural ? 'their tunnels are' : 'its tunnel is'} not connected.`,
+    next: `${hosts} may still be running. Check the power and the network at the site, then the tunnel on the console.`,
+  }),
+  only_tunnel_absent: ({ hosts, isPlural }) => ({
+    what: `${isPlural ? 'The tunnels' : 'The tunnel'} of ${hosts} ${isPlural ? 'are' : 'is'} not connected, but the arbiter still sees ${isPlural ? 'the nodes' : 'the node'}.`,
+    next: 'Unless the customer has stopped the tunnel on purpose, start it on the console. If it cannot connect, check the site’s firewall, proxy and DNS, and Umpire’s own tunnel port.',
+  }),
+  tunnel_contested: ({ hosts, isPlural }) => ({
+    what: `Two hosts call in as ${isPlural ? 'each of ' : ''}${hosts}, so Umpire uses neither.`,
+    next: 'Find the clone, such as a copied or restored virtual machine. Switch it off, or run "sh /etc/umpire-tunnel/remove" on the clone only. Umpire uses the tunnel again within two minutes.',
+  }),
+  tunnel_server_down: () => ({
+    what: 'Umpire’s tunnel server is off or does not answer.',
+    next: 'Start the process that runs it, and check UMPIRE_TUNNEL_ADDRESS and UMPIRE_TUNNEL_SERVER. The nodes call in again by themselves.',
+  }),
+  tunnel_port_blocked: () => ({
+    what: 'No customer’s nodes call in, so Umpire’s tunnel port is probably blocked.',
+    next: 'Check the firewall in front of Umpire, and that the name in UMPIRE_TUNNEL_ADDRESS still leads to it. The nodes call in again by themselves.',
+  }),
+  host_key_changed: ({ hosts, isPlural }) => ({
+    what: `${hosts} ${isPlural ? 'show' : 'shows'} another SSH host key than the confirmed one.`,
+    next: 'If you reinstalled the host or replaced its key, confirm the new one. Otherwise somebody may be intercepting the connection.',
+  }),
+  login_refused: ({ hosts, isPlural }) => ({
+    what: `${hosts} ${isPlural ? 'refuse' : 'refuses'} Umpire’s SSH key.`,
+    next: 'Add the key again.',
+  }),
+  pve_login_refused: ({ hosts, isPlural }) => ({
+    what: `${hosts} ${isPlural ? 'refuse' : 'refuses'} Umpire’s SSH key, probably because pve-cluster is not running.`,
+    next: 'Start it on the console. If it is running, add Umpire’s key to root’s authorized_keys again.',
+  }),
+  ssh_refused: ({ hosts, isPlural }) => ({
+    what: `${hosts} ${isPlural ? 'refuse' : 'refuses'} SSH connections.`,
+    next: 'Start sshd on the console. If it is running, check its port and the firewall.',
+  }),
+  node_unreachable: ({ hosts }) => ({
+    what: `Umpire cannot log in on ${hosts}.`,
+    next: 'Check sshd there, and the way to its SSH port. If the address has changed, reconcile the cluster.',
+  }),
+  node_unreadable: ({ hosts }) => ({
+    what: `Corosync or its quorum device gives no usable answer on ${hosts}.`,
+    next: 'Check there whether both still respond. The findings have what they said.',
+  }),
+  not_read_yet: () => ({
+    what: 'Umpire is behind with its checks.',
+    next: 'Wait a minute. If this lasts, check that Umpire’s worker is running and not overloaded.',
+  }),
+} satisfies Partial<Words['causes']>;
