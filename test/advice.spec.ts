@@ -56,6 +56,7 @@ const IN_SUITES = Object.entries({
   'split-alerts.spec.ts': 'nodes_on_two_qnetds device_held',
   'stranded.spec.ts': 'previous_qnetd_away',
   'vote-address.spec.ts': 'vote_address_taken rebuild_needed vote_address_unclear vote_path_closed vote_path_unproven',
+  'support-files.spec.ts': 'device_restarts vote_without_dns can_run_alone',
   'strangers.spec.ts': 'not_one_cluster membership_not_tested stranger_at_address node_not_vouched not_a_member',
 });
 

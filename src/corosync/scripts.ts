@@ -7,7 +7,13 @@ import { loadScript, type Script } from '../platform/ssh/script.ts';
 const load = (name: string): Script => loadScript(new URL(`./scripts/${name}.sh`, import.meta.url));
 
 /** Files that always need another one before them. */
-const NEEDS: Readonly<Record<string, string>> = { change: 'count-votes', unattended: 'count-votes' };
+const NEEDS: Readonly<Record<string, string>> = {
+  change: 'count-votes',
+  unattended: 'count-votes',
+  'support-state': 'support-files',
+  'install-support': 'support-files',
+  'remove-support': 'support-files',
+};
 
 /** Joins several files to one script: first the shared functions, then its own work. */
 const composed = (name: string, ...files: readonly string[]): Script => {
@@ -58,6 +64,9 @@ export const UMPIRE_DEVICE = composed('umpire-device', 'kill-qdevice', 'swap-lin
 /** The command with which a person gives the last node quorum. It stays on every onboarded node. */
 export const UMPIRE_ALONE = load('umpire-alone');
 
+/** Restarts the device of a node, and stores the address of its arbiter. */
+export const UMPIRE_SUPERVISOR = load('umpire-supervisor');
+
 /** The agent that reports from a node. It is sent as a payload of `installAgent`. */
 export const AGENT = composed('agent', 'device-hold', 'agent');
 
@@ -66,7 +75,7 @@ export const REMOVE_TUNNEL = load('remove-tunnel');
 
 /** Every script that the service runs on hosts. */
 export const SCRIPTS = {
-  gatherNode: gathering('gather-node', 'guests', 'sbd-state', 'proxmox', 'version-exit'),
+  gatherNode: gathering('gather-node', 'support-state', 'guests', 'sbd-state', 'proxmox', 'version-exit'),
   gatherArbiter: listing(gathering('gather-arbiter', 'qnetd-instance')),
   lookNode: reading('look-node', 'device-hold', 'device-rejected', 'version-exit', 'proxmox', 'sshd-stamp'),
   lookArbiter: readingQnetd('look-arbiter', 'sshd-stamp'),
@@ -86,7 +95,14 @@ export const SCRIPTS = {
   gatherCertificates: reading('gather-certificates'),
   lookConformanceArbiter: reading('look-conformance-arbiter', 'service-address'),
   lookConformanceInstance: listing(reading('look-conformance-instance', 'qnetd-instance', 'boot-obstacles')),
-  lookConformanceNode: reading('look-conformance-node', 'boot-obstacles', 'guests', 'sbd-state', 'proxmox'),
+  lookConformanceNode: reading(
+    'look-conformance-node',
+    'support-state',
+    'boot-obstacles',
+    'guests',
+    'sbd-state',
+    'proxmox',
+  ),
   configState: reading('config-state'),
   awaitConfig: load('await-config'),
   leave: changing('leave'),
@@ -111,7 +127,9 @@ export const SCRIPTS = {
   reload: changing('reload'),
   rejoinNode: changing('rejoin-node', 'version-exit'),
   startQdevice: composed('start-qdevice', 'change', 'start-qdevice', 'await-cast'),
-  prepareDevice: changing('prepare-device'),
+  prepareDevice: changing('prepare-device', 'install-file'),
+  installSupport: changing('install-support', 'install-file'),
+  removeSupport: changing('remove-support'),
   claimDevice: composed('claim-device', 'change', 'order-device'),
   holdDevice: composed('hold-device', 'change', 'hold-device', 'order-device'),
   releaseDevice: composed('release-device', 'change', 'order-device'),
@@ -124,7 +142,7 @@ export const SCRIPTS = {
   releaseQdevice: changing('release-qdevice'),
   setAsideDatabase: changing('set-aside-database'),
   putBackDatabase: changing('put-back-database'),
-  deleteDatabase: changing('delete-database', 'remove-device-control'),
+  deleteDatabase: changing('delete-database', 'remove-device-control', 'remove-support'),
   purgePackages: changing('purge-packages'),
   distrustCertificate: changingQnetd('distrust-certificate', 'qnetd-settings'),
   trustCertificate: changing('trust-certificate'),

@@ -64,6 +64,9 @@ export const usualAddress = (written: string): string => {
 };
 
 /** A host's address: a DNS name, an IPv4 address or an IPv6 address without brackets or zone. Lower-cased. */
+/** Whether a valid address has to be looked up. */
+export const isDnsName = (address: string): boolean => !IPV4.test(address) && !address.includes(':');
+
 export const hostAddress = (text: string): Result<HostAddress> => {
   const valid = IPV4.test(text) || isIpv6(text) || (!ENDS_IN_NUMBER.test(text) && DNS_NAME.test(text));
   return valid ? succeed(text.toLowerCase() as HostAddress) : fail(error('invalid_address', 'address'));

@@ -56,6 +56,10 @@ describeManual('manual-clusters', 'server', (manual) => {
     expect(await reader.types('umpire maintenance list')).not.toContain('kernel update');
   });
 
+  it('says when the second node may be patched', async () => {
+    await manual.reader.follows('nodes', 'umpire wait');
+  });
+
   it('reconciles a cluster, and takes a dead node out', async () => {
     const { lab, reader } = manual;
     await lab.host('pve-2').run('systemctl disable --now corosync-qdevice');

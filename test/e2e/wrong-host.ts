@@ -3,6 +3,7 @@ import type { LabHost } from '../lab/host.ts';
 import { untilVoted } from './arbiter-life.ts';
 
 const CONFIG = '/etc/corosync/corosync.conf';
+const LINK = '/etc/systemd/system/multi-user.target.wants/corosync-qdevice.service';
 const LOG = '/run/wrong-host.log';
 /** NSS's words for SEC_ERROR_UNTRUSTED_CERT. */
 const REFUSED = /marked as not trusted/;
@@ -14,6 +15,8 @@ const ANSWERED = /marked as not trusted|Received init reply/;
  */
 export const expectNoVoteAt = async (node: LabHost, address: string): Promise<void> => {
   const restart = 'systemctl stop corosync-qdevice; systemctl reset-failed; systemctl restart corosync';
+  // An enabled device would start with corosync.
+  await node.run(`mv ${LINK} /root/own.link`);
   await node.run(
     `cp ${CONFIG} /root/own.conf; sed -i 's/host: .*/host: ${address}/' ${CONFIG}; rm -f ${LOG}; ${restart}`,
   );
@@ -25,7 +28,7 @@ export const expectNoVoteAt = async (node: LabHost, address: string): Promise<vo
   await expect.poll(log, { timeout: 60_000, interval: 200 }).toMatch(ANSWERED);
   const said = await log();
   await node.run(
-    `systemctl stop wrong-host; cp /root/own.conf ${CONFIG}; ${restart}; systemctl start corosync-qdevice`,
+    `systemctl stop wrong-host; cp /root/own.conf ${CONFIG}; ${restart}; mv /root/own.link ${LINK}; systemctl start corosync-qdevice`,
   );
   expect(said).toMatch(REFUSED);
   expect(said).not.toContain('Received init reply');

@@ -43,6 +43,7 @@ export interface FakeNode {
   named: string;
   /** systemd would not start the device again. */
   held: boolean;
+  hasSupport: boolean;
   /** The files of `umpire-device`. The side is `HOST PORT TLS`. */
   readonly handOver: { number: number; claim: string; isHeld: boolean; side: string | null };
   /** What its agent was installed with; null without one. */
@@ -105,6 +106,7 @@ export class FakeCluster {
       instance: STOCK_INSTANCE.key,
       named: STOCK_INSTANCE.key,
       held: false,
+      hasSupport: false,
       handOver: { number: 0, claim: '-', isHeld: false, side: null },
       agent: null,
       request: certificateRequest(),

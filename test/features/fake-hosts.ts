@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import type { ToolOutput } from '../../src/kernel/tool-output.ts';
 import type { Clock } from '../../src/kernel/time.ts';
 import type { HostAddress } from '../../src/kernel/names.ts';
+import { SUPPORT_DIGEST } from '../../src/corosync/node-support.ts';
 import { DatabaseDirectory } from '../../src/corosync/qnetd/nss.ts';
 import { clientLines } from '../../src/changes/steps/qnetd/rules/clients.ts';
 import { within } from '../../src/platform/ssh/deadline.ts';
@@ -221,6 +222,7 @@ export class FakeHosts {
         [...(node.hasCertificates ? ['/etc/corosync/qdevice/net/nssdb\n'] : []), ...handOverFiles(node)].join(''),
       ),
       database: told(node.hasCertificates ? `link ${node.database ?? ''}\n` : 'absent\n'),
+      support: told(node.hasSupport ? `files ${SUPPORT_DIGEST}\nalone\nsupervisor\n` : 'files none\n'),
       means: this.withoutMeans ? { exitCode: 127, stdout: '', stderr: '' } : told('/usr/bin/tstclnt\n/usr/bin/perl\n'),
       file: told(`${sha256(bytes)}\n`),
       hash: told(`${sha256(bytes)}  -\n`),
@@ -375,6 +377,10 @@ export class FakeHosts {
       case 'stop-qdevice.sh':
         node.runsDevice = false;
         return told('');
+      case 'install-support.sh':
+      case 'remove-support.sh':
+        node.hasSupport = script.startsWith('install');
+        return told('');
       case 'prepare-device.sh':
         if (args.length > 0) node.handOver.side ??= args.join(' ');
         return told('');
@@ -414,7 +420,7 @@ export class FakeHosts {
       case 'delete-database.sh':
       case 'put-back-database.sh':
         node.hasCertificates = script.startsWith('put-back');
-        if (script.startsWith('delete')) node.database = null;
+        if (script.startsWith('delete')) Object.assign(node, { database: null, hasSupport: false });
         return told('');
       case 'purge-packages.sh':
         for (const name of args) node.packages.delete(name);

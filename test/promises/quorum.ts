@@ -104,6 +104,28 @@ export const QUORUM: readonly SafetyPromise[] = [
   },
   {
     never:
+      "**Make a vote depend on the site's name server**, which may itself wait for quorum. Each node [stores the arbiter's address](../explanation/last-node.md#the-vote-needs-no-name-server).",
+    invariants: [38],
+    proofs: [
+      ['e2e/survivor.spec.ts', 'after a power cut, when one node is back and no name server answers'],
+      ['unit/changes/hand-over/model.spec.ts', 'never has two quorate partitions, can always finish'],
+    ],
+    more: [
+      ['e2e/support-files.spec.ts', 'let the same devices reconnect while no name server answers'],
+      ['e2e/support-files.spec.ts', 'follow a name that moves, and a node with the old address gets no vote there'],
+    ],
+  },
+  {
+    never:
+      '**Leave a device stopped after an upgrade**. The node [starts it again](../explanation/last-node.md#the-device-starts-by-itself), unless it is held or disabled.',
+    proofs: [['e2e/survivor.spec.ts', 'when both nodes were patched, and then one dies']],
+    more: [
+      ['e2e/support-files.spec.ts', 'start the device after an upgrade of %s'],
+      ['e2e/support-files.spec.ts', 'start no device that is %s'],
+    ],
+  },
+  {
+    never:
       '**Point nodes at an arbiter that they cannot reach.** Each node tries the port during the plan, and a TLS handshake before `corosync.conf` is touched.',
     proofs: [['e2e/firewall.spec.ts', 'is tried again with TLS before corosync.conf is touched']],
   },

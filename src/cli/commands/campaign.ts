@@ -98,6 +98,7 @@ const start = async (
   kind: NewCampaign['kind'],
   clusters: readonly string[],
   flags: CampaignFlags,
+  name: string = kind,
 ): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   const request = await requestOf(session, kind, clusters, flags);
@@ -111,11 +112,11 @@ const start = async (
   }
   terminal.say(waves);
   await session.confirm(
-    `Start the ${kind} of ${counted(plan.waves.flatMap((wave) => wave.clusters).length, 'cluster')}?`,
+    `Start the ${name} of ${counted(plan.waves.flatMap((wave) => wave.clusters).length, 'cluster')}?`,
   );
   const started = await umpire.campaigns.create({ ...request, confirmed: plan.outline });
   if ('digest' in started) throw new AwaitsApproval(started);
-  return followCampaign(session, started as Campaign, flags);
+  return followCampaign(session, started as Campaign, flags, `${name} campaign`);
 };
 
 /** The one campaign that is not over, or the one whose kind, reason or id is given. */
@@ -165,16 +166,20 @@ export const addCampaign = (program: Command): void => {
       .option('--canaries <count>', 'how many go first', Number)
       .option('--plan', 'only show the waves')
       .option('--detach', 'do not wait for the end');
-  const ofClusters = (name: string, kind: 'rotation' | 'move', description: string): Command =>
-    starter(`${name} [clusters...]`, description)
+  const ofClusters = (verb: string, kind: 'rotation' | 'move', description: string, name?: string): Command =>
+    starter(`${verb} [clusters...]`, description)
       .option('--arbiter <name>', 'only the clusters on this arbiter')
       .option('--all', 'every cluster')
-      .action(action((session, clusters: string[], flags: CampaignFlags) => start(session, kind, clusters, flags)));
+      .action(
+        action((session, clusters: string[], flags: CampaignFlags) => start(session, kind, clusters, flags, name)),
+      );
   ofClusters('rotate', 'rotation', 'replace their certificates');
   ofClusters('move', 'move', 'move them to another arbiter, or to the new address of theirs').option(
     '--to <arbiter>',
     'the other arbiter',
   );
+  // A move without a destination reconciles each cluster where it is.
+  ofClusters('reconcile', 'move', 'give each of them what it lacks', 'reconciliation');
   starter('ca-rollover', 'replace the CA of a qnetd')
     .requiredOption('--arbiter <name>', 'where that qnetd runs')
     .action(action((session, flags: CampaignFlags) => start(session, 'ca-rollover', [], flags)));

@@ -15,6 +15,7 @@ import { clockVerdict, versionVerdict } from './host-checks.ts';
 import { byRunning, commands } from './fixes.ts';
 import type { InstanceProbe } from './instance-probe.ts';
 import type { NodeProbe } from './node-probe.ts';
+import { SUPPORT_CHECKS } from './support-checks.ts';
 
 /** The input of the checks of a node. */
 export interface NodeSeen {
@@ -170,6 +171,7 @@ export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
     check: ({ database }) => noForeignCa(database),
   },
   DEVICE_STARTS_AT_BOOT,
+  ...SUPPORT_CHECKS,
   {
     code: 'device_as_counted',
     // A device with other values is worse than none.
@@ -204,8 +206,7 @@ export interface ClusterSeen {
   readonly unreachable: Finding | null;
 }
 
-const UPGRADE =
-  'Upgrade corosync-qdevice on the nodes with older versions, one after another. The upgrade stops the device, so run "systemctl start corosync-qdevice" after each.';
+const UPGRADE = 'Upgrade corosync-qdevice on the nodes with older versions, one after another.';
 
 /** The checks of a whole cluster. */
 export const CLUSTER_CHECKS: readonly Check<ClusterSeen>[] = [

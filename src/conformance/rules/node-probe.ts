@@ -5,6 +5,7 @@ import { hostFacts, type HostFacts } from '../../corosync/facts/host-facts.ts';
 import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
 import { runningNodesOf } from '../../corosync/facts/running-nodes.ts';
 import { answer, base64Answer, listing, type Sections } from '../../corosync/facts/sections.ts';
+import { supportState, type SupportState } from '../../corosync/facts/support-state.ts';
 import { sbdFacts, type SbdFacts } from '../../corosync/sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { bootObstaclesOf, type BootObstacle } from './boot-check.ts';
@@ -24,6 +25,8 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
   readonly keyMode: string | null;
   /** What would keep the device from starting at boot; null if that could not be read. */
   readonly bootObstacles: readonly BootObstacle[] | null;
+  /** null if that could not be read. */
+  readonly support: SupportState | null;
   /** null if no sbd can reset the node when it loses quorum. */
   readonly sbd: SbdFacts | null;
 }
@@ -38,6 +41,7 @@ export const nodeProbe = (sections: Sections, askedAt: Instant): NodeProbe => {
     hasStoredSide: answer(sections, 'side') !== null,
     keyMode: /^([0-7]{3,4}) \S*\/key4\.db$/m.exec(answer(sections, 'modes') ?? '')?.[1] ?? null,
     bootObstacles: bootObstaclesOf(sections),
+    support: supportState(sections),
     sbd: sbdFacts(sections),
   };
 };

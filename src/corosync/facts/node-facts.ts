@@ -11,6 +11,7 @@ import { hostFacts, type HostFacts } from './host-facts.ts';
 import { isPveClusterStopped } from './pve-cluster.ts';
 import { runningNodesOf } from './running-nodes.ts';
 import { answer, base64Answer, listing, section, type Sections } from './sections.ts';
+import { supportState, type SupportState } from './support-state.ts';
 
 /** What the service must know about a node before it changes it. */
 export interface NodeFacts extends HostFacts {
@@ -34,6 +35,8 @@ export interface NodeFacts extends HostFacts {
   readonly database: string;
   /** Whether it has the tools to test a certificate against qnetd without the device. */
   readonly canTry: boolean;
+  /** null if that could not be read. */
+  readonly support: SupportState | null;
   /** null if no sbd can reset the node when it loses quorum. */
   readonly sbd: SbdFacts | null;
   readonly sbdSetup: SbdSetup | null;
@@ -55,6 +58,7 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
   files: answer(sections, 'files') === null ? [] : listing(sections, 'files').split('\n').filter(Boolean),
   database: answer(sections, 'database') ?? 'unknown',
   canTry: section(sections, 'means').exitCode === 0,
+  support: supportState(sections),
   sbd: sbdFacts(sections),
   sbdSetup: sbdSetup(sections),
   ha: haState(sections),

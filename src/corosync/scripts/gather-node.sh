@@ -35,6 +35,7 @@ section device timeout -s KILL 7 corosync-qdevice-tool -sv
 section files files
 section database nss_database /etc/corosync/qdevice/net/nssdb
 section means means
+section support support_state
 section sbd sbd_state
 section pacemaker pacemaker_state
 section space df -P -k /etc/corosync /var/lib

@@ -12,6 +12,7 @@ section cmap corosync-cmapctl quorum.device. nodelist.
 section side test -e /etc/corosync/qdevice/umpire-side
 section modes modes
 section boot boot_obstacles corosync-qdevice.service corosync.service
+section support support_state
 section sbd sbd_state
 if is_proxmox; then section pveStopped pve_cluster_is_stopped; fi
 if [ -d /etc/pve/nodes ]; then section guests guests; fi

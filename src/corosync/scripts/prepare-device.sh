@@ -6,25 +6,14 @@ home=/etc/corosync/qdevice
 unit=corosync-qdevice.service
 drop_in=/etc/systemd/system/$unit.d/umpire-device.conf
 
-# Arguments: PATH MODE TEXT
-install_file() {
-  [ "$(cat "$1" 2>/dev/null)" != "$3" ] || return 0
-  directory=$(dirname "$1")
-  if mkdir -p "$directory" && printf '%s\n' "$3" >"$1.new" && chmod "$2" "$1.new" && sync "$1.new" && mv "$1.new" "$1"; then
-    sync "$directory"
-  else
-    refuse hand_over_not_stored "$1 cannot be written: is the disk full?"
-  fi
-}
-
 obeys_hold() { systemctl show -p ExecCondition --value "$unit" | grep -q umpire-hold; }
 
-install_file /usr/local/sbin/umpire-device 755 "$PAYLOAD_PROGRAM"
+install_file hand_over_not_stored /usr/local/sbin/umpire-device 755 "$PAYLOAD_PROGRAM"
 # systemd 257 skips ConditionPathExists at an automatic restart, but not ExecCondition.
-install_file "$drop_in" 644 "# Written by Umpire. The device does not start while a hand-over holds it; see: umpire-device status
+install_file hand_over_not_stored "$drop_in" 644 "# Written by Umpire. The device does not start while a hand-over holds it; see: umpire-device status
 [Service]
 ExecCondition=/usr/bin/test ! -e $home/umpire-hold
 ExecStartPre=-/usr/local/sbin/umpire-device set-address"
 obeys_hold || { systemctl daemon-reload && obeys_hold; } || refuse qdevice_not_held "systemd ignores $drop_in"
-install_file "$home/umpire-note" 644 "$PAYLOAD_NOTE"
-[ $# -eq 0 ] || [ -e "$home/umpire-side" ] || install_file "$home/umpire-side" 644 "$*"
+install_file hand_over_not_stored "$home/umpire-note" 644 "$PAYLOAD_NOTE"
+[ $# -eq 0 ] || [ -e "$home/umpire-side" ] || install_file hand_over_not_stored "$home/umpire-side" 644 "$*"

@@ -136,6 +136,12 @@ export const CHANGED_CLUSTER = {
     script: quoteScript,
     remedy: 'Free some space in `/etc` and `/usr/local` on that node, then try again.',
   },
+  support_not_installed: {
+    script: quoteScript,
+    remedy:
+      'Free some space in `/etc` and `/usr/local` on that node, or read `journalctl -u umpire-supervisor` there. Then try again.',
+    see: ['explanation/last-node.md#support-files'],
+  },
   previous_qnetd_away: {
     message: (subject: string, { host, port }: { host: string; port: number }) =>
       `The previous qnetd (${host}, port ${port}) does not answer, so "${subject}" stays with the new one. Start the previous one again, or give this job up and run: umpire reconcile ${subject}.`,

@@ -134,6 +134,18 @@ export const CONFORMANCE = {
     remedy:
       'The node would be without the vote after its reboot. Run `umpire reconcile`. Its step `enable-qdevice` unmasks and enables the unit, and restarts nothing. Remove a failed condition, or a mask of corosync, by hand.',
   },
+  ...sharing(
+    {
+      remedy:
+        'The node lacks a support file, for example because version 1.0 onboarded it. Run `umpire reconcile`, or `umpire campaign reconcile --all` for every cluster. The device keeps running.',
+      see: ['explanation/last-node.md#support-files'],
+    },
+    {
+      device_restarts: { title: 'The device would start again after an upgrade or a restart of corosync' },
+      vote_without_dns: { title: 'The node would get its vote without a name server' },
+      can_run_alone: { title: 'The node has the command to run alone' },
+    },
+  ),
   device_as_counted: {
     title: 'Algorithm and votes of the device match the number of nodes',
     remedy: 'The number of nodes has changed, or somebody edited the device. Run `umpire reconcile`.',

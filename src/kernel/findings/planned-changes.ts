@@ -17,6 +17,8 @@ export const changePlanned = messageByReason({
   'configure-device': (_subject, { algorithm, address, port }: Address & { algorithm: string; port: number }) =>
     `Configure the device for ${algorithm} at ${address}, port ${port}.`,
   'start-devices': (_subject, { nodes }: Nodes) => `Start a new device on ${nodes.join(', ')}.`,
+  'install-support': (_subject, { nodes }: Nodes) =>
+    `Install the support files on ${nodes.join(', ')}, with which a node keeps its vote through upgrades and without DNS, and can run alone.`,
   'start-instances': (_subject, { instances, address }: Address & { instances: number }) =>
     `Start ${instances} ${instances === 1 ? 'qnetd' : 'qnetds'} at ${address}.`,
   'keep-address': 'The address stays, so the devices reconnect by themselves.',

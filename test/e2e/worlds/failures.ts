@@ -1,3 +1,4 @@
+import { NAME_SERVER_PACKAGES } from '../../lab/name-server.ts';
 import type { Worlds } from './world-plan.ts';
 
 export const FAILURES: Worlds = {
@@ -12,6 +13,23 @@ export const FAILURES: Worlds = {
     spareArbiter: true,
     minutes: 7,
     isQuick: true,
+  },
+  survivor: {
+    clusters: ['pve:2:pve'],
+    arbiter: 'fresh',
+    spareArbiter: true,
+    otherHosts: ['dns'],
+    extraPackages: NAME_SERVER_PACKAGES,
+    minutes: 5,
+    isQuick: true,
+  },
+  'support-files': {
+    clusters: ['old:2', 'new:2:trixie'],
+    arbiter: 'fresh',
+    spareArbiter: true,
+    otherHosts: ['dns'],
+    extraPackages: { ...NAME_SERVER_PACKAGES, nscd: ['old-1'] },
+    minutes: 7,
   },
   stranded: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 6 },
   'named-arbiter': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 1 },

@@ -11,7 +11,7 @@ import { retireStockQnetd } from './retire-stock-qnetd.ts';
 import { nodesToEnable } from './rules/boot.ts';
 import { decideReconciliation } from './rules/decide.ts';
 import { stillConnected } from './rules/rules.ts';
-import { awaitsReplacement, nodeLeft, nothingToDo, summaryOf } from './rules/summary.ts';
+import { awaitsReplacement, nodeLeft, nothingToDo, summaryOf, supportPlanned } from './rules/summary.ts';
 import { gateFindings } from '../../rules/gates/gates.ts';
 import { noInstance } from '../../rules/gates/instance-rules.ts';
 import { seenNodes } from '../../rules/gates/situation.ts';
@@ -20,6 +20,7 @@ import { Departure } from '../../steps/access/departure.ts';
 import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { deviceStages } from '../../steps/device/device-stages.ts';
+import { lacksSupport, supportStage } from '../../steps/device/install-support.ts';
 import { recordNodes } from '../../steps/device/record-nodes.ts';
 import { recordOnboarding } from '../../steps/device/record-onboarding.ts';
 import type { DeviceWork } from '../../steps/device/rules/device-work.ts';
@@ -136,9 +137,10 @@ const planWork = (
       ({ length }) => length === 0,
     );
   const enabling = nodesToEnable(nodes, work).map(({ address, id }) => enableQdevice(address, id));
+  const installing = supportPlanned(found.name, nodes.filter(lacksSupport));
   if (isRight) {
-    const findings = enabling.length > 0 ? [] : [nothingToDo(found.name)];
-    return { steps: inStages(enabling, arrivalStage(target)), findings };
+    const findings = enabling.length > 0 || installing.length > 0 ? installing : [nothingToDo(found.name)];
+    return { steps: inStages(enabling, supportStage(nodes), arrivalStage(target)), findings };
   }
   const scene = { ...request, cluster: { ...cluster, ...found }, nodes, to, watchdogs };
   return {
@@ -148,7 +150,7 @@ const planWork = (
       ...deviceStages(scene, work, ...recordStages(target, found, work, unused)),
       usesStockQnetd && !options.keepStockQnetd ? [retireStockQnetd(target.arbiter.name, target.arbiter.id)] : [],
     ),
-    findings: [...summaryOf(situation, work, records), ...watchdogs.findings],
+    findings: [...summaryOf(situation, work, records), ...installing, ...watchdogs.findings],
     toInstanceId: to.instance.id === cluster.instanceId ? undefined : to.instance.id,
     toArbiterId: to.arbiter.id === cluster.arbiterId ? undefined : to.arbiter.id,
     nodes: records.length > 0 ? found.nodes : undefined,

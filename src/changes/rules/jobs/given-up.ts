@@ -15,6 +15,7 @@ const PREPARATIONS: ReadonlySet<string> = new Set([
   'cancel-timer',
   'enable-qdevice',
   'install-packages',
+  'install-support',
   'request-key',
   'issue-certificate',
   'admit-nodes',

@@ -17,6 +17,7 @@ import { awaitConfig, guardConfig, writeConfig } from '../config/corosync-config
 import { keepConfig } from '../config/keep-config.ts';
 import { reloadConfig } from '../config/reload-config.ts';
 import { confirmVote } from './confirm-vote.ts';
+import { supportStage } from './install-support.ts';
 import { holdQdevice, startQdevice, stopQdevice } from './qdevice.ts';
 import { recordMove } from './record-move.ts';
 import type { ConfigEdit, DeviceWork } from './rules/device-work.ts';
@@ -72,6 +73,7 @@ export const deviceStages = (scene: Scene, work: DeviceWork, ...records: readonl
     start.map((node) =>
       proveHandshake(node.address, node.id, { ...trial, database: certify.includes(node) ? place.stage : place.live }),
     ),
+    supportStage(nodes),
     ...scene.watchdogs.before,
     ...(addition ? adding(scene, work, addition, place) : []),
     ...(work.sides ? replacing(scene, work, work.sides, place) : []),

@@ -1,6 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { changeOfAlgorithm, move, onProxmox, promotion, withDeadNode } from './model/scenarios.ts';
+import {
+  changeOfAlgorithm,
+  move,
+  onProxmox,
+  promotion,
+  takeOver,
+  withDeadNode,
+  withStaleAddress,
+} from './model/scenarios.ts';
 import { explore, initial, type Verdict } from './model/search.ts';
 import { FAULTS, keyOf, RULES, type Fault, type Scenario, type State } from './model/state.ts';
 
@@ -34,12 +42,19 @@ describe('a hand-over never has two quorate partitions, can always finish, and l
     ...onBoth('3 nodes going to lms with 1 fault', changeOfAlgorithm(3, 1, 'lms')),
     ...onBoth('3 nodes going to ffsplit with 1 fault', changeOfAlgorithm(3, 1, 'ffsplit')),
     ['4 nodes going to ffsplit with a cut link', only(changeOfAlgorithm(4, 1, 'ffsplit'), 'link')],
+    ['a move of 2 nodes, one with a stale address', only(withStaleAddress(move(2, 2)), 'stale', 'link', 'power')],
+    [
+      'a promotion for 2 nodes, one with a stale address',
+      only(withStaleAddress(promotion(2, 2)), 'stale', 'link', 'power'),
+    ],
+    ['a name that moves, while 2 nodes have its old address (invariant 26)', takeOver(2, 3)],
   ])('%s', expectSound, 600_000);
 
   it.each<Case>([
     ...onBoth('a move of 2 nodes with 3 faults', alone(move(2, 3))),
     ...onBoth('a move of 2 nodes with 2 faults, a person included', move(2, 2)),
     ...onBoth('a move of 3 nodes with 2 faults', alone(move(3, 2))),
+    ...onBoth('a move of 2 nodes with 3 faults, a stale address included', alone(withStaleAddress(move(2, 3)))),
     ...onBoth('a move of 4 nodes with 1 fault', restored(move(4, 1))),
     ...onBoth('a promotion for 2 nodes with 2 faults, a restore included', restored(promotion(2, 2))),
     ...onBoth('3 nodes going to lms with 2 faults', alone(changeOfAlgorithm(3, 2, 'lms'))),
@@ -92,6 +107,7 @@ describe('the search finds what goes wrong without', () => {
     fileComesLast: [only({ ...pair, faults: 1 }, 'power'), 'survives'],
     strictReload: [only(changeOfAlgorithm(4, 1, 'ffsplit'), 'link'), 'safe'],
     deadNodesStayOff: [only(withDeadNode(1), 'link'), 'safe'],
+    oldHostStaysOff: [only(takeOver(2, 1), 'link'), 'safe'],
   };
 
   it.each(Object.entries(WITHOUT))(
@@ -99,4 +115,9 @@ describe('the search finds what goes wrong without', () => {
     (rule, [scenario, broken]) => expect(explore({ ...scenario, [rule]: false }).broken).toBe(broken),
     600_000,
   );
+
+  it('oneQnetdPerDatabase, if a node has a stale address', () => {
+    const scenario = only(withStaleAddress(pair), 'stale', 'link');
+    expect(explore({ ...scenario, oneQnetdPerDatabase: false }).broken).toBe('safe');
+  });
 });

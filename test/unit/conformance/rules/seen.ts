@@ -128,6 +128,7 @@ export const NODE_SECTIONS: Readonly<Record<string, ToolOutput>> = {
   config: output(base64(CONFIG)),
   cmap: output('quorum.device.net.host (str) = 10.77.0.2\nquorum.device.net.tls (str) = required\n'),
   boot: output('ready'),
+  support: output(`files ${'c'.repeat(64)}\nalone\nsupervisor\n`),
   modes: output('770 /etc/corosync/qdevice/net/nssdb\n660 /etc/corosync/qdevice/net/nssdb/key4.db\n'),
 };
 

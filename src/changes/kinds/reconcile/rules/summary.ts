@@ -23,6 +23,11 @@ export const summaryOf = (
   return tasks.flatMap(([isNeeded, change]) => (isNeeded ? info('change_planned', cluster.name, change) : []));
 };
 
+export const supportPlanned = (cluster: string, nodes: readonly SeenNode[]): Finding[] =>
+  nodes.length === 0
+    ? []
+    : [info('change_planned', cluster, { reason: 'install-support', nodes: nodes.map(({ address }) => address) })];
+
 export const nothingToDo = (cluster: string): Finding => info('nothing_to_do', cluster);
 
 export const nodeLeft = (address: string): Finding => warning('node_left', address);

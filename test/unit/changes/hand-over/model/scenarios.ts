@@ -8,7 +8,7 @@ const suiting = (listed: number): Omit<Config, 'qnetd'> => ({
 /** A move or an adoption. */
 export const move = (nodes: number, faults: number): Scenario => ({
   ...RULES,
-  ...{ nodes, dead: 0, faults, without: [], how: 'follow', proxmox: false, startsWithoutA: false },
+  ...{ nodes, dead: 0, faults, without: [], how: 'follow', proxmox: false, startsWithoutA: false, names: 'current' },
   configs: { previous: { ...suiting(nodes), qnetd: 'A' }, next: { ...suiting(nodes), qnetd: 'B' } },
 });
 
@@ -16,6 +16,15 @@ export const promotion = (nodes: number, faults: number): Scenario => ({
   ...move(nodes, faults),
   startsWithoutA: true,
 });
+
+export const withStaleAddress = (scenario: Scenario): Scenario => ({ ...scenario, names: 'stale' });
+
+/** A rebuild or a promotion under the same name. Each node follows the name when its name server answers, which may be never. */
+export const takeOver = (nodes: number, faults: number): Scenario => {
+  const config: Config = { ...suiting(nodes), qnetd: 'B' };
+  const configs = { previous: config, next: config };
+  return { ...promotion(nodes, faults), names: 'taken-over', without: ['edit', 'person', 'restore'], configs };
+};
 
 /** An edit could change the votes of one partition with or without a hand-over, so it is no fault of the protocol here. */
 export const changeOfAlgorithm = (nodes: number, faults: number, to: Config['algorithm']): Scenario => ({

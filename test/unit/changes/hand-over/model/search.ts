@@ -18,14 +18,15 @@ export interface Verdict {
 
 export const initial = (scenario: Scenario): State => {
   const isAUp = !scenario.startsWithoutA;
+  const isTakeOver = scenario.names === 'taken-over';
   const node = (isAlive: boolean): Node => ({
     ...{ power: isAlive ? 'on' : 'off', missedReload: false },
     ...{ file: 'previous', running: 'previous', database: 'previous' },
-    ...{ side: 'A', held: false, number: 0, claim: null },
+    ...{ side: isTakeOver ? null : 'A', held: false, number: 0, claim: null, isStale: isTakeOver },
     ...{ device: isAlive ? 'A' : null, vote: isAlive && isAUp, seesAll: isAlive, hasLooked: false },
   });
   const nodes = Array.from({ length: scenario.nodes + scenario.dead }, (_, i) => node(i < scenario.nodes));
-  const service = newJob(scenario, 'next');
+  const service = isTakeOver ? { ...newJob(scenario, 'previous'), stages: [] } : newJob(scenario, 'next');
   return { cut: 0, isReloadPending: false, isAUp, isExcused: false, nodes, service, person: null };
 };
 

@@ -65,7 +65,7 @@ export const serviceEvents = (state: State, scenario: Scenario, events: Events):
       events.step(`node ${i + 1} is told to ${stage}`, (next) => (at(next, i).side = side));
     if (left.length === 0) events.step(`all nodes were told to ${stage}`, proceed);
   }
-  if (stage === undefined && needsReconciliation(state, scenario) && isWhole(state, scenario))
+  if (stage === undefined && needsReconciliation(state, scenario) && passesGates(state, scenario))
     events.step(
       'a reconcile job begins',
       (next) => (next.service = newJob(scenario, service.goal, withOrder(service))),
@@ -75,7 +75,12 @@ export const serviceEvents = (state: State, scenario: Scenario, events: Events):
 
 const taking = (state: State, { nodes }: Scenario): number[] => state.nodes.slice(0, nodes).map((_, i) => i);
 
+/** A job is refused while a node cannot look the name of its qnetd up. */
+const passesGates = (state: State, scenario: Scenario): boolean =>
+  isWhole(state, scenario) && !state.nodes.some(({ isStale }) => isStale);
+
 const needsReconciliation = (state: State, scenario: Scenario): boolean => {
+  if (scenario.names === 'taken-over') return false;
   const { goal } = state.service;
   const { qnetd } = scenario.configs[goal];
   return state.nodes

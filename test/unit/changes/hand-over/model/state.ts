@@ -30,6 +30,7 @@ export const RULES = {
   fileComesLast: true,
   strictReload: true,
   deadNodesStayOff: true,
+  oldHostStaysOff: true,
 };
 
 export const FAULTS = [
@@ -44,6 +45,7 @@ export const FAULTS = [
   'haste',
   'person',
   'restore',
+  'stale',
 ] as const;
 export type Fault = (typeof FAULTS)[number];
 
@@ -57,6 +59,11 @@ export interface Scenario extends Readonly<typeof RULES> {
   readonly proxmox: boolean;
   /** As in a promotion: qnetd A is away at first, and may return at any time. The job has no undo. */
   readonly startsWithoutA: boolean;
+  /**
+   * Whether a node may have stored A's address for the name of B, while its name server is down. `taken-over`: B has taken A's name,
+   * so there is no hand-over. A database accepts both hosts until it is made to refuse A.
+   */
+  readonly names: 'current' | 'stale' | 'taken-over';
   readonly faults: number;
   readonly without: readonly Fault[];
 }
@@ -81,6 +88,8 @@ export interface Node {
   seesAll: boolean;
   /** It has checked the membership, but not killed the device yet. */
   hasLooked: boolean;
+  /** It dials A, whichever of the two it means. */
+  isStale: boolean;
 }
 
 export interface Service {
@@ -141,6 +150,7 @@ const copyOfNode = (node: Node): Node => ({
   vote: node.vote,
   seesAll: node.seesAll,
   hasLooked: node.hasLooked,
+  isStale: node.isStale,
 });
 
 export const copy = ({ cut, isReloadPending, isAUp, isExcused, nodes, service, person }: State): State => {
@@ -177,7 +187,8 @@ const ofNode = (node: Node): number =>
   bit(node.held, 10) |
   bit(node.vote, 11) |
   bit(node.seesAll, 12) |
-  bit(node.hasLooked, 13);
+  bit(node.hasLooked, 13) |
+  bit(node.isStale, 14);
 
 const ofAnswer = (answer: Answer | null): number => {
   if (answer === null) return 0;

@@ -13,10 +13,13 @@ const members = (state: State, i: number): number =>
 
 export const isWhole = (state: State, { nodes }: Scenario): boolean => (~members(state, 0) & ((1 << nodes) - 1)) === 0;
 
+const accepts = (scenario: Scenario, database: Side, qnetd: Qnetd): boolean =>
+  !scenario.oneQnetdPerDatabase ||
+  scenario.configs[database].qnetd === qnetd ||
+  (scenario.names === 'taken-over' && database === 'previous');
+
 const isConnected = (state: State, scenario: Scenario, { device, database }: Node): boolean =>
-  device !== null &&
-  (device === 'B' || state.isAUp) &&
-  (!scenario.oneQnetdPerDatabase || scenario.configs[database].qnetd === device);
+  device !== null && (device === 'B' || state.isAUp) && accepts(scenario, database, device);
 
 export const isVoting = (state: State, scenario: Scenario, node: Node): boolean =>
   node.vote && isConnected(state, scenario, node);
@@ -40,7 +43,7 @@ const regroup = (state: State, scenario: Scenario, change: () => unknown): void 
 };
 
 export const startDevice = (state: State, scenario: Scenario, node: Node, qnetd?: Qnetd): void => {
-  node.device = qnetd ?? node.side ?? scenario.configs[node.running].qnetd;
+  node.device = node.isStale ? 'A' : (qnetd ?? node.side ?? scenario.configs[node.running].qnetd);
   if (!isConnected(state, scenario, node)) node.vote = false;
 };
 
@@ -58,7 +61,11 @@ export const worldEvents = (state: State, scenario: Scenario, events: Events): v
   else
     for (let cut = 2; cut < 2 ** state.nodes.length; cut += 2)
       fault('link', `the link fails (${cut})`, (next) => regroup(next, scenario, () => (next.cut = cut)));
-  if (!state.isAUp) repair('qnetd A returns', (next) => (next.isAUp = true));
+  const mustStayOff =
+    scenario.names === 'taken-over' &&
+    scenario.oldHostStaysOff &&
+    state.nodes.some(({ database }) => database !== 'next');
+  if (!state.isAUp && !mustStayOff) repair('qnetd A returns', (next) => (next.isAUp = true));
   if (state.isReloadPending && at(state, 0).power === 'on')
     step('the reload reaches the partition of node 1', (next) => {
       next.isReloadPending = false;
@@ -72,7 +79,9 @@ export const worldEvents = (state: State, scenario: Scenario, events: Events): v
     fault('edit', `someone writes the ${side} corosync.conf`, (next) => writeToPartition(next, side));
   state.nodes.forEach((_, i) => {
     powerEvents(state, scenario, events, i);
-    if (at(state, i).power === 'on') deviceEvents(state, scenario, events, i);
+    if (at(state, i).power !== 'on') return;
+    deviceEvents(state, scenario, events, i);
+    if (scenario.names !== 'current') nameEvents(state, scenario, events, i);
   });
 };
 
@@ -97,6 +106,27 @@ const powerEvents = (state: State, scenario: Scenario, { step, repair, fault }: 
       const off = { power: 'off', device: null, seesAll: false, hasLooked: false, held: held && scenario.holdIsOnDisk };
       regroup(next, scenario, () => Object.assign(at(next, i), off));
     });
+};
+
+const nameEvents = (state: State, scenario: Scenario, { step, repair, fault }: Events, i: number): void => {
+  const { isStale, database, device } = at(state, i);
+  const name = `node ${i + 1}`;
+  if (isStale)
+    repair(`the name server of ${name} answers`, (next) => {
+      const node = at(next, i);
+      node.isStale = false;
+      // A device looks the name up at each attempt, but keeps a connection that it has.
+      if (node.device !== null && !isConnected(next, scenario, node)) startDevice(next, scenario, node);
+    });
+  else if (scenario.names === 'stale')
+    fault('stale', `${name} has an old address for B, and no name server`, (next) => {
+      at(next, i).isStale = true;
+      next.isExcused = true;
+    });
+  // A refusal ends no connection, so it changes nothing while the device has one to A.
+  const isAtA = device === 'A' && state.isAUp;
+  if (scenario.names === 'taken-over' && database === 'previous' && !isAtA)
+    step(`${name} is made to refuse A`, (next) => (at(next, i).database = 'next'));
 };
 
 const deviceEvents = (state: State, scenario: Scenario, { step, fault }: Events, i: number): void => {

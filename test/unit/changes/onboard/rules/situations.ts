@@ -73,6 +73,7 @@ const nodeFacts = (id: number, { nodeCount, kind, config }: Required<Wish>): Nod
     files: [],
     database: 'absent',
     canTry: true,
+    support: null,
     sbd: null,
     sbdSetup: null,
     ha: null,

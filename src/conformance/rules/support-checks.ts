@@ -1,0 +1,43 @@
+import { needsNameServer } from '../../corosync/facts/support-state.ts';
+import type { Action } from '../../kernel/action.ts';
+import { isDnsName } from '../../kernel/names.ts';
+import { met, metIf, unknown, type Check, type Verdict } from './check.ts';
+import { byRunning } from './fixes.ts';
+import type { NodeProbe } from './node-probe.ts';
+
+interface Seen {
+  readonly probe: Pick<NodeProbe, 'support' | 'running'>;
+  /** Reconciles the cluster, which installs the support files. */
+  readonly repair: Action;
+}
+
+const UNREAD = { why: 'the state of the support files could not be read' };
+
+const deviceRestarts = ({ probe: { support }, repair }: Seen): Verdict => {
+  if (support === null) return unknown(UNREAD);
+  const { isSupervised } = support;
+  const problem = 'umpire-supervisor does not run, so an upgrade of corosync-qdevice would leave the device stopped.';
+  return metIf(isSupervised, byRunning(repair, problem), { isSupervised });
+};
+
+const voteWithoutDns = ({ probe: { support, running }, repair }: Seen): Verdict => {
+  const host = running?.get('quorum.device.net.host');
+  if (host === undefined) return unknown({ why: 'the address that the device dials could not be read' });
+  if (!isDnsName(host)) return met({ host });
+  if (support === null) return unknown(UNREAD);
+  const problem = `The node has not stored the address of ${host}, so it gets no vote while its name server is down.`;
+  return metIf(!needsNameServer(support, host), byRunning(repair, problem), { host, stored: support.storedNames });
+};
+
+const canRunAlone = ({ probe: { support }, repair }: Seen): Verdict => {
+  if (support === null) return unknown(UNREAD);
+  const problem = 'umpire-alone is missing, and "pvecm expected 1" gives no quorum to a node with a device.';
+  return metIf(support.canRunAlone, byRunning(repair, problem), { canRunAlone: support.canRunAlone });
+};
+
+/** The checks of what the support files give a node. An older version of the files passes them too. */
+export const SUPPORT_CHECKS: readonly Check<Seen>[] = [
+  { code: 'device_restarts', check: deviceRestarts },
+  { code: 'vote_without_dns', check: voteWithoutDns },
+  { code: 'can_run_alone', check: canRunAlone },
+];

@@ -1,0 +1,16 @@
+# shellcheck shell=sh disable=SC2154
+# A function that prints the digest of the support files, a word for each part that works, and each name whose address is stored.
+support_state() {
+  if [ ! -e "$supervisor" ] && [ ! -e "$supervisor_unit" ] && [ ! -e "$supervisor_drop_in" ] && [ ! -e "$alone_command" ]; then
+    echo 'files none'
+    return
+  fi
+  digest=$(cat "$supervisor" "$supervisor_unit" "$supervisor_drop_in" "$alone_command" 2>/dev/null | sha256sum)
+  echo "files ${digest%% *}"
+  [ ! -x "$alone_command" ] || echo alone
+  [ -x "$supervisor" ] && [ -e "$supervisor_link" ] && [ -s "$supervisor_drop_in" ] || return 0
+  # The supervisor runs only while corosync does.
+  systemctl -q is-active umpire-supervisor.service || ! systemctl -q is-active corosync.service || return 0
+  echo supervisor
+  sed -n 's/^[^ ]* /name /p' /var/lib/umpire-supervisor/addresses 2>/dev/null || :
+}

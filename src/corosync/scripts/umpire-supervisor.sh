@@ -1,0 +1,131 @@
+# shellcheck shell=sh disable=SC3013 # -ef is not POSIX, but in each shell that Debian has as sh
+# Keeps the vote of this node without Umpire and without a person. It starts corosync-qdevice after each start of corosync and after
+# an upgrade, and stores the address of the arbiter's name, so that the device needs no name server. systemd calls it.
+PATH=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin
+LC_ALL=C
+export PATH LC_ALL
+unit=corosync-qdevice.service
+runtime=/run/umpire-supervisor
+addresses=/var/lib/umpire-supervisor/addresses
+
+configured() { timeout -s KILL 2 corosync-cmapctl -g "quorum.device.$1" 2>/dev/null; }
+corosync_run() { systemctl show -p InvocationID --value corosync.service; }
+
+# Debian's package stops the device before an upgrade, and does not start it again.
+is_upgrading() {
+  # shellcheck disable=SC2016 # the braces are dpkg-query's, not the shell's
+  case $(dpkg-query -W -f '${db:Status-Status}' corosync-qdevice 2>/dev/null) in half-* | unpacked) ;; *) return 1 ;; esac
+  # An upgrade that has failed leaves the same state, but no lock.
+  grep -q "WRITE .*:$(stat -c %i /var/lib/dpkg/lock-frontend) " /proc/locks
+}
+
+# Starts the device as a boot would, once for each run of corosync. So a device that is disabled or held stays off, and so does one that
+# a person stops afterwards.
+start_device() {
+  [ "$(cat "$runtime/started" 2>/dev/null)" != "$(corosync_run)" ] || return 0
+  while is_upgrading; do sleep 1; done
+  corosync_run >"$runtime/started"
+  [ "$(systemctl is-enabled "$unit" 2>/dev/null)" = enabled ] && configured model >/dev/null || return 0
+  systemctl reset-failed "$unit" 2>/dev/null
+  # The device requires corosync, so a plain start would cancel a stop of corosync that has just begun.
+  systemctl start --no-block --job-mode=ignore-requirements "$unit"
+}
+
+# Writes standard input to a file of the runtime directory. The device has it mounted, so it must remain the same file.
+overwrite() {
+  text=$(cat)
+  [ "$(cat "$runtime/$1" 2>/dev/null)" = "$text" ] || printf '%s\n' "$text" >"$runtime/$1"
+}
+
+# Looks the name up as any program of this node would, and keeps the last answer on disk. Arguments: NAME SECONDS
+store_addresses() {
+  # A name server that blocks a name answers with loopback or with zeros.
+  found=$(timeout "$2" getent ahosts "$1" | awk -v name="$1" '$1 !~ /^(127\.|0\.0\.0\.0$|::1?$)/ { print $1, name }' | sort -u)
+  [ -n "$found" ] || return 0
+  mkdir -p "${addresses%/*}"
+  # A hand-over that is undone returns to the previous name.
+  all=$({ awk -v name="$1" '$2 != name' "$addresses" 2>/dev/null; echo "$found"; } | sort)
+  [ "$(cat "$addresses" 2>/dev/null)" != "$all" ] || return 0
+  echo "$all" >"$addresses.$$" && sync "$addresses.$$" && mv "$addresses.$$" "$addresses" && sync "${addresses%/*}" && return
+  rm -f "$addresses.$$"
+  # On a full disk, the device must not be left with an address that is known to be wrong.
+  unstored=$all
+}
+
+# Gives the device its own /etc/hosts, which it reads before it asks any name server. Arguments: SECONDS that the lookup may take
+refresh_hosts() {
+  read -r name <"$runtime/name"
+  unstored=
+  store_addresses "$name" "$1"
+  # Heuristics run with the device's files, and may need the other names.
+  { if [ -n "$unstored" ]; then echo "$unstored"; else cat "$addresses"; fi; cat /etc/hosts; } 2>/dev/null | overwrite hosts
+  sed 's/^hosts:/hosts: files/' /etc/nsswitch.conf | overwrite nsswitch.conf
+}
+
+# Notes the name that a device which starts now will dial, unless that is an address. Arguments: as for refresh_hosts
+follow_configured_name() {
+  host=$(configured net.host) || return 0
+  case ${host##* } in *:*) ;; *[!0-9.]*) echo "${host##* }" >"$runtime/name" && refresh_hosts "$1" && return ;; esac
+  rm -f "$runtime/name" "$runtime/hosts" "$runtime/nsswitch.conf"
+}
+
+# systemd mounts the files when the device starts. It may have started before they were there, and the kernel drops a mount when
+# somebody replaces the file below it, as Proxmox VE does with /etc/hosts.
+mount_hosts() {
+  pid=$(systemctl show -p MainPID --value "$unit")
+  # Only a device that has started has mounts of its own. Any other would share them with the node.
+  [ "$(cat "/proc/$pid/comm" 2>/dev/null)" = corosync-qdevic ] && [ ! "/proc/$pid/ns/mnt" -ef /proc/1/ns/mnt ] || return 0
+  for file in hosts nsswitch.conf; do
+    [ "/proc/$pid/root/etc/$file" -ef "$runtime/$file" ] || mount_in_device "$runtime/$file" "/etc/$file"
+  done
+  # nscd would answer instead, from the node's files.
+  [ ! -e "/proc/$pid/root/run/nscd/socket" ] || mount_in_device "$runtime" /run/nscd
+}
+
+# `systemctl bind` would do this, but fails on systemd 252. Arguments: SOURCE TARGET
+mount_in_device() { nsenter --target "$pid" --mount mount --no-mtab --bind -o ro "$1" "$2"; }
+
+# Between two attempts to connect, the device sleeps for up to 4.5 s.
+is_connected() { timeout 7 corosync-qdevice-tool -s 2>/dev/null | grep -q '^State:[[:space:]]*Connected$'; }
+
+# A node that runs alone has no device, until umpire-alone finds that its time is over.
+wait_while_alone() {
+  while [ -e /run/umpire-alone ]; do
+    umpire-alone end --if-due
+    sleep 1
+  done
+}
+
+supervise() {
+  wait_while_alone
+  start_device
+  round=0
+  while sleep 5; do
+    wait_while_alone
+    [ -e "$runtime/name" ] || continue
+    # A device that is connected needs the address only later, so once a minute is enough.
+    round=$(((round + 1) % 12))
+    if [ "$round" = 1 ] || ! is_connected; then refresh_hosts 15; fi
+    mount_hosts
+  done
+}
+
+mkdir -p "$runtime"
+case ${1:-} in
+supervise) supervise ;;
+# The vote of a device that was replaced lasts for five seconds.
+before-start) follow_configured_name 2 ;;
+after-stop)
+  # Only jobs kill the device, and they are in a hurry.
+  [ "${SERVICE_RESULT:-}" != signal ] && is_upgrading || exit 0
+  rm -f "$runtime/started"
+  systemctl try-restart --no-block umpire-supervisor.service
+  ;;
+# The installation leaves a device as it is, running or not.
+after-install)
+  corosync_run >"$runtime/started"
+  follow_configured_name 15
+  [ ! -e "$runtime/name" ] || mount_hosts
+  ;;
+*) echo 'usage: umpire-supervisor supervise | before-start | after-stop | after-install' >&2 && exit 64 ;;
+esac

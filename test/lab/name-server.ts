@@ -1,0 +1,38 @@
+import type { LabHost } from './host.ts';
+
+/** For a world's `extraPackages`: dnsmasq on the host `dns`. */
+export const NAME_SERVER_PACKAGES = Object.fromEntries(
+  ['dnsmasq-base', 'libnetfilter-conntrack3', 'libnfnetlink0'].map((name) => [name, ['dns']]),
+);
+
+const ZONE = '/etc/lab-zone';
+
+/** A real name server. While its host has no power, queries get no answer at all. */
+export class NameServer {
+  readonly host: LabHost;
+
+  constructor(host: LabHost) {
+    this.host = host;
+  }
+
+  /** Makes it the only name server of these hosts. */
+  async serve(clients: readonly LabHost[]): Promise<void> {
+    for (const client of clients) await client.writeFile('/etc/resolv.conf', `nameserver ${this.host.address}\n`);
+  }
+
+  /** From now on it knows only this name. */
+  async publish(name: string, address: string): Promise<void> {
+    await this.host.writeFile(ZONE, `${address} ${name}\n`);
+    await this.start();
+  }
+
+  async powerOn(): Promise<void> {
+    await this.host.powerOn();
+    await this.start();
+  }
+
+  private async start(): Promise<void> {
+    const dnsmasq = `dnsmasq --user=nobody --no-resolv --no-hosts --addn-hosts=${ZONE} --local=/#/`;
+    await this.host.run(`systemctl stop dns 2>/dev/null; systemd-run -q --collect -u dns -p Type=forking ${dnsmasq}`);
+  }
+}
