@@ -12,7 +12,6 @@ import { refusedBy } from './wrong-host.ts';
 const CLUSTERS = ['old', 'new'];
 const NAME = 'votes.msp.example';
 const DEVICE = 'corosync-qdevice';
-const HOLD = '/etc/corosync/qdevice/umpire-hold';
 const CHECKS = ['device_restarts', 'vote_without_dns', 'can_run_alone'];
 const PATIENTLY = { timeout: 180_000, interval: 500 };
 
@@ -37,6 +36,13 @@ const expectToStayOff = async (node: LabHost): Promise<void> => {
   await pause(11_000);
   expect((await node.run('systemctl is-active umpire-supervisor')).stdout).toBe('active\n');
   expect(await pidOn(node), `the device of ${node.name}`).toBe(0);
+};
+
+const expectNothingToStartIt = async (node: LabHost): Promise<void> => {
+  await upgrade(node, DEVICE);
+  await expectToStayOff(node);
+  await node.run('systemctl restart corosync');
+  await expectToStayOff(node);
 };
 
 describeWorld('The support files, on Debian 12 and 13', {}, (world) => {
@@ -183,18 +189,21 @@ describeWorld('The support files, on Debian 12 and 13', {}, (world) => {
     });
   });
 
-  it.each([
-    ['disabled', `systemctl disable ${DEVICE}`, `ln -s /lib/systemd/system/${DEVICE}.service WANTS`],
-    ['held (invariant 32)', `touch ${HOLD}`, `rm ${HOLD}`],
-  ])('start no device that is %s', async (_, turnOff, turnOn) => {
+  it('start no device that is disabled', async () => {
     await onSecondNodes(async (node) => {
-      await node.run(turnOff);
-      await upgrade(node, DEVICE);
-      await expectToStayOff(node);
-      await node.run('systemctl restart corosync');
-      await expectToStayOff(node);
-      await node.run(turnOn.replace('WANTS', '/etc/systemd/system/multi-user.target.wants'));
-      await node.run(`systemctl reset-failed; systemctl start ${DEVICE}`);
+      await node.run(`systemctl disable ${DEVICE}`);
+      await expectNothingToStartIt(node);
+    });
+    // This takes a hand-over, which installs umpire-device for the next test.
+    for (const name of CLUSTERS) await untilFormed(world().lab.cluster(name).nodes);
+    await runOnBoth('reconcile');
+  });
+
+  it('start no device that is held (invariant 32)', async () => {
+    await onSecondNodes(async (node) => {
+      await node.run('umpire-device hold 5000 2');
+      await expectNothingToStartIt(node);
+      await node.run('umpire-device release 5001 - - -');
     });
     await untilWhole();
   });

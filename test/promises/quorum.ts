@@ -121,7 +121,7 @@ export const QUORUM: readonly SafetyPromise[] = [
     proofs: [['e2e/survivor.spec.ts', 'when both nodes were patched, and then one dies']],
     more: [
       ['e2e/support-files.spec.ts', 'start the device after an upgrade of %s'],
-      ['e2e/support-files.spec.ts', 'start no device that is %s'],
+      ['e2e/support-files.spec.ts', 'start no device that is'],
     ],
   },
   {

@@ -236,7 +236,7 @@ describe('the umpire command on a small fleet', () => {
 
   it('completes commands, options and their values', async () => {
     const offered = async (...words: string[]) => (await user.run('__complete', ...words)).out.trim().split('\n');
-    expect(await offered('campaign', 'r')).toEqual(['rotate', 'resume']);
+    expect(await offered('campaign', 'r')).toEqual(['rotate', 'reconcile', 'resume']);
     expect(await offered('wait', 'x', '--for', '')).toEqual(['ok', 'done', 'restart-safe']);
     expect(await offered('onboard', '--cu')).toEqual(['--customer']);
   });
