@@ -342,7 +342,11 @@ describe('a node', () => {
     ['the list of guests is cut short', ['unknown arbiter_apart'], { guests: output('b/lxc/101.conf bc:24') }],
     ['no address is reported', ['unknown arbiter_apart'], { addresses: FAILS }],
     ['sbd has its default timeout', ['failed sbd_outlasts_device'], { sbd: output('ActiveState=active\n') }],
-    ['corosync reports nothing', ['unknown tls_in_corosync', 'unknown device_points_at_instance'], { cmap: FAILS }],
+    [
+      'corosync reports nothing',
+      ['unknown tls_in_corosync', 'unknown device_points_at_instance', 'unknown vote_without_dns'],
+      { cmap: FAILS },
+    ],
     [
       'corosync.conf cannot be read',
       ['unknown tls_in_config', 'unknown device_points_at_instance', 'unknown device_as_counted'],
