@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
-import { hasOneVote, viewOf, violationsIn, type NodeView } from './node-view.ts';
+import { hasOneVote, longestWithoutQuorumMs, viewOf, violationsIn, type NodeView, type Views } from './node-view.ts';
 
 const EVERY_MS = 1_000;
 /** How often a device tells corosync its vote: half of `quorum.device.timeout`. */
@@ -14,7 +14,7 @@ export class ClusterWatch implements AsyncDisposable {
   /** Whether each of them was only an overlap (README.md): corosync counted a withdrawn vote, for one poll at most. */
   areOverlaps = true;
   /** The views each time that they changed. */
-  readonly history: { readonly at: number; readonly views: readonly NodeView[] }[] = [];
+  readonly history: Views[] = [];
   readonly #nodes: readonly LabHost[];
   readonly #running: Promise<void>;
   #lastReadAt = 0;
@@ -23,6 +23,10 @@ export class ClusterWatch implements AsyncDisposable {
   constructor(nodes: readonly LabHost[]) {
     this.#nodes = nodes;
     this.#running = this.#run();
+  }
+
+  get longestWithoutQuorumMs(): number {
+    return longestWithoutQuorumMs(this.history, this.#lastReadAt);
   }
 
   /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hasOneVote, parseView, violationsIn, type NodeView } from './node-view.ts';
+import { hasOneVote, longestWithoutQuorumMs, parseView, violationsIn, type NodeView } from './node-view.ts';
 
 const cmap = (...statuses: string[]): string =>
   statuses.map((status, index) => `runtime.members.${index + 1}.status (str) = ${status}\n`).join('');
@@ -77,5 +77,20 @@ describe('Two quorate halves have one vote', () => {
     ['the other device is dead', { hasVote: false, qnetd: null }],
   ])('but not if %s', (_, changes) => {
     expect(hasOneVote([view('a', [1]), view('b', [2], changes)])).toBe(false);
+  });
+});
+
+describe('The longest time without quorum', () => {
+  const dead = view('b', [], { isQuorate: false });
+  const history = [
+    { at: 0, views: [view('a', [1, 2], { isSettled: false }), view('b', [1, 2], { isSettled: false })] },
+    { at: 1_000, views: [view('a', [1], { isSettled: false }), dead] },
+    { at: 3_000, views: [view('a', [1], { isQuorate: false }), dead] },
+    { at: 4_000, views: [view('a', [1]), dead] },
+    { at: 9_000, views: [view('a', [1], { isQuorate: false }), dead] },
+  ];
+
+  it('includes the wait for the device, and a loss that still lasts', () => {
+    expect([1_000, 10_000, 60_000].map((end) => longestWithoutQuorumMs(history, end))).toEqual([0, 3_000, 51_000]);
   });
 });

@@ -76,3 +76,24 @@ export const hasOneVote = (views: readonly NodeView[]): boolean => {
   const votedFor = new Set(quorate.filter(({ hasVote }) => hasVote).map(({ members }) => members.join()));
   return qnetds.size === 1 && !qnetds.has(null) && votedFor.size === 1;
 };
+
+/** The views of all nodes, from a time on. */
+export interface Views {
+  readonly at: number;
+  readonly views: readonly NodeView[];
+}
+
+/** A third of the minute after which the watchdog of Proxmox VE resets a node. Noticing a lost node and a round of HA take another third. */
+export const LONGEST_WITHOUT_QUORUM_MS = 20_000;
+
+/** The longest time in which no node had quorum. One that waits for its device counts as without, because it cannot write to /etc/pve. */
+export const longestWithoutQuorumMs = (history: readonly Views[], end: number): number => {
+  let longest = 0;
+  let since: number | null = null;
+  for (const { at, views } of history.filter((one) => one.at < end)) {
+    if (since !== null) longest = Math.max(longest, at - since);
+    const hasQuorum = views.some((view) => view.members.length === views.length || (view.isSettled && view.isQuorate));
+    since = hasQuorum ? null : (since ?? at);
+  }
+  return Math.max(longest, end - (since ?? end));
+};

@@ -3,7 +3,7 @@ import type { Landing } from './injector.ts';
 /**
  * - `unsafe`: two quorate halves, or devices at two qnetds.
  * - `overlap`: two quorate halves at one qnetd, for one poll of the device at most.
- * - `unhealthy`: after the repair, what Umpire offers did not lead to a healthy cluster.
+ * - `unhealthy`: after the repair, what Umpire offers did not lead to a healthy cluster. Or a single fault cost the quorum for too long.
  * - `broken`: the round could not be carried out, and proves nothing.
  */
 export type Verdict = 'passed' | 'unsafe' | 'overlap' | 'unhealthy' | 'broken';
@@ -16,6 +16,8 @@ export interface Result {
   readonly faults: readonly Omit<Landing, 'at'>[];
   /** The nodes that were quorate during the split. */
   readonly quorate: readonly string[];
+  /** The longest time before the split in which no node had quorum. */
+  readonly withoutQuorumMs: number;
   /** What the operator had to do after the repair. */
   readonly actions: readonly string[];
   readonly verdict: Verdict;

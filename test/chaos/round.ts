@@ -159,6 +159,13 @@ export const roundOf = (seed: number): Round => {
   };
 };
 
+/**
+ * Whether some node must have quorum throughout. A second fault may be the one that takes the vote away, and these two operations end or
+ * begin without it.
+ */
+export const mustKeepQuorum = ({ faults, operation }: Round): boolean =>
+  faults.length === 1 && operation !== 'offboarding' && operation !== 'promotion-after-loss';
+
 /** Such as `2-pve` or `2-plain-default-timeouts`. */
 export const nameOfShape = ({ nodes, pve, defaultTimeouts }: Shape): string =>
   `${nodes}-${pve ? 'pve' : 'plain'}${defaultTimeouts ? '-default-timeouts' : ''}`;

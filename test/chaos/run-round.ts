@@ -4,10 +4,11 @@ import { ClusterWatch } from './cluster-watch.ts';
 import { storeEvidence } from './evidence.ts';
 import { faultOf, halvesOf, namesOf } from './faults.ts';
 import { Injector } from './injector.ts';
+import { LONGEST_WITHOUT_QUORUM_MS } from './node-view.ts';
 import { OPERATIONS } from './operations.ts';
 import { isIdle, Operator } from './operator.ts';
 import type { Result, Verdict } from './results.ts';
-import { nameOfShape, type Round } from './round.ts';
+import { mustKeepQuorum, nameOfShape, type Round } from './round.ts';
 import type { Site } from './site.ts';
 import type { Stages } from './stages.ts';
 
@@ -17,6 +18,7 @@ interface Progress {
   watch?: ClusterWatch;
   operator?: Operator;
   quorate?: string[];
+  withoutQuorumMs?: number;
   readonly times: Record<string, number>;
 }
 
@@ -30,7 +32,7 @@ export const runRound = async (site: Site, stages: Stages, round: Round, evidenc
     (thrown: unknown) => ({ verdict: 'broken', problems: [String(thrown)] }) as const,
   );
   site.onMoment = () => Promise.resolve();
-  const { injector, watch, operator, quorate = [], times } = progress;
+  const { injector, watch, operator, quorate = [], withoutQuorumMs = 0, times } = progress;
   const violations = [...(watch?.violations ?? [])];
   const verdict = verdictOf(ending.verdict, watch);
   const result = {
@@ -39,6 +41,7 @@ export const runRound = async (site: Site, stages: Stages, round: Round, evidenc
     operation: round.operation,
     faults: injector?.landings.map(({ name, step, detail }) => ({ name, step, detail })) ?? [],
     quorate,
+    withoutQuorumMs,
     actions: operator?.actions ?? [],
     verdict,
     problems: [...violations, ...ending.problems],
@@ -83,6 +86,7 @@ const play = async (site: Site, stages: Stages, round: Round, progress: Progress
 
   const reactionEnd = Date.now() + round.reactionMs;
   await Promise.race([untilIdle(site, () => Date.now() > reactionEnd).catch(() => undefined), pause(round.reactionMs)]);
+  progress.withoutQuorumMs = watch.longestWithoutQuorumMs;
   const quietMs = round.shape.defaultTimeouts ? 10_000 : 3_000;
   await injector.end(({ endsBeforeSplit }) => endsBeforeSplit === true);
   await lab.arbiter.powerOn();
@@ -99,8 +103,13 @@ const play = async (site: Site, stages: Stages, round: Round, progress: Progress
   await injector.end();
   await lab.heal();
   // Without the await, the watch would end before the recovery.
-  return await operator.recover();
+  return [...stallsIn(round, progress.withoutQuorumMs), ...(await operator.recover())];
 };
+
+const stallsIn = (round: Round, withoutQuorumMs: number): string[] =>
+  mustKeepQuorum(round) && withoutQuorumMs > LONGEST_WITHOUT_QUORUM_MS
+    ? [`no node had quorum for ${withoutQuorumMs} ms (invariant 37)`]
+    : [];
 
 const untilIdle = async ({ client }: Site, isLate: () => boolean): Promise<void> => {
   const deadline = Date.now() + 300_000;

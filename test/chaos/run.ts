@@ -75,7 +75,7 @@ const runLab = async (name: string, first: Round): Promise<void> => {
   } catch (thrown) {
     if (!round) throw thrown;
     const { seed, shape, operation } = round;
-    const nothing = { faults: [], quorate: [], actions: [], seconds: 0, phases: {} };
+    const nothing = { faults: [], quorate: [], withoutQuorumMs: 0, actions: [], seconds: 0, phases: {} };
     record({ seed, shape: nameOfShape(shape), operation, ...nothing, verdict: 'broken', problems: [String(thrown)] });
   }
 };

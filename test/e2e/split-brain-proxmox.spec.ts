@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { ClusterWatch } from '../chaos/cluster-watch.ts';
+import { LONGEST_WITHOUT_QUORUM_MS } from '../chaos/node-view.ts';
 import type { LabHost } from '../lab/host.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
 import { until } from '../lab/waiting.ts';
@@ -60,6 +61,7 @@ describeWorld('Proxmox VE whose link fails during a hand-over', { isolation: 'pe
     ).toHaveLength(1);
     // The cut may hit the instant in which corosync announces its votes (test/lab/overlap.spec.ts).
     expect(watch.areOverlaps, seen).toBe(true);
+    expect(watch.longestWithoutQuorumMs, seen).toBeLessThan(LONGEST_WITHOUT_QUORUM_MS);
   };
 
   /** A frozen job says to retry it. Whatever is wrong after that says to run a reconcile job. */

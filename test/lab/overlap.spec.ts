@@ -2,13 +2,16 @@ import { beforeAll, expect, it } from 'vitest';
 
 import { UMPIRE_DEVICE } from '../../src/corosync/scripts.ts';
 import { ClusterWatch } from '../chaos/cluster-watch.ts';
+import { LONGEST_WITHOUT_QUORUM_MS } from '../chaos/node-view.ts';
 import { hasVote, untilVoted } from '../e2e/arbiter-life.ts';
+import { untilFormed } from './formation.ts';
 import type { LabHost } from './host.ts';
 import { describeInOwnLab } from './own-lab.ts';
+import { Sampler } from './sampler.ts';
 import { prepareStockArbiter, setUpByStockFlow } from './stock-flow.ts';
 import { until } from './waiting.ts';
 
-const CLUSTERS = ['returns', 'setting', 'handed'];
+const CLUSTERS = ['returns', 'setting', 'handed', 'late'];
 /** Longer than one poll of the device. */
 const QUIET_MS = 7_000;
 const OVERLAP = ['two quorate halves: {1} and {2}'];
@@ -60,6 +63,23 @@ describeInOwnLab(
       await node.writeFile('/etc/corosync/qdevice/umpire-side', `${lab().arbiter.address} 5403 required\n`);
       expect(await splitDuring('handed', (loser) => loser.run('sh /root/umpire-device set-address'))).toEqual([]);
       expect((await node.run('corosync-cmapctl -g quorum.device.net.tls')).stdout).toContain('= required');
+    });
+
+    it.concurrent('costs the survivor a moment without quorum instead, if the old vote expires first', async () => {
+      const [survivor, other] = nodesOf('late');
+      await survivor.writeFile('/root/umpire-device', UMPIRE_DEVICE.text);
+      await survivor.writeFile('/etc/corosync/qdevice/umpire-side', `${lab().arbiter.address} 5403 required\n`);
+      const sampler = new Sampler([{ ...lab().cluster('late'), nodes: [survivor] }]);
+      await sampler.start();
+      await survivor.run('sh /root/umpire-device hold 1 2');
+      await survivor.run('until corosync-quorumtool -s | grep -q NA,NV; do sleep 0.2; done');
+      await other.powerOff();
+      await survivor.run('sh /root/umpire-device set-address && sh /root/umpire-device release 2 - - -');
+      await untilVoted([survivor]);
+      await untilFormed([survivor]);
+      const gaps = (await sampler.stop()).inquorate().map(({ start, end }) => end - start);
+      expect(gaps).toHaveLength(1);
+      expect(gaps[0]).toBeLessThan(LONGEST_WITHOUT_QUORUM_MS);
     });
   },
 );
