@@ -37,6 +37,7 @@ const IN_SUITES = Object.entries({
   '../features/inventory/hosts/routes.spec.ts': 'route_missing node_not_called_in',
   'firewall.spec.ts': `firewall_drops_node firewall_may_drop_node firewall_behind_nat firewall_addresses_fixed
     firewall_list_full`,
+  'ha.spec.ts': 'guests_frozen ha_disarmed',
   'hand-over.spec.ts': 'stock_qnetd_kept hand_over_too_slow',
   'hosts.spec.ts': 'arbiter_system_unsupported',
   'life/events.ts': 'rename_pending',

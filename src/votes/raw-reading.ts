@@ -8,6 +8,7 @@ import { quorumtool } from '../corosync/tools/quorumtool.ts';
 import { withoutTimestamps } from '../corosync/tools/timestamps.ts';
 import { versionExitIn } from '../corosync/tools/version-exit.ts';
 import type { ToolOutput } from '../kernel/tool-output.ts';
+import { haPauseIn } from '../corosync/facts/ha-pause.ts';
 import { isPveClusterStopped } from '../corosync/facts/pve-cluster.ts';
 import { answer, section } from '../corosync/facts/sections.ts';
 import type { Finding } from '../kernel/finding.ts';
@@ -77,6 +78,7 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
   const addresses = answer(sections, 'ownAddresses')?.split(/\s+/) ?? [];
   const isConfigured = hasDeviceModel(section(sections, 'deviceModel'));
   const hold = holdIn(section(sections, 'hold'));
+  const haPause = haPauseIn(sections);
   const versionExit = versionExitIn(section(sections, 'versionExit'));
   const lastAttempt = lastAttemptIn(section(sections, 'rejected'));
   return {
@@ -86,6 +88,7 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
     ...(hold === null ? {} : { hold }),
     ...(versionExit ? { versionExit } : {}),
     ...(isPveClusterStopped(sections) ? { isPveClusterStopped: true } : {}),
+    ...(haPause ? { haPause } : {}),
     ...(lastAttempt ? { lastAttempt } : {}),
     ...(addresses.length > 0 ? { addresses } : {}),
     ...(raw.report ? { clockOffsetMs: raw.report.clockOffsetMs } : {}),

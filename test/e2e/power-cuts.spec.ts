@@ -56,7 +56,8 @@ describeWorld('Power cuts during a change of corosync.conf', PAUSABLE, (world) =
   /** The service dies once corosync.conf is written. @returns what starts it again, and expects the job to be undone */
   const abandonOffboarding = async (): Promise<() => Promise<unknown>> => {
     const { service } = world();
-    const id = await beginWith(world(), { kind: 'offboard', clusterId: ids.pve }, 'await-config', () => service.kill());
+    const offboarding = { kind: 'offboard', clusterId: ids.pve, options: { disarmHa: true } };
+    const id = await beginWith(world(), offboarding, 'await-config', () => service.kill());
     return () => service.restart().then(() => expectEnd(id, 'undone'));
   };
 
@@ -100,7 +101,7 @@ describeWorld('Power cuts during a change of corosync.conf', PAUSABLE, (world) =
       const [first, second] = nodesOf('pve');
       const before = await first.readFile(MASTER);
       const beforeTheLock = await pausing(first, 'mkdir', '*file-corosync_conf');
-      const { id } = await request('offboard', { disarmHa: false });
+      const { id } = await request('offboard');
       await beforeTheLock(() => second.powerOff());
       await expectEnd(id, 'frozen');
       expect.soft(await first.readFile(MASTER)).toBe(before);
@@ -116,7 +117,7 @@ describeWorld('Power cuts during a change of corosync.conf', PAUSABLE, (world) =
     const { client } = world();
     const [first, second] = nodesOf('pve');
     const beforeTheRename = await pausing(first, 'mv', `*${MASTER}`);
-    const { id } = await request('offboard', { disarmHa: false });
+    const { id } = await request('offboard');
     await beforeTheRename(() => second.powerOff());
     await expectEnd(id, 'frozen');
     await second.powerOn();

@@ -14,6 +14,7 @@ const STATUS = '/etc/pve/ha/manager_status';
 const LOG = '/etc/pve/ha/log';
 const PATIENCE = { timeout: 60_000, interval: 500 };
 const THOROUGH = { tags: 'thorough' };
+const DISARM = { disarmHa: true };
 
 /** `ha-manager status` on a busy host. */
 const SLOW_HA_MANAGER = '#!/bin/sh\n[ "$1" != status ] || sleep 6\nexec /usr/sbin/ha-manager "$@"\n';
@@ -34,8 +35,8 @@ describeWorld('Proxmox VE with HA, a lock or a stopped pve-cluster', { ...PAUSAB
   const planOf = (kind: string, options = {}) =>
     world().client.post<Plan>('/v1/jobs', { kind, clusterId, options, dryRun: true });
   const kind = async () => (await world().client.get(`/v1/clusters/${clusterId}`))['kind'];
-  const expectDone = async (jobKind: string): Promise<JobView> => {
-    const job = await world().client.run({ kind: jobKind, clusterId });
+  const expectDone = async (jobKind: string, options = {}): Promise<JobView> => {
+    const job = await world().client.run({ kind: jobKind, clusterId, options });
     expect(job.state, stepsOf(job)).toBe('done');
     return job;
   };
@@ -63,9 +64,9 @@ describeWorld('Proxmox VE with HA, a lock or a stopped pve-cluster', { ...PAUSAB
     expect(codesOf((await planOf('onboard')).findings).filter((code) => code.startsWith('ha_'))).toEqual([]);
   });
 
-  it('is not changed while the state of HA is unknown, unless the request accepts that', async () => {
+  it('is not disarmed while the state of HA is unknown', async () => {
     await first().run(`mkdir -p /etc/pve/ha && echo '{"timest' >${STATUS}`);
-    const refused = await planOf('onboard');
+    const refused = await planOf('onboard', DISARM);
     const accepted = await planOf('onboard', { disarmHa: false });
     await first().run(`rm ${STATUS}`);
     expectAdvice(refused.findings, { ha_state_unknown: /disarmHa=false/ });
@@ -76,13 +77,13 @@ describeWorld('Proxmox VE with HA, a lock or a stopped pve-cluster', { ...PAUSAB
     ]);
   });
 
-  it('is not changed under a live lock, but takes over an expired one, and has HA disarmed meanwhile', async () => {
+  it('is not changed under a live lock, but takes over an expired one, and has HA disarmed on request', async () => {
     await startHa(nodes());
     await first().run(`mkdir ${LOCK}`);
     expectAdvice((await planOf('onboard')).findings, { config_being_edited: /file-corosync_conf/ });
     await first().run('echo 121 >/etc/pve/.age-locks');
     expect(await planOf('onboard')).toMatchObject({ allowed: true });
-    const job = await expectDisarmedFor(1, () => expectDone('onboard'));
+    const job = await expectDisarmedFor(1, () => expectDone('onboard', DISARM));
     expect(codesOf(job.findings)).toContain('ha_disarmed_meanwhile');
     await expect.poll(async () => (await first().run('ls /etc/pve/priv/lock')).stdout).toBe('');
   });
@@ -137,7 +138,7 @@ describeWorld('Proxmox VE with HA, a lock or a stopped pve-cluster', { ...PAUSAB
   it('starts no job that would leave out the disarming of HA that was confirmed (invariant 36)', async () => {
     const { client } = world();
     using user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: client.token });
-    const asking = user.type('offboard', 'pve');
+    const asking = user.type('offboard', 'pve', '--option', 'disarmHa=true');
     await asking.answer(/\[y\/N/, 'd');
     await asking.says(/Disarm/);
     await first().run('ha-manager crm-command disarm-ha freeze');
@@ -150,17 +151,21 @@ describeWorld('Proxmox VE with HA, a lock or a stopped pve-cluster', { ...PAUSAB
 
     await first().run('ha-manager crm-command arm-ha');
     await untilHaIs('armed');
-    expect(codesOf((await planOf('offboard')).findings)).toContain('ha_disarmed_meanwhile');
-    expect((await expectDisarmedFor(1, () => user.run('offboard', 'pve', '--yes'))).exitCode).toBe(0);
+    expect(codesOf((await planOf('offboard', DISARM)).findings)).toContain('ha_disarmed_meanwhile');
+    expect(
+      (await expectDisarmedFor(1, () => user.run('offboard', 'pve', '--option', 'disarmHa=true', '--yes'))).exitCode,
+    ).toBe(0);
   });
 
   it('has HA armed again after a cancelled job has restored corosync.conf', THOROUGH, async () => {
-    const job = await expectDisarmedFor(2, () => cancelledAt(world(), { kind: 'onboard', clusterId }, 'await-config'));
+    const job = await expectDisarmedFor(2, () =>
+      cancelledAt(world(), { kind: 'onboard', clusterId, options: DISARM }, 'await-config'),
+    );
     expect(job.state, stepsOf(job)).toBe('cancelled');
   });
 
   it('keeps HA disarmed if an administrator disarms it after the plan was made', THOROUGH, async () => {
-    const id = await beginWith(world(), { kind: 'onboard', clusterId }, 'request-key', async () => {
+    const id = await beginWith(world(), { kind: 'onboard', clusterId, options: DISARM }, 'request-key', async () => {
       await first().run('ha-manager crm-command disarm-ha ignore');
       await untilHaIs('disarmed');
     });

@@ -131,6 +131,17 @@ export const QUORUM: readonly SafetyPromise[] = [
   },
   {
     never:
+      '**Keep a cluster from recovering the guests of a lost node**, unless a person asked for that. Jobs [leave HA armed](../how-to/watchdogs.md#ha-on-proxmox-ve). One that was asked to disarm it warns in its plan, and arms it again before it freezes. If a node dies in a hand-over, the survivor has quorum again long before its watchdog expires, [provided that Umpire runs](../explanation/safety.md#the-hand-over).',
+    invariants: [37],
+    proofs: [
+      ['e2e/ha.spec.ts', 'restarts the guest of a node that dies in a job (invariant 37)'],
+      ['unit/changes/watchdogs/watchdogs.spec.ts', 'stays armed unless the request says otherwise (invariant 37)'],
+      ['unit/votes/rules/ha.spec.ts', 'guests that HA has frozen (invariant 37)'],
+    ],
+    more: [['e2e/ha.spec.ts', 'has HA armed before a job that disarmed it freezes']],
+  },
+  {
+    never:
       "**Onboard a cluster that sbd would then reset**, because its watchdog timeout is shorter than the device's `sync_timeout`. Umpire can [adjust it](../how-to/watchdogs.md) as part of the job.",
     invariants: [31],
     proofs: [

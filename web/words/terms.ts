@@ -96,6 +96,8 @@ export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   arbiter_unreachable: t('Arbiter unreachable'),
   job_frozen: t('Job needs attention'),
   sbd_resets_nodes: t('sbd will reset the nodes'),
+  guests_frozen: t('Guests stay frozen'),
+  ha_disarmed: t('HA stays disarmed'),
   arbiter_unproven: t('Arbiter failed its test'),
   disk_low: t('Disk almost full'),
   vote_at_risk: t('Vote at risk'),

@@ -109,6 +109,18 @@ export const ALERT_RULES = [
       'Set SBD_WATCHDOG_TIMEOUT on every node as the finding says. If Pacemaker is already down, off-board the cluster, then start Pacemaker.',
   },
   {
+    name: 'guests_frozen',
+    title: 'Guests stay frozen',
+    about: ['cluster'],
+    enabled: true,
+    severity: 'error',
+    afterSeconds: 300,
+    resolveAfterSeconds: 0,
+    quietInMaintenance: true,
+    why: 'Their node left while HA was disarmed, or has not returned from a reboot. Proxmox VE does not restart them on another node. Five minutes allow for a reboot.',
+    remedy: 'Bring the node back. Or make sure that it is powered off, and run the command in the finding.',
+  },
+  {
     name: 'arbiter_unproven',
     title: 'Arbiter failed its test',
     about: ['arbiter'],

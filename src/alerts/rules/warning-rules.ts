@@ -13,6 +13,18 @@ export const WARNING_RULES = [
     remedy: 'Fix the findings in the order in which they are listed.',
   },
   {
+    name: 'ha_disarmed',
+    title: 'HA stays disarmed',
+    about: ['cluster'],
+    enabled: true,
+    severity: 'warning',
+    afterSeconds: 900,
+    resolveAfterSeconds: 0,
+    quietInMaintenance: true,
+    why: 'If a node fails now, its guests stay off. A quarter of an hour allows for a job that disarms HA, and for the timer that arms it if Umpire dies.',
+    remedy: 'Run "ha-manager crm-command arm-ha" on a node, unless an administrator still needs it disarmed.',
+  },
+  {
     name: 'membership_differs',
     title: 'Nodes differ from the inventory',
     about: ['cluster'],

@@ -7,15 +7,16 @@ import { JudgeVotes } from '../../votes/judge-votes.ts';
 import { WatchRegistered } from '../../votes/watch-registered.ts';
 import type { AlertSource, SubjectStatus } from '../alert-source.ts';
 import { AlertsStore } from '../alerts.store.ts';
+import { HA_RULES, haSymptoms } from '../rules/ha-symptoms.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
 import { TWO_VOTE_RULES, twoVoteSymptoms } from '../rules/two-vote-symptoms.ts';
 import { WatchedStore } from '../watched.store.ts';
 
-/** Clusters without a stored vote, such as one with another tool's device. They only get the alerts about two votes. */
+/** Clusters without a stored vote, such as one with another tool's device. They only get the alerts about two votes and HA. */
 @Injectable()
 export class RegisteredClustersSource implements AlertSource {
   readonly everyMs = 2 * SECOND_MS;
-  readonly rules = TWO_VOTE_RULES;
+  readonly rules = [...TWO_VOTE_RULES, ...HA_RULES];
 
   constructor(
     private readonly watched: WatchedStore,
@@ -42,7 +43,8 @@ export class RegisteredClustersSource implements AlertSource {
     if (evidence.nodes.length === 0) return null;
     const { customerId, arbiterId, name: clusterName } = cluster;
     const vote = await this.judge.stateOf(cluster, evidence);
-    const symptoms = twoVoteSymptoms({ ...vote, clusterName, judgedAt: now, isRegistered: true });
+    const found = { ...vote, clusterName, judgedAt: now, isRegistered: true };
+    const symptoms = [...twoVoteSymptoms(found), ...haSymptoms(found)];
     return { customerId, clusterId: id, arbiterId, jobId: null, symptoms };
   }
 }

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { excused, isExcused } from '../rules/excuses.ts';
+import { HA_RULES, haSymptoms } from '../rules/ha-symptoms.ts';
 import { lineSymptom } from '../rules/line-symptoms.ts';
 import type { AlertRuleName } from '../rules/rule.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
@@ -23,6 +24,7 @@ export class VotesSource implements AlertSource {
   readonly everyMs = 2 * SECOND_MS;
   readonly rules: readonly AlertRuleName[] = [
     ...TWO_VOTE_RULES,
+    ...HA_RULES,
     ...(['vote_lost', 'vote_absent', 'next_failure_fatal', 'vote_at_risk', 'vote_unknown'] as const),
     ...(['imposter', 'membership_differs', 'bad_line'] as const),
   ];
@@ -52,7 +54,11 @@ export class VotesSource implements AlertSource {
       clusterId: id,
       arbiterId,
       jobId: null,
-      symptoms: [...voteSymptoms({ ...row, clusterName }), lineSymptom(lines, now)],
+      symptoms: [
+        ...voteSymptoms({ ...row, clusterName }),
+        ...haSymptoms({ ...row, clusterName }),
+        lineSymptom(lines, now),
+      ],
     };
     if (row.state !== 'at-risk' || !isExcused(row, await this.watched.isJobRunningOn(session, cluster), now))
       return status;

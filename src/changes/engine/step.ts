@@ -55,6 +55,8 @@ export interface StepConduct<Input, Output> {
   readonly lowersQuorum?: (input: Input) => boolean;
   /** Turns a failure into a warning, for a step that is not worth undoing the job for. The job continues. */
   readonly ifItFails?: (cause: Finding) => Finding;
+  /** For an effect that must not last while a job waits for a person: `undo` also runs before the job freezes, and the step stays as it is. */
+  readonly isUndoneBeforeFreeze?: true;
 }
 
 /** A step that has its services, and is ready to run. Without type arguments, as the journal knows it: JSON in, JSON out. */

@@ -19,8 +19,13 @@ export class Steps {
     return new Steps([...this.byName.values(), step as Step], this.watch);
   }
 
+  /** @returns undefined for a step of another version. Its job must still be able to freeze */
+  find(name: string): Step | undefined {
+    return this.byName.get(name);
+  }
+
   named(name: string): Step {
-    const step = this.byName.get(name);
+    const step = this.find(name);
     if (!step) throw new Error(`no step is named "${name}"`);
     return step;
   }

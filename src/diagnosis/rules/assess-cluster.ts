@@ -6,11 +6,12 @@ import { BEHIND_WITH_CHECKS, CUT_OFF } from './access.ts';
 import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from './cause.ts';
 import { has, ofCluster, pathOf, retry, type CauseRule, type ClusterFacts } from './cluster-facts.ts';
 import { blockedConnections, failedArbiter, unknownClients } from './connection-causes.ts';
-import { absentNodes, changedCluster, stoppedDevices, twoVotes } from './node-causes.ts';
+import { absentNodes, changedCluster, frozenGuests, stoppedDevices, twoVotes } from './node-causes.ts';
 
 /** What costs votes comes before what only hides them. */
 const RULES: readonly CauseRule[] = [
   absentNodes,
+  frozenGuests,
   stoppedDevices,
   failedArbiter,
   blockedConnections,

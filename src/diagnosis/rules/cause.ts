@@ -57,6 +57,8 @@ export const CAUSE_CODES = [
   'views_differ',
   'certificate_ends_soon',
   'sbd_resets_nodes',
+  'guests_frozen',
+  'ha_disarmed',
   'arbiter_failed_test',
   'standby_not_ready',
   'not_conformant',
@@ -97,6 +99,8 @@ export type Meaning =
   | 'votes_missing'
   | 'votes_unknown'
   | 'votes_unaffected'
+  | 'guests_off'
+  | 'guests_unprotected'
   | 'no_effect_yet';
 
 /** All that is wrong with a cluster or an arbiter. */

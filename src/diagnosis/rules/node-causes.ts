@@ -85,6 +85,13 @@ export const absentNodes: CauseRule = (facts) => {
   ];
 };
 
+/** Only adds a sentence to the absence of their node. The remedy comes with an alert of its own. */
+export const frozenGuests: CauseRule = (facts) => {
+  const names = findingsOf(facts, 'guests_frozen').flatMap((finding) => listIn(finding, 'nodes'));
+  const away = nodesWith(facts, 'node_offline').filter(({ name }) => names.includes(name));
+  return ofNodes(facts, 'guests_frozen', away);
+};
+
 /** The device of a node that is out of the cluster is a consequence, unless the node itself reports that it has stopped. */
 export const stoppedDevices: CauseRule = (facts) => {
   // A device that has just started answers, but is not alive until its first attempt to connect has ended.

@@ -1,3 +1,4 @@
+import { MAX_NAMED } from '../in-order.ts';
 import { onNode } from './actions.ts';
 import { each, type Declarations } from './declaration.ts';
 import { quoteScript, type Detail } from './sentences.ts';
@@ -14,6 +15,22 @@ const ABOUT_HA = {
   remedy: 'What the job does with HA on Proxmox VE.',
   see: ['how-to/watchdogs.md#ha-on-proxmox-ve'],
 };
+
+export const ARM_HA = 'ha-manager crm-command arm-ha';
+
+const IF_UMPIRE_DIES =
+  'If Umpire dies or loses the nodes in the second in which it hands the vote over, and then a node fails, the survivor has no quorum until Umpire is back or you finish by hand. HA resets it after a minute.';
+
+/** A command, and the quorate node on which to run it. */
+interface OnHost {
+  readonly command: string;
+  readonly host: string;
+}
+
+interface FrozenGuests extends Partial<OnHost> {
+  readonly guests: readonly string[];
+  readonly nodes: readonly string[];
+}
 
 interface Timeouts {
   readonly watchdogSeconds: number;
@@ -73,19 +90,38 @@ export const WATCHDOGS = {
   }),
   ha_disarmed_meanwhile: {
     message: () =>
-      'HA is armed. The job disarms it while corosync.conf changes, and arms it again. Guests keep running, but are not recovered meanwhile.',
+      'The job disarms HA while corosync.conf changes. If a node fails meanwhile, its guests stay off until it returns or you recover them by hand, even after HA is armed again. Without "disarmHa", HA would restart them.',
     ...ABOUT_HA,
   },
   ha_stays_armed: {
-    message: (_subject: string, { mayDisarm }: { mayDisarm: boolean }) => {
-      const why = mayDisarm ? 'disarming needs Proxmox VE 9.2 on all nodes' : '"disarmHa" is false';
-      return `HA is not disarmed during the job, because ${why}. The job keeps quorum, but HA resets a node that loses it for a minute through another failure.`;
+    message: (_subject: string, { mayDisarm, handsOver }: { mayDisarm: boolean; handsOver: boolean }) => {
+      const why = mayDisarm ? ', because disarming needs Proxmox VE 9.2 on all nodes' : '';
+      return `The job leaves HA armed${why}.${handsOver ? ` ${IF_UMPIRE_DIES}` : ''}`;
     },
     ...ABOUT_HA,
   },
   ha_already_disarmed: {
     message: () => 'HA is already disarmed. The job will not arm it.',
     ...ABOUT_HA,
+  },
+  ha_disarmed: {
+    message: (_subject: string, { command, host }: OnHost) =>
+      `HA is disarmed, so it would not restart the guests of a node that fails. Unless a job or an administrator still needs that, run "${command}" on ${host}.`,
+    remedy: 'HA recovers no guest while it is disarmed. Run `ha-manager crm-command arm-ha` on a node with quorum.',
+    see: ['how-to/watchdogs.md#ha-on-proxmox-ve'],
+  },
+  guests_frozen: {
+    message: (_subject: string, { guests, nodes, command, host }: FrozenGuests) => {
+      const away = nodes.join(', ');
+      const otherwise = command
+        ? `If that takes too long, make sure that ${away} is powered off, or the guests would run twice. Then run "${command}" on ${host}.`
+        : 'It still answers, so the guests may be running there.';
+      const more = guests.length > MAX_NAMED ? ` and ${guests.length - MAX_NAMED} more` : '';
+      return `HA has frozen ${guests.slice(0, MAX_NAMED).join(', ')}${more} on ${away}, and restarts no frozen guest on another node. Bring ${away} back into the cluster. ${otherwise}`;
+    },
+    remedy:
+      'HA thaws a guest only when its own node returns. Bring that node back, or power it off and run the command that `umpire vote --findings` then shows.',
+    see: ['how-to/watchdogs.md#frozen-guests'],
   },
   ha_state_unknown: {
     message: () =>
@@ -103,6 +139,6 @@ export const WATCHDOGS = {
     message: (_subject: string, { detail }: Detail) =>
       `${detail} The nodes will try again by themselves. To arm HA now, run "ha-manager crm-command arm-ha".`,
     remedy: "Run `ha-manager crm-command arm-ha` on a node, or wait for the nodes' timers.",
-    action: onNode('ha-manager crm-command arm-ha'),
+    action: onNode(ARM_HA),
   },
 } satisfies Declarations;

@@ -2,6 +2,7 @@ import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { warning, type Finding } from '../../kernel/finding.ts';
 import type { NodeId } from '../../kernel/names.ts';
 import type { Period } from '../../kernel/time.ts';
+import type { HaPause } from '../../corosync/facts/ha-pause.ts';
 import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
 import type { Hold } from '../../corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
@@ -53,6 +54,7 @@ export interface NodeEvidence {
   /** Set if corosync has exited because the node missed a change of corosync.conf. */
   readonly versionExit?: VersionExit;
   readonly isPveClusterStopped?: boolean;
+  readonly haPause?: HaPause;
   readonly lastAttempt?: LastAttempt;
   /** Its registered address, and those that it last reported. */
   readonly addresses: readonly string[];
@@ -124,6 +126,7 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: VoteE
       versionExit: ownReading?.versionExit,
       lastAttempt: ownReading?.lastAttempt,
       isPveClusterStopped: ownReading?.isPveClusterStopped,
+      haPause: ownReading?.haPause,
       lacksItsDevice:
         inventory.device !== null &&
         reading.device.kind === 'down' &&

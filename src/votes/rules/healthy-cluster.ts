@@ -3,6 +3,7 @@ import * as agreement from './agreement-rules.ts';
 import * as atArbiter from './arbiter-rules.ts';
 import { type NodeEvidence, type World } from './evidence.ts';
 import { usesPresentHost } from './former-host.ts';
+import { haIsArmed, hasNoFrozenGuests } from './ha-rules.ts';
 import { deviceIsNotHeld } from './hold-rules.ts';
 import * as onNode from './node-rules.ts';
 import * as risk from './risk-rules.ts';
@@ -21,6 +22,8 @@ const clusterRules: readonly ClusterRule[] = [
   risk.survivesOneMoreFailure,
   risk.hasADevice,
   risk.hasNoUnexpectedDevice,
+  hasNoFrozenGuests,
+  haIsArmed,
   usesPresentHost,
   sight.arbiterIsSeen,
   sight.arbiterRequiresTls,

@@ -32,7 +32,8 @@ const stateOf = (world: World, findings: readonly VoteFinding[]): State => {
   const verdict = verdictOf(world);
   if (verdict === 'lost' || hasTwoVotes({ findings })) return 'lost';
   if (verdict === 'unproven') return 'unknown';
-  const problems = findings.filter((finding) => finding.severity !== 'info');
+  // Guests stay frozen after their node has left the cluster. That takes no vote away, and must not fail the job that removes the node.
+  const problems = findings.filter(({ code, severity }) => severity !== 'info' && code !== 'guests_frozen');
   if (problems.length === 0) return 'ok';
   return problems.every(isMissingView) ? 'unknown' : 'at-risk';
 };

@@ -1,6 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { ClusterName, NodeId } from '../../kernel/names.ts';
 import type { Instant, Period } from '../../kernel/time.ts';
+import type { HaPause } from '../../corosync/facts/ha-pause.ts';
 import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
 import type { Hold } from '../../corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
@@ -92,6 +93,8 @@ export type NodeView = Timed & {
         readonly versionExit?: VersionExit;
         /** Missing if it runs, and on nodes without Proxmox VE. */
         readonly isPveClusterStopped?: boolean;
+        /** Missing while HA would recover every guest, and on nodes without Proxmox VE. */
+        readonly haPause?: HaPause;
         /** Only read if the device is not connected, or does not answer. */
         readonly lastAttempt?: LastAttempt;
       }

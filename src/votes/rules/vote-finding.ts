@@ -20,6 +20,9 @@ export const VOTE_FINDING_CODES = [
   'one_failure_from_loss',
   'no_device',
   'unexpected_device',
+  // whether HA on Proxmox VE would recover the guests
+  'guests_frozen',
+  'ha_disarmed',
   // whether the arbiter was seen
   'uses_former_host',
   'arbiter_not_read',

@@ -15,7 +15,7 @@ const brokenHa = onNodes(shadowed('ha-manager'));
 export const PROXMOX: readonly Chapter[] = [
   {
     name: 'an onboarding on Proxmox VE',
-    job: clusterJob('onboard', { disarmHa: false }),
+    job: clusterJob('onboard'),
     given: succeeds(arbiterJob('prepare-arbiter')),
     obstacles: [
       {
@@ -41,7 +41,7 @@ export const PROXMOX: readonly Chapter[] = [
       },
       {
         name: 'HA cannot be disarmed',
-        job: clusterJob('onboard'),
+        job: clusterJob('onboard', { disarmHa: true }),
         given: withHa,
         at: 'disarm-ha',
         ...brokenHa,
@@ -49,7 +49,7 @@ export const PROXMOX: readonly Chapter[] = [
       },
       {
         name: 'HA cannot be armed',
-        job: clusterJob('onboard'),
+        job: clusterJob('onboard', { disarmHa: true }),
         given: withHa,
         at: 'arm-ha',
         cause: brokenHa.cause,

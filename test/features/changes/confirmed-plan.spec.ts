@@ -19,7 +19,7 @@ describe('a job does what its confirmed plan said, or it does not start (invaria
       app.hosts.printed.set(addressOf(id), { haManager: told(JSON.stringify(status)), haNode: told(''), haPackage });
   };
   const ask = (more: object, kind = 'onboard') =>
-    app.admin.post('/v1/jobs').send({ kind, clusterId: app.clusterId, ...more });
+    app.admin.post('/v1/jobs').send({ kind, clusterId: app.clusterId, options: { disarmHa: true }, ...more });
   const outline = async (): Promise<string[]> => (await ask({ dryRun: true }).expect(200)).body.outline as string[];
   const expectRefused = async (confirmed: readonly string[], params: object): Promise<void> => {
     const { body } = await ask({ confirmed }).expect(409);
@@ -85,7 +85,7 @@ describe('a job does what its confirmed plan said, or it does not start (invaria
       if (plans === 2) setHa(DISARMED);
     };
     app.hosts.before('gather-node.sh', disarmAfterFirstPlan, addressOf(1));
-    const { exitCode, out, err } = await user.run(command, CLUSTER_NAME, '--yes');
+    const { exitCode, out, err } = await user.run(command, CLUSTER_NAME, '--option', 'disarmHa=true', '--yes');
     expect([exitCode, out + err]).toEqual([1, expect.stringContaining('No longer in it: step disarm-ha')]);
     expect(await jobsOnRecord(app)).toBe(0);
   });

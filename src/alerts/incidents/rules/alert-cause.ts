@@ -4,10 +4,11 @@ import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from 
 import { pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
 import { rotate } from '../../../diagnosis/rules/connection-causes.ts';
 import { sidesIn } from '../../../diagnosis/rules/node-causes.ts';
-import { jobRequest, umpireCommand, type Action } from '../../../kernel/action.ts';
+import { jobRequest, onHosts, umpireCommand, type Action } from '../../../kernel/action.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Instant } from '../../../kernel/time.ts';
 import type { Extent } from '../../../votes/lines/rules/line.ts';
+import { HA_RULES } from '../../rules/ha-symptoms.ts';
 import type { AlertRuleName, AlertSeverity } from '../../rules/rule.ts';
 
 /** What incidents need to know about an open alert. */
@@ -52,6 +53,8 @@ const OWN_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
   certificate_expired: 'certificate_refused',
   certificate_ends_soon: 'certificate_ends_soon',
   sbd_resets_nodes: 'sbd_resets_nodes',
+  guests_frozen: 'guests_frozen',
+  ha_disarmed: 'ha_disarmed',
   arbiter_unproven: 'arbiter_failed_test',
   standby_not_ready: 'standby_not_ready',
   not_conformant: 'not_conformant',
@@ -74,6 +77,8 @@ const MEANINGS: Partial<Record<AlertRuleName, Meaning>> = {
   vote_absent: 'vote_missing',
   next_failure_fatal: 'next_failure_stops_it',
   vote_unknown: 'unknown',
+  guests_frozen: 'guests_off',
+  ha_disarmed: 'guests_unprotected',
 };
 
 export const isQuorumRule = (rule: AlertRuleName): boolean =>
@@ -110,6 +115,12 @@ const actionFor = ({ rule, subjectId, details }: Member, { id, name, customer }:
   return customer ? rotate({ id, name, customer }) : umpireCommand(['certificates', name]);
 };
 
+/** A node with frozen guests may no longer be on record, so only the finding knows it. */
+const haRemedyIn = ({ params: { nodes = [], host, command } }: Finding): Pick<Cause, 'culprits' | 'action'> => ({
+  culprits: [nodes].flat().map(String),
+  action: typeof command === 'string' ? onHosts([String(host)], command) : null,
+});
+
 const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
   const code = OWN_CAUSES[alert.rule] ?? PLAINEST_CAUSES[alert.rule] ?? 'views_differ';
   const disk = alert.details?.disk;
@@ -140,7 +151,17 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
   );
   const culprits = named.map(({ name, address }) => name ?? address);
   const split = code === 'split_brain' && alert.findings.find((one) => one.code === 'two_quorate_partitions');
-  return { code, key, culprits, subject: subject.name, isAboutArbiter: false, action, ...(split && sidesIn(split)) };
+  const ha = HA_RULES.includes(alert.rule) && alert.findings[0];
+  return {
+    code,
+    key,
+    culprits,
+    subject: subject.name,
+    isAboutArbiter: false,
+    action,
+    ...(split && sidesIn(split)),
+    ...(ha && haRemedyIn(ha)),
+  };
 };
 
 /** For an alert that the assessment of its cluster or arbiter does not explain. */

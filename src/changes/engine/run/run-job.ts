@@ -129,6 +129,7 @@ export class RunJob implements OnModuleInit {
         return journal.turn({ kind: 'turned-back' }, firstFinding(journal.steps, 'failed'));
       case 'end':
         if (move.as === 'frozen') {
+          await runner.prepareFreeze();
           const resumesByItself = this.config.resumesJobs && waitsForHosts(journal.status);
           return journal.turn({ kind: 'ended' }, stuck(journal.status, resumesByItself), (tx) =>
             this.proofs.recordJob(tx, journal.status, move.as),

@@ -16,6 +16,7 @@ import {
   type StepWithOutput,
 } from '../step.ts';
 import type { Steps } from '../steps.ts';
+import { begunSteps } from '../../rules/jobs/frozen.ts';
 import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
@@ -94,6 +95,18 @@ export class StepRunner {
       else await this.journal.settle('step-undone', position);
       await this.steps.watch.at('recorded', step, 'undo');
     });
+  }
+
+  /** A failure is only logged, because the job freezes in any case. */
+  async prepareFreeze(): Promise<void> {
+    for (const step of begunSteps(this.journal.steps)) {
+      const named = this.steps.find(step.name);
+      if (!named?.isUndoneBeforeFreeze) continue;
+      await named.undo?.(this.workOf(step)).catch((thrown: unknown) => {
+        if (thrown instanceof LeaseLost || this.sessions.signal.aborted) throw thrown;
+        this.log.warn(`job ${this.journal.job.id}: ${this.findingOf(thrown, step).message}`);
+      });
+    }
   }
 
   async leave(): Promise<void> {

@@ -77,7 +77,13 @@ export class Move implements JobKind<Options> {
     if (!decision) return { steps: [], findings, quorum };
     const certificates = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
     const nodes = seenNodes(situation.nodes);
-    const watchdogs = watchdogsWithDevice({ ...request, cluster: cluster.name, nodes, changesConfig: true });
+    const watchdogs = watchdogsWithDevice({
+      ...request,
+      cluster: cluster.name,
+      nodes,
+      changesConfig: true,
+      handsOver: true,
+    });
     const decided = { decision, nodes, to, certificates, watchdogs };
     const plan = {
       steps: stepsFor(request, cluster, decided),

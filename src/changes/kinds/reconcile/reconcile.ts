@@ -129,7 +129,13 @@ const planWork = (
     .filter(({ holder }) => holder === null || work.certify.some(({ id }) => id === holder))
     .map(({ certificate }) => certificate);
   const nodes = seenNodes(situation.nodes);
-  const watchdogs = watchdogsWithDevice({ ...request, cluster: found.name, nodes, changesConfig: work.edit !== null });
+  const watchdogs = watchdogsWithDevice({
+    ...request,
+    cluster: found.name,
+    nodes,
+    changesConfig: work.edit !== null,
+    handsOver: work.sides !== null && work.start.length > 0,
+  });
   if (hasError(watchdogs.findings)) return refusal(watchdogs.findings);
   const isRight =
     isDeepStrictEqual(cluster.device, work.device) &&

@@ -35,11 +35,12 @@ const arm = async (work: StepWork<Input>): Promise<void> => {
   if (failures.length === tried.length) throw failures[0]?.reason;
 };
 
-/** Makes Proxmox VE release its watchdogs. */
+/** Makes Proxmox VE release its watchdogs. A job that continues after a freeze does so with HA armed. */
 export const disarmHa = jobStep({
   name: 'disarm-ha',
   title: 'Disarm the HA watchdogs',
   undoTitle: 'Arm them again',
+  isUndoneBeforeFreeze: true,
   do: disarm,
   undo: arm,
 });

@@ -20,7 +20,9 @@ export const watchdogOptions = {
   disarmHa: z
     .boolean()
     .optional()
-    .describe('Disarm HA while corosync.conf changes, if Proxmox VE can. Defaults to true.'),
+    .describe(
+      'Disarm HA while corosync.conf changes, if Proxmox VE can. The guests of a node that fails meanwhile stay off. Defaults to false.',
+    ),
 };
 
 /** What a job adds to its plan so that no watchdog resets a node. */
@@ -38,6 +40,7 @@ interface Change {
   readonly nodes: readonly SeenNode[];
   readonly options: z.output<z.ZodObject<typeof watchdogOptions>> & { readonly restoreAfterSeconds?: number };
   readonly changesConfig: boolean;
+  readonly handsOver?: boolean;
 }
 
 const viewOf = ({ nodes: [first] }: Change): ConfView | null => {
@@ -48,9 +51,10 @@ const viewOf = ({ nodes: [first] }: Change): ConfView | null => {
 /** Time for HA to disarm, and for the nodes to revert an unconfirmed change before they arm it. */
 const ARM_LATER_S = 180;
 
-const aroundHa = ({ jobId, cluster, nodes, options, changesConfig }: Change): WatchdogPlan => {
-  if (!changesConfig) return { findings: [], before: [], after: [] };
-  const { disarms, findings } = decideHa(cluster, nodes, options.disarmHa ?? true);
+const aroundHa = ({ jobId, cluster, nodes, options, changesConfig, handsOver = false }: Change): WatchdogPlan => {
+  if (!changesConfig && !handsOver) return { findings: [], before: [], after: [] };
+  const mayDisarm = changesConfig && options.disarmHa === true;
+  const { disarms, findings } = decideHa(cluster, nodes, { mayDisarm, handsOver });
   if (!disarms) return { findings, before: [], after: [] };
   const restore = restoreTimer(jobId, nodes.length, { afterSeconds: options.restoreAfterSeconds, device: 'stops' });
   const input = { hostIds: nodes.map(({ id }) => id), afterSeconds: restore.afterSeconds + ARM_LATER_S };

@@ -138,6 +138,14 @@ export const DE: Words = {
       what: `${subject} hat ein so kurzes sbd-Timeout, dass sbd seine Knoten zurücksetzen wird.`,
       next: 'Lassen Sie Umpire es erhöhen. Hat sbd die Knoten schon zurückgesetzt, nehmen Sie dem Cluster stattdessen die Stimme.',
     }),
+    guests_frozen: ({ hosts }) => ({
+      what: `HA hat die Gäste von ${hosts} eingefroren.`,
+      next: `Holen Sie ${hosts} in den Cluster zurück. Dauert das zu lange, stellen Sie sicher, dass dort der Strom aus ist, und lassen Sie HA erst dann die Gäste woanders starten.`,
+    }),
+    ha_disarmed: ({ subject }) => ({
+      what: `${subject} läuft mit ausgesetztem HA.`,
+      next: 'Aktivieren Sie HA wieder, sofern kein Administrator es noch ausgesetzt braucht.',
+    }),
     arbiter_failed_test: ({ subject }) => ({
       what: `${subject} hat einen qnetd, der den Test mit einem Ersatz-Cluster nicht bestanden hat.`,
       next: 'Beheben Sie die Befunde, und testen Sie ihn dann erneut. Dasselbe kann einem echten Cluster passieren, wenn ein Knoten ausfällt.',
@@ -177,6 +185,8 @@ export const DE: Words = {
     votes_unknown: 'Die Cluster haben ihre Stimmen vielleicht noch, aber Umpire kann das nicht bestätigen.',
     votes_unaffected:
       'Die Stimmen hängen nicht von den Tunneln ab, aber Umpire kann diese Cluster weder prüfen noch ändern.',
+    guests_off: 'Kein anderer Knoten startet sie neu.',
+    guests_unprotected: 'Fällt ein Knoten aus, bleiben seine Gäste aus.',
     no_effect_yet: 'Das kann später eine Stimme kosten.',
   },
   leaveToProvider: 'Ihr Dienstleister muss das reparieren. Starten Sie bis dahin keinen Knoten neu.',

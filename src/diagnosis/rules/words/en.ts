@@ -138,6 +138,14 @@ export const EN: Words = {
       what: `${subject} has an sbd timeout so short that sbd will reset its nodes.`,
       next: 'Let Umpire raise it. If sbd has already reset the nodes, off-board the cluster instead.',
     }),
+    guests_frozen: ({ hosts }) => ({
+      what: `HA has frozen the guests of ${hosts}.`,
+      next: `Bring ${hosts} back into the cluster. If that takes too long, make sure that the power is off there, and only then let HA restart the guests elsewhere.`,
+    }),
+    ha_disarmed: ({ subject }) => ({
+      what: `${subject} has HA disarmed.`,
+      next: 'Arm it, unless an administrator still needs it disarmed.',
+    }),
     arbiter_failed_test: ({ subject }) => ({
       what: `${subject} has a qnetd that failed its test with a stand-in cluster.`,
       next: 'Fix the findings, then test it again. The same may happen to a real cluster when a node dies.',
@@ -173,6 +181,8 @@ export const EN: Words = {
     votes_missing: 'Clusters are without its vote. One with two nodes stops if a node fails.',
     votes_unknown: 'The clusters may still have their votes, but Umpire cannot confirm it.',
     votes_unaffected: 'The votes do not depend on the tunnels, but Umpire can neither check nor change these clusters.',
+    guests_off: 'No other node restarts them.',
+    guests_unprotected: 'If a node fails, its guests stay off.',
     no_effect_yet: 'This can cost a vote later.',
   },
   leaveToProvider: 'Your provider has to repair this. Until then, do not restart any node.',

@@ -138,6 +138,14 @@ export const FR: Words = {
       what: `${subject} a un délai sbd si court que sbd réinitialisera ses nœuds.`,
       next: 'Laissez Umpire l’augmenter. Si sbd a déjà réinitialisé les nœuds, retirez plutôt le vote du cluster.',
     }),
+    guests_frozen: ({ hosts }) => ({
+      what: `La HA a gelé les invités de ${hosts}.`,
+      next: `Ramenez ${hosts} dans le cluster. Si cela prend trop de temps, assurez-vous que l’alimentation y est coupée, et seulement ensuite laissez la HA redémarrer les invités ailleurs.`,
+    }),
+    ha_disarmed: ({ subject }) => ({
+      what: `${subject} a sa HA désarmée.`,
+      next: 'Réarmez-la, sauf si un administrateur a encore besoin qu’elle soit désarmée.',
+    }),
     arbiter_failed_test: ({ subject }) => ({
       what: `${subject} a un qnetd qui a échoué au test avec un cluster fictif.`,
       next: 'Corrigez les constats, puis testez-le de nouveau. La même chose peut arriver à un vrai cluster quand un nœud tombe.',
@@ -175,6 +183,8 @@ export const FR: Words = {
     votes_unknown: 'Les clusters ont peut-être encore leur voix, mais Umpire ne peut pas le confirmer.',
     votes_unaffected:
       'Les voix ne dépendent pas des tunnels, mais Umpire ne peut ni contrôler ni modifier ces clusters.',
+    guests_off: 'Aucun autre nœud ne les redémarre.',
+    guests_unprotected: 'Si un nœud tombe en panne, ses invités restent arrêtés.',
     no_effect_yet: 'Cela peut coûter une voix plus tard.',
   },
   leaveToProvider: 'Votre prestataire doit réparer cela. D’ici là, ne redémarrez aucun nœud.',

@@ -10,6 +10,8 @@ export const DE_CAUSES = {
   one_failure_from_loss: 'einen Ausfall vom Verlust des Quorums entfernt',
   no_device: 'kein Device konfiguriert',
   unexpected_device: 'ein unerwartetes Device',
+  guests_frozen: 'Gäste von HA eingefroren',
+  ha_disarmed: 'HA ausgesetzt',
   arbiter_not_read: 'Arbiter noch nicht geprüft',
   arbiter_view_stale: 'kein aktueller Bericht vom Arbiter',
   arbiter_unreadable: 'Antwort des Arbiters unlesbar',

@@ -11,6 +11,8 @@ export const EN_CAUSES = {
   one_failure_from_loss: 'one failure from losing quorum',
   no_device: 'no device configured',
   unexpected_device: 'an unexpected device',
+  guests_frozen: 'guests frozen by HA',
+  ha_disarmed: 'HA disarmed',
   arbiter_not_read: 'arbiter not checked yet',
   arbiter_view_stale: 'no recent report from the arbiter',
   arbiter_unreadable: 'arbiter’s answer unreadable',

@@ -10,6 +10,8 @@ export const FR_CAUSES = {
   one_failure_from_loss: 'à une panne de la perte du quorum',
   no_device: 'aucun périphérique configuré',
   unexpected_device: 'périphérique inattendu',
+  guests_frozen: 'invités gelés par la HA',
+  ha_disarmed: 'HA désarmée',
   arbiter_not_read: 'arbitre pas encore observé',
   arbiter_view_stale: 'aucune observation récente de l’arbitre',
   arbiter_unreadable: 'réponse de l’arbitre illisible',

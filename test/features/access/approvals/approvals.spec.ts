@@ -41,10 +41,10 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
   });
   afterEach(() => app.close());
 
-  const offboard = (agent: Agent = asker.agent) =>
-    agent.post('/v1/jobs').send({ kind: 'offboard', clusterId: app.clusterId });
-  const asked = async (): Promise<ShownApproval> => {
-    const answer = await offboard().expect(201);
+  const offboard = (agent: Agent = asker.agent, options?: object) =>
+    agent.post('/v1/jobs').send({ kind: 'offboard', clusterId: app.clusterId, options });
+  const asked = async (options?: object): Promise<ShownApproval> => {
+    const answer = await offboard(asker.agent, options).expect(201);
     const approval = answer.body as ShownApproval;
     expect(answer.headers['location']).toBe(`/v1/approvals/${approval.id}`);
     return approval;
@@ -161,7 +161,7 @@ onEachDatabase('an off-boarding that waits for a second person', (start) => {
   });
 
   it('says what differs from the plan that was shown (invariant 36)', async () => {
-    const { id } = await asked();
+    const { id } = await asked({ disarmHa: true });
     const haManager = told(JSON.stringify({ timestamp: Number.MAX_SAFE_INTEGER }));
     app.hosts.printed.set(addressOf(1), { haManager, haNode: told('') });
     const { body } = await approve(id).expect(409);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { certificateSymptoms } from '../../../../src/alerts/rules/certificate-symptoms.ts';
 import { conformanceSymptoms, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
+import { haSymptoms } from '../../../../src/alerts/rules/ha-symptoms.ts';
 import { instanceSymptoms } from '../../../../src/alerts/rules/instance-symptoms.ts';
 import { jobSymptoms } from '../../../../src/alerts/rules/job-symptoms.ts';
 import { lineSymptom } from '../../../../src/alerts/rules/line-symptoms.ts';
@@ -61,7 +62,14 @@ describe('the rules', () => {
     const rules = conformanceSymptoms(judged);
     const line = lineSymptom({ clusterName: 'duo', extent: 'node', lines: [] }, now);
     const answered = {
-      cluster: [...vote, line, ...certificates, ...rules, ownRuleSymptom(judged, 'sbd_resets_nodes')],
+      cluster: [
+        ...vote,
+        ...haSymptoms({ clusterName: 'duo', findings: [], judgedAt: now }),
+        line,
+        ...certificates,
+        ...rules,
+        ownRuleSymptom(judged, 'sbd_resets_nodes'),
+      ],
       instance,
       arbiter: [
         ...certificates,

@@ -144,6 +144,24 @@ describe('HA on Proxmox VE', () => {
   const RUNNING = { master_node: 'n0', timestamp: NOW_S - 9, service_status: { 'vm:100': { state: 'started' } } };
   const SILENT = { ...RUNNING, timestamp: NOW_S - 3_600 };
   const lrm = (state: string) => ({ state, mode: 'active', results: {}, timestamp: NOW_S - 4 });
+  const disarming = (...nodes: Printed[]) =>
+    watchdogsWithDevice({ ...changeOf(...nodes), options: { disarmHa: true } });
+
+  it('stays armed unless the request says otherwise (invariant 37)', () => {
+    for (const plan of [adding(ha(RUNNING)), removing(ha(RUNNING))]) {
+      expect(names([...plan.before, ...plan.after])).toEqual([]);
+      expect(plan.findings).toMatchObject([{ code: 'ha_stays_armed', severity: 'info' }]);
+    }
+  });
+
+  it.each([true, false])(
+    'may reset a survivor if Umpire dies in a hand-over, and the plan says so',
+    (changesConfig) => {
+      expect(watchdogsWithDevice({ ...changeOf(ha(RUNNING)), changesConfig, handsOver: true }).findings).toMatchObject([
+        { severity: 'warning', message: expect.stringMatching(/If Umpire dies.*HA resets it after a minute/) },
+      ]);
+    },
+  );
 
   it.each([
     ['its manager runs', ha(RUNNING, lrm('wait_for_agent_lock'))],
@@ -151,10 +169,13 @@ describe('HA on Proxmox VE', () => {
     ['the clocks of the nodes differ', ha({ ...RUNNING, timestamp: NOW_S + 600 })],
     ['it is the first version that can', ha(RUNNING, '', '5.1.3')],
     ['it is a much later version', ha(RUNNING, '', '5.10.0')],
-  ])('is disarmed around a change of corosync.conf if %s', (_, printed) => {
-    const { before, after } = adding(printed);
+  ])('is disarmed on request, with a warning, around a change of corosync.conf if %s', (_, printed) => {
+    const { before, after, findings } = disarming(printed);
+    expect(findings).toMatchObject([{ code: 'ha_disarmed_meanwhile', severity: 'warning' }]);
     expect([names(before), names(after)]).toEqual([['disarm-ha duo'], ['arm-ha duo']]);
-    expect(watchdogsWithDevice({ ...changeOf(printed), changesConfig: false })).toMatchObject({
+    expect(
+      watchdogsWithDevice({ ...changeOf(printed), options: { disarmHa: true }, changesConfig: false }),
+    ).toMatchObject({
       before: [],
       findings: [],
     });
@@ -170,7 +191,7 @@ describe('HA on Proxmox VE', () => {
       ['ha_already_disarmed'],
     ],
   ])('is left alone if %s', (_, nodes, expected) => {
-    const plan = adding(...nodes);
+    const plan = disarming(...nodes);
     expect(codes(plan)).toEqual(expected);
     expect(names([...plan.before, ...plan.after])).toEqual([]);
   });
@@ -180,15 +201,9 @@ describe('HA on Proxmox VE', () => {
     ['is no object', ha('[]')],
     ['cannot be opened', { ...ha(''), haManager: { exitCode: 1, stdout: '', stderr: 'Input/output error' } }],
     ['of a node is damaged', ha(SILENT, '{')],
-  ])('refuses the change if the status %s, unless the request says to leave HA armed (invariant 36)', (_, printed) => {
-    expect(adding(printed).findings).toMatchObject([{ code: 'ha_state_unknown', severity: 'error' }]);
+  ])('refuses to disarm if the status %s (invariant 36)', (_, printed) => {
+    expect(disarming(printed).findings).toMatchObject([{ code: 'ha_state_unknown', severity: 'error' }]);
     expect(codes(watchdogsWithDevice({ ...changeOf(printed), options: { disarmHa: false } }))).toEqual([
-      'ha_stays_armed',
-    ]);
-  });
-
-  it('stays armed, with a warning, if the request says so', () => {
-    expect(codes(watchdogsWithDevice({ ...changeOf(ha(RUNNING)), options: { disarmHa: false } }))).toEqual([
       'ha_stays_armed',
     ]);
   });

@@ -366,13 +366,15 @@ describe('the findings', () => {
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
 
-  it('cover every code except the infos above, those about agents (pushes.spec.ts), two votes and holds (split-brain.spec.ts), and those about the firewall (../firewall)', () => {
+  it('cover every code except the infos above, those about agents (pushes.spec.ts), two votes and holds (split-brain.spec.ts), HA (ha.spec.ts) and the firewall (../firewall)', () => {
     const reached = new Set<string>(all.map((finding) => finding.code));
     expect(VOTE_FINDING_CODES.filter((code) => !reached.has(code))).toEqual([
       'two_quorate_partitions',
       'nodes_on_two_qnetds',
       'firewall_drops_node',
       'firewall_may_drop_node',
+      'guests_frozen',
+      'ha_disarmed',
       'arbiter_accepts_plaintext',
       'config_versions_differ',
       'firewall_behind_nat',

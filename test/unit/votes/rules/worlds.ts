@@ -1,5 +1,6 @@
 import type { ClusterName, NodeId } from '../../../../src/kernel/names.ts';
 import { instant } from '../../../../src/kernel/time.ts';
+import type { HaPause } from '../../../../src/corosync/facts/ha-pause.ts';
 import type { Hold } from '../../../../src/corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../../../src/corosync/tools/qdevice-tool.ts';
 import type { QnetdClient, QnetdCluster, QnetdStatus } from '../../../../src/corosync/tools/qnetd-tool.ts';
@@ -262,6 +263,8 @@ export const unchangedFor =
 export const withHold = (id: number, hold: Hold): Fault => node(id, (view) => ({ ...view, hold }));
 
 export const withoutPveCluster = (id: number): Fault => node(id, (view) => ({ ...view, isPveClusterStopped: true }));
+
+export const withHaPause = (id: number, haPause: HaPause): Fault => node(id, (view) => ({ ...view, haPause }));
 
 export const withQuorum = (id: number, change: (status: QuorumStatus) => QuorumStatus): Fault =>
   node(id, (view) => ('quorum' in view ? { ...view, quorum: changed(view.quorum, change) } : view));

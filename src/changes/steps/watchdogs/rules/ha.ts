@@ -1,11 +1,18 @@
 import { error, info, warning, type Finding } from '../../../../kernel/finding.ts';
 import type { SeenNode } from '../../../rules/gates/situation.ts';
 
-/** Whether HA on Proxmox VE is disarmed around a change of corosync.conf, and what the plan says about it. */
+export interface HaQuestion {
+  /** A person has asked for it. A guest whose node fails while HA is disarmed is not recovered (invariant 37). */
+  readonly mayDisarm: boolean;
+  /** Only in a hand-over does the vote depend on this service staying alive. */
+  readonly handsOver: boolean;
+}
+
+/** Whether HA on Proxmox VE is disarmed around a change, and what the plan says about it. */
 export const decideHa = (
   cluster: string,
   nodes: readonly SeenNode[],
-  mayDisarm: boolean,
+  { mayDisarm, handsOver }: HaQuestion,
 ): { readonly disarms: boolean; readonly findings: readonly Finding[] } => {
   const states = new Set(nodes.flatMap(({ facts }) => facts.ha ?? []));
   if (states.size === 0) return { disarms: false, findings: [] };
@@ -14,10 +21,11 @@ export const decideHa = (
   }
   // A node with an older version would never release its watchdog.
   if (!mayDisarm || states.has('always-armed')) {
-    return { disarms: false, findings: [warning('ha_stays_armed', cluster, { mayDisarm })] };
+    const finding = mayDisarm || handsOver ? warning : info;
+    return { disarms: false, findings: [finding('ha_stays_armed', cluster, { mayDisarm, handsOver })] };
   }
   if (!states.has('armed')) {
     return { disarms: false, findings: [error('ha_state_unknown', cluster)] };
   }
-  return { disarms: true, findings: [info('ha_disarmed_meanwhile', cluster)] };
+  return { disarms: true, findings: [warning('ha_disarmed_meanwhile', cluster)] };
 };

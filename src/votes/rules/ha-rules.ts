@@ -1,0 +1,51 @@
+import { ARM_HA } from '../../kernel/findings/watchdogs.ts';
+import { valueOf, type NodeEvidence, type World } from './evidence.ts';
+import { opinionOf } from './opinion.ts';
+import type { ClusterRule } from './rule.ts';
+import { voteError, voteInfo } from './vote-finding.ts';
+
+const isQuorate = ({ quorum }: NodeEvidence): boolean => {
+  const status = valueOf(quorum);
+  return status !== null && opinionOf(status) === 'quorate';
+};
+
+const answers = ({ quorum }: NodeEvidence): boolean => ['seen', 'down', 'unreadable'].includes(quorum.kind);
+
+/** Without quorum, a node's copy of HA's status is out of date, and cannot be changed. */
+const reporterIn = ({ nodes }: World): NodeEvidence | undefined =>
+  nodes.find((node) => node.haPause && isQuorate(node));
+
+/**
+ * HA forgets the state of a guest that it ignores. Once it manages the guest again, it fences its node and recovers it as usual. Unlike
+ * `ha-manager remove`, this keeps the guest's settings and rules.
+ */
+const recoveryOf = (guests: readonly string[]): string =>
+  [
+    `guests='${guests.join(' ')}'`,
+    'for g in $guests; do ha-manager set $g --state ignored; done',
+    'for g in $guests; do while grep -qw $g /etc/pve/ha/manager_status; do sleep 1; done; ha-manager set $g --state started; done',
+  ].join('; ');
+
+/** HA has frozen no guest of a node that is away (invariant 37). */
+export const hasNoFrozenGuests: ClusterRule = (world) => {
+  const reporter = reporterIn(world);
+  if (!reporter?.haPause?.frozenGuests.length) return null;
+  const { frozenGuests, isDisarmed } = reporter.haPause;
+  const guests = frozenGuests.map(({ id }) => id);
+  const nodes = [...new Set(frozenGuests.map(({ node }) => node))];
+  // Such a node has released its watchdog, so its guests may still run, and would then run twice (invariant 40).
+  const isRunning = world.nodes.some((node) => nodes.includes(node.name) && answers(node));
+  const command = `${isDisarmed ? `${ARM_HA}; ` : ''}${recoveryOf(guests)}`;
+  return voteError('guests_frozen', world.inventory.clusterName, {
+    guests,
+    nodes,
+    ...(!isRunning && { command, host: reporter.name }),
+  });
+};
+
+/** Only for information, because a job or an administrator may do this for a while. The alert waits. */
+export const haIsArmed: ClusterRule = (world) => {
+  const reporter = reporterIn(world);
+  if (!reporter?.haPause?.isDisarmed) return null;
+  return voteInfo('ha_disarmed', world.inventory.clusterName, { command: ARM_HA, host: reporter.name });
+};

@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { haSymptoms } from '../../../../src/alerts/rules/ha-symptoms.ts';
+import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import { addressOf, NOW, withHaPause, withoutPveCluster, world } from './worlds.ts';
+
+const frozenOn = (node: string, isDisarmed = false) => ({ isDisarmed, frozenGuests: [{ id: 'vm:101', node }] });
+const FROZEN = frozenOn(addressOf(2));
+const DISARMED = { isDisarmed: true, frozenGuests: [] };
+const SURVIVOR = world({ nodeCount: 2, down: [2] });
+const SPLIT = world({ nodeCount: 2, partitions: [[1], [2]] });
+
+const frozenIn = (evidence: VoteEvidence) => voteState(evidence).findings.find(({ code }) => code === 'guests_frozen');
+const verdictsOn = (evidence: VoteEvidence): string[] =>
+  haSymptoms({ ...voteState(evidence), clusterName: 'duo', judgedAt: NOW }).map(({ verdict }) => verdict);
+
+describe('guests that HA has frozen (invariant 37)', () => {
+  it('come with a command for the survivor', () => {
+    const evidence = withHaPause(1, FROZEN)(SURVIVOR);
+    expect(frozenIn(evidence)).toMatchObject({
+      message: expect.stringMatching(/make sure that 10.77.1.2 is powered off.* run "guests='vm:101'; /),
+      params: { host: addressOf(1), guests: ['vm:101'] },
+    });
+    expect(verdictsOn(evidence)).toEqual(['bad', 'fine']);
+  });
+
+  it('are recovered only by an armed HA, so the command arms it first', () => {
+    const finding = frozenIn(withHaPause(1, frozenOn(addressOf(2), true))(SURVIVOR));
+    expect(finding?.params['command']).toMatch(/^ha-manager crm-command arm-ha; guests=/);
+  });
+
+  it('come without a command while their node answers, because they may run there (invariant 40)', () => {
+    const finding = frozenIn(withHaPause(1, FROZEN)(SPLIT));
+    expect(finding?.params).toEqual({ guests: ['vm:101'], nodes: [addressOf(2)] });
+    expect(finding?.message).not.toContain('ha-manager');
+  });
+
+  it('do not count if only a node without quorum reports them', () => {
+    expect(frozenIn(withHaPause(2, frozenOn(addressOf(1)))(SPLIT))).toBeUndefined();
+  });
+
+  it('are still reported after their node was removed, but leave the vote ok', () => {
+    const evidence = withHaPause(1, frozenOn('removed'))(world({ nodeCount: 2 }));
+    expect([voteState(evidence).state, verdictsOn(evidence)]).toEqual(['ok', ['bad', 'fine']]);
+  });
+});
+
+describe('HA that is disarmed', () => {
+  it('leaves the vote ok, which a job has to confirm meanwhile', () => {
+    const evidence = withHaPause(2, DISARMED)(world({ nodeCount: 2 }));
+    expect([voteState(evidence).state, verdictsOn(evidence)]).toEqual(['ok', ['fine', 'bad']]);
+  });
+
+  it.each([
+    ['no node has quorum', world({ nodeCount: 2, down: [2], arbiter: 'down' })],
+    ['no node answers', world({ nodeCount: 2, down: [1, 2] })],
+    ['/etc/pve is empty', withoutPveCluster(1)(SURVIVOR)],
+  ])('is not taken for armed while %s', (_, evidence) => {
+    expect(verdictsOn(evidence)).toEqual(['unclear', 'unclear']);
+  });
+});
