@@ -54,6 +54,7 @@ const IN_SUITES = Object.entries({
   'refusals.spec.ts': 'arbiter_not_prepared host_key_unconfirmed change_in_progress inline_key',
   'regained-trust.spec.ts': 'trust_restorable',
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
+  'site-upkeep.spec.ts': 'router_is_a_guest router_apart qnetd_outdated',
   'split-alerts.spec.ts': 'nodes_on_two_qnetds device_held',
   'stranded.spec.ts': 'previous_qnetd_away',
   'vote-address.spec.ts': 'vote_address_taken rebuild_needed vote_address_unclear vote_path_closed vote_path_unproven',

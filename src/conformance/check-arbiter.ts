@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Sections } from '../corosync/facts/sections.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { qnetdJob } from '../kernel/findings/actions.ts';
 import { ARBITER_CHECKS, type ArbiterSeen } from './rules/arbiter-checks.ts';
@@ -35,6 +36,7 @@ export class CheckArbiter {
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
     private readonly clusters: ClustersStore,
+    private readonly dependencies: DependenciesStore,
     private readonly results: ConformanceStore,
     private readonly installed: InstalledCertificates,
     private readonly tests: ArbiterTestsStore,
@@ -95,7 +97,9 @@ export class CheckArbiter {
     if (!('facts' in found)) return found;
     const database = { host: arbiter.name, path: place.database, instance, clusterId: null };
     const clusters = await this.clusters.ofInstance(this.database.read, EVERYTHING, instance.id);
-    const addresses = await this.addressesIn(clusters);
+    const visitorIds = await this.dependencies.visitorIdsOf(this.database.read, instance.id);
+    const expected = [...(await this.clusters.findAll(this.database.read, EVERYTHING, visitorIds)), ...clusters];
+    const addresses = await this.addressesIn(expected);
     const connecting = await this.firewalls.nodesOf(clusters, found.facts.clusters);
     return {
       seen: {
@@ -104,7 +108,7 @@ export class CheckArbiter {
         facts: found.facts,
         now: this.clock.now(),
         database: await this.installed.read(session, database),
-        clusters: clusters.map(({ name, nodes }) => ({
+        clusters: expected.map(({ name, nodes }) => ({
           name,
           nodes: nodes.map(({ id, nodeId }) => ({ nodeId, addresses: addresses.get(id) ?? [] })),
         })),

@@ -75,9 +75,26 @@ export const REMOVE_TUNNEL = load('remove-tunnel');
 
 /** Every script that the service runs on hosts. */
 export const SCRIPTS = {
-  gatherNode: gathering('gather-node', 'support-state', 'guests', 'sbd-state', 'proxmox', 'version-exit'),
+  gatherNode: gathering(
+    'gather-node',
+    'support-state',
+    'guests',
+    'router-guests',
+    'sbd-state',
+    'proxmox',
+    'version-exit',
+  ),
   gatherArbiter: listing(gathering('gather-arbiter', 'qnetd-instance')),
-  lookNode: reading('look-node', 'device-hold', 'device-rejected', 'version-exit', 'proxmox', 'sshd-stamp'),
+  lookNode: reading(
+    'look-node',
+    'device-hold',
+    'device-rejected',
+    'version-exit',
+    'proxmox',
+    'guests',
+    'router-guests',
+    'sshd-stamp',
+  ),
   lookArbiter: readingQnetd('look-arbiter', 'sshd-stamp'),
   lookClients: readingQnetd('look-clients'),
   lookLines: {
@@ -100,6 +117,7 @@ export const SCRIPTS = {
     'support-state',
     'boot-obstacles',
     'guests',
+    'router-guests',
     'sbd-state',
     'proxmox',
   ),

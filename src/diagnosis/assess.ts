@@ -67,6 +67,8 @@ export class Assess {
         job: await this.jobOn(cluster, instance),
         isUmpireCutOff,
         isTunnelPortBlocked,
+        callsIn:
+          vote.findings.some(({ code }) => code === 'unexpected_member') && (await this.store.callsIn(session, id)),
       });
       if (assessment) assessments.set(id, assessment);
     }

@@ -69,6 +69,11 @@ export class DiagnosisStore {
     return new Map(rows.map(({ id, name }) => [id, name]));
   }
 
+  async callsIn(session: Session, clusterId: string): Promise<boolean> {
+    const sql = 'SELECT t.id FROM nodes n JOIN tunnels t ON t.id = n.via WHERE n.cluster_id = ? LIMIT 1';
+    return (await plainRows(session, sql, [clusterId])).length > 0;
+  }
+
   /** Whether a node answers through its tunnel. */
   async hasWorkingTunnel(session: Session): Promise<boolean> {
     const sql = `SELECT t.id FROM ${CALLING_IN} AND findings NOT LIKE '%"no_fresh_node_view"%' LIMIT 1`;

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { hasElapsed, isInFuture } from '../kernel/clock-change.ts';
-import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
+import { ClustersStore, type ClusterAtInstance } from '../inventory/clusters/clusters.store.ts';
 import { comesFrom } from './rules/addresses.ts';
 import type { RegisteredCluster } from './rules/imposters.ts';
 import { instanceState, type InstanceCondition, type InstanceSight } from './rules/instance-state.ts';
@@ -29,6 +30,7 @@ export class JudgeInstances {
   constructor(
     private readonly database: Database,
     private readonly clusters: ClustersStore,
+    private readonly dependencies: DependenciesStore,
     private readonly views: NewestViews,
     private readonly stopped: StoppedUnits,
     private readonly votes: VotesStore,
@@ -93,7 +95,7 @@ export class JudgeInstances {
     const listed = new Map((reading.kind === 'known' ? reading.value : []).map(({ name, clients }) => [name, clients]));
     const registered: RegisteredCluster[] = [];
     const yielder = new EventLoopYielder();
-    for (const { name, nodes } of await this.clusters.atInstance(this.database.read, EVERYTHING, instanceId)) {
+    for (const { name, nodes } of await this.clustersAt(instanceId, [...listed.keys()])) {
       await yielder.yieldIfDue();
       const known: RegisteredCluster['nodes'][number][] = [];
       for (const node of nodes) {
@@ -105,5 +107,15 @@ export class JudgeInstances {
       registered.push({ name, nodes: known });
     }
     return registered;
+  }
+
+  /** A node at the other qnetd of a move may have nothing but that vote, and must not be reported as a stranger (invariant 40). */
+  private async clustersAt(instanceId: string, listed: readonly string[]): Promise<ClusterAtInstance[]> {
+    const session = this.database.read;
+    const own = await this.clusters.atInstance(session, EVERYTHING, instanceId);
+    const names = new Set(own.map(({ name }) => name));
+    if (listed.every((name) => names.has(name))) return own;
+    const visitorIds = await this.dependencies.visitorIdsOf(session, instanceId);
+    return [...(await this.clusters.findAll(session, EVERYTHING, visitorIds)), ...own];
   }
 }

@@ -9,6 +9,7 @@ import { withoutTimestamps } from '../corosync/tools/timestamps.ts';
 import { versionExitIn } from '../corosync/tools/version-exit.ts';
 import type { ToolOutput } from '../kernel/tool-output.ts';
 import { haPauseIn } from '../corosync/facts/ha-pause.ts';
+import { routerGuestsOf } from '../corosync/facts/guests.ts';
 import { isPveClusterStopped } from '../corosync/facts/pve-cluster.ts';
 import { answer, section } from '../corosync/facts/sections.ts';
 import type { Finding } from '../kernel/finding.ts';
@@ -81,6 +82,7 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
   const haPause = haPauseIn(sections);
   const versionExit = versionExitIn(section(sections, 'versionExit'));
   const lastAttempt = lastAttemptIn(section(sections, 'rejected'));
+  const routers = routerGuestsOf(sections) ?? [];
   return {
     quorum: quorumtool.parse(section(sections, 'quorum'), subject),
     device: qdeviceTool.parse(section(sections, 'device'), subject),
@@ -90,6 +92,7 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
     ...(isPveClusterStopped(sections) ? { isPveClusterStopped: true } : {}),
     ...(haPause ? { haPause } : {}),
     ...(lastAttempt ? { lastAttempt } : {}),
+    ...(routers.length > 0 ? { routers } : {}),
     ...(addresses.length > 0 ? { addresses } : {}),
     ...(raw.report ? { clockOffsetMs: raw.report.clockOffsetMs } : {}),
   };
@@ -104,5 +107,6 @@ export const instanceSight = (raw: RawReading): InstanceSight => {
   return {
     reading: qnetdListTool.parse(section(sections, 'clients'), ARBITER),
     status: qnetdStatusTool.parse(section(sections, 'status'), ARBITER),
+    ...(sections.has('outdated') ? { isOutdated: true } : {}),
   };
 };

@@ -137,6 +137,7 @@ const sourceOf = ({ id, arbiterId }: Pick<QnetdInstance, 'id' | 'arbiterId'>): I
 const outputOf = (key: string, sections: Sections): Readonly<Record<string, ToolOutput>> => ({
   status: section(sections, `status.${key}`),
   clients: section(sections, `clients.${key}`),
+  ...(sections.has(`outdated.${key}`) && { outdated: section(sections, `outdated.${key}`) }),
 });
 
 const wasReached = ({ raw }: NewReading): boolean => 'tools' in raw;

@@ -22,6 +22,7 @@ export interface Finding {
   readonly severity: 'error' | 'warning' | 'info';
   readonly subject: string;
   readonly message: string;
+  readonly action?: { readonly command: string } | null;
 }
 
 export interface JobView {

@@ -3,7 +3,7 @@ import { runningQnetds } from './arbiter-life.ts';
 import { describeManual, PATIENTLY } from './manual/describe-manual.ts';
 
 describeManual('manual-arbiters', 'server', (manual) => {
-  it('asks before a restart, and tests the arbiter', async () => {
+  it('asks before a restart, patches and tests the arbiter', async () => {
     const { lab, reader } = manual;
     await manual.publishNames({
       'votes.msp.example': lab.arbiter.address,
@@ -18,6 +18,10 @@ describeManual('manual-arbiters', 'server', (manual) => {
     await reader.types('umpire wait arbiter-1 --for restart-safe');
     expect(await reader.follows('arbiters', 'umpire restart-safe')).toContain('Yes: 1 cluster');
     await reader.follows('arbiters', 'umpire maintenance');
+    // As dpkg replaces a program. `site-upkeep` installs the package itself.
+    await lab.arbiter.run('cd /usr/bin && cp -p corosync-qnetd new && mv new corosync-qnetd');
+    await expect.poll(() => reader.sees('umpire status'), PATIENTLY).toContain('old program');
+    expect(await reader.follows('arbiters', 'umpire rotate')).toContain('Restarted 1 of 1.');
     await reader.follows('arbiters', 'umpire test-arbiter');
     expect(await reader.follows('arbiters', 'umpire proofs')).toContain('ACME');
   });

@@ -74,6 +74,10 @@ describeWorld('A move that is interrupted on both sides at once', PAUSABLE, (wor
       };
       await until('the node that is left has the arbiter’s vote', standsAlone, { withinMs: 150_000, everyMs: 1_000 });
       await expectEnd(id, 'frozen');
+      // Whichever qnetd is on record, the node is no stranger at the other, whose certificate should be revoked (invariant 40).
+      await expect
+        .poll(() => client.get('/v1/fleet/summary'), { timeout: 30_000 })
+        .toMatchObject({ arbiters: { notOk: [] } });
       await second.powerOn();
       await untilFormed([first, second]);
       await client.post(`/v1/jobs/${id}/retry`);

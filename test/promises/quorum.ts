@@ -126,6 +126,25 @@ export const QUORUM: readonly SafetyPromise[] = [
   },
   {
     never:
+      '**Keep quiet about a router that is a guest of the cluster**, where the nodes of Proxmox VE show it. Such a vote [needs the quorum that it is meant to give](../how-to/routers.md#the-router-is-a-guest), and the plan, conformance and `what-if` say so.',
+    invariants: [38],
+    proofs: [['e2e/site-upkeep.spec.ts', 'warns of a router that is a guest']],
+  },
+  {
+    never:
+      '**Print a command that harms a member of a cluster when it is run as printed**. A command for a node that has left, or one that restarts a qnetd or a device that may be voting, first checks the host that it runs on (`src/kernel/guarded-commands.ts`). The exception is a cluster with two votes, where one side has to be stopped.',
+    invariants: [40],
+    proofs: [
+      ['e2e/site-upkeep.spec.ts', 'replaced under its old name, and prints nothing that harms it'],
+      ['e2e/site-upkeep.spec.ts', 'work there, and change nothing on a member'],
+      ['e2e/site-upkeep.spec.ts', 'for a deleted tunnel that removes no other'],
+      ['e2e/site-upkeep.spec.ts', 'prints no restart that takes the vote from the last node'],
+      ['features/votes/visitors.spec.ts', 'is no stranger at the other qnetd'],
+    ],
+    more: [['e2e/stranded.spec.ts', 'when the other loses power']],
+  },
+  {
+    never:
       '**Point nodes at an arbiter that they cannot reach.** Each node tries the port during the plan, and a TLS handshake before `corosync.conf` is touched.',
     proofs: [['e2e/firewall.spec.ts', 'is tried again with TLS before corosync.conf is touched']],
   },

@@ -25,6 +25,9 @@ const OWN_RULES = {
 } as const;
 type OwnRule = keyof typeof OWN_RULES;
 
+/** A site may have to live with this for years. Its alert would never end, and would hide the next check that fails. */
+const WITHOUT_ALERT = 'router_apart';
+
 /** More would not be read; GET …/conformance has them all. */
 const MAX_FINDINGS = 20;
 
@@ -62,7 +65,9 @@ const hadFailed = ({ result, known }: KeptCheck): boolean => result === 'unknown
  * unreachable, both are unclear. A check that was never judged keeps no alert open.
  */
 export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedConformance): readonly Symptom[] => {
-  const checks = all.filter(({ code }) => Object.values(OWN_RULES).every(({ check }) => check !== code));
+  const checks = all.filter(
+    ({ code }) => code !== WITHOUT_ALERT && Object.values(OWN_RULES).every(({ check }) => check !== code),
+  );
   const failed = checks.filter(({ result }) => result === 'failed');
   const hidden = checks.filter((check) => isNoLongerCheckable(check) && !isUnreached(check));
   const isUnclear = checks.some((check) => isNoLongerCheckable(check) || hadFailed(check));

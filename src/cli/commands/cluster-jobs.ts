@@ -4,10 +4,11 @@ import { action, several } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { find, findCluster, findNode, idOf } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
-import { jobCommand, simpleJob, withQnetdFlag } from '../jobs/job-command.ts';
+import { jobCommand, simpleJob } from '../jobs/job-command.ts';
 import { runJob, type JobFlags } from '../jobs/run-job.ts';
 import type { Session } from '../session.ts';
 import { addReconcile } from './reconcile.ts';
+import { addRotate } from './rotate.ts';
 
 const REASONS = [
   'keyCompromise',
@@ -95,9 +96,7 @@ export const addClusterJobs = (program: Command): void => {
 };
 
 export const addCertificateJobs = (program: Command): void => {
-  withQnetdFlag(jobCommand(program, 'rotate <name>', 'replace the certificates of a cluster, or of a qnetd')).action(
-    simpleJob('rotate', 'cluster', 'arbiter'),
-  );
+  addRotate(program);
   jobCommand(program, 'revoke <cluster>', "make the arbiter refuse a node's certificate")
     .requiredOption('--node <node>', 'whose certificate')
     .addOption(new Option('--reason <reason>', 'for the revocation list').choices(REASONS).makeOptionMandatory())

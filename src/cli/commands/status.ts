@@ -16,7 +16,7 @@ import { isAboutLowDisk, readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
 import { handlingOf, incidentText, troubleText } from '../terminal/incidents.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
-import type { Columns } from '../terminal/terminal.ts';
+import { findingsText, type Columns } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';
 import { keepShowing } from './keep-showing.ts';
 
@@ -87,9 +87,14 @@ const status = async (session: Session): Promise<ExitCode> => {
   };
   const blocks = [...unready, headline(clusters.length, summary), ...incidents.map(incidentText), ...withoutIncident];
   const invitations = unfinishedInvitations(onboardings.items);
-  const text = [blocks.join('\n\n'), ...others, ...invitations.map(invitationText), ...silenceLines(summary)].join(
-    '\n',
-  );
+  const outdated = (summary.arbiters?.outdated ?? []).map(({ finding }) => findingsText([finding]));
+  const text = [
+    blocks.join('\n\n'),
+    ...others,
+    ...outdated,
+    ...invitations.map(invitationText),
+    ...silenceLines(summary),
+  ].join('\n');
   terminal.show({
     json: { summary, freeze, clusters, incidents, invitations },
     rows: clusters,

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { Tunnel } from '../../../client/umpire.ts';
+import { onHostOfTunnel } from '../../kernel/guarded-commands.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { idOf } from '../find.ts';
@@ -39,7 +40,7 @@ const deleteTunnel = async (session: Session, name: string, { customer }: { cust
   await session.confirm(`Delete the tunnel of ${nameOf(tunnel)}? It will need a new invitation to call in again.`);
   await session.umpire.tunnels.delete(tunnel);
   session.terminal.done(
-    `Deleted. Its calls continue, and Umpire's key stays on it. Run this on ${tunnel.hostname}, and do what it says: sh /etc/umpire-tunnel/remove`,
+    `Deleted. Its calls continue, and Umpire's key stays on it. Run this on ${tunnel.hostname}, and do what it says: ${onHostOfTunnel(tunnel.id, 'sh /etc/umpire-tunnel/remove')}`,
     tunnel,
   );
 };

@@ -111,6 +111,7 @@ const whatIf = async (
     headlineOf(answer, fullName(cluster), nameOf),
     ...answer.reasons.map(({ text }) => `  ${text}`),
     answer.asOf && `  The oldest reading behind this answer is ${age(answer.asOf)} old.`,
+    findingsText(answer.findings ?? []),
     answer.verdict === 'unknown' && `To see what is missing: umpire vote ${quoted(pathOf(cluster))}`,
   ];
   session.terminal.show({

@@ -1,3 +1,4 @@
+import { unlessConnected } from '../../kernel/guarded-commands.ts';
 import type { ArbiterProbe, QnetdProcess } from './arbiter-probe.ts';
 import { nodeInComment, type NamedKey } from './authorized-keys.ts';
 import { failed, met, metIf, unknown, type Check, type Verdict } from './check.ts';
@@ -55,7 +56,10 @@ const keysVerdict = (seen: ArbiterSeen): Verdict => {
 const asText = ({ pid, unit }: QnetdProcess): string => `${pid} ${unit ?? 'started by hand'}`;
 
 const endOf = ({ pid, unit }: QnetdProcess): string =>
-  unit === null || !/^[A-Za-z0-9@_.:-]+$/.test(unit) ? `kill ${pid}` : `systemctl disable --now ${unit}`;
+  unlessConnected(
+    pid,
+    unit === null || !/^[A-Za-z0-9@_.:-]+$/.test(unit) ? `kill ${pid}` : `systemctl disable --now ${unit}`,
+  );
 
 const othersVerdict = ({ name, probe: { qnetds, mainPids } }: ArbiterSeen): Verdict => {
   if (qnetds === null || mainPids === null) return unknown({ why: 'the processes of the host could not be read' });

@@ -1,5 +1,6 @@
 import type { InstancePlace } from '../../corosync/qnetd/instance-place.ts';
 import type { Action } from '../../kernel/action.ts';
+import { unlessQnetdIsNeeded } from '../../kernel/guarded-commands.ts';
 
 /** How to fix a failed check. If the text begins with `#`, it can be pasted into a root shell on the host. Otherwise it is for the user. */
 export type Fix = string | { readonly mend: string; readonly action: Action };
@@ -26,7 +27,7 @@ const DEFAULTS = '/etc/default/corosync-qnetd';
  * Restores the settings from the preparation of an instance: removes changes to its unit, and sets the options that require TLS. This restarts
  * qnetd, which disconnects unauthorised clients, but also interrupts the vote of every cluster for some seconds.
  */
-export const asPrepared = (where: string, { key, unit }: InstancePlace): string =>
+export const asPrepared = (where: string, { key, unit, socket }: InstancePlace): string =>
   commands(
     where,
     'This restarts qnetd, so check with umpire restart-safe first. If it does not help, run umpire prepare.',
@@ -38,7 +39,7 @@ export const asPrepared = (where: string, { key, unit }: InstancePlace): string 
       : []),
     `systemctl revert ${unit}`,
     // After several starts in a row, systemd would stop qnetd and refuse to start it.
-    `systemctl reset-failed ${unit}; systemctl restart ${unit}`,
+    unlessQnetdIsNeeded(socket, `systemctl reset-failed ${unit}; systemctl restart ${unit}`),
   );
 
 /** Deletes certificates from an NSS database. Each command deletes all certificates of that nickname. */

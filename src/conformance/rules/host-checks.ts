@@ -1,3 +1,5 @@
+import { STOCK_INSTANCE } from '../../corosync/qnetd/instance-place.ts';
+import { unlessDeviceIsNeeded, unlessQnetdIsNeeded } from '../../kernel/guarded-commands.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { failed, met, metIf, unknown, type Verdict } from './check.ts';
 import { commands } from './fixes.ts';
@@ -20,6 +22,10 @@ export const clockVerdict = (host: string, offsetMs: number | null): Verdict => 
   );
 };
 
+/** Of the qnetds, an upgrade restarts only Debian's own. */
+const unlessNeeded = (name: string, upgrade: string): string =>
+  name === 'corosync-qnetd' ? unlessQnetdIsNeeded(STOCK_INSTANCE.socket, upgrade) : unlessDeviceIsNeeded(upgrade);
+
 export const versionVerdict = (host: string, name: string, installed: string | undefined): Verdict => {
   const version = installed === undefined ? null : versionOf(installed);
   if (installed === undefined || version === null)
@@ -31,7 +37,7 @@ export const versionVerdict = (host: string, name: string, installed: string | u
     commands(
       host,
       'This restarts the daemon, so do it while all nodes are online.',
-      `apt-get update && apt-get install --only-upgrade ${name}${start}`,
+      unlessNeeded(name, `apt-get update && apt-get install --only-upgrade ${name}${start}`),
     ),
     { package: name, version: installed, least: MIN_VERSION.join('.') },
   );

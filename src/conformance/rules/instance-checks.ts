@@ -23,7 +23,7 @@ export interface InstanceSeen {
   readonly place: InstancePlace;
   readonly facts: InstanceProbe;
   readonly database: CertificateDatabase;
-  /** All registered clusters of the instance. */
+  /** All registered clusters of the instance, and those that are moving from or to it. */
   readonly clusters: readonly RegisteredCluster[];
   readonly guard: Omit<GuardedPort, 'elsewhere'>;
   readonly firewall: FirewallSeen;

@@ -15,6 +15,7 @@ import { clockVerdict, versionVerdict } from './host-checks.ts';
 import { byRunning, commands } from './fixes.ts';
 import type { InstanceProbe } from './instance-probe.ts';
 import type { NodeProbe } from './node-probe.ts';
+import { ROUTER_APART } from './router-check.ts';
 import { SUPPORT_CHECKS } from './support-checks.ts';
 
 /** The input of the checks of a node. */
@@ -192,6 +193,7 @@ export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
     // Otherwise both fail together.
     check: isNotTheArbiter,
   },
+  ROUTER_APART,
   {
     code: 'sbd_outlasts_device',
     // Otherwise sbd does not trust a quorum that includes the device, and resets the node.

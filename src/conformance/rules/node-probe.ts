@@ -1,6 +1,6 @@
 import { parse } from '../../corosync/conf/parse.ts';
 import { readConf, type ConfView } from '../../corosync/conf/read.ts';
-import { guestsOf, type Guest } from '../../corosync/facts/guests.ts';
+import { guestsOf, routerGuestsOf, type Guest } from '../../corosync/facts/guests.ts';
 import { hostFacts, type HostFacts } from '../../corosync/facts/host-facts.ts';
 import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
 import { runningNodesOf } from '../../corosync/facts/running-nodes.ts';
@@ -20,6 +20,8 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
   readonly hasStoredSide: boolean;
   /** The guests of the whole Proxmox VE cluster; null if they could not be read. */
   readonly guests: readonly Guest[] | null;
+  /** Those of them through which this node reaches the arbiter; null if that could not be read. */
+  readonly routers: readonly Guest[] | null;
   readonly isPveClusterStopped: boolean;
   /** Octal mode of the private key's file. */
   readonly keyMode: string | null;
@@ -36,6 +38,7 @@ export const nodeProbe = (sections: Sections, askedAt: Instant): NodeProbe => {
     ...hostFacts(sections, askedAt),
     config: configOf(sections),
     guests: guestsOf(sections),
+    routers: routerGuestsOf(sections),
     isPveClusterStopped: isPveClusterStopped(sections),
     running: cmapOf(answer(sections, 'cmap')),
     hasStoredSide: answer(sections, 'side') !== null,

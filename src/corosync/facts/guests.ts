@@ -4,6 +4,8 @@ import { answer, listing, type Sections } from './sections.ts';
 export interface Guest {
   /** Such as `VM 100 on pve1`. */
   readonly name: string;
+  /** The name of the node that it is on. */
+  readonly node: string;
   readonly hardwareIds: readonly string[];
 }
 
@@ -21,16 +23,23 @@ const idsIn = (text: string): readonly string[] =>
 /** A host's own MAC addresses and machine UUID, in lower case. Many hosts have no UUID, so the exit code does not count. */
 export const hardwareIdsOf = (sections: Sections): readonly string[] => idsIn(listing(sections, 'hardware'));
 
-/** The output of guests.sh; null if it is incomplete. Only nodes of Proxmox VE have guests. */
-export const guestsOf = (sections: Sections): readonly Guest[] | null => {
-  if (!sections.has('guests')) return [];
-  const text = answer(sections, 'guests');
+/** null if the list is incomplete. Only nodes of Proxmox VE have guests. */
+const guestsIn = (sections: Sections, name: string): readonly Guest[] | null => {
+  if (!sections.has(name)) return [];
+  const text = answer(sections, name);
   if (text === null || !/(^|\n)end$/.test(text)) return null;
-  return Array.from(text.matchAll(GUEST), ([, node, kind, id, ids = '']) => ({
+  return Array.from(text.matchAll(GUEST), ([, node = '', kind, id, ids = '']) => ({
     name: `${kind === 'lxc' ? 'container' : 'VM'} ${id} on ${node}`,
+    node,
     hardwareIds: idsIn(ids),
   }));
 };
+
+/** The output of guests.sh. */
+export const guestsOf = (sections: Sections): readonly Guest[] | null => guestsIn(sections, 'guests');
+
+/** The output of router-guests.sh. There are several if a copy of the router has kept its MAC address. */
+export const routerGuestsOf = (sections: Sections): readonly Guest[] | null => guestsIn(sections, 'routers');
 
 /** The name of the guest that has a MAC address or the UUID of the arbiter; null if there is none. */
 export const arbiterAmong = (guests: readonly Guest[], arbiterIds: readonly string[]): string | null => {

@@ -5,7 +5,7 @@ import type { ToolReading } from '../tools/tool.ts';
 import { versionExitIn, type VersionExit } from '../tools/version-exit.ts';
 import { sbdFacts, sbdSetup, type SbdFacts, type SbdSetup } from '../sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { guestsOf, type Guest } from './guests.ts';
+import { guestsOf, routerGuestsOf, type Guest } from './guests.ts';
 import { haState, type HaState } from './ha-state.ts';
 import { hostFacts, type HostFacts } from './host-facts.ts';
 import { isPveClusterStopped } from './pve-cluster.ts';
@@ -27,6 +27,8 @@ export interface NodeFacts extends HostFacts {
   readonly runningNodes: readonly RunningNode[];
   /** The guests of the whole Proxmox VE cluster; null if they could not be read. */
   readonly guests: readonly Guest[] | null;
+  /** Those of them through which this node reaches the arbiter; missing if that is not known. */
+  readonly routers?: readonly Guest[];
   readonly quorum: ToolReading<QuorumStatus>;
   readonly device: ToolReading<QdeviceStatus>;
   /** Which of the relevant files exist. */
@@ -53,6 +55,7 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
   runningName: runningNameOf(answer(sections, 'runningVersion')),
   runningNodes: runningNodesOf(listing(sections, 'runningVersion')),
   guests: guestsOf(sections),
+  routers: routerGuestsOf(sections) ?? undefined,
   quorum: quorumtool.parse(section(sections, 'quorum'), subject),
   device: qdeviceTool.parse(section(sections, 'device'), subject),
   files: answer(sections, 'files') === null ? [] : listing(sections, 'files').split('\n').filter(Boolean),

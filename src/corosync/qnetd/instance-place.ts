@@ -10,6 +10,8 @@ export interface InstancePlace {
   /** The argument for scripts: `stock`, or the port. */
   readonly key: string;
   readonly unit: string;
+  /** Where corosync-qnetd-tool reaches it. */
+  readonly socket: string;
   /** The path of the NSS database that qnetd opens, which is a link to the current one. */
   readonly database: string;
   /** The group that can read the database; null for the group of its directory, because systemd chooses the user (DynamicUser=). */
@@ -20,6 +22,7 @@ export interface InstancePlace {
 export const STOCK_INSTANCE: InstancePlace = {
   key: 'stock',
   unit: 'corosync-qnetd.service',
+  socket: '/run/corosync-qnetd/corosync-qnetd.sock',
   database: DatabaseDirectory.qnetd,
   group: QNETD_OWNER,
 };
@@ -36,6 +39,7 @@ export const placeOf = ({ customerId, port }: InstanceIdentity): InstancePlace =
     : {
         key: String(port),
         unit: `umpire-qnetd@${port}.service`,
+        socket: `/run/umpire-qnetd/${port}/qnetd.sock`,
         database: `/var/lib/umpire-qnetd/${port}/nssdb`,
         group: null,
       };

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Everything that decides whether this node may be changed. Changes nothing. Arguments: NONCE (see report.sh).
+# Everything that decides whether this node may be changed. Changes nothing. Arguments: NONCE INSTALLATION [ARBITER] (see report.sh).
 files() {
   for path in /etc/corosync/qdevice/net/nssdb/cert9.db /etc/corosync/qdevice/net/nssdb/cert8.db \
     /etc/corosync/qdevice/net/nssdb /etc/corosync/corosync.conf.new /etc/pve/corosync.conf.new; do
@@ -47,4 +47,7 @@ if is_proxmox; then
   section pveConfig base64 -w0 /etc/pve/corosync.conf
   section pveWritable is_writable /etc/pve/corosync.conf
 fi
-if [ -d /etc/pve/nodes ]; then section guests guests; fi
+if [ -d /etc/pve/nodes ]; then
+  section guests guests
+  section routers router_guests "${2:-}"
+fi

@@ -4,7 +4,8 @@
 #
 # This runs every few seconds, even on an arbiter with fifty instances, and each new process costs milliseconds. So one process
 # queries all sockets with the protocol of corosync-qnetd-tool (store_command and read_ipc_reply in corosync-qnetd-tool.c) and
-# prints what the tool would print: `status.INSTANCE` and `clients.INSTANCE`.
+# prints what the tool would print: `status.INSTANCE` and `clients.INSTANCE`. An empty `outdated.INSTANCE` follows if an upgrade has
+# replaced the program since that instance was started.
 section sshd sshd_stamp
 shift
 for instance in "$@"; do
@@ -43,6 +44,13 @@ while (my ($instance, $path) = splice @instances, 0, 2) {
         }
         push @asked, \%one;
     }
+    push @asked, { section => "outdated.$instance", said => '', exit => 0, why => '' } if is_outdated($asked[-1]{qnetd});
+}
+
+# A socket names the process that listens at its other end (unix(7)), and the kernel marks a program that is gone (proc(5)).
+sub is_outdated {
+    my $pid = unpack 'i', getsockopt($_[0], SOL_SOCKET, SO_PEERCRED) // '';
+    return $pid && (readlink("/proc/$pid/exe") // '') =~ / \(deleted\)$/;
 }
 
 sub finish {
@@ -59,7 +67,7 @@ while ($open =~ /[^\0]/) {
     my ($count, $unused) = select my $ready = $open, undef, undef, $patience;
     $left -= $patience - $unused;
     last if $count < 1;
-    for my $one (grep { vec $ready, fileno $_->{qnetd}, 1 } @asked) {
+    for my $one (grep { $_->{qnetd} && vec $ready, fileno $_->{qnetd}, 1 } @asked) {
         my $read = sysread $one->{qnetd}, $one->{said}, 65536, length $one->{said};
         finish($one) if !$read || length $one->{said} > $most;
     }

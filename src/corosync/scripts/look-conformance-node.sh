@@ -15,4 +15,7 @@ section boot boot_obstacles corosync-qdevice.service corosync.service
 section support support_state
 section sbd sbd_state
 if is_proxmox; then section pveStopped pve_cluster_is_stopped; fi
-if [ -d /etc/pve/nodes ]; then section guests guests; fi
+if [ -d /etc/pve/nodes ]; then
+  section guests guests
+  section routers router_guests
+fi

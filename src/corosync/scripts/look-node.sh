@@ -15,4 +15,5 @@ section hold device_hold
 section ownAddresses hostname -I
 if has_pve_cluster; then section pveStopped pve_cluster_is_stopped; fi
 if has_pve_cluster && ha_is_paused; then section haPause ha_pause; fi
+if [ -d /etc/pve/nodes ]; then section routers router_guests; fi
 section sshd sshd_stamp

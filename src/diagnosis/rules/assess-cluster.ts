@@ -7,9 +7,11 @@ import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from 
 import { has, ofCluster, pathOf, retry, type CauseRule, type ClusterFacts } from './cluster-facts.ts';
 import { blockedConnections, failedArbiter, unknownClients } from './connection-causes.ts';
 import { absentNodes, changedCluster, frozenGuests, stoppedDevices, twoVotes } from './node-causes.ts';
+import { uninvitedNodes } from './tunnel-causes.ts';
 
 /** What costs votes comes before what only hides them. */
 const RULES: readonly CauseRule[] = [
+  uninvitedNodes,
   absentNodes,
   frozenGuests,
   stoppedDevices,
@@ -32,6 +34,7 @@ const CAUSED_BY_JOBS: readonly CauseCode[] = [
   'port_blocked',
   'firewall_may_drop_nodes',
   'cluster_changed',
+  'node_not_invited',
 ];
 
 /** What is left to say if no rule explains why the vote is not ok. @returns null if only a check is overdue */

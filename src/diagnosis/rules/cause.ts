@@ -6,6 +6,7 @@ export const CAUSE_CODES = [
   'split_brain',
   'two_qnetds',
   // the nodes
+  'node_not_invited',
   'node_down',
   'link_cut',
   'corosync_stopped',

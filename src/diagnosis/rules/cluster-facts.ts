@@ -38,6 +38,8 @@ export interface ClusterFacts {
   /** The job that has locked the cluster or its qnetd. */
   readonly job: { readonly id: string; readonly isFrozen: boolean; readonly isOnCluster: boolean } | null;
   readonly isUmpireCutOff: boolean;
+  /** Whether its nodes are reached through tunnels; only known while it has a member that is not on record. */
+  readonly callsIn?: boolean;
   /** Whether nobody gets through to the tunnel server; only known while a tunnel of this cluster is absent. */
   readonly isTunnelPortBlocked?: boolean;
 }

@@ -1,4 +1,6 @@
-import { onHosts, umpireCommand } from '../../kernel/action.ts';
+import { onHosts, umpireCommand, type Action } from '../../kernel/action.ts';
+import { quoted } from '../../kernel/shell-word.ts';
+import { isTunnelMissing } from './access.ts';
 import { KEYS, type Cause, type CauseCode } from './cause.ts';
 import {
   has,
@@ -6,17 +8,35 @@ import {
   nodesWith,
   ofCluster,
   ofNodes,
+  pathOf,
   unreachableBecause,
   without,
+  type CauseRule,
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
 
-/** It may have been disabled too. If it runs already, its journal says why it cannot connect. */
-const START_TUNNEL = 'systemctl enable --now umpire-tunnel; journalctl -n 20 -u umpire-tunnel';
+const invitation = (facts: ClusterFacts): Action => umpireCommand(['invite', '--cluster', pathOf(facts)]);
+
+/** It may have been disabled too. If it runs already, its journal says why it cannot connect. A reinstalled node has none. */
+const startTunnel = (facts: ClusterFacts): string =>
+  `if [ -e /etc/umpire-tunnel ]; then systemctl enable --now umpire-tunnel; journalctl -n 20 -u umpire-tunnel; else echo ${quoted(`This node has no tunnel. Invite it with: ${invitation(facts).command}`)}; fi`;
 
 const withoutVote = (facts: ClusterFacts): readonly KnownNode[] =>
   has(facts, 'cluster_absent_at_arbiter') ? facts.nodes : nodesWith(facts, 'client_absent', 'client_vote_refused');
+
+/** A member whose certificate was revoked when it died, and whose tunnel has not returned, is a new node with the id of the old one. */
+const replacedNodes = (facts: ClusterFacts): KnownNode[] =>
+  without(unreachableBecause(facts, isTunnelMissing), nodesWith(facts, 'node_offline')).filter(
+    (node) => node.isRefused && nodesWith(facts, 'client_absent').includes(node) && facts.vote.state === 'at-risk',
+  );
+
+/** A node that has joined a cluster that calls in can only be reached after an invitation, so no other command would work yet. */
+export const uninvitedNodes: CauseRule = (facts) => {
+  const culprits = namesOf(replacedNodes(facts));
+  if (culprits.length === 0 && !(facts.callsIn && has(facts, 'unexpected_member'))) return [];
+  return [ofCluster(facts, 'node_not_invited', { culprits, action: invitation(facts) })];
+};
 
 /** @returns null unless Umpire's own side keeps the nodes from calling in */
 const faultOfServer = (facts: ClusterFacts): CauseCode | null => {
@@ -31,7 +51,7 @@ const faultOfServer = (facts: ClusterFacts): CauseCode | null => {
  */
 export const missingTunnels = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] => {
   const atSite = (code: CauseCode, some: readonly KnownNode[]): Cause[] =>
-    ofNodes(facts, code, some, { key, action: onHosts(namesOf(some), START_TUNNEL) });
+    ofNodes(facts, code, some, { key, action: onHosts(namesOf(some), startTunnel(facts)) });
   const others = without(nodes, withoutVote(facts));
   const fault = faultOfServer(facts);
   if (fault !== null && others.length > 0) {

@@ -3,6 +3,7 @@ import { placeOf } from '../../corosync/qnetd/instance-place.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows } from '../../platform/database/entity-rows.ts';
+import { plainRows } from '../../platform/database/plain-rows.ts';
 import { lockIfShared, updateRow } from '../../platform/database/rows.ts';
 import { Cluster } from '../clusters/cluster.entity.ts';
 import { HostKey } from '../hosts/host-key.entity.ts';
@@ -13,6 +14,9 @@ import { voteAddressOf } from './rules/vote-address.ts';
 
 /** A cluster without a device needs no qnetd. */
 const HAS_DEVICE = `(state = 'onboarded' OR job_id IS NOT NULL)`;
+
+const MOVING = `SELECT c.id FROM jobs j JOIN clusters c ON c.id = j.cluster_id AND c.job_id = j.id
+  WHERE j.state IN ('queued', 'running', 'frozen') AND c.instance_id <> ? AND (j.instance_id = ? OR j.plan LIKE ?)`;
 
 /** A cluster, and a qnetd that it needs. */
 export interface Need {
@@ -59,6 +63,16 @@ export class DependenciesStore {
     const arriving = `job_id IN (SELECT id FROM jobs WHERE jobs.id = clusters.job_id AND plan LIKE ?)`;
     const where = `WHERE (instance_id = ? OR ${arriving}) AND ${HAS_DEVICE} ORDER BY id`;
     return entityRows(session, Cluster, where, [instanceId, `%"toInstanceId":"${instanceId}"%`]);
+  }
+
+  /** The clusters whose nodes may use this instance although another is on record: a move between the two is open, or was given up. */
+  async visitorIdsOf(session: Session, instanceId: string): Promise<string[]> {
+    const values = [instanceId, `%"toInstanceId":"${instanceId}"%`];
+    const moving = await plainRows<{ id: string }>(session, MOVING, [instanceId, ...values]);
+    const stranded = (await this.needs(session)).filter(
+      ({ cluster, dependency }) => dependency.instanceId === instanceId && cluster.instanceId !== instanceId,
+    );
+    return [...new Set([...moving.map(({ id }) => id), ...stranded.map(({ cluster }) => cluster.id)])];
   }
 
   /** Jobs and promotions may do this at once in different processes, so the row is locked before it is read. */

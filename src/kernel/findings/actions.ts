@@ -48,6 +48,9 @@ export const onCluster =
 
 export const reconcile = onCluster('reconcile');
 
+export const inviteNode: ActionMaker = ({ clusterId }) =>
+  clusterId === null ? null : umpireCommand(['invite', '--cluster', clusterId]);
+
 export const onJob =
   (verb: 'retry' | 'abandon'): ActionMaker =>
   ({ jobId }) =>

@@ -1,3 +1,4 @@
+import { commandInParams } from './actions.ts';
 import { type Declarations } from './declaration.ts';
 import { changePlanned } from './planned-changes.ts';
 import { messageByReason, quoteScript, type Detail } from './sentences.ts';
@@ -99,14 +100,15 @@ export const CHANGED_CLUSTER = {
   },
   awaiting_replacement: {
     message: (subject: string) =>
-      `${subject} is the only node left, and its quorum depends on the device, so nothing is changed on it. Take the dead node out of corosync.conf before you add the new one (pvecm delnode, then pvecm add): with three nodes listed, it would lose quorum. Then run "umpire reconcile" again.`,
+      `${subject} is the only node left, and its quorum depends on the device, so nothing is changed on it. Take the dead node out of corosync.conf before you add the new one (pvecm delnode, then pvecm add): with three nodes listed, it would lose quorum. Then run "umpire reconcile" again, or "umpire invite --cluster" if the nodes call in.`,
     remedy: 'Remove the dead node, add the new one, and run another job.',
     see: ['how-to/nodes.md#a-node-is-dead'],
   },
   node_left: {
-    message: (subject: string) =>
-      `${subject} is no longer a node, and nothing was done on it. If it belongs to another cluster, leave it as it is. Otherwise it must not start corosync with its old file: if you keep the machine, run there: systemctl disable --now corosync-qdevice corosync && rm -rf /etc/corosync/qdevice`,
+    message: (subject: string, _params: { command: string }) =>
+      `${subject} is no longer a node, and nothing was done on it. If it belongs to another cluster, leave it as it is. Otherwise it must not start corosync with its old file.`,
     remedy: 'Unless it belongs to another cluster, keep corosync on that machine from starting with its old file.',
+    action: commandInParams,
   },
   device_provisional: {
     message: (_subject: string, { nodeCount }: { nodeCount: number }) =>

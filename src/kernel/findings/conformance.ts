@@ -163,6 +163,11 @@ export const CONFORMANCE = {
     title: 'The arbiter is neither a node nor a guest of the cluster',
     remedy: 'The arbiter would fail together with the node. Use another machine.',
   },
+  router_apart: {
+    title: 'The router on the way to the arbiter is not a guest of the cluster',
+    remedy: 'The vote would fail together with the node of that guest. Route it through a device outside the cluster.',
+    see: ['how-to/routers.md#the-router-is-a-guest'],
+  },
   sbd_outlasts_device: {
     title: 'sbd’s watchdog timeout is not shorter than the device’s sync_timeout',
     remedy:

@@ -43,14 +43,14 @@ export const DEPARTURE = {
           ),
   },
   key_left_on_node: {
-    message: (subject: string, params: WhyLeft & { user: string; command: string }) =>
+    message: (subject: string, params: WhyLeft & { user: string; command?: string }) =>
       `Umpire's SSH key ${params.reason === 'failed' ? 'may still be' : 'stays'} in authorized_keys of ${params.user} on ${subject}. ${because(params)}`,
     remedy: 'If nothing needs the key any more, remove it on the node. Proxmox VE needs quorum for that.',
     action: commandInParams,
     see: ['how-to/remove.md#remove-a-cluster'],
   },
   tunnel_left_on_node: {
-    message: (subject: string, params: WhyLeft & { command: string }) =>
+    message: (subject: string, params: WhyLeft & { command?: string }) =>
       `The tunnel to Umpire ${params.reason === 'failed' ? 'may still be' : 'stays'} installed on ${subject}. ${because(params)}`,
     remedy: 'If nothing needs the tunnel any more, remove it on the node. Until then, the node keeps calling Umpire.',
     action: commandInParams,

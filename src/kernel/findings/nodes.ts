@@ -1,3 +1,4 @@
+import { unlessDeviceIsNeeded } from '../guarded-commands.ts';
 import { capitalised } from '../capitalised.ts';
 import { onCluster, onNode, reconcile } from './actions.ts';
 import { type Declarations } from './declaration.ts';
@@ -56,7 +57,7 @@ export const NODES = {
         : `corosync-qdevice on ${subject} runs but does not answer. Run "umpire reconcile", which restarts it.`,
     remedy:
       'corosync-qdevice runs but does not answer. See `journalctl -u corosync-qdevice`, and run `systemctl restart corosync-qdevice` while all nodes are online.',
-    action: onNode('systemctl restart corosync-qdevice'),
+    action: onNode(unlessDeviceIsNeeded('systemctl restart corosync-qdevice')),
   },
   membership_differs: {
     script: quoteScript,

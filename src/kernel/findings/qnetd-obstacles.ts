@@ -85,5 +85,8 @@ export const nameTaken = messageByReason({
     `A cluster named "${name}" (ignoring upper and lower case) already uses this arbiter, and qnetd would treat both as one cluster. Rename one, or use another arbiter.`,
 });
 
+export const describeGuestRouter = (guest: string): string =>
+  `The way to the arbiter leads through ${guest}, a guest of this cluster. If that node fails, the others lose the vote, and may lose quorum. After a power cut, the guest waits for quorum, so the vote cannot help a node that starts alone.`;
+
 export const describeGuestArbiter = (guest: string): string =>
   `The arbiter has the MAC address or UUID of ${guest}, a guest of this cluster, so it fails together with that node. Run "umpire move" with --to and an arbiter outside the cluster. If that guest is only an old copy of the arbiter, delete it or give it new MAC addresses and a new UUID.`;

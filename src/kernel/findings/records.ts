@@ -1,4 +1,4 @@
-import { commandInParams } from './actions.ts';
+import { commandInParams, inviteNode } from './actions.ts';
 import { sharing, type Declarations } from './declaration.ts';
 import { quoteScript } from './sentences.ts';
 
@@ -72,6 +72,7 @@ export const RECORDS = {
       `Umpire knows no tunnel of ${subject}. A tunnel leads to one node, so each needs its own.`,
     remedy:
       'Run a line of an invitation on that node too. For a registered cluster, `umpire invite --cluster NAME` prints one. If it has a tunnel already, name that tunnel as its route.',
+    action: inviteNode,
   },
   not_a_member: {
     message: (subject: string, params: { cluster: string; member: string; invited?: readonly string[] }) =>

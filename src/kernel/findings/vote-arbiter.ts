@@ -1,3 +1,4 @@
+import { umpireCommand } from '../action.ts';
 import { capitalised } from '../capitalised.ts';
 import { inOrder } from '../in-order.ts';
 import { quoted } from '../shell-word.ts';
@@ -13,6 +14,7 @@ import {
   type Translation,
 } from './closed-ports.ts';
 import { type Declarations } from './declaration.ts';
+import { describeGuestRouter } from './qnetd-obstacles.ts';
 import { describeDaemonDown, type ToolExit } from './tool-failures.ts';
 
 const NO_SSH_TO_ARBITER =
@@ -64,6 +66,21 @@ export const VOTE_ARBITER = {
         : 'corosync-qnetd is not running on the arbiter, so no cluster gets its vote. Start it; the nodes need no restart.',
     remedy:
       'qnetd does not run: no cluster gets its vote. Run the command in the message on the arbiter. No node needs a restart.',
+  },
+  qnetd_outdated: {
+    message: (subject: string, { instances }: { instances?: readonly string[] } = {}) =>
+      instances
+        ? `corosync-qnetd on ${subject} was upgraded, but these qnetds still run the old program: ${instances.join(', ')}.`
+        : 'corosync-qnetd was upgraded, but this qnetd still runs the old program.',
+    remedy: 'Rotate them with `--outdated`. That restarts each of them, unless a cluster needs it for its quorum.',
+    action: ({ arbiterId }) => (arbiterId === null ? null : umpireCommand(['rotate', arbiterId, '--outdated'])),
+    see: ['how-to/arbiters.md#patch-an-arbiter'],
+  },
+  router_is_a_guest: {
+    message: (_subject: string, { guest }: { guest: string; node: string }) => describeGuestRouter(guest),
+    remedy:
+      'Route the vote through a device outside the cluster. Until then, migrate that guest before you restart its node, and use `umpire-alone` on the last node in an emergency.',
+    see: ['how-to/routers.md#the-router-is-a-guest'],
   },
   firewall_drops_node: {
     message: (_subject: string, drop: Drop) => describeDrop(drop),

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Departure } from '../../changes/steps/access/departure.ts';
 import { Nodes, type NodePath } from '../../inventory/clusters/nodes.ts';
 import type { Caller } from '../../kernel/caller.ts';
+import { onFormerNode } from '../../kernel/guarded-commands.ts';
 import { conflict } from '../../kernel/refusal.ts';
 import { Database } from '../../platform/database/database.ts';
 import { ConnectedNodes } from '../../renewal/connected-nodes.ts';
@@ -28,7 +29,8 @@ export class DeleteNode {
   async run(caller: Caller, path: NodePath, ifMatch: string | undefined): Promise<RemovalReport> {
     const { cluster, node } = await this.nodes.find(caller, path, ifMatch);
     if ((await this.connected.of(cluster)).get(node.id)) throw conflict('still_voting', { address: node.address });
-    const left = leftOnNode(cluster, node, await this.departure.commandFor(node));
+    const command = await this.departure.commandFor(node);
+    const left = leftOnNode(cluster, node, command && onFormerNode(node.machineId, command));
     const certificateIds = await this.database.write(async (tx) => {
       await this.nodes.remove(tx, caller.actor, cluster, node);
       await this.sightings.forgetHost(tx, node.id);

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ALERT_SEVERITIES } from '../../alerts/rules/rule.ts';
 import { notificationsStateSchema } from '../../alerts/silence/silence.schema.ts';
+import { warning } from '../../kernel/finding.ts';
 import { iso, isoOrNull } from '../../kernel/time.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { BadCluster, InstanceHealth } from './fleet.store.ts';
@@ -48,6 +49,9 @@ export const fleetSummarySchema = resource('FleetSummary', {
     .object({
       byState: z.object({ ok: count, degraded: count, unreachable: count, unknown: count }),
       notOk: z.array(instanceSchema),
+      outdated: z
+        .array(z.object({ arbiterId: uuid, instanceIds: z.array(uuid), finding: findingSchema }))
+        .describe('By arbiter, the qnetds that still run the old program after an upgrade. They vote as before.'),
     })
     .nullable()
     .describe('All active qnetds; null for a customer’s token.'),
@@ -83,9 +87,19 @@ const presentInstance = (health: InstanceHealth) => ({
   findings: health.row?.findings ?? [],
 });
 
+const outdatedAmong = (instances: readonly InstanceHealth[]) => {
+  const outdated = instances.filter(({ row }) => row?.findings.some(({ code }) => code === 'qnetd_outdated'));
+  return [...Map.groupBy(outdated, ({ arbiterId }) => arbiterId)].map(([arbiterId, own]) => ({
+    arbiterId,
+    instanceIds: own.map(({ instanceId }) => instanceId),
+    finding: warning('qnetd_outdated', own[0]?.arbiter ?? '', { instances: own.map(({ instance }) => instance) }),
+  }));
+};
+
 const presentArbiters = (instances: readonly InstanceHealth[]) => ({
   byState: totals(instanceSchema.shape.state.options, instances, (health) => [conditionOf(health), 1]),
   notOk: instances.filter((health) => conditionOf(health) !== 'ok').map(presentInstance),
+  outdated: outdatedAmong(instances),
 });
 
 export const presentFleet = ({ at, counts, worst, instances, jobs, openAlerts, notifications }: FleetSummary) => ({

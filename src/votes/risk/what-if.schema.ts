@@ -4,7 +4,7 @@ import { isoOrNull } from '../../kernel/time.ts';
 import { QUORUM_VERDICTS, type Failure } from '../rules/prediction.ts';
 import type { WhatIfAnswer } from '../rules/what-if-answer.ts';
 import { resource } from '../../platform/http/resource.ts';
-import { time } from '../../platform/http/schemas.ts';
+import { findingSchema, time } from '../../platform/http/schemas.ts';
 import { lossesSchema } from '../votes.schema.ts';
 
 const startingPoint = z.enum(['now', 'healthy']);
@@ -69,6 +69,7 @@ export const whatIfSchema = resource('WhatIf', {
   ),
   reasons: z.array(z.object({ text: z.string(), source: z.string() })).describe('The reasoning, step by step.'),
   lossesSurvived: lossesSchema.describe('How many more nodes the cluster could lose after this failure.'),
+  findings: z.array(findingSchema).describe('Risks that the votes do not show, such as a router that is a guest.'),
   assumed: z
     .object({
       device: z.object({ algorithm: z.enum(['ffsplit', 'lms']), votes: z.int() }).nullable(),

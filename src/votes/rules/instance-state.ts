@@ -1,5 +1,5 @@
 import type { QnetdStatus } from '../../corosync/tools/qnetd-tool.ts';
-import { warning, type Finding } from '../../kernel/finding.ts';
+import { info, warning, type Finding } from '../../kernel/finding.ts';
 import { seenAtArbiter, valueOf } from './evidence.ts';
 import { unauthorisedClients, type RegisteredCluster } from './imposters.ts';
 import { firstOfEachCode } from './shortened.ts';
@@ -17,7 +17,11 @@ export interface InstanceState {
 }
 
 /** The result of reading an instance. */
-export type InstanceSight = Omit<ArbiterView, 'at'> & { readonly unreachable?: Finding };
+export type InstanceSight = Omit<ArbiterView, 'at'> & {
+  readonly unreachable?: Finding;
+  /** Its program was upgraded after it had started. */
+  readonly isOutdated?: boolean;
+};
 
 const demandsTls = ({ tls }: QnetdStatus): Finding[] =>
   tls === 'required' ? [] : [warning('arbiter_accepts_plaintext', 'arbiter', { tls })];
@@ -40,6 +44,7 @@ export const instanceState = (
     ...('finding' in seen ? [seen.kind === 'down' ? withStartAdvice(seen.finding, unit) : seen.finding] : []),
     ...(sight.status?.kind === 'known' ? demandsTls(sight.status.value) : []),
     ...(listed ? firstOfEachCode(unauthorisedClients(listed, registered)) : []),
+    ...(sight.isOutdated ? [info('qnetd_outdated', 'arbiter')] : []),
   ];
   return {
     state: findings.every(({ severity }) => severity === 'info') ? 'ok' : 'degraded',

@@ -2,6 +2,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import type { ClusterName, NodeId } from '../../kernel/names.ts';
 import type { Instant, Period } from '../../kernel/time.ts';
 import type { HaPause } from '../../corosync/facts/ha-pause.ts';
+import type { Guest } from '../../corosync/facts/guests.ts';
 import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
 import type { Hold } from '../../corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
@@ -97,6 +98,8 @@ export type NodeView = Timed & {
         readonly haPause?: HaPause;
         /** Only read if the device is not connected, or does not answer. */
         readonly lastAttempt?: LastAttempt;
+        /** The guests of the cluster through which the node reaches the arbiter; missing if none is known. */
+        readonly routers?: readonly Guest[];
       }
     | { readonly unreachable: Finding }
   );

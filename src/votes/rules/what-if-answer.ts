@@ -1,8 +1,9 @@
-import { fail, succeed, type Result } from '../../kernel/finding.ts';
+import { fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { expectedVotesOf } from './arithmetic.ts';
 import { nodesInWords, type Reason } from './device-vote.ts';
 import { weigh } from './evidence.ts';
+import { routerFindings, routersIn, routersLost } from './guest-routers.ts';
 import { lossesSurvived, type LossesSurvived } from './losses.ts';
 import { predict, problemsWith, type Failure, type Prediction } from './prediction.ts';
 import { presentSituation } from './present-situation.ts';
@@ -21,6 +22,8 @@ export interface WhatIfAnswer extends WhatIf {
   readonly asOf: Instant | null;
   /** What the cluster could lose after this failure. */
   readonly lossesSurvived: LossesSurvived;
+  /** Risks that the votes do not show. */
+  readonly findings: readonly Finding[];
   readonly assumed: Pick<Situation, 'device' | 'tieBreaker' | 'twoNode' | 'activePartition'> & {
     readonly tieBreakerSeen: boolean;
   };
@@ -65,7 +68,9 @@ const answerFrom = (
   const start = isUnknown(situation) ? healthySituation(evidence) : situation;
   const { device, tieBreaker, twoNode, activePartition } = start;
   const assumed = { device, tieBreaker, tieBreakerSeen: lastListed(evidence) !== null, twoNode, activePartition };
-  const prediction = predict(situation, failure);
+  const findings = routerFindings(evidence.inventory.clusterName, routersIn(evidence));
+  const cutOff = routersLost(evidence, failure);
+  const prediction = predict(situation, cutOff.length > 0 ? { ...failure, isArbiterDown: true } : failure);
   if (isUnknown(prediction)) {
     return {
       verdict: 'unknown',
@@ -77,6 +82,7 @@ const answerFrom = (
       outcomes: [],
       reasons: [{ text: `The present state of the cluster is not known: ${prediction.unknown}`, source: READ }],
       lossesSurvived: lossesSurvived(prediction),
+      findings,
       assumed,
     };
   }
@@ -85,8 +91,9 @@ const answerFrom = (
     ...result,
     from,
     asOf: from === 'now' ? oldestFreshView(evidence) : null,
-    reasons: [...(from === 'now' ? damageIn(start) : [IF_HEALTHY]), ...reasons],
+    reasons: [...(from === 'now' ? damageIn(start) : [IF_HEALTHY]), ...cutOff, ...reasons],
     lossesSurvived: lossesSurvived(after),
+    findings,
     assumed,
   };
 };

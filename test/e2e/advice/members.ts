@@ -1,7 +1,6 @@
 import { Client } from '../client.ts';
 import type { Chapter } from './describe-advice.ts';
 import { addLine, CONF } from '../hand-edits.ts';
-import { onAll } from '../life/living-cluster.ts';
 import { cancel, runInto } from './course.ts';
 import { ARBITER_NSS, arbiterRuns, heal, inTurn, onNodes, readOnly, sshdWith, type Action } from './faults.ts';
 import {
@@ -94,10 +93,15 @@ export const MEMBERS: readonly Chapter[] = [
   {
     name: 'two nodes leave',
     cause: inTurn(lastLeaves, lastLeaves),
-    ask: async (operator) => (await operator.reconcile()).findings,
-    advice: { node_left: /run there: / },
-    follow: ({ cluster }, { message }) =>
-      onAll(cluster.labCluster.nodes.slice(2), message.replace(/.*run there: /, '')),
+    ask: planOf(clusterJob('reconcile')),
+    advice: { node_left: /must not start corosync/ },
+    follow: async (operator) => {
+      const { findings } = await operator.reconcile();
+      for (const { subject, action } of findings.filter(({ code }) => code === 'node_left'))
+        await operator.cluster.machines
+          .find(({ address }) => address === subject)
+          ?.host.run(action?.command ?? 'false');
+    },
   },
   {
     name: 'a customer wants to add a node',

@@ -1,7 +1,7 @@
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from './jobs-app.ts';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
-import { fingerprintOfKey } from '../../../src/platform/crypto/ssh-keys.ts';
+import { fingerprintOfKey, generateSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { addressOf } from '../../unit/votes/rules/worlds.ts';
 import { onEachDatabase } from '../each-database.ts';
@@ -75,9 +75,17 @@ onEachDatabase('the records of a cluster that is reconciled', (start) => {
   });
 
   it('lose a node only with a warning that the key stays on it', async () => {
+    const supplied = {
+      name: 'own',
+      user: 'root',
+      customerId: app.customerId,
+      privateKey: (await generateSshKey('anna')).privateKey.reveal(),
+    };
+    const credentialId = await created(app.admin, '/v1/ssh-credentials', supplied);
+    await app.database.write((tx) => tx.manager.update(Node, { address: SECOND }, { credentialId, name: 'former' }));
     await loseSecond(OTHER_KEY);
     const { body } = await ask({ hostKeys: [OTHER_KEY] }, app.admin, true).expect(200);
-    const command = expect.stringContaining('authorized_keys');
+    const command = expect.stringMatching(/^if .*Quorate.* else sed .*authorized_keys; fi$/);
     expect(body.findings.filter(({ code }: { code: string }) => code === 'key_left_on_node')).toMatchObject([
       { subject: '10.77.9.9', params: { command } },
     ]);

@@ -88,7 +88,9 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
       await onboard();
       app.hosts.before('delete-database.sh', () => refusing('run_not_written'), SECOND);
       const { steps } = await app.ended(await app.offboard({ removeKey: true }));
-      expect(steps.slice(-2)).toMatchObject([1, 2].map(() => ({ finding: { params: { reason: 'leftovers' } } })));
+      expect(steps.slice(-2)).toMatchObject(
+        [1, 2].map(() => ({ finding: { params: { reason: 'leftovers' }, action: null } })),
+      );
       expect(authorized.size).toBe(1);
       app.hosts.leave('delete-database.sh');
       await app.ended(await app.offboard({ removeKey: true }));
@@ -139,7 +141,12 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
       kind: 'corosync',
       nodes: [SECOND, '192.0.2.99'].map((address) => ({ address, hostKeyFingerprint: keyOf(address) })),
     });
-    expect(reasonsIn(await removal({}, `/v1/clusters/${twinId}`))).toEqual([`${SECOND} needed`, '192.0.2.99 needed']);
+    const forgotten = await app.admin.post(`/v1/clusters/${twinId}/forget`).send({ dryRun: true }).expect(200);
+    const removed = await removal({}, `/v1/clusters/${twinId}`);
+    expect(reasonsIn(removed)).toEqual([`${SECOND} needed`, '192.0.2.99 needed']);
+    // A command would lock Umpire out of the other cluster (invariant 40).
+    for (const { findings } of [forgotten.body, removed])
+      expect(findings).toMatchObject([{ action: null }, { action: null }]);
     expect(await removal({ dryRun: true })).toMatchObject({ findings: [] });
     expect(authorized.size).toBe(1);
     expect(await removal()).toMatchObject({ findings: [] });

@@ -71,6 +71,21 @@ describe('the diagnosis of findings from real daemons', () => {
     expect(diagnose(uncalled, found('node_offline', TWO))).toMatchObject({ what: 'duo-2 is down.' });
   });
 
+  it('takes no node for a new one only because its tunnel and its device are missing, as they are while it boots', () => {
+    expect(
+      diagnose(found('node_unreachable', TWO, { reason: 'tunnel_absent' }), found('client_absent', TWO)),
+    ).toMatchObject({
+      cause: 'tunnel_absent',
+      action: { command: expect.stringMatching(/; else echo .*umpire invite --cluster Acme\/duo/) },
+    });
+  });
+
+  it('offers no invitation for a new member of a cluster that does not call in', () => {
+    expect(diagnose(found('unexpected_member', 'duo'))).toMatchObject({
+      action: { command: 'umpire reconcile Acme/duo' },
+    });
+  });
+
   it('blames the site for a blocked port only if no node gets through', () => {
     const absent = found('cluster_absent_at_arbiter', 'duo');
     expect(diagnose(absent, disconnected(ONE), disconnected(TWO))).toMatchObject({ key: 'site:k1' });

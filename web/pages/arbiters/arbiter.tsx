@@ -9,6 +9,7 @@ import { ClusterLink, CustomerLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List, Table } from '../../parts/table.tsx';
+import { useFleet } from '../../service/fleet.tsx';
 import { useLive } from '../../service/live.ts';
 import { may } from '../../service/session.ts';
 import { umpire, type Diagnosis } from '../../service/umpire.ts';
@@ -80,6 +81,7 @@ const Clients = ({ id }: { id: string }) => (
 export const ArbiterPage = ({ id }: { id: string }) => {
   const { value: arbiter, error } = useLive((options) => umpire.arbiters.get(id, options), [], { on: ['arbiter'] });
   const stateOf = useInstanceStates();
+  const outdated = useFleet().value?.arbiters?.outdated.find(({ arbiterId }) => arbiterId === id);
   const { value: diagnosis = null } = useLive<Diagnosis | null>(
     async (options) => (await umpire.arbiters.diagnosis(id, options)).diagnosis,
     [],
@@ -113,6 +115,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
             tone={state === 'unreachable' ? 'lost' : 'risk'}
           />
           <FoldedFindings of={findings} />
+          <Findings of={[outdated?.finding ?? null]} />
           <Restart id={id} />
           <Section title={t('qnetd')}>
             <Table

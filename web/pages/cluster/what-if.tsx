@@ -1,4 +1,4 @@
-import { Waiting } from '../../parts/findings.tsx';
+import { Findings, Waiting } from '../../parts/findings.tsx';
 import { State } from '../../parts/state.tsx';
 import { useLive } from '../../service/live.ts';
 import { staleWhatIf } from '../../service/stale.ts';
@@ -63,6 +63,7 @@ export const Answer = ({ cluster, question }: { cluster: Cluster; question: Ques
         {answer.from === 'healthy' && <strong>{t('If everything else were healthy:')} </strong>}
         <Verdict cluster={cluster} answer={answer} />
       </p>
+      <Findings of={answer.findings} />
       {answer.reasons.length > 0 && (
         <details>
           <summary>{t('Why?')}</summary>

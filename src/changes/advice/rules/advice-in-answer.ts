@@ -76,7 +76,7 @@ export const partsOf = (
 };
 
 /** An id as the argument of an `umpire` command. `umpire api` has its ids in paths, which take no names. */
-const ARGUMENT = new RegExp(`(?<=\\bumpire (?:keys confirm|[a-z-]+) |--customer )${ID}`, 'g');
+const ARGUMENT = new RegExp(`(?<=\\bumpire (?:keys confirm|[a-z-]+) |--customer |--cluster )${ID}`, 'g');
 
 export const idsInCommands = (text: string): string[] => text.match(ARGUMENT) ?? [];
 

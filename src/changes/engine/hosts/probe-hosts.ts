@@ -21,15 +21,24 @@ import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
 
 type OpenHost = PlanRequest<unknown>['openHost'];
 
-/** Gathers facts about these nodes in parallel. */
-export const probeNodes = (nodes: readonly Node[], openHost: OpenHost, clock: Clock): Promise<NodeFound[]> =>
+/** Gathers facts about these nodes in parallel. @param arbiter by default the one that their device uses */
+export const probeNodes = (
+  nodes: readonly Node[],
+  openHost: OpenHost,
+  clock: Clock,
+  arbiter?: Arbiter,
+): Promise<NodeFound[]> =>
   Promise.all(
     nodes.map(async ({ id, address, via }) => ({
       id,
       address,
       isRouted: via !== null,
-      found: await gatherFacts(openHost(id, address), SCRIPTS.gatherNode, clock, (sections, at) =>
-        nodeFacts(sections, at, address),
+      found: await gatherFacts(
+        openHost(id, address),
+        SCRIPTS.gatherNode,
+        clock,
+        (sections, at) => nodeFacts(sections, at, address),
+        arbiter ? [voteAddressOf(arbiter)] : [],
       ),
     })),
   );
@@ -57,7 +66,7 @@ export const probeCluster = async (
   nodes: readonly Node[] = all,
 ): Promise<ClusterSituation & { readonly device: Device | null }> => {
   const [found, seen] = await Promise.all([
-    probeNodes(nodes, openHost, clock),
+    probeNodes(nodes, openHost, clock, arbiter),
     probeArbiter(arbiter, instance, openHost, clock),
   ]);
   return { cluster: { name, kind, onboarded: state === 'onboarded' }, nodes: found, arbiter: seen, device };

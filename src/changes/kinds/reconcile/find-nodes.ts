@@ -2,6 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { ConfNode } from '../../../corosync/conf/read-nodes.ts';
 import { nodeFacts } from '../../../corosync/facts/node-facts.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { proveOneCluster } from '../../../inventory/clusters/prove-one-cluster.ts';
@@ -82,9 +83,12 @@ export class FindNodes {
     );
     // A node that has left fails too, but a key that waits for confirmation is the likelier cause.
     const causes = failures.toSorted((a, b) => Number(isAboutKey(b)) - Number(isAboutKey(a)));
+    // No address leads to a node without a tunnel, and the failures are those of the node that it replaces.
+    const uncalled = failures.filter(({ code }) => code === 'node_not_called_in');
+    const missing = unreached.filter(({ nodeId }) => !uncalled.some(({ params }) => params['nodeId'] === nodeId));
     const findings = [
-      ...(unreached.every((node) => dead.includes(node)) ? [] : causes),
-      ...membershipFindings(membership, dead),
+      ...(missing.every((node) => dead.includes(node)) ? uncalled : causes),
+      ...membershipFindings({ ...membership, unreached: missing }, dead),
     ];
     if (findings.length > 0) return fail(...findings);
     const obstacles = await obstaclesOfProof(members);
@@ -118,8 +122,7 @@ export class FindNodes {
       const likely = isTunnel
         ? await this.routes.tunnelsTo(customerId, node.hostKeys)
         : node.candidates.map((address) => ({ address }));
-      const isOnRecord = nodes.some(({ nodeId }) => nodeId === node.nodeId);
-      if (isTunnel && likely.length === 0 && !isOnRecord) return [notCalledIn(node)];
+      if (isTunnel && likely.length === 0 && !isOnRecord(node, keys)) return [notCalledIn(node)];
       const hosts = untried(likely.map((place) => ({ ...witness.host, ...place })));
       return Promise.all(hosts.map((host) => this.visitListed(request, node, host, witness.address, keys)));
     };
@@ -145,7 +148,7 @@ export class FindNodes {
   }
 
   private async visitRecorded(request: Request, node: Node, keys: KeysByNode): Promise<Visit> {
-    const visit = await this.visit(node, request.openHost(node.id, node.address));
+    const visit = await this.visit(request, node, request.openHost(node.id, node.address));
     const hasOtherKey = !isReached(visit) && isAboutKey(visit);
     return hasOtherKey ? this.visitOther(request, node, keys) : visit;
   }
@@ -173,13 +176,17 @@ export class FindNodes {
     if (refusal) return refusal;
     const ids = { id: randomUUIDv7(), hostKeyId: randomUUIDv7(), credentialId: owner?.credentialId ?? credentialId };
     const host = { ...ids, customerId, address, sshPort, via, confirmedKey: key };
-    return this.visit(host, request.openOther(host));
+    return this.visit(request, host, request.openOther(host));
   }
 
-  private async visit(host: HostRef, session: HostSession): Promise<Visit> {
+  private async visit({ target }: Request, host: HostRef, session: HostSession): Promise<Visit> {
     const { id, address } = host;
-    const found = await gatherFacts(session, SCRIPTS.gatherNode, this.clock, (sections, at) =>
-      nodeFacts(sections, at, address),
+    const found = await gatherFacts(
+      session,
+      SCRIPTS.gatherNode,
+      this.clock,
+      (sections, at) => nodeFacts(sections, at, address),
+      [voteAddressOf(target.arbiter)],
     );
     return 'facts' in found ? { id, address, facts: found.facts, host, session } : found.unreachable;
   }
@@ -193,6 +200,10 @@ export class FindNodes {
     return keys;
   }
 }
+
+/** A node that replaces another may get its node id, but has other host keys. */
+const isOnRecord = ({ nodeId, hostKeys }: ListedNode, keys: KeysByNode): boolean =>
+  [...keys].some(([node, key]) => node.nodeId === nodeId && (hostKeys.length === 0 || hostKeys.includes(key ?? '')));
 
 const obstaclesOfProof = async (members: readonly Reached[]): Promise<Finding[]> => {
   const { conflicts, apart, failures } = await proveOneCluster(members.map((one) => ({ ...one, nodeId: null })));

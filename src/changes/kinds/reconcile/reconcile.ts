@@ -10,8 +10,9 @@ import { planRejoin } from './rejoin-step.ts';
 import { retireStockQnetd } from './retire-stock-qnetd.ts';
 import { nodesToEnable } from './rules/boot.ts';
 import { decideReconciliation } from './rules/decide.ts';
+import { formerNodes, nodeLeft } from './rules/former-nodes.ts';
 import { stillConnected } from './rules/rules.ts';
-import { awaitsReplacement, nodeLeft, nothingToDo, summaryOf, supportPlanned } from './rules/summary.ts';
+import { awaitsReplacement, nothingToDo, summaryOf, supportPlanned } from './rules/summary.ts';
 import { gateFindings } from '../../rules/gates/gates.ts';
 import { noInstance } from '../../rules/gates/instance-rules.ts';
 import { seenNodes } from '../../rules/gates/situation.ts';
@@ -82,11 +83,10 @@ export class Reconcile implements JobKind<ReconcileOptions> {
   }
 
   /** Their records are about to go, so this is the last chance to say what stays on them. */
-  private async formerNodeFindings(target: JobTarget, { situation }: Inspection): Promise<Finding[]> {
-    const nodes = seenNodes(situation.nodes);
-    const former = clusterOf(target).nodes.filter(({ id }) => !nodes.some((node) => node.id === id));
+  private async formerNodeFindings(target: JobTarget, { found }: Inspection): Promise<Finding[]> {
+    const former = formerNodes(clusterOf(target).nodes, found.nodes);
     const access = await this.access.untouched(former, { reason: 'not-a-member' });
-    return [...former.map(({ address }) => nodeLeft(address)), ...access];
+    return [...former.map(nodeLeft), ...access];
   }
 
   private async destination({

@@ -4,6 +4,7 @@ import { seenArbiter, seenNodes, type ClusterSituation } from './situation.ts';
 import { signOf } from '../../../corosync/facts/signs.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { SECOND_MS } from '../../../kernel/time.ts';
+import { routerFindings } from '../../../votes/rules/guest-routers.ts';
 
 /** Conditions for changing a cluster, about the cluster as a whole and its arbiter. */
 export type ClusterGate = Gate<[situation: ClusterSituation]>;
@@ -16,6 +17,12 @@ const shared = <T>(pairs: readonly (readonly [T, string])[]): readonly (readonly
   [...new Set(pairs.map(([value]) => value))]
     .map((value) => [value, pairs.filter(([other]) => other === value).map(([, who]) => who)] as const)
     .filter(([, who]) => who.length > 1);
+
+const guestRouterFindings = ({ cluster, nodes }: ClusterSituation): Finding[] =>
+  routerFindings(
+    cluster.name,
+    seenNodes(nodes).flatMap(({ facts }) => facts.routers ?? []),
+  );
 
 export const viewsDiffer = (subject: string): Finding => error('views_differ', subject);
 
@@ -76,7 +83,7 @@ export const CLUSTER_GATES: readonly ClusterGate[] = [
   },
   {
     because: 'a guest fails together with its node, just when its vote is needed',
-    check: guestArbiterFindings,
+    check: (situation) => [...guestArbiterFindings(situation), ...guestRouterFindings(situation)],
   },
   {
     because: 'while qnetd keeps restarting, votes are not confirmed, and the job would be undone',

@@ -17,7 +17,7 @@ export interface AccessVerdict {
   readonly left: Finding | null;
 }
 
-/** Something on a node that lets the service in. Each finding says what stays, and has the command that removes it. */
+/** Something on a node that lets the service in. Each finding says what stays, with the command that removes it unless it is still needed. */
 export interface Access {
   /** Decides by the records alone. */
   evaluate(node: Node): Promise<AccessVerdict>;
@@ -25,6 +25,6 @@ export interface Access {
   untouched(node: Node, why: WhyLeft): Promise<Finding | null>;
   /** Repeating it does no harm. @returns what stays; null if nothing does */
   remove(node: Node, attempt: Attempt): Promise<Finding | null>;
-  /** For a person to run on the node; null if the node has no such thing. */
+  /** For a person to run on the node; null if the node has no such thing, or something else that is registered needs it. */
   commandFor(node: Node): Promise<string | null>;
 }

@@ -19,6 +19,7 @@ import { Database } from '../../../platform/database/database.ts';
 interface KeyVerdict extends AccessVerdict {
   readonly credential: SshCredential;
   readonly removable: readonly KeyOnNode[];
+  readonly isNeeded: boolean;
 }
 
 /**
@@ -40,14 +41,21 @@ export class RemoveKey implements Access {
     const credential = await this.credentialOf(node);
     const keys = keysOf(credential);
     const leaving = (some: readonly KeyOnNode[], why: WhyLeft) =>
-      some.length > 0 ? keyLeft(node.address, credential, some, why) : null;
+      some.length > 0 ? keyLeft(node, credential, some, why) : null;
     if (await this.users.isNeededByOthers(this.database.read, credential.id, node.clusterId))
-      return { credential, removable: [], isRemovable: false, left: leaving(keys, { reason: 'needed' }) };
+      return {
+        credential,
+        removable: [],
+        isNeeded: true,
+        isRemovable: false,
+        left: leaving(keys, { reason: 'needed' }),
+      };
     const supplied = keys.filter(({ isOurs }) => !isOurs);
     const removable = keys.filter(({ isOurs }) => isOurs);
     return {
       credential,
       removable,
+      isNeeded: false,
       isRemovable: removable.length > 0,
       left: leaving(supplied, { reason: 'supplied' }),
     };
@@ -55,13 +63,16 @@ export class RemoveKey implements Access {
 
   /** A refused login does not show that the key is gone: Proxmox VE refuses it while pve-cluster is stopped. */
   async untouched(node: Node, why: WhyLeft): Promise<Finding | null> {
-    const { credential, removable, left } = await this.evaluate(node);
+    const { credential, removable, isNeeded, left } = await this.evaluate(node);
     if (await this.users.wasLeft(this.database.read, node.id)) return null;
-    return removable.length === 0 ? left : keyLeft(node.address, credential, keysOf(credential), why);
+    // While members use the key, that decides about the command, whoever has supplied the key.
+    const staysAnyway = isNeeded || (removable.length === 0 && !['not-a-member', 'leftovers'].includes(why.reason));
+    return staysAnyway ? left : keyLeft(node, credential, keysOf(credential), why);
   }
 
-  async commandFor(node: Node): Promise<string> {
+  async commandFor(node: Node): Promise<string | null> {
     const credential = await this.credentialOf(node);
+    if (await this.users.isNeededByOthers(this.database.read, credential.id, node.clusterId)) return null;
     return removalCommand(credential.user, keysOf(credential));
   }
 
@@ -76,7 +87,7 @@ export class RemoveKey implements Access {
       const isComplete = keysOf(await this.credentialOf(node)).every(isAmong(keysOf(credential)));
       if (!isComplete) return await this.remove(node, attempt);
       if (await this.acceptsAny(node, keys, signal))
-        return keyLeft(node.address, credential, keys, { reason: 'still-accepted' });
+        return keyLeft(node, credential, keys, { reason: 'still-accepted' });
     } catch (thrown) {
       signal.throwIfAborted();
       return this.untouched(node, { reason: 'failed', detail: hostFailure(thrown).message });

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Access, AccessVerdict, Attempt } from './access.ts';
+import { offeredCommand } from './rules/offered-command.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import { hostFailure } from '../../../inventory/hosts/host-session.ts';
@@ -50,7 +51,7 @@ export class RemoveTunnel implements Access {
   }
 
   async commandFor(node: Node): Promise<string | null> {
-    return (await this.tunnelOf(this.database.read, node)) && COMMAND;
+    return (await this.evaluate(node)).isRemovable ? COMMAND : null;
   }
 
   /** From then on the tunnel leads nowhere, even if the node keeps calling. */
@@ -65,5 +66,5 @@ export class RemoveTunnel implements Access {
   }
 }
 
-const tunnelLeft = ({ address }: Node, why: WhyLeft): Finding =>
-  warning('tunnel_left_on_node', address, { ...why, command: COMMAND });
+const tunnelLeft = (node: Node, why: WhyLeft): Finding =>
+  warning('tunnel_left_on_node', node.address, { ...why, ...offeredCommand(node, why, COMMAND) });

@@ -13,6 +13,10 @@ export const DE: Words = {
       what: `${subject} hat Knoten an verschiedenen qnetds.`,
       next: 'Verbinden Sie jetzt alle Knoten mit demselben.',
     }),
+    node_not_invited: ({ subject }) => ({
+      what: `${subject} hat einen neuen oder neu installierten Knoten, der sich noch nicht gemeldet hat.`,
+      next: 'Laden Sie ihn ein, und führen Sie die ausgegebene Zeile auf diesem Knoten aus. Dann erhält auch er die Stimme.',
+    }),
     node_down: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'sind' : 'ist'} ausgefallen.`,
       next: `Prüfen Sie Strom und Netz von ${hosts}. Starten Sie weder einen anderen Knoten noch den Arbiter neu, solange der Ausfall dauert.`,

@@ -13,6 +13,10 @@ export const EN: Words = {
       what: `The nodes of ${subject} use different qnetds.`,
       next: 'Connect all nodes to the same one now.',
     }),
+    node_not_invited: ({ subject }) => ({
+      what: `${subject} has a new or reinstalled node that has not called in.`,
+      next: 'Invite it, and run the printed line on that node. It then gets the vote too.',
+    }),
     node_down: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'are' : 'is'} down.`,
       next: `Check the power and the network of ${hosts}. Until ${isPlural ? 'they are' : 'it is'} back, restart neither another node nor the arbiter.`,

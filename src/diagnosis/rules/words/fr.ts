@@ -13,6 +13,10 @@ export const FR: Words = {
       what: `${subject} a des nœuds sur des qnetd différents.`,
       next: 'Connectez maintenant tous les nœuds au même.',
     }),
+    node_not_invited: ({ subject }) => ({
+      what: `${subject} a un nœud nouveau ou réinstallé qui ne s’est pas encore connecté.`,
+      next: 'Invitez-le, puis exécutez la ligne affichée sur ce nœud. Il recevra alors aussi le vote.',
+    }),
     node_down: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'sont' : 'est'} en panne.`,
       next: `Vérifiez l’alimentation et le réseau de ${hosts}. D’ici là, ne redémarrez ni un autre nœud ni l’arbitre.`,

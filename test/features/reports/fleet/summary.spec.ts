@@ -117,6 +117,7 @@ onEachDatabase('the fleet summary', (start) => {
     expect((await summary()).arbiters).toEqual({
       byState: { ok: 1, degraded: 0, unreachable: 0, unknown: 0 },
       notOk: [],
+      outdated: [],
     });
     await putInstanceState(app, instance, 'unreachable', { findings: [anyError('ssh_unreachable', 'north', 'No.')] });
     expect((await summary()).arbiters.notOk).toMatchObject([
@@ -133,6 +134,7 @@ onEachDatabase('the fleet summary', (start) => {
     app.clock.advance(1_000);
     expect((await summary()).arbiters).toEqual({
       byState: { ok: 0, degraded: 0, unreachable: 0, unknown: 1 },
+      outdated: [],
       notOk: [expect.objectContaining({ state: 'unknown', since, clients: null, findings: [] })],
     });
   });

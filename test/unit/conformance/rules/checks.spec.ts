@@ -279,7 +279,9 @@ describe('the host of an arbiter', () => {
     const both = output('41 corosync-qnetd.service\n77 -\n78 other.service\n');
     const found = ofArbiter(arbiterSeen({ qnetds: both })).find(({ code }) => code === 'no_other_qnetd');
     expect(found).toMatchObject({ result: 'failed', evidence: { others: ['77 started by hand', '78 other.service'] } });
-    expect(found?.mend).toMatch(/\nkill 77\nsystemctl disable --now other\.service$/);
+    expect(found?.mend).toMatch(
+      /\nif .*pid=77,.* kill 77; fi\nif .*pid=78,.* systemctl disable --now other\.service; fi$/,
+    );
     expect(unmet(ofArbiter(arbiterSeen({ qnetds: FAILS })))).toEqual(['unknown no_other_qnetd']);
     expect(unmet(ofArbiter(arbiterSeen({ pidsAfter: FAILS })))).toEqual(['unknown no_other_qnetd']);
   });
@@ -340,6 +342,8 @@ describe('a node', () => {
     ],
     ['the arbiter is a guest', ['failed arbiter_apart'], { guests: output('b/lxc/101.conf bc:24:11:00:00:01\nend') }],
     ['the list of guests is cut short', ['unknown arbiter_apart'], { guests: output('b/lxc/101.conf bc:24') }],
+    ['the router is a guest', ['failed router_apart'], { routers: output('b/lxc/101.conf bc:24:11:00:00:07\nend') }],
+    ['the gateway does not answer', ['unknown router_apart'], { routers: FAILS }],
     ['no address is reported', ['unknown arbiter_apart'], { addresses: FAILS }],
     ['sbd has its default timeout', ['failed sbd_outlasts_device'], { sbd: output('ActiveState=active\n') }],
     [

@@ -12,6 +12,7 @@ describe('the place of an instance', () => {
     expect(placeOf({ customerId: 'acme', port: 5410 })).toEqual({
       key: '5410',
       unit: 'umpire-qnetd@5410.service',
+      socket: '/run/umpire-qnetd/5410/qnetd.sock',
       database: '/var/lib/umpire-qnetd/5410/nssdb',
       group: null,
     });
@@ -19,9 +20,9 @@ describe('the place of an instance', () => {
 
   it.each([STOCK_INSTANCE, placeOf({ customerId: 'acme', port: 5410 })])(
     'matches the names in the host script ($key)',
-    ({ key, unit, database }) => {
-      const asked = `${SCRIPT}\nqnetd_instance ${key}\nprintf '%s %s' "$qnetd_unit" "$qnetd_database"`;
-      expect(execFileSync('sh', ['-c', asked], { encoding: 'utf8' })).toBe(`${unit} ${database}`);
+    ({ key, unit, socket, database }) => {
+      const asked = `${SCRIPT}\nqnetd_instance ${key}\nprintf '%s %s %s' "$qnetd_unit" "$qnetd_socket" "$qnetd_database"`;
+      expect(execFileSync('sh', ['-c', asked], { encoding: 'utf8' })).toBe(`${unit} ${socket} ${database}`);
     },
   );
 });

@@ -173,12 +173,42 @@ describe('inspecting a node', () => {
       await writeFile(join(nodes, path), text);
     }
     await host.program('corosync-cmapctl', 'true');
+    await host.program('ip', 'true');
+    await host.program('getent', 'true');
     const printed = await sections(SCRIPTS.lookConformanceNode, [], { '/etc/pve/nodes': nodes });
     expect(nodeProbe(printed, instant(0)).guests).toEqual([
-      { name: 'VM 100 on a', hardwareIds: ['bc:24:11:00:00:01', 'bc:24:11:00:00:02', uuid] },
-      { name: 'container 101 on b', hardwareIds: ['bc:24:11:00:00:05', 'bc:24:11:00:00:06'] },
+      { name: 'VM 100 on a', node: 'a', hardwareIds: ['bc:24:11:00:00:01', 'bc:24:11:00:00:02', uuid] },
+      { name: 'container 101 on b', node: 'b', hardwareIds: ['bc:24:11:00:00:05', 'bc:24:11:00:00:06'] },
     ]);
     expect(JSON.stringify([...printed])).not.toContain('secret');
+  });
+
+  it.each<[way: string, address: string, route: string, routers: string[] | null]>([
+    ['through a guest', '192.0.2.7', '192.0.2.7 via 10.0.0.1 dev vmbr0 src 10.0.0.11', ['VM 100 on a']],
+    ['through a guest, with IPv6', '2001:db8::7', '2001:db8::7 from :: via fe80::1 dev vmbr0', ['VM 100 on a']],
+    ['without a name server, by the default route', '', '', ['VM 100 on a']],
+    ['through another router than the default one', '192.0.2.7', '192.0.2.7 via 10.0.0.2 dev vmbr0', []],
+    ['in its own network', '10.0.0.7', '10.0.0.7 dev vmbr0 src 10.0.0.11', []],
+    ['through a gateway that does not answer', '192.0.2.7', '192.0.2.7 via 10.0.0.3 dev vmbr0', null],
+    ['without a route', '192.0.2.7', '', null],
+  ])('finds the guests on the way to an arbiter %s (invariant 38)', async (_way, address, route, routers) => {
+    const nodes = join(host.directory, 'nodes');
+    await mkdir(join(nodes, 'a/qemu-server'), { recursive: true });
+    await writeFile(join(nodes, 'a/qemu-server/100.conf'), 'net0: virtio=Bc:24:11:00:00:0A\n');
+    await writeFile(join(nodes, 'a/qemu-server/101.conf'), '[before]\nnet0: virtio=BC:24:11:00:00:02\n');
+    await host.program('corosync-cmapctl', 'true');
+    await host.program('getent', `echo ${address}`);
+    await host.program(
+      'ip',
+      `case $* in
+      'route get '*) printf '%s' '${route && `${route}\n`}' ;;
+      'route show default') echo default via 10.0.0.1 dev vmbr0 onlink ;;
+      *' to 10.0.0.1 dev vmbr0' | *' to fe80::1 dev vmbr0') echo "$4 lladdr bc:24:11:00:00:0a STALE" ;;
+      *' to 10.0.0.2 dev vmbr0') echo "$4 lladdr bc:24:11:00:00:02 REACHABLE" ;;
+      esac`,
+    );
+    const printed = await sections(SCRIPTS.lookConformanceNode, [], { '/etc/pve/nodes': nodes });
+    expect(nodeProbe(printed, instant(0)).routers?.map(({ name }) => name) ?? null).toEqual(routers);
   });
 
   it('reads the file, what corosync runs, and the mode of the key behind the link', async () => {

@@ -22,6 +22,7 @@ import {
   withInventory,
   withoutArbiter,
   withQuorum,
+  withRouterOn,
   world,
   type Condition,
   type Fault,
@@ -95,6 +96,22 @@ describe('a failure on top of what is broken (invariant 35)', () => {
   it('refuses sides that leave out a running node', () => {
     const { findings } = answerWhatIf(world({ nodeCount: 3 }), 'now', { sides: [ids(1), ids(2)] });
     expect(findings).toMatchObject([{ code: 'what_if_bad_partitions' }]);
+  });
+});
+
+describe('a router that is a guest on node 1 (invariant 38)', () => {
+  it.each<[nodeCount: number, down: number[], StartingPoint, WhatIfAnswer['verdict']]>([
+    [2, [1], 'now', 'loses-quorum'],
+    [2, [1], 'healthy', 'loses-quorum'],
+    [2, [2], 'now', 'keeps-quorum'],
+    [3, [1], 'now', 'loses-quorum'],
+    [4, [1], 'now', 'keeps-quorum'],
+    [4, [1, 2], 'now', 'loses-quorum'],
+  ])('of %i nodes, with %j down, from %s: %s, with one warning', (nodeCount, down, from, verdict) => {
+    expect(ask(withRouterOn(1)(world({ nodeCount })), { down: ids(...down) }, from)).toMatchObject({
+      verdict,
+      findings: [{ code: 'router_is_a_guest', severity: 'warning' }],
+    });
   });
 });
 

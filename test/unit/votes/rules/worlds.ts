@@ -262,6 +262,18 @@ export const unchangedFor =
 
 export const withHold = (id: number, hold: Hold): Fault => node(id, (view) => ({ ...view, hold }));
 
+/** Every node reaches the arbiter through a guest on this one. */
+export const withRouterOn =
+  (id: number): Fault =>
+  ({ inventory, nodes, ...evidence }) => ({
+    ...evidence,
+    inventory: { ...inventory, nodes: inventory.nodes.map((one) => ({ ...one, name: `pve${one.nodeId}` })) },
+    nodes: nodes.map((view) => ({
+      ...view,
+      routers: [{ name: `VM 100 on pve${id}`, node: `pve${id}`, hardwareIds: [] }],
+    })),
+  });
+
 export const withoutPveCluster = (id: number): Fault => node(id, (view) => ({ ...view, isPveClusterStopped: true }));
 
 export const withHaPause = (id: number, haPause: HaPause): Fault => node(id, (view) => ({ ...view, haPause }));

@@ -30,7 +30,5 @@ export const supportPlanned = (cluster: string, nodes: readonly SeenNode[]): Fin
 
 export const nothingToDo = (cluster: string): Finding => info('nothing_to_do', cluster);
 
-export const nodeLeft = (address: string): Finding => warning('node_left', address);
-
 /** ffsplit votes for half of the listed nodes, but not for a third of them. */
 export const awaitsReplacement = (survivor: string): Finding => warning('awaiting_replacement', survivor);

@@ -2,6 +2,7 @@ import { isGenerated } from '../../../../inventory/hosts/rules/default-credentia
 import { warning, type Finding } from '../../../../kernel/finding.ts';
 import type { WhyLeft } from '../../../../kernel/findings/departure.ts';
 import { quoted } from '../../../../kernel/shell-word.ts';
+import { offeredCommand, type LeftNode } from './offered-command.ts';
 
 interface PublicKey {
   readonly publicKey: string;
@@ -36,5 +37,5 @@ export const removalCommand = (user: string, keys: readonly PublicKey[]): string
   return `sed -i --follow-symlinks ${quoted(script)} ~${user}/.ssh/authorized_keys`;
 };
 
-export const keyLeft = (address: string, { user }: Credential, keys: readonly PublicKey[], why: WhyLeft): Finding =>
-  warning('key_left_on_node', address, { ...why, user, command: removalCommand(user, keys) });
+export const keyLeft = (node: LeftNode, { user }: Credential, keys: readonly PublicKey[], why: WhyLeft): Finding =>
+  warning('key_left_on_node', node.address, { ...why, user, ...offeredCommand(node, why, removalCommand(user, keys)) });

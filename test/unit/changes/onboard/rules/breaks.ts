@@ -221,7 +221,7 @@ const connected = (name: string): Break => {
 const CLUSTERS: readonly Row[] = [
   {
     what: 'an arbiter that is a guest',
-    breaks: onNode(2, { guests: [{ name: 'VM 100 on pve2', hardwareIds: [ARBITER_MAC] }] }),
+    breaks: onNode(2, { guests: [{ name: 'VM 100 on pve2', node: 'pve2', hardwareIds: [ARBITER_MAC] }] }),
     code: 'arbiter_is_a_guest',
   },
   {

@@ -35,6 +35,13 @@ describe.each(Object.entries(BROKEN))(
   },
 );
 
+it('an onboarding goes ahead with a warning if the router is a guest (invariant 38)', () => {
+  const routers = [{ name: 'VM 100 on pve2', node: 'pve2', hardwareIds: [] }];
+  const { decision, findings } = decideOnboarding(onNode(1, { routers })(onNode(2, { routers })(healthy())));
+  expect(findings.filter(({ code }) => code === 'router_is_a_guest')).toMatchObject([{ severity: 'warning' }]);
+  expect(decision).not.toBeNull();
+});
+
 describe('a refusal', () => {
   it.each(ROWS)('says once what to do and which host is affected: $what', (row) => {
     const errors = errorsOf(decideOnboarding(broken(row)).findings);

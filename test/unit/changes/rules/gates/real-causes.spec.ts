@@ -94,7 +94,7 @@ describe('an arbiter that is a guest of the cluster', () => {
   const arbiter = onArbiter({
     hardwareIds: hardwareIdsOf(new Map([['hardware', { exitCode: 1, stdout, stderr: '' }]])),
   });
-  const guest = (id: string) => onNodes({ guests: [{ name: 'VM 100 on pve2', hardwareIds: [id] }] });
+  const guest = (id: string) => onNodes({ guests: [{ name: 'VM 100 on pve2', node: 'pve2', hardwareIds: [id] }] });
   const deviceAt = (host: string) => typed('two_node: 1', `device {\nmodel: net\nnet {\nhost: ${host}\n}\n}`);
   const severities = (...breaks: readonly Break[]) =>
     gateFindings(broken(arbiter, ...breaks), undefined, false).map(({ severity }) => severity);
