@@ -13,24 +13,28 @@ import { snapshotOfFile } from '../platform/database/snapshot.ts';
 import { changeIfThere, copyFileTo, sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import { formatBytes, reserveOf, spaceAt } from '../platform/files/disk-space.ts';
 import { MARK_AS_BACKUP } from './restores.store.ts';
+import type { StoredBackup } from './rules/schedule.ts';
 
 export type DatabasePlace = Pick<Config, 'dataDirectory' | 'databaseUrl' | 'kekFile'>;
 
-export const backupName = (at: Instant): string => `umpire-${iso(at).replaceAll(/:|\.\d+/g, '')}.sqlite`;
+export const backupName = (at: Instant, isExtra = false): string =>
+  `umpire-${iso(at).replaceAll(/:|\.\d+/g, '')}${isExtra ? '-extra' : ''}.sqlite`;
 
-/** The time in the name of a backup; null for any other file. */
-export const timeOfBackup = (name: string): Instant | null => {
-  const [, day, hour, minute, second] = /^umpire-([\d-]{10})T(\d\d)(\d\d)(\d\d)Z\.sqlite$/.exec(name) ?? [];
-  return day === undefined ? null : parseInstant(`${day}T${hour}:${minute}:${second}Z`);
+/** @returns null for the name of any other file */
+export const readBackupName = (name: string): StoredBackup | null => {
+  const [, day, hour, minute, second, extra] =
+    /^umpire-([\d-]{10})T(\d\d)(\d\d)(\d\d)Z(-extra)?\.sqlite$/.exec(name) ?? [];
+  const at = day === undefined ? null : parseInstant(`${day}T${hour}:${minute}:${second}Z`);
+  return at === null ? null : { name, at, isExtra: extra !== undefined };
 };
 
 /** Backs up the database, also while the service runs. @returns the path of the file, which appears complete or not at all */
-export const makeBackup = async (place: DatabasePlace, directory: string, at: Instant): Promise<string> => {
+export const makeBackup = async (place: DatabasePlace, directory: string, at: Instant, isExtra = false): Promise<string> => {
   if (resolve(directory) === dirname(resolve(place.kekFile)))
     throw new Error(
       `${directory} holds the key file. Choose another directory: a backup and its key together reveal every secret`,
     );
-  const path = join(directory, backupName(at));
+  const path = join(directory, backupName(at, isExtra));
   await writeBackup(place, path);
   return path;
 };

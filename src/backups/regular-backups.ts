@@ -7,20 +7,24 @@ import {
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
 } from '@nestjs/common';
+import { AuditStore } from '../audit/audit.store.ts';
 import { isTrusted } from '../kernel/clock-change.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Database } from '../platform/database/database.ts';
 import { Metrics } from '../platform/metrics/metrics.ts';
-import { makeBackup, timeOfBackup } from './make-backup.ts';
+import { makeBackup, readBackupName } from './make-backup.ts';
+import { backupsToDelete, CHANGES_TO_BACK_UP, extraDueAt, newestOf, regularDueAt, type StoredBackup } from './rules/schedule.ts';
 
-/** Makes a backup whenever the newest one in the directory is too old, and deletes old ones only after it has succeeded. */
+/** Makes a backup on a schedule, and soon after a change that must not be lost. Deletes old ones only after it has succeeded. */
 @Injectable()
 export class RegularBackups implements OnApplicationBootstrap, BeforeApplicationShutdown {
   private readonly log = new Logger('backups');
   private readonly repeat = new Repeat({
-    everyMs: 5 * MINUTE_MS,
+    everyMs: MINUTE_MS,
     what: 'making a backup',
     log: this.log,
     run: () => this.run(),
@@ -30,6 +34,8 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
   private readonly misdated = new Set<string>();
 
   constructor(
+    private readonly database: Database,
+    private readonly audit: AuditStore,
     private readonly metrics: Metrics,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -62,10 +68,8 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
   async status(): Promise<{ everyHours: number | null; lastAt: Instant | null }> {
     if (this.config.backups === null) return { everyHours: null, lastAt: null };
     const { directory, everyHours } = this.config.backups;
-    const dates = (await backupsIn(directory))
-      .filter(({ name, at }) => at <= this.clock.now() && !this.misdated.has(name))
-      .map(({ at }) => at);
-    return { everyHours, lastAt: dates.toSorted((a, b) => b - a)[0] ?? null };
+    const backups = await backupsIn(directory);
+    return { everyHours, lastAt: newestOf(backups.filter((one) => one.at <= this.clock.now() && !this.misdated.has(one.name))) };
   }
 
   private async run(): Promise<void> {
@@ -74,18 +78,28 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     const now = this.clock.now();
     const all = await backupsIn(directory);
     for (const { name, at } of all) if (at > now) this.misdated.add(name);
-    const dates = all.filter(({ name }) => !this.misdated.has(name)).map(({ at }) => at);
-    this.dueAt = dates.length > 0 ? Math.max(...dates) + everyHours * HOUR_MS : Math.min(this.dueAt, now);
+    const dated = all.filter(({ name }) => !this.misdated.has(name));
+    const regularAt = regularDueAt(dated, everyHours) ?? Math.min(this.dueAt, now);
+    this.dueAt = Math.min(regularAt, extraDueAt(dated, await this.lastChangeAt(now)) ?? Infinity);
     if (now < this.dueAt) return;
-    this.log.log(`made the backup ${await makeBackup(this.config, directory, now)}`);
-    this.dueAt = now + everyHours * HOUR_MS;
+    const isExtra = now < regularAt;
+    this.log.log(`made the backup ${await makeBackup(this.config, directory, now, isExtra)}`);
+    this.dueAt = isExtra ? regularAt : now + everyHours * HOUR_MS;
     if (!isTrusted(this.clock)) return;
-    for (const { name, at } of all) if (now - at >= days * DAY_MS) await rm(join(directory, name), { force: true });
+    for (const { name } of backupsToDelete(await backupsIn(directory), days, now))
+      await rm(join(directory, name), { force: true });
+  }
+
+  /** From the audit log, which also has what other processes did, and what happened before a restart. */
+  private async lastChangeAt(now: Instant): Promise<Instant | null> {
+    const times: Instant[] = [];
+    for (const kind of CHANGES_TO_BACK_UP) {
+      const { items } = await this.audit.page(this.database.read, EVERYTHING, { kind, to: now }, { after: null, limit: 1 });
+      times.push(...items.map(({ at }) => at));
+    }
+    return times.toSorted((a, b) => b - a)[0] ?? null;
   }
 }
 
-const backupsIn = async (directory: string): Promise<{ name: string; at: Instant }[]> =>
-  (await readdir(directory).catch(() => [])).flatMap((name) => {
-    const at = timeOfBackup(name);
-    return at === null ? [] : [{ name, at }];
-  });
+const backupsIn = async (directory: string): Promise<StoredBackup[]> =>
+  (await readdir(directory).catch(() => [])).flatMap((name) => readBackupName(name) ?? []);

@@ -20,7 +20,7 @@ import { RegularBackups } from '../../../src/backups/regular-backups.ts';
 import { Authorities } from '../../../src/certificates/authorities.ts';
 import { ENTITIES } from '../../../src/entities.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
-import { DAY_MS, HOUR_MS, iso } from '../../../src/kernel/time.ts';
+import { DAY_MS, HOUR_MS, iso, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { User } from '../../cli/user.ts';
 import { authoritiesOf, fillSealedColumns } from '../access/sealing/sealed-rows.ts';
 import { ADMIN_TOKEN, startApp, type TestApp } from '../app.ts';
@@ -111,6 +111,53 @@ onEachDatabase('A backup', (start) => {
     const lastAt = iso(app.clock.now());
     app.clock.advance(HOUR_MS);
     await app.admin.get('/v1/backups').expect(200, { everyHours: 24, lastAt });
+  });
+
+  describe('of a new key', () => {
+    const config = () => ({ backups: { directory, everyHours: 24, days: 14 } });
+    const addKey = (name: string) => created(app.admin, '/v1/ssh-credentials', { name, user: 'root', generate: true });
+    const filesAfter = async (ms: number): Promise<string[]> => {
+      app.clock.advance(ms);
+      await app.umpire.app.get(RegularBackups, { strict: false }).backUpIfDue();
+      return readdirSync(directory).toSorted();
+    };
+
+    it('follows within minutes, once, and not after other changes', async () => {
+      app = await start({ config: config() });
+      const first = await filesAfter(0);
+      await app.customer('ACME');
+      expect(await filesAfter(HOUR_MS)).toEqual(first);
+      await addKey('new');
+      const files = await filesAfter(MINUTE_MS);
+      expect(files).toEqual([...first, expect.stringMatching(/Z-extra\.sqlite$/)]);
+      expect((await restore('--drill', join(directory, files[1] ?? ''))).lines[0]).toMatch(/^customers: 1,/);
+      await app.admin.get('/v1/backups').expect(200, { everyHours: 24, lastAt: iso(app.clock.now()) });
+      expect(await filesAfter(HOUR_MS)).toEqual(files);
+    });
+
+    it('is made after a restart too', async () => {
+      app = await start({ config: config() });
+      await filesAfter(0);
+      await addKey('new');
+      expect(await filesAfter(0)).toHaveLength(1);
+      await app.stop();
+      app = await startApp({ dataDirectory: app.config.dataDirectory, config: app.config, clock: app.clock });
+      expect(await filesAfter(MINUTE_MS)).toHaveLength(2);
+    });
+
+    it('replaces older ones of its kind, and neither deletes nor postpones a regular one', async () => {
+      app = await start({ config: config() });
+      await filesAfter(0);
+      const regular = await filesAfter(DAY_MS);
+      for (let hour = 0; hour < 5; hour += 1) {
+        await addKey(`key ${hour}`);
+        await filesAfter(HOUR_MS);
+      }
+      const files = await filesAfter(0);
+      expect(files.filter((name) => !name.includes('extra'))).toEqual(regular);
+      expect(files).toHaveLength(regular.length + 3);
+      expect((await filesAfter(19 * HOUR_MS)).slice(files.length)).toEqual([expect.stringMatching(/Z\.sqlite$/)]);
+    });
   });
 });
 

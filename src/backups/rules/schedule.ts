@@ -1,0 +1,58 @@
+import type { AuditEvent } from '../../audit/rules/event.ts';
+import { DAY_MS, HOUR_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
+
+/** A file in the directory of backups. */
+export interface StoredBackup {
+  readonly name: string;
+  readonly at: Instant;
+  /** Made between the regular ones, because of a change. */
+  readonly isExtra: boolean;
+}
+
+/** What a restore cannot read back from the hosts: a key, or where a host is and how to log in there. */
+export const CHANGES_TO_BACK_UP: readonly AuditEvent['kind'][] = [
+  'ca.created',
+  'ssh-credential.created',
+  'ssh-credential.rotation-begun',
+  'ssh-credential.rotation-ended',
+  'sealing.rekeyed',
+  'sealing.key-lost',
+  'arbiter.registered',
+  'arbiter.changed',
+  'jump-host.registered',
+  'tunnel.enrolled',
+  'cluster.registered',
+  'cluster.onboarded',
+  'cluster.reconciled',
+];
+
+/** An event is committed a little after its time, so a backup may lack one that is this much older. */
+const COMMIT_DELAY_MS = 10 * SECOND_MS;
+/** Changes come in groups, such as the steps of an onboarding. */
+const QUIET_MS = MINUTE_MS;
+/** How long changes that never pause, as in a large import, stay without a backup. */
+const LONGEST_WAIT_MS = 15 * MINUTE_MS;
+/** Each is as large as a regular one. More than one is kept, in case the newest was made of the wrong database. */
+const MAX_EXTRA = 3;
+
+export const newestOf = (backups: readonly StoredBackup[]): Instant | null =>
+  backups.length > 0 ? instant(Math.max(...backups.map(({ at }) => at))) : null;
+
+/** Extra backups do not postpone it. @returns null if there is no regular one yet */
+export const regularDueAt = (backups: readonly StoredBackup[], everyHours: number): Instant | null => {
+  const lastAt = newestOf(backups.filter(({ isExtra }) => !isExtra));
+  return lastAt === null ? null : plus(lastAt, everyHours * HOUR_MS);
+};
+
+/** @param changedAt the time of the latest of `CHANGES_TO_BACK_UP` @returns null if a backup has it */
+export const extraDueAt = (backups: readonly StoredBackup[], changedAt: Instant | null): Instant | null => {
+  const lastAt = newestOf(backups);
+  if (lastAt === null || changedAt === null || changedAt < lastAt - COMMIT_DELAY_MS) return null;
+  return instant(Math.min(changedAt + QUIET_MS, Math.max(changedAt, lastAt + LONGEST_WAIT_MS)));
+};
+
+/** Regular backups go only by their age, however many extra ones were made. */
+export const backupsToDelete = (backups: readonly StoredBackup[], days: number, now: Instant): StoredBackup[] => {
+  const extra = backups.filter(({ isExtra, at }) => isExtra && at <= now).toSorted((a, b) => b.at - a.at);
+  return backups.filter((one) => now - one.at >= days * DAY_MS || extra.indexOf(one) >= MAX_EXTRA);
+};
