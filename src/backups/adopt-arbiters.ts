@@ -49,7 +49,14 @@ export class AdoptArbiters {
     if (promoted) report(promoted.finding);
     const { host, read } = promoted ? promoted.arbiter : recorded;
     if (promoted && read.ok) await this.adoptInstances(host, read.value, comparison);
-    const advice = await this.rebuild.advise({ host, read }, promoted ? before : standby?.host, clusters);
+    const other = promoted ? before : standby?.host;
+    const lost = await this.rebuild.adviseIfLost({ host, read }, other, clusters);
+    if (lost) {
+      report(lost);
+      // Its clusters are compared now, because the rebuild starts from their records.
+      return 'unread';
+    }
+    const advice = await this.rebuild.advise({ host, read }, other, clusters);
     if (advice) {
       report(advice);
       return 'unconfirmed';

@@ -14,10 +14,19 @@ import { Database, type Transaction } from '../platform/database/database.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
 import type { SurveyedHost } from './adopt-promotion.ts';
 import { RestoresStore } from './restores.store.ts';
-import { adopted, differs, otherVoteAddress, unknownHost, unknownSshAddress } from './rules/differences.ts';
+import {
+  adopted,
+  differs,
+  lostHost,
+  otherServer,
+  otherVoteAddress,
+  unknownHost,
+  unknownSshAddress,
+} from './rules/differences.ts';
+import { isHostLost } from './rules/lost-host.ts';
 import { clustersConnectedTo, servesAny } from './rules/vote-address.ts';
 import type { SeenArbiter, SeenCluster } from './survey-hosts.ts';
-import { hasSeparateVoteAddress, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
+import { hasSeparateVoteAddress, isLoopback, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
 /** Follows a rebuild that is newer than the backup. Only a person can confirm the key of its host, so this takes two comparisons. */
 @Injectable()
@@ -34,6 +43,19 @@ export class AdoptRebuild {
     private readonly replacement: RecordReplacement,
   ) {}
 
+  /** @returns how to bring the votes back, if an empty machine has taken the place of the arbiter's host */
+  async adviseIfLost(
+    { host, read }: SurveyedHost,
+    standby: Arbiter | undefined,
+    clusters: readonly SeenCluster[],
+  ): Promise<Finding | null> {
+    const nodes = clusters.filter(({ cluster }) => cluster.arbiterId === host.id).flatMap((seen) => seen.nodes);
+    const hasClients = nodes.length === 0 ? null : nodes.some(({ connectedTo }) => connectedTo !== null);
+    const isLost = isHostLost({ failure: read.findings[0]?.code, isLocal: isLoopback(host.address), hasClients });
+    if (!isLost || (await this.hasKeyOf(standby, await this.keyAt(host, host.address)))) return null;
+    return lostHost(host.name, voteAddressOf(host));
+  }
+
   /** @returns how to confirm the arbiter's new host or vote address; null if nothing points to one */
   async advise(
     { host, read }: SurveyedHost,
@@ -46,9 +68,9 @@ export class AdoptRebuild {
       return otherVoteAddress(host, dialled);
     const address = dialled ?? (hasOtherKey ? host.address : null);
     if (address === null) return isServedElsewhere({ host, read }, clusters) ? unknownSshAddress(host) : null;
-    const key = await this.hostKeys.read({ customerId: null, address, port: host.sshPort, via: host.via });
-    if (!standby || key === null || key !== (await this.reach.confirmedKeyOf(standby)) || address !== host.address)
-      return unknownHost(host, address, key);
+    const key = await this.keyAt(host, address);
+    if (isLoopback(address)) return otherServer(host.name, voteAddressOf(host), unknownHost(host, address, key));
+    if (address !== host.address || !(await this.hasKeyOf(standby, key))) return unknownHost(host, address, key);
     const promote = `umpire promote ${host.id} --old-host-is-off`;
     const what = `${address} leads to its standby, which does not serve yet. Make sure that the old host is off. After the release, run "${promote}".`;
     return differs(host.name, what);
@@ -69,6 +91,14 @@ export class AdoptRebuild {
       return [adopted(name, `Another host has taken the address ${address}.`)];
     }
     return [];
+  }
+
+  private keyAt({ sshPort: port, via }: Arbiter, address: string): Promise<string | null> {
+    return this.hostKeys.read({ customerId: null, address, port, via });
+  }
+
+  private async hasKeyOf(standby: Arbiter | undefined, key: string | null): Promise<boolean> {
+    return standby !== undefined && key !== null && key === (await this.reach.confirmedKeyOf(standby));
   }
 
   /** The server certificate on record, if the instance runs with another one and no change of host explains that yet. */

@@ -29,7 +29,12 @@ export const readBackupName = (name: string): StoredBackup | null => {
 };
 
 /** Backs up the database, also while the service runs. @returns the path of the file, which appears complete or not at all */
-export const makeBackup = async (place: DatabasePlace, directory: string, at: Instant, isExtra = false): Promise<string> => {
+export const makeBackup = async (
+  place: DatabasePlace,
+  directory: string,
+  at: Instant,
+  isExtra = false,
+): Promise<string> => {
   if (resolve(directory) === dirname(resolve(place.kekFile)))
     throw new Error(
       `${directory} holds the key file. Choose another directory: a backup and its key together reveal every secret`,

@@ -17,7 +17,14 @@ import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { Metrics } from '../platform/metrics/metrics.ts';
 import { makeBackup, readBackupName } from './make-backup.ts';
-import { backupsToDelete, CHANGES_TO_BACK_UP, extraDueAt, newestOf, regularDueAt, type StoredBackup } from './rules/schedule.ts';
+import {
+  backupsToDelete,
+  CHANGES_TO_BACK_UP,
+  extraDueAt,
+  newestOf,
+  regularDueAt,
+  type StoredBackup,
+} from './rules/schedule.ts';
 
 /** Makes a backup on a schedule, and soon after a change that must not be lost. Deletes old ones only after it has succeeded. */
 @Injectable()
@@ -69,7 +76,10 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     if (this.config.backups === null) return { everyHours: null, lastAt: null };
     const { directory, everyHours } = this.config.backups;
     const backups = await backupsIn(directory);
-    return { everyHours, lastAt: newestOf(backups.filter((one) => one.at <= this.clock.now() && !this.misdated.has(one.name))) };
+    return {
+      everyHours,
+      lastAt: newestOf(backups.filter((one) => one.at <= this.clock.now() && !this.misdated.has(one.name))),
+    };
   }
 
   private async run(): Promise<void> {
@@ -94,7 +104,12 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
   private async lastChangeAt(now: Instant): Promise<Instant | null> {
     const times: Instant[] = [];
     for (const kind of CHANGES_TO_BACK_UP) {
-      const { items } = await this.audit.page(this.database.read, EVERYTHING, { kind, to: now }, { after: null, limit: 1 });
+      const { items } = await this.audit.page(
+        this.database.read,
+        EVERYTHING,
+        { kind, to: now },
+        { after: null, limit: 1 },
+      );
       times.push(...items.map(({ at }) => at));
     }
     return times.toSorted((a, b) => b - a)[0] ?? null;

@@ -10,7 +10,7 @@ import { NamesStore } from '../inventory/names/names.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
 import { DiagnosisStore } from './diagnosis.store.ts';
-import { isCutOff, isFallingSilent, isJumpHostFailure, type Login } from './rules/access.ts';
+import { isCutOff, isFallingSilent, isJumpHostFailure, isUnrecognised, type Login } from './rules/access.ts';
 import { assessArbiter } from './rules/arbiter-causes.ts';
 import { assessCluster } from './rules/assess-cluster.ts';
 import type { Assessment } from './rules/cause.ts';
@@ -52,6 +52,7 @@ export class Assess {
       session,
       [...reasons].some(isJumpHostFailure) ? idsIn('arbiterId') : [],
     );
+    const withoutVotes = await this.givingNoVotes([...reasons].some(isUnrecognised) ? idsIn('arbiterId') : []);
     for (const { cluster, vote } of unwell) {
       const { id, name, kind, customerId, arbiterId, instanceId } = cluster;
       const instance = instances.get(instanceId);
@@ -62,7 +63,12 @@ export class Assess {
         vote,
         customer: { id: customerId, name: customers.get(customerId) ?? '' },
         nodes: await Promise.all(cluster.nodes.map((node) => this.knownNode(node, { cluster, vote }, refusedIds))),
-        arbiter: { id: arbiterId, name: arbiters.get(arbiterId) ?? '', jumpHost: jumpHosts.get(arbiterId) },
+        arbiter: {
+          id: arbiterId,
+          name: arbiters.get(arbiterId) ?? '',
+          jumpHost: jumpHosts.get(arbiterId),
+          givesNoVotes: withoutVotes.has(arbiterId),
+        },
         qnetd: { port: instance?.port ?? QNETD_PORT, unit: (instance ? placeOf(instance) : STOCK_INSTANCE).unit },
         job: await this.jobOn(cluster, instance),
         isUmpireCutOff,
@@ -89,12 +95,14 @@ export class Assess {
       return instance?.state === 'prepared' ? [{ unit: placeOf(instance).unit, findings }] : [];
     });
     const isRefusing = qnetds.some(({ findings }) => findings.some(({ code }) => code === LOGIN_REFUSED));
+    const isStranger = qnetds.some(({ findings }) => findings.some(({ code }) => isUnrecognised(code)));
     return assessArbiter({
       id,
       name,
       qnetds,
       jumpHost: (await this.store.jumpHostsOf(session, via === null ? [] : [id])).get(id),
       login: isRefusing ? await this.store.login(session, credentialId) : null,
+      givesNoVotes: isStranger && (await this.store.givesNoVotes(session, id)),
       isVoteMissing: await this.store.isVoteMissingAt(session, id),
       isUmpireCutOff: await this.isUmpireCutOff(),
     });
@@ -107,6 +115,12 @@ export class Assess {
 
   async isFleetFallingSilent(): Promise<boolean> {
     return isFallingSilent(await this.store.reachability(this.database.read));
+  }
+
+  private async givingNoVotes(arbiterIds: readonly string[]): Promise<ReadonlySet<string>> {
+    const found = new Set<string>();
+    for (const id of arbiterIds) if (await this.store.givesNoVotes(this.database.read, id)) found.add(id);
+    return found;
   }
 
   /** The tunnels of a single customer are more likely stopped at its own site. */

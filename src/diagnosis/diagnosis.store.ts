@@ -5,6 +5,7 @@ import { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
 import type { Session } from '../platform/database/database.ts';
 import { marks, rowsWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
+import type { Votes } from '../votes/rules/vote-state.ts';
 import { InstanceStateRow, VoteStateRow } from '../votes/vote.entity.ts';
 import type { Login, Reachability } from './rules/access.ts';
 
@@ -58,6 +59,14 @@ export class DiagnosisStore {
     const sql = `SELECT c.id FROM clusters c JOIN vote_states v ON v.cluster_id = c.id
       WHERE c.arbiter_id = ? AND v.presence = 'absent' LIMIT 1`;
     return (await plainRows(session, sql, [arbiterId])).length > 0;
+  }
+
+  /** Whether the nodes of some cluster are known to count no vote of the arbiter, and none are known to count one. */
+  async givesNoVotes(session: Session, arbiterId: string): Promise<boolean> {
+    const sql = `SELECT v.votes FROM clusters c JOIN vote_states v ON v.cluster_id = c.id WHERE c.arbiter_id = ?`;
+    const rows = await plainRows<{ votes: string | null }>(session, sql, [arbiterId]);
+    const counted = rows.flatMap(({ votes }) => (JSON.parse(votes ?? 'null') as Votes | null)?.qdevice ?? []);
+    return counted.length > 0 && counted.every((votes) => votes === 0);
   }
 
   /** The names of the jump hosts of these arbiters, by the id of the arbiter. */

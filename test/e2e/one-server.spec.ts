@@ -92,8 +92,12 @@ describe.skipIf(labObstacle() !== null)('One server that is both Umpire and the 
     await succeeds('install -o umpire -m 0600 /root/umpire-kek /etc/umpire-kek');
     await succeeds('umpire restore /root/backup');
     await succeeds('systemctl start umpire');
-    await succeeds('umpire unfreeze --yes');
-    await succeeds(`umpire rebuild ${NAME} --old-host-is-off --yes`);
+    const rebuild = `umpire rebuild ${NAME} --old-host-is-off`;
+    const unfrozen = await succeeds('umpire unfreeze --yes 2>&1');
+    expect(unfrozen.replaceAll(/\s+/g, ' ')).toContain(rebuild);
+    expect(unfrozen).not.toContain('umpire api');
+    await expect.poll(async () => (await umpire('status')).stdout, { timeout: 60_000 }).toContain(rebuild);
+    await succeeds(`${rebuild} --yes`);
 
     await succeeds('umpire wait duo');
     for (const node of lab.cluster('duo').nodes) expect(await hasVote(node), node.name).toBe(true);

@@ -12,6 +12,21 @@ export const differs = (subject: string, what: string): Finding => error('restor
 export const notCompared = (subject: string, cause: Finding | undefined): Finding =>
   error('restore_not_compared', subject, { cause: cause?.code ?? '', detail: cause?.message });
 
+const rebuilding = (name: string, voteAddress: string): string =>
+  `Make sure that the old host is off for good, and that ${voteAddress} leads to the new one. After the release, run "umpire rebuild ${quoted(name)} --old-host-is-off", as root if it is this server.`;
+
+export const lostHost = (name: string, voteAddress: string): Finding =>
+  error('restore_host_lost', name, {
+    detail: `The host of "${name}" is not the one in the backup, and no node is seen to get its vote there. ${rebuilding(name, voteAddress)}`,
+  });
+
+/** Umpire was restored on another server than its arbiter's, and the nodes get their vote from one of the two. @param ifRebuilt the advice of `unknownHost` */
+export const otherServer = (name: string, voteAddress: string, ifRebuilt: Finding): Finding =>
+  differs(
+    name,
+    `"${name}" was another server than this one, and nodes still get their vote at ${voteAddress}. ${rebuilding(name, voteAddress)} Only if this server already gives the votes, do this instead: ${ifRebuilt.message}`,
+  );
+
 /** The arbiter was rebuilt on a host whose key nobody has confirmed to this database. @param key null if the host does not answer */
 export const unknownHost = (
   arbiter: { id: string; name: string; address: string; voteAddress: string | null },

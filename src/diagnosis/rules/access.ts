@@ -73,3 +73,7 @@ export const BEHIND_WITH_CHECKS = aboutUmpire('not_read_yet', KEYS.checks);
 
 export const isAboutUmpire = (key: string): boolean =>
   key === KEYS.umpire || key === KEYS.checks || key === KEYS.tunnels;
+
+/** The host and Umpire do not know each other's keys, as after it was reinstalled. */
+export const isUnrecognised = (code: string): boolean =>
+  code === 'host_key_mismatch' || code === 'ssh_authentication_failed';

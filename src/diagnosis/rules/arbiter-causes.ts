@@ -1,6 +1,14 @@
 import { onHosts, umpireCommand } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import { authorizeKey, CUT_OFF, isJumpHostFailure, isNetworkFailure, isUnanswered, type Login } from './access.ts';
+import {
+  authorizeKey,
+  CUT_OFF,
+  isJumpHostFailure,
+  isNetworkFailure,
+  isUnanswered,
+  isUnrecognised,
+  type Login,
+} from './access.ts';
 import { KEYS, type Assessment, type Cause, type CauseCode } from './cause.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
 
@@ -11,6 +19,8 @@ export interface KnownArbiter {
   readonly jumpHost?: string;
   /** Umpire's SSH login there; only known while the arbiter refuses it. */
   readonly login: Login | null;
+  /** Whether none of its clusters has the vote; only known while it does not let Umpire in. */
+  readonly givesNoVotes?: boolean;
 }
 
 /** Why a qnetd could not be read, or does not serve. */
@@ -54,6 +64,8 @@ export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFai
   if (unitsWith('ssh_connection_refused'))
     return [ofArbiter(arbiter, 'ssh_refused', { action: onHosts([name], 'systemctl start ssh') })];
   if (failures.some(({ reason }) => isNetworkFailure(reason))) return [ofArbiter(arbiter, 'arbiter_down')];
+  if (arbiter.givesNoVotes && failures.some(({ reason }) => isUnrecognised(reason)))
+    return [ofArbiter(arbiter, 'arbiter_replaced', { action: umpireCommand(['rebuild', name, '--old-host-is-off']) })];
   if (unitsWith('host_key_mismatch'))
     return [
       ofArbiter(arbiter, 'host_key_changed', { action: umpireCommand(['keys', 'confirm', name, '--from', '-']) }),

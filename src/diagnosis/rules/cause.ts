@@ -19,6 +19,7 @@ export const CAUSE_CODES = [
   'device_hung',
   // the arbiter
   'arbiter_down',
+  'arbiter_replaced',
   'qnetd_stopped',
   'qnetd_hung',
   'arbiter_unreadable',

@@ -32,7 +32,12 @@ export interface ClusterFacts {
   readonly kind: 'pve' | 'corosync';
   readonly customer: { readonly id: string; readonly name: string };
   readonly nodes: readonly KnownNode[];
-  readonly arbiter: { readonly id: string; readonly name: string; readonly jumpHost?: string };
+  readonly arbiter: {
+    readonly id: string;
+    readonly name: string;
+    readonly jumpHost?: string;
+    readonly givesNoVotes?: boolean;
+  };
   readonly qnetd: { readonly port: number; readonly unit: string };
   readonly vote: Vote;
   /** The job that has locked the cluster or its qnetd. */

@@ -92,6 +92,11 @@ export const SERVICE = {
       },
     },
   ),
+  restore_host_lost: {
+    message: detailAsMessage,
+    remedy: 'Release the freeze, and then rebuild the arbiter with the command in the message.',
+    see: ['how-to/backups.md#on-a-new-server'],
+  },
   restore_cannot_know: {
     message: () =>
       'Hosts know nothing of tokens, settings and erasures. Repeat such changes if they were made after the backup: a revoked token is valid again.',

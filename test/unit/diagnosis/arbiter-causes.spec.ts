@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { assessArbiter } from '../../../src/diagnosis/rules/arbiter-causes.ts';
 import type { FindingCode } from '../../../src/kernel/findings/catalogue.ts';
 
-const assessed = (code: FindingCode) =>
+const assessed = (code: FindingCode, givesNoVotes = false) =>
   assessArbiter({
     id: 'A',
     name: 'north',
     login: null,
+    givesNoVotes,
     isVoteMissing: false,
     isUmpireCutOff: false,
     qnetds: [
@@ -33,6 +34,15 @@ describe('an arbiter', () => {
       causes: [{ code: 'ssh_refused', action: { command: 'systemctl start ssh', hosts: ['north'] } }],
       meaning: 'votes_unknown',
     });
+  });
+
+  it.each([
+    ['host_key_mismatch', 'host_key_changed'],
+    ['ssh_authentication_failed', 'login_refused'],
+  ] as const)('with %s is to be rebuilt only if no cluster has its vote (invariant 40)', (code, otherwise) => {
+    const action = { command: 'umpire rebuild north --old-host-is-off' };
+    expect(assessed(code, true)).toMatchObject({ causes: [{ code: 'arbiter_replaced', action }] });
+    expect(assessed(code)).toMatchObject({ causes: [{ code: otherwise }] });
   });
 
   it('whose qnetd accepts clients without TLS is misconfigured, and still serves', () => {

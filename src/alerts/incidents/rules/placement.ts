@@ -56,6 +56,7 @@ const HOST_AWAY: readonly CauseCode[] = [
   'link_cut',
   'device_held',
   'arbiter_down',
+  'arbiter_replaced',
   'site_dark',
   'site_unreachable',
   'jump_host_failed',

@@ -61,6 +61,10 @@ export const DE: Words = {
       what: `${hosts} antwortet nicht.`,
       next: 'Prüfen Sie seinen Strom und sein Netz. Starten Sie keinen Knoten neu, bis er wieder läuft.',
     }),
+    arbiter_replaced: ({ hosts }) => ({
+      what: `${hosts} gibt keine Stimmen und lässt Umpire nicht herein, wurde also wohl neu installiert oder ersetzt.`,
+      next: 'Wenn ja, stellen Sie sicher, dass der alte Host endgültig aus ist, und bauen Sie den Arbiter neu auf, auf Umpires eigenem Server als root. Starten Sie bis dahin keinen Knoten neu.',
+    }),
     qnetd_stopped: ({ hosts }) => ({
       what: `${hosts} hat einen qnetd, der nicht läuft.`,
       next: 'Starten Sie ihn. Die Knoten verbinden sich von selbst; starten Sie bis dahin keinen neu.',

@@ -61,6 +61,10 @@ export const EN: Words = {
       what: `${hosts} does not answer.`,
       next: 'Check its power and its network. Until it is back, do not restart any node.',
     }),
+    arbiter_replaced: ({ hosts }) => ({
+      what: `${hosts} gives no votes and does not let Umpire in, so it was probably reinstalled or replaced.`,
+      next: 'If so, make sure that the old host is off for good, and rebuild the arbiter, as root if it is Umpire’s own server. Until then, do not restart any node.',
+    }),
     qnetd_stopped: ({ hosts }) => ({
       what: `${hosts} has a qnetd that is not running.`,
       next: 'Start it. The nodes reconnect by themselves; until then, do not restart any.',

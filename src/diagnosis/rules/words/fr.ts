@@ -61,6 +61,10 @@ export const FR: Words = {
       what: `${hosts} ne répond pas.`,
       next: 'Vérifiez son alimentation et son réseau. D’ici là, ne redémarrez aucun nœud.',
     }),
+    arbiter_replaced: ({ hosts }) => ({
+      what: `${hosts} ne donne aucune voix et ne laisse pas entrer Umpire : il a sans doute été réinstallé ou remplacé.`,
+      next: 'Si c’est le cas, assurez-vous que l’ancien hôte est définitivement éteint, puis reconstruisez l’arbitre, en tant que root si c’est le serveur d’Umpire. D’ici là, ne redémarrez aucun nœud.',
+    }),
     qnetd_stopped: ({ hosts }) => ({
       what: `${hosts} a un qnetd qui ne tourne pas.`,
       next: 'Démarrez-le. Les nœuds se reconnectent d’eux-mêmes ; d’ici là, n’en redémarrez aucun.',
