@@ -29,7 +29,7 @@ export type CertificateAuthority = Row<typeof CertificateAuthority>;
 
 /**
  * `reserved`: the serial is recorded, but nothing is signed yet. `issued`: signed; if its job was given up, it may be in use. `installed`: in a live NSS database. `superseded`: a
- * rotation replaced it and deleted its key. `discarded`: issued for a change that was undone, and removed from the host. `revoked`: its
+ * rotation replaced it and deleted its key, though a host that is restored from a backup may have it again. `discarded`: issued for a change that was undone, and removed from the host. `revoked`: its
  * arbiter refuses it, even if it has not expired.
  */
 export type CertificateState = 'reserved' | 'issued' | 'installed' | 'superseded' | 'discarded' | 'revoked';

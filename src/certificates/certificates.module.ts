@@ -8,6 +8,7 @@ import { CaKeys } from './ca-keys.ts';
 import { CertificatesController } from './certificates.controller.ts';
 import { CertificatesStore } from './certificates.store.ts';
 import { RevocationListsStore } from './revocation-lists.store.ts';
+import { FollowRestoredHosts } from './follow-restored-hosts.ts';
 import { Generations } from './generations.ts';
 import { IssueCertificate } from './issue-certificate.ts';
 import { ImportRevocations } from './import-revocations.ts';
@@ -42,6 +43,7 @@ import { WatchCertificates } from './watch-certificates.ts';
     ImportRevocations,
     SightingsStore,
     RecordSightings,
+    FollowRestoredHosts,
     ScanHost,
     RecordExpiry,
     WatchCertificates,
@@ -59,6 +61,7 @@ import { WatchCertificates } from './watch-certificates.ts';
     ImportRevocations,
     RefusedClients,
     WatchCertificates,
+    FollowRestoredHosts,
   ],
 })
 export class CertificatesModule {}

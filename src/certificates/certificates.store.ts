@@ -55,6 +55,16 @@ export class CertificatesStore {
     return oldestFirst(session, { clusterId, purpose: 'client', state: 'installed', ...ownedBy(scope) });
   }
 
+  /** All that these CAs have issued for a node, or for an arbiter, which has no cluster. */
+  ofHost(
+    session: Session,
+    { nodeId, clusterId }: { readonly nodeId: string; readonly clusterId: string | null },
+    caIds: readonly string[],
+  ): Promise<Certificate[]> {
+    const owner = clusterId === null ? { purpose: 'server' as const } : { clusterId };
+    return oldestFirst(session, { ...owner, nodeId, caId: In([...caIds]) });
+  }
+
   /** The certificates that the nodes of a cluster may have received from a job that was given up. */
   unrecordedOf(session: Session, scope: Scope, clusterId: string): Promise<Certificate[]> {
     return oldestFirst(session, { clusterId, purpose: 'client', state: 'issued', ...ownedBy(scope) });

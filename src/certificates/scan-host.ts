@@ -1,11 +1,15 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Finding } from '../kernel/finding.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
 import { DAY_MS, HOUR_MS, plus, type Clock } from '../kernel/time.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { HostRefusal, HostSession } from '../inventory/hosts/host-session.ts';
 import { ReachHosts } from '../inventory/hosts/reach-hosts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { SshFailure } from '../platform/ssh/ssh-failure.ts';
+import { FollowRestoredHosts, type Daemon } from './follow-restored-hosts.ts';
 import { RecordSightings } from './record-sightings.ts';
 import { databaseUnreadable, readCertificates, type SeenCertificate } from './seen-certificates.ts';
 import { SightingsStore, type ScannedHost } from './sightings.store.ts';
@@ -21,6 +25,9 @@ export class ScanHost {
     private readonly sightings: SightingsStore,
     private readonly reach: ReachHosts,
     private readonly record: RecordSightings,
+    private readonly restored: FollowRestoredHosts,
+    private readonly arbiters: ArbitersStore,
+    private readonly clusters: ClustersStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -43,21 +50,30 @@ export class ScanHost {
     });
   }
 
-  private async scan(
-    { host, nodeId }: ScannedHost,
-    signal: AbortSignal,
-  ): Promise<readonly SeenCertificate[] | Finding> {
+  private async scan(scanned: ScannedHost, signal: AbortSignal): Promise<readonly SeenCertificate[] | Finding> {
+    const { host, nodeId } = scanned;
     const connections = this.reach.connections([host]);
     try {
       const session = new HostSession(host.id, host.address, connections, null, signal);
-      return (
-        (await readCertificates(session, nodeId === null ? 'arbiter' : 'node')) ?? databaseUnreadable(host.address)
-      );
+      const read = () => readCertificates(session, nodeId === null ? 'arbiter' : 'node');
+      return (await this.restored.read(await this.daemonsOn(scanned), read)) ?? databaseUnreadable(host.address);
     } catch (thrown) {
       if (thrown instanceof SshFailure || thrown instanceof HostRefusal) return thrown.finding;
       throw thrown;
     } finally {
       await connections.closeAll();
     }
+  }
+
+  private async daemonsOn({ host: { id: hostId }, clusterId }: ScannedHost): Promise<Daemon[]> {
+    const session = this.database.read;
+    if (clusterId === null)
+      return (await this.arbiters.instancesOf(session, EVERYTHING, hostId)).map(({ id }) => ({
+        hostId,
+        clusterId,
+        instanceId: id,
+      }));
+    const cluster = await this.clusters.find(session, EVERYTHING, clusterId);
+    return cluster ? [{ hostId, clusterId, instanceId: cluster.instanceId }] : [];
   }
 }

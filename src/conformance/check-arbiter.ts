@@ -95,7 +95,7 @@ export class CheckArbiter {
     const read = (sections: Sections): InstanceProbe => instanceProbe(sections, arbiter.name);
     const found = await gatherFacts(session, SCRIPTS.lookConformanceInstance, this.clock, read, [place.key]);
     if (!('facts' in found)) return found;
-    const database = { host: arbiter.name, path: place.database, instance, clusterId: null };
+    const database = { host: arbiter.name, hostId: arbiter.id, path: place.database, instance, clusterId: null };
     const clusters = await this.clusters.ofInstance(this.database.read, EVERYTHING, instance.id);
     const visitorIds = await this.dependencies.visitorIdsOf(this.database.read, instance.id);
     const expected = [...(await this.clusters.findAll(this.database.read, EVERYTHING, visitorIds)), ...clusters];

@@ -65,13 +65,13 @@ export class CheckCluster {
 
   private async node(
     { cluster, arbiter: entry, instance }: ServedCluster,
-    { address, via }: Node,
+    { id, address, via }: Node,
     arbiter: NodeSeen['arbiter'],
     session: HostSession,
   ): Promise<Probed<NodeSeen>> {
     const found = await gatherFacts(session, SCRIPTS.lookConformanceNode, this.clock, nodeProbe);
     if (!('facts' in found)) return found;
-    const database = { host: address, path: DatabaseDirectory.qdevice, instance, clusterId: cluster.id };
+    const database = { host: address, hostId: id, path: DatabaseDirectory.qdevice, instance, clusterId: cluster.id };
     return {
       seen: {
         address,

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { CertificatesStore } from '../certificates/certificates.store.ts';
+import { FollowRestoredHosts } from '../certificates/follow-restored-hosts.ts';
 import { readCertificates, type SeenCertificate } from '../certificates/seen-certificates.ts';
 import type { CertificateDatabase, InstalledCertificate } from './rules/certificate-checks.ts';
 import type { DatabaseSide } from '../corosync/nss/nss-listing.ts';
@@ -12,6 +13,7 @@ import { SshFailure } from '../platform/ssh/ssh-failure.ts';
 
 interface DatabaseLocation {
   readonly host: string;
+  readonly hostId: string;
   readonly path: string;
   readonly instance: Pick<QnetdInstance, 'id'>;
   readonly clusterId: string | null;
@@ -23,13 +25,15 @@ export class InstalledCertificates {
   constructor(
     private readonly database: Database,
     private readonly certificates: CertificatesStore,
+    private readonly restored: FollowRestoredHosts,
   ) {}
 
   async read(
     session: HostSession,
-    { host, path, instance, clusterId }: DatabaseLocation,
+    { host, hostId, path, instance, clusterId }: DatabaseLocation,
   ): Promise<CertificateDatabase> {
-    const seen = await this.seen(session, path, clusterId === null ? 'arbiter' : 'node');
+    const read = () => this.seen(session, path, clusterId === null ? 'arbiter' : 'node');
+    const seen = await this.restored.read([{ hostId, clusterId, instanceId: instance.id }], read);
     if (seen === null) return { host, path, certificates: null };
     const sha256s = seen.map(({ description }) => description.sha256);
     const certificates = await this.certificates.withFingerprints(this.database.read, EVERYTHING, sha256s);
@@ -52,6 +56,7 @@ export class InstalledCertificates {
         origin: originOf({ isKnown: Boolean(certificate ?? authority), issuer, validity }),
         belongs: trusted.some(({ id }) => id === caId),
         revoked: certificate !== undefined && (certificate.revokedAt !== null || certificate.state === 'revoked'),
+        replaced: certificate?.state === 'superseded',
       };
     });
     return { host, path, certificates: compared };

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { CampaignsModule } from './campaigns/campaigns.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
@@ -25,6 +26,7 @@ import { WatchRenewals } from './watch-renewals.ts';
     CustomersModule,
     ArbitersModule,
     ClustersModule,
+    CertificatesModule,
     VotesModule,
     MaintenanceModule,
     FreezeModule,

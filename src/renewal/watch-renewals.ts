@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Inject, Injectable, Logger, type OnApplicationBootstrap, type OnModuleInit } from '@nestjs/common';
+import { FollowRestoredHosts } from '../certificates/follow-restored-hosts.ts';
 import { isInFuture } from '../kernel/clock-change.ts';
 import { FlightsStore } from './campaigns/flights.store.ts';
 import { chooseNow, Flights } from './rules/choose.ts';
@@ -58,6 +59,7 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
     private readonly flights: FlightsStore,
     private readonly freezes: FreezeStore,
     private readonly ends: JobEnds,
+    private readonly restored: FollowRestoredHosts,
     private readonly queue: WorkQueue,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
@@ -73,6 +75,10 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
       process: (_, { signal }) => this.pass(signal).then(() => 'done'),
     });
     this.ends.listen((job) => void this.afterJob(job.clusterId ?? job.instanceId ?? ''));
+    this.restored.listen(async (tx, targetId) => {
+      await this.renewals.recheck(tx, targetId, this.clock.now());
+      tx.afterCommit(() => void this.queue.wake(WATCH, FLEET).catch((thrown: unknown) => this.log.warn(thrown)));
+    });
   }
 
   async onApplicationBootstrap(): Promise<void> {

@@ -18,6 +18,8 @@ export interface InstalledCertificate {
   readonly belongs: boolean;
   /** Issued by this service and revoked since. */
   readonly revoked: boolean;
+  /** On record as replaced, so that neither renewal nor alerts watch it. */
+  readonly replaced: boolean;
 }
 
 export interface CertificateDatabase {
@@ -71,13 +73,15 @@ export const ownCertificate = (
 ): Verdict => {
   if (certificates === null) return unknown({ database: path, ...NOT_READ });
   const shown = certificates.filter((one) => one.nickname === nickname);
-  const good = (one: InstalledCertificate): boolean => one.belongs && !one.revoked && isInTime(one.validity, now);
+  const good = (one: InstalledCertificate): boolean =>
+    one.belongs && !one.revoked && !one.replaced && isInTime(one.validity, now);
   return metIf(shown.length > 0 && shown.every(good), fix, {
     database: path,
     shown: shown.map(line),
     origin: shown.map(({ origin, belongs }) => (belongs ? 'ours' : origin === 'ours' ? 'of another qnetd' : origin)),
     ends: shown.map(({ validity }) => (validity ? iso(validity.notAfter) : 'unreadable')),
     revoked: shown.some(({ revoked }) => revoked),
+    ...(shown.some(({ replaced }) => replaced) && { replaced: true }),
   });
 };
 

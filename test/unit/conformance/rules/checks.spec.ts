@@ -181,6 +181,7 @@ describe('a qnetd instance', () => {
     ['ended', certificate({ validity: { notBefore: plus(NOW, -9 * DAY_MS), notAfter: plus(NOW, -DAY_MS) } }), 'failed'],
     ['unreadable', certificate({ validity: null }), 'failed'],
     ['revoked', certificate({ revoked: true }), 'failed'],
+    ['on record as replaced', certificate({ replaced: true }), 'failed'],
     ['from another instance', certificate({ belongs: false, trust: ',,' }), 'failed'],
     ['not there', certificate({ nickname: 'another' }), 'failed'],
   ])('fails if its server certificate is %s', (_, one, result) => {

@@ -144,6 +144,7 @@ export const certificate = (change: Partial<InstalledCertificate> = {}): Install
   origin: 'ours',
   belongs: true,
   revoked: false,
+  replaced: false,
   ...change,
 });
 const ca = certificate({ nickname: 'QNet CA', trust: 'T,,', isCa: true });
