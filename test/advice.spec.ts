@@ -40,6 +40,7 @@ const IN_SUITES = Object.entries({
   'ha.spec.ts': 'guests_frozen ha_disarmed',
   'hand-over.spec.ts': 'stock_qnetd_kept hand_over_too_slow',
   'hosts.spec.ts': 'arbiter_system_unsupported',
+  'leaving-firewall.spec.ts': 'firewall_not_moved firewall_not_updated',
   'life/events.ts': 'rename_pending',
   'named-arbiter.spec.ts': 'arbiter_address_loopback',
   'offboarding.spec.ts': 'node_left_behind corosync_to_be_started',

@@ -53,6 +53,7 @@ import { CaTrust } from './steps/certificates/ca-trust.ts';
 import { ServerCertificates } from './steps/former-hosts/server-certificates.ts';
 import { CheckArbiterPort } from './steps/port/check-arbiter-port.ts';
 import { DecideAdmitted } from './steps/port/decide-admitted.ts';
+import { LeaveFirewall } from './steps/port/leave-firewall.ts';
 import { FirewallRules } from './steps/port/firewall-rules.ts';
 import { ConnectedClients } from './steps/qnetd/connected-clients.ts';
 import { InstanceContents } from './steps/qnetd/instance-contents.ts';
@@ -121,6 +122,7 @@ const NODE_ACCESS = [AuthorizedKeys, KeyUsersStore, RemoveKey, RemoveTunnel, Dep
     ...NODE_ACCESS,
     { provide: JobKinds, useFactory: (...kinds: JobKind[]) => new JobKinds(kinds), inject: Object.values(KINDS) },
     DecideAdmitted,
+    LeaveFirewall,
     FirewallRules,
     ProofsStore,
     ProveWithoutJob,

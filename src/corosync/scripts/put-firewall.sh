@@ -1,12 +1,20 @@
 # shellcheck shell=sh disable=SC2154
 # Restricts a qnetd port to these addresses and this service; existing connections stay open. Prints this service's source address.
-# Arguments: INSTANCE PORT (see qnetd-instance.sh) [keep]. With `keep`, addresses that are already admitted stay.
+# Arguments: INSTANCE PORT (see qnetd-instance.sh) [keep|remove]. With `keep`, addresses that are already admitted stay. With
+# `remove`, all stay except the given ones, and a port without a firewall gets none.
 # Payload: the addresses and ranges, one per line.
 qnetd_instance "$1"
 firewall_of "$2"
 service=$(service_address)
-asked=$(printf '%s\n%s\n' "$PAYLOAD_ADMITTED" "$service" | sed '/^$/d' | sort -u)
-[ "${3:-}" != keep ] || asked=$(printf '%s\n%s\n' "$asked" "$(firewall_admitted)" | sed '/^$/d' | sort -u)
+case ${3:-} in
+  keep) asked=$(printf '%s\n' "$PAYLOAD_ADMITTED" && firewall_admitted) ;;
+  remove)
+    [ -e "$rules_file" ] || exit 0
+    asked=$(firewall_admitted | grep -vFx -e "$PAYLOAD_ADMITTED" || true)
+    ;;
+  *) asked=$PAYLOAD_ADMITTED ;;
+esac
+asked=$(printf '%s\n%s\n' "$asked" "$service" | sed '/^$/d' | sort -u)
 if systemctl -q is-active "$qnetd_unit"; then
   clients=$(qnetd_count)
   connected=$(timeout -s KILL 5 corosync-qnetd-tool -p "$qnetd_socket" -l 2>/dev/null |

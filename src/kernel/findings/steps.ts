@@ -107,6 +107,19 @@ export const STEPS = {
       `Port ${port} of "${subject}" has no firewall, so there is nothing to do.`,
     remedy: ONLY_WHO_IS_ADMITTED,
   },
+  firewall_not_moved: {
+    message: (_subject: string, { port, command }: { port: number; command: string }) =>
+      `The cluster leaves a port with a firewall for port ${port}, which has none. To close that one too, for all its clusters, run this after the move: ${command}`,
+    remedy: 'After the move, run the command in the message, if all sites on the new port have fixed addresses.',
+    see: ['how-to/arbiters.md#close-its-ports'],
+  },
+  firewall_not_updated: {
+    message: (_subject: string, { detail }: Detail) =>
+      `The firewall still admits the nodes that have left. ${detail} Run "umpire firewall" for that qnetd to update it.`,
+    remedy:
+      'No vote is affected. Run `umpire firewall` for that qnetd. It admits the nodes of an off-boarded cluster until that is removed.',
+    see: ['how-to/arbiters.md#close-its-ports'],
+  },
   firewall_shuts_out: {
     script: quoteScript,
     message: (_subject: string, { detail }: Detail & { strangers: readonly string[] }) =>

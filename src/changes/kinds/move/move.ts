@@ -13,6 +13,7 @@ import { distrustCertificates } from '../../steps/certificates/distrust-certific
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { deviceStages } from '../../steps/device/device-stages.ts';
 import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
+import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
 import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../../steps/watchdogs/watchdogs.ts';
 import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
@@ -56,6 +57,7 @@ export class Move implements JobKind<Options> {
     private readonly clusters: ClustersStore,
     private readonly certificates: CertificatesStore,
     private readonly port: CheckArbiterPort,
+    private readonly firewall: LeaveFirewall,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -92,7 +94,7 @@ export class Move implements JobKind<Options> {
       toInstanceId: to.id,
     };
     const clients = { to: { arbiter: target.arbiter, instance: to }, nodes: asClients(nodes, cluster, openHost) };
-    return this.port.requireReachable(plan, request, clients);
+    return this.port.requireReachable(await this.firewall.afterChange(plan, target, to, nodes), request, clients);
   }
 }
 

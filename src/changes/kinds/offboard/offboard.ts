@@ -27,6 +27,7 @@ import { awaitConfig, guardConfig, writeConfig } from '../../steps/config/corosy
 import { keepConfig } from '../../steps/config/keep-config.ts';
 import { reloadConfig } from '../../steps/config/reload-config.ts';
 import { holdQdevice, stopQdevice } from '../../steps/device/qdevice.ts';
+import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
 import { revokeAgents } from '../../steps/revoke-agents.ts';
 import { watchdogOptions, watchdogsWithoutDevice } from '../../steps/watchdogs/watchdogs.ts';
 import { restoresTwoNode } from '../../../corosync/conf/edit.ts';
@@ -86,6 +87,7 @@ export class Offboard implements JobKind<Options> {
     private readonly certificates: CertificatesStore,
     private readonly agents: AgentTokensStore,
     private readonly departure: Departure,
+    private readonly firewall: LeaveFirewall,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -97,7 +99,8 @@ export class Offboard implements JobKind<Options> {
     const cluster = clusterOf(request.target);
     const unknown = request.options.absentNodes.filter((id) => !cluster.nodes.some((node) => node.id === id));
     if (unknown.length > 0) return refusal([unknownNode(cluster.name, unknown)]);
-    const plan = await this.planCleanUp(request, cluster);
+    const cleanUp = await this.planCleanUp(request, cluster);
+    const plan = request.options.arbiterGone ? cleanUp : await this.firewall.afterOffboarding(cleanUp, request.target);
     return this.departure.appendTo(plan, cluster, request.options);
   }
 

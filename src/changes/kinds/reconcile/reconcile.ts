@@ -28,6 +28,7 @@ import type { DeviceWork } from '../../steps/device/rules/device-work.ts';
 import { enableQdevice } from '../../steps/enable-at-boot.ts';
 import { arrivalStage } from '../../steps/former-hosts/stages.ts';
 import { CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
+import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
 import { watchdogsWithDevice } from '../../steps/watchdogs/watchdogs.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import type { Cluster, Node } from '../../../inventory/clusters/cluster.entity.ts';
@@ -54,6 +55,7 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     private readonly port: CheckArbiterPort,
     private readonly departure: CheckDeparture,
     private readonly access: Departure,
+    private readonly firewall: LeaveFirewall,
   ) {}
 
   /** The records may be out of date, so `FindNodes` has the nodes that it finds prove it instead. */
@@ -75,7 +77,13 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     const work = planWork(request, to.value, inspected.value, decision);
     const left = hasError(work.findings) ? [] : await this.formerNodeFindings(request.target, inspected.value);
     const all = [...work.findings, ...left, ...findings, ...inspected.findings, ...leaving];
-    const plan = { ...work, findings: all, quorum };
+    const planned = { ...work, findings: all, quorum };
+    const plan = await this.firewall.afterChange(
+      planned,
+      request.target,
+      to.value.instance,
+      seenNodes(situation.nodes),
+    );
     const nodes = inspected.value.members
       .filter(({ id }) => decision.start.some((node) => node.id === id))
       .map((member) => ({ ...member, name: member.record.name }));

@@ -78,3 +78,12 @@ export type Stage = readonly UnstagedStep[];
 /** Numbers the stages. Empty ones are left out. */
 export const inStages = (...stages: readonly Stage[]): PlannedStep[] =>
   stages.filter((steps) => steps.length > 0).flatMap((steps, stage) => steps.map((step) => ({ ...step, stage })));
+
+/** Adds stages after the last one of a plan. */
+export const withLastStages = (plan: Plan, ...stages: readonly Stage[]): Plan => {
+  const next = (plan.steps.at(-1)?.stage ?? -1) + 1;
+  return {
+    ...plan,
+    steps: [...plan.steps, ...inStages(...stages).map((step) => ({ ...step, stage: step.stage + next }))],
+  };
+};

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { inStages, isAllowed, type Plan } from '../../rules/jobs/plan.ts';
+import { isAllowed, withLastStages, type Plan } from '../../rules/jobs/plan.ts';
 import type { Access } from './access.ts';
 import { removeKeyStep, removeTunnelStep } from './remove-access-steps.ts';
 import { RemoveKey } from './remove-key.ts';
@@ -72,8 +72,6 @@ export class Departure {
       const step = access === this.keys ? removeKeyStep : removeTunnelStep;
       return [step(address, id, { clusterId })];
     });
-    const next = (plan.steps.at(-1)?.stage ?? -1) + 1;
-    const last = inStages(...stages).map((step) => ({ ...step, stage: step.stage + next }));
-    return { ...adding(left), steps: [...plan.steps, ...last] };
+    return withLastStages(adding(left), ...stages);
   }
 }

@@ -40,6 +40,16 @@ export class FirewallRules {
     if (service.length > 0) await this.note(work, service, true);
   }
 
+  /** No longer admits these addresses, if the port has a firewall. One from which a client is connected stays. */
+  async remove(
+    { host, qnetd }: Pick<Work, 'host' | 'qnetd'>,
+    port: number,
+    addresses: readonly string[],
+  ): Promise<void> {
+    const payload = payloadOf({ port, admitted: addresses });
+    await host().change(SCRIPTS.putFirewall, { args: [qnetd.key, String(port), 'remove'], payload });
+  }
+
   async drop({ host, input }: Work): Promise<void> {
     await host().change(SCRIPTS.dropFirewall, { args: [String(input.port)] });
   }

@@ -19,7 +19,7 @@ export interface PortFirewall {
 export const firewallCommand = (arbiterAddress: string, customer: string | null): string =>
   `umpire firewall ${quoted(arbiterAddress)}${customer === null ? '' : ` --customer ${quoted(customer)}`}`;
 
-const admitCommand = ({ command }: PortFirewall, addresses: readonly string[]): string =>
+export const admitCommand = ({ command }: PortFirewall, addresses: readonly string[]): string =>
   `${command} --admit ${addresses.join(',')}`;
 const offCommand = ({ command }: PortFirewall): string => `${command} --off`;
 

@@ -47,6 +47,7 @@ const run = (script: Script, args: readonly string[], admitted: readonly string[
 };
 const put = (...admitted: readonly string[]) => run(SCRIPTS.putFirewall, ['5410', '5410'], admitted);
 const putKeeping = (...admitted: readonly string[]) => run(SCRIPTS.putFirewall, ['5410', '5410', 'keep'], admitted);
+const remove = (...addresses: readonly string[]) => run(SCRIPTS.putFirewall, ['5410', '5410', 'remove'], addresses);
 const admit = (...admitted: readonly string[]) => run(SCRIPTS.admitNodes, ['5410'], admitted);
 const file = (path: string) => readFile(join(host.directory, 'etc', path), 'utf8').catch(() => null);
 const rules = () => file('umpire-firewall/5410.nft');
@@ -68,6 +69,19 @@ describe('the firewall of a port', () => {
   it('is closed for an IP version that no client uses', async () => {
     await put('10.77.1.1');
     expect(await rules()).toContain('iif != "lo" meta nfproto ipv6 tcp dport 5410 drop');
+  });
+
+  it('loses only the given addresses, and none from which a client is connected', async () => {
+    await put('10.77.1.1', '10.77.1.10', '10.77.1.2');
+    await connected('::ffff:10.77.1.2');
+    for (const addresses of [[], ['10.77.1.1', '10.77.1.2'], ['10.77.1.1']])
+      expect(await remove(...addresses)).toMatchObject({ exitCode: 0, stderr: '' });
+    expect(await rules()).toContain('ip saddr != { 10.77.1.10,10.77.1.2 } drop');
+  });
+
+  it('is not installed by the removal of an address', async () => {
+    expect(await remove('10.77.1.1')).toMatchObject({ exitCode: 0 });
+    expect(await rules()).toBeNull();
   });
 
   it('is not installed if it would cut a connection, and nothing is written', async () => {
