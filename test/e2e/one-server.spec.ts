@@ -70,6 +70,13 @@ describe.skipIf(labObstacle() !== null)('One server that is both Umpire and the 
     expect(await lab.cluster('duo').nodes[0]?.readFile('/etc/corosync/corosync.conf')).toContain('port: 80\n');
   });
 
+  it('has a backup of its arbiter and its cluster within minutes', async () => {
+    const drill = () => umpire('restore --drill "$(ls -t /var/backups/umpire/*.sqlite | head -1)"');
+    await expect
+      .poll(async () => (await drill()).stdout, { timeout: 180_000, interval: 10_000 })
+      .toContain('arbiters: 1, clusters: 1');
+  });
+
   it('is replaced by a new server, with nothing but a backup and the key file', async () => {
     const succeeds = async (line: string): Promise<string> => {
       const { exitCode, stdout, stderr } = await run(`PATH=$PATH:/usr/local/bin; ${line}`);

@@ -1,8 +1,6 @@
-import type { CertificateState } from '../certificate.entity.ts';
-
 interface Issued {
   readonly sha256: string | null;
-  readonly state: CertificateState;
+  readonly state: string;
 }
 
 /** One daemon presents another of its certificates than the records say. */

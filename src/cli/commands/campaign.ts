@@ -105,6 +105,7 @@ const start = async (
   const plan = (await umpire.campaigns.create({ ...request, dryRun: true })) as Waves;
   const waves = plan.waves
     .map((wave, at) => `${at === 0 ? 'Canaries' : `Wave ${at + 1}`}: ${wave.clusters.map(fullName).join(', ')}`)
+    .concat(plan.findings ? findingsText(plan.findings) : [])
     .join('\n');
   if (flags.plan) {
     terminal.done(waves, plan);

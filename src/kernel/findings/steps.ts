@@ -108,9 +108,12 @@ export const STEPS = {
     remedy: ONLY_WHO_IS_ADMITTED,
   },
   firewall_not_moved: {
-    message: (_subject: string, { port, command }: { port: number; command: string }) =>
-      `The cluster leaves a port with a firewall for port ${port}, which has none. To close that one too, for all its clusters, run this after the move: ${command}`,
-    remedy: 'After the move, run the command in the message, if all sites on the new port have fixed addresses.',
+    message: messageByReason({
+      'one-cluster': (_subject, { port, command }: { port: number; command: string }) =>
+        `The cluster leaves a port with a firewall for port ${port}, which has none. To close that one too, for all its clusters, run this after the move: ${command}`,
+      'port-shared': 'The cluster loses its firewall, because it will share its new port with clusters that have none.',
+    }),
+    remedy: 'After the move, close the new port with `umpire firewall`, if all sites there have fixed addresses.',
     see: ['how-to/arbiters.md#close-its-ports'],
   },
   firewall_not_updated: {

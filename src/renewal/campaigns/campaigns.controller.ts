@@ -62,7 +62,7 @@ export class CampaignsController {
     const asked = await this.requestCampaign.run(caller, body);
     if (asked.kind === 'waves') {
       response.status(200);
-      return presentWaves(asked.turns);
+      return presentWaves(asked.turns, asked.findings);
     }
     if (asked.kind === 'approval') {
       response.status(201).setHeader('Location', `/v1/approvals/${asked.approval.id}`);

@@ -13,6 +13,7 @@ import { progressOf } from './rules/progress.ts';
 import { CLIENT_MODES } from './rules/rollover.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
+import type { Finding } from '../../kernel/finding.ts';
 import { confirmed, findingSchema, outline, time, uuid } from '../../platform/http/schemas.ts';
 import type { Campaign, CampaignMember } from './campaign.entity.ts';
 import { outlineOfWaves } from './outline-of-waves.ts';
@@ -119,6 +120,10 @@ const clusterInWave = withNames({ clusterId: uuid, name: z.string(), customerId:
 
 export const wavesSchema = resource('Waves', {
   waves: z.array(z.object({ wave: z.int(), clusters: z.array(clusterInWave) })),
+  findings: z
+    .array(findingSchema)
+    .optional()
+    .describe('Warnings about what the campaign does; missing if there are none.'),
   outline,
 });
 
@@ -225,10 +230,11 @@ export const presentMember = ({ campaignId: _, options: __, ...member }: Campaig
   jobId: member.state === 'waiting' ? null : member.jobId,
 });
 
-export const presentWaves = (turns: readonly Turn[]) => ({
+export const presentWaves = (turns: readonly Turn[], findings: readonly Finding[]) => ({
   waves: [...Map.groupBy(turns, ({ wave }) => wave)].map(([wave, ofOne]) => ({
     wave,
     clusters: ofOne.map(({ target: { id: clusterId, name, customerId } }) => ({ clusterId, name, customerId })),
   })),
+  ...(findings.length > 0 && { findings }),
   outline: outlineOfWaves(turns),
 });

@@ -7,17 +7,19 @@ import { Database } from '../../platform/database/database.ts';
 import { customerOf } from '../../kernel/scope.ts';
 import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
 import { requireConfirmed } from '../../kernel/outline.ts';
+import type { Finding } from '../../kernel/finding.ts';
 import { conflict } from '../../kernel/refusal.ts';
 import type { Campaign } from './campaign.entity.ts';
 import { newCampaign, presentWaves, type NewCampaign } from './campaigns.schema.ts';
 import { CampaignsStore } from './campaigns.store.ts';
 import type { Turn } from './members.ts';
 import { outlineOfWaves } from './outline-of-waves.ts';
+import { PlanMove } from './plan-move.ts';
 import { StartCampaign } from './start-campaign.ts';
 import { StartRollover } from './start-rollover.ts';
 
 export type Asked =
-  | { readonly kind: 'waves'; readonly turns: readonly Turn[] }
+  | { readonly kind: 'waves'; readonly turns: readonly Turn[]; readonly findings: readonly Finding[] }
   | { readonly kind: 'campaign'; readonly campaign: Campaign }
   | { readonly kind: 'approval'; readonly approval: Approval };
 
@@ -31,6 +33,7 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
     private readonly campaigns: CampaignsStore,
     private readonly startCampaign: StartCampaign,
     private readonly startRollover: StartRollover,
+    private readonly moves: PlanMove,
     private readonly approvals: RequestApproval,
     private readonly works: ApprovableChanges,
   ) {}
@@ -41,7 +44,10 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
 
   /** @throws what `StartCampaign` and `StartRollover` throw */
   async run(caller: Caller, asked: NewCampaign): Promise<Asked> {
-    if (asked.dryRun) return { kind: 'waves', turns: await this.turnsOf(caller, asked) };
+    if (asked.dryRun) {
+      const turns = await this.turnsOf(caller, asked);
+      return { kind: 'waves', turns, findings: await this.warningsOf(asked, turns) };
+    }
     const before = await this.approvals.askedBefore(caller);
     if (before) return { kind: 'approval', approval: before };
     const begun = await this.begunBefore(caller);
@@ -59,7 +65,7 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
       customerId: customerOf(caller.scope),
       subject: asked.reason,
       request: asked,
-      plan: presentWaves(turns),
+      plan: presentWaves(turns, await this.warningsOf(asked, turns)),
       digest: digestOf(asked, turns),
     });
     return { kind: 'approval', approval };
@@ -87,6 +93,11 @@ export class RequestCampaign implements ApprovableChange, OnModuleInit {
     return asked.kind === 'ca-rollover'
       ? this.startRollover.waves(caller, asked)
       : this.startCampaign.waves(caller, asked);
+  }
+
+  private async warningsOf(asked: NewCampaign, turns: readonly Turn[]): Promise<Finding[]> {
+    const clusters = turns.map(({ target }) => target);
+    return asked.kind === 'move' ? this.moves.warnings(this.database.read, asked, clusters) : [];
   }
 
   private start(caller: Caller, asked: NewCampaign): Promise<Campaign> {

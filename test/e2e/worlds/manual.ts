@@ -26,6 +26,6 @@ export const MANUAL: Worlds = {
   },
   tutorial: { clusters: [ACME_PVE], arbiter: 'fresh', minutes: 2 },
   'command-line': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', spareArbiter: true, minutes: 3, isQuick: true },
-  'one-server': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1 },
+  'one-server': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
   install: { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 10 },
 };

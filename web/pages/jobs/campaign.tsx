@@ -39,22 +39,25 @@ const PACE = [
   pace('perCustomer', t('At once for one customer')),
 ];
 
-const WavesPlan = ({ request, plan: { waves, outline } }: { request: NewCampaign; plan: Waves }) => {
+const WavesPlan = ({ request, plan: { waves, findings = [], outline } }: { request: NewCampaign; plan: Waves }) => {
   const n = new Set(waves.flatMap(({ clusters }) => clusters.map(({ clusterId }) => clusterId))).size;
   const start = async (): Promise<void> => {
     const answer = (await umpire.campaigns.create({ ...request, confirmed: outline })) as Campaign | Approval;
     go(`/${'digest' in answer ? 'approvals' : 'campaigns'}/${answer.id}`);
   };
   const intro = (
-    <ol>
-      {waves.map(({ clusters }) => (
-        <li>
-          {clusters.length > 8
-            ? t('{n} cluster|{n} clusters', { n: clusters.length })
-            : clusters.map(({ name }) => name).join(', ')}
-        </li>
-      ))}
-    </ol>
+    <>
+      <ol>
+        {waves.map(({ clusters }) => (
+          <li>
+            {clusters.length > 8
+              ? t('{n} cluster|{n} clusters', { n: clusters.length })
+              : clusters.map(({ name }) => name).join(', ')}
+          </li>
+        ))}
+      </ol>
+      <Findings of={findings} />
+    </>
   );
   return <Form intro={intro} button={t('Start for {n} cluster|Start for {n} clusters', { n })} submit={start} />;
 };

@@ -62,7 +62,7 @@ export class LeaveFirewall {
     const firewall = await this.firewalls.of(to);
     const ranges = rangesToMove(target.instance, waysIn(nodes));
     const command = ranges.length > 0 ? admitCommand(firewall, ranges) : firewall.command;
-    return warning('firewall_not_moved', name, { port: to.port, command });
+    return warning('firewall_not_moved', name, { reason: 'one-cluster', port: to.port, command });
   }
 }
 

@@ -32,4 +32,9 @@ it('a move takes a firewall along only if every cluster on the new port had one 
   };
   expect(await firewallsFor(closed)).toHaveLength(1);
   expect(await firewallsFor(closed, open)).toEqual([]);
+
+  const warningsFor = (...moved: (typeof open)[]) =>
+    umpire.app.get(PlanMove, { strict: false }).warnings(database.read, { toArbiterId } as NewMove, moved);
+  expect(await warningsFor(closed)).toEqual([]);
+  expect(await warningsFor(closed, open)).toMatchObject([{ code: 'firewall_not_moved', subject: closed.name }]);
 });
