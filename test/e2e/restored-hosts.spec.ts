@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import type { Conformance, Renewal } from '../../client/umpire.ts';
+import type { Conformance, Plan, Renewal } from '../../client/umpire.ts';
 import { DAY_MS, MINUTE_MS } from '../../src/kernel/time.ts';
 import { User } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
@@ -78,10 +78,15 @@ describeWorld('Hosts that are restored from before their last renewal', options,
   });
 
   it('get new certificates before those expire (invariant 17)', async () => {
-    const { lab, service } = world();
+    const { client, lab, service } = world();
     const leastDaysLeft = async () => (Math.min(...(await shown()).map(({ endsAt }) => endsAt)) - time.now()) / DAY_MS;
+    // For a minute after qnetd was restarted by hand, jobs are refused.
+    const plan = () => client.post<Plan>('/v1/jobs', { kind: 'rotate', clusterId, dryRun: true });
+    await expect.poll(plan, PATIENTLY).toMatchObject({ allowed: true });
     await time.forward(lab, service, 10 * DAY_MS);
-    await expect.poll(listed, PATIENTLY).toEqual({});
+    const pending = async () =>
+      (await client.get<{ items: Renewal[] }>('/v1/renewals')).items.filter(({ state }) => state !== 'resting');
+    await expect.poll(pending, PATIENTLY).toEqual([]);
     expect(await leastDaysLeft()).toBeGreaterThan(360);
     expect(await handshakesOf(lab, ['duo'])).toEqual({ 'duo-1': 'accepted', 'duo-2': 'accepted' });
   });
