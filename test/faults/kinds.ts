@@ -1,3 +1,5 @@
+import { allOf, DEVICE, disabled, enabled, masked, OWN_QNETD, SHARED_QNETD, stopped, type Damage } from './damage.ts';
+
 /**
  * The state of a cluster or the arbiter before and after a job. A cluster that is `reporting` has an agent on each node, one that is
  * `overlapping` trusts two generations of the CA, one that is `moved` is served by its customer's own qnetd. An arbiter that is
@@ -39,11 +41,13 @@ export interface JobKindRow {
   readonly givesVote: boolean;
   /** Whether there has to be a next generation of the CA. */
   readonly needsNextCa?: boolean;
+  /** What is done to every host before the job. Such a job is only tried backwards. */
+  readonly damage?: Damage;
   readonly options: (place: Place) => Readonly<Record<string, unknown>>;
 }
 
 /** Every kind that the service has (kinds.spec.ts), in the order of a cluster's life. */
-export const KINDS: readonly JobKindRow[] = [
+const ON_SOUND_HOSTS: readonly JobKindRow[] = [
   { kind: 'prepare-arbiter', on: 'arbiter', from: 'fresh', to: 'prepared', givesVote: false, options: () => ({}) },
   { kind: 'prove-arbiter', on: 'arbiter', from: 'prepared', to: 'prepared', givesVote: false, options: () => ({}) },
   {
@@ -181,11 +185,33 @@ export const KINDS: readonly JobKindRow[] = [
   },
 ];
 
+const damaged = (name: string, like: string, damage: Damage, stage?: Stage): JobKindRow[] =>
+  ON_SOUND_HOSTS.filter(({ kind }) => kind === like).map((row) => ({
+    ...row,
+    ...(stage && { from: stage, to: stage }),
+    kind: name,
+    asks: row.asks ?? row.kind,
+    damage,
+  }));
+
+export const KINDS: readonly JobKindRow[] = [
+  ...ON_SOUND_HOSTS,
+  ...damaged('prepare-stopped', 'prepare-arbiter', stopped(SHARED_QNETD), 'prepared'),
+  ...damaged('prepare-masked', 'prepare-arbiter', allOf(stopped(SHARED_QNETD), masked(SHARED_QNETD)), 'prepared'),
+  ...damaged('prepare-instance-stopped', 'prepare-instance', stopped(OWN_QNETD), 'isolated'),
+  ...damaged('retire-stopped', 'retire-instance', allOf(stopped(OWN_QNETD), disabled(OWN_QNETD))),
+  ...damaged('onboard-enabled', 'onboard', enabled(DEVICE)),
+  ...damaged('reconcile-stopped', 'reconcile', stopped(DEVICE), 'onboarded'),
+  ...damaged('reconcile-masked', 'reconcile', allOf(stopped(DEVICE), disabled(DEVICE), masked(DEVICE)), 'onboarded'),
+  ...damaged('move-disabled', 'move', disabled(DEVICE)),
+  ...damaged('offboard-disabled', 'offboard', disabled(DEVICE)),
+];
+
 /**
  * The shortest sequence of jobs from one stage to another.
  * @returns an empty list for the same stage; null if there is no path
  */
-export const wayBetween = (from: Stage, to: Stage, kinds = KINDS): readonly JobKindRow[] | null => {
+export const wayBetween = (from: Stage, to: Stage, kinds = ON_SOUND_HOSTS): readonly JobKindRow[] | null => {
   if (from === to) return [];
   const elsewhere = kinds.filter((row) => row.from !== from);
   const ways = kinds.flatMap((row) => {

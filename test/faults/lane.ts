@@ -128,6 +128,13 @@ export class Lane {
     return FIRST_PORT + Number(this.hosts[0]?.address.split('.')[2]);
   }
 
+  /** Runs a line of shell, if there is one, on every host. */
+  async run(line: string | undefined): Promise<void> {
+    if (line === undefined) return;
+    this.#looked = null;
+    await Promise.all(this.hosts.map((host) => host.run(line)));
+  }
+
   /** A snapshot of the hosts, cached until something is done to them. */
   async look(): Promise<Snapshot> {
     return (this.#looked ??= await snapshotOf(this.hosts));

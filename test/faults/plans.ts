@@ -1,3 +1,4 @@
+import { until } from '../lab/waiting.ts';
 import { partOf, type KindPlan } from './cell.ts';
 import { KINDS, type JobKindRow } from './kinds.ts';
 import type { Lane } from './lane.ts';
@@ -19,10 +20,14 @@ const plansOn = async (lane: Lane, kinds: readonly string[]): Promise<KindPlan[]
   const onLane = KINDS.filter(({ on }) => (on === 'arbiter') === (lane.shape.nodes === 0));
   for (const row of onLane.filter(({ kind }) => kinds.includes(kind))) {
     await lane.bring(row.from);
+    await lane.run(row.damage?.cause);
     plans.push(await planOf(lane, row));
+    await lane.run(row.damage?.repair);
   }
   return plans;
 };
+
+const PATIENCE = { withinMs: 30_000, everyMs: 2_000 };
 
 interface DryRun {
   readonly steps: readonly { readonly name: string; readonly subject: string; readonly lasting: boolean }[];
@@ -30,12 +35,14 @@ interface DryRun {
 
 const planOf = async (lane: Lane, row: JobKindRow): Promise<KindPlan> => {
   await lane.service();
-  const { steps } = await lane.client.post<DryRun>('/v1/jobs', { ...(await lane.jobOf(row)), dryRun: true });
-  if (steps.length === 0) throw new Error(`the service plans no step of ${row.kind} on ${lane.name}`);
+  const dryRun = async () => lane.client.post<DryRun>('/v1/jobs', { ...(await lane.jobOf(row)), dryRun: true });
+  // A qnetd that a repair has started counts as flapping for some seconds.
+  await until(`the service plans ${row.kind} on ${lane.name}`, async () => (await dryRun()).steps.length > 0, PATIENCE);
+  const { steps } = await dryRun();
   const rows = steps.map(({ name, subject, lasting }) => ({
     step: name,
     part: partOf(subject, lane.name, lane.nodeAddresses),
     lasting,
   }));
-  return { kind: row.kind, shape: lane.shape.name, rows };
+  return { kind: row.kind, shape: lane.shape.name, rows, ...(row.damage && { ways: ['undo'] }) };
 };

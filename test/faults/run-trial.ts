@@ -41,6 +41,7 @@ export const runTrial = async (lane: Lane, trial: Trial): Promise<CellResult[]> 
   const expected = await lane.expected(kind.to);
   await lane.bring(kind.from);
   const service = await lane.service({ redis: fault.redis ?? false });
+  await lane.run(kind.damage?.cause);
   const before = await lane.look();
   const from = Date.now();
   const run = await runJob(lane, service, trial, fault, kind);
@@ -63,6 +64,7 @@ export const runTrial = async (lane: Lane, trial: Trial): Promise<CellResult[]> 
   };
   const verdict = judge(evidence);
   lane.stage = verdict.outcome === 'FAILED' && !verdict.blind ? null : stage;
+  if (lane.stage !== null && last !== 'done') await lane.run(kind.damage?.repair);
   const { end, thawed } = run;
   return cells.map((cell) => ({
     id: idOf(cell),

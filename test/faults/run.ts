@@ -40,18 +40,19 @@ const inLab = async (clusters: readonly string[]): Promise<number> => {
 
 interface MatrixFlags {
   readonly only?: string;
+  readonly kinds?: string;
   readonly continue?: string;
   readonly lanes: string;
   readonly repeats?: boolean;
   readonly singly?: boolean;
 }
 
-const matrix = async (flags: MatrixFlags, kinds?: readonly string[]): Promise<number> => {
+const matrix = async (flags: MatrixFlags): Promise<number> => {
   if (!process.env[INSIDE]) return inLab(clustersFor(Number(flags.lanes)));
   const isChosen = (cell: Cell): boolean => (flags.only ?? '').split(',').every((text) => idOf(cell).includes(text));
   const passed = await runMatrix({
     isChosen,
-    kinds,
+    kinds: flags.kinds?.split(','),
     repeats: flags.repeats ?? false,
     singly: flags.singly ?? false,
     say,
@@ -79,6 +80,7 @@ program
   .command('matrix', { isDefault: true })
   .description('faults at each step of each kind of job')
   .option('--only <text>', 'the cells whose id contains all of these comma-separated texts')
+  .option('--kinds <names>', 'only these comma-separated rows of kinds.ts, which saves planning the others')
   .option('--repeats', 'each fault at each step of each kind, also where kinds share a step')
   .option('--singly', 'each cell in a job of its own, to find out which fault did the damage')
   .option('--continue <file>', 'skips the cells in this results file, and appends to it')
@@ -93,7 +95,7 @@ program
   .action(async () => {
     const cells = runsEverything
       ? matrix({ lanes: '4' })
-      : matrix({ lanes: '1', only: '/do/,/effected/kill-9' }, ['onboard']);
+      : matrix({ lanes: '1', only: '/do/,/effected/kill-9', kinds: 'onboard' });
     const kills = process.env[INSIDE] ? 0 : durability({ kills: runsEverything ? '10' : '3' });
     process.exitCode = (await Promise.all([cells, kills])).find((code) => code !== 0) ?? 0;
   });

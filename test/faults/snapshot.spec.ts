@@ -10,10 +10,16 @@ const host = (entries: Record<string, string>, changes: Partial<HostSnapshot> = 
   tree: { digest: '', entries },
   config: 'version: *',
   packages: 'corosync 3',
+  running: 'corosync.service',
   ...changes,
 });
 
 describe('Two snapshots', () => {
+  it('differ if an undo has left a daemon running', () => {
+    const after = host({}, { running: 'corosync-qdevice.service corosync.service' });
+    expect(differencesOf([host({})], [after])).toEqual([expect.stringContaining('runs "corosync-qdevice.service')]);
+  });
+
   it('match despite the files that every job regenerates', () => {
     const one = host({ [`/etc/corosync/qdevice/net/nssdb.umpire-${ID}/key4.db`]: `file 600 0:0 ${HASH}` });
     const other = host({

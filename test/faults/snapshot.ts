@@ -9,22 +9,26 @@ export interface HostSnapshot {
   readonly config: string;
   /** dpkg's own files cannot be compared, because their order depends on its last run. */
   readonly packages: string;
+  /** The services of corosync that run. */
+  readonly running: string;
 }
 
 export type Snapshot = readonly HostSnapshot[];
 
 const CONFIG = '/etc/corosync/corosync.conf';
 const COMPARED_APART = [CONFIG, '/etc/pve/corosync.conf', '/var/lib/dpkg/status', '/var/lib/dpkg/status-old'];
+const RUNNING = "systemctl list-units --plain --no-legend --state=active 'corosync*.service' 'umpire-qnetd@*' | cut -d ' ' -f 1 | xargs";
 
 export const snapshotOf = (hosts: readonly LabHost[]): Promise<Snapshot> =>
   Promise.all(
     hosts.map(async (host) => {
-      const [tree, config, packages] = await Promise.all([
+      const [tree, config, packages, running] = await Promise.all([
         host.tree(),
         host.run(['cat', CONFIG], { allowFailure: true }),
         host.run('dpkg-query -W | sort'),
+        host.run(RUNNING),
       ]);
-      return { host: host.name, tree, config: withoutVersion(config.stdout), packages: packages.stdout };
+      return { host: host.name, tree, config: withoutVersion(config.stdout), packages: packages.stdout, running: running.stdout.trim() };
     }),
   );
 
@@ -45,6 +49,7 @@ export const differencesOf = (expected: Snapshot, found: Snapshot, { alike = fal
       ),
       ...(one.config === other.config ? [] : [`${CONFIG} differs by more than its version`]),
       ...(one.packages === other.packages ? [] : ['other packages are installed']),
+      ...(alike || one.running === other.running ? [] : [`runs "${other.running}" instead of "${one.running}"`]),
     ].map((line) => `${one.host}: ${line}`);
   });
 

@@ -42,6 +42,7 @@ const LOOKS = [
   'config-state.sh',
   'look-gates.sh',
   'look-rejoin.sh',
+  'look-unit.sh',
   'look-clients.sh',
   'look-lines.sh',
   'gather-certificates.sh',
@@ -199,9 +200,10 @@ export class FakeHosts {
 
   /** @param instance the last argument of an arbiter probe; the nonce if the probe is about the host itself */
   private ofArbiter(instance = ''): Record<string, ToolOutput> {
+    const unit = /^\d{4}$/.test(instance) ? `umpire-qnetd@${instance}.service` : 'corosync-qnetd.service';
     return {
       ...this.ofHost(ARBITER_ADDRESS, ['corosync-qnetd', 'libnss3-tools']),
-      units: told('Id=corosync-qnetd.service\nActiveState=active\nUnitFileState=enabled\n'),
+      units: told(`Id=${unit}\nActiveState=active\nUnitFileState=enabled\n`),
       database: told(`link ${this.cluster.qnetd.database}\n`),
       ...this.cluster.arbiterView(/^\d{4}$/.test(instance) ? instance : undefined),
     };
@@ -211,10 +213,11 @@ export class FakeHosts {
     const bytes = Buffer.from(node.config, 'latin1');
     const version = `totem.config_version (u64) = ${node.runningVersion}\n`;
     const device = node.runsDevice ? 'active' : 'inactive';
+    const boot = node.runsDevice || node.hasCertificates ? 'enabled' : 'disabled';
     return {
       ...this.ofHost(node.address, node.packages),
       units: told(
-        `Id=corosync.service\nActiveState=active\nUnitFileState=enabled\n\nId=corosync-qdevice.service\nActiveState=${device}\n`,
+        `Id=corosync.service\nActiveState=active\nUnitFileState=enabled\n\nId=corosync-qdevice.service\nActiveState=${device}\nUnitFileState=${boot}\n`,
       ),
       config: told(bytes.toString('base64')),
       runningVersion: told(version),
@@ -284,6 +287,7 @@ export class FakeHosts {
       case 'build-database.sh':
       case 'remove-certificates.sh':
         return told('');
+      case 'restore-unit.sh':
       case 'start-instance.sh':
       case 'stop-instance.sh':
       case 'delete-instance.sh':
@@ -431,6 +435,8 @@ export class FakeHosts {
         return told('');
       case 'start-agent.sh':
         return node.agent ? told('') : refusing('agent_not_started');
+      case 'await-cast.sh':
+      case 'restore-unit.sh':
       case 'refuse-servers.sh':
       case 'trust-certificate.sh':
       case 'forget-packages.sh':

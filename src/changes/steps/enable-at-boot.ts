@@ -16,7 +16,7 @@ export const enableQnetd = hostStep({
     await host().change(SCRIPTS.enableQnetd, { args: [qnetd.key, input.address] });
   },
 
-  /** The clusters of this qnetd need that, however the job ends. */
+  /** See `note-unit`. */
   undo: null,
 });
 
@@ -29,6 +29,6 @@ export const enableQdevice = hostStep({
     await host().change(SCRIPTS.enableQdevice);
   },
 
-  /** The node needs that, however the job ends. */
+  /** See `note-unit`. */
   undo: null,
 });

@@ -1,11 +1,14 @@
 # shellcheck shell=sh disable=SC2154
 # Restores the options and the unit of the shared qnetd. Arguments: WAS-ENABLED WAS-ACTIVE (yes or no)
+# [keep-setup], for one that was ours before
 qnetd_instance stock
 file=/etc/default/corosync-qnetd
-if [ -e "$file.before-umpire" ]; then mv -f "$file.before-umpire" "$file"; fi
-drop_guard
+if [ "${3:-}" != keep-setup ]; then
+  if [ -e "$file.before-umpire" ]; then mv -f "$file.before-umpire" "$file"; fi
+  drop_guard
+fi
 [ "$1" = yes ] || rm -f "/etc/systemd/system/multi-user.target.wants/$qnetd_unit"
-# This arbiter serves none of our clusters yet, so any clients were here before us. We must not cost them their vote.
+# We must not cost any client its vote.
 clients=$(qnetd_count)
 [ "${clients:-0}" -eq 0 ] || exit 0
 # One that ran before and does not answer may have clients too.

@@ -15,6 +15,7 @@ import { deviceStages } from '../../steps/device/device-stages.ts';
 import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
 import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
 import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../../steps/watchdogs/watchdogs.ts';
+import { noteDevices } from '../../steps/note-unit.ts';
 import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
@@ -107,6 +108,7 @@ const stepsFor = (
   const { votes, sides } = decision;
   const device = cluster.device ?? deviceFor(nodes.length);
   return inStages(
+    noteDevices(nodes, true),
     ...deviceStages(
       { ...request, cluster, nodes, watchdogs, to: { arbiter, instance: to } },
       {

@@ -18,6 +18,7 @@ import { decideCleanUp, decideOffboarding, type OffboardingDecision } from './ru
 import { isAlreadyRemoved, isRenamed } from './rules/rules.ts';
 import type { OffboardingSituation } from './rules/situation.ts';
 import { setAsideDatabase } from './set-aside-database.ts';
+import { deviceStateOf } from '../../rules/gates/own-device.ts';
 import { seenNodes, type SeenNode } from '../../rules/gates/situation.ts';
 import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../../rules/jobs/plan.ts';
 import { Departure } from '../../steps/access/departure.ts';
@@ -30,6 +31,7 @@ import { holdQdevice, stopQdevice } from '../../steps/device/qdevice.ts';
 import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
 import { revokeAgents } from '../../steps/revoke-agents.ts';
 import { watchdogOptions, watchdogsWithoutDevice } from '../../steps/watchdogs/watchdogs.ts';
+import { hasUnusualUnit, noteDevice } from '../../steps/note-unit.ts';
 import { restoresTwoNode } from '../../../corosync/conf/edit.ts';
 import { DatabaseDirectory } from '../../../corosync/qnetd/nss.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
@@ -193,8 +195,11 @@ const stepsFor = (
   );
 };
 
+const isStopped = (node: SeenNode): boolean => deviceStateOf(node) === 'stopped';
+
 const removal = (name: string, change: ConfigChange, present: readonly SeenNode[], isGone: boolean): Stage[] => [
-  ...present.map((node) => [holdQdevice(node.address, node.id, { arbiterGone: isGone || isRenamed(node, name) })]),
+  present.filter((node) => isStopped(node) || hasUnusualUnit(node, true)).map(noteDevice),
+  ...present.map((node) => [holdQdevice(node.address, node.id, { arbiterGone: isGone || isRenamed(node, name), wasStopped: isStopped(node) })]),
   [guardConfig(name, change)],
   writeConfig(change),
   reloadConfig(change),

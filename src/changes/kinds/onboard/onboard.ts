@@ -11,6 +11,7 @@ import { recordOf, recordNodes } from '../../steps/device/record-nodes.ts';
 import { recordOnboarding } from '../../steps/device/record-onboarding.ts';
 import { asClients, CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
 import { watchdogOptions, watchdogsWithDevice, type WatchdogPlan } from '../../steps/watchdogs/watchdogs.ts';
+import { noteDevices } from '../../steps/note-unit.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { error, hasError, type Finding } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';
@@ -67,6 +68,7 @@ const stepsFor = (
   const hasNewIds = cluster.nodes.some(({ nodeId }, at) => nodeId !== null && nodeId !== found[at]?.nodeId);
   return inStages(
     hasNewIds ? [recordNodes(name, { name, kind, nodes: found })] : [],
+    noteDevices(nodes, false),
     ...deviceStages(
       { ...request, cluster, nodes, watchdogs, to: request.target },
       { device, votes, edit: { ...decision, how: 'add' }, certify: nodes, start: nodes, stop: [], sides: null },

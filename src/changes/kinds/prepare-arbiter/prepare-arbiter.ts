@@ -5,9 +5,10 @@ import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
 import { customerOption } from '../../engine/plan/instance-of-job.ts';
 import { PlanNewHost } from './plan-new-host.ts';
 import { recordPreparation } from './record-preparation.ts';
-import { clientsOf, mayServeClusters, obstaclesOf, servesOurs, unknownCertificate } from './rules/obstacles.ts';
+import { clientsOf, hasOurDatabase, mayServeClusters, obstaclesOf, servesOurs, unknownCertificate } from './rules/obstacles.ts';
 import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../../rules/jobs/plan.ts';
 import { enableQnetd } from '../../steps/enable-at-boot.ts';
+import { noteUnit } from '../../steps/note-unit.ts';
 import { InstanceContents } from '../../steps/qnetd/instance-contents.ts';
 import { proveQnetd } from '../../steps/qnetd/probe-qnetd.ts';
 import { probedPort } from '../../steps/qnetd/probed-port.ts';
@@ -68,20 +69,22 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     const isServing = mayServeClusters(facts, placeOf(instance).unit);
     const unrecorded = isServing ? await this.contents.standbyCertificate(facts) : null;
     if (!unrecorded && clientsOf(facts) > 0) return refusal([unknownCertificate(arbiter.name)]);
-    const steps = await (unrecorded ? this.adopt(request, unrecorded.id, stage) : this.stepsFor(request, facts, stage));
+    const steps = await (unrecorded ? this.adopt(request, facts, unrecorded.id, stage) : this.stepsFor(request, facts, stage));
     return { steps, findings, quorum: null, otherHost };
   }
 
   /** A job that was given up, or that a restore has forgotten, has started this qnetd. It keeps running with its certificate. */
-  private async adopt(request: Request, keptCertificateId: string, beforeStart: Stage): Promise<PlannedStep[]> {
+  private async adopt(request: Request, facts: ArbiterFacts, keptCertificateId: string, beforeStart: Stage): Promise<PlannedStep[]> {
     const { arbiter, instance } = request.target;
     const { id, name } = arbiter;
+    const { unit } = placeOf(instance);
     const replacedId = instance.state === 'prepared' ? instance.serverCertificateId : null;
     return inStages(
       ...(await this.contents.revocationStages(instance, arbiter)),
       ...(await this.contents.portStages(request, arbiter)),
       beforeStart,
       [proveQnetd(name, id, { ...probedPort(arbiter, instance), keptCertificateId })],
+      facts.units.get(unit)?.enabled === 'enabled' ? [] : [noteUnit(name, id, { unit })],
       enabling(arbiter),
       [recordPreparation(name, { instanceId: instance.id, keptCertificateId, replacedId })],
     );
@@ -92,14 +95,21 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     const { id, name } = arbiter;
     const { packages, contents, tidying, keptCertificateId } = await this.contents.plan(request, arbiter, facts);
     const unit = facts.units.get(placeOf(instance).unit);
-    const before = { wasEnabled: unit?.enabled === 'enabled', wasActive: unit?.active === 'active' };
+    const before = {
+      wasEnabled: unit?.enabled === 'enabled',
+      wasActive: unit?.active === 'active',
+      wasSetUp: instance.state === 'prepared' && !awaitsNewHost(instance) && hasOurDatabase(facts),
+    };
+    const isMasked = unit?.enabled.startsWith('masked') ?? false;
+    const isUnusual = isMasked || (!before.wasEnabled && (before.wasActive || before.wasSetUp));
     const quietStock = (await this.arbiters.instanceFor(this.database.read, id, null)) === null;
     const replacedId = instance.state === 'prepared' ? instance.serverCertificateId : null;
     return inStages(
       packages,
       ...contents,
       beforeStart,
-      unit?.enabled.startsWith('masked') ? enabling(arbiter) : [],
+      isUnusual ? [noteUnit(name, id, { unit: placeOf(instance).unit })] : [],
+      isMasked ? enabling(arbiter) : [],
       [startQnetd(name, id, { ...before, wasOurs: servesOurs(facts), quietStock, address: voteAddressOf(arbiter) })],
       [proveQnetd(name, id, { ...probedPort(arbiter, instance), keptCertificateId })],
       tidying,

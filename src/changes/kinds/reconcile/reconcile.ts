@@ -30,6 +30,7 @@ import { arrivalStage } from '../../steps/former-hosts/stages.ts';
 import { CheckArbiterPort } from '../../steps/port/check-arbiter-port.ts';
 import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
 import { watchdogsWithDevice } from '../../steps/watchdogs/watchdogs.ts';
+import { noteDevices } from '../../steps/note-unit.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import type { Cluster, Node } from '../../../inventory/clusters/cluster.entity.ts';
 import { recordChanges, type FoundCluster } from '../../../inventory/clusters/rules/found-cluster.ts';
@@ -150,16 +151,19 @@ const planWork = (
     [records, unused, work.start, work.stop, watchdogs.before, watchdogs.after.flat()].every(
       ({ length }) => length === 0,
     );
-  const enabling = nodesToEnable(nodes, work).map(({ address, id }) => enableQdevice(address, id));
+  const toEnable = nodesToEnable(nodes, work);
+  const enabling = toEnable.map(({ address, id }) => enableQdevice(address, id));
   const installing = supportPlanned(found.name, nodes.filter(lacksSupport));
   if (isRight) {
     const findings = enabling.length > 0 || installing.length > 0 ? installing : [nothingToDo(found.name)];
-    return { steps: inStages(enabling, supportStage(nodes), arrivalStage(target)), findings };
+    const steps = inStages(noteDevices(toEnable, true), enabling, supportStage(nodes), arrivalStage(target));
+    return { steps, findings };
   }
   const scene = { ...request, cluster: { ...cluster, ...found }, nodes, to, watchdogs };
   return {
     steps: inStages(
       records.length > 0 ? [recordNodes(found.name, found)] : [],
+      noteDevices(nodes, work.sides !== null),
       enabling,
       ...deviceStages(scene, work, ...recordStages(target, found, work, unused)),
       usesStockQnetd && !options.keepStockQnetd ? [retireStockQnetd(target.arbiter.name, target.arbiter.id)] : [],

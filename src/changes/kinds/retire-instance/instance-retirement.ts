@@ -17,20 +17,20 @@ interface Input {
 }
 
 /** See `startQnetd`: when the last instance stops, Debian's own service runs again. */
-type StopInput = Pick<RunInput, 'quietStock' | 'address'>;
+type StopInput = Pick<RunInput, 'quietStock' | 'address'> & { readonly wasStopped?: boolean };
 
 /** Stops a customer's own qnetd, now and at boot. The script refuses while clients are connected. */
 export const stopInstance = hostStep({
   name: 'stop-instance',
   title: 'Stop qnetd',
-  undoTitle: 'Start it again',
+  undoTitle: 'Start it again, if it was running',
 
   async do({ host, qnetd }: HostStepWork<StopInput>): Promise<void> {
     await host().change(SCRIPTS.stopInstance, { args: [qnetd.key] });
   },
 
   async undo({ host, qnetd, input }: HostStepWork<StopInput>): Promise<void> {
-    await startInstance(host(), qnetd, input);
+    await startInstance(host(), qnetd, input, input.wasStopped);
   },
 });
 

@@ -8,6 +8,7 @@ import { arbiterLeftBehind, notGone } from '../../rules/gates/gone-arbiter.ts';
 import { hostFindings } from '../../rules/gates/host-gates.ts';
 import { inStages, refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { needsOf, stillNeeded } from '../../steps/former-hosts/rules/needs.ts';
+import { noteUnit } from '../../steps/note-unit.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
 import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
@@ -59,8 +60,12 @@ export class RetireInstance implements JobKind<Options> {
     const findings = [...hostFindings(found.found.facts, name), ...connectedFindings(name, found.found.facts)];
     if (hasError(findings)) return refusal(findings);
     const shared = await this.arbiters.instanceFor(this.database.read, id, null);
+    const { unit } = found.place;
+    const state = found.found.facts.units.get(unit);
+    const wasStopped = state?.active !== 'active';
     const steps = inStages(
-      [stopInstance(name, id, { quietStock: shared === null, address: voteAddressOf(arbiter) })],
+      wasStopped || state.enabled !== 'enabled' ? [noteUnit(name, id, { unit })] : [],
+      [stopInstance(name, id, { quietStock: shared === null, address: voteAddressOf(arbiter), wasStopped })],
       recorded,
       // There is no way back from here.
       [deleteInstance(name, id)],

@@ -1,5 +1,5 @@
 import { StepFailure, type StepWork } from '../../engine/step.ts';
-import { startDevice } from '../../steps/device/qdevice.ts';
+import { awaitVote } from '../../steps/device/qdevice.ts';
 import { prepareNode, sendOrder, type HandedNode } from '../../steps/hand-over/node-orders.ts';
 import type { Order } from '../../steps/hand-over/rules/protocol.ts';
 import { sendOrders } from '../../steps/hand-over/send-orders.ts';
@@ -32,7 +32,7 @@ export const restartInHandOver = async (
   if (!isRestarted && progress.order && progress.order.kind !== 'claim') await run(work, clients, progress, null);
   await finish(work, nodes);
   // Only clusters that are connected again are checked before an ordinary restart. After a restart, `confirm-clients` checks them.
-  if (!isRestarted) await succeeds(onEach(nodes, ({ hostId }) => startDevice(work.hostOf(hostId))));
+  if (!isRestarted) await succeeds(onEach(nodes, ({ hostId }) => awaitVote(work.hostOf(hostId))));
   await succeeds(onEach(nodes, ({ hostId }) => work.hostOf(hostId).change(SCRIPTS.leave)));
   return isRestarted;
 };

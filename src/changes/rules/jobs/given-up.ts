@@ -13,6 +13,7 @@ export interface GivenUpJob extends ReportedJob {
 const PREPARATIONS: ReadonlySet<string> = new Set([
   'record-nodes',
   'cancel-timer',
+  'note-unit',
   'enable-qdevice',
   'install-packages',
   'install-support',

@@ -20,6 +20,16 @@ export const startDevice = async (host: HostSession, votes?: number): Promise<vo
   await host.change(SCRIPTS.startQdevice, { args, timeoutMs: (VOTE_S + 15) * 1000 });
 };
 
+/** Waits for the vote of a device that was started. */
+export const awaitVote = async (host: HostSession): Promise<void> => {
+  await host.change(SCRIPTS.awaitCast, { args: [String(VOTE_S)], timeoutMs: (VOTE_S + 15) * 1000 });
+};
+
+/** Stops a device that a hand-over has started. Whether it starts at boot is left to `note-unit`. */
+export const stopDeviceAgain = async (host: HostSession, votes: number): Promise<void> => {
+  await host.change(SCRIPTS.stopQdevice, { args: [String(votes), 'keep-enabled'] });
+};
+
 /** Starts the device on one node and waits until it has cast its vote twice in a row. */
 export const startQdevice = hostStep({
   name: 'start-qdevice',
@@ -40,6 +50,7 @@ export const startQdevice = hostStep({
 interface HoldInput {
   /** If true, the device cannot cast a vote when it runs again. */
   readonly arbiterGone?: boolean;
+  readonly wasStopped?: boolean;
 }
 
 /**
@@ -58,6 +69,7 @@ export const holdQdevice = hostStep({
   /** If the device never stopped, this only checks its vote. */
   async undo({ host, input }: HostStepWork<HoldInput>): Promise<void> {
     await host().change(SCRIPTS.releaseQdevice);
+    if (input.wasStopped) return;
     try {
       await startDevice(host());
     } catch (thrown) {

@@ -2,7 +2,7 @@ import type { ConfigChange } from '../../engine/config/config-change.ts';
 import { jobStep } from '../../engine/declare-step.ts';
 import { StepFailure, type StepWork } from '../../engine/step.ts';
 import { restoreConfig } from '../config/corosync-config.ts';
-import { startDevice } from '../device/qdevice.ts';
+import { startDevice, stopDeviceAgain } from '../device/qdevice.ts';
 import { loadConfig } from './load-config.ts';
 import { sendOrder, type HandedNode } from './node-orders.ts';
 import type { Goal, Order, Side } from './rules/protocol.ts';
@@ -45,7 +45,7 @@ export const handOverDevices = jobStep({
     await onEach(work.input.nodes, async ({ hostId, was, votes }) => {
       // In a split cluster, each attempt would wait in vain on the losing half.
       if (was === 'voting') await startDevice(work.hostOf(hostId), votes);
-      if (was === 'stopped') await work.hostOf(hostId).change(SCRIPTS.stopQdevice, { args: [String(votes)] });
+      if (was === 'stopped') await stopDeviceAgain(work.hostOf(hostId), votes);
     });
   },
 });

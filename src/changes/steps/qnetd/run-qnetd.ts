@@ -10,6 +10,8 @@ export interface RunInput {
   readonly wasActive: boolean;
   /** Whether it already ran with the settings of this service. Missing in old jobs. */
   readonly wasOurs?: boolean;
+  /** Whether an earlier job has set it up on this host, even if it did not run. Missing in old jobs. */
+  readonly wasSetUp?: boolean;
   /** Whether to stop Debian's service, which nobody should use if all customers have instances of their own. */
   readonly quietStock?: boolean;
   /** What the nodes have as `host:`. Missing in old jobs. */
@@ -23,8 +25,10 @@ export const startInstance = async (
   host: HostSession,
   { key }: InstancePlace,
   { quietStock = false, address = '' }: Pick<RunInput, 'quietStock' | 'address'>,
+  keepsStopped = false,
 ): Promise<void> => {
-  await host.change(SCRIPTS.startInstance, { args: [key, yes(quietStock), address] });
+  const args = [key, yes(quietStock), address, ...(keepsStopped ? ['keep-stopped'] : [])];
+  await host.change(SCRIPTS.startInstance, { args });
 };
 
 /** Makes qnetd require TLS and run unprivileged, now and at boot. */
@@ -42,7 +46,9 @@ export const startQnetd = hostStep({
   async undo({ host, qnetd, input }: HostStepWork<RunInput>): Promise<void> {
     const isStock = qnetd.key === STOCK_INSTANCE.key;
     if (input.wasActive && (input.wasOurs || !isStock)) return;
-    if (isStock) await host().change(SCRIPTS.stopQnetd, { args: [yes(input.wasEnabled), yes(input.wasActive)] });
-    else await host().change(SCRIPTS.stopInstance, { args: [qnetd.key] });
+    // Debian enables its own unit, but only a job enables that of a customer.
+    const keep = input.wasSetUp || (input.wasEnabled && !isStock) ? ['keep-setup'] : [];
+    if (isStock) await host().change(SCRIPTS.stopQnetd, { args: [yes(input.wasEnabled), yes(input.wasActive), ...keep] });
+    else await host().change(SCRIPTS.stopInstance, { args: [qnetd.key, ...keep] });
   },
 });

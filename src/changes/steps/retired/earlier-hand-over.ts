@@ -4,7 +4,7 @@ import { disarm } from '../../engine/config/restore-timer.ts';
 import { jobStep } from '../../engine/declare-step.ts';
 import { StepFailure, type StepWork } from '../../engine/step.ts';
 import { restoreConfig } from '../config/corosync-config.ts';
-import { startDevice } from '../device/qdevice.ts';
+import { startDevice, stopDeviceAgain } from '../device/qdevice.ts';
 import { prepareNode, sendOrder, type HandedNode } from '../hand-over/node-orders.ts';
 import type { Order } from '../hand-over/rules/protocol.ts';
 import type { QnetdAddress } from '../hand-over/rules/sides.ts';
@@ -67,7 +67,7 @@ jobStep({
     await onEach(nodes, async ({ hostId, was, votes }) => {
       await hostOf(hostId).change(SCRIPTS.finishDevice);
       if (was === 'voting') await startDevice(hostOf(hostId));
-      if (was === 'stopped') await hostOf(hostId).change(SCRIPTS.stopQdevice, { args: [String(votes)] });
+      if (was === 'stopped') await stopDeviceAgain(hostOf(hostId), votes);
     });
   },
 });

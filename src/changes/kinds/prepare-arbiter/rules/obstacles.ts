@@ -4,9 +4,11 @@ import type { ArbiterFacts } from '../../../../corosync/facts/arbiter-facts.ts';
 import { STOCK_INSTANCE } from '../../../../corosync/qnetd/instance-place.ts';
 import { error, type Finding } from '../../../../kernel/finding.ts';
 
+export const hasOurDatabase = ({ database }: ArbiterFacts): boolean => database.startsWith('link nssdb.umpire-');
+
 /** Whether this service installed the database, and the daemon requires TLS. */
-export const servesOurs = ({ database, status }: ArbiterFacts): boolean =>
-  database.startsWith('link nssdb.umpire-') && status.kind === 'known' && status.value.tls === 'required';
+export const servesOurs = (facts: ArbiterFacts): boolean =>
+  hasOurDatabase(facts) && facts.status.kind === 'known' && facts.status.value.tls === 'required';
 
 export const clientsOf = ({ status }: ArbiterFacts): number =>
   status.kind === 'known' ? status.value.connectedClients : 0;

@@ -1,0 +1,41 @@
+/** A state that somebody has left the hosts in before a job, and that its undo has to restore. Both are lines of shell. */
+export interface Damage {
+  readonly cause: string;
+  readonly repair: string;
+}
+
+export const DEVICE = 'corosync-qdevice.service';
+export const SHARED_QNETD = 'corosync-qnetd.service';
+/** The first port that an arbiter gives to a customer. */
+export const OWN_QNETD = 'umpire-qnetd@5410.service';
+
+const linkOf = (unit: string): string => `/etc/systemd/system/multi-user.target.wants/${unit}`;
+
+export const stopped = (unit: string): Damage => ({
+  cause: `systemctl stop ${unit}`,
+  repair: `systemctl reset-failed; systemctl start ${unit}`,
+});
+
+/** `systemctl disable` and `enable` would also change the SysV links. */
+export const disabled = (unit: string): Damage => ({
+  cause: `mv ${linkOf(unit)} /run/link`,
+  repair: `mv /run/link ${linkOf(unit)}`,
+});
+
+export const enabled = (unit: string): Damage => ({
+  cause: `ln -s /lib/systemd/system/${unit} ${linkOf(unit)}`,
+  repair: `rm ${linkOf(unit)}`,
+});
+
+export const masked = (unit: string): Damage => ({
+  cause: `systemctl mask ${unit}`,
+  repair: `systemctl unmask ${unit}`,
+});
+
+export const allOf = (...damages: readonly Damage[]): Damage => ({
+  cause: damages.map(({ cause }) => cause).join(' && '),
+  repair: damages
+    .map(({ repair }) => repair)
+    .toReversed()
+    .join(' && '),
+});
