@@ -21,6 +21,7 @@ import { TrustCa } from './kinds/trust-ca/trust-ca.ts';
 import { Verify } from './kinds/verify/verify.ts';
 // No kind plans these steps.
 import './engine/config/cancel-timer.ts';
+import './engine/config/old-draft.ts';
 import './steps/retired/earlier-hand-over.ts';
 import './steps/retired/guard-devices.ts';
 import './steps/retired/join-instance.ts';

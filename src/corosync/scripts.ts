@@ -141,6 +141,8 @@ export const SCRIPTS = {
   removeCertificates: changing('remove-certificates'),
   writeConfig: composed('write-config', 'change', 'timer', 'arm-restore', 'pve-lock', 'swap-config'),
   swapConfig: changing('swap-config', 'pve-lock'),
+  awaitPveLock: changing('await-pve-lock', 'pve-lock'),
+  removeDraft: changing('remove-draft'),
   disarmRestore: changing('disarm-restore', 'timer'),
   reload: changing('reload'),
   rejoinNode: changing('rejoin-node', 'version-exit'),

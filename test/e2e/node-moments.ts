@@ -29,3 +29,15 @@ export const watchFor = async (
   const watches = await Promise.all(nodes.map(async (node) => ({ node, expression: await expressionFor(node) })));
   return () => Promise.all(watches.map(({ node, expression }) => untilTrueOn(node, expression)));
 };
+
+/** Stops the next run of a program whose arguments match a shell pattern, until `work` is done. */
+export const pausing = async (node: LabHost, program: string, pattern: string) => {
+  const path = `/usr/local/sbin/${program}`;
+  const pause = `case "$*" in ${pattern}) : >/run/paused; while [ -e /run/paused ]; do sleep 0.05; done ;; esac`;
+  await node.writeFile(path, `#!/bin/sh\n${pause}\nexec /usr/bin/${program} "$@"\n`, 0o755);
+  return async (work: () => Promise<unknown>): Promise<void> => {
+    await untilTrueOn(node, "-e '/run/paused'");
+    await work();
+    await node.run(`rm -f ${path} /run/paused`);
+  };
+};

@@ -9,28 +9,12 @@ import { CONF } from './hand-edits.ts';
 import { beginWith, PAUSABLE } from './job-moments.ts';
 import { hasNoTimers, hasTimer, makeTimersDue, restoreAll, restoreNow } from './left-alone.ts';
 import { LivingCluster, onAll } from './life/living-cluster.ts';
-import { untilTrueOn } from './node-moments.ts';
+import { pausing } from './node-moments.ts';
 import { codesOf, describeWorld, stepsOf } from './world.ts';
 
 const MASTER = '/etc/pve/corosync.conf';
 const THOROUGH = { tags: 'thorough' };
 const PATIENCE = { timeout: 180_000, interval: 500 };
-
-/** Stops the next run of a program whose arguments match a shell pattern, until `work` is done. */
-const pausing = async (node: LabHost, program: string, pattern: string) => {
-  const path = `/usr/local/sbin/${program}`;
-  const pause = `case "$*" in ${pattern}) : >/run/paused; while [ -e /run/paused ]; do sleep 0.05; done ;; esac`;
-  await node.writeFile(
-    path,
-    `#!/bin/sh\n[ -e /root/resumed-${program} ] || ${pause}\nexec /usr/bin/${program} "$@"\n`,
-    0o755,
-  );
-  return async (work: () => Promise<unknown>): Promise<void> => {
-    await untilTrueOn(node, "-e '/run/paused'");
-    await work();
-    await node.run(`: >/root/resumed-${program}; rm /run/paused`);
-  };
-};
 
 const untilExited = (node: LabHost): Promise<void> => {
   const line = 'journalctl -b -u corosync | grep -q "Received config version"';

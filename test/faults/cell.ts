@@ -49,7 +49,9 @@ export const idOf = ({ kind, shape, way, step, part, moment, fault }: Cell): str
  * @param plans the results of the service's dry runs
  */
 export const cellsOf = (plans: readonly KindPlan[], faults: readonly FaultKind[]): Cell[] => {
-  const all = plans.flatMap((plan) => faults.flatMap((fault) => (plan.ways ?? WAYS).flatMap((way) => cellsOn(plan, fault, way))));
+  const all = plans.flatMap((plan) =>
+    faults.flatMap((fault) => (plan.ways ?? WAYS).flatMap((way) => cellsOn(plan, fault, way))),
+  );
   return byTurns(all, (cell) => idOf({ ...cell, part: '' }));
 };
 

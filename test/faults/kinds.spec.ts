@@ -23,7 +23,8 @@ describe('The kinds of the matrix', () => {
   it('request options that fit their target', () => {
     const reportTo = 'http://10.77.0.1:8751';
     const place = { reportTo, nextCaId: 'ca-2', customerId: 'customer-1' };
-    expect(Object.assign({}, ...KINDS.map(({ options }) => options(place)))).toEqual({
+    const rows = KINDS.filter(({ damage }) => !damage);
+    expect(Object.assign({}, ...rows.map(({ options }) => options(place)))).toEqual({
       reportTo,
       removePackages: true,
       nodeId: 1,

@@ -17,7 +17,8 @@ export type Snapshot = readonly HostSnapshot[];
 
 const CONFIG = '/etc/corosync/corosync.conf';
 const COMPARED_APART = [CONFIG, '/etc/pve/corosync.conf', '/var/lib/dpkg/status', '/var/lib/dpkg/status-old'];
-const RUNNING = "systemctl list-units --plain --no-legend --state=active 'corosync*.service' 'umpire-qnetd@*' | cut -d ' ' -f 1 | xargs";
+const RUNNING =
+  "systemctl list-units --plain --no-legend --state=active 'corosync*.service' 'umpire-qnetd@*' | cut -d ' ' -f 1 | xargs";
 
 export const snapshotOf = (hosts: readonly LabHost[]): Promise<Snapshot> =>
   Promise.all(
@@ -28,7 +29,13 @@ export const snapshotOf = (hosts: readonly LabHost[]): Promise<Snapshot> =>
         host.run('dpkg-query -W | sort'),
         host.run(RUNNING),
       ]);
-      return { host: host.name, tree, config: withoutVersion(config.stdout), packages: packages.stdout, running: running.stdout.trim() };
+      return {
+        host: host.name,
+        tree,
+        config: withoutVersion(config.stdout),
+        packages: packages.stdout,
+        running: running.stdout.trim(),
+      };
     }),
   );
 

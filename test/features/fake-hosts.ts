@@ -436,6 +436,7 @@ export class FakeHosts {
       case 'start-agent.sh':
         return node.agent ? told('') : refusing('agent_not_started');
       case 'await-cast.sh':
+      case 'await-pve-lock.sh':
       case 'restore-unit.sh':
       case 'refuse-servers.sh':
       case 'trust-certificate.sh':

@@ -95,6 +95,14 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'] },
     await eventually(() => onBoth('ls /etc/pve/priv/lock')).toEqual(['', '']);
   });
 
+  it('counts those minutes anew when pve-cluster starts on the node with the lowest id', async () => {
+    const request = `touch -c -d @0 ${LOCK} 2>/dev/null; sleep 1; ls ${LOCK}/..`;
+    await one().run(`mkdir ${LOCK} && echo 121 >/etc/pve/.age-locks && systemctl restart pve-cluster`);
+    await formed();
+    expect(await on(two(), request)).toBe('file-corosync_conf');
+    expect(await on(two(), `echo 121 >/etc/pve/.age-locks; ${request}`)).toBe('');
+  });
+
   it("has one authorized_keys for all nodes, and counts /etc/pve as part of each host's files", async () => {
     const before = await two().treeHash();
     await one().run('echo "# shared" >>/root/.ssh/authorized_keys');

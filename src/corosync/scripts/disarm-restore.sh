@@ -14,8 +14,8 @@ if [ "$3" != - ] && [ "$(sha256sum <"$path")" != "$3  -" ]; then
   *) refuse config_restored 'the node has undone the change, because it was not confirmed in time' ;;
   esac
   # pmxcfs sets its own modes and owners; elsewhere they are copied from the old file.
-  aside=$path.new
-  case $path in /etc/pve/*) : ;; *) aside=$path.umpire-new && cp -p "$path" "$aside" ;; esac
+  aside=$path.umpire-new
+  case $path in /etc/pve/*) ;; *) cp -p "$path" "$aside" ;; esac
   printf '%s' "$PAYLOAD_KEPT" | base64 -d >"$aside" || refuse config_not_written "$aside cannot be written"
   [ "$(sha256sum <"$aside")" = "$3  -" ] || { rm -f "$aside"; refuse config_not_written "$aside is not what was sent"; }
   sync "$aside" 2>/dev/null || true

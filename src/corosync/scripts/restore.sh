@@ -24,8 +24,8 @@ require_votes() { has_votes "$votes" "$nodes" || postpone 'a node is away, or th
 
 # On Proxmox VE the rename reloads corosync, and the writes before it may have waited for a node to be given up.
 put() (
-  aside=$path.new
-  case $path in /etc/pve/*) lock_pve_config || exit ;; *) aside=$path.umpire-new && cp -p "$path" "$aside" ;; esac
+  aside=$path.umpire-new
+  case $path in /etc/pve/*) lock_pve_config || exit ;; *) cp -p "$path" "$aside" ;; esac
   cat "$1" >"$aside" && { sync "$aside" 2>/dev/null || true; } && { [ "$role" != writes ] || has_votes "$votes" "$nodes"; } &&
     [ "$(sum "$path")" = "$now" ] && mv -f "$aside" "$path" && exit
   rm -f "$aside"

@@ -28,9 +28,9 @@ foreign_edits() {
     /etc/corosync/.corosync.conf.sw? /etc/pve/.corosync.conf.sw?; do
     [ ! -e "$path" ] || echo "editing $path"
   done
-  # A lock stays after its holder has died. After two minutes pmxcfs lets the next writer take it (see pve-lock.sh).
+  # A lock stays after its holder has died. A job takes over one of ours, and waits for an old one to expire (see pve-lock.sh).
   path=/etc/pve/priv/lock/file-corosync_conf
-  if [ -e "$path" ] && locked_at=$(stat -c %Y "$path" 2>/dev/null); then
+  if [ -e "$path" ] && locked_at=$(stat -c %Y "$path" 2>/dev/null) && ! grep -qs " $locked_at\$" /etc/pve/priv/umpire-lock; then
     age=$(($(date +%s) - locked_at))
     [ "${age#-}" -gt 120 ] || echo "editing $path"
   fi

@@ -6,6 +6,9 @@ path=$1
 [ ! -L "$path" ] || path=$(readlink -f "$path")
 expected=$2
 new=$3
+aside=$path.umpire-new
+# An undo may have nothing else to do after an interrupted write.
+case $path in /etc/pve/*) clear_own_pve_write ;; *) rm -f "$aside" ;; esac
 # Sets `sum` to the hash of the file.
 sum_of() {
   sum=$(sha256sum <"$1") && sum=${sum%% *}
@@ -20,8 +23,7 @@ case $path in /etc/pve/*)
   ;;
 esac
 # pmxcfs sets its own modes and owners; elsewhere they are copied from the old file.
-aside=$path.new
-case $path in /etc/pve/*) : ;; *) aside=$path.umpire-new && cp -p "$path" "$aside" ;; esac
+case $path in /etc/pve/*) ;; *) cp -p "$path" "$aside" ;; esac
 printf '%s' "$PAYLOAD_CONFIG" | base64 -d >"$aside" || refuse config_not_written "$aside cannot be written"
 sum_of "$aside"
 [ "$sum" = "$new" ] || { rm -f "$aside"; refuse config_not_written "$aside is not what was sent"; }

@@ -15,6 +15,8 @@ export interface ConfigState {
   readonly file: string | null;
   readonly running: string | null;
   readonly master: string | null;
+  /** corosync.conf.new beside the master copy. */
+  readonly draft: string | null;
 }
 
 export const configStateOf = async (session: HostSession): Promise<ConfigState> => {
@@ -25,6 +27,7 @@ export const configStateOf = async (session: HostSession): Promise<ConfigState> 
     // A file without a version counts as 0.
     running: running.exitCode === 0 ? (running.stdout.trim().split(' = ')[1] ?? '0') : null,
     master: answer(sections, 'master'),
+    draft: answer(sections, 'draft'),
   };
 };
 

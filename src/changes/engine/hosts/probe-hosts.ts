@@ -60,7 +60,7 @@ export const probeArbiter = async (
 
 /** Gathers facts about a cluster and its arbiter. @param nodes the nodes to contact, unless it is all of them */
 export const probeCluster = async (
-  { target: { arbiter, instance }, openHost }: Pick<PlanRequest<unknown>, 'target' | 'openHost'>,
+  { target: { arbiter, instance, hasOwnDraft }, openHost }: Pick<PlanRequest<unknown>, 'target' | 'openHost'>,
   { name, kind, state, device, nodes: all }: ClusterWithNodes,
   clock: Clock,
   nodes: readonly Node[] = all,
@@ -69,7 +69,13 @@ export const probeCluster = async (
     probeNodes(nodes, openHost, clock, arbiter),
     probeArbiter(arbiter, instance, openHost, clock),
   ]);
-  return { cluster: { name, kind, onboarded: state === 'onboarded' }, nodes: found, arbiter: seen, device };
+  return {
+    cluster: { name, kind, onboarded: state === 'onboarded' },
+    nodes: found,
+    arbiter: seen,
+    device,
+    hasOwnDraft,
+  };
 };
 
 /** A host and one of its NSS databases. */

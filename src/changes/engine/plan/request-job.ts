@@ -9,7 +9,7 @@ import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
 import type { Caller } from '../../../kernel/caller.ts';
 import { invalid, conflict, refused } from '../../../kernel/refusal.ts';
 import { WorkQueue } from '../../../platform/queue/queue.ts';
-import { hostsOf, type JobKind, type JobTarget } from '../job-kind.ts';
+import { hostsOf, type JobKind, type JobTarget, type PlanRequest } from '../job-kind.ts';
 import { ConnectionShelf, type JobConnections } from '../hosts/connection-shelf.ts';
 import { JobLeftovers } from '../run/job-leftovers.ts';
 import { JobKinds } from '../job-kinds.ts';
@@ -163,7 +163,8 @@ export class RequestJob {
   }
 
   private async plan(draft: Draft, caller: Caller, connections: JobConnections): Promise<Plan> {
-    const plan = await planOf(draft, caller, connections, await this.installation.id());
+    const request = requestOf(draft, caller, connections, await this.installation.id());
+    const plan = await this.leftovers.removeDraftFirst(request, (asked) => planWithProof(draft.kind, asked));
     const { cluster } = draft.target;
     if (!cluster) return plan;
     const reachedIds = cluster.nodes.map(({ id }) => id).filter((id) => connections.hosts.has(id));
@@ -218,12 +219,12 @@ const refusedFor = (asked: NewJob, plan: Plan): DryRun => {
   throw refused(plan.findings);
 };
 
-const planOf = async (
-  { id, kind, target, options }: Draft,
+const requestOf = (
+  { id, target, options }: Draft,
   { scope }: Caller,
   connections: JobConnections,
   installation: InstallationId,
-): Promise<Plan> => {
+): PlanRequest<unknown> => {
   const never = new AbortController().signal;
   const openHost = (hostId: string, subject: string) =>
     new HostSession(hostId, subject, connections.hosts, null, never, installation);
@@ -231,7 +232,7 @@ const planOf = async (
     connections.add(host);
     return openHost(host.id, host.address);
   };
-  return planWithProof(kind, { jobId: id, target, options, openHost, openOther, scope });
+  return { jobId: id, target, options, openHost, openOther, scope };
 };
 
 const optionsOf = (kind: JobKind, asked: NewJob): unknown => {

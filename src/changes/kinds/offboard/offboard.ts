@@ -199,7 +199,9 @@ const isStopped = (node: SeenNode): boolean => deviceStateOf(node) === 'stopped'
 
 const removal = (name: string, change: ConfigChange, present: readonly SeenNode[], isGone: boolean): Stage[] => [
   present.filter((node) => isStopped(node) || hasUnusualUnit(node, true)).map(noteDevice),
-  ...present.map((node) => [holdQdevice(node.address, node.id, { arbiterGone: isGone || isRenamed(node, name), wasStopped: isStopped(node) })]),
+  ...present.map((node) => [
+    holdQdevice(node.address, node.id, { arbiterGone: isGone || isRenamed(node, name), wasStopped: isStopped(node) }),
+  ]),
   [guardConfig(name, change)],
   writeConfig(change),
   reloadConfig(change),

@@ -5,7 +5,14 @@ import type { JobKind, PlanRequest } from '../../engine/job-kind.ts';
 import { customerOption } from '../../engine/plan/instance-of-job.ts';
 import { PlanNewHost } from './plan-new-host.ts';
 import { recordPreparation } from './record-preparation.ts';
-import { clientsOf, hasOurDatabase, mayServeClusters, obstaclesOf, servesOurs, unknownCertificate } from './rules/obstacles.ts';
+import {
+  clientsOf,
+  hasOurDatabase,
+  mayServeClusters,
+  obstaclesOf,
+  servesOurs,
+  unknownCertificate,
+} from './rules/obstacles.ts';
 import { inStages, refusal, type Plan, type PlannedStep, type Stage } from '../../rules/jobs/plan.ts';
 import { enableQnetd } from '../../steps/enable-at-boot.ts';
 import { noteUnit } from '../../steps/note-unit.ts';
@@ -69,12 +76,19 @@ export class PrepareArbiter implements JobKind<z.output<typeof options>> {
     const isServing = mayServeClusters(facts, placeOf(instance).unit);
     const unrecorded = isServing ? await this.contents.standbyCertificate(facts) : null;
     if (!unrecorded && clientsOf(facts) > 0) return refusal([unknownCertificate(arbiter.name)]);
-    const steps = await (unrecorded ? this.adopt(request, facts, unrecorded.id, stage) : this.stepsFor(request, facts, stage));
+    const steps = await (unrecorded
+      ? this.adopt(request, facts, unrecorded.id, stage)
+      : this.stepsFor(request, facts, stage));
     return { steps, findings, quorum: null, otherHost };
   }
 
   /** A job that was given up, or that a restore has forgotten, has started this qnetd. It keeps running with its certificate. */
-  private async adopt(request: Request, facts: ArbiterFacts, keptCertificateId: string, beforeStart: Stage): Promise<PlannedStep[]> {
+  private async adopt(
+    request: Request,
+    facts: ArbiterFacts,
+    keptCertificateId: string,
+    beforeStart: Stage,
+  ): Promise<PlannedStep[]> {
     const { arbiter, instance } = request.target;
     const { id, name } = arbiter;
     const { unit } = placeOf(instance);

@@ -84,6 +84,7 @@ export class InspectCluster {
       isNewThere,
       namesThere: there.filter(({ id }) => id !== cluster.id).map((other) => other.name),
       connected,
+      hasOwnDraft: target.hasOwnDraft,
     };
     const usesStockQnetd = before !== null && seenArbiter(before)?.database === 'database' && connected.length > 0;
     const found: FoundCluster = { name, kind, nodes: members.map(({ record }) => record) };

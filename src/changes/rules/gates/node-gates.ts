@@ -9,6 +9,7 @@ import type { ClusterSituation, SeenNode } from './situation.ts';
 /** Conditions for each node of a cluster that will be changed. */
 export type NodeGate = Gate<[node: SeenNode, situation: ClusterSituation], Finding | null>;
 
+export const PVE_DRAFT = '/etc/pve/corosync.conf.new';
 const HALF_WRITTEN = /\/corosync\.conf\.new$/;
 const SWAP_FILE = /\.sw.$/;
 
@@ -59,9 +60,15 @@ export const NODE_GATES: readonly NodeGate[] = [
   },
   {
     because: 'someone else is about to change the same file, and their change wins',
-    check: ({ address, facts }) => {
-      const half = facts.files.find((path) => HALF_WRITTEN.test(path) || SWAP_FILE.test(path));
-      return beingEdited(half ?? signOf(facts.signs, 'editing')?.detail, address);
+    check: ({ address, facts: { files, signs } }, { hasOwnDraft }) => {
+      const paths = [
+        ...files.filter((path) => HALF_WRITTEN.test(path) || SWAP_FILE.test(path)),
+        ...(signs ?? []).filter(({ kind }) => kind === 'editing').map(({ detail }) => detail),
+      ];
+      return beingEdited(
+        paths.find((path) => !(hasOwnDraft && path === PVE_DRAFT)),
+        address,
+      );
     },
   },
   {

@@ -75,6 +75,16 @@ export type UnstagedStep = Omit<PlannedStep, 'stage'>;
 /** Steps that run in parallel. */
 export type Stage = readonly UnstagedStep[];
 
+/** Puts steps in front of a plan, one after another. */
+export const beginningWith = (first: readonly UnstagedStep[], plan: Plan): Plan => ({
+  ...plan,
+  steps: [
+    ...first.map((step, stage) => ({ ...step, stage })),
+    ...plan.steps.map((step) => ({ ...step, stage: step.stage + first.length })),
+  ],
+  findings: plan.findings.filter(({ code }) => code !== 'nothing_to_do'),
+});
+
 /** Numbers the stages. Empty ones are left out. */
 export const inStages = (...stages: readonly Stage[]): PlannedStep[] =>
   stages.filter((steps) => steps.length > 0).flatMap((steps, stage) => steps.map((step) => ({ ...step, stage })));

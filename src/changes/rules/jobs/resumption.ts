@@ -17,6 +17,8 @@ const HOST_AWAY: ReadonlySet<string> = new Set([
   'votes_missing',
   'membership_differs',
   'hand_over_too_slow',
+  // The lock of a Proxmox VE node that has died expires by itself, but a hand-over cannot wait for that.
+  'config_being_edited',
 ]);
 
 /** How long a job stays frozen before each automatic retry. A host may answer before its corosync has joined the others. */

@@ -9,6 +9,7 @@ import {
   type ConfigNode,
   type ConfigText,
 } from '../../engine/config/config-change.ts';
+import { awaitPveLock } from '../../engine/config/pve-lock.ts';
 import { rejoinNodes } from '../../engine/config/rejoin-nodes.ts';
 import { armAndWrite, disarm } from '../../engine/config/restore-timer.ts';
 import { configStateOf, ensureRunning, type ConfigState } from '../../engine/config/running-config.ts';
@@ -53,9 +54,10 @@ interface Written {
 }
 
 /** Records that files may be written from now on. */
-export const beginGuard = ({ subject, input }: StepWork<ConfigChange, Guarded>): Promise<Guarded> => {
-  if (isFromEarlierHandOver(input)) return Promise.reject(new StepFailure(plannedEarlier(subject)));
-  return Promise.resolve({ guarded: true });
+export const beginGuard = async ({ subject, input, hostOf }: StepWork<ConfigChange, Guarded>): Promise<Guarded> => {
+  if (isFromEarlierHandOver(input)) throw new StepFailure(plannedEarlier(subject));
+  await awaitPveLock(hostOf, input);
+  return { guarded: true };
 };
 
 export const undoGuarded = async ({
@@ -66,6 +68,7 @@ export const undoGuarded = async ({
 }: StepWork<ConfigChange, Guarded>): Promise<void> => {
   // Nothing is written before this step is done, so any difference in the files is not ours.
   if (output === null) return;
+  await awaitPveLock(hostOf, input);
   await restoreConfig({ hostOf, input, outputOf });
   await everywhere(input, (node) => disarm(hostOf(node.hostId), input));
 };

@@ -1,4 +1,5 @@
 import type { ConfigChange } from '../../engine/config/config-change.ts';
+import { awaitPveLock } from '../../engine/config/pve-lock.ts';
 import { jobStep } from '../../engine/declare-step.ts';
 import { StepFailure, type StepWork } from '../../engine/step.ts';
 import { restoreConfig } from '../config/corosync-config.ts';
@@ -34,6 +35,7 @@ export const handOverDevices = jobStep({
   touchesQuorum: (direction, _: Input, stored: Order | null) => direction === 'do' && stored === null,
 
   async do(work: Work): Promise<Order> {
+    if (work.input.reload && work.output === null) await awaitPveLock(work.hostOf, work.input.reload.change);
     const last = await handOverTo('next', work);
     await onEach(work.input.nodes, ({ hostId }) => startDevice(work.hostOf(hostId)));
     return last;

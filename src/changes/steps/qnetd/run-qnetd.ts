@@ -48,7 +48,8 @@ export const startQnetd = hostStep({
     if (input.wasActive && (input.wasOurs || !isStock)) return;
     // Debian enables its own unit, but only a job enables that of a customer.
     const keep = input.wasSetUp || (input.wasEnabled && !isStock) ? ['keep-setup'] : [];
-    if (isStock) await host().change(SCRIPTS.stopQnetd, { args: [yes(input.wasEnabled), yes(input.wasActive), ...keep] });
+    if (isStock)
+      await host().change(SCRIPTS.stopQnetd, { args: [yes(input.wasEnabled), yes(input.wasActive), ...keep] });
     else await host().change(SCRIPTS.stopInstance, { args: [qnetd.key, ...keep] });
   },
 });

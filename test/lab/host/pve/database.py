@@ -29,6 +29,7 @@ class Database:
         else:
             with open(PATH, encoding="utf-8") as file:
                 self.state = json.load(file)
+        self._restart_locks()
 
     def entry(self, path):
         found = self.state["entries"].get(path) if path else {"data": None, "mtime": self.state["mtime"]}
@@ -45,7 +46,19 @@ class Database:
     def names_in(self, directory):
         return sorted(os.path.basename(path) for path in self.state["entries"] if os.path.dirname(path) == directory)
 
-    def replace(self, state):
+    def adopt(self, state):
+        """Takes the copy of another member."""
+        self._store(state)
+        self._restart_locks()
+
+    def has_expired(self, path):
+        return self.has(path) and self._is_lock(path) and time.time() - self._locked_at[path] > LOCK_SECONDS
+
+    def _restart_locks(self):
+        """A lock's age is kept in memory, and has nothing to do with its mtime (memdb_update_locks)."""
+        self._locked_at = dict.fromkeys(filter(self._is_lock, self.state["entries"]), time.time())
+
+    def _store(self, state):
         """Readers in other threads see the old state or the new one, never a mixture."""
         with open(PATH + ".new", "w", encoding="utf-8") as file:
             json.dump(state, file)
@@ -57,7 +70,9 @@ class Database:
         made = {"mtime": change["time"], "writer": change["writer"]}
         changed = getattr(self, "_" + change["kind"])(change, made)
         entries = {path: entry for path, entry in {**self.state["entries"], **changed}.items() if entry is not None}
-        self.replace({"version": self.state["version"] + 1, "mtime": change["time"], "entries": entries})
+        self._store({"version": self.state["version"] + 1, "mtime": change["time"], "entries": entries})
+        if change["kind"] in ("mkdir", "touch") and self._is_lock(change["path"]):
+            self._locked_at[change["path"]] = time.time()
 
     def _create(self, change, made):
         return self._add(change["path"], {**made, "data": ""})
@@ -102,13 +117,12 @@ class Database:
             raise failure(errno.EACCES)
         return {path: {**entry, "mtime": change["mtime"], "writer": change["writer"]}}
 
-    def _expire(self, change, _made):
-        path = change["path"]
-        is_expired = self._is_lock(path) and change["time"] - self.entry(path)["mtime"] > LOCK_SECONDS
-        return {path: None} if is_expired and not self.names_in(path) else {}
+    def _unlock(self, change, made):
+        return self._delete(change, made) if self.entry(change["path"])["mtime"] == change["mtime"] else {}
 
     def _age(self, change, _made):
         locks = {path: entry for path, entry in self.state["entries"].items() if self._is_lock(path)}
+        self._locked_at = {path: self._locked_at[path] - change["seconds"] for path in locks}
         return {path: {**entry, "mtime": entry["mtime"] - change["seconds"]} for path, entry in locks.items()}
 
     def _is_lock(self, path):

@@ -120,7 +120,7 @@ class Replication:
         # The copy with the most changes wins, then the later one, then the lowest node id (dcdb_select_leader).
         newest = max((self._copies[node] for node in self._online), key=lambda state: (state["version"], state["mtime"]))
         if newest != self._database.state:
-            self._database.replace(newest)
+            self._database.adopt(newest)
             config.copy_to_corosync(self._database, reload=False)
         self._copies = self._comparison = None
 
@@ -135,6 +135,9 @@ class Replication:
             print("received write while not quorate - trigger resync")
             self._answer(change["id"], errno.EPERM)
             raise CorosyncDown()
+        if change["kind"] == "expire":
+            self._on_expire(change)
+            return
         try:
             self._database.apply(change)
         except OSError as refusal:
@@ -144,6 +147,13 @@ class Replication:
             config.copy_to_corosync(self._database, reload=request is not None)
         self._answer(change["id"], 0)
 
+    def _on_expire(self, change):
+        """The member with the lowest node id decides, by its own count (dcdb_deliver)."""
+        path = change["path"]
+        if self._online[:1] == [self._group.node_id] and self._database.has_expired(path):
+            self._outbox.append(Request({"kind": "unlock", "path": path, "mtime": self._database.entry(path)["mtime"]}).message)
+        self._answer(change["id"], 0)
+
 
 class Standalone:
     """A node without a corosync.conf: it is always quorate, and changes its copy directly."""
@@ -151,4 +161,10 @@ class Standalone:
     quorate = True
 
     def __init__(self, database):
-        self.submit = database.apply_alone
+        self._database = database
+
+    def submit(self, change):
+        if change["kind"] != "expire":
+            self._database.apply_alone(change)
+        elif self._database.has_expired(change["path"]):
+            self._database.apply_alone({**change, "kind": "delete"})

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readdir, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
+import type { Script } from '../../../../src/platform/ssh/script.ts';
 import { ScriptHost } from './change-script.ts';
 
 const QUORATE = 'Nodes: 2\nQuorate: Yes\nTotal votes: 2\nQuorum: 2\n';
@@ -21,12 +22,20 @@ beforeEach(async () => {
 });
 afterEach(() => host[Symbol.asyncDispose]());
 
-const swap = () => {
-  const text = SCRIPTS.swapConfig.text
-    .replaceAll('/etc/pve', inPve(''))
-    .replaceAll('/run/umpire', join(host.directory, 'umpire'));
-  const args = ['cluster-1', '1', 'ours', inPve('corosync.conf'), sum('old'), sum('new'), '2'];
-  return host.runAlone(`PAYLOAD_CONFIG=${btoa('new')}\n${text}`, ...args);
+const run = (script: Script, ...args: readonly string[]) => {
+  const text = script.text.replaceAll('/etc/pve', inPve('')).replaceAll('/run/umpire', join(host.directory, 'umpire'));
+  return host.runAlone(`PAYLOAD_CONFIG=${btoa('new')}\n${text}`, 'cluster-1', '1', 'ours', ...args);
+};
+const swap = (to = 'new') => run(SCRIPTS.swapConfig, inPve('corosync.conf'), sum('old'), sum(to), '2');
+const files = async (): Promise<string[]> => (await readdir(inPve(''), { recursive: true })).toSorted();
+const CLEAN = ['corosync.conf', 'priv', 'priv/lock'];
+
+/** As a power cut before the rename, which also empties /run. */
+const interruptWrite = async (): Promise<void> => {
+  await host.program('mv', 'case $* in *corosync.conf) kill -KILL "$PPID" ;; *) exec /bin/mv "$@" ;; esac');
+  await swap();
+  for (const name of ['mv', 'umpire']) await rm(join(host.directory, name), { recursive: true });
+  expect(await files()).toEqual(expect.arrayContaining(['corosync.conf.umpire-new', 'priv/lock/file-corosync_conf']));
 };
 
 describe('corosync.conf on Proxmox VE', () => {
@@ -42,7 +51,7 @@ describe('corosync.conf on Proxmox VE', () => {
     await host.program('sync', `sed -i 1d ${host.directory}/members`);
     expect((await swap()).stderr).toContain('votes_missing');
     expect(await readFile(inPve('corosync.conf'), 'utf8')).toBe('old');
-    expect([lock(), inPve('corosync.conf.new')].filter((path) => existsSync(path))).toEqual([]);
+    expect(await files()).toEqual(CLEAN);
   });
 
   it.each([
@@ -58,10 +67,59 @@ describe('corosync.conf on Proxmox VE', () => {
     expect(existsSync(lock())).toBe(exitCode !== 0);
   });
 
+  it('is replaced without touching a person’s corosync.conf.new', async () => {
+    await writeFile(inPve('corosync.conf.new'), 'mine');
+    expect(await swap()).toMatchObject({ exitCode: 0 });
+    expect(await readFile(inPve('corosync.conf.new'), 'utf8')).toBe('mine');
+  });
+
+  it.each([
+    ['an undo that has nothing to write', () => swap('old')],
+    ['the wait for the lock', () => run(SCRIPTS.awaitPveLock, '0', '0')],
+  ])('loses the traces of an interrupted write in %s (invariant 9)', async (_, next) => {
+    await interruptWrite();
+    expect(await next()).toMatchObject({ exitCode: 0 });
+    expect(await files()).toEqual(CLEAN);
+  });
+
+  it('keeps the lock and the file of a write on another node, which may still be running', async () => {
+    await interruptWrite();
+    const before = await files();
+    await host.program('uname', 'echo another-node');
+    await run(SCRIPTS.awaitPveLock, '0', '0');
+    expect((await swap()).stderr).toContain('config_being_edited');
+    expect(await files()).toEqual(before);
+  });
+
   it('is left alone while another tool holds the lock, and pmxcfs is asked to release a stale one', async () => {
     await mkdir(lock(), { recursive: true });
     expect((await swap()).stderr).toContain('config_being_edited');
     expect(await readFile(inPve('corosync.conf'), 'utf8')).toBe('old');
     expect((await stat(lock())).mtimeMs).toBe(0);
   });
+});
+
+describe('the wait for the lock', () => {
+  beforeEach(() => mkdir(lock(), { recursive: true }));
+
+  it('lasts until pmxcfs releases it', async () => {
+    await host.program('touch', `[ ! -e ${host.directory}/asked ] || rmdir ${lock()}; : >${host.directory}/asked`);
+    expect(await run(SCRIPTS.awaitPveLock, '600', '0')).toMatchObject({ exitCode: 0 });
+    expect(existsSync(lock())).toBe(false);
+  });
+
+  it('has a limit of its own without quorum', async () => {
+    await chmod(lock(), 0o500);
+    expect(await run(SCRIPTS.awaitPveLock, '600', '0')).toMatchObject({ exitCode: 0 });
+    expect(existsSync(lock())).toBe(true);
+  });
+});
+
+it.each([
+  ['removes the draft that the plan has seen', 'ours', false],
+  ['keeps a draft that was edited since', 'ours, edited', true],
+])('remove-draft.sh %s', async (_, text, stays) => {
+  await writeFile(inPve('corosync.conf.new'), text);
+  expect(await run(SCRIPTS.removeDraft, sum('ours'))).toMatchObject({ exitCode: 0 });
+  expect(existsSync(inPve('corosync.conf.new'))).toBe(stays);
 });
