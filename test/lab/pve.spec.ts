@@ -96,7 +96,7 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'] },
   });
 
   it('counts those minutes anew when pve-cluster starts on the node with the lowest id', async () => {
-    const request = `touch -c -d @0 ${LOCK} 2>/dev/null; sleep 1; ls ${LOCK}/..`;
+    const request = `touch -c -d @0 ${LOCK} 2>/dev/null; sleep 1; ls /etc/pve/priv/lock`;
     await one().run(`mkdir ${LOCK} && echo 121 >/etc/pve/.age-locks && systemctl restart pve-cluster`);
     await formed();
     expect(await on(two(), request)).toBe('file-corosync_conf');
