@@ -2,7 +2,16 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
-import { hasOneVote, longestWithoutQuorumMs, viewOf, violationsIn, type NodeView, type Views } from './node-view.ts';
+import {
+  hasOneVote,
+  hasQuorum,
+  LONGEST_WITHOUT_QUORUM_MS,
+  longestWithoutQuorumMs,
+  viewOf,
+  violationsIn,
+  type NodeView,
+  type Views,
+} from './node-view.ts';
 
 const EVERY_MS = 1_000;
 /** How often a device tells corosync its vote: half of `quorum.device.timeout`. */
@@ -27,6 +36,13 @@ export class ClusterWatch implements AsyncDisposable {
 
   get longestWithoutQuorumMs(): number {
     return longestWithoutQuorumMs(this.history, this.#lastReadAt);
+  }
+
+  /** Waits for the end of a loss of quorum that is under way, or until it has lasted too long. @returns the longest loss so far */
+  async measureLoss(): Promise<number> {
+    const isOver = (): boolean => hasQuorum(this.history.at(-1)?.views ?? []);
+    while (!isOver() && this.longestWithoutQuorumMs <= LONGEST_WITHOUT_QUORUM_MS) await pause(EVERY_MS);
+    return this.longestWithoutQuorumMs;
   }
 
   /**

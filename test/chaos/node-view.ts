@@ -86,14 +86,17 @@ export interface Views {
 /** A third of the minute after which the watchdog of Proxmox VE resets a node. Noticing a lost node and a round of HA take another third. */
 export const LONGEST_WITHOUT_QUORUM_MS = 20_000;
 
-/** The longest time in which no node had quorum. One that waits for its device counts as without, because it cannot write to /etc/pve. */
+/** A node that waits for its device has none, because it cannot write to /etc/pve. */
+export const hasQuorum = (views: readonly NodeView[]): boolean =>
+  views.some((view) => view.members.length === views.length || (view.isSettled && view.isQuorate));
+
+/** The longest time in which no node had quorum. */
 export const longestWithoutQuorumMs = (history: readonly Views[], end: number): number => {
   let longest = 0;
   let since: number | null = null;
   for (const { at, views } of history.filter((one) => one.at < end)) {
     if (since !== null) longest = Math.max(longest, at - since);
-    const hasQuorum = views.some((view) => view.members.length === views.length || (view.isSettled && view.isQuorate));
-    since = hasQuorum ? null : (since ?? at);
+    since = hasQuorum(views) ? null : (since ?? at);
   }
   return Math.max(longest, end - (since ?? end));
 };

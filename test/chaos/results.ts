@@ -16,7 +16,7 @@ export interface Result {
   readonly faults: readonly Omit<Landing, 'at'>[];
   /** The nodes that were quorate during the split. */
   readonly quorate: readonly string[];
-  /** The longest time before the split in which no node had quorum. */
+  /** The longest time in which no node had quorum. The split counts only if the one fault was a cut link. */
   readonly withoutQuorumMs: number;
   /** What the operator had to do after the repair. */
   readonly actions: readonly string[];

@@ -86,7 +86,7 @@ const play = async (site: Site, stages: Stages, round: Round, progress: Progress
 
   const reactionEnd = Date.now() + round.reactionMs;
   await Promise.race([untilIdle(site, () => Date.now() > reactionEnd).catch(() => undefined), pause(round.reactionMs)]);
-  progress.withoutQuorumMs = watch.longestWithoutQuorumMs;
+  progress.withoutQuorumMs = mustKeepQuorum(round) ? await watch.measureLoss() : watch.longestWithoutQuorumMs;
   const quietMs = round.shape.defaultTimeouts ? 10_000 : 3_000;
   await injector.end(({ endsBeforeSplit }) => endsBeforeSplit === true);
   await lab.arbiter.powerOn();
@@ -97,6 +97,9 @@ const play = async (site: Site, stages: Stages, round: Round, progress: Progress
   progress.times['split'] = Date.now();
   const views = await watch.untilSplit(half, quietMs);
   progress.quorate = views.filter(({ isQuorate }) => isQuorate).map(({ node }) => node);
+  // After a cut link, the split is no second kind of fault.
+  if (mustKeepQuorum(round) && round.faults[0]?.name === 'link-cut')
+    progress.withoutQuorumMs = await watch.measureLoss();
   if (!watch.areOverlaps) return [];
 
   progress.times['repaired'] = Date.now();
