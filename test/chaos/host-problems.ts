@@ -2,6 +2,8 @@ import type { LabHost } from '../lab/host.ts';
 import { viewOf } from './node-view.ts';
 
 const DEVICE = '/etc/corosync/qdevice';
+/** It runs until the off-boarding. */
+const SUPERVISOR = 'umpire-supervisor.service';
 
 /** Prints what an unfinished job leaves on a node: a hold, a timer, saved texts, a second NSS database. */
 const LEFTOVERS = `live=$(readlink -f ${DEVICE}/net/nssdb)
@@ -16,7 +18,9 @@ export const hostProblems = async (nodes: readonly LabHost[], hasDevice: boolean
     nodes.map(async (node) => ({
       view: await viewOf(node),
       config: await node.readFile('/etc/corosync/corosync.conf'),
-      leftovers: (await node.run(LEFTOVERS, { allowFailure: true })).stdout.split('\n').filter(Boolean),
+      leftovers: (await node.run(LEFTOVERS, { allowFailure: true })).stdout
+        .split('\n')
+        .filter((name) => name !== '' && !(hasDevice && name === SUPERVISOR)),
     })),
   );
   const problems = states.flatMap(({ view, config, leftovers }) => {
