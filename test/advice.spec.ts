@@ -54,6 +54,7 @@ const IN_SUITES = Object.entries({
     redirect_in_use clusters_use_old_port`,
   'refusals.spec.ts': 'arbiter_not_prepared host_key_unconfirmed change_in_progress inline_key',
   'regained-trust.spec.ts': 'trust_restorable',
+  'run-alone.spec.ts': 'node_runs_alone votes_set_by_hand',
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
   'site-upkeep.spec.ts': 'router_is_a_guest router_apart qnetd_outdated',
   'split-alerts.spec.ts': 'nodes_on_two_qnetds device_held',

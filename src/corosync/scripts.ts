@@ -78,6 +78,7 @@ export const SCRIPTS = {
   gatherNode: gathering(
     'gather-node',
     'support-state',
+    'vote-settings',
     'guests',
     'router-guests',
     'sbd-state',
@@ -87,6 +88,7 @@ export const SCRIPTS = {
   gatherArbiter: listing(gathering('gather-arbiter', 'qnetd-instance')),
   lookNode: reading(
     'look-node',
+    'vote-settings',
     'device-hold',
     'device-rejected',
     'version-exit',

@@ -8,6 +8,7 @@ import { quorumtool } from '../corosync/tools/quorumtool.ts';
 import { withoutTimestamps } from '../corosync/tools/timestamps.ts';
 import { versionExitIn } from '../corosync/tools/version-exit.ts';
 import type { ToolOutput } from '../kernel/tool-output.ts';
+import { forcedVotesOf } from '../corosync/facts/forced-votes.ts';
 import { haPauseIn } from '../corosync/facts/ha-pause.ts';
 import { routerGuestsOf } from '../corosync/facts/guests.ts';
 import { isPveClusterStopped } from '../corosync/facts/pve-cluster.ts';
@@ -82,12 +83,15 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
   const haPause = haPauseIn(sections);
   const versionExit = versionExitIn(section(sections, 'versionExit'));
   const lastAttempt = lastAttemptIn(section(sections, 'rejected'));
+  const quorum = quorumtool.parse(section(sections, 'quorum'), subject);
+  const forcedVotes = forcedVotesOf(sections, quorum);
   const routers = routerGuestsOf(sections) ?? [];
   return {
-    quorum: quorumtool.parse(section(sections, 'quorum'), subject),
+    quorum,
     device: qdeviceTool.parse(section(sections, 'device'), subject),
     ...(isConfigured === null ? {} : { deviceIsConfigured: isConfigured }),
     ...(hold === null ? {} : { hold }),
+    ...(forcedVotes ? { forcedVotes } : {}),
     ...(versionExit ? { versionExit } : {}),
     ...(isPveClusterStopped(sections) ? { isPveClusterStopped: true } : {}),
     ...(haPause ? { haPause } : {}),

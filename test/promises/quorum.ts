@@ -93,6 +93,21 @@ export const QUORUM: readonly SafetyPromise[] = [
     ],
   },
   {
+    never:
+      '**Leave the last node without a way to get quorum.** A person at its console can [run it alone](../how-to/run-alone.md), without Umpire and without the arbiter. It gets its device back by itself when the other nodes have joined.',
+    invariants: [39],
+    proofs: [
+      ['e2e/run-alone.spec.ts', 'gets quorum from a person, without Umpire and the arbiter'],
+      ['e2e/run-alone.spec.ts', 'does not run alone while it has quorum, or while the other node has the vote'],
+      ['e2e/run-alone.spec.ts', 'gets its device back when the other node has joined, and never loses quorum'],
+    ],
+    more: [
+      ['e2e/run-alone.spec.ts', 'runs alone after a boot with a held device, and leaves the hold'],
+      ['e2e/run-alone.spec.ts', 'gets quorum and returns by the steps for a node without the command'],
+      ['e2e/run-alone-larger.spec.ts', 'The last node of a larger cluster'],
+    ],
+  },
+  {
     never: '**Stop, park or test a qnetd that a cluster still needs**, even if no client is connected.',
     proofs: [['e2e/failover.spec.ts', 'keeps the qnetd on its old host that a cluster without power still needs']],
   },

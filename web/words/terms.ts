@@ -96,6 +96,7 @@ export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   arbiter_unreachable: t('Arbiter unreachable'),
   job_frozen: t('Job needs attention'),
   sbd_resets_nodes: t('sbd will reset the nodes'),
+  votes_overridden: t('Node runs alone, or votes set by hand'),
   guests_frozen: t('Guests stay frozen'),
   ha_disarmed: t('HA stays disarmed'),
   arbiter_unproven: t('Arbiter failed its test'),

@@ -37,7 +37,7 @@ export const CRITICAL_RULES = [
     quietInMaintenance: true,
     why: 'No partition is quorate, so the cluster has stopped. Fresh reports from the nodes prove it, so this alert does not wait.',
     remedy:
-      'Bring back whatever is quickest: a node or the arbiter. Never lower expected votes while silent nodes may still be running.',
+      'Bring back whatever is quickest: a node or the arbiter. Only if all other nodes are switched off and stay off, run "umpire-alone" on the last one.',
   },
   {
     name: 'vote_absent',

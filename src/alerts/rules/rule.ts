@@ -46,6 +46,18 @@ export const ALERT_RULES = [
     remedy: 'Run "umpire retry" if a job is frozen, otherwise "umpire reconcile". Do not delete the hold by hand.',
   },
   {
+    name: 'votes_overridden',
+    title: 'Node runs alone, or votes set by hand',
+    about: ['cluster'],
+    enabled: true,
+    severity: 'error',
+    afterSeconds: 10,
+    resolveAfterSeconds: 0,
+    quietInMaintenance: false,
+    why: 'A node that starts without reaching the others can cause a split brain. Ten seconds allow for a reading in the middle of a reload.',
+    remedy: 'Start a node that is off only when the network between the nodes works. Then follow the finding.',
+  },
+  {
     name: 'next_failure_fatal',
     title: 'Next failure stops the cluster',
     about: ['cluster'],

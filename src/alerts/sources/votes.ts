@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { excused, isExcused } from '../rules/excuses.ts';
+import { forcedVoteSymptom } from '../rules/forced-vote-symptoms.ts';
 import { HA_RULES, haSymptoms } from '../rules/ha-symptoms.ts';
 import { lineSymptom } from '../rules/line-symptoms.ts';
 import type { AlertRuleName } from '../rules/rule.ts';
@@ -26,7 +27,7 @@ export class VotesSource implements AlertSource {
     ...TWO_VOTE_RULES,
     ...HA_RULES,
     ...(['vote_lost', 'vote_absent', 'next_failure_fatal', 'vote_at_risk', 'vote_unknown'] as const),
-    ...(['imposter', 'membership_differs', 'bad_line'] as const),
+    ...(['imposter', 'membership_differs', 'bad_line', 'votes_overridden'] as const),
   ];
 
   readonly schedule;
@@ -57,6 +58,7 @@ export class VotesSource implements AlertSource {
       symptoms: [
         ...voteSymptoms({ ...row, clusterName }),
         ...haSymptoms({ ...row, clusterName }),
+        forcedVoteSymptom({ ...row, clusterName }),
         lineSymptom(lines, now),
       ],
     };

@@ -5,6 +5,7 @@ import type { ToolReading } from '../tools/tool.ts';
 import { versionExitIn, type VersionExit } from '../tools/version-exit.ts';
 import { sbdFacts, sbdSetup, type SbdFacts, type SbdSetup } from '../sbd/sbd-facts.ts';
 import type { Instant } from '../../kernel/time.ts';
+import { forcedVotesOf, type ForcedVotes } from './forced-votes.ts';
 import { guestsOf, routerGuestsOf, type Guest } from './guests.ts';
 import { haState, type HaState } from './ha-state.ts';
 import { hostFacts, type HostFacts } from './host-facts.ts';
@@ -30,6 +31,7 @@ export interface NodeFacts extends HostFacts {
   /** Those of them through which this node reaches the arbiter; missing if that is not known. */
   readonly routers?: readonly Guest[];
   readonly quorum: ToolReading<QuorumStatus>;
+  readonly forcedVotes?: ForcedVotes;
   readonly device: ToolReading<QdeviceStatus>;
   /** Which of the relevant files exist. */
   readonly files: readonly string[];
@@ -57,6 +59,7 @@ export const nodeFacts = (sections: Sections, askedAt: Instant, subject: string)
   guests: guestsOf(sections),
   routers: routerGuestsOf(sections) ?? undefined,
   quorum: quorumtool.parse(section(sections, 'quorum'), subject),
+  forcedVotes: forcedVotesOf(sections, quorumtool.parse(section(sections, 'quorum'), subject)),
   device: qdeviceTool.parse(section(sections, 'device'), subject),
   files: answer(sections, 'files') === null ? [] : listing(sections, 'files').split('\n').filter(Boolean),
   database: answer(sections, 'database') ?? 'unknown',

@@ -1,6 +1,8 @@
 # shellcheck shell=sh
 # A node's own view of the vote. Changes nothing. Arguments: NONCE (see report.sh). A hung daemon blocks its tool forever.
 section quorum timeout -s KILL 3 corosync-quorumtool -s
+# shellcheck disable=SC2154
+case $code in 0 | 2) section voteSettings vote_settings ;; esac
 corosync_has_lasted || section versionExit version_exit
 section device timeout -s KILL 3 corosync-qdevice-tool -sv
 # A device that does not run (3) may have been removed from the configuration. One that does not answer (137) may be pausing after a

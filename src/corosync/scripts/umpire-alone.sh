@@ -135,7 +135,8 @@ rejoin() {
   logger -t umpire-alone 'This node no longer runs alone.' 2>/dev/null
   has_device && systemctl -q is-enabled "$unit" 2>/dev/null || return 0
   systemctl reset-failed "$unit" 2>/dev/null
-  systemctl start --no-block "$unit"
+  # The device requires corosync, so a plain start would cancel a stop of corosync that has just begun.
+  systemctl start --no-block --job-mode=ignore-requirements "$unit"
 }
 
 begin() {

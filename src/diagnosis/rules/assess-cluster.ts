@@ -6,11 +6,12 @@ import { BEHIND_WITH_CHECKS, CUT_OFF } from './access.ts';
 import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from './cause.ts';
 import { has, ofCluster, pathOf, retry, type CauseRule, type ClusterFacts } from './cluster-facts.ts';
 import { blockedConnections, failedArbiter, unknownClients } from './connection-causes.ts';
-import { absentNodes, changedCluster, frozenGuests, stoppedDevices, twoVotes } from './node-causes.ts';
+import { absentNodes, changedCluster, forcedVotes, frozenGuests, stoppedDevices, twoVotes } from './node-causes.ts';
 import { uninvitedNodes } from './tunnel-causes.ts';
 
 /** What costs votes comes before what only hides them. */
 const RULES: readonly CauseRule[] = [
+  forcedVotes,
   uninvitedNodes,
   absentNodes,
   frozenGuests,
@@ -35,6 +36,7 @@ const CAUSED_BY_JOBS: readonly CauseCode[] = [
   'firewall_may_drop_nodes',
   'cluster_changed',
   'node_not_invited',
+  'votes_set_by_hand',
 ];
 
 /** What is left to say if no rule explains why the vote is not ok. @returns null if only a check is overdue */

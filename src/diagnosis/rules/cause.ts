@@ -6,6 +6,8 @@ export const CAUSE_CODES = [
   'split_brain',
   'two_qnetds',
   // the nodes
+  'runs_alone',
+  'votes_set_by_hand',
   'node_not_invited',
   'node_down',
   'link_cut',

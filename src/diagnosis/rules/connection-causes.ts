@@ -41,6 +41,8 @@ const disconnectedNodes = (facts: ClusterFacts): KnownNode[] => {
     'device_held',
     'device_in_hand_over',
     'device_not_configured',
+    'node_runs_alone',
+    'votes_set_by_hand',
   );
   const reporting = nodesWith(facts, 'device_not_connected');
   const silent = without(unlisted, [...explained, ...unseenNodes(facts)]);

@@ -3,6 +3,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import type { Cause, CauseCode } from './cause.ts';
 import {
   findingsOf,
+  has,
   namesOf,
   nodesIn,
   nodesWith,
@@ -47,6 +48,17 @@ const cutOffNodes = (facts: ClusterFacts): KnownNode[] => {
   const offline = without(nodesWith(facts, 'node_offline'), nodesWith(facts, 'corosync_down'));
   if (facts.vote.state === 'lost') return without(offline, unseenNodes(facts));
   return offline.filter((node) => nodesWith(facts, 'node_inquorate').includes(node));
+};
+
+/** Comes before the absent nodes, because it is no longer safe to just switch them on. */
+export const forcedVotes: CauseRule = (facts) => {
+  const byHand = nodesWith(facts, 'votes_set_by_hand');
+  // A reload reaches all nodes. While one is away, it would take the quorum from the others.
+  const action = has(facts, 'node_offline') ? null : onHosts(namesOf(byHand.slice(0, 1)), 'corosync-cfgtool -R');
+  return [
+    ...ofNodes(facts, 'runs_alone', nodesWith(facts, 'node_runs_alone')),
+    ...ofNodes(facts, 'votes_set_by_hand', byHand, { action }),
+  ];
 };
 
 export const absentNodes: CauseRule = (facts) => {

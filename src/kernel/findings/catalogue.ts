@@ -13,6 +13,7 @@ import { COROSYNC_CONF } from './corosync-conf.ts';
 import type { Declaration, Sentences } from './declaration.ts';
 import { DEPARTURE } from './departure.ts';
 import { FAILOVER } from './failover.ts';
+import { FORCED_VOTES } from './forced-votes.ts';
 import { HOSTS } from './hosts.ts';
 import { ISSUING } from './issuing.ts';
 import { KEYS } from './keys.ts';
@@ -60,6 +61,7 @@ export const SUBJECTS = {
   VOTES,
   VOTE_ARBITER,
   VOTE_NODES,
+  FORCED_VOTES,
   LINES,
   RESTARTS,
   TOOLS,

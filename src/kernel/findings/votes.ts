@@ -3,6 +3,7 @@ import { onCluster, reconcile } from './actions.ts';
 import { type Declarations } from './declaration.ts';
 
 const WHY_KEPT = {
+  'runs-alone': 'somebody gave that side quorum with umpire-alone, and it has been running since',
   'recorded-qnetd': 'that side uses the qnetd that Umpire has on record',
   larger: 'that side has more nodes',
   'lowest-node-id': 'the sides are equal, and that one has the lowest node id',
@@ -69,15 +70,17 @@ export const VOTES = {
   },
   quorum_lost: {
     message: (_subject: string, _params: { quorum: number }) =>
-      'No partition of this cluster is quorate, so it does nothing until more nodes or the arbiter return. Bring back whichever is quickest. Never lower the expected votes while unreachable nodes may still be running.',
+      'No partition of this cluster is quorate, so it does nothing until more nodes or the arbiter return. Bring back whichever is quickest. Only if all other nodes are switched off and stay off, run "umpire-alone" on the last one.',
     remedy:
-      'No part of the cluster is quorate. Bring back whichever node or arbiter is quickest. Never lower the expected votes while silent nodes may still be running.',
+      'No part of the cluster is quorate. Bring back whichever node or arbiter is quickest. Only if all other nodes are switched off and stay off, run `umpire-alone` on the last one. `pvecm expected 1` has no effect. The manual also has the steps for a node without that command.',
+    see: ['how-to/run-alone.md'],
   },
   quorum_unproven: {
     message: (_subject: string, _params: { heard: readonly string[] }) =>
       'The nodes that answered are not quorate or report contradictory values, but the others may be quorate. Reach those before you change anything.',
     remedy:
-      'The nodes that answered are not quorate, but the others may be. Reach the silent nodes before you do anything.',
+      'The nodes that answered are not quorate, but the others may be. Reach the silent nodes before you do anything. Only if they are switched off and stay off, run `umpire-alone` on the last node.',
+    see: ['how-to/run-alone.md'],
   },
   no_fresh_node_view: {
     message: (_subject: string, { hasDevice }: { hasDevice: boolean }) =>

@@ -2,6 +2,7 @@ import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { warning, type Finding } from '../../kernel/finding.ts';
 import type { NodeId } from '../../kernel/names.ts';
 import type { Period } from '../../kernel/time.ts';
+import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../corosync/facts/ha-pause.ts';
 import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
 import type { Hold } from '../../corosync/tools/device-hold.ts';
@@ -54,6 +55,7 @@ export interface NodeEvidence {
   /** Set if corosync has exited because the node missed a change of corosync.conf. */
   readonly versionExit?: VersionExit;
   readonly isPveClusterStopped?: boolean;
+  readonly forcedVotes?: ForcedVotes;
   readonly haPause?: HaPause;
   readonly lastAttempt?: LastAttempt;
   /** Its registered address, and those that it last reported. */
@@ -126,6 +128,7 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: VoteE
       versionExit: ownReading?.versionExit,
       lastAttempt: ownReading?.lastAttempt,
       isPveClusterStopped: ownReading?.isPveClusterStopped,
+      forcedVotes: ownReading?.forcedVotes,
       haPause: ownReading?.haPause,
       lacksItsDevice:
         inventory.device !== null &&

@@ -2,6 +2,7 @@ import * as firewall from '../firewall/rules/vote-rules.ts';
 import * as agreement from './agreement-rules.ts';
 import * as atArbiter from './arbiter-rules.ts';
 import { type NodeEvidence, type World } from './evidence.ts';
+import { hasForcedVotes, votesAreAsConfigured } from './forced-vote-rules.ts';
 import { usesPresentHost } from './former-host.ts';
 import { haIsArmed, hasNoFrozenGuests } from './ha-rules.ts';
 import { deviceIsNotHeld } from './hold-rules.ts';
@@ -44,6 +45,7 @@ const clusterRules: readonly ClusterRule[] = [
 /** What is true of each node of a healthy cluster. */
 const nodeRules: readonly NodeRule[] = [
   sight.nodeIsSeen,
+  votesAreAsConfigured,
   onNode.isSettled,
   onNode.isOnline,
   onNode.sharesTheQuorum,
@@ -65,8 +67,9 @@ const nodeRules: readonly NodeRule[] = [
 ];
 
 /**
- * These rules are skipped when the device is missing from the configuration. Their findings would only be consequences, and their advice
- * would do harm: to start a daemon that cannot start, or to remove `two_node` from two nodes that need it.
+ * These rules are skipped when the device is missing from the configuration, or a person has overridden the votes. Their findings would
+ * only be consequences, and their advice would do harm: to start a daemon that cannot start, or to remove `two_node` from two nodes that
+ * need it.
  */
 const rulesThatNeedTheDevice: readonly NodeRule[] = [
   onNode.hasTheQuorumOfItsShape,
@@ -83,8 +86,9 @@ const rulesThatStartTheDevice: readonly NodeRule[] = [
   atArbiter.hasOneClient,
 ];
 
-const rulesFor = ({ lacksItsDevice, hold, device }: NodeEvidence): readonly NodeRule[] => {
-  if (lacksItsDevice) return nodeRules.filter((rule) => !rulesThatNeedTheDevice.includes(rule));
+const rulesFor = (world: World, { lacksItsDevice, hold, device }: NodeEvidence): readonly NodeRule[] => {
+  if (lacksItsDevice || hasForcedVotes(world))
+    return nodeRules.filter((rule) => !rulesThatNeedTheDevice.includes(rule));
   if (hold !== null && device.kind === 'down')
     return nodeRules.filter((rule) => !rulesThatStartTheDevice.includes(rule));
   return nodeRules;
@@ -93,5 +97,5 @@ const rulesFor = ({ lacksItsDevice, hold, device }: NodeEvidence): readonly Node
 export const findingsIn = (world: World): readonly VoteFinding[] =>
   [
     ...clusterRules.map((rule) => rule(world)),
-    ...world.nodes.flatMap((node) => rulesFor(node).map((rule) => rule(world, node))),
+    ...world.nodes.flatMap((node) => rulesFor(world, node).map((rule) => rule(world, node))),
   ].filter((finding) => finding !== null);

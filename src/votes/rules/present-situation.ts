@@ -4,6 +4,7 @@ import { configuredNodesAreOurs, membersAreOurs } from './agreement-rules.ts';
 import { connectionOf, countsAsCalculated } from './connection.ts';
 import type { Partition } from './device-vote.ts';
 import { valueOf, type World } from './evidence.ts';
+import { hasForcedVotes } from './forced-vote-rules.ts';
 import { opinionOf, ownVotes } from './opinion.ts';
 import { allIdsAreKnown, inventoryIds, isTwoNode, ownCluster, sameIds } from './rule.ts';
 import { activePartitionOf, namesOf, type Situation, type Unknown } from './situation.ts';
@@ -45,6 +46,7 @@ const hasOneVoteEach = (status: QuorumStatus): boolean =>
 const doubtAbout = (world: World, statuses: readonly QuorumStatus[]): string | null => {
   if (statuses.length === 0) return 'none of its nodes was read recently.';
   if (verdictOf(world) === 'unproven') return 'the nodes that answer are not quorate, but the others may be.';
+  if (hasForcedVotes(world)) return 'somebody has overridden its votes.';
   if (!allIdsAreKnown(world)) return 'some of its nodes have never been read.';
   if (membersAreOurs(world) ?? configuredNodesAreOurs(world)) return 'its nodes are not the registered ones.';
   if (new Set(statuses.map(({ quorum }) => quorum)).size > 1) return 'its nodes require different numbers of votes.';

@@ -6,7 +6,7 @@ import { clientsOf } from './rule.ts';
 export type Side = readonly NodeEvidence[];
 
 /** Why a side is the one to keep. */
-export type Reason = 'recorded-qnetd' | 'larger' | 'lowest-node-id';
+export type Reason = 'runs-alone' | 'recorded-qnetd' | 'larger' | 'lowest-node-id';
 
 export interface Choice {
   readonly keep: Side;
@@ -23,6 +23,8 @@ const standing = (world: World, side: Side): number => {
 };
 
 const CRITERIA: readonly (readonly [Reason, (world: World, side: Side) => number])[] = [
+  // Its guests have run all along, so it has the newest data.
+  ['runs-alone', (_, side) => Number(side.some(({ forcedVotes }) => forcedVotes === 'alone'))],
   ['recorded-qnetd', standing],
   ['larger', (_, side) => side.length],
   ['lowest-node-id', (_, side) => -lowestId(side)],

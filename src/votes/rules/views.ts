@@ -1,6 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { ClusterName, NodeId } from '../../kernel/names.ts';
 import type { Instant, Period } from '../../kernel/time.ts';
+import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../corosync/facts/ha-pause.ts';
 import type { Guest } from '../../corosync/facts/guests.ts';
 import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
@@ -90,6 +91,8 @@ export type NodeView = Timed & {
         readonly deviceIsConfigured?: boolean;
         /** Missing if the device is not held, and in the reports of agents that are too old to tell. */
         readonly hold?: Hold;
+        /** Missing if the votes are as configured. */
+        readonly forcedVotes?: ForcedVotes;
         /** Set if corosync has exited because the node missed a change of corosync.conf. */
         readonly versionExit?: VersionExit;
         /** Missing if it runs, and on nodes without Proxmox VE. */

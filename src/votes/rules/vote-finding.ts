@@ -55,6 +55,8 @@ export const VOTE_FINDING_CODES = [
   'agent_silent',
   'node_clock_differs',
   // what a node says
+  'node_runs_alone',
+  'votes_set_by_hand',
   'quorum_in_transition',
   'node_offline',
   'node_inquorate',

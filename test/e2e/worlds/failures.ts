@@ -31,6 +31,8 @@ export const FAILURES: Worlds = {
     extraPackages: { ...NAME_SERVER_PACKAGES, nscd: ['old-1'] },
     minutes: 7,
   },
+  'run-alone': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 8, isQuick: true },
+  'run-alone-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 4 },
   stranded: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 6 },
   'named-arbiter': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 1 },
   watchdogs: {

@@ -46,6 +46,19 @@ describe('the diagnosis of findings from real daemons', () => {
     });
   });
 
+  it('warns against switching a node on before it calls that node down', () => {
+    expect(diagnose(found('node_offline', TWO), found('node_runs_alone', ONE))).toMatchObject({
+      what: 'duo-1 runs alone: somebody gave it quorum with umpire-alone. duo-2 is down.',
+      next: expect.stringContaining('only when the network between the nodes works'),
+    });
+  });
+
+  it('offers a reload against votes that were set by hand only while all nodes are online', () => {
+    const byHand = found('votes_set_by_hand', ONE);
+    expect(diagnose(byHand)?.action).toMatchObject({ hosts: ['duo-1'], command: 'corosync-cfgtool -R' });
+    expect(diagnose(byHand, found('node_offline', TWO))).toMatchObject({ cause: 'votes_set_by_hand', action: null });
+  });
+
   it('kills no corosync that the other nodes still hear', () => {
     expect(diagnose(hangs)).toMatchObject({ cause: 'node_unreadable', action: null });
   });

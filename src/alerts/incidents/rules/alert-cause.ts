@@ -65,6 +65,7 @@ const OWN_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
 
 /** What an alert says by itself, if the readings have changed before it got its incident. */
 const PLAINEST_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
+  votes_overridden: 'votes_set_by_hand',
   imposter: 'unknown_client',
   vote_lost: 'too_few_votes',
   split_brain: 'split_brain',

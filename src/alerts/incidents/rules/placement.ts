@@ -53,6 +53,7 @@ const NOT_THE_TUNNEL_SERVER: readonly CauseCode[] = ['site_dark', 'tunnel_absent
 /** These also freeze a job, and fail the test of an arbiter. */
 const HOST_AWAY: readonly CauseCode[] = [
   'node_down',
+  'runs_alone',
   'link_cut',
   'device_held',
   'arbiter_down',
@@ -132,6 +133,8 @@ export const placeAlert = (alert: Member, surroundings: Surroundings): string =>
   if (alert.rule === 'bad_line') return lineKeyOf(alert);
   const isAboutCluster = current === null || current.key === KEYS.cluster(alert.clusterId ?? '');
   if (assessment?.key === quorum && open.has(quorum) && isAboutCluster && ownKeyOf(alert) === null) return quorum;
+  // Whoever switches the other node on must know this, so it may not disappear in the incident of a quorum that is back.
+  if (alert.rule === 'votes_overridden') return KEYS.cluster(alert.clusterId ?? '');
   if (current === null) return firstKeyOf(alert, surroundings);
   if ((assessment?.key === KEYS.umpire || assessment?.key === KEYS.tunnels) && mayBeCutOff(alert, now))
     return assessment.key;

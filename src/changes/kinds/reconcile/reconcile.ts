@@ -209,7 +209,9 @@ const revoking = (
 const planForSurvivor = (target: JobTarget, { situation, certificates }: Inspection): Plan => {
   const [survivor] = seenNodes(situation.nodes);
   if (!survivor || !situation.cluster.onboarded) return refusal(adviceFor({ nodeCount: 1, acceptOddNodeRisk: false }));
-  const obstacles = [...gateFindings(situation, undefined, false), ...stillConnected(situation)];
+  // A node that runs alone is safer once the others can no longer get the arbiter's vote.
+  const closedGates = gateFindings(situation, undefined, false).filter(({ code }) => code !== 'node_runs_alone');
+  const obstacles = [...closedGates, ...stillConnected(situation)];
   if (hasError(obstacles)) return refusal(obstacles);
   // If it has no record, any of the certificates may be the one that it votes with.
   const isKnown = clusterOf(target).nodes.some(({ id }) => id === survivor.id);

@@ -42,6 +42,16 @@ export const NODE_GATES: readonly NodeGate[] = [
         : (whyNoVotes(node) ?? { ...node.facts.quorum.finding, subject: node.address }),
   },
   {
+    because:
+      'a reload restores the configured votes, which can cost the quorum, and the device does not start with others',
+    check: ({ address, facts: { forcedVotes } }) => {
+      if (!forcedVotes) return null;
+      return forcedVotes === 'alone'
+        ? error('node_runs_alone', address)
+        : error('votes_set_by_hand', address, forcedVotes);
+    },
+  },
+  {
     because: 'a cluster without quorum must not be changed',
     check: ({ address, facts }) => (facts.quorum.kind === 'known' ? quorateFinding(facts.quorum.value, address) : null),
   },

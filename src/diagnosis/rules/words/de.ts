@@ -13,6 +13,14 @@ export const DE: Words = {
       what: `${subject} hat Knoten an verschiedenen qnetds.`,
       next: 'Verbinden Sie jetzt alle Knoten mit demselben.',
     }),
+    runs_alone: ({ hosts }) => ({
+      what: `${hosts} läuft allein: Jemand hat dem Knoten mit umpire-alone das Quorum gegeben.`,
+      next: 'Starten Sie die anderen Knoten erst, wenn das Netz zwischen den Knoten funktioniert, sonst können beide Seiten dieselben Gäste ausführen. Der Alleinbetrieb endet von selbst, sobald sie beigetreten sind.',
+    }),
+    votes_set_by_hand: ({ hosts }) => ({
+      what: `Jemand hat auf ${hosts} Stimmen von Hand gesetzt.`,
+      next: 'Starten Sie einen ausgeschalteten Knoten erst, wenn das Netz zwischen den Knoten funktioniert. Sind alle Knoten online, laden Sie corosync neu. Das stellt die konfigurierten Stimmen wieder her.',
+    }),
     node_not_invited: ({ subject }) => ({
       what: `${subject} hat einen neuen oder neu installierten Knoten, der sich noch nicht gemeldet hat.`,
       next: 'Laden Sie ihn ein, und führen Sie die ausgegebene Zeile auf diesem Knoten aus. Dann erhält auch er die Stimme.',
@@ -132,7 +140,7 @@ export const DE: Words = {
     }),
     too_few_votes: ({ subject }) => ({
       what: `${subject} hat zu wenige Stimmen.`,
-      next: 'Holen Sie zurück, was am schnellsten geht: einen Knoten oder den Arbiter. Senken Sie nie die erwarteten Stimmen, solange stumme Knoten noch laufen könnten.',
+      next: 'Holen Sie zurück, was am schnellsten geht: einen Knoten oder den Arbiter. Nur wenn alle anderen Knoten ausgeschaltet sind und bleiben, führen Sie auf dem letzten "umpire-alone" aus. Fehlt dieser Befehl, siehe docs/how-to/run-alone.md.',
     }),
     views_differ: ({ subject }) => ({
       what: `${subject} und der Arbiter sind sich über die Stimme nicht einig.`,

@@ -13,6 +13,14 @@ export const EN: Words = {
       what: `The nodes of ${subject} use different qnetds.`,
       next: 'Connect all nodes to the same one now.',
     }),
+    runs_alone: ({ hosts }) => ({
+      what: `${hosts} runs alone: somebody gave it quorum with umpire-alone.`,
+      next: 'Start the other nodes only when the network between the nodes works, or both sides may run the same guests. It ends by itself when they have joined.',
+    }),
+    votes_set_by_hand: ({ hosts }) => ({
+      what: `Somebody has set votes by hand on ${hosts}.`,
+      next: 'Start a node that is off only when the network between the nodes works. When all nodes are online, reload corosync, which restores the configured votes.',
+    }),
     node_not_invited: ({ subject }) => ({
       what: `${subject} has a new or reinstalled node that has not called in.`,
       next: 'Invite it, and run the printed line on that node. It then gets the vote too.',
@@ -132,7 +140,7 @@ export const EN: Words = {
     }),
     too_few_votes: ({ subject }) => ({
       what: `${subject} has too few votes.`,
-      next: 'Bring back whatever is quickest: a node or the arbiter. Never lower the expected votes while silent nodes may still be running.',
+      next: 'Bring back whatever is quickest: a node or the arbiter. Only if all other nodes are switched off and stay off, run "umpire-alone" on the last one. If that command is missing, see docs/how-to/run-alone.md.',
     }),
     views_differ: ({ subject }) => ({
       what: `The nodes of ${subject} and the arbiter do not agree on its vote.`,

@@ -13,6 +13,14 @@ export const FR: Words = {
       what: `${subject} a des nœuds sur des qnetd différents.`,
       next: 'Connectez maintenant tous les nœuds au même.',
     }),
+    runs_alone: ({ hosts }) => ({
+      what: `${hosts} fonctionne seul : quelqu’un lui a donné le quorum avec umpire-alone.`,
+      next: 'Ne démarrez les autres nœuds que lorsque le réseau entre les nœuds fonctionne, sinon les deux côtés peuvent exécuter les mêmes invités. Cet état prend fin de lui-même dès qu’ils ont rejoint le cluster.',
+    }),
+    votes_set_by_hand: ({ hosts }) => ({
+      what: `Quelqu’un a modifié des voix à la main sur ${hosts}.`,
+      next: 'Ne démarrez un nœud éteint que lorsque le réseau entre les nœuds fonctionne. Quand tous les nœuds sont en ligne, rechargez corosync, ce qui rétablit les voix configurées.',
+    }),
     node_not_invited: ({ subject }) => ({
       what: `${subject} a un nœud nouveau ou réinstallé qui ne s’est pas encore connecté.`,
       next: 'Invitez-le, puis exécutez la ligne affichée sur ce nœud. Il recevra alors aussi le vote.',
@@ -132,7 +140,7 @@ export const FR: Words = {
     }),
     too_few_votes: ({ subject }) => ({
       what: `${subject} a trop peu de voix.`,
-      next: 'Rétablissez ce qui est le plus rapide : un nœud ou l’arbitre. Ne baissez jamais les voix attendues tant que des nœuds muets peuvent encore tourner.',
+      next: 'Rétablissez ce qui est le plus rapide : un nœud ou l’arbitre. Seulement si tous les autres nœuds sont éteints et le restent, lancez "umpire-alone" sur le dernier. Si cette commande manque, voir docs/how-to/run-alone.md.',
     }),
     views_differ: ({ subject }) => ({
       what: `${subject} et l’arbitre ne sont pas d’accord sur la voix.`,

@@ -38,6 +38,8 @@ export const DE_CAUSES = {
   node_unreadable: 'Antwort eines Knotens unlesbar',
   node_is_another: 'anderer Rechner unter der Adresse eines Knotens',
   corosync_down: 'corosync läuft auf einem Knoten nicht',
+  node_runs_alone: 'ein Knoten läuft allein',
+  votes_set_by_hand: 'Stimmen von Hand gesetzt',
   pve_cluster_stopped: 'pve-cluster läuft auf einem Knoten nicht',
   agent_silent: 'keine Berichte vom Agenten eines Knotens',
   node_clock_differs: 'Uhr eines Knotens geht falsch',

@@ -38,6 +38,8 @@ export const FR_CAUSES = {
   node_unreadable: 'réponse d’un nœud illisible',
   node_is_another: 'autre machine à l’adresse d’un nœud',
   corosync_down: 'corosync arrêté sur un nœud',
+  node_runs_alone: 'un nœud fonctionne seul',
+  votes_set_by_hand: 'voix modifiées à la main',
   pve_cluster_stopped: 'pve-cluster arrêté sur un nœud',
   agent_silent: 'agent d’un nœud muet',
   node_clock_differs: 'horloge d’un nœud décalée',

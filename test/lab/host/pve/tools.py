@@ -45,4 +45,6 @@ def locked(name):
     try:
         yield
     finally:
-        os.rmdir(lock)
+        # Without quorum the lock stays, and cfs_lock ignores that.
+        with contextlib.suppress(OSError):
+            os.rmdir(lock)

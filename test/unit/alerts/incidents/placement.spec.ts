@@ -81,6 +81,11 @@ describe('an alert', () => {
       { rule: 'vote_lost', cause: ['arbiter_down', 'arbiter:A'], open: { 'arbiter:A': LASTS } },
       'quorum:C',
     ],
+    [
+      'of a node that runs alone does not hide in that of the quorum that is back',
+      { rule: 'votes_overridden', cause: ['runs_alone', 'cluster:C'], open: { 'quorum:C': JUST_ENDED } },
+      'cluster:C',
+    ],
     ['of a job that a dead node froze joins the node’s', { rule: 'job_frozen', cause: NODE_DOWN }, 'cluster:C'],
     [
       'of a failed check stays apart',

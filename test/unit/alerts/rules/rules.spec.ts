@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { certificateSymptoms } from '../../../../src/alerts/rules/certificate-symptoms.ts';
 import { conformanceSymptoms, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
+import { forcedVoteSymptom } from '../../../../src/alerts/rules/forced-vote-symptoms.ts';
 import { haSymptoms } from '../../../../src/alerts/rules/ha-symptoms.ts';
 import { instanceSymptoms } from '../../../../src/alerts/rules/instance-symptoms.ts';
 import { jobSymptoms } from '../../../../src/alerts/rules/job-symptoms.ts';
@@ -65,6 +66,7 @@ describe('the rules', () => {
       cluster: [
         ...vote,
         ...haSymptoms({ clusterName: 'duo', findings: [], judgedAt: now }),
+        forcedVoteSymptom({ clusterName: 'duo', state: 'ok', findings: [], judgedAt: now }),
         line,
         ...certificates,
         ...rules,

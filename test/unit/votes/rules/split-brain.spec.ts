@@ -13,6 +13,7 @@ import {
   unreachable,
   withClients,
   withClusters,
+  withForcedVotes,
   withHold,
   withInventory,
   withNet,
@@ -59,6 +60,7 @@ describe('two quorate partitions', () => {
   const quad = faults(quorate(1), readTwice)(world({ nodeCount: 4, partitions: [[1], [2, 3, 4]] }));
   it.each<[string, VoteEvidence, number[], string]>([
     ['the side that the recorded qnetd refuses', split, [2], 'recorded-qnetd'],
+    ['the side with the vote, if the other runs alone', withForcedVotes(2, 'alone')(split), [1], 'runs-alone'],
     ['the side at another qnetd', elsewhere(1)(split), [1], 'recorded-qnetd'],
     [
       'the side at another qnetd, even if it is larger',

@@ -22,6 +22,7 @@ import {
   withNet,
   withOwnRow,
   withoutArbiter,
+  withForcedVotes,
   withoutPveCluster,
   withoutView,
   withQuorum,
@@ -352,6 +353,21 @@ describe('a cluster that was left behind at a former host', () => {
   });
 });
 
+describe('a cluster whose votes a person has overridden', () => {
+  it('is not told to reconcile, and gets no forecast', () => {
+    const raised = [1, 2].map((id) => withQuorum(id, (status) => ({ ...status, quorum: 3 })));
+    const state = voteState(faults(...raised, withForcedVotes(1, { expectedVotes: 4 }))(world({ nodeCount: 2 })));
+    expect(state).toMatchObject({ state: 'at-risk', lossesSurvived: { withArbiter: null } });
+    expect(found(state, 'votes_set_by_hand').message).toContain('(expected votes: 4)');
+    expect(codes(state)).not.toContain('quorum_differs');
+  });
+
+  it('does not blame a node that has joined one that runs alone', () => {
+    const joined = faults(withForcedVotes(1, 'alone'), withForcedVotes(2, { expectedVotes: 3 }));
+    expect(codes(voteState(joined(world({ nodeCount: 4 }))))).toEqual(['node_runs_alone']);
+  });
+});
+
 describe('the findings', () => {
   const worlds: VoteEvidence[] = [
     ...singleFaults.map(({ fault }) => fault(world({ nodeCount: 4 }))),
@@ -363,6 +379,8 @@ describe('the findings', () => {
     withoutView(1)(world({ nodeCount: 2, device: deviceFor(2), arbiter: 'down' })),
     leftBehind(world({ nodeCount: 2 })),
     withoutPveCluster(2)(world({ nodeCount: 2 })),
+    withForcedVotes(1, 'alone')(world({ nodeCount: 2 })),
+    withForcedVotes(1, { nodeVotes: 2 })(world({ nodeCount: 2 })),
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
 

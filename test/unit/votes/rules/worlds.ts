@@ -1,5 +1,6 @@
 import type { ClusterName, NodeId } from '../../../../src/kernel/names.ts';
 import { instant } from '../../../../src/kernel/time.ts';
+import type { ForcedVotes } from '../../../../src/corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../../../src/corosync/facts/ha-pause.ts';
 import type { Hold } from '../../../../src/corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../../../src/corosync/tools/qdevice-tool.ts';
@@ -262,6 +263,8 @@ export const unchangedFor =
 
 export const withHold = (id: number, hold: Hold): Fault => node(id, (view) => ({ ...view, hold }));
 
+export const withForcedVotes = (id: number, forcedVotes: ForcedVotes): Fault =>
+  node(id, (view) => ({ ...view, forcedVotes }));
 /** Every node reaches the arbiter through a guest on this one. */
 export const withRouterOn =
   (id: number): Fault =>

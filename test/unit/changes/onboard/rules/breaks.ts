@@ -166,6 +166,8 @@ const NODES: readonly Row[] = [
     breaks: showing(1, 'editing', '/etc/pve/priv/lock/file-corosync_conf'),
     code: 'config_being_edited',
   },
+  { what: 'a node that runs alone', breaks: onNode(1, { forcedVotes: 'alone' }), code: 'node_runs_alone' },
+  { what: 'votes set by hand', breaks: onNode(1, { forcedVotes: { nodeVotes: 2 } }), code: 'votes_set_by_hand' },
   { what: 'a plain cluster registered as Proxmox VE', breaks: ofCluster({ kind: 'pve' }), code: 'not_pve' },
   {
     what: 'a Proxmox VE cluster registered as plain',

@@ -1,0 +1,112 @@
+import { expect } from 'vitest';
+import type { Diagnosis } from '../../src/diagnosis/rules/diagnosis.ts';
+import type { Output } from '../lab/command.ts';
+import { untilFormed } from '../lab/formation.ts';
+import type { LabHost } from '../lab/host.ts';
+import { until } from '../lab/waiting.ts';
+import { untilVoted } from './arbiter-life.ts';
+import type { VoteView } from './client.ts';
+import { eventually } from './eventually.ts';
+import { untilItSees } from './hand-edits.ts';
+import { stepsOf, type World } from './world.ts';
+
+const PATIENTLY = { withinMs: 90_000 };
+
+export const answering = (node: LabHost, command: string, answer: string): Promise<Output> =>
+  node.run(command, { input: `${answer}\n`, allowFailure: true, timeoutMs: 90_000 });
+
+/** What corosync-quorumtool prints after this label. */
+export const shownOn = async (node: LabHost, label: string): Promise<string | undefined> => {
+  const { stdout } = await node.run('corosync-quorumtool -s', { allowFailure: true });
+  return new RegExp(`^${label}: +(\\w+)`, 'm').exec(stdout)?.[1];
+};
+
+export const isQuorate = async (node: LabHost): Promise<boolean> => (await shownOn(node, 'Quorate')) === 'Yes';
+
+export const runsAlone = async (node: LabHost): Promise<boolean> =>
+  (await node.run('ls /run')).stdout.split('\n').includes('umpire-alone');
+
+export const deviceRuns = async (node: LabHost): Promise<boolean> =>
+  (await node.run('systemctl is-active corosync-qdevice', { allowFailure: true })).stdout === 'active\n';
+
+export const untilNotAlone = (node: LabHost): Promise<void> =>
+  until(`${node.name} no longer runs alone`, async () => !(await runsAlone(node)), PATIENTLY);
+
+/** How often the node loses quorum during the work. Its log shows what is too brief for a sampler, which a joining node also blocks. */
+export const quorumLossesDuring = async (node: LabHost, work: () => Promise<unknown>): Promise<number> => {
+  const count = async (): Promise<number> => {
+    const { stdout } = await node.run('journalctl --sync && journalctl -b -o cat -u corosync');
+    return stdout.split('within the non-primary component').length;
+  };
+  const before = await count();
+  await work();
+  return (await count()) - before;
+};
+
+export const runAlone = async (node: LabHost): Promise<void> => {
+  const { stdout, stderr } = await answering(node, 'umpire-alone', 'yes');
+  expect(stdout, stderr).toContain('This node has quorum and runs alone.');
+  expect([await isQuorate(node), await deviceRuns(node)]).toEqual([true, false]);
+};
+
+/** An onboarded cluster of the lab, whose first node is the one that is left. */
+export class LastNodeScene {
+  readonly id: string;
+  readonly last: LabHost;
+  readonly others: readonly LabHost[];
+  readonly #world: World;
+
+  private constructor(world: World, id: string, [last, ...others]: readonly LabHost[]) {
+    this.#world = world;
+    this.id = id;
+    this.last = last ?? expect.fail('a cluster has nodes');
+    this.others = others;
+  }
+
+  static async onboard(world: World, cluster: string, options = {}): Promise<LastNodeScene> {
+    const id = await world.inventory.register(cluster);
+    const job = await world.inventory.onboard(id, options);
+    expect(job.state, stepsOf(job)).toBe('done');
+    return new LastNodeScene(world, id, world.lab.cluster(cluster).nodes);
+  }
+
+  /** Stops the arbiter's qnetd, and switches all other nodes off. */
+  async strand(): Promise<void> {
+    await this.#world.lab.arbiter.run('systemctl stop corosync-qnetd');
+    for (const node of this.others) await node.powerOff();
+    await until(`${this.last.name} has no quorum`, async () => !(await isQuorate(this.last)), PATIENTLY);
+    await untilItSees(this.last, 1);
+  }
+
+  async startOthers(): Promise<void> {
+    for (const node of this.others) if ((await node.pid()) === null) await node.powerOn();
+    await untilFormed([this.last, ...this.others], PATIENTLY.withinMs);
+  }
+
+  async startArbiter(): Promise<void> {
+    await this.#world.lab.arbiter.run('systemctl reset-failed corosync-qnetd; systemctl start corosync-qnetd');
+  }
+
+  /** Starts whatever is off, and waits until every node has the vote without further help. */
+  async recover(): Promise<void> {
+    await this.startArbiter();
+    await this.startOthers();
+    await untilVoted([this.last, ...this.others]);
+    await this.untilVote({ state: 'ok' });
+  }
+
+  untilVote(expected: object): Promise<VoteView & { readonly diagnosis: Diagnosis }> {
+    return eventually(async () => {
+      const vote = await this.#world.client.get<VoteView & { diagnosis: Diagnosis }>(`/v1/clusters/${this.id}/vote`);
+      expect(vote, vote.findings.map(({ message }) => message).join('\n')).toMatchObject(expected);
+      return vote;
+    });
+  }
+
+  untilIncident(diagnosis: object): Promise<void> {
+    return eventually(async () => {
+      const { items } = await this.#world.client.get<{ items: { diagnosis: Diagnosis }[] }>('/v1/incidents?state=open');
+      expect(items.map((incident) => incident.diagnosis)).toContainEqual(expect.objectContaining(diagnosis));
+    });
+  }
+}

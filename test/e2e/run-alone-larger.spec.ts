@@ -1,0 +1,74 @@
+import { beforeAll, expect, it } from 'vitest';
+import { untilFormed } from '../lab/formation.ts';
+import { until } from '../lab/waiting.ts';
+import { addLine, newer, onEach, rewrite, untilItSees } from './hand-edits.ts';
+import {
+  answering,
+  isQuorate,
+  LastNodeScene,
+  quorumLossesDuring,
+  runAlone,
+  runsAlone,
+  shownOn,
+  untilNotAlone,
+} from './last-node.ts';
+import { describeWorld } from './world.ts';
+
+describeWorld('The last node of a larger cluster (invariant 39)', {}, (world) => {
+  beforeAll(async () => {
+    await world().inventory.prepareArbiter();
+  });
+
+  it('runs alone with lms, also after a reload, and gives the device all its votes back', async () => {
+    const { lab } = world();
+    const scene = await LastNodeScene.onboard(world(), 'trio', { acceptOddNodeRisk: true });
+    const { last } = scene;
+    await lab.arbiter.run('systemctl stop corosync-qnetd');
+    await lab.host('trio-3').powerOff();
+    await untilItSees(last, 2);
+    expect((await answering(last, 'umpire-alone', 'yes')).stderr).toContain('This node sees another node');
+
+    await lab.host('trio-2').powerOff();
+    await untilItSees(last, 1);
+    await runAlone(last);
+    await last.run('corosync-cfgtool -R');
+    await until('it has quorum again', () => isQuorate(last), { withinMs: 15_000 });
+    expect(await runsAlone(last)).toBe(true);
+
+    await scene.startArbiter();
+    await lab.host('trio-2').powerOn();
+    await untilNotAlone(last);
+    await until('two nodes count the device', async () => (await shownOn(last, 'Total votes')) === '4');
+    expect(await shownOn(last, 'Quorum')).toBe('3');
+    await scene.recover();
+    for (const node of lab.cluster('trio').nodes) await node.powerOff();
+  });
+
+  it('runs alone after a boot with wait_for_all, until three of four nodes have quorum by themselves', async () => {
+    const { lab } = world();
+    const { nodes } = lab.cluster('quad');
+    await rewrite(nodes, (text) => newer(addLine('quorum', 'wait_for_all: 1')(text)));
+    await onEach(nodes, (node) => node.run('systemctl stop corosync'));
+    await onEach(nodes, (node) => node.run('systemctl start corosync'));
+    await untilFormed(nodes);
+    const scene = await LastNodeScene.onboard(world(), 'quad');
+    const { last } = scene;
+    await scene.strand();
+    await last.powerOff();
+    await last.powerOn();
+    await untilItSees(last, 1);
+    await runAlone(last);
+
+    const startInTurn = async (): Promise<void> => {
+      await lab.host('quad-2').powerOn();
+      await untilItSees(last, 2);
+      await last.run('umpire-alone end --if-due');
+      expect(await runsAlone(last)).toBe(true);
+      await lab.host('quad-3').powerOn();
+      await untilNotAlone(last);
+      expect(await shownOn(last, 'Quorum')).toBe('3');
+      await scene.recover();
+    };
+    expect(await quorumLossesDuring(last, startInTurn)).toBe(0);
+  });
+});
