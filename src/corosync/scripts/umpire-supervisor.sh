@@ -96,12 +96,21 @@ wait_while_alone() {
   done
 }
 
+# With wait_for_all, a node that joins one that runs alone takes over that its device has no votes. Its own device then fails until
+# systemd gives up, before the votes are restored.
+retry_device_without_votes() {
+  systemctl -q is-failed "$unit" && journalctl -q -b -o cat -t corosync-qdevice -n 3 | grep -q 'has 0 votes' || return 0
+  rm -f "$runtime/started"
+  start_device
+}
+
 supervise() {
   wait_while_alone
   start_device
   round=0
   while sleep 5; do
     wait_while_alone
+    retry_device_without_votes
     [ -e "$runtime/name" ] || continue
     # A device that is connected needs the address only later, so once a minute is enough.
     round=$(((round + 1) % 12))
