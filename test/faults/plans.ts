@@ -30,6 +30,7 @@ const plansOn = async (lane: Lane, kinds: readonly string[]): Promise<KindPlan[]
 const PATIENCE = { withinMs: 30_000, everyMs: 2_000 };
 
 interface DryRun {
+  readonly findings: readonly object[];
   readonly steps: readonly { readonly name: string; readonly subject: string; readonly lasting: boolean }[];
 }
 
@@ -37,8 +38,9 @@ const planOf = async (lane: Lane, row: JobKindRow): Promise<KindPlan> => {
   await lane.service();
   const dryRun = async () => lane.client.post<DryRun>('/v1/jobs', { ...(await lane.jobOf(row)), dryRun: true });
   // A qnetd that a repair has started counts as flapping for some seconds.
-  await until(`the service plans ${row.kind} on ${lane.name}`, async () => (await dryRun()).steps.length > 0, PATIENCE);
-  const { steps } = await dryRun();
+  await until('there is a plan', async () => (await dryRun()).steps.length > 0, PATIENCE).catch(() => undefined);
+  const { steps, findings } = await dryRun();
+  if (steps.length === 0) throw new Error(`no step of ${row.kind} on ${lane.name}: ${JSON.stringify(findings)}`);
   const rows = steps.map(({ name, subject, lasting }) => ({
     step: name,
     part: partOf(subject, lane.name, lane.nodeAddresses),
