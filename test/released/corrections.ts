@@ -21,6 +21,10 @@ const CORRECTIONS: readonly Correction[] = [
     difference: /^GET \/v1\/jobs\/[\w-]+: body\.steps\[\d+\]\.undo was null and is "Restore the previous record"$/,
     reason: 'The step `record-retirement` has always had an undo, but the answer said that there was nothing to undo.',
   },
+  {
+    difference: /^GET \/v1\/jobs\/[\w-]+: body\.steps\[\d+\]\.undo was "Start it again" and is "Start it again, if it/,
+    reason: 'The undo of a retirement started a qnetd that had been stopped before the job.',
+  },
 ];
 
 export const withoutCorrections = (differences: readonly string[]): string[] =>
