@@ -22,6 +22,14 @@ const DOWN: ToolOutput = {
 };
 
 export const told = (stdout: string): ToolOutput => ({ exitCode: 0, stdout, stderr: '' });
+
+/** The refusal of a changing script (see change.sh). */
+export const refusing = (code: string, sentence = 'it cannot be'): ToolOutput => ({
+  exitCode: 70,
+  stdout: '',
+  stderr: `umpire: ${code}: ${sentence}\n`,
+});
+
 export const sha256 = (bytes: string | Buffer): string => createHash('sha256').update(bytes).digest('hex');
 
 /** What a node has and runs. */

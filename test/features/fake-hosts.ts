@@ -4,7 +4,6 @@ import type { Clock } from '../../src/kernel/time.ts';
 import type { HostAddress } from '../../src/kernel/names.ts';
 import { SUPPORT_DIGEST } from '../../src/corosync/node-support.ts';
 import { DatabaseDirectory } from '../../src/corosync/qnetd/nss.ts';
-import { clientLines } from '../../src/changes/steps/qnetd/rules/clients.ts';
 import { within } from '../../src/platform/ssh/deadline.ts';
 import type { Payload, Script } from '../../src/platform/ssh/script.ts';
 import { SshFailure } from '../../src/platform/ssh/ssh-failure.ts';
@@ -16,10 +15,21 @@ import type {
   SshTarget,
 } from '../../src/platform/ssh/ssh.ts';
 import { report } from '../unit/corosync/facts/frames.ts';
-import { certificateDatabaseWith } from '../unit/certificates/x509/nss-database.ts';
-import { ARBITER_ADDRESS, FakeCluster, instanceIn, sha256, told, versionIn, type FakeNode } from './fake-cluster.ts';
-import { listIn, textOf } from './fake-payloads.ts';
+import { changeArbiter } from './fake-arbiter.ts';
+import {
+  ARBITER_ADDRESS,
+  FakeCluster,
+  instanceIn,
+  refusing,
+  sha256,
+  told,
+  versionIn,
+  type FakeNode,
+} from './fake-cluster.ts';
+import { textOf } from './fake-payloads.ts';
 import { handOverFiles, obey, startDevice } from './fake-device.ts';
+
+export { refusing };
 
 /** One script that was run on one host. */
 export interface Call {
@@ -56,13 +66,6 @@ const WAITS = ['await-config.sh', 'try-certificate.sh', 'try-port.sh'];
 const REMEMBERED = ['raise-fence.sh', 'leave.sh'];
 /** Reads under the host's lock, so that nothing changes meanwhile. */
 const READS = ['read-revocations.sh'];
-
-/** The refusal of a changing script (see change.sh). */
-export const refusing = (code: string, sentence = 'it cannot be'): ToolOutput => ({
-  exitCode: 70,
-  stdout: '',
-  stderr: `umpire: ${code}: ${sentence}\n`,
-});
 
 const endingsOn = (address: HostAddress) => ({
   timedOut: () => new SshFailure('ssh_command_timeout', address),
@@ -173,7 +176,7 @@ export class FakeHosts {
           args[0] ?? '',
         ),
       );
-    if (isArbiter) return this.changeArbiter(script, args.slice(3), payload);
+    if (isArbiter) return changeArbiter(this.cluster, script, args.slice(3), payload);
     return this.change(this.cluster.node(address), script, WAITS.includes(script) ? args : args.slice(3), payload);
   }
 
@@ -251,77 +254,6 @@ export class FakeHosts {
 
   private get refuses(): boolean {
     return this.cluster.distrusted.size > 0 || (this.cluster.revocations?.entries.length ?? 0) > 0;
-  }
-
-  private changeArbiter(script: string, args: readonly string[], payload: Payload): ToolOutput {
-    const [first = '', second = '', third = ''] = args;
-    const digest = third;
-    const { qnetd, distrusted } = this.cluster;
-    const standing = this.cluster.revocations?.number ?? 0;
-    switch (script) {
-      case 'distrust-certificate.sh':
-        distrusted.add(second);
-        return told('');
-      case 'trust-certificate.sh':
-        distrusted.delete(second);
-        return told('');
-      case 'read-revocations.sh':
-        return told(this.listAbove(Number(third)));
-      case 'publish-revocations.sh': {
-        if (standing >= Number(third)) return told('');
-        const list = listIn(payload);
-        const allowed = [
-          ...list.entries.map(({ serial }) => serial),
-          ...textOf(payload['PAYLOAD_LEFT_OUT']).split('\n'),
-        ];
-        if (this.cluster.revocations?.entries.some(({ serial }) => !allowed.includes(serial)))
-          return refusing('crl_overtaken');
-        this.cluster.revocations = list;
-        return told('');
-      }
-      case 'withdraw-revocations.sh':
-        if (standing <= Number(third)) this.cluster.revocations = null;
-        return told('');
-      case 'request-key.sh':
-        return told(`${this.cluster.serverRequest}\n`);
-      case 'build-database.sh':
-      case 'remove-certificates.sh':
-        return told('');
-      case 'restore-unit.sh':
-      case 'start-instance.sh':
-      case 'stop-instance.sh':
-      case 'delete-instance.sh':
-        return told('');
-      case 'replace-qnetd-database.sh':
-        if (qnetd.database === basename(first)) return told('');
-        if (digest !== this.clientsDigest()) return refusing('clients_changed');
-        Object.assign(qnetd, { before: qnetd.database, database: basename(first), restarts: qnetd.restarts + 1 });
-        return told('');
-      case 'restore-qnetd-database.sh':
-        if (qnetd.database !== basename(first)) return told('');
-        if (digest !== this.clientsDigest()) return refusing('clients_changed');
-        Object.assign(qnetd, { before: null, database: qnetd.before, restarts: qnetd.restarts + 1 });
-        return told('');
-      case 'delete-old-databases.sh':
-        qnetd.before = null;
-        return told('');
-      default:
-        throw new Error(`${script} is not for the arbiter of this test`);
-    }
-  }
-
-  /** What `read-revocations.sh` prints: with the certificate database if the list's number is higher than the known one. */
-  private listAbove(known: number): string {
-    const { revocations } = this.cluster;
-    if (!revocations) return '';
-    const { number, entries, der } = revocations;
-    const lines = [number, ...entries.map(({ serial }) => serial)];
-    const proof = number > known ? ['database', certificateDatabaseWith(der).toString('base64')] : [];
-    return `${[...lines, ...proof].join('\n')}\n`;
-  }
-
-  private clientsDigest(): string {
-    return sha256(clientLines(this.cluster.arbiterView().clients.stdout));
   }
 
   private change(node: FakeNode, script: string, args: readonly string[], payload: Payload): ToolOutput {
