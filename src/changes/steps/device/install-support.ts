@@ -14,7 +14,7 @@ interface Input {
 /** Neither starts nor stops the device, so it cannot cost a vote. */
 const installSupport = hostStep({
   name: 'install-support',
-  title: 'Install the support files',
+  title: 'Install the support files, and start their service as root',
   undoTitle: 'Remove them, if the node had none',
 
   async do({ host }: HostStepWork<Input>): Promise<void> {

@@ -18,8 +18,8 @@ export const DE: Words = {
       next: 'Starten Sie die anderen Knoten erst, wenn das Netz zwischen den Knoten funktioniert, sonst können beide Seiten dieselben Gäste ausführen. Der Alleinbetrieb endet von selbst, sobald sie beigetreten sind.',
     }),
     votes_set_by_hand: ({ hosts }) => ({
-      what: `Jemand hat auf ${hosts} Stimmen von Hand gesetzt.`,
-      next: 'Starten Sie einen ausgeschalteten Knoten erst, wenn das Netz zwischen den Knoten funktioniert. Sind alle Knoten online, laden Sie corosync neu. Das stellt die konfigurierten Stimmen wieder her.',
+      what: `Auf ${hosts} gelten Stimmen, die jemand von Hand gesetzt hat.`,
+      next: 'Starten Sie einen ausgeschalteten Knoten erst, wenn das Netz zwischen den Knoten funktioniert. Sind alle Knoten online, laden Sie corosync neu. Das stellt die konfigurierten Stimmen wieder her. Starten Sie dann corosync-qdevice, wo es angehalten hat.',
     }),
     node_not_invited: ({ subject }) => ({
       what: `${subject} hat einen neuen oder neu installierten Knoten, der sich noch nicht gemeldet hat.`,

@@ -18,8 +18,8 @@ export const EN: Words = {
       next: 'Start the other nodes only when the network between the nodes works, or both sides may run the same guests. It ends by itself when they have joined.',
     }),
     votes_set_by_hand: ({ hosts }) => ({
-      what: `Somebody has set votes by hand on ${hosts}.`,
-      next: 'Start a node that is off only when the network between the nodes works. When all nodes are online, reload corosync, which restores the configured votes.',
+      what: `Votes that somebody has set by hand are in effect on ${hosts}.`,
+      next: 'Start a node that is off only when the network between the nodes works. When all nodes are online, reload corosync, which restores the configured votes. Then start corosync-qdevice where it has stopped.',
     }),
     node_not_invited: ({ subject }) => ({
       what: `${subject} has a new or reinstalled node that has not called in.`,

@@ -18,8 +18,8 @@ export const FR: Words = {
       next: 'Ne démarrez les autres nœuds que lorsque le réseau entre les nœuds fonctionne, sinon les deux côtés peuvent exécuter les mêmes invités. Cet état prend fin de lui-même dès qu’ils ont rejoint le cluster.',
     }),
     votes_set_by_hand: ({ hosts }) => ({
-      what: `Quelqu’un a modifié des voix à la main sur ${hosts}.`,
-      next: 'Ne démarrez un nœud éteint que lorsque le réseau entre les nœuds fonctionne. Quand tous les nœuds sont en ligne, rechargez corosync, ce qui rétablit les voix configurées.',
+      what: `Des voix modifiées à la main sont en vigueur sur ${hosts}.`,
+      next: 'Ne démarrez un nœud éteint que lorsque le réseau entre les nœuds fonctionne. Quand tous les nœuds sont en ligne, rechargez corosync, ce qui rétablit les voix configurées. Lancez ensuite corosync-qdevice là où il s’est arrêté.',
     }),
     node_not_invited: ({ subject }) => ({
       what: `${subject} a un nœud nouveau ou réinstallé qui ne s’est pas encore connecté.`,
