@@ -9,6 +9,7 @@ import { describeWorld, stepsOf, watched } from './world.ts';
 import { refusedBy } from './wrong-host.ts';
 
 const NAME = 'qnetd.example';
+const STORED = '/var/lib/umpire-supervisor/addresses';
 
 describeWorld(
   'An arbiter that is known by its name',
@@ -52,7 +53,9 @@ describeWorld(
       });
       expect(await clientsOf(lab.spareArbiter, SHARED)).toHaveLength(2);
       await expect.poll(() => Promise.all(nodes.map(refusedBy)), { timeout: 150_000 }).toEqual([1, 1]);
-      expect(differences(before, await treesOf(nodes)).filter((line) => !/\/(cert9|key4)\.db/.test(line))).toEqual([]);
+      const changed = differences(before, await treesOf(nodes)).filter((line) => !/\/(cert9|key4)\.db/.test(line));
+      expect(changed.map((line) => line.split(': ')[1])).toEqual([STORED, STORED]);
+      for (const node of nodes) expect(await node.readFile(STORED)).toBe(`${lab.spareArbiter.address} ${NAME}\n`);
     });
   },
 );

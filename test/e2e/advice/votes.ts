@@ -221,9 +221,9 @@ export const VOTES: readonly Chapter[] = [
     notOnTrixie: 'the lab’s package repository has only the machine’s own release to upgrade to',
     cause: nodeRuns(OLDER),
     ask: failedChecks('clusters/{cluster}'),
-    advice: { qdevice_versions_alike: /Upgrade .* run "systemctl start corosync-qdevice"/ },
+    advice: { qdevice_versions_alike: /Upgrade corosync-qdevice .* one after another/ },
     follow: inTurn(
-      nodeRuns('apt-get -q update && apt-get -qy install corosync-qdevice && systemctl start corosync-qdevice'),
+      nodeRuns('apt-get -q update && apt-get -qy install corosync-qdevice'),
       untilNo('qdevice_versions_alike', failedChecks('clusters/{cluster}')),
     ),
   },

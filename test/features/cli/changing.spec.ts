@@ -128,10 +128,12 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
 
   it('removes an off-boarded cluster only after a yes, and says what stays on its nodes', async () => {
     expect((await user.run('remove', DUO)).exitCode).toBe(2);
-    expect(await user.run('remove', DUO, '--yes')).toMatchObject({
+    const removed = await user.run('remove', DUO, '--yes');
+    expect(removed).toMatchObject({
       exitCode: 0,
-      out: expect.stringMatching(/^Deleted [^]*key stays in authorized_keys[^]*Run as root on \S+: sed -i /),
+      out: expect.stringMatching(/^Deleted [^]*key stays in authorized_keys .* Something else .* needs it/),
     });
+    expect(removed.out, 'a command that would lock Umpire out').not.toContain('sed -i');
     await app.admin.get(`/v1/clusters/${app.clusterId}`).expect(404);
   });
 });
