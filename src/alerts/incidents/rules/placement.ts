@@ -133,7 +133,7 @@ export const placeAlert = (alert: Member, surroundings: Surroundings): string =>
   if (alert.rule === 'bad_line') return lineKeyOf(alert);
   const isAboutCluster = current === null || current.key === KEYS.cluster(alert.clusterId ?? '');
   if (assessment?.key === quorum && open.has(quorum) && isAboutCluster && ownKeyOf(alert) === null) return quorum;
-  // Whoever switches the other node on must know this, so it may not disappear in the incident of a quorum that is back.
+  // Anyone who starts the other node must see this alert, so it stays out of the quorum incident, which has ended.
   if (alert.rule === 'votes_overridden') return KEYS.cluster(alert.clusterId ?? '');
   if (current === null) return firstKeyOf(alert, surroundings);
   if ((assessment?.key === KEYS.umpire || assessment?.key === KEYS.tunnels) && mayBeCutOff(alert, now))

@@ -2,7 +2,7 @@ import type { ConfigChange } from './config-change.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 
-/** pmxcfs counts a lock's 120 s anew when it starts or catches up, so even an old lock may last that long. */
+/** pmxcfs restarts a lock's 120 s timeout when it starts or synchronises, so even an old lock may last that long. */
 const EXPIRY_S = 130;
 /** Enough for a node that has just booted to join. An undo must not wait longer, because it may be what restores quorum. */
 const WITHOUT_QUORUM_S = 15;

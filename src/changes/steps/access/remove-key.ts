@@ -65,7 +65,7 @@ export class RemoveKey implements Access {
   async untouched(node: Node, why: WhyLeft): Promise<Finding | null> {
     const { credential, removable, isNeeded, left } = await this.evaluate(node);
     if (await this.users.wasLeft(this.database.read, node.id)) return null;
-    // While members use the key, that decides about the command, whoever has supplied the key.
+    // Members may still use the key, so the command is guarded or left out, no matter who supplied the key.
     const staysAnyway = isNeeded || (removable.length === 0 && !['not-a-member', 'leftovers'].includes(why.reason));
     return staysAnyway ? left : keyLeft(node, credential, keysOf(credential), why);
   }
