@@ -1,0 +1,35 @@
+import { printQuorumStatus } from '../../tools/print-quorumtool.ts';
+import { world } from '../../../votes/rules/worlds.ts';
+import { STATE, type Sandbox } from './sandbox.ts';
+
+const FORMAT = { hexadecimalIds: false, decimalRingId: false, quorateIsExitCode1: false };
+
+export interface RunningCorosync {
+  readonly nodes?: number;
+  /** How many of the other nodes are switched off. */
+  readonly away?: number;
+  readonly version?: number;
+  /** Further lines of cmap, such as `quorum.two_node (u8) = 1`. */
+  readonly keys?: readonly string[];
+}
+
+/** Makes the host the first node of a cluster whose device casts its vote. */
+export const runCorosync = (
+  host: Sandbox,
+  { nodes = 2, away = 0, version = 7, keys = [] }: RunningCorosync = {},
+): void => {
+  const ids = Array.from({ length: nodes }, (_, at) => at + 1);
+  const down = ids.slice(nodes - away);
+  const view = world({ nodeCount: nodes, down }).nodes[0];
+  if (!view || !('quorum' in view) || view.quorum.kind !== 'known') throw new Error('no view in this world');
+  const members = ids.flatMap((id) => [
+    `nodelist.node.${id - 1}.ring0_addr (str) = 10.0.0.${id}`,
+    `runtime.members.${id}.status (str) = ${down.includes(id) ? 'left' : 'joined'}`,
+  ]);
+  host.write(`${STATE}/quorum`, printQuorumStatus(view.quorum.value, FORMAT));
+  host.write(`${STATE}/cmap`, [`totem.config_version (u64) = ${version}`, ...members, ...keys, ''].join('\n'));
+  host.start('corosync.service');
+};
+
+/** Shell code for `Sandbox.on`: the second node fails, and corosync-quorumtool still lists it. */
+export const LOSE_NODE = `sed -i '/members.2.status/s/joined/left/' ${STATE}/cmap`;
