@@ -1,4 +1,3 @@
-/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { told } from '../fake-cluster.ts';

@@ -1,4 +1,3 @@
-/** @module-tag thorough */
 import { afterEach, describe, expect, it } from 'vitest';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { addressOf, ARBITER_ADDRESS, versionIn } from '../fake-cluster.ts';

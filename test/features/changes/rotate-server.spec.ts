@@ -1,4 +1,3 @@
-/** @module-tag thorough */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';

@@ -1,4 +1,3 @@
-/** @module-tag thorough */
 import { afterEach, describe, expect, it } from 'vitest';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';

@@ -1,4 +1,3 @@
-/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import { KeepReadings } from '../../../src/votes/keep-readings.ts';

@@ -1,4 +1,3 @@
-/** @module-tag thorough */
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { IdempotentAnswer } from '../../../../src/access/idempotency.entity.ts';
