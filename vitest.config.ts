@@ -1,9 +1,11 @@
 import { defineConfig } from 'vitest/config';
 import { machineTags } from './test/machine/tools.ts';
+import { BUILT_FILES, fromBuild } from './test/runner/from-build.ts';
 
 const decorators = { decorator: { legacy: true, emitDecoratorMetadata: true } };
 /** The default of one second is too short on a busy machine. This is still shorter than the lease of a delivery. */
 const patient = { poll: { timeout: 50_000 } };
+const plugins = fromBuild();
 
 /** `unit` and `features` need Redis and PostgreSQL from Debian; `lab` and `e2e` need root and the lab's hosts. */
 export default defineConfig({
@@ -13,6 +15,7 @@ export default defineConfig({
     projects: [
       {
         oxc: decorators,
+        plugins,
         test: {
           name: 'unit',
           setupFiles: 'test/runner/same-trials.ts',
@@ -24,7 +27,7 @@ export default defineConfig({
           testTimeout: 240_000,
           hookTimeout: 240_000,
           // Node loads the model itself, because a call between modules that Vitest has loaded is several times as slow.
-          server: { deps: { external: [/hand-over\/model\//] } },
+          server: { deps: { external: [BUILT_FILES, /hand-over\/model\//] } },
           include: [
             'test/unit/**/*.spec.ts',
             'test/*.spec.ts',
@@ -34,11 +37,13 @@ export default defineConfig({
       },
       {
         oxc: decorators,
+        plugins,
         test: {
           name: 'features',
           setupFiles: 'test/runner/same-trials.ts',
           isolate: false,
           expect: patient,
+          server: { deps: { external: [BUILT_FILES] } },
           include: ['test/{features,released}/**/*.spec.ts'],
           globalSetup: ['test/runner/scratch.ts', 'test/features/prepared-databases.ts'],
           // These run beside the labs, and may then get only a tenth of a core.
