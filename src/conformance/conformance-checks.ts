@@ -29,7 +29,7 @@ interface Outcome {
   readonly checked: readonly CheckedNow[];
 }
 
-/** A request's check continues if the client disconnects, so that the next request gets its result. */
+/** A request's check continues if the client disconnects, because other requests may share it. */
 const NEVER = new AbortController().signal;
 
 /** The most changes in one audit event. */
@@ -38,7 +38,7 @@ const MAX_CHANGES = 200;
 /** Checks clusters and arbiters against the rules, and stores the results. */
 @Injectable()
 export class ConformanceChecks {
-  /** Concurrent requests for the same subject share one check. */
+  /** One check at a time for each subject. All who wait for it share the next. */
   private readonly running = new Map<string, Promise<ConformanceRow | null>>();
 
   constructor(
@@ -69,9 +69,13 @@ export class ConformanceChecks {
     return this.shown(caller, subject, found, row);
   }
 
-  /** @returns null if there is nothing to check: the cluster is not onboarded, or the arbiter serves no cluster */
-  run(subject: ConformanceSubject, signal: AbortSignal): Promise<ConformanceRow | null> {
+  /**
+   * A check that is already running may have read the hosts before their last change, so this waits for it and takes the next one.
+   * @returns null if there is nothing to check: the cluster is not onboarded, or the arbiter serves no cluster
+   */
+  async run(subject: ConformanceSubject, signal: AbortSignal): Promise<ConformanceRow | null> {
     const { id } = subject;
+    await Promise.allSettled([this.running.get(id)]);
     const current = this.running.get(id) ?? this.check(subject, signal).finally(() => this.running.delete(id));
     this.running.set(id, current);
     return current;

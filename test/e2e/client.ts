@@ -119,12 +119,8 @@ export class Client {
     return this.get<VoteView>(`/v1/clusters/${clusterId}/vote`);
   }
 
-  /**
-   * Checks the conformance of an arbiter or a cluster as it is now. A request joins a check that is already running and may have
-   * begun before the test's last change, so only the second answer counts.
-   */
-  async checked<T>(kind: 'arbiters' | 'clusters', id: string): Promise<T> {
-    await this.post(`/v1/${kind}/${id}/conformance`);
+  /** Checks the conformance of an arbiter or a cluster as it is now. */
+  checked<T>(kind: 'arbiters' | 'clusters', id: string): Promise<T> {
     return this.post<T>(`/v1/${kind}/${id}/conformance`);
   }
 

@@ -55,18 +55,10 @@ const qnetdByHand =
 describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   let clusterId = '';
 
-  /** A request joins a check that is already running and may be older than the last change, so an unwanted answer is asked again. */
-  const look = async (kind: Kind, isWanted: (failed: string[]) => boolean): Promise<Conformance> => {
-    const { client, inventory } = world();
-    const ask = () =>
-      client.post<Conformance>(`/v1/${kind}/${kind === 'arbiters' ? inventory.arbiterId : clusterId}/conformance`);
-    const answer = await ask();
-    return isWanted(failedIn(answer)) ? answer : ask();
-  };
-  const lookFor = (kind: Kind, code: string, subject: string) =>
-    look(kind, (failed) => failed.includes(`failed ${code} ${subject}`));
+  const look = (kind: Kind): Promise<Conformance> =>
+    world().client.checked<Conformance>(kind, kind === 'arbiters' ? world().inventory.arbiterId : clusterId);
   const expectConformant = async (kind: Kind): Promise<void> => {
-    const conformance = await look(kind, ({ length }) => length === 0);
+    const conformance = await look(kind);
     expect(failedIn(conformance)).toEqual([]);
     expect(conformance.state).toBe('conformant');
   };
@@ -124,7 +116,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   ])('%s of a node fails when broken, and passes after the suggested fix', async (code, how) => {
     const node = second();
     await node.run(how);
-    const broken = await lookFor('clusters', code, node.address);
+    const broken = await look('clusters');
     const check = broken.checks.find((one) => one.code === code && one.subject === node.address);
     expect(check, JSON.stringify(failedIn(broken))).toMatchObject({ result: 'failed' });
     expect(failedIn(broken)).toHaveLength(1);
@@ -149,7 +141,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   ])('%s of %s fails when broken, and passes after the suggested fix', async (code, subject, how) => {
     const { arbiter } = world().lab;
     await arbiter.run(how);
-    const broken = await lookFor('arbiters', code, subject);
+    const broken = await look('arbiters');
     const check = broken.checks.find((one) => one.code === code && one.subject === subject);
     expect(check, JSON.stringify(failedIn(broken))).toMatchObject({
       result: 'failed',
@@ -164,7 +156,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     const { arbiter } = world().lab;
     await arbiter.run(`sed -i 's/-s req/-s on/' /etc/default/corosync-qnetd && systemctl restart ${STOCK_UNIT}`);
     const imposter = await Imposter.withoutTls('duo', 7, arbiter);
-    const broken = await lookFor('arbiters', 'clients_known', 'arbiter:5403');
+    const broken = await look('arbiters');
     expect(failedIn(broken)).toEqual(
       ['tls_demanded', 'clients_verified', 'clients_known'].map((code) => `failed ${code} arbiter:5403`),
     );
@@ -183,7 +175,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     const before = await lab.arbiter.readFile(file);
     const made = `rm -f /tmp/k /tmp/k.pub; ssh-keygen -q -t ed25519 -N '' -C root@${nodes[0]?.name} -f /tmp/k && cat /tmp/k.pub >>${file}`;
     await lab.arbiter.run(made);
-    const broken = await lookFor('arbiters', 'no_customer_key', 'arbiter');
+    const broken = await look('arbiters');
     const check = broken.checks.find(({ code }) => code === 'no_customer_key');
     expect(check).toMatchObject({ result: 'failed', subject: 'arbiter' });
     expect(JSON.stringify(check?.evidence)).toContain(`root@${nodes[0]?.name}`);
@@ -211,9 +203,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     await breaks();
     const codes = names.split(', ');
     const { address } = second();
-    const { checks } = await look('clusters', (failed) =>
-      codes.every((code) => failed.includes(`failed ${code} ${address}`)),
-    );
+    const { checks } = await look('clusters');
     for (const code of codes) {
       const check = checks.find((one) => one.code === code && one.subject === address);
       expect(check, code).toMatchObject({
@@ -241,7 +231,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   ])('%s of a node fails and needs a manual fix', async (code, breaks, mends) => {
     const node = second();
     await node.run(breaks);
-    const broken = await lookFor('clusters', code, node.address);
+    const broken = await look('clusters');
     await node.run(mends);
     expect(broken.checks.find((one) => one.code === code && one.subject === node.address)).toMatchObject({
       result: 'failed',
@@ -253,10 +243,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
   it('clock_right: a clock that is wrong by forty seconds is found on arbiter and node', async () => {
     const { arbiter } = world().lab;
     for (const host of [arbiter, second()]) await host.setClockOffset(40);
-    const looks = [
-      await lookFor('arbiters', 'clock_right', 'arbiter'),
-      await lookFor('clusters', 'clock_right', second().address),
-    ];
+    const looks = [await look('arbiters'), await look('clusters')];
     for (const host of [arbiter, second()]) await host.setClockOffset(0);
     expect(looks.map(failedIn)).toEqual([['failed clock_right arbiter'], [`failed clock_right ${second().address}`]]);
     await expectConformant('arbiters');
@@ -273,9 +260,7 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
         )
       ).items.flatMap(({ findings }) => findings.map(({ code }) => code));
     await arbiter.run(qnetdByHand);
-    const check = (await lookFor('arbiters', 'no_other_qnetd', 'arbiter')).checks.find(
-      ({ code }) => code === 'no_other_qnetd',
-    );
+    const check = (await look('arbiters')).checks.find(({ code }) => code === 'no_other_qnetd');
     await expect.poll(open).toEqual(['no_other_qnetd']);
     await mendBy(arbiter, check);
     await expectConformant('arbiters');
