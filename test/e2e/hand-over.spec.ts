@@ -81,11 +81,15 @@ describeWorld('A hand-over that goes wrong', { isolation: 'per-customer', main: 
 
   it('is given up if a node is too slow, and the old qnetd goes on voting: hand_over_too_slow', THOROUGH, async () => {
     const { host } = cluster.last;
-    // Only the hold asks for the time in this form.
+    // The hold asks for the time in this form, and so does the start of a device.
     await host.run('mv /usr/bin/date /root/date');
-    await host.writeFile('/usr/bin/date', '#!/bin/sh\n[ "$*" != +%s ] || sleep 13\nexec /root/date "$@"\n', 0o755);
-    const { job } = await operator.watch(() => operator.run('reconcile'), 'undone');
+    await host.writeFile('/usr/bin/date', '#!/bin/sh\n[ "$*" != +%s ] || sleep 1.5\nexec /root/date "$@"\n', 0o755);
+    const device = async (): Promise<string> => (await host.run('pidof corosync-qdevice')).stdout;
+    const before = await device();
+    const { job, gaps } = await operator.watch(() => operator.run('reconcile'), 'undone');
     await host.run('mv /root/date /usr/bin/date');
+    expect(gaps).toEqual([]);
+    expect(await device()).toBe(before);
     expect(job.finding?.code).toBe('hand_over_too_slow');
     await expectClients(SHARED, 2);
   });

@@ -13,7 +13,6 @@ import type { JobView } from './client.ts';
 import { apartFromDeviceControl } from './device-control.ts';
 import { firstOf } from './hand-edits.ts';
 import { Intruder } from './intruder.ts';
-import { apartFromLateHandOvers } from './late-hand-over.ts';
 import { Door, JUDGED } from './qnetd-verdicts.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { codesOf, configsAt, describeWorld, stepsOf, treesOf, watched } from './world.ts';
@@ -225,7 +224,7 @@ describeWorld('Clusters of each kind, from onboarding to off-boarding', { main: 
         expectDone(job);
         expect((await clientsOf(lab.arbiter, SHARED)).filter((address) => addresses.includes(address))).toEqual([]);
         expect((await clientsOf(lab.arbiter, OWN)).filter((address) => addresses.includes(address))).toEqual(addresses);
-        expect(apartFromLateHandOvers(record, record.withoutDeviceVote())).toEqual([]);
+        expect(record.withoutDeviceVote()).toEqual([]);
         await expect.poll(async () => (await client.vote(ids[name] ?? '')).state).toBe('ok');
         expect((await configsAt(lab, name)).map((text) => text.replace(/\n *port: 5410/, ''))).toEqual(configs);
         // Neither qnetd accepts the old certificate any more.

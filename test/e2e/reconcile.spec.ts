@@ -3,7 +3,6 @@ import { afterEach, beforeAll, expect, it } from 'vitest';
 import { Sampler } from '../lab/sampler.ts';
 import { prepareStockArbiter } from '../lab/stock-flow.ts';
 import type { JobView } from './client.ts';
-import { apartFromLateHandOvers } from './late-hand-over.ts';
 import { LivingCluster } from './life/living-cluster.ts';
 import { Operator } from './life/operator.ts';
 import { clientsOf, OWN } from './two-qnetds.ts';
@@ -83,7 +82,7 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
     const isInAJob = (at: number): boolean =>
       [waiting, job].some(({ createdAt, endedAt }) => at >= Date.parse(createdAt) && at <= Date.parse(endedAt ?? ''));
     const gaps = record.withoutDeviceVote().filter(({ start }) => isInAJob(start));
-    expect(apartFromLateHandOvers(record, gaps)).toEqual([]);
+    expect(gaps).toEqual([]);
     await cluster.reinstall(dead);
   });
 

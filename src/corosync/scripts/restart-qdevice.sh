@@ -7,6 +7,7 @@ proven=
 [ ! -e "$mark" ] || read -r proven <"$mark"
 if [ "$proven" != "$2 $(systemctl show -p MainPID --value "$unit")" ]; then
   # It returns to the same qnetd with the same settings, so this needs no hand-over of the other nodes.
+  raise_priority
   kill_qdevice_if demand_votes "$1" || exit
   systemctl start "$unit" || { systemctl reset-failed "$unit" && systemctl start "$unit"; } ||
     refuse qdevice_not_started 'systemctl start corosync-qdevice failed'

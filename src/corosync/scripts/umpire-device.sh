@@ -71,10 +71,20 @@ sees_all() {
     refuse membership_differs "corosync does not see all $1 nodes, so the device keeps running"
 }
 
+# The new device needs several times as long to start as the hold has taken so far. UMPIRE_HOLD_BY is in hundredths of a second since boot.
+is_in_time() {
+  [ -n "${UMPIRE_HOLD_BY:-}" ] || return 0
+  read -r now _ </proc/uptime
+  [ "${now%.*}${now#*.}" -le "$UMPIRE_HOLD_BY" ] ||
+    refuse hand_over_too_slow 'the node is too busy to replace the device before its vote expires, so the device keeps running'
+}
+
+may_kill() { sees_all "$1" && is_in_time; }
+
 # Arguments: NODES. The file keeps systemd from starting the device, also after a reboot.
 hold() {
   store umpire-hold "$(date +%s)"
-  kill_qdevice_if sees_all "$1" || exit
+  kill_qdevice_if may_kill "$1" || exit
   systemctl stop "$unit" || refuse qdevice_not_stopped 'systemctl stop corosync-qdevice failed'
 }
 
@@ -133,8 +143,8 @@ tell_person() { [ -n "${UMPIRE_CLAIM:-}" ] || echo "$1"; }
 case ${1:-status}.$# in
 status.[01]) status && { [ ! -e "$home/umpire-note" ] || cat "$home/umpire-note"; } ;;
 claim.2) admit "$2" claim && status ;;
-hold.3) admit "$2" && hold "$3" && tell_person 'The device is held. Release this node only after every node has said this.' ;;
-release.[56]) admit "$2" && shift 2 && release "$@" && tell_person 'The device is released, and has started.' ;;
-set-address.1) set_address ;;
+hold.3) raise_priority && admit "$2" && hold "$3" && tell_person 'The device is held. Release this node only after every node has said this.' ;;
+release.[56]) raise_priority && admit "$2" && shift 2 && release "$@" && tell_person 'The device is released, and has started.' ;;
+set-address.1) raise_priority && set_address ;;
 *) usage >&2 && exit 64 ;;
 esac

@@ -122,10 +122,11 @@ export const CHANGED_CLUSTER = {
     see: ['how-to/nodes.md#rename-a-cluster'],
   },
   hand_over_too_slow: {
+    script: quoteScript,
     message: (subject: string, { seconds }: { seconds: number }) =>
       `${subject} did not confirm within ${seconds} seconds that its device has ended. Check whether it is up and not overloaded, then try again.`,
     remedy:
-      'The node did not confirm in time that its device has ended, so the hand-over was given up. Check that the node is up and not overloaded, then try again.',
+      'The node was too slow to replace its device without losing the vote, so the hand-over was given up. Check that the node is up and not overloaded, then try again.',
     see: ['explanation/safety.md#the-hand-over'],
   },
   hand_over_superseded: {

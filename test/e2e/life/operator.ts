@@ -1,10 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { optionsIn } from '../advice.ts';
 import type { Answer, Finding, JobView } from '../client.ts';
-import { apartFromLateHandOvers } from '../late-hand-over.ts';
 import { stepsOf, STRICTNESS, type World } from '../world.ts';
 import { expect, vi } from 'vitest';
-import type { Interval, SampleRecord } from '../../lab/record.ts';
+import type { Interval } from '../../lab/record.ts';
 import { Sampler } from '../../lab/sampler.ts';
 import type { LivingCluster } from './living-cluster.ts';
 
@@ -37,16 +36,13 @@ export class Operator {
 
   /** No node may lose quorum, and none that has the device's vote may lose that (invariant 1). */
   async reconcile(options: Options = {}): Promise<JobView> {
-    const { job, gaps, record } = await this.watch(() => this.run('reconcile', options));
-    expect(apartFromLateHandOvers(record, gaps), stepsOf(job)).toEqual([]);
+    const { job, gaps } = await this.watch(() => this.run('reconcile', options));
+    expect(gaps, stepsOf(job)).toEqual([]);
     return job;
   }
 
   /** @returns the times for which nodes lost a vote that they had; none may lose quorum */
-  async watch(
-    work: () => Promise<JobView>,
-    ending = 'done',
-  ): Promise<{ job: JobView; gaps: Interval[]; record: SampleRecord }> {
+  async watch(work: () => Promise<JobView>, ending = 'done'): Promise<{ job: JobView; gaps: Interval[] }> {
     const { hosts, labCluster } = this.cluster;
     const sampler = new Sampler([{ ...labCluster, nodes: hosts }]);
     await sampler.start();
@@ -57,7 +53,7 @@ export class Operator {
     this.totals.jobs += 1;
     this.totals.samples += record.count();
     const gaps = record.withoutDeviceVote().filter(({ node, start }) => start !== record.samples(node)[0]?.at);
-    return { job, gaps, record };
+    return { job, gaps };
   }
 
   async run(kind: string, options: Options = {}): Promise<JobView> {

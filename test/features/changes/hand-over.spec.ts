@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { JobStep } from '../../../src/changes/engine/records/job.entity.ts';
 import type { ConfigChange } from '../../../src/changes/engine/config/config-change.ts';
 import { told, versionIn } from '../fake-cluster.ts';
-import { refusing } from '../fake-hosts.ts';
+import { refusing, type Call } from '../fake-hosts.ts';
 import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
 import { takeOwnForPrepared } from './own-instance.ts';
 
@@ -105,6 +105,35 @@ describe('a hand-over (invariant 32)', () => {
       expectSettledAt(next);
     },
   );
+
+  describe('with a node that is too busy to keep its vote', { tags: 'thorough' }, () => {
+    /** @returns the time limits of the holds that it gets */
+    const makeBusy = (isBusy: () => boolean): unknown[] => {
+      const limits: unknown[] = [];
+      const hold = ({ payload }: Call) => {
+        if (!isBusy()) return undefined;
+        limits.push(payload['PAYLOAD_SECONDS']);
+        return 'PAYLOAD_SECONDS' in payload ? refusing('hand_over_too_slow') : undefined;
+      };
+      app.hosts.before('hold-device.sh', hold, SECOND);
+      return limits;
+    };
+
+    it('is given up', async () => {
+      const limits = makeBusy(() => true);
+      expect(await move()).toMatchObject({ state: 'undone', finding: { code: 'hand_over_too_slow' } });
+      expect(limits).toEqual(['1', '1', '1', '1']);
+      expectSettledAt(OLD);
+    });
+
+    it('is undone all the same', async () => {
+      const limits = makeBusy(() => devices().includes(next));
+      app.hosts.before('start-qdevice.sh', () => (devices().includes(OLD) ? undefined : refusing('vote_not_cast')));
+      expect(await move()).toMatchObject({ state: 'undone', finding: { code: 'vote_not_cast' } });
+      expect(limits).toEqual(['1', '1', '1', '1', undefined]);
+      expectSettledAt(OLD);
+    });
+  });
 
   it('holds all nodes again if a person has given orders meanwhile', { tags: 'thorough' }, async () => {
     once('release-device.sh', SECOND, () =>

@@ -62,7 +62,8 @@ const run = (
       await remember({ held: { nodes, qnetd, order } });
       progress.order = order;
     },
-    send: (node, order) => sendOrder(hostOf(node.hostId), node, { previous: qnetd, next: qnetd }, order),
+    send: (node, order, onlyIfQuick) =>
+      sendOrder(hostOf(node.hostId), node, { previous: qnetd, next: qnetd }, order, onlyIfQuick),
     change: async () => restart?.(),
   });
 

@@ -64,7 +64,9 @@ const handOverTo = (side: Side, work: Work): Promise<Order> => {
       if (side === 'previous' && order.kind === 'hold' && order.side === 'next') await requirePreviousQnetd(work);
       await work.remember(order);
     },
-    send: (node, order) => sendOrder(hostOf(node.hostId), node, sides, order),
+    // An undo has to finish, and so has a hand-over that brings a missing vote back.
+    mayGiveUp: side === 'next' && nodes.every(({ was }) => was === 'voting'),
+    send: (node, order, onlyIfQuick) => sendOrder(hostOf(node.hostId), node, sides, order, onlyIfQuick),
     change: async () => {
       if (reload === null) return;
       await (side === 'next' ? loadConfig(hostOf, reload.change) : restoreConfig({ ...work, input: reload.change }));

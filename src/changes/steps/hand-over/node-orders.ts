@@ -26,6 +26,8 @@ type Addresses = Readonly<Record<Side, QnetdAddress | null>>;
 const KEEP = '-';
 /** Longer than corosync waits for a device after a node has died. */
 const RELEASE_MS = 40_000;
+/** A node that needs longer to get as far as killing its device would not start the new one in the 5 s that the vote lasts. */
+const KILL_WITHIN_SECONDS = 1;
 
 /** @param keepsUsing the qnetd that the device is to use until its release, whatever corosync.conf says */
 export const prepareNode = async (
@@ -40,13 +42,15 @@ export const prepareNode = async (
   });
 };
 
+/** @param onlyIfQuick whether a node that is too busy to keep its vote refuses a hold */
 export const sendOrder = async (
   host: HostSession,
   node: HandedNode,
   sides: Addresses,
   order: Order,
+  onlyIfQuick = false,
 ): Promise<Answer> => {
-  const printed = await run(host, node, sides, order);
+  const printed = await (order.kind === 'hold' ? hold(host, node, order, onlyIfQuick) : run(host, node, sides, order));
   const number = readSupersedingNumber(printed);
   if (number !== null) return { kind: 'superseded', number };
   if (order.kind !== 'claim') return { kind: 'done' };
@@ -55,12 +59,21 @@ export const sendOrder = async (
   return { kind: 'done', side: sideOf(status, sides, node.stage) };
 };
 
+const wordsOf = ({ claim, kind, number }: Order): string[] => [String(claim), kind, String(number)];
+
+const hold = (host: HostSession, node: HandedNode, order: Order, onlyIfQuick: boolean): Promise<string> => {
+  // Without a known side, the devices are held already.
+  const hasVote = node.was === 'voting' && order.side !== null;
+  return host.change(SCRIPTS.holdDevice, {
+    args: [String(node.votes), ...wordsOf(order), String(node.members)],
+    payload: onlyIfQuick && hasVote ? { PAYLOAD_SECONDS: String(KILL_WITHIN_SECONDS) } : {},
+  });
+};
+
 const run = async (host: HostSession, node: HandedNode, sides: Addresses, order: Order): Promise<string> => {
-  const { kind, claim, number, side } = order;
-  const args = [String(claim), kind, String(number)];
+  const { kind, side } = order;
+  const args = wordsOf(order);
   if (kind === 'claim') return host.change(SCRIPTS.claimDevice, { args });
-  if (kind === 'hold')
-    return host.change(SCRIPTS.holdDevice, { args: [String(node.votes), ...args, String(node.members)] });
   if (side === null) throw new Error('a release needs a side');
   try {
     const words = releaseWords(node, sides, side);

@@ -12,8 +12,10 @@ export interface HandOver<Node extends { readonly subject: string }> {
   /** Where an earlier run has stopped; null if there was none. */
   readonly stored: Order | null;
   readonly store: (order: Order) => Promise<void>;
+  /** Whether it is better given up than done so slowly that the vote expires. */
+  readonly mayGiveUp?: boolean;
   /** Sends a claim, a hold or a release to one node. */
-  readonly send: (node: Node, order: Order) => Promise<Answer>;
+  readonly send: (node: Node, order: Order, onlyIfQuick: boolean) => Promise<Answer>;
   /** What has to happen while no device runs. */
   readonly change: () => Promise<unknown>;
 }
@@ -23,11 +25,20 @@ interface Replies {
   readonly failures: readonly Finding[];
 }
 
-/**
- * How long each attempt waits for the holds. A killed device's vote lasts 5 s, so the first one leaves time to release the others if a node
- * has died. There is another attempt only if all nodes then answered, and so were merely slow.
- */
-const HOLD_MS: readonly number[] = [3_000, 6_000, 12_000];
+/** There is another attempt only if all nodes answered in the end, and so were merely slow. */
+interface Attempt {
+  /** How long it waits for the holds. */
+  readonly holdMs: number;
+  readonly onlyIfQuick: boolean;
+}
+
+/** A killed device's vote lasts 5 s, so this leaves time to release the others if a node is slow or has died. */
+const QUICK: Attempt = { holdMs: 3_000, onlyIfQuick: true };
+const QUICK_ATTEMPTS: readonly Attempt[] = [QUICK, QUICK, QUICK, QUICK];
+/** The vote may expire during these. */
+const SLOW_ATTEMPTS: readonly Attempt[] = [6_000, 12_000].map((holdMs) => ({ holdMs, onlyIfQuick: false }));
+/** A device that was just released has to renew its vote before it is killed again. The load may pass meanwhile, too. */
+const PAUSE_MS = 5_000;
 /** The first claim only finds out the nodes' numbers if there was a hand-over before. */
 const MAX_CLAIMS = 4;
 
@@ -39,19 +50,21 @@ const MAX_CLAIMS = 4;
 export const sendOrders = async <Node extends { readonly subject: string }>(
   handOver: HandOver<Node>,
 ): Promise<Order> => {
+  const attempts = handOver.mayGiveUp ? QUICK_ATTEMPTS : [...QUICK_ATTEMPTS, ...SLOW_ATTEMPTS];
   const sent = { claim: 0, hold: 0, change: 0, release: 0 };
   const failures: Finding[] = [];
   for (let order = handOver.stored ?? FIRST_ORDER; ;) {
     await handOver.store(order);
-    const replies = await repliesTo(handOver, order, HOLD_MS[sent.hold] ?? 0);
+    const replies = await repliesTo(handOver, order, attempts[sent.hold] ?? QUICK);
     sent[order.kind] += 1;
     failures.push(...replies.failures);
     const next = nextOrder(order, replies.answers, handOver.goal);
     if (next === 'finished') return order;
     const cause = failures.find(({ code }) => code !== 'hand_over_too_slow');
-    const mayBeginAgain = cause === undefined && sent.hold < HOLD_MS.length && sent.claim < MAX_CLAIMS;
+    const mayBeginAgain = cause === undefined && sent.hold < attempts.length && sent.claim < MAX_CLAIMS;
     if (next === 'failed' || (['claim', 'hold'].includes(next.kind) && !mayBeginAgain))
       throw new StepFailure(cause ?? failures[0] ?? superseded(handOver.subject));
+    if (order.kind === 'release' && next.kind === 'hold' && sent.hold > 0) await wait(PAUSE_MS);
     order = next;
   }
 };
@@ -59,10 +72,11 @@ export const sendOrders = async <Node extends { readonly subject: string }>(
 const repliesTo = async <Node extends { readonly subject: string }>(
   { nodes, goal, send, change }: HandOver<Node>,
   order: Order,
-  holdMs: number,
+  { holdMs, onlyIfQuick }: Attempt,
 ): Promise<Replies> => {
-  if (order.kind === 'hold') return collect(nodes.map((node) => within(holdMs, node.subject, send(node, order))));
-  if (order.kind !== 'change') return collect(nodes.map((node) => send(node, order)));
+  if (order.kind === 'hold')
+    return collect(nodes.map((node) => within(holdMs, node.subject, send(node, order, onlyIfQuick))));
+  if (order.kind !== 'change') return collect(nodes.map((node) => send(node, order, false)));
   // The job has turned back since this change was begun.
   if (order.side !== goal.side) return { answers: [{ kind: 'failed' }], failures: [] };
   return collect([change().then((): Answer => ({ kind: 'done' }))]);

@@ -31,16 +31,28 @@ beforeEach(async () => {
      case $* in *token*) echo $(($(grep -c token ${path('log')}) / 3)) ;; -p*) cat >>${path('log')} ;; *) cat ${path('members')} ;; esac`,
   );
   await host.program('corosync-qdevice-tool', 'exit 3');
+  await host.program('chrt', `echo "$1 $2 $3" >>${path('priority')}; exit 1`);
 });
 afterEach(() => host[Symbol.asyncDispose]());
 
 /** @param claim null for a person */
-const order = (claim: number | null, ...args: readonly (string | number)[]) => {
-  const text = UMPIRE_DEVICE.text
+const program = (claim: number | null): string =>
+  UMPIRE_DEVICE.text
     .replace(/^PATH=.*$/m, claim === null ? '' : `UMPIRE_CLAIM=${claim}`)
     .replace('home=/etc/corosync/qdevice', `home=${path('home')}`)
     .replace('/run/umpire-device.lock', path('lock'));
-  return host.runAlone(text, ...args.map(String));
+const order = (claim: number | null, ...args: readonly (string | number)[]) =>
+  host.runAlone(program(claim), ...args.map(String));
+/** A hold as the service sends it, on a node where counting the votes takes so many seconds. */
+const holdAfter = async (seconds: number, payload: string) => {
+  const hold = await readFile(new URL('../../../../src/corosync/scripts/hold-device.sh', import.meta.url), 'utf8');
+  return host.runAlone(
+    `${payload}\ndemand_votes() { sleep ${seconds}; }\n${hold}\n${program(null)}`,
+    '2',
+    'hold',
+    '1',
+    '2',
+  );
 };
 const status = async (): Promise<string> => (await order(null, 'status')).stdout;
 const log = async (): Promise<string[]> =>
@@ -63,6 +75,26 @@ describe('umpire-device (invariant 32)', () => {
     const { exitCode, stderr } = await order(null, 'hold', 1, 3);
     expect([exitCode, stderr]).toEqual([70, expect.stringContaining('umpire: membership_differs: ')]);
     expect(await log()).toEqual(['STOP while held', 'runtime.members.', 'CONT while held']);
+  });
+
+  it('lets the device run on if the node is too slow to replace it in time', async () => {
+    const { exitCode, stderr } = await holdAfter(1.1, 'PAYLOAD_SECONDS=1');
+    expect([exitCode, stderr]).toEqual([70, expect.stringContaining('umpire: hand_over_too_slow: ')]);
+    expect(await log()).toEqual(['STOP while held', 'runtime.members.', 'CONT while held']);
+  });
+
+  it.each([
+    ['within its time limit', 'PAYLOAD_SECONDS=60'],
+    ['without a time limit', ''],
+  ])('kills the device of a node %s', async (_, payload) => {
+    expect(await holdAfter(0, payload)).toMatchObject({ exitCode: 0 });
+    expect(await log()).toContain('KILL while held');
+  });
+
+  it('asks for priority between the old device and the new one, and goes on without it', async () => {
+    for (const args of [['hold', 1, 2], ['release', 2, ...NEW], ['set-address']])
+      expect(await order(null, ...args)).toMatchObject({ exitCode: 0 });
+    expect(await readFile(path('priority'), 'utf8')).toBe('--rr --pid 1\n'.repeat(3));
   });
 
   it('stores database and address before it lifts the hold, and can go back, as often as it is told (invariant 10)', async () => {

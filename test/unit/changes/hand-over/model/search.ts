@@ -50,6 +50,7 @@ const isAlive = (state: State, scenario: Scenario): boolean => {
   const isStrict = scenario.how === 'in-gap' && kindOfReload(scenario.nodes) === 'strict';
   const hasNoWay = isWithoutQnetd || (isStrict && (order.kind === 'change' || order.side === null));
   // Someone's corosync.conf leads the devices to a qnetd that they refuse, and the job that repairs it has changed nothing yet.
+  // The manual states this limit too.
   const isMisled = ({ power, side, running, database }: Node): boolean =>
     power !== 'on' || (side === null && scenario.configs[running].qnetd !== scenario.configs[database].qnetd);
   const awaitsRepair = order.kind === 'claim' && state.nodes.every(isMisled);
