@@ -1,6 +1,7 @@
 import { defineConfig } from 'vitest/config';
 import { machineTags } from './test/machine/tools.ts';
 import { BUILT_FILES, fromBuild } from './test/runner/from-build.ts';
+import { PROJECT_FILES } from './test/runner/projects.ts';
 
 const decorators = { decorator: { legacy: true, emitDecoratorMetadata: true } };
 /** The default of one second is too short on a busy machine. This is still shorter than the lease of a delivery. */
@@ -11,7 +12,7 @@ const plugins = fromBuild();
 export default defineConfig({
   oxc: decorators,
   test: {
-    tags: [{ name: 'thorough', description: 'Left out by `npm test`; `npm run test:all` runs it.' }, ...machineTags()],
+    tags: [{ name: 'thorough', description: 'Only `npm run test:all` runs it.' }, ...machineTags()],
     projects: [
       {
         oxc: decorators,
@@ -28,11 +29,7 @@ export default defineConfig({
           hookTimeout: 240_000,
           // Node loads the model itself, because a call between modules that Vitest has loaded is several times as slow.
           server: { deps: { external: [BUILT_FILES, /hand-over\/model\//] } },
-          include: [
-            'test/unit/**/*.spec.ts',
-            'test/*.spec.ts',
-            'test/{runner,demo,machine,faults,chaos,fuzz}/**/*.spec.ts',
-          ],
+          include: PROJECT_FILES.unit,
         },
       },
       {
@@ -44,19 +41,19 @@ export default defineConfig({
           isolate: false,
           expect: patient,
           server: { deps: { external: [BUILT_FILES] } },
-          include: ['test/{features,released}/**/*.spec.ts'],
+          include: PROJECT_FILES.features,
           globalSetup: ['test/runner/scratch.ts', 'test/features/prepared-databases.ts'],
           // These run beside the labs, and may then get only a tenth of a core.
           testTimeout: 600_000,
           hookTimeout: 600_000,
         },
       },
-      { test: { name: 'package', include: ['test/package/**/*.spec.ts'], testTimeout: 900_000, hookTimeout: 300_000 } },
+      { test: { name: 'package', include: PROJECT_FILES.package, testTimeout: 900_000, hookTimeout: 300_000 } },
       {
         oxc: decorators,
         test: {
           name: 'lab',
-          include: ['test/lab/**/*.spec.ts'],
+          include: PROJECT_FILES.lab,
           testTimeout: 180_000,
           hookTimeout: 300_000,
           fileParallelism: false,
@@ -66,7 +63,7 @@ export default defineConfig({
         oxc: decorators,
         test: {
           name: 'e2e',
-          include: ['test/e2e/**/*.spec.ts'],
+          include: PROJECT_FILES.e2e,
           // Many a question starts a process on a host.
           expect: { poll: { ...patient.poll, interval: 250 } },
           // Generous, because several suites share the machine.

@@ -1,66 +1,94 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PROJECT } from './machine/build.ts';
-import { isRoot } from './machine/tools.ts';
+import { bundleService } from './e2e/bundle.ts';
+import { buildWhenStale, PROJECT } from './machine/build.ts';
+import { requestOf, type Request } from './runner/arguments.ts';
+import { digestOf, readProject } from './runner/digest.ts';
+import { readHistory } from './runner/history.ts';
+import { leftOut } from './runner/left-out.ts';
+import { measureLoad } from './runner/machine-load.ts';
 import { takeOrphansDown } from './runner/orphan-labs.ts';
-import { allParts, choose } from './runner/parts.ts';
 import { prepareFor } from './runner/prepare.ts';
-import { durations, summary, whatFailed } from './runner/report.ts';
+import { Progress } from './runner/progress.ts';
+import { durations, failuresOnRecord, summary, whatFailed } from './runner/report.ts';
 import { runAll } from './runner/run-all.ts';
-import { runPart } from './runner/run-part.ts';
+import { historyFileIn, runOnRecord } from './runner/run-on-record.ts';
+import { logFileOf, runSuite, type Outcome } from './runner/run-suite.ts';
+import { runsEverything, TIER } from './runner/selection.ts';
+import type { Suite } from './runner/suite.ts';
 
 /*
- * `npm test [-- PART…]`: installs what is missing, runs every part or those named, and exits with 0 only when none has failed.
- * What a machine cannot run is skipped with the reason; with CI set it has failed.
+ * `npm test`, `npm run test:ci` and `npm run test:all`, each with `-- [--load PERCENT] [PART or SUITE…]`. Exits with 0 only when
+ * nothing has failed. What a machine cannot run is skipped with the reason; in `test:all`, or with CI set, it has failed.
  */
 const EXIT_USAGE = 64;
 const EXIT_INTERRUPTED = 130;
-const LOGS = join(PROJECT, 'test-results');
+const RESULTS = join(PROJECT, 'test-results');
 
-const show = (line: string): void => void process.stdout.write(`${line}\n`);
-const logFileOf = (part: string): string => join(LOGS, `${part}.log`);
-const logOf = (part: string): string[] =>
-  existsSync(logFileOf(part)) ? readFileSync(logFileOf(part), 'utf8').split('\n') : [];
+const readRequest = (): Request => {
+  try {
+    return requestOf(TIER, process.argv.slice(2));
+  } catch (failure) {
+    process.stderr.write(`${failure instanceof Error ? failure.message : String(failure)}\n`);
+    return process.exit(EXIT_USAGE);
+  }
+};
+const { suites, names, cores } = readRequest();
+const needsLab = suites.some(({ needs }) => needs.includes('lab'));
+const load = measureLoad();
 
-const named = process.argv.slice(2);
-const choice = choose(allParts(), named);
-if ('unknown' in choice) {
-  const names = allParts().map(({ name }) => name);
-  process.stderr.write(`no part ${choice.unknown.join(', ')}; there are ${names.join(', ')}\n`);
-  process.exit(EXIT_USAGE);
-}
-const { parts } = choice;
+// An old build proves nothing about these sources.
+if ((await buildWhenStale()) !== 0) process.exit(1);
+if (needsLab) await bundleService();
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
 
-mkdirSync(LOGS, { recursive: true });
-for (const { name } of parts) rmSync(logFileOf(name), { force: true });
-show(`The output of each part goes to ${LOGS}.`);
+const progress = new Progress(suites.length);
+const show = (line: string): void => progress.show(line);
+const logOf = (suite: string): string[] =>
+  existsSync(logFileOf(RESULTS, suite)) ? readFileSync(logFileOf(RESULTS, suite), 'utf8').split('\n') : [];
 
-const preparing = prepareFor(parts, show);
-const outcomes = await runAll(parts, {
-  obstacles: preparing,
-  nothingMayBeSkipped: Boolean(process.env['CI']),
-  run: async (part) => {
-    show(`── ${part.name}`);
-    const isShown = named.length === 1;
-    const outcome = await runPart(part, { logFile: logFileOf(part.name), isShown, stop: stop.signal });
-    show(`── ${part.name}: ${outcome.result} in ${outcome.seconds} s`);
-    return outcome;
-  },
+mkdirSync(RESULTS, { recursive: true });
+if (!runsEverything) for (const { name } of suites) rmSync(logFileOf(RESULTS, name), { force: true });
+show(`The output of each suite goes to ${RESULTS}.`);
+
+const runOnce = async (suite: Suite): Promise<Outcome> => {
+  if (!stop.signal.aborted) progress.started(suite);
+  const onLine = suites.length === 1 ? show : (line: string): void => progress.printed(suite, line);
+  const outcome = await runSuite(suite, { logFile: logFileOf(RESULTS, suite.name), onLine, stop: stop.signal });
+  progress.ran(suite, outcome);
+  return outcome;
+};
+
+const runAsRequired = (suite: Suite): Promise<Outcome> =>
+  runOnRecord(suite, {
+    directory: RESULTS,
+    digest: () => digestOf(suite, readProject(PROJECT)),
+    isNamed: () => names.includes(suite.name),
+    run: runOnce,
+  });
+
+const obstacles = prepareFor(TIER, suites, show);
+const outcomes = await runAll(suites, {
+  obstacles,
+  cores,
+  nothingMayBeSkipped: runsEverything || Boolean(process.env['CI']),
+  run: (suite) => (runsEverything ? runAsRequired(suite) : runOnce(suite)).finally(() => progress.ended()),
 });
-const obstacles = await preparing;
-if (parts.some(({ needs }) => needs.includes('lab')) && !obstacles.has('lab')) await takeOrphansDown(show);
+progress[Symbol.dispose]();
+if (needsLab && (await obstacles.lab) === null) await takeOrphansDown(show);
 
-const suites = durations(parts.flatMap(({ name }) => logOf(name)));
-writeFileSync(join(LOGS, 'durations.txt'), [summary(outcomes), '', ...suites, ''].join('\n'));
+const slowest = durations(suites.flatMap(({ name }) => logOf(name)));
+writeFileSync(join(RESULTS, 'durations.txt'), [summary(outcomes), '', ...slowest, ''].join('\n'));
 
-const failed = outcomes.filter(({ result }) => result === 'failed');
-for (const { part } of failed.filter((outcome) => existsSync(logFileOf(outcome.part))))
-  show([`\n── what failed in ${logFileOf(part)}`, ...whatFailed(logOf(part))].join('\n'));
-if (!isRoot && parts.some(({ needs }) => needs.includes('tools')))
-  show('\nA few tests of scripts over SSH run only as root.');
-if (obstacles.has('tools')) show(`\nSome tests could not run. ${obstacles.get('tools')}`);
-show(`\nAfter ${Math.round(process.uptime())} s:\n${summary(outcomes)}`);
-process.exitCode = stop.signal.aborted ? EXIT_INTERRUPTED : Math.min(failed.length, 1);
+for (const { suite } of outcomes.filter(({ result }) => result === 'failed'))
+  if (logOf(suite).length > 0) show([`\n── what failed in ${suite}`, ...whatFailed(logOf(suite))].join('\n'));
+show(`\nAfter ${load()}:\n${summary(outcomes)}`);
+const closing = runsEverything
+  ? failuresOnRecord(readHistory(historyFileIn(RESULTS)))
+  : leftOut(TIER, await obstacles.tools);
+if (closing.length > 0) show(['', ...closing].join('\n'));
+
+const hasPassed = outcomes.every(({ result }) => result === 'passed' || result === 'skipped');
+process.exitCode = stop.signal.aborted ? EXIT_INTERRUPTED : Number(!hasPassed);

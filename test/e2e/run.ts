@@ -1,15 +1,16 @@
 import { spawn } from 'node:child_process';
 import { addAbortListener, once } from 'node:events';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { unpackOn } from '../lab/packages.ts';
 import { RELEASES } from '../lab/plan.ts';
 import { COMPILE_CACHE, PROJECT } from '../machine/build.ts';
-import { runsEverything, SELECTION } from '../runner/selection.ts';
-import { sideBySide, type Room } from '../runner/side-by-side.ts';
+import { runsEverything, selectionOf } from '../runner/selection.ts';
+import { sideBySide } from '../runner/side-by-side.ts';
 import { bundleService } from './bundle.ts';
-import { nodesOf, QUICK, SUITES, WORLDS } from './worlds/all.ts';
+import { coresOf, QUICK, SUITES, WORLDS } from './worlds/all.ts';
 import { onRelease, type WorldPlan } from './worlds/world-plan.ts';
 
 /*
@@ -18,8 +19,7 @@ import { onRelease, type WorldPlan } from './worlds/world-plan.ts';
  * `--trixie`, the hosts run Debian 13. Exits with 1 if any suite fails.
  */
 const VITEST = join(PROJECT, 'node_modules/vitest/vitest.mjs');
-/** A suite waits for daemons most of the time, and needs about a quarter of a core. One with many nodes needs more. */
-const ROOM: Room = { works: 5, size: 36 };
+const CORES = 0.8 * availableParallelism();
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -38,7 +38,8 @@ if (unknown.length > 0) {
   process.exit(64);
 }
 const suites = wanted.length > 0 ? [...new Set(wanted)] : runsEverything ? SUITES : QUICK;
-const selection = wanted.length === 0 || process.argv.includes('--quick') ? SELECTION : [];
+const isQuick = process.argv.includes('--quick') || (wanted.length === 0 && !runsEverything);
+const selection = selectionOf(isQuick ? 'ci' : 'all');
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
@@ -101,7 +102,7 @@ const runSuite = async (suite: string): Promise<boolean> => {
 };
 
 await bundleService();
-const passed = await sideBySide(suites, ROOM, nodesOf, runSuite);
+const passed = await sideBySide(suites, CORES, coresOf, runSuite);
 if (stop.signal.aborted) process.exit(130);
 const failed = suites.filter((_, index) => !passed[index]);
 say(failed.length === 0 ? `${suites.length} suites passed` : `FAILED: ${failed.join(', ')}`);

@@ -1,3 +1,5 @@
+import { crc32 } from 'node:zlib';
+
 /** The moments of a step at which a fault strikes; see src/changes/engine/run/step-watch.ts. */
 export type Moment = 'intended' | 'effected' | 'recorded';
 
@@ -66,9 +68,14 @@ export const withoutRepeats = (cells: readonly Cell[], faults: readonly FaultKin
 /** Cells that are tried in one job: the same fault at several of its steps. */
 export type Trial = readonly [Cell, ...Cell[]];
 
+const trialKeyOf = ({ kind, shape, way, fault }: Cell): string => [kind, shape, way, fault].join('/');
+
+/** To which of so many slices a cell belongs, from 1. The cells of a trial stay together. */
+export const sliceOf = (cell: Cell, slices: number): number => (crc32(trialKeyOf(cell)) % slices) + 1;
+
 export const trialsOf = (cells: readonly Cell[]): Trial[] =>
-  [...Map.groupBy(cells, ({ kind, shape, way, fault }) => [kind, shape, way, fault].join('/')).values()].flatMap(
-    ([first, ...others]): Trial[] => (first ? [[first, ...others]] : []),
+  [...Map.groupBy(cells, trialKeyOf).values()].flatMap(([first, ...others]): Trial[] =>
+    first ? [[first, ...others]] : [],
   );
 
 /** One of each group of cells with the same key: the first of the first group, the second of the second, and so on. */

@@ -3,8 +3,7 @@ import { bundleService } from '../e2e/bundle.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { runInPlace } from '../lab/passthrough.ts';
 import { spokenProgress } from '../lab/progress.ts';
-import { runsEverything } from '../runner/selection.ts';
-import { idOf, type Cell } from './cell.ts';
+import { idOf, sliceOf, type Cell } from './cell.ts';
 import { clustersFor, runMatrix } from './matrix.ts';
 import { surviveKills } from './durability.ts';
 import { RESULTS } from './results.ts';
@@ -42,6 +41,7 @@ interface MatrixFlags {
   readonly only?: string;
   readonly kinds?: string;
   readonly continue?: string;
+  readonly slice?: string;
   readonly lanes: string;
   readonly repeats?: boolean;
   readonly singly?: boolean;
@@ -49,7 +49,9 @@ interface MatrixFlags {
 
 const matrix = async (flags: MatrixFlags): Promise<number> => {
   if (!process.env[INSIDE]) return inLab(clustersFor(Number(flags.lanes)));
-  const isChosen = (cell: Cell): boolean => (flags.only ?? '').split(',').every((text) => idOf(cell).includes(text));
+  const [slice, slices = 1] = (flags.slice ?? '1/1').split('/').map(Number);
+  const isChosen = (cell: Cell): boolean =>
+    sliceOf(cell, slices) === slice && (flags.only ?? '').split(',').every((text) => idOf(cell).includes(text));
   const passed = await runMatrix({
     isChosen,
     kinds: flags.kinds?.split(','),
@@ -81,6 +83,7 @@ program
   .description('faults at each step of each kind of job')
   .option('--only <text>', 'the cells whose id contains all of these comma-separated texts')
   .option('--kinds <names>', 'only these comma-separated rows of kinds.ts, which saves planning the others')
+  .option('--slice <k/n>', 'the k-th of n parts, which together have every cell')
   .option('--repeats', 'each fault at each step of each kind, also where kinds share a step')
   .option('--singly', 'each cell in a job of its own, to find out which fault did the damage')
   .option('--continue <file>', 'skips the cells in this results file, and appends to it')
@@ -91,12 +94,10 @@ program
 
 program
   .command('ci')
-  .description('what npm test runs: kills at each step of an onboarding and under load; in test:all the matrix')
+  .description('what CI runs: kills at each step of an onboarding, and under load')
   .action(async () => {
-    const cells = runsEverything
-      ? matrix({ lanes: '4' })
-      : matrix({ lanes: '1', only: '/do/,/effected/kill-9', kinds: 'onboard' });
-    const kills = process.env[INSIDE] ? 0 : durability({ kills: runsEverything ? '10' : '3' });
+    const cells = matrix({ lanes: '1', only: '/do/,/effected/kill-9', kinds: 'onboard' });
+    const kills = process.env[INSIDE] ? 0 : durability({ kills: '3' });
     process.exitCode = (await Promise.all([cells, kills])).find((code) => code !== 0) ?? 0;
   });
 

@@ -7,7 +7,7 @@ export type Start = (options?: TestOptions) => Promise<TestApp>;
 
 /**
  * Runs guarantees of the service on SQLite and on a real PostgreSQL, with an empty database for each start.
- * @param quick the only one that `npm test` uses.
+ * @param quick the only one that CI uses.
  */
 const onBoth =
   (quick: 'SQLite' | 'PostgreSQL') =>
@@ -30,8 +30,8 @@ const onBoth =
     });
   };
 
-/** `npm test` uses SQLite, because a start on PostgreSQL costs several times as much. */
+/** CI uses SQLite, because a start on PostgreSQL costs several times as much. */
 export const onEachDatabase = onBoth('SQLite');
 
-/** For suites that try many queries after a single start. `npm test` uses PostgreSQL. */
+/** For suites that try many queries after a single start. CI uses PostgreSQL. */
 export const onEachDatabasePreferringPostgres = onBoth('PostgreSQL');

@@ -15,16 +15,20 @@ const canInstall = (): boolean => {
 
 const missingPackages = (): string[] => missingTools().flatMap(({ packages }) => packages);
 
+/** Which tools are missing and how to get them, or null. */
+export const toolsObstacle = (): string | null => {
+  const programs = missingTools().flatMap((tool) => tool.programs.filter((program) => !isInstalled(program)));
+  if (programs.length === 0) return null;
+  return `These programs are missing: ${programs.join(', ')}. As root on Debian, "npm run test:tools" installs them.`;
+};
+
 /**
  * Installs the missing tools, as root on Debian.
  * @returns which are still missing and how to get them, or null
  */
 export const installTools = async (): Promise<string | null> => {
   if (missingPackages().length > 0 && canInstall()) await runInPlace(['sh', INSTALL, ...missingPackages()]);
-  const programs = missingTools().flatMap((tool) => tool.programs.filter((program) => !isInstalled(program)));
-  if (programs.length === 0) return null;
-  const command = `sudo sh test/machine/install.sh ${missingPackages().join(' ')}`;
-  return `These programs are missing: ${programs.join(', ')}. On Debian, "${command}" installs them.`;
+  return toolsObstacle();
 };
 
 /**

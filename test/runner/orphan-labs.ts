@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { Lab } from '../lab/lab.ts';
 import { labsThatAreUp } from '../machine/packages.ts';
 
-/** Suites name their labs after themselves and their process (lab/own-lab.ts, e2e/run.ts, faults/run.ts, chaos/run.ts, run-part.ts). */
+/** Suites name their labs after themselves and their process (lab/own-lab.ts, e2e/run.ts, faults/run.ts, chaos/run.ts, run-suite.ts). */
 const OWNED = /^(?:spec|e2e|once|faults|chaos)(?<pid>\d+)(?:l[\da-z]+)?$/;
 
 /** The labs whose suite was killed before it could remove them. */

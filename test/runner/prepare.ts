@@ -1,24 +1,24 @@
-import { installLab, installTools } from '../machine/packages.ts';
+import { installLab, installTools, toolsObstacle } from '../machine/packages.ts';
 import { isInstalled } from '../machine/tools.ts';
 import { takeOrphansDown } from './orphan-labs.ts';
-import type { Need, Part } from './parts.ts';
+import type { Tier } from './selection.ts';
+import type { Need, Suite } from './suite.ts';
 
-/** Why a need cannot be met. */
-export type Obstacles = ReadonlyMap<Need, string>;
+/** For each need, why it cannot be met, or null. Each resolves when its installation has ended. */
+export type Obstacles = Readonly<Record<Need, Promise<string | null>>>;
 
-/** Installs what is missing for these parts, and finds out which needs stay unmet. */
-export const prepareFor = async (parts: readonly Part[], show: (line: string) => void): Promise<Obstacles> => {
-  const needs = new Set(parts.flatMap((part) => part.needs));
-  const obstacles = new Map<Need, string>();
-  if (needs.has('tools') || needs.has('shellcheck')) {
-    const obstacle = await installTools();
-    if (obstacle !== null) obstacles.set('tools', obstacle);
-    if (!isInstalled('shellcheck')) obstacles.set('shellcheck', 'shellcheck is not installed.');
-  }
-  if (needs.has('lab')) {
+/** Starts to install what these suites lack. `npm test` only looks. */
+export const prepareFor = (tier: Tier, suites: readonly Suite[], show: (line: string) => void): Obstacles => {
+  const needs = new Set(suites.flatMap((suite) => suite.needs));
+  const tools = tier === 'quick' || needs.size === 0 ? Promise.resolve(toolsObstacle()) : installTools();
+  const prepareLab = async (): Promise<string | null> => {
     await takeOrphansDown(show);
-    const obstacle = await installLab();
-    if (obstacle !== null) obstacles.set('lab', obstacle);
-  }
-  return obstacles;
+    return installLab();
+  };
+  return {
+    tools,
+    shellcheck: tools.then(() => (isInstalled('shellcheck') ? null : 'shellcheck is not installed.')),
+    // apt runs only once at a time.
+    lab: tools.then(() => (needs.has('lab') ? prepareLab() : null)),
+  };
 };

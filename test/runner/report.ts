@@ -1,17 +1,29 @@
-import type { Outcome } from './run-part.ts';
+import type { Run } from './history.ts';
+import type { Outcome } from './run-suite.ts';
 
 /** A table of the outcomes, and alone on the last line their count: `9 passed, 1 failed, 2 skipped`. */
 export const summary = (outcomes: readonly Outcome[]): string => {
-  const width = Math.max('PART'.length, ...outcomes.map(({ part }) => part.length));
-  const row = (part: string, result: string, seconds: string, why = ''): string =>
-    `${part.padEnd(width)}  ${result.padEnd(7)}  ${seconds.padStart(7)}  ${why}`.trimEnd();
-  const rows = outcomes.map(({ part, result, seconds, why }) =>
-    row(part, result === 'failed' ? 'FAILED' : result, String(seconds), why),
+  const width = Math.max('SUITE'.length, ...outcomes.map(({ suite }) => suite.length));
+  const row = (suite: string, result: string, seconds: string, why = ''): string =>
+    `${suite.padEnd(width)}  ${result.padEnd(7)}  ${seconds.padStart(7)}  ${why}`.trimEnd();
+  const rows = outcomes.map(({ suite, result, seconds, why }) =>
+    row(suite, result === 'failed' ? 'FAILED' : result, String(seconds), why),
   );
   const count = (wanted: Outcome['result']): number => outcomes.filter(({ result }) => result === wanted).length;
-  const skipped = count('skipped') > 0 ? `, ${count('skipped')} skipped` : '';
-  const counts = `${count('passed')} passed, ${count('failed')} failed${skipped}`;
-  return [row('PART', 'RESULT', 'SECONDS'), ...rows, '', counts].join('\n');
+  const rarer = (['skipped', 'stopped'] as const).filter((result) => count(result) > 0);
+  const counts = (['passed', 'failed', ...rarer] as const).map((result) => `${count(result)} ${result}`);
+  return [row('SUITE', 'RESULT', 'SECONDS'), ...rows, '', counts.join(', ')].join('\n');
+};
+
+/** Every failure in the history, also those that were fixed since. */
+export const failuresOnRecord = (history: readonly Run[]): string[] => {
+  const failures = history.filter(({ result }) => result === 'failed');
+  if (failures.length === 0) return [];
+  return [
+    'Failures on record:',
+    ...failures.map(({ suite, at, log }) => `- ${suite} at ${at}: ${log}`),
+    'A failed suite runs again when its files have changed, or when you name it.',
+  ];
 };
 
 /** Vitest marks a failure with `FAIL`, the fault matrix and the suites with `FAILED`. The details follow below it. */
@@ -20,7 +32,7 @@ const DETAIL_LINES = 30;
 /** A CI service may keep no more than the end of the output. */
 const MOST_LINES = 120;
 
-/** The failures in the log of a part, or its end if it marks none. */
+/** The failures in the log of a suite, or its end if it marks none. */
 export const whatFailed = (log: readonly string[]): string[] => {
   const marks = log.flatMap((line, index) => (FAILURE.test(line) ? [index] : []));
   if (marks.length === 0) return log.slice(-DETAIL_LINES);

@@ -1,42 +1,56 @@
 import { globSync } from 'node:fs';
 import { devNull } from 'node:os';
-import { basename, join, matchesGlob } from 'node:path';
+import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { WORLDS } from '../e2e/worlds/all.ts';
 import { PROJECT } from '../machine/build.ts';
-import { allParts, choose, type Part } from './parts.ts';
+import { PROMISES_BY_SUBJECT } from '../promises/all.ts';
+import { requestOf } from './arguments.ts';
+import { leftOut } from './left-out.ts';
 import { runAll } from './run-all.ts';
-import { runPart } from './run-part.ts';
+import { runSuite } from './run-suite.ts';
+import type { Tier } from './selection.ts';
+import { isThorough, specsOf } from './spec-files.ts';
+import type { Suite } from './suite.ts';
+import { suitesOf } from './suites.ts';
 
-/* Only what would let `npm test` pass although it should not. Any other fault of the runner shows when it is used. */
+/* Only what would let a run pass although it should not. Any other fault of the runner shows when it is used. */
 
-const part = (name: string, code: string, more: Partial<Part> = {}): Part => ({
+const suite = (name: string, code: string, more: Partial<Suite> = {}): Suite => ({
   name,
-  lane: 'others',
   argv: [process.execPath, '--eval', code],
   needs: [],
+  cores: 1,
   limitMinutes: 1,
   ...more,
 });
 
-const resultsOf = async (parts: readonly Part[], nothingMayBeSkipped = false): Promise<string[]> => {
-  const outcomes = await runAll(parts, {
-    obstacles: Promise.resolve(new Map([['lab', 'No root.']])),
+const resultsOf = async (
+  suites: readonly Suite[],
+  { nothingMayBeSkipped = false, stop = new AbortController().signal } = {},
+): Promise<string[]> => {
+  const outcomes = await runAll(suites, {
+    obstacles: {
+      lab: Promise.resolve('No root.'),
+      tools: Promise.resolve('No Redis.'),
+      shellcheck: Promise.resolve(null),
+    },
     nothingMayBeSkipped,
-    run: (each) => runPart(each, { logFile: devNull, isShown: false, stop: new AbortController().signal }),
+    cores: 1,
+    run: (each) => runSuite(each, { logFile: devNull, onLine: () => undefined, stop }),
   });
   return outcomes.map(({ result, why }) => (why === undefined ? result : `${result}: ${why}`));
 };
 
-describe('A part', () => {
+describe('A suite', () => {
   it('fails unless its program exits with 0 in time, and stops no other', async () => {
-    const parts = [
-      part('exits', 'process.exit(3)'),
-      part('killed', 'process.kill(process.pid, "SIGKILL")'),
-      part('hangs', 'setInterval(() => {}, 1000)', { limitMinutes: 0.005 }),
-      part('fine', ''),
+    const suites = [
+      suite('exits', 'process.exit(3)'),
+      suite('killed', 'process.kill(process.pid, "SIGKILL")'),
+      suite('hangs', 'setInterval(() => {}, 1000)', { limitMinutes: 0.005 }),
+      suite('fine', ''),
     ];
-    expect(await resultsOf(parts)).toEqual([
+    expect(await resultsOf(suites)).toEqual([
       'failed: exit code 3',
       'failed: ended by SIGKILL',
       'failed: not done in 0.005 minutes',
@@ -44,43 +58,67 @@ describe('A part', () => {
     ]);
   });
 
-  it('is skipped if the machine cannot run it, which fails in CI', async () => {
-    const parts = [part('e2e', '', { needs: ['lab'] })];
-    expect(await resultsOf(parts)).toEqual(['skipped: No root.']);
-    expect(await resultsOf(parts, true)).toEqual(['failed: No root.']);
+  it('is skipped without a lab and runs without a tool, but fails for either in CI', async () => {
+    const suites = [suite('e2e', '', { needs: ['lab'] }), suite('unit', '', { needs: ['tools'] })];
+    expect(await resultsOf(suites)).toEqual(['skipped: No root.', 'passed']);
+    expect(await resultsOf(suites, { nothingMayBeSkipped: true })).toEqual(['failed: No root.', 'failed: No Redis.']);
   });
 
-  it('does not run on an old build', async () => {
-    const parts = [part('build', 'process.exit(1)'), part('e2e', '', { lane: 'labs', needs: ['build'] })];
-    expect(await resultsOf(parts)).toEqual(['failed: exit code 1', 'failed: The service was not built.']);
+  it('has neither passed nor failed if the run is interrupted', async () => {
+    const suites = [suite('running', 'setInterval(() => {}, 1000)'), suite('waiting', '')];
+    expect(await resultsOf(suites, { stop: AbortSignal.timeout(200) })).toEqual(['stopped', 'stopped']);
   });
 
-  it('that is misspelt selects nothing', () => {
-    expect(choose(allParts(), ['unit', 'untit'])).toEqual({ unknown: ['untit'] });
+  it('that is misspelt, or belongs to another command, selects nothing', () => {
+    expect(() => requestOf('quick', ['unit', 'untit'])).toThrow('There is no suite untit');
+    expect(() => requestOf('quick', ['e2e'])).toThrow('Use "npm run test:ci -- e2e"');
+    expect(() => requestOf('all', ['--load', 'much'])).toThrow('from 1 to 100');
   });
 });
 
-interface Projects {
-  readonly test: {
-    readonly projects: readonly { readonly test: { readonly name: string; readonly include: readonly string[] } }[];
-  };
-}
-
-// Imported by its path only: it is no part of the TypeScript project.
-const { default: config } = (await import(join(PROJECT, 'vitest.config.ts'))) as { default: Projects };
-const projects = config.test.projects.map(({ test }) => test);
-const specs = globSync('test/**/*.spec.ts', { cwd: PROJECT });
+const specs = globSync('test/**/*.spec.ts', { cwd: PROJECT }).sort();
+const runBy = (...tiers: Tier[]): string[] =>
+  tiers.flatMap((tier) => suitesOf(tier).flatMap((each) => each.specs ?? [])).sort();
 
 describe('Every spec', () => {
-  it('belongs to exactly one project, which is a part', () => {
-    const projectsOf = (spec: string) =>
-      projects.filter(({ include }) => include.some((glob) => matchesGlob(spec, glob)));
-    expect(specs.filter((spec) => projectsOf(spec).length !== 1)).toEqual([]);
-    expect(allParts().map(({ name }) => name)).toEqual(expect.arrayContaining(projects.map(({ name }) => name)));
+  it('is run by test:all, once', () => {
+    expect(runBy('all')).toEqual(specs);
+  });
+
+  it('of the unit and feature tests is run by CI, once, unless it is thorough', () => {
+    const wanted = [...specsOf('unit'), ...specsOf('features')].filter((spec) => !isThorough(spec)).sort();
+    expect(runBy('quick', 'ci').filter((spec) => wanted.includes(spec))).toEqual(wanted);
   });
 
   it('in test/e2e has its world', () => {
     const suites = specs.filter((spec) => spec.startsWith('test/e2e/')).map((spec) => basename(spec, '.spec.ts'));
     expect(Object.keys(WORLDS).sort()).toEqual(suites.sort());
+  });
+});
+
+describe('CI', () => {
+  it('runs the files of all proofs, and the feature tests of the main jobs', () => {
+    const promises = Object.values(PROMISES_BY_SUBJECT).flat();
+    const proofs = promises.flatMap((promise) => promise.proofs.map(([file]) => file));
+    const jobs = [
+      'changes/rotate',
+      'changes/offboard',
+      'changes/revoke',
+      'changes/move',
+      'renewal/campaigns/campaigns',
+    ];
+    const wanted = [...proofs, ...jobs.map((job) => `features/${job}.spec.ts`)].map((file) => `test/${file}`);
+    expect(runBy('quick', 'ci')).toEqual(expect.arrayContaining(wanted));
+  });
+});
+
+describe('npm test', () => {
+  it('needs no lab', () => {
+    expect(suitesOf('quick').flatMap(({ needs }) => needs)).not.toContain('lab');
+  });
+
+  it('names the commands that run what it leaves out', () => {
+    const text = leftOut('quick', 'Redis is missing.').join('\n');
+    for (const words of ['"npm run test:ci"', '"npm run test:all"', 'Redis is missing.']) expect(text).toContain(words);
   });
 });

@@ -10,7 +10,7 @@ interface Work {
 const anyWorks = fc.array(fc.record({ size: fc.integer({ min: 1, max: 9 }), turns: fc.integer({ max: 5, min: 0 }) }), {
   maxLength: 12,
 });
-const anyRoom = fc.record({ works: fc.integer({ min: 1, max: 4 }), size: fc.integer({ min: 1, max: 12 }) });
+const anyRoom = fc.integer({ min: 1, max: 20 });
 
 describe('Tasks that run side by side', () => {
   it('are each done once, never more at once than there is room for', () =>
@@ -26,7 +26,7 @@ describe('Tasks that run side by side', () => {
             begun.push(work);
             underWay.push(work);
             const size = underWay.reduce((sum, one) => sum + one.size, 0);
-            expect(underWay.length === 1 || (underWay.length <= room.works && size <= room.size)).toBe(true);
+            expect(underWay.length === 1 || size <= room).toBe(true);
             for (let turn = 0; turn < work.turns; turn++) await Promise.resolve();
             underWay.splice(underWay.indexOf(work), 1);
             return work;
@@ -42,7 +42,7 @@ describe('Tasks that run side by side', () => {
     const sizes: Readonly<Record<string, number>> = { large: 3, huge: 4, small: 1, last: 1 };
     await sideBySide(
       Object.keys(sizes),
-      { works: 2, size: 4 },
+      4,
       (name) => sizes[name] ?? 0,
       (name) => Promise.resolve(void begun.push(name)),
     );

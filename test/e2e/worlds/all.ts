@@ -15,6 +15,8 @@ export const SUITES: readonly string[] = Object.entries(WORLDS)
 
 export const QUICK: readonly string[] = SUITES.filter((suite) => WORLDS[suite]?.isQuick);
 
-/** How many nodes a suite's lab has. */
-export const nodesOf = (suite: string): number =>
+const nodesOf = (suite: string): number =>
   (WORLDS[suite]?.clusters ?? []).reduce((sum, cluster) => sum + Number(cluster.split(':')[1]), 0);
+
+/** How many processor cores a suite keeps busy. It mostly waits for daemons: measured were 0.25 with two nodes, and 0.6 with ten. */
+export const coresOf = (suite: string): number => 0.19 + 0.035 * nodesOf(suite);

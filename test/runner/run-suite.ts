@@ -2,23 +2,24 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { finished } from 'node:stream/promises';
 import { PROJECT } from '../machine/build.ts';
-import type { Part } from './parts.ts';
+import type { Suite } from './suite.ts';
 
-/** How a part ended. */
+/** How a suite ended. One that was `stopped` has neither passed nor failed. */
 export interface Outcome {
-  readonly part: string;
-  readonly result: 'passed' | 'failed' | 'skipped';
+  readonly suite: string;
+  readonly result: 'passed' | 'failed' | 'skipped' | 'stopped';
   readonly seconds: number;
-  /** Why it was skipped, or how it failed. */
+  /** Why it did not run, or how it failed. */
   readonly why?: string;
 }
 
 export interface RunOptions {
   readonly logFile: string;
-  /** Whether its output also goes to ours. */
-  readonly isShown: boolean;
+  /** Gets each line of its output. */
+  readonly onLine: (line: string) => void;
   readonly stop: AbortSignal;
 }
 
@@ -28,47 +29,50 @@ const END_MS = 60_000;
 /** A third of the share of other processes (sched(7)): labs come first, and no other test starves. */
 const BEHIND_LABS = ['nice', '-n', '5'];
 
-/** Runs a part to its end; never throws for what the part does. */
-export const runPart = async (part: Part, options: RunOptions): Promise<Outcome> => {
+export const logFileOf = (directory: string, suite: string): string =>
+  join(directory, `${suite.replaceAll('/', '-')}.log`);
+
+/** Runs a suite to its end; never throws for what the suite does. */
+export const runSuite = async (suite: Suite, options: RunOptions): Promise<Outcome> => {
   const begun = performance.now();
-  const why = options.stop.aborted ? 'interrupted' : await run(part, options);
-  const seconds = Math.round((performance.now() - begun) / 1000);
-  return why === null
-    ? { part: part.name, result: 'passed', seconds }
-    : { part: part.name, result: 'failed', seconds, why };
+  const why = options.stop.aborted ? null : await run(suite, options);
+  const ended = { suite: suite.name, seconds: Math.round((performance.now() - begun) / 1000) };
+  if (options.stop.aborted) return { ...ended, result: 'stopped' };
+  return why === null ? { ...ended, result: 'passed' } : { ...ended, result: 'failed', why };
 };
 
 /** @returns why it failed, or null */
-const run = async (part: Part, { logFile, isShown, stop }: RunOptions): Promise<string | null> => {
+const run = async (suite: Suite, { logFile, onLine, stop }: RunOptions): Promise<string | null> => {
   const log = createWriteStream(logFile);
-  const child = launch(part);
-  for (const output of [child.stdout, child.stderr]) {
-    output?.pipe(log, { end: false });
-    if (isShown) output?.pipe(process.stdout);
+  const child = launch(suite);
+  for (const input of [child.stdout, child.stderr].filter((output) => output !== null)) {
+    input.pipe(log, { end: false });
+    createInterface({ input }).on('line', onLine);
   }
-  const deadline = AbortSignal.timeout(part.limitMinutes * 60_000);
+  const deadline = AbortSignal.timeout(suite.limitMinutes * 60_000);
   const end = (): void => endGroup(child);
   for (const signal of [stop, deadline]) signal.addEventListener('abort', end);
   const ended = await ending(child);
   for (const signal of [stop, deadline]) signal.removeEventListener('abort', end);
   await finished(log.end());
-  if (stop.aborted) return 'interrupted';
-  return deadline.aborted ? `not done in ${part.limitMinutes} minutes` : ended;
+  return deadline.aborted ? `not done in ${suite.limitMinutes} minutes` : ended;
 };
 
 /** In its own process group, so that signals also reach its children. */
-const launch = ({ argv, lane }: Part): ChildProcess => {
-  const [program = '', ...args] = lane === 'labs' ? argv : [...BEHIND_LABS, ...argv];
+const launch = ({ argv, needs }: Suite): ChildProcess => {
+  const [program = '', ...args] = needs.includes('lab') ? argv : [...BEHIND_LABS, ...argv];
   return spawn(program, args, { cwd: PROJECT, detached: true, stdio: ['ignore', 'pipe', 'pipe'], env: environment() });
 };
 
-/** Node 24 first in the path, no colours in the logs, and a lab name that does not clash with a running demo. */
+let launched = 0;
+
+/** Node 24 first in the path, no colours in the logs, and a lab name that clashes with no other suite or demo. */
 const environment = (): NodeJS.ProcessEnv => ({
   ...process.env,
   PATH: `${join(PROJECT, 'node_modules/.bin')}:${process.env['PATH'] ?? ''}`,
   FORCE_COLOR: undefined,
   NO_COLOR: '1',
-  UMPIRE_LAB: `once${process.pid}`,
+  UMPIRE_LAB: `once${process.pid}l${(launched++).toString(36)}`,
 });
 
 const ending = async (child: ChildProcess): Promise<string | null> => {

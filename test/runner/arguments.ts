@@ -1,0 +1,36 @@
+import { availableParallelism } from 'node:os';
+import { parseArgs } from 'node:util';
+import { COMMANDS, type Tier } from './selection.ts';
+import { isCalled, type Suite } from './suite.ts';
+import { suitesOf } from './suites.ts';
+
+export interface Request {
+  readonly suites: readonly Suite[];
+  /** The parts and suites that were asked for; none means all. */
+  readonly names: readonly string[];
+  /** How many processor cores the suites may keep busy. */
+  readonly cores: number;
+}
+
+/** Per cent of the machine. A long run leaves room, because real daemons miss their deadlines on a saturated machine. */
+const LOAD: Readonly<Record<Tier, number>> = { quick: 100, ci: 95, all: 60 };
+
+/** Reads `[--load PERCENT] [PART or SUITE…]`. @throws with a sentence for the user */
+export const requestOf = (tier: Tier, args: readonly string[]): Request => {
+  const options = { load: { type: 'string' } } as const;
+  const { values, positionals: names } = parseArgs({ args: [...args], options, allowPositionals: true });
+  const load = Number(values.load ?? LOAD[tier]);
+  if (!(load > 0 && load <= 100)) throw new Error('--load takes a number from 1 to 100.');
+  const all = suitesOf(tier);
+  const unknown = names.find((name) => !all.some((suite) => isCalled(suite, name)));
+  if (unknown !== undefined) throw new Error(whereToFind(unknown, tier));
+  const suites = all.filter((suite) => names.length === 0 || names.some((name) => isCalled(suite, name)));
+  return { suites, names, cores: (availableParallelism() * load) / 100 };
+};
+
+const whereToFind = (name: string, tier: Tier): string => {
+  const other = (['quick', 'ci', 'all'] as const).find((each) => suitesOf(each).some((suite) => isCalled(suite, name)));
+  if (other) return `"${COMMANDS[tier]}" does not run ${name}. Use "${COMMANDS[other]} -- ${name}".`;
+  const names = suitesOf(tier).map((suite) => suite.name);
+  return `There is no suite ${name}. "${COMMANDS[tier]}" has ${names.join(', ')}.`;
+};

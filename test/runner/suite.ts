@@ -1,0 +1,23 @@
+/** What a suite needs of the machine beyond the project's own packages. */
+export type Need = 'tools' | 'shellcheck' | 'lab';
+
+/** A program that exits with 0 on success. */
+export interface Suite {
+  /** Its part, and after a slash its own name if the part has several suites: `lint`, `e2e/tour`. */
+  readonly name: string;
+  readonly argv: readonly string[];
+  readonly needs: readonly Need[];
+  /** How many processor cores it keeps busy on average. */
+  readonly cores: number;
+  /** After this it counts as hung: well beyond what it takes on two busy cores. */
+  readonly limitMinutes: number;
+  /** The spec files that it runs. */
+  readonly specs?: readonly string[];
+  /** Whether it also reads tests and documents that it does not refer to, as the linter does. */
+  readonly readsEveryFile?: true;
+  /** Whether the same files always give the same result, so that repeating it proves nothing. */
+  readonly isStatic?: true;
+}
+
+/** Whether the word is the suite's name, or that of its part. */
+export const isCalled = ({ name }: Suite, word: string): boolean => name === word || name.startsWith(`${word}/`);
