@@ -91,7 +91,8 @@ writes)
   if [ "$now" = "$restored" ]; then reload; else put "$home/restored" || exit 0; fi
   ;;
 *)
-  [ "$now" = "$restored" ] || put "$home/restored"
+  # Without the old text here, a reload would leave this node with another configuration than the rest.
+  [ "$now" = "$restored" ] || put "$home/restored" || exit 0
   require_votes
   reload
   ;;
