@@ -1,3 +1,4 @@
+import type { ArbiterPresence } from '../../../../../src/votes/rules/arithmetic.ts';
 import { printQuorumStatus } from '../../tools/print-quorumtool.ts';
 import { world } from '../../../votes/rules/worlds.ts';
 import { STATE, type Sandbox } from './sandbox.ts';
@@ -8,6 +9,7 @@ export interface RunningCorosync {
   readonly nodes?: number;
   /** How many of the other nodes are switched off. */
   readonly away?: number;
+  readonly arbiter?: ArbiterPresence;
   readonly version?: number;
   /** Further lines of cmap, such as `quorum.two_node (u8) = 1`. */
   readonly keys?: readonly string[];
@@ -16,11 +18,11 @@ export interface RunningCorosync {
 /** Makes the host the first node of a cluster whose device casts its vote. */
 export const runCorosync = (
   host: Sandbox,
-  { nodes = 2, away = 0, version = 7, keys = [] }: RunningCorosync = {},
+  { nodes = 2, away = 0, arbiter = 'up', version = 7, keys = [] }: RunningCorosync = {},
 ): void => {
   const ids = Array.from({ length: nodes }, (_, at) => at + 1);
   const down = ids.slice(nodes - away);
-  const view = world({ nodeCount: nodes, down }).nodes[0];
+  const view = world({ nodeCount: nodes, down, arbiter }).nodes[0];
   if (!view || !('quorum' in view) || view.quorum.kind !== 'known') throw new Error('no view in this world');
   const members = ids.flatMap((id) => [
     `nodelist.node.${id - 1}.ring0_addr (str) = 10.0.0.${id}`,

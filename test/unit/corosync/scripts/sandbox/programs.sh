@@ -113,8 +113,10 @@ id) echo 0 ;;
 uname) echo node1 ;;
 apt-get) [ "$1" = -s ] || record ;;
 crm_attribute) case $* in *--query*) echo unset ;; *) record ;; esac ;;
+# Only the program that compares addresses stays off the network.
+perl) case $1 in -MSocket=*) exec "$SANDBOX_TOOLS/perl" "$@" ;; esac ;;
 ha-manager | systemd-run | nsenter) record ;;
 # These print nothing unless a test says what.
-chown | cibadmin | crmadmin | curl | dpkg-query | getent | hostname | ip | journalctl | logger | nft | perl | ss | ssh | sshd) ;;
+chown | chrt | cibadmin | crmadmin | curl | dpkg-query | getent | hostname | ip | journalctl | logger | nft | ss | ssh | sshd) ;;
 *) exec "$SANDBOX_TOOLS/$program" "$@" ;;
 esac

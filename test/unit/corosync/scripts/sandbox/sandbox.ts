@@ -38,6 +38,7 @@ export class Sandbox implements Disposable {
     this.#own('/');
     this.mkdir(...DIRECTORIES, `${STATE}/units`, `${STATE}/bin`);
     this.write('/proc/uptime', `${UPTIME}.00 0.00\n`);
+    this.write('/proc/self/stat', '99 (sh) S\n');
     this.write(`${STATE}/last-pid`, '1000\n');
   }
 

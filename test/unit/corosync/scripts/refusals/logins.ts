@@ -1,0 +1,113 @@
+import { SCRIPTS } from '../../../../../src/corosync/scripts.ts';
+import { enrolmentScript } from '../../../../../src/inventory/tunnels/enrolment-texts.ts';
+import {
+  all,
+  change,
+  command,
+  directory,
+  ends,
+  fails,
+  file,
+  on,
+  prints,
+  uninstalled,
+  UNITS,
+  type Case,
+  type Run,
+  type Step,
+  type Table,
+} from './table.ts';
+
+const KEYS = '/root/.ssh/authorized_keys';
+const [OWN_KEY, NEW_KEY, OTHER_KEY] = [
+  'ssh-ed25519 AAAAown umpire',
+  'ssh-ed25519 AAAAnew umpire',
+  'ssh-ed25519 AAAAother admin',
+];
+const root = prints('getent', 'passwd root', 'root:x:0:0:root:/root:/bin/bash');
+const authorizeKey = (action: string): Run =>
+  change(SCRIPTS.authorizeKey, [action, 'root'], { PAYLOAD_OWN: OWN_KEY, PAYLOAD_KEY: NEW_KEY });
+
+const REWRITE_CASES: readonly Case[] = [
+  ['the file cannot be replaced', 'authorized_keys_not_written', fails('mv', `*${KEYS}`)],
+  [
+    'the file is edited meanwhile',
+    'authorized_keys_not_written',
+    on('sync', '*', `echo ${OTHER_KEY} >${KEYS}`),
+    { files: { [KEYS]: `${OTHER_KEY}\n` } },
+  ],
+];
+
+export const ENROL = {
+  text: enrolmentScript({ host: 'umpire.example', port: 2222 }, ['ssh-ed25519 AAAAserver'], 'token'),
+};
+const TUNNEL_ID = '/etc/umpire-tunnel/id';
+const TUNNEL_FILES = [KEYS, '/etc/umpire-tunnel/*', `${UNITS}/umpire-tunnel.service`];
+const START_TUNNEL = ['systemctl enable *', 'systemctl restart umpire-tunnel.service'];
+const SSHD = {
+  listenaddress: '0.0.0.0:22',
+  hostkey: '/etc/ssh/ssh_host_ed25519_key',
+  permitrootlogin: 'without-password',
+  authorizedkeysfile: '.ssh/authorized_keys .ssh/authorized_keys2',
+};
+const sshd = (settings: Partial<typeof SSHD> = {}): Step =>
+  prints(
+    'sshd',
+    '-T *',
+    Object.entries({ ...SSHD, ...settings })
+      .map((setting) => setting.join(' '))
+      .join('\n'),
+  );
+
+export const LOGIN_TABLES: readonly Table[] = [
+  {
+    title: 'authorize-key.sh add',
+    given: all(root, file(KEYS, `${OWN_KEY}\n`)),
+    run: authorizeKey('add'),
+    does: [KEYS],
+    cases: [
+      ...REWRITE_CASES,
+      ['the current key is in no file', 'authorized_key_not_found', file(KEYS, `${OTHER_KEY}\n`)],
+    ],
+  },
+  {
+    title: 'authorize-key.sh remove',
+    given: all(root, file(KEYS, `${OWN_KEY}\n${NEW_KEY}\n`)),
+    run: authorizeKey('remove'),
+    does: [KEYS],
+    cases: REWRITE_CASES,
+  },
+  {
+    title: 'enrol.sh',
+    given: all(root, sshd(), prints('ssh', '* enrol *', `tunnel-1\n${OWN_KEY}`)),
+    run: command(ENROL),
+    does: [...TUNNEL_FILES, ...START_TUNNEL],
+    cases: [
+      ['the user is not root', ends(1, 'as root'), prints('id', '-u', '1000')],
+      ['the host has no systemd', ends(1, 'no systemd'), uninstalled('systemctl')],
+      ['sshd does not print its settings', ends(1, 'cannot be read'), fails('sshd')],
+      ['sshd has no Ed25519 key', ends(1, 'as a HostKey'), sshd({ hostkey: '/etc/ssh/ssh_host_rsa_key' })],
+      ['sshd does not let root log in', ends(1, 'PermitRootLogin'), sshd({ permitrootlogin: 'no' })],
+      ['the service rejects the host', ends(1, ''), fails('ssh')],
+      [
+        'sshd reads no file of keys',
+        ends(1, 'reads no authorized_keys'),
+        sshd({ authorizedkeysfile: 'none' }),
+        { after: [TUNNEL_ID] },
+      ],
+      ['the key cannot be written', ends(1, 'cannot be written'), directory(KEYS), { after: [TUNNEL_ID] }],
+      [
+        'the unit cannot be enabled',
+        ends(1, 'could not be set up'),
+        fails('systemctl', 'enable *'),
+        { after: TUNNEL_FILES },
+      ],
+      [
+        'the tunnel does not come up',
+        ends(1, 'journalctl'),
+        fails('ssh', '* wait'),
+        { after: [...TUNNEL_FILES, ...START_TUNNEL] },
+      ],
+    ],
+  },
+];
