@@ -14,7 +14,7 @@ export class ChaosLab implements AsyncDisposable {
   readonly #exit: Promise<unknown>;
 
   private constructor(lab: Lab, evidence: string) {
-    const [program = '', ...args] = lab.network.inController([process.execPath, WORKER, evidence]);
+    const [program = '', ...args] = lab.inside([process.execPath, WORKER, evidence]);
     this.#lab = lab;
     // Detached, so that a terminal's Ctrl-C does not reach the service in the middle of a round.
     this.#worker = spawn(program, args, {

@@ -49,7 +49,7 @@ if (obstacle !== null) {
 }
 
 const stop = new AbortController();
-for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => stop.abort());
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
 
 const firstSeeds = flags.seed ?? [1 + Math.floor(Math.random() * 1_000_000)];
 const rounds = firstSeeds.flatMap((seed) => Array.from({ length: flags.rounds }, (_, index) => roundOf(seed + index)));
@@ -67,13 +67,14 @@ const runLab = async (name: string, first: Round): Promise<void> => {
   let round: Round | undefined = first;
   try {
     await using lab = await ChaosLab.up(name, first.shape, resolve(flags.out));
-    while (round) {
+    while (round && !stop.signal.aborted) {
       const result = await lab.run(round);
       record(result);
-      round = stop.signal.aborted || result.verdict === 'broken' ? undefined : queue.next(name);
+      round = result.verdict === 'broken' ? undefined : queue.next(name);
     }
   } catch (thrown) {
     if (!round) throw thrown;
+    if (stop.signal.aborted) return say(String(thrown));
     const { seed, shape, operation } = round;
     const nothing = { faults: [], quorate: [], withoutQuorumMs: 0, actions: [], seconds: 0, phases: {} };
     record({ seed, shape: nameOfShape(shape), operation, ...nothing, verdict: 'broken', problems: [String(thrown)] });

@@ -10,15 +10,13 @@ export interface ChildOptions {
   readonly stdio: StdioOptions;
 }
 
-/** A Node program in the lab's controller network, which a terminal's Ctrl-C does not reach and which does not outlive us. */
+/** A Node program in the lab's controller network, which a terminal's Ctrl-C does not reach and which ends with the lab. */
 export class Child {
   readonly process: ChildProcess;
 
   /** @param argv the program's file, and its arguments */
   constructor(lab: Lab, argv: readonly string[], { env = {}, stdio }: ChildOptions) {
-    // prctl(2), PR_SET_PDEATHSIG: the signal is sent even if we are killed with no chance to clean up.
-    const dieWithUs = ['setpriv', '--pdeathsig', 'TERM', '--', process.execPath, ...argv];
-    const [program = '', ...args] = lab.network.inController(dieWithUs);
+    const [program = '', ...args] = lab.inside([process.execPath, ...argv]);
     this.process = spawn(program, args, { stdio, detached: true, env: { PATH: process.env['PATH'], ...env } });
     // A program that fails to start ends at once; `ended` reports that.
     this.process.on('error', () => undefined);

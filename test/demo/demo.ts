@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
 import { machineObstacle } from '../lab/machine.ts';
+import { ROOTS_DIRECTORY } from '../lab/paths.ts';
 import { spokenProgress } from '../lab/progress.ts';
 import { play } from './play.ts';
 
@@ -41,5 +42,5 @@ try {
 }
 await cleanup.disposeAsync().catch((failure: unknown) => failures.push(failure));
 for (const failure of failures) say(`FAILED: ${failure instanceof Error ? failure.message : String(failure)}`);
-if (failures.length === 0) say('nothing is left behind');
+if (failures.length === 0) say(`the lab is gone; "npm run lab -- uninstall" removes what stays in ${ROOTS_DIRECTORY}`);
 process.exitCode = failures.length > 0 ? 1 : once && stop.signal.aborted ? EXIT_INTERRUPTED : 0;

@@ -70,14 +70,13 @@ const perform = async (demo: Demo, stage: Stage): Promise<void> => {
   await keepShowing(demo, stage, clusters);
 };
 
-/** Checks the lab's name, its packages and the service's build. */
+/** Checks the lab's name, and builds the hosts' root tree and the service if necessary. */
 const prepare = async ({ labName, say, stop }: Demo): Promise<void> => {
   if (existsSync(new LabPaths(labName).run)) {
     const down = `UMPIRE_LAB=${labName} npm run lab -- down`;
-    throw new Error(`a lab named ${labName} already exists, from a running or killed demo; remove it with: ${down}`);
+    throw new Error(`a lab named ${labName} already exists, probably from another demo; remove it with: ${down}`);
   }
-  say('checking for missing Debian packages');
-  const obstacle = await installLab();
+  const obstacle = await installLab(say);
   stop.throwIfAborted();
   if (obstacle !== null) throw new Error(obstacle);
   say('checking whether the service needs a build');

@@ -1,8 +1,7 @@
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import type { Server } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { TUNNELS_ON } from '../e2e/site-access.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -39,8 +38,7 @@ export class ServiceInLab {
    */
   static async start(lab: Lab, adminToken: string): Promise<ServiceInLab> {
     await using failed = new AsyncDisposableStack();
-    const directory = await mkdtemp(join(tmpdir(), 'umpire-demo-'));
-    failed.defer(() => rm(directory, { recursive: true, force: true }));
+    const directory = await mkdtemp(join(lab.paths.temporary, 'demo-'));
     const service = launch(lab, directory, adminToken);
     failed.defer(() => service.end());
     await service.says(/^listening on /m, READY_MS).catch((failure: Error) => {
@@ -67,11 +65,10 @@ export class ServiceInLab {
     return logIn(this.#directory);
   }
 
-  /** Stops the service and the tunnel, and removes the data. */
+  /** Stops the service and the tunnel. The data goes with the lab. */
   async stop(): Promise<void> {
     this.#entrance.close();
     for (const child of this.#children) await child.end();
-    await rm(this.#directory, { recursive: true, force: true });
   }
 }
 

@@ -32,6 +32,6 @@ export const tryNext = ({ lab, url, token, logFile, cluster: { name, id }, site 
     `  all hosts:               ${inLab} list`,
     `  the vote of ${`${name}:`.padEnd(13)}curl -s -H 'Authorization: Bearer ${token}' ${url}/v1/clusters/${id}/vote`,
     '',
-    'Ctrl-C ends the demo and leaves nothing behind.',
+    'Ctrl-C ends the demo and removes its hosts.',
   ].join('\n');
 };

@@ -79,7 +79,7 @@ export const watched = async <T>(
 
 type Trees = Readonly<Record<string, FileTree>>;
 
-/** What the file tree of each node of a cluster holds, beyond the machine's own. */
+/** What the file tree of each node of a cluster holds, beyond what it booted with. */
 export const treesAt = async (lab: Lab, cluster: string): Promise<Trees> =>
   Object.fromEntries(
     await Promise.all(lab.cluster(cluster).nodes.map(async (node) => [node.name, await node.tree()] as const)),

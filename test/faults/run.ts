@@ -15,7 +15,7 @@ import { RESULTS } from './results.ts';
 const INSIDE = 'UMPIRE_FAULTS_INSIDE';
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 const stop = new AbortController();
-for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => stop.abort());
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
 
 /** @returns the exit code of the same command, run inside a new lab */
 const inLab = async (clusters: readonly string[]): Promise<number> => {
@@ -28,10 +28,11 @@ const inLab = async (clusters: readonly string[]): Promise<number> => {
   const name = process.env['UMPIRE_LAB'] ?? `faults${process.pid}`;
   const lab = await Lab.up({ name, clusters, arbiter: 'fresh', spareArbiter: true, progress: spokenProgress() });
   try {
+    if (stop.signal.aborted) return 130;
     const env = { ...process.env, UMPIRE_LAB: name, [INSIDE]: '1' };
     // A session of its own: a terminal's Ctrl-C would reach the services and the Redis of the cells that are running as well.
     const argv = ['setsid', process.execPath, ...process.argv.slice(1)];
-    return await runInPlace(lab.network.inController(argv), env);
+    return await runInPlace(lab.inside(argv), env);
   } finally {
     await lab.down();
   }

@@ -1,52 +1,53 @@
-import { existsSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
-
 import { Command } from 'commander';
 
+import { installLab } from '../machine/packages.ts';
 import { HOST_ENVIRONMENT } from './host.ts';
 import { Lab, labObstacle } from './lab.ts';
 import { asTable, listing } from './listing.ts';
 import { machineObstacle } from './machine.ts';
 import { runInPlace } from './passthrough.ts';
-import { defaultLabName, LABS_DIRECTORY, PACKAGE_CACHE, SCRIPTS } from './paths.ts';
+import { defaultLabName, ROOTS_DIRECTORY } from './paths.ts';
 import { DEFAULT_CLUSTERS, parseArbiterKind } from './plan.ts';
 import { spokenProgress } from './progress.ts';
+import { removeRoots } from './roots.ts';
 import { eachOf } from './waiting.ts';
 
 const program = new Command('lab')
   .description('A lab of real hosts on this machine: an arbiter with corosync-qnetd and clusters of corosync nodes.')
   .addHelpText('after', '\nUMPIRE_LAB names the lab (default: lab); labs of different names run side by side.')
+  .addHelpText('after', `UMPIRE_LAB_ROOTS names the directory of the hosts' root trees (now: ${ROOTS_DIRECTORY}).`)
   .enablePositionalOptions()
   .hook('preAction', (_, action) => {
-    const obstacle = action.name() === 'install' ? machineObstacle() : labObstacle();
+    const obstacle = ['install', 'uninstall'].includes(action.name()) ? machineObstacle() : labObstacle();
     if (obstacle !== null) throw new Error(obstacle);
   });
 
 program
   .command('install')
-  .description("install Debian's packages that the lab needs, and keep those that bare hosts install themselves")
+  .description("install the few tools that the lab needs on this machine, and build the hosts' root tree")
   .action(async () => {
-    const labs = existsSync(LABS_DIRECTORY) ? await readdir(LABS_DIRECTORY, { withFileTypes: true }) : [];
-    const up = labs.filter((entry) => entry.isDirectory()).map((entry) => entry.name);
-    // The hosts' file systems overlay the machine's, which must not change beneath them.
-    if (up.length > 0) throw new Error(`Not while a lab is up: ${up.join(', ')}.`);
-    process.exitCode = await runInPlace(['sh', join(SCRIPTS, 'install.sh'), PACKAGE_CACHE]);
+    const obstacle = await installLab();
+    if (obstacle !== null) throw new Error(obstacle);
   });
+
+program
+  .command('uninstall')
+  .description("remove the hosts' root trees")
+  .action(() => removeRoots(spokenProgress()));
 
 program
   .command('up')
   .description('boot the arbiter and the clusters, and wait until these have formed')
   .option(
     '--clusters <specs...>',
-    'name:nodes[:pve][:bare][:trixie][:nat|:443|:bastion|:proxy] or name:nodes:sbd, separated by commas or spaces',
+    'name:nodes[:pve][:bare][:trixie][:nat|:443|:bastion|:proxy] or name:nodes:sbd[:trixie], separated by commas or spaces',
     DEFAULT_CLUSTERS,
   )
   .option('--arbiter <kind>', 'bare, fresh or stock; fresh:trixie runs Debian 13', 'fresh')
   .action(async (options: { clusters: string[]; arbiter: string }) => {
     const clusters = options.clusters.flatMap((specs) => specs.split(',')).filter(Boolean);
     const progress = spokenProgress();
-    await Lab.up({ clusters, arbiter: parseArbiterKind(options.arbiter), progress });
+    await Lab.up({ clusters, arbiter: parseArbiterKind(options.arbiter), staysUp: true, progress });
     progress(`the lab ${defaultLabName()} is up`);
   });
 

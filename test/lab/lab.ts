@@ -1,11 +1,12 @@
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 
 import { command } from './command.ts';
 import { untilFormed } from './formation.ts';
 import { LabHost } from './host.ts';
 import { makeLayers } from './layers.ts';
-import { claimMachine, labObstacle } from './machine.ts';
+import { claimMachine, labObstacle, nameTaken } from './machine.ts';
 import { Network } from './network.ts';
 import { defaultLabName, LabPaths } from './paths.ts';
 import type { ArbiterKind, ClusterSpec, Layer, PlannedCluster, PlannedHost } from './plan.ts';
@@ -31,6 +32,7 @@ import type { LabState } from './state.ts';
 import { allHosts, arbitersOf, readState, writeState } from './state.ts';
 import { tearDown } from './teardown.ts';
 import { eachOf } from './waiting.ts';
+import { watchOver } from './watcher.ts';
 
 export { labObstacle } from './machine.ts';
 export { DEFAULT_CLUSTERS } from './plan.ts';
@@ -48,6 +50,8 @@ export interface LabOptions {
   spareArbiter?: boolean;
   /** The names of further hosts that are like the arbiter. */
   otherHosts?: readonly string[];
+  /** Whether the lab, once it is up, stays when this process ends. */
+  staysUp?: boolean;
   progress?: Progress;
 }
 
@@ -66,6 +70,7 @@ export class Lab {
   private readonly progress: Progress;
   private state: LabState;
   private hosts = new Map<string, LabHost>();
+  private stopWatcher: (() => void) | undefined;
 
   private constructor(paths: LabPaths, state: LabState, progress: Progress) {
     this.paths = paths;
@@ -76,7 +81,7 @@ export class Lab {
   }
 
   /**
-   * Brings a lab up and returns when all of its clusters have formed. Cleans up on failure.
+   * Brings a lab up and returns when all of its clusters have formed. Cleans up on failure, and when this process ends.
    * @throws Error if the machine cannot run a lab, or one of this name already exists
    */
   static async up(options: LabOptions = {}): Promise<Lab> {
@@ -91,13 +96,14 @@ export class Lab {
       clusters: placeClusters(specs),
     };
     const lab = new Lab(paths, state, options.progress ?? silentProgress);
-    await claimMachine(paths);
+    await lab.claim();
     try {
       await lab.build();
     } catch (failure) {
       await lab.down();
       throw failure;
     }
+    if (options.staysUp) lab.stopWatcher?.();
     return lab;
   }
 
@@ -116,8 +122,9 @@ export class Lab {
   }
 
   /** Removes the lab without a trace. */
-  down(): Promise<void> {
-    return Lab.down(this.paths.lab, this.progress);
+  async down(): Promise<void> {
+    await Lab.down(this.paths.lab, this.progress);
+    this.stopWatcher?.();
   }
 
   /** @throws Error if there is no such host */
@@ -174,9 +181,13 @@ export class Lab {
 
   /** Makes a process, and those that it starts, part of the lab: `down` ends them, and `processorSeconds` counts them. */
   async include(pid: number): Promise<void> {
-    const cgroup = join(this.paths.cgroup, 'controller');
-    await mkdir(cgroup, { recursive: true });
-    await writeFile(join(cgroup, 'cgroup.procs'), String(pid));
+    await writeFile(this.controllerProcesses, String(pid));
+  }
+
+  /** The command line that runs `argv` in the controller's network as part of the lab. `down` also removes its temporary files. */
+  inside(argv: readonly string[]): string[] {
+    const joining = ['sh', '-c', 'echo 0 >"$0" && exec "$@"', this.controllerProcesses];
+    return [...joining, 'env', `TMPDIR=${this.paths.temporary}`, ...this.network.inController(argv)];
   }
 
   /** What the lab's processes have used, including those that have ended (`cpu.stat` in cgroup-v2.rst). */
@@ -262,11 +273,29 @@ export class Lab {
     await writeSshFiles(this.paths, allHosts(this.state));
   }
 
+  private get controllerProcesses(): string {
+    return join(this.paths.cgroup, 'controller/cgroup.procs');
+  }
+
+  /** The watcher comes first, so that the lab is never without one. It must not get the name of somebody else's lab. */
+  private async claim(): Promise<void> {
+    if (existsSync(this.paths.run)) throw new Error(nameTaken(this.paths));
+    this.stopWatcher = watchOver(this.paths.lab);
+    try {
+      await claimMachine(this.paths);
+    } catch (failure) {
+      this.stopWatcher();
+      throw failure;
+    }
+  }
+
   private async build(): Promise<void> {
     await command(['mount', '-t', 'tmpfs', '-o', 'mode=755', `umpire-lab-${this.paths.lab}`, this.paths.run]);
     await mkdir(this.paths.cgroupMount);
     await command(['mount', '-t', 'cgroup2', 'cgroup2', this.paths.cgroupMount]);
-    await mkdir(this.paths.cgroup);
+    await mkdir(dirname(this.controllerProcesses), { recursive: true });
+    await mkdir(this.paths.temporary);
+    await chmod(this.paths.temporary, 0o1777);
     await this.network.create();
     await makeLabKey(this.paths);
     await startRepository(this.paths, this.network);
@@ -281,7 +310,7 @@ export class Lab {
   }
 
   private async prepare(clusters: readonly PlannedCluster[], hosts: readonly PlannedHost[]): Promise<void> {
-    for (const host of hosts) await makeLayers(this.paths, this.layers(host));
+    for (const host of hosts) await makeLayers(this.paths, this.layers(host), this.progress);
     for (const cluster of clusters) await seedCluster(this.paths, cluster);
     for (const site of this.sitesOf(clusters)) await site.create();
     await eachOf(hosts, HOSTS_AT_ONCE, (host) => seedHost(this.paths, host));

@@ -6,24 +6,37 @@ import { command, CommandFailed } from './command.ts';
 import type { LabPaths } from './paths.ts';
 import { SCRIPTS } from './paths.ts';
 
-const PROGRAMS = ['ip', 'nft', 'nsenter', 'unshare', 'ssh-keygen', 'corosync', 'corosync-qnetd', 'sudo'];
+/** What a lab runs on the machine itself, with the Debian package of each. Everything else is in the hosts' root trees. */
+const PROGRAMS = {
+  debootstrap: 'debootstrap',
+  ip: 'iproute2',
+  mount: 'mount',
+  nft: 'nftables',
+  python3: 'python3',
+  ssh: 'openssh-client',
+  sysctl: 'procps',
+  unshare: 'util-linux',
+};
+
+/** The packages that a lab needs on this machine, and that it lacks. */
+export function missingLabPackages(): string[] {
+  return Object.entries(PROGRAMS).flatMap(([program, name]) => (isInstalled(program) ? [] : [name]));
+}
 
 /**
  * Why this machine cannot run a lab, in one sentence; null if it can.
- * Requires root, Debian, the kernel's overlay, cgroup2 and namespaces, and the packages that `install` installs.
+ * Requires root, Debian, the kernel's overlay, cgroup2 and namespaces, and the tools that `install` installs.
  */
 export function labObstacle(): string | null {
-  const absent = PROGRAMS.find((program) => !isInstalled(program));
-  return (
-    machineObstacle() ?? (absent === undefined ? null : `The lab needs ${absent}: run "npm run lab -- install" first.`)
-  );
+  const missing = missingLabPackages().join(', ');
+  return machineObstacle() ?? (missing === '' ? null : `The lab needs ${missing}: run "npm run lab -- install" first.`);
 }
 
 /** The same, ignoring packages: an obstacle that no package can fix. */
 export function machineObstacle(): string | null {
   if (process.getuid?.() !== 0) return 'The lab needs root: it creates namespaces and mounts.';
   const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
-  if (!/^ID=debian$/m.test(release)) return 'The lab needs Debian: its hosts are made from the machine itself.';
+  if (!/^ID=debian$/m.test(release)) return 'The lab needs Debian: it uses apt and debootstrap.';
   const missing = missingKernelFeature();
   return missing === null ? null : `The lab needs a kernel with ${missing}.`;
 }
@@ -47,6 +60,10 @@ function isInstalled(program: string): boolean {
   return ['/usr/sbin', '/usr/bin', '/sbin', '/bin'].some((directory) => existsSync(join(directory, program)));
 }
 
+export function nameTaken({ lab }: LabPaths): string {
+  return `A lab named ${lab} already exists: use it, or take it "down" first.`;
+}
+
 /**
  * Makes the lab's run directory, and what the machine needs while any lab is up (see host/footprint.sh).
  * @throws Error if a lab of this name already exists
@@ -56,7 +73,7 @@ export async function claimMachine(paths: LabPaths): Promise<void> {
     await command(['sh', join(SCRIPTS, 'footprint.sh'), 'claim', paths.lab]);
   } catch (failure) {
     if (!(failure instanceof CommandFailed) || failure.output.exitCode !== 3) throw failure;
-    throw new Error(`A lab named ${paths.lab} already exists: use it, or take it "down" first.`, { cause: failure });
+    throw new Error(nameTaken(paths), { cause: failure });
   }
 }
 

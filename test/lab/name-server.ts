@@ -1,9 +1,7 @@
 import type { LabHost } from './host.ts';
 
 /** For a world's `extraPackages`: dnsmasq on the host `dns`. */
-export const NAME_SERVER_PACKAGES = Object.fromEntries(
-  ['dnsmasq-base', 'libnetfilter-conntrack3', 'libnfnetlink0'].map((name) => [name, ['dns']]),
-);
+export const NAME_SERVER_PACKAGES = { 'dnsmasq-base': ['dns'] };
 
 const ZONE = '/etc/lab-zone';
 

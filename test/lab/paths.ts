@@ -1,13 +1,11 @@
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 
-import type { Layer } from './plan.ts';
+import type { Layer, Release } from './plan.ts';
 
 /** All labs of the machine live here, one directory each. */
 export const LABS_DIRECTORY = '/run/umpire-lab';
-/** Debian's own packages for bare hosts; kept between labs. */
-export const PACKAGE_CACHE = '/var/cache/umpire-lab';
-/** A root file system for each Debian release that hosts run other than the machine's own; kept between labs. */
-export const ROOTS_DIRECTORY = '/var/cache/umpire-lab-roots';
+/** The root trees from which hosts boot; kept between labs. */
+export const ROOTS_DIRECTORY = resolve(process.env['UMPIRE_LAB_ROOTS'] || '/var/cache/umpire-lab-roots');
 /** Shell and Python files that run on hosts, in chroots or on the machine. */
 export const SCRIPTS = join(import.meta.dirname, 'host');
 
@@ -57,8 +55,23 @@ export class LabPaths {
     return join(this.cgroupMount, `umpire-lab-${this.lab}`);
   }
 
+  /** The temporary files of the processes that `Lab.inside` starts. */
+  get temporary(): string {
+    return join(this.run, 'tmp');
+  }
+
+  /** What the package repository serves: a link for each release. */
+  get repository(): string {
+    return join(this.run, 'repository');
+  }
+
+  /** A link to the root tree of the lab's hosts of this release. */
+  root(release: Release): string {
+    return join(this.run, 'roots', release);
+  }
+
   layer({ name, release }: Layer): string {
-    return join(this.run, 'layers', release ?? 'own', name);
+    return join(this.run, 'layers', release, name);
   }
 
   /** Per host: upper, work, root (its file system), seed, shared (its /run/umpire-lab), pid, console. */

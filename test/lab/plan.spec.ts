@@ -65,9 +65,11 @@ describe('a cluster of the lab is described by name, size and options', () => {
     expect(() => parseClusterSpec('duo:2:pev')).toThrow('"pev"');
   });
 
-  it('takes a Debian release for its nodes, but not for bare ones', () => {
+  it('takes a Debian release for nodes of every kind', () => {
     expect(parseClusterSpec('new:2:pve:trixie')).toEqual({ ...plain('new', 2), pve: true, release: 'trixie' });
-    expect(() => parseClusterSpec('new:2:bare:trixie')).toThrow("the machine's own release");
+    expect(parseClusterSpec('new:2:bare:trixie')).toEqual({ ...plain('new', 2), bare: true, release: 'trixie' });
+    expect(parseClusterSpec('new:2:sbd:trixie')).toEqual({ ...plain('new', 2), sbd: true, release: 'trixie' });
+    expect(() => parseClusterSpec('new:2:bookworm:trixie')).toThrow('one of bookworm, trixie');
     expect(() => parseClusterSpec('new:2:sarge')).toThrow('"sarge"');
   });
 
@@ -83,11 +85,11 @@ describe('a cluster of the lab is described by name, size and options', () => {
 });
 
 describe('an arbiter is one of three kinds', () => {
-  it.each(['bare', 'fresh', 'stock', 'fresh:trixie', 'stock:trixie'] as const)('%s', (kind) => {
+  it.each(['bare', 'fresh', 'stock', 'fresh:trixie', 'stock:trixie', 'bare:trixie'] as const)('%s', (kind) => {
     expect(parseArbiterKind(kind)).toBe(kind);
   });
 
-  it.each(['old', 'bare:trixie', 'fresh:sarge', 'fresh:', 'fresh:trixie:trixie'])('refuses %s', (kind) => {
+  it.each(['old', 'fresh:sarge', 'fresh:', 'fresh:trixie:trixie'])('refuses %s', (kind) => {
     expect(() => parseArbiterKind(kind)).toThrow(/bare, fresh or stock/);
   });
 });
@@ -142,14 +144,14 @@ describe('the layers of a host', () => {
   ])('%s', (text, names) => {
     const [cluster] = placeClusters([parseClusterSpec(text)]);
     const [host] = cluster ? hostsOf(cluster) : [];
-    expect(host && layersOf(host, 'fresh:trixie')).toEqual(names.map((name) => ({ name, release: null })));
+    expect(host && layersOf(host, 'fresh:trixie')).toEqual(names.map((name) => ({ name, release: 'bookworm' })));
   });
 
   it('of the arbiter follow its kind, and its release does not affect the nodes', () => {
     const layers = (kind: ArbiterKind) => layersOf(arbiterHost(), kind).map(({ name, release }) => [name, release]);
     expect(layers('stock')).toEqual([
-      ['arbiter-stock', null],
-      ['base', null],
+      ['arbiter-stock', 'bookworm'],
+      ['base', 'bookworm'],
     ]);
     expect(layers('fresh:trixie')).toEqual([
       ['arbiter-fresh', 'trixie'],

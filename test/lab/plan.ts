@@ -8,7 +8,7 @@ export interface ClusterSpec {
   bare: boolean;
   /** Runs Pacemaker and diskless sbd as Debian configures them. */
   sbd: boolean;
-  /** The Debian release of its nodes, if it is not the machine's own. */
+  /** The Debian release of its nodes, if it is not the default. */
   release?: Release;
   /** The kind of its own network, if it is not on the lab's. */
   site?: SiteKind;
@@ -23,15 +23,16 @@ export interface ClusterSpec {
 const SITE_KINDS = ['nat', '443', 'bastion', 'proxy'] as const;
 export type SiteKind = (typeof SITE_KINDS)[number];
 
-/** Debian releases that a host can run besides the machine's own; each has a root file system made for it once (`releases.ts`). */
-export const RELEASES = ['trixie'] as const;
+/** The Debian releases that a host can run. Each has a root tree (`roots.ts`). */
+export const RELEASES = ['bookworm', 'trixie'] as const;
 export type Release = (typeof RELEASES)[number];
+export const DEFAULT_RELEASE: Release = 'bookworm';
 
-/**
- * The arbiter's initial state: without the package, with it but without certificates, or as Debian's postinst leaves it; and its Debian
- * release, if it is not the machine's own. Bare hosts install the machine's own packages, so they cannot run another release.
- */
-export type ArbiterKind = 'bare' | 'fresh' | 'stock' | `${'fresh' | 'stock'}:${Release}`;
+/** Without the package, with it but without certificates, or as Debian's postinst leaves it. */
+const ARBITER_STATES = ['bare', 'fresh', 'stock'] as const;
+type ArbiterState = (typeof ARBITER_STATES)[number];
+/** The arbiter's initial state, and its Debian release if that is not the default. */
+export type ArbiterKind = ArbiterState | `${ArbiterState}:${Release}`;
 
 /** A cluster with its place in the address plan: node j of cluster `index` is 10.77.`index`.j, or its router has that range. */
 export interface PlannedCluster extends ClusterSpec {
@@ -70,7 +71,7 @@ const isRelease = (text: string): text is Release => (RELEASES as readonly strin
 const isSiteKind = (text: string): text is SiteKind => (SITE_KINDS as readonly string[]).includes(text);
 
 /**
- * Reads `name:nodes[:pve][:bare][:release][:site]` or `name:nodes:sbd`, such as `duo:2`, `pve:2:pve:bare` or `new:2:trixie`.
+ * Reads `name:nodes[:pve][:bare][:release][:site]` or `name:nodes:sbd[:release]`, such as `duo:2`, `pve:2:pve:bare` or `new:2:trixie`.
  * A name such as `pve=acme-pve` gives the cluster another `cluster_name` than that of its hosts.
  * @throws Error that says what is wrong
  */
@@ -90,9 +91,10 @@ export function parseClusterSpec(text: string): ClusterSpec {
     boolean,
     boolean,
   ];
-  if (sbd && options.length > 1) throw new Error(`"${text}": sbd cannot be combined with other options`);
-  const release = options.find(isRelease);
-  if (bare && release !== undefined) throw new Error(`"${text}": bare nodes run the machine's own release only`);
+  const [release, secondRelease] = options.filter(isRelease);
+  if (secondRelease) throw new Error(`"${text}": a release is one of ${RELEASES.join(', ')}`);
+  if (sbd && options.length > (release ? 2 : 1))
+    throw new Error(`"${text}": sbd cannot be combined with other options, except a release`);
   const [site, secondSite] = options.filter(isSiteKind);
   if (secondSite) throw new Error(`"${text}": a site is one of ${SITE_KINDS.join(', ')}`);
   if (site && name.length > LONGEST_SITE_NAME)
@@ -111,15 +113,10 @@ export function parseClusterSpec(text: string): ClusterSpec {
 
 /** @throws Error if `text` is not a kind of arbiter */
 export function parseArbiterKind(text: string): ArbiterKind {
-  const [kind = '', release, ...rest] = text.split(':');
-  if (rest.length === 0) {
-    if (release === undefined && (kind === 'bare' || kind === 'fresh' || kind === 'stock')) return kind;
-    if (release !== undefined && isRelease(release) && (kind === 'fresh' || kind === 'stock'))
-      return `${kind}:${release}`;
-  }
-  throw new Error(
-    `"${text}": an arbiter is bare, fresh or stock; the last two also with a release, as in fresh:trixie`,
-  );
+  const kinds = ARBITER_STATES.flatMap((state) => [state, ...RELEASES.map((name) => `${state}:${name}` as const)]);
+  const kind = kinds.find((candidate) => candidate === text);
+  if (kind !== undefined) return kind;
+  throw new Error(`"${text}": an arbiter is bare, fresh or stock, and may have a release, as in fresh:trixie`);
 }
 
 /**
@@ -178,17 +175,16 @@ export function hardwareAddress(address: string): string {
   return ['02', '00', ...bytes].join(':');
 }
 
-/** A layer of a host's file system: what is done to it, and the release of the root file system at the bottom. */
+/** A layer of a host's file system: what is done to it, and the release of the root tree at the bottom. */
 export interface Layer {
   name: string;
-  /** null for the machine's own. */
-  release: Release | null;
+  release: Release;
 }
 
-/** The layers of a host's file system, topmost first, without the root file system at the bottom. */
+/** The layers of a host's file system, topmost first, without the root tree at the bottom. */
 export function layersOf(host: PlannedHost, arbiter: ArbiterKind): Layer[] {
   const [kind = '', ofArbiter] = arbiter.split(':');
-  const release = (host.cluster === undefined ? (ofArbiter as Release | undefined) : host.cluster.release) ?? null;
+  const release = (host.cluster ? host.cluster.release : (ofArbiter as Release | undefined)) ?? DEFAULT_RELEASE;
   const names = host.cluster === undefined ? [`arbiter-${kind}`, 'base'] : nodeLayers(host.cluster);
   return names.map((name) => ({ name, release }));
 }

@@ -1,12 +1,10 @@
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 import { command } from './command.ts';
 import type { Network } from './network.ts';
 import type { LabPaths } from './paths.ts';
-import { PACKAGE_CACHE } from './paths.ts';
 import { REPOSITORY_ADDRESS } from './plan.ts';
 import { until } from './waiting.ts';
 
@@ -15,9 +13,6 @@ import { until } from './waiting.ts';
  * It runs in a cgroup of the lab, so that `down` can stop it.
  */
 export async function startRepository(paths: LabPaths, network: Network): Promise<void> {
-  if (!existsSync(join(PACKAGE_CACHE, 'complete'))) {
-    throw new Error('The packages for bare hosts are missing: run "npm run lab -- install" first.');
-  }
   const cgroup = join(paths.cgroup, 'repository');
   await mkdir(cgroup, { recursive: true });
   const server = [
@@ -28,7 +23,7 @@ export async function startRepository(paths: LabPaths, network: Network): Promis
     '--bind',
     REPOSITORY_ADDRESS,
     '--directory',
-    PACKAGE_CACHE,
+    paths.repository,
     '80',
   ];
   const [program = '', ...args] = network.inController(server);

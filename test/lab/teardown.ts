@@ -3,9 +3,11 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 import { command } from './command.ts';
+import { lockDirectory } from './lock.ts';
 import { releaseMachine } from './machine.ts';
 import type { Network } from './network.ts';
 import type { LabPaths } from './paths.ts';
+import { LABS_DIRECTORY } from './paths.ts';
 import type { Progress } from './progress.ts';
 import { until } from './waiting.ts';
 
@@ -14,6 +16,11 @@ import { until } from './waiting.ts';
  * Processes that others started in the controller's network are named and left alone.
  */
 export async function tearDown(paths: LabPaths, network: Network, say: Progress): Promise<void> {
+  // The lab's watcher may be at it too. Without the directory there is no lab, and nothing to wait for.
+  await using _lock = await lockDirectory(LABS_DIRECTORY).catch((failure: NodeJS.ErrnoException) => {
+    if (failure.code !== 'ENOENT') throw failure;
+    return null;
+  });
   await killProcesses(paths);
   for (const pid of await network.controllerPids()) {
     const name = (await readFile(`/proc/${pid}/comm`, 'utf8').catch(() => '')).trim();

@@ -8,8 +8,7 @@ kept=$policy.before-umpire-lab
 
 export DEBIAN_FRONTEND=noninteractive LC_ALL=C
 
-# invoke-rc.d asks policy-rc.d, and 101 means "action forbidden". The name and marker match those in
-# ../lab/host/install.sh, so that either script cleans up after the other was killed.
+# invoke-rc.d asks policy-rc.d, and 101 means "action forbidden". The marker lets a later run clean up after one that was killed.
 deny_services() {
   if [ -e "$policy" ] && ! grep -qs '^# umpire-lab$' "$policy"; then mv "$policy" "$kept"; fi
   printf '#!/bin/sh\n# umpire-lab\nexit 101\n' >"$policy"

@@ -1,12 +1,14 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { labObstacle, machineObstacle } from '../lab/machine.ts';
+import { labObstacle, machineObstacle, missingLabPackages } from '../lab/machine.ts';
 import { runInPlace } from '../lab/passthrough.ts';
-import { LABS_DIRECTORY, PACKAGE_CACHE } from '../lab/paths.ts';
+import { LABS_DIRECTORY } from '../lab/paths.ts';
+import { DEFAULT_RELEASE } from '../lab/plan.ts';
+import { spokenProgress, type Progress } from '../lab/progress.ts';
+import { buildRoot, rootOf } from '../lab/roots.ts';
 import { isInstalled, isRoot, missingTools } from './tools.ts';
 
 const INSTALL = join(import.meta.dirname, 'install.sh');
-const LAB = join(import.meta.dirname, '../lab/cli.ts');
 
 const canInstall = (): boolean => {
   const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
@@ -32,17 +34,21 @@ export const installTools = async (): Promise<string | null> => {
 };
 
 /**
- * Installs what the lab needs.
- * @returns why this machine still cannot run a lab, in one sentence, or null
+ * Installs the tools that a lab needs on the machine, and builds the root tree of the default release.
+ * @returns why this machine still cannot run a lab, or null
  */
-export const installLab = async (): Promise<string | null> => {
-  const obstacle = machineObstacle();
+export const installLab = async (say: Progress = spokenProgress()): Promise<string | null> => {
+  const missing = missingLabPackages();
+  if (missing.length > 0 && machineObstacle() === null) await runInPlace(['sh', INSTALL, ...missing]);
+  const obstacle = labObstacle();
   if (obstacle !== null) return obstacle;
-  const complete = labObstacle() === null && existsSync(join(PACKAGE_CACHE, 'complete'));
-  // Running hosts share the machine's files, so nothing may be installed under them.
-  if (complete && labsThatAreUp().length > 0) return null;
-  if ((await runInPlace([process.execPath, LAB, 'install'])) === 0) return labObstacle();
-  return labObstacle() ?? "The lab's packages could not be installed.";
+  try {
+    await buildRoot(DEFAULT_RELEASE, say);
+  } catch (failure) {
+    return failure instanceof Error ? failure.message : String(failure);
+  }
+  say(`the hosts boot from ${rootOf(DEFAULT_RELEASE)}; "npm run lab -- uninstall" removes it`);
+  return null;
 };
 
 /** The names of all labs on this machine, complete or not. */

@@ -11,7 +11,13 @@ export const MANUAL: Worlds = {
     extraPackages: { 'pacemaker-cli-utils': ['ha-1', 'ha-2'] },
     minutes: 14,
   },
-  'manual-service': { clusters: [ACME_PVE], arbiter: 'fresh', otherHosts: ['server'], minutes: 11 },
+  'manual-service': {
+    clusters: [ACME_PVE],
+    arbiter: 'fresh',
+    otherHosts: ['server'],
+    extraPackages: { 'poppler-utils': ['server'] },
+    minutes: 11,
+  },
   'manual-arbiters': {
     clusters: [ACME_PVE],
     arbiter: 'fresh',

@@ -1,8 +1,5 @@
 import { pairs, type Worlds } from './world-plan.ts';
 
-/** ufw, and what it needs beyond the lab's own packages. */
-const UFW = ['ufw', 'iptables', 'libip4tc2', 'libip6tc2', 'libxtables12', 'libnetfilter-conntrack3', 'libnfnetlink0'];
-
 export const SITES: Worlds = {
   sites: { clusters: ['acme:2:pve:nat', 'bank:2:bastion'], arbiter: 'fresh', minutes: 5, isQuick: true },
   'site-upkeep': { clusters: ['acme:3:pve:nat'], arbiter: 'bare', minutes: 5, isQuick: true },
@@ -16,10 +13,7 @@ export const SITES: Worlds = {
     clusters: ['corp:2:proxy', 'bank:2:bastion'],
     arbiter: 'bare',
     spareArbiter: true,
-    extraPackages: {
-      'tinyproxy-bin': ['corp-jump'],
-      ...Object.fromEntries(UFW.map((name) => [name, ['arbiter', 'bank-jump']])),
-    },
+    extraPackages: { 'tinyproxy-bin': ['corp-jump'], ufw: ['arbiter', 'bank-jump'] },
     minutes: 4,
   },
   'first-steps': { clusters: ['bank:2:bastion', ...pairs('s', 3)], arbiter: 'fresh', spareArbiter: true, minutes: 4 },

@@ -20,7 +20,12 @@ export const VOTES: Worlds = {
   },
   lines: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1 },
   agent: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1 },
-  hosts: { clusters: ['duo:2', 'pair:2', 'twin:2'], arbiter: 'fresh', minutes: 3 },
+  hosts: {
+    clusters: ['duo:2', 'pair:2', 'twin:2'],
+    arbiter: 'fresh',
+    extraPackages: { fish: ['duo-1'], tcsh: ['arbiter'] },
+    minutes: 3,
+  },
   conformance: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 6 },
   dashboard: { clusters: ['hansen-pve:2:pve', 'lager:3'], arbiter: 'fresh', minutes: 14, isQuick: true },
 };

@@ -1,19 +1,8 @@
 #!/bin/sh
-# What every lab host has in common, run in a chroot over the machine's own file system: a plain Debian with sshd and the
-# cluster packages, and nothing else of the machine. Files of this lab (keys) come with the hosts' seeds.
+# What every lab host has in common, run in a chroot over the root tree. Files of this lab (keys) come with the hosts' seeds.
 set -eu
 
-# Recreate the hidden directories, empty.
-install -d -m 700 /root
-install -d /home /opt /srv /usr/local/bin /usr/local/sbin /usr/local/lib /usr/local/share /usr/local/etc
-install -d /var/lib/apt/lists/partial /var/cache/apt/archives/partial /var/cache/man /var/log/apt /var/log/corosync
-install -d -m 1777 /var/tmp
-install -m 664 -g utmp /dev/null /var/log/wtmp
-install -m 664 -g utmp /dev/null /var/log/lastlog
-install -m 660 -g utmp /dev/null /var/log/btmp
-
-# Services must start when a package is installed, as they do on a real host.
-rm -f /usr/sbin/policy-rc.d
+install -d /var/lib/apt/lists/partial /var/log/corosync
 
 # systemd: only the lab's own services. Mask whatever needs hardware or a seat, or would touch the machine's time or kernel.
 rm -rf /etc/systemd/system/*.wants /etc/systemd/system/*.requires /etc/systemd/system/dbus-org.*
@@ -105,12 +94,15 @@ install -d -m 700 /root/.ssh
 printf 'umpire ALL=(ALL:ALL) NOPASSWD: ALL\n' >/etc/sudoers.d/umpire
 chmod 440 /etc/sudoers.d/umpire
 
-# apt: only the lab's repository, no hooks of the machine, no manual pages to index.
-rm -rf /etc/apt/sources.list.d/* /etc/apt/auth.conf.d/* /etc/apt/preferences.d/*
-find /etc/apt/apt.conf.d -type f ! -name 01autoremove ! -name 70debconf -delete
-echo 'deb [trusted=yes] http://10.77.0.3/ ./' >/etc/apt/sources.list
-rm -f /var/lib/man-db/auto-update
-printf 'force-unsafe-io\n' >/etc/dpkg/dpkg.cfg.d/lab
+# Prints the files that must be installed for these packages of `extra-packages`. It needs no network, and leaves apt's lists alone.
+cat >/usr/lib/umpire-lab-package-files <<'SCRIPT'
+#!/bin/sh
+set -eu
+repository=/var/cache/umpire-lab
+plan=$(apt-get --simulate --no-install-recommends --with-source $repository/Packages install "$@")
+for package in $(echo "$plan" | awk '$1 == "Inst" { print $2 }'); do ls "$repository/$package"_*.deb; done
+SCRIPT
+chmod 755 /usr/lib/umpire-lab-package-files
 
 : >/etc/resolv.conf
 : >/etc/fstab

@@ -3,16 +3,12 @@
 # sbd then resets its own host only: reboot(2) in a pid namespace ends that namespace.
 set -eu
 
-packages=/var/cache/umpire-lab/sbd
-if [ ! -e "$packages/complete" ]; then
-  echo 'The packages for sbd are missing: run "npm run lab -- install" first.' >&2
-  exit 1
-fi
-
 # The chroot has the machine's own /dev and /proc: nothing may start while the packages are installed.
 printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d
 chmod 755 /usr/sbin/policy-rc.d
-apt-get install -y -qq --no-install-recommends "$packages"/*.deb >/dev/null
+files=$(/usr/lib/umpire-lab-package-files sbd pacemaker)
+# shellcheck disable=SC2086 # a list of files
+apt-get install -y -qq --no-install-recommends $files >/dev/null
 rm /usr/sbin/policy-rc.d
 
 install -d /etc/systemd/system/sbd.service.d
