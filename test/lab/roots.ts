@@ -21,8 +21,8 @@ const PROGRESS_MS = 10_000;
 const INTERRUPTIONS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** The root tree of a release. Other packages give another name, so a tree never changes under the hosts that run on it. */
-export function rootOf(release: Release): string {
-  const lists = ['packages', 'extra-packages'].map((list) => readFileSync(join(SCRIPTS, list), 'utf8'));
+export function rootOf(release: Release, scripts = SCRIPTS): string {
+  const lists = ['packages', 'extra-packages'].map((list) => readFileSync(join(scripts, list), 'utf8'));
   return join(ROOTS_DIRECTORY, `${release}-${createHash('sha256').update(lists.join('\0')).digest('hex').slice(0, 8)}`);
 }
 

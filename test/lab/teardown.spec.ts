@@ -1,12 +1,14 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { setTimeout as pause } from 'node:timers/promises';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 
 import { command } from './command.ts';
 import { Lab, labObstacle } from './lab.ts';
 import { ownName } from './own-lab.ts';
-import { LABS_DIRECTORY } from './paths.ts';
+import { LabPaths, LABS_DIRECTORY } from './paths.ts';
 import { until } from './waiting.ts';
 
 const CLI = join(import.meta.dirname, 'cli.ts');
@@ -55,6 +57,46 @@ UMPIRE_LAB=lab "$1" "$2" down 2>/dev/null
 look
 `;
 
+/** Owns a lab, with a process inside it that has mounted a temporary directory, as the fault matrix does. */
+const OWNER = `
+import { spawn } from 'node:child_process';
+import { Lab } from ${JSON.stringify(join(import.meta.dirname, 'lab.ts'))};
+const lab = await Lab.up({ clusters: [] });
+const [program, ...args] = lab.inside(['sh', '-c', 'mount -t tmpfs tmpfs "$(mktemp -d)" && echo $$ && exec sleep 600']);
+spawn(program, args, { detached: true, stdio: 'inherit' });
+`;
+
+const untilGone = (name: string): Promise<void> =>
+  until('no trace is left', async () => (await traces(name)).length === 0);
+
+describe.skipIf(labObstacle() !== null)('a lab ends with the process that started it', () => {
+  it.each(['SIGINT', 'SIGKILL'] as const)('after %s to the whole process group', async (signal) => {
+    const env = { ...process.env, UMPIRE_LAB: ownName() };
+    const owner = spawn(process.execPath, ['--eval', OWNER], {
+      env,
+      detached: true,
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    onTestFinished(() => Lab.down(ownName()));
+    const member = `/proc/${String((await once(owner.stdout, 'data'))[0]).trim()}/cgroup`;
+    expect(await traces(ownName())).toEqual(expect.arrayContaining([member, expect.stringContaining('/tmp/tmp.')]));
+    process.kill(-Number(owner.pid), signal);
+    await untilGone(ownName());
+  });
+
+  it('unless that is a complete "up", or one that was refused because the name is taken', async () => {
+    const up = [process.execPath, CLI, 'up', '--clusters', ''];
+    const env = { ...process.env, UMPIRE_LAB: ownName() };
+    onTestFinished(() => Lab.down(ownName()));
+    await command(up, { env });
+    await expect(command(up, { env })).rejects.toThrow('already exists');
+    await pause(3_000);
+    expect((await (await Lab.attach(ownName())).arbiter.run('hostname')).stdout).toBe('arbiter\n');
+    await Promise.all([Lab.down(ownName()), Lab.down(ownName())]);
+    expect(await traces(ownName())).toEqual([]);
+  });
+});
+
 describe.skipIf(labObstacle() !== null)(
   `taking labs down${labObstacle() === null ? '' : ` (skipped: ${labObstacle()})`}`,
   { tags: 'thorough' },
@@ -102,12 +144,12 @@ describe.skipIf(labObstacle() !== null)(
       const env = { ...process.env, UMPIRE_LAB: first };
       const up = spawn(process.execPath, [CLI, 'up', '--clusters', 'duo:2,trio:3'], { env, stdio: 'ignore' });
       const ended = new Promise((resolve) => up.once('close', resolve));
-      await new Promise((resolve) => setTimeout(resolve, ms));
+      await pause(ms);
       up.kill('SIGKILL');
       await ended;
-      await command([process.execPath, CLI, 'down'], { env });
-      // A shell that the killed process had started may need a moment to notice that the lab is gone.
-      await until('no trace is left', async () => (await traces(first)).length === 0, { withinMs: 5000 });
+      // On a fast machine it was complete by then, and is meant to stay.
+      if (existsSync(new LabPaths(first).state)) await Lab.down(first);
+      await untilGone(first);
     });
 
     it('a second "up" of the same name is refused and harms nothing', async () => {

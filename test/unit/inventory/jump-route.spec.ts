@@ -1,5 +1,4 @@
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { probeQnetd } from '../../../src/corosync/probe/qnetd-probe.ts';
@@ -8,8 +7,6 @@ import { instant } from '../../../src/kernel/time.ts';
 import { HostConnections } from '../../../src/platform/ssh/host-connections.ts';
 import { RouteOutages } from '../../../src/platform/ssh/route-outages.ts';
 import { Ssh2Connector } from '../../../src/platform/ssh/ssh2-connector.ts';
-import { makeAuthority } from '../certificates/x509/authority.ts';
-import { QNETD, startQnetd } from '../corosync/probe/real-qnetd.ts';
 import { freePort, LOOPBACK, Sshd } from '../platform/ssh/sshd.ts';
 
 const DEADLINE = { deadlineMs: 30_000 };
@@ -70,14 +67,6 @@ describe('the route through a real sshd', { tags: 'sshd' }, () => {
     expect((await ofJob).isOpen).toBe(true);
     await target.route.close();
     reopened.close();
-  });
-
-  it.skipIf(!existsSync(QNETD))('carries the probe of a qnetd', async () => {
-    const qnetd = await startQnetd(await makeAuthority('p256'), 'req');
-    const target = { host: LOOPBACK, port: qnetd.port };
-    const probed = await probeQnetd({ ...target, route }, DEADLINE).finally(() => qnetd.stop());
-    expect(probed).toMatchObject({ ok: true, value: { tls: 'required', certificate: expect.any(Uint8Array) } });
-    expect((await probeQnetd({ ...target, route }, DEADLINE)).findings).toMatchObject([{ code: 'qnetd_refused' }]);
   });
 
   it('is what a probe blames if the jump host is away', async () => {

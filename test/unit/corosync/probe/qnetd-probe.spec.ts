@@ -1,12 +1,9 @@
-import { existsSync } from 'node:fs';
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { commonNameOf, readCertificate } from '../../../../src/certificates/rules/certificate-reading.ts';
+import { afterEach, describe, expect, it } from 'vitest';
 import { hostAddress } from '../../../../src/kernel/names.ts';
 import { probeQnetd, type ProbeOptions } from '../../../../src/corosync/probe/qnetd-probe.ts';
-import { makeAuthority, must, type TestAuthority } from '../../certificates/x509/authority.ts';
-import { QNETD, startQnetd, type RealQnetd } from './real-qnetd.ts';
+import { must } from '../../certificates/x509/authority.ts';
 import { unhinderedMs } from '../../../runner/cpu-time.ts';
 import { refuseInvalidNames } from '../../../machine/invalid-names.ts';
 
@@ -122,64 +119,5 @@ describe('a misbehaving server', () => {
     const port = await serve((socket) => socket.resume());
     await probe(port, { deadlineMs: 50 });
     await expect.poll(() => sockets.size).toBe(0);
-  });
-});
-
-describe.skipIf(!existsSync(QNETD))('a real corosync-qnetd', () => {
-  let authority: TestAuthority;
-  const running: RealQnetd[] = [];
-  const start = async (...how: [tls: 'off' | 'on' | 'req', ...options: string[]]): Promise<RealQnetd> => {
-    const qnetd = await startQnetd(authority, ...how);
-    running.push(qnetd);
-    return qnetd;
-  };
-  let required: RealQnetd;
-  beforeAll(async () => {
-    authority = await makeAuthority('p256');
-    required = await start('req');
-  });
-  afterAll(() => Promise.all(running.map((qnetd) => qnetd.stop())));
-
-  it('started with -s req shows its mode and its certificate', async () => {
-    const { tls, clientCertificateRequired, certificate } = must(await probe(required.port));
-    expect({ tls, clientCertificateRequired }).toEqual({
-      tls: 'required',
-      clientCertificateRequired: true,
-    });
-    const reading = must(readCertificate(certificate ?? Buffer.alloc(0), 'qnetd'));
-    expect(commonNameOf(reading.subject)).toBe('Qnetd Server');
-    expect(reading.issuer.der).toEqual(must(readCertificate(authority.ca.der, 'ca')).subject.der);
-  });
-
-  it('started with -s on shows that a client may stay in plain text', async () => {
-    const { port } = await start('on');
-    expect(await probe(port)).toMatchObject({ ok: true, value: { tls: 'on', clientCertificateRequired: true } });
-  });
-
-  it('started with -s off has no certificate to show', async () => {
-    const { port } = await start('off');
-    expect(await probe(port)).toMatchObject({
-      ok: true,
-      value: { tls: 'off', certificate: null },
-    });
-  });
-
-  it('started with -c off requires no client certificate', async () => {
-    const { port } = await start('req', '-c', 'off');
-    const tried = must(await probe(port));
-    expect(tried).toMatchObject({ clientCertificateRequired: false });
-  });
-
-  it('is unaffected: no probe creates a cluster or stays connected', async () => {
-    for (let i = 0; i < 10; i += 1) await probe(required.port);
-    await expect.poll(() => required.tool('-s')).toMatch(/Connected clients:\s+0\s/);
-    expect(required.tool('-s')).toMatch(/Connected clusters:\s+0\s/);
-    expect(required.tool('-l').trim()).toBe('');
-  });
-
-  it('is probed within its deadline', async () => {
-    const start = unhinderedMs();
-    await probe(required.port);
-    expect(unhinderedMs() - start).toBeLessThan(4_000);
   });
 });

@@ -4,12 +4,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Nickname, TrustFlags } from '../../../../src/corosync/qnetd/nss.ts';
-import { readRequest } from '../../../../src/certificates/x509/request.ts';
-import { must, orderFor, type TestAuthority } from '../../certificates/x509/authority.ts';
-import { createNssDatabase } from '../../certificates/x509/nss-database.ts';
+import { Nickname, TrustFlags } from '../../src/corosync/qnetd/nss.ts';
+import { readRequest } from '../../src/certificates/x509/request.ts';
+import { must, orderFor, type TestAuthority } from '../unit/certificates/x509/authority.ts';
+import { createNssDatabase } from '../unit/certificates/x509/nss-database.ts';
+import { DEFAULT_RELEASE } from './plan.ts';
+import { rootOf } from './roots.ts';
 
-export const QNETD = '/usr/bin/corosync-qnetd';
+/** A file of the hosts' root tree, because the machine has no qnetd. The NSS libraries come with its certutil. */
+export const inRoot = (path: string): string => join(rootOf(DEFAULT_RELEASE), path);
 
 /** Debian's corosync-qnetd on loopback, with its files in a separate directory. */
 export interface RealQnetd {
@@ -68,7 +71,7 @@ export const startQnetd = async (
     `local_socket_file=${socket}`,
   ];
   const child = spawn(
-    QNETD,
+    inRoot('/usr/bin/corosync-qnetd'),
     [
       '-f',
       '-l',
@@ -85,7 +88,8 @@ export const startQnetd = async (
   await untilItAccepts(port, child);
   return {
     port,
-    tool: (option) => execFileSync('corosync-qnetd-tool', [option, '-p', socket], { encoding: 'utf8' }),
+    tool: (option) =>
+      execFileSync(inRoot('/usr/bin/corosync-qnetd-tool'), [option, '-p', socket], { encoding: 'utf8' }),
     async stop() {
       const ended = once(child, 'exit');
       child.kill('SIGTERM');
