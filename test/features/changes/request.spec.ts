@@ -75,6 +75,13 @@ describe('a job request', () => {
     expect(app.hosts.logins).toEqual([]);
   });
 
+  it('is refused while a host key has only been seen, and no login is tried', async () => {
+    await start();
+    await app.database.write((tx) => tx.manager.query("UPDATE host_keys SET status = 'unconfirmed'"));
+    expect(codesOf(await onboard().expect(409))).toContain('host_key_unconfirmed');
+    expect(app.hosts.logins).toEqual([]);
+  });
+
   it('is refused until the arbiter is prepared', async () => {
     await start({ prepared: false });
     expect(codesOf(await onboard().expect(409))).toContain('arbiter_not_prepared');
@@ -134,6 +141,13 @@ describe('a job request', () => {
 
   it('is one change of a cluster at a time; of two concurrent requests, one is refused and names the other (invariant 6)', async () => {
     await start();
+    // Each request finds the cluster free, because none ends before all have begun to read both nodes.
+    const { promise: allRead, resolve } = Promise.withResolvers<void>();
+    let reads = 0;
+    app.hosts.before('gather-node.sh', () => {
+      if ((reads += 1) === 6) resolve();
+      return allRead;
+    });
     const answers = await Promise.all([onboard(), onboard(), onboard()]);
     expect(answers.map(({ status }) => status).toSorted()).toEqual([202, 409, 409]);
     const winner = answers.find(({ status }) => status === 202)?.body.id as string;

@@ -132,6 +132,7 @@ const everythingIsOnTime = async (aheadMs: number, isRestarted: boolean, databas
 
   await setBack(isRestarted);
   expect((await rows(Certificate)).filter(({ expiredAt }) => expiredAt !== null)).toEqual([]);
+  expect((await rows(Renewal)).filter(({ nextCheckAt }) => nextCheckAt > clock.now() + DAY_MS)).toEqual([]);
   web.answer = (response) => void response.writeHead(204).end();
   clock.advance(78 * MINUTE_MS);
   const isNow = (at: number | null): boolean => at === clock.now();

@@ -172,9 +172,11 @@ describe('the finding for a host', () => {
 describe('the boundaries of the rules', () => {
   const decides = (situation: OnboardingSituation) => decideOnboarding(situation).decision !== null;
 
-  it('a clock may be off by 30 s, either way (invariant 19)', () => {
+  it('a clock may be off by 30 s, either way, and no more (invariant 19)', () => {
     expect(decides(onNode(1, { clockOffsetMs: 30_000 })(healthy()))).toBe(true);
     expect(decides(onArbiter({ clockOffsetMs: -30_000 })(healthy()))).toBe(true);
+    expect(decides(onNode(1, { clockOffsetMs: -30_001 })(healthy()))).toBe(false);
+    expect(decides(onArbiter({ clockOffsetMs: 30_001 })(healthy()))).toBe(false);
   });
 
   it('50 MiB are enough, and a host that does not report its free space is not refused for it', () => {

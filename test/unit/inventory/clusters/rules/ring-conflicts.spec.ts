@@ -43,6 +43,12 @@ describe('hosts that are said to be one cluster (invariant 33)', () => {
     expect(pairsOf([host(1, 1, all, [2]), host(2, 2, all, [1]), host(3, 3, all, [])])).toEqual([[1, 3]]);
   });
 
+  it('are refused if they are two pairs, each of which hears only itself', () => {
+    const all = [1, 2, 3, 4];
+    const answers = [host(1, 1, all, [2]), host(2, 2, all, [1]), host(3, 3, all, [4]), host(4, 4, all, [3])];
+    expect(pairsOf(answers).map(([, other]) => other)).toEqual([3, 4]);
+  });
+
   it('count the nodes that were not asked, so that a partition is not taken for a whole cluster', () => {
     expect(pairsOf([host(1, 1, [1, 3], []), host(2, 2, [2], [])], 3)).toEqual([]);
   });
