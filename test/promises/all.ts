@@ -3,10 +3,11 @@ import { HOSTS } from './hosts.ts';
 import { JOBS } from './jobs.ts';
 import { KEYS } from './keys.ts';
 import { QUORUM } from './quorum.ts';
+import { RECOVERY } from './recovery.ts';
 import { VOTES } from './votes.ts';
 
 export const PROMISES_BY_SUBJECT = {
-  Quorum: QUORUM,
+  Quorum: [...QUORUM, ...RECOVERY],
   Files: FILES,
   Jobs: JOBS,
   "Other customers' hosts": HOSTS,

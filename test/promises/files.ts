@@ -12,12 +12,37 @@ export const FILES: readonly SafetyPromise[] = [
         'gives back the file byte for byte after adding one, through a journal and a file',
       ],
     ],
+    mutations: [
+      {
+        what: 'ignores changes of white space',
+        file: 'src/corosync/conf/difference.ts',
+        from: 'kept[index] !== found[index]',
+        to: 'kept[index]?.trim() !== found[index]?.trim()',
+      },
+    ],
   },
   {
     never:
       '**Overwrite an edit that somebody made by hand**. Umpire replaces the file only if it still has the bytes that the change was planned from (`src/corosync/scripts/swap-config.sh`). On Proxmox VE it holds the same lock as `pvecm` meanwhile.',
     invariants: [12],
-    proofs: [['features/changes/undo.spec.ts', 'keeps a manual edit that was made']],
+    proofs: [
+      ['unit/corosync/scripts/refusals.spec.ts', 'swap-config.sh'],
+      ['features/changes/undo.spec.ts', 'keeps a manual edit that was made'],
+    ],
+    mutations: [
+      {
+        what: 'expects whatever is in the file',
+        file: 'src/corosync/scripts/swap-config.sh',
+        from: 'expected=$2\n',
+        to: 'expected=$(sha256sum <"$path" | cut -c -64)\n',
+      },
+      {
+        what: 'does not compare once more before the swap',
+        file: 'src/corosync/scripts/swap-config.sh',
+        from: 'sum_of "$path"\n[ "$sum" = "$expected" ] || { rm',
+        to: 'sum=$expected\n[ "$sum" = "$expected" ] || { rm',
+      },
+    ],
   },
   {
     never:
@@ -28,5 +53,13 @@ export const FILES: readonly SafetyPromise[] = [
       ['features/changes/undo.spec.ts', 'ends undone with the reason, and with every file byte for byte as it was'],
     ],
     more: [['e2e/onboarding.spec.ts', 'exactly as it was except for config_version, if %s fails']],
+    mutations: [
+      {
+        what: 'leaves the packages that the job installed',
+        file: 'src/changes/steps/install-packages.ts',
+        from: 'SCRIPTS.removePackages',
+        to: 'SCRIPTS.forgetPackages',
+      },
+    ],
   },
 ];

@@ -6,8 +6,17 @@ export const HOSTS: readonly SafetyPromise[] = [
       '**Log in to a host, or give it a key, only because a cluster lists its address**. From Umpire, a private address may lead to another customer. Either you name the host, or [the first node vouches for it](../explanation/safety.md#the-right-hosts).',
     invariants: [33],
     proofs: [
+      ['features/inventory/discovery.spec.ts', 'passes over a stranger'],
       ['e2e/strangers.spec.ts', 'the API names the stranger, does not log in to it, and registers nothing'],
       ['e2e/strangers.spec.ts', 'a node with a second address is registered there'],
+    ],
+    mutations: [
+      {
+        what: 'takes any host for the node that has a key',
+        file: 'src/inventory/clusters/rules/vouching.ts',
+        from: "hostKeys.includes(shown) ? 'vouched' : 'stranger'",
+        to: "'vouched'",
+      },
     ],
   },
   {
@@ -15,6 +24,7 @@ export const HOSTS: readonly SafetyPromise[] = [
       '**Change hosts that are on record as one cluster, but are not**. Before a job or an SSH key rotation changes nodes, they [prove that they run together](../explanation/safety.md#the-right-hosts).',
     invariants: [33],
     proofs: [
+      ['unit/inventory/clusters/rules/ring-conflicts.spec.ts', 'hosts that are said to be one cluster'],
       [
         'e2e/strangers.spec.ts',
         'a registered mixed pair with equal files, authkey and ring ids is refused, and no byte changes on any host',
@@ -23,6 +33,14 @@ export const HOSTS: readonly SafetyPromise[] = [
         'features/changes/one-cluster.spec.ts',
         'a twin that takes a node’s place after the plan stops the job before the reload',
       ],
+    ],
+    mutations: [
+      {
+        what: 'accepts a host that hears any sender',
+        file: 'src/inventory/clusters/rules/ring-conflicts.ts',
+        from: '!other.heard.includes(sender.port))\n',
+        to: 'other.heard.length === 0)\n',
+      },
     ],
   },
 ];

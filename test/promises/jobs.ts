@@ -6,6 +6,8 @@ export const JOBS: readonly SafetyPromise[] = [
       '**Leave a cluster in the middle of a change**, even if the service never comes back: each node has a timer that [takes the change back](../explanation/safety.md#if-umpire-dies). The exception is a hand-over, where no node may act by itself: [what that gives up](../explanation/safety.md#the-hand-over), and [what to type](../how-to/jobs.md#finish-a-hand-over-without-umpire) if the service never returns. A job always ends `done`, `undone` or `cancelled`, or waits as `frozen` for a person, who can always [give it up](../how-to/jobs.md#give-a-job-up) without touching a host.',
     invariants: [8, 14, 15],
     proofs: [
+      ['unit/corosync/scripts/refusals.spec.ts', 'reload.sh'],
+      ['unit/corosync/scripts/restore.spec.ts', 'the restore timer on Proxmox VE'],
       ['e2e/tour.spec.ts', 'lets nodes restore themselves after kill -9 of the service'],
       ['e2e/power-cuts.spec.ts', 'restores its file and arms HA without the service'],
       [
@@ -14,6 +16,20 @@ export const JOBS: readonly SafetyPromise[] = [
       ],
     ],
     more: [['e2e/restore.spec.ts', 'restore themselves when their timers fire (invariant 14)']],
+    mutations: [
+      {
+        what: 'reloads after the deadline of the restore timer',
+        file: 'src/corosync/scripts/reload.sh',
+        from: '-lt "$deadline" ] || refuse',
+        to: '-lt "$((deadline + 3600))" ] || refuse',
+      },
+      {
+        what: 'does not repeat a reload that has failed during the restore',
+        file: 'src/corosync/scripts/restore.sh',
+        from: 'then reload; else put',
+        to: 'then exit 0; else put',
+      },
+    ],
   },
   {
     never:
@@ -25,6 +41,14 @@ export const JOBS: readonly SafetyPromise[] = [
         'starts no job that would leave out the disarming of HA that was confirmed (invariant 36)',
       ],
       ['features/changes/confirmed-plan.spec.ts', 'is refused if steps are missing, and says which'],
+    ],
+    mutations: [
+      {
+        what: 'starts although confirmed steps are missing',
+        file: 'src/changes/engine/plan/plan-outline.ts',
+        from: '!line.startsWith(WARNING) || outline.includes(line)',
+        to: 'outline.includes(line)',
+      },
     ],
   },
   {
@@ -40,12 +64,37 @@ export const JOBS: readonly SafetyPromise[] = [
         'writes nothing more into the journal and changes nothing more on any host (invariant 11)',
       ],
     ],
+    mutations: [
+      {
+        what: 'does not check for a freeze before each change',
+        file: 'src/changes/engine/hosts/permit.ts',
+        from: '    await freezes.demandNone();\n',
+        to: '',
+      },
+      {
+        what: 'writes the journal without holding the lease',
+        file: 'src/changes/engine/run/journal.ts',
+        from: '      await this.tools.leases.hold(tx, this.lease);\n',
+        to: '',
+      },
+    ],
   },
   {
     never: '**Act on a restored backup** before a person has [released it](../how-to/backups.md#restore).',
     invariants: [25],
-    proofs: [['e2e/backup.spec.ts', 'changes no host until a person agrees']],
+    proofs: [
+      ['features/backups/backups.spec.ts', 'which then starts frozen (invariant 25)'],
+      ['e2e/backup.spec.ts', 'changes no host until a person agrees'],
+    ],
     more: [['e2e/histories.spec.ts', 'starts frozen, stops the campaign']],
+    mutations: [
+      {
+        what: 'does not freeze a restored service',
+        file: 'src/backups/notice-restore.ts',
+        from: '      await this.freezes.freezeIn(tx, actor, REASON);\n',
+        to: '',
+      },
+    ],
   },
   {
     never: '**Run two changes of one cluster at once**, or change a cluster while its arbiter changes.',
@@ -57,6 +106,14 @@ export const JOBS: readonly SafetyPromise[] = [
         'is refused while another one runs, by its id; nor may the arbiter be changed meanwhile',
       ],
     ],
+    mutations: [
+      {
+        what: 'takes a cluster that another job has',
+        file: 'src/inventory/clusters/clusters.store.ts',
+        from: '{ id, version, jobId: IsNull() }, { jobId }',
+        to: '{ id, version }, { jobId }',
+      },
+    ],
   },
   {
     never: '**Change a host that another installation of Umpire is changing**.',
@@ -67,14 +124,30 @@ export const JOBS: readonly SafetyPromise[] = [
         'is refused while ours has changed the host less than two minutes ago, whatever it is about (invariant 6)',
       ],
     ],
+    mutations: [
+      {
+        what: 'waits for the other installation only if it changes the same cluster',
+        file: 'src/corosync/scripts/change.sh',
+        from: '[ "$installation" != "$3" ] &&',
+        to: '[ "$installation" != "$3" ] && [ "$subject" = "$1" ] &&',
+      },
+    ],
   },
   {
     never:
       '**Lose a job, or do it twice**, when the queue fails or the service dies. The database says what is to be done; the queue only wakes workers. Running a step twice has the same result as running it once.',
     invariants: [10, 23],
     proofs: [
-      ['features/changes/redis-lost.spec.ts', 'when Redis (invariant 23)'],
       ['features/changes/once.spec.ts', 'gets the same job, also when it has ended'],
+      ['features/changes/redis-lost.spec.ts', 'when Redis (invariant 23)'],
+    ],
+    mutations: [
+      {
+        what: 'gives a repeated request a new job',
+        file: 'src/changes/engine/plan/request-job.ts',
+        from: 'caller.newResourceId ?? randomUUIDv7()',
+        to: 'randomUUIDv7()',
+      },
     ],
   },
   {
@@ -86,22 +159,57 @@ export const JOBS: readonly SafetyPromise[] = [
         'commits reach the disk before they are acknowledged: WAL with synchronous=FULL (invariant 24)',
       ],
     ],
+    mutations: [
+      {
+        what: 'does not sync each commit',
+        file: 'src/platform/database/open-database.ts',
+        from: "'synchronous = FULL'",
+        to: "'synchronous = NORMAL'",
+      },
+    ],
   },
   {
     never: '**Change a host without a record in the audit log**.',
     invariants: [22],
     proofs: [['features/changes/audit-away.spec.ts', 'while the audit log cannot be written (invariant 22)']],
+    mutations: [
+      {
+        what: 'records only the steps of an undo',
+        file: 'src/changes/engine/run/journal.ts',
+        from: '        await this.keepStep(tx, step);\n        await this.tools.audit',
+        to: "        await this.keepStep(tx, step);\n        if (kind === 'undo-begun') await this.tools.audit",
+      },
+    ],
   },
   {
     never: '**Wait forever for a host that does not answer**, or let other work wait for it.',
     invariants: [28],
-    proofs: [['features/inventory/hosts/black-holes.spec.ts', 'a host that swallows what it is sent']],
+    proofs: [
+      ['unit/platform/ssh/hostile-commands.spec.ts', 'is detected as dead after 45 seconds'],
+      ['features/inventory/hosts/black-holes.spec.ts', 'a host that swallows what it is sent'],
+    ],
     more: [['e2e/bare-hosts.spec.ts', 'while a long command runs on it ends the step within a minute']],
+    mutations: [
+      {
+        what: 'never checks whether a silent connection is alive',
+        file: 'src/platform/ssh/handshake.ts',
+        from: 'keepaliveInterval: KEEPALIVE_MS',
+        to: 'keepaliveInterval: 0',
+      },
+    ],
   },
   {
     never:
       '**Repeat one mistake on the whole fleet**. A campaign starts with one cluster and stops at the first failure or lost vote.',
     invariants: [20],
     proofs: [['unit/renewal/campaigns/rules/next-move.spec.ts', 'the next move of a campaign (invariant 20)']],
+    mutations: [
+      {
+        what: 'goes on after a lost vote',
+        file: 'src/renewal/campaigns/rules/next-move.ts',
+        from: "  if (loss) return { kind: 'stop', because: loss };\n",
+        to: '',
+      },
+    ],
   },
 ];

@@ -6,27 +6,62 @@ export const KEYS: readonly SafetyPromise[] = [
       "**Transfer a host's private key**. Each host creates its own key and sends a request. Only the public key of the request is used.",
     invariants: [16],
     proofs: [
+      ['unit/corosync/scripts/private-keys.spec.ts', 'a host’s private key (invariant 16)'],
       [
         'features/changes/onboard.spec.ts',
         'keeps every command in the transcript, and no private key or secret anywhere in it',
       ],
     ],
+    mutations: [
+      {
+        what: 'prints the whole new database, for debugging',
+        file: 'src/corosync/scripts/request-key.sh',
+        from: '  rm -f "$stage/noise"\n',
+        to: '  rm -f "$stage/noise"\n  cat "$stage"/*.db | base64 >&2\n',
+      },
+      {
+        what: 'sends the file of keys with the certificates',
+        file: 'src/corosync/scripts/gather-certificates.sh',
+        from: '    listed=$(certutil -L -d "sql:$live") || return\n',
+        to: '    listed=$(certutil -L -d "sql:$live") || return\n    base64 -w0 "$live/key4.db" >&2\n',
+      },
+    ],
   },
   {
     never: '**Run a command on a host whose SSH host key nobody has confirmed.**',
     proofs: [
+      ['features/changes/request.spec.ts', 'is refused while a host key has only been seen'],
       [
         'features/changes/request.spec.ts',
         'is refused while nobody has confirmed the host keys, and no login is tried',
       ],
       ['e2e/command-line.spec.ts', 'logs in to no host whose key nobody has compared, not even with --yes'],
     ],
+    mutations: [
+      {
+        what: 'logs in with a key that was only seen',
+        file: 'src/inventory/hosts/reach-hosts.ts',
+        from: "if (hostKey?.status === 'confirmed' && hostKey.fingerprint !== null)",
+        to: 'if (hostKey?.fingerprint)',
+      },
+    ],
   },
   {
     never:
       '**Let a certificate expire because nobody asked for a new one**. Certificates are [renewed automatically](../how-to/certificates.md).',
     invariants: [17],
-    proofs: [['unit/renewal/rules/three-years.spec.ts', 'serve none that has expired (invariant 17)']],
+    proofs: [
+      ['unit/renewal/rules/begin.spec.ts', 'at its last call regardless of schedules'],
+      ['unit/renewal/rules/three-years.spec.ts', 'serve none that has expired (invariant 17)'],
+    ],
+    mutations: [
+      {
+        what: 'waits for a schedule however late it is',
+        file: 'src/renewal/rules/begin.ts',
+        from: "  if (now >= lastCallAt) return { mayBegin: true, because: 'last_call' };\n",
+        to: '',
+      },
+    ],
   },
   {
     never:
@@ -38,26 +73,59 @@ export const KEYS: readonly SafetyPromise[] = [
         'renews, proves, checks, backs up, delivers and reports on time (invariant 17)',
       ],
     ],
+    mutations: [
+      {
+        what: 'keeps the time of the next look at a renewal',
+        file: 'src/timekeeping/stored-times.ts',
+        from: 'look_at: planned(LONGEST_REST_MS)',
+        to: 'look_at: RECORD',
+      },
+    ],
   },
   {
     never:
       '**Cut clusters off when a CA is replaced**. No phase of a [rollover](../how-to/certificates.md#replace-a-ca) begins before the previous one has reached every node.',
     invariants: [18],
     proofs: [
+      ['unit/renewal/campaigns/rules/rollover.spec.ts', 'retries targets that the gates refused'],
       [
         'unit/renewal/campaigns/rules/rollover.spec.ts',
         'goes through its phases in the only order in which every client can connect (invariant 18)',
       ],
     ],
+    mutations: [
+      {
+        what: 'leaves a cluster behind that the gates have refused',
+        file: 'src/renewal/campaigns/rules/rollover.ts',
+        from: "if (left.length > 0) return { kind: 'wait'",
+        to: "if (left.length > 1) return { kind: 'wait'",
+      },
+    ],
   },
   {
     never: '**Issue a certificate when clocks differ by more than 30 s**.',
     invariants: [19],
-    proofs: [['unit/changes/onboard/rules/rules.spec.ts', 'a clock may be off by 30 s, either way (invariant 19)']],
+    proofs: [['unit/changes/onboard/rules/rules.spec.ts', 'a clock may be off by 30 s, either way, and no more']],
+    mutations: [
+      {
+        what: 'overlooks a clock that is behind',
+        file: 'src/changes/rules/gates/host-gates.ts',
+        from: 'Math.abs(clockOffsetMs) <=',
+        to: 'clockOffsetMs <=',
+      },
+    ],
   },
   {
     never: '**Claim that a certificate is refused without trying it**.',
     invariants: [27],
     proofs: [['unit/corosync/qnetd/trial.spec.ts', 'is unclear for %s: that proves nothing (invariant 27)']],
+    mutations: [
+      {
+        what: 'takes a broken connection for a refusal',
+        file: 'src/corosync/qnetd/trial.ts',
+        from: "REFUSAL.exec(rest.join(' '))?.[0] :",
+        to: "(REFUSAL.exec(rest.join(' '))?.[0] ?? first) :",
+      },
+    ],
   },
 ];

@@ -6,6 +6,7 @@ export const QUORUM: readonly SafetyPromise[] = [
       '**Take quorum away from a node**. Steps run in an order that keeps quorum, and the gates are checked again before each risky step. In all tests on real hosts, a sampler on each node watches for a single moment without quorum.',
     invariants: [1],
     proofs: [
+      ['unit/changes/rules/gates/step-gates.spec.ts', 'is stopped by %s: %s'],
       ['e2e/tour.spec.ts', 'gives %s its vote (invariants 1, 2, 13)'],
       ['e2e/tour.spec.ts', 'off-boards a cluster, whose certificates are refused from then on'],
     ],
@@ -13,12 +14,28 @@ export const QUORUM: readonly SafetyPromise[] = [
       ['e2e/onboarding.spec.ts', 'gives two nodes their vote, with no inquorate moment'],
       ['e2e/offboarding.spec.ts', 'removes the device of four nodes while one is dead'],
     ],
+    mutations: [
+      {
+        what: 'takes a risky step although a node has left since the plan',
+        file: 'src/changes/rules/gates/step-gates.ts',
+        from: 'membershipFinding(status, address, nodes.length)',
+        to: 'membershipFinding(status, address, status.members.length)',
+      },
+      {
+        what: 'restarts corosync together with the device',
+        file: 'src/corosync/scripts/start-qdevice.sh',
+        from: 'systemctl start "$unit" || {',
+        to: 'systemctl restart corosync.service "$unit" || {',
+        lab: { file: 'e2e/tour.spec.ts', after: ['begins with an arbiter', 'lets nodes restore themselves'] },
+      },
+    ],
   },
   {
     never:
       "**Change a cluster that is not whole**: a node is away, there is no quorum, or the nodes' views or files differ. The answer is 409, and no host was touched.",
     invariants: [3],
     proofs: [
+      ['unit/changes/onboard/rules/rules.spec.ts', 'an onboarding is refused, and nothing decided'],
       ['e2e/tour.spec.ts', 'refuses to onboard a cluster whose files differ, and touches no host'],
       [
         'features/changes/request.spec.ts',
@@ -26,17 +43,47 @@ export const QUORUM: readonly SafetyPromise[] = [
       ],
     ],
     more: [['e2e/refusals.spec.ts', 'Onboarding is refused, and no host touched']],
+    mutations: [
+      {
+        what: 'accepts two different files',
+        file: 'src/changes/rules/gates/cluster-gates.ts',
+        from: 'facts.config)).size <= 1',
+        to: 'facts.config)).size <= 2',
+      },
+    ],
   },
   {
     never:
       "**Reload corosync or stop a device when the nodes' own votes do not reach quorum**. The node counts once more in the same command that makes the change (`demand_votes` in `src/corosync/scripts/change.sh`). A reload that takes dead nodes off the list counts against the quorum of the shorter list, and the devices run throughout it.",
     invariants: [2, 4],
     proofs: [
+      ['unit/corosync/scripts/refusals.spec.ts', 'stop-qdevice.sh'],
+      ['unit/corosync/scripts/refusals.spec.ts', 'restore.sh on the node that reloads'],
       ['unit/corosync/scripts/change.spec.ts', 'counts the votes without the device’s (invariant 4)'],
       [
         'features/changes/gates.spec.ts',
         'every node is checked again, after the step’s intent and before its effect (invariant 2)',
       ],
+    ],
+    mutations: [
+      {
+        what: 'stops the device without counting the votes',
+        file: 'src/corosync/scripts/stop-qdevice.sh',
+        from: '  demand_votes "$1"\n',
+        to: '',
+      },
+      {
+        what: 'lets the restore timer reload while a node is away',
+        file: 'src/corosync/scripts/restore.sh',
+        from: '  require_votes\n  reload\n',
+        to: '  reload\n',
+      },
+      {
+        what: 'counts the vote of the device too',
+        file: 'src/corosync/scripts/count-votes.sh',
+        from: 'total - device >= needed',
+        to: 'total >= needed',
+      },
     ],
   },
   {
@@ -44,8 +91,23 @@ export const QUORUM: readonly SafetyPromise[] = [
       '**Restart corosync.** Umpire only starts one that has exited because its node [missed a change](../how-to/nodes.md#a-node-missed-a-change). An onboarding restarts nothing on a node, except [for sbd](../how-to/watchdogs.md). It starts corosync-qdevice on one node after another, and an off-boarding stops it one node after another.',
     invariants: [7],
     proofs: [
+      ['unit/changes/steps/until-stable.spec.ts', 'ends only after two good checks in a row'],
       ['features/inventory/hosts/no-restarts.spec.ts', 'no script restarts anything on a node'],
       ['features/changes/onboard.spec.ts', 'starts the device on one node at a time'],
+    ],
+    mutations: [
+      {
+        what: 'goes on to the next node after one good check',
+        file: 'src/changes/steps/until-stable.ts',
+        from: 'CHECKS_NEEDED = 2',
+        to: 'CHECKS_NEEDED = 1',
+      },
+      {
+        what: 'restarts corosync if a reload fails',
+        file: 'src/corosync/scripts/reload.sh',
+        from: 'printf \'%s\\n\' "$said" >&2',
+        to: 'systemctl restart corosync.service && exit 0',
+      },
     ],
   },
   {
@@ -64,6 +126,20 @@ export const QUORUM: readonly SafetyPromise[] = [
       ['e2e/refusals.spec.ts', 'where such clusters would be locked out'],
       ['e2e/rotation.spec.ts', 'of the arbiter’s own certificate is refused while one cluster lives on its vote'],
     ],
+    mutations: [
+      {
+        what: 'counts the arbiter’s own vote as one that stays',
+        file: 'src/changes/steps/qnetd/rules/restart.ts',
+        from: 'own: ownVotes(status)',
+        to: 'own: status.totalVotes',
+      },
+      {
+        what: 'restarts without checking the clients once more',
+        file: 'src/corosync/scripts/replace-qnetd-database.sh',
+        from: 'then demand_clients "$3"; fi',
+        to: 'then :; fi',
+      },
+    ],
   },
   {
     never:
@@ -78,12 +154,21 @@ export const QUORUM: readonly SafetyPromise[] = [
       ['e2e/split-brain-proxmox.spec.ts', 'has no split brain if %s is cut'],
       ['e2e/hand-over.spec.ts', 'lets no device start, whatever is restarted, if the service dies while all are held'],
     ],
+    mutations: [
+      {
+        what: 'changes sides although a node has not confirmed its hold',
+        file: 'src/changes/steps/hand-over/rules/protocol.ts',
+        from: 'isComplete ? afterCompleteHold(order, goal) : fallBack(order)',
+        to: "answers.some(({ kind }) => kind === 'done') ? afterCompleteHold(order, goal) : fallBack(order)",
+      },
+    ],
   },
   {
     never:
       '**Let two hosts of one arbiter vote for a cluster**. At another address, each node [accepts only one of them](../explanation/security.md#replaced-arbiters). At the same address, the old one is stopped, or a person says that it is off and no node contradicts that.',
     invariants: [26],
     proofs: [
+      ['unit/changes/steps/former-hosts.spec.ts', 'must never vote again once another host has taken its address'],
       ['e2e/failover.spec.ts', 'lets a node vote at only one of its two hosts'],
       ['e2e/failover.spec.ts', 'gives its address to the standby, and its old host is stopped and refused'],
     ],
@@ -91,98 +176,13 @@ export const QUORUM: readonly SafetyPromise[] = [
       ['e2e/failover.spec.ts', 'does not vote when it boots after another host has taken its address'],
       ['e2e/vote-address.spec.ts', 'serves no node from a standby under test'],
     ],
-  },
-  {
-    never:
-      '**Leave the last node without a way to get quorum.** A person at its console can [run it alone](../how-to/run-alone.md), without Umpire and without the arbiter. It gets its device back by itself when the other nodes have joined.',
-    invariants: [39],
-    proofs: [
-      ['e2e/run-alone.spec.ts', 'gets quorum from a person, without Umpire and the arbiter'],
-      ['e2e/run-alone.spec.ts', 'does not run alone while it has quorum, or while the other node has the vote'],
-      ['e2e/run-alone.spec.ts', 'gets its device back when the other node has joined, and never loses quorum'],
-    ],
-    more: [
-      ['e2e/run-alone.spec.ts', 'runs alone after a boot with a held device, and leaves the hold'],
-      ['e2e/run-alone.spec.ts', 'gets quorum and returns by the steps for a node without the command'],
-      ['e2e/run-alone-larger.spec.ts', 'The last node of a larger cluster'],
-    ],
-  },
-  {
-    never: '**Stop, park or test a qnetd that a cluster still needs**, even if no client is connected.',
-    proofs: [['e2e/failover.spec.ts', 'keeps the qnetd on its old host that a cluster without power still needs']],
-  },
-  {
-    never:
-      '**Make a vote depend on a list of addresses unasked**. A port gets a [firewall](../how-to/arbiters.md#close-its-ports) only on request, with a warning if its nodes are behind an address translation.',
-    invariants: [34],
-    proofs: [['e2e/firewall.spec.ts', 'stays open by default when the outside address changes']],
-  },
-  {
-    never:
-      "**Make a vote depend on the site's name server**, which may itself wait for quorum. Each node [stores the arbiter's address](../explanation/last-node.md#the-vote-needs-no-name-server).",
-    invariants: [38],
-    proofs: [
-      ['e2e/survivor.spec.ts', 'after a power cut, when one node is back and no name server answers'],
-      ['unit/changes/hand-over/model.spec.ts', 'never has two quorate partitions, can always finish'],
-    ],
-    more: [
-      ['e2e/support-files.spec.ts', 'let the same devices reconnect while no name server answers'],
-      ['e2e/support-files.spec.ts', 'follow a name that moves, and a node with the old address gets no vote there'],
-    ],
-  },
-  {
-    never:
-      '**Leave a device stopped after an upgrade**. The node [starts it again](../explanation/last-node.md#the-device-starts-by-itself), unless it is held or disabled.',
-    proofs: [['e2e/survivor.spec.ts', 'when both nodes were patched, and then one dies']],
-    more: [
-      ['e2e/support-files.spec.ts', 'start the device after an upgrade of %s'],
-      ['e2e/support-files.spec.ts', 'start no device that is'],
-    ],
-  },
-  {
-    never:
-      '**Keep quiet about a router that is a guest of the cluster**, where the nodes of Proxmox VE show it. Such a vote [needs the quorum that it is meant to give](../how-to/routers.md#the-router-is-a-guest), and the plan, conformance and `what-if` say so.',
-    invariants: [38],
-    proofs: [['e2e/site-upkeep.spec.ts', 'warns of a router that is a guest']],
-  },
-  {
-    never:
-      '**Print a command that harms a member of a cluster when it is run as printed**. A command for a node that has left, or one that restarts a qnetd or a device that may be voting, first checks the host that it runs on (`src/kernel/guarded-commands.ts`). The exception is a cluster with two votes, where one side has to be stopped.',
-    invariants: [40],
-    proofs: [
-      ['e2e/site-upkeep.spec.ts', 'replaced under its old name, and prints nothing that harms it'],
-      ['e2e/site-upkeep.spec.ts', 'work there, and change nothing on a member'],
-      ['e2e/site-upkeep.spec.ts', 'for a deleted tunnel that removes no other'],
-      ['e2e/site-upkeep.spec.ts', 'prints no restart that takes the vote from the last node'],
-      ['features/votes/visitors.spec.ts', 'is no stranger at the other qnetd'],
-    ],
-    more: [['e2e/stranded.spec.ts', 'when the other loses power']],
-  },
-  {
-    never:
-      '**Point nodes at an arbiter that they cannot reach.** Each node tries the port during the plan, and a TLS handshake before `corosync.conf` is touched.',
-    proofs: [['e2e/firewall.spec.ts', 'is tried again with TLS before corosync.conf is touched']],
-  },
-  {
-    never:
-      '**Keep a cluster from recovering the guests of a lost node**, unless a person asked for that. Jobs [leave HA armed](../how-to/watchdogs.md#ha-on-proxmox-ve). One that was asked to disarm it warns in its plan, and arms it again before it freezes. If a node dies in a hand-over, the survivor has quorum again long before its watchdog expires, [provided that Umpire runs](../explanation/safety.md#the-hand-over).',
-    invariants: [37],
-    proofs: [
-      ['e2e/ha.spec.ts', 'restarts the guest of a node that dies in a job (invariant 37)'],
-      ['unit/changes/watchdogs/watchdogs.spec.ts', 'stays armed unless the request says otherwise (invariant 37)'],
-      ['unit/votes/rules/ha.spec.ts', 'guests that HA has frozen (invariant 37)'],
-    ],
-    more: [['e2e/ha.spec.ts', 'has HA armed before a job that disarmed it freezes']],
-  },
-  {
-    never:
-      "**Onboard a cluster that sbd would then reset**, because its watchdog timeout is shorter than the device's `sync_timeout`. Umpire can [adjust it](../how-to/watchdogs.md) as part of the job.",
-    invariants: [31],
-    proofs: [
-      [
-        'unit/changes/rules/gates/kept-device-gates.spec.ts',
-        'a change that adds or keeps a device is refused where sbd would reset the nodes (invariant 31)',
-      ],
+    mutations: [
+      {
+        what: 'forgets an old host whose address was taken over',
+        file: 'src/inventory/arbiters/rules/dependency.ts',
+        from: "isReturn ? [] : [{ ...dependency, kind: 'taken-over' }]",
+        to: '[]',
+      },
     ],
   },
 ];

@@ -8,21 +8,59 @@ export const VOTES: readonly SafetyPromise[] = [
       ['unit/votes/rules/vote-state.spec.ts', 'is ok to the last millisecond of freshness, and not one later'],
       ['unit/votes/rules/vote-state.properties.spec.ts', 'removing a source never yields ok'],
     ],
+    mutations: [
+      {
+        what: 'uses an old reading of the arbiter',
+        file: 'src/votes/rules/evidence.ts',
+        from: 'isFresh(arbiter, at, limits.arbiterFreshMs)',
+        to: 'isFresh(arbiter, at, 2 * limits.arbiterFreshMs)',
+      },
+    ],
   },
   {
     never: "**Let a node's own report improve the state of its vote**.",
     invariants: [21],
     proofs: [['unit/votes/rules/pushes.spec.ts', 'a push can lower the state and never raise it (invariant 21)']],
+    mutations: [
+      {
+        what: 'believes a report that is better than the reading',
+        file: 'src/votes/rules/pushes.ts',
+        from: 'isWorse(reported, polled) ? reported : polled',
+        to: 'reported',
+      },
+    ],
   },
   {
     never:
       '**Answer a question about risk as if a damaged cluster were healthy**. Where the present state is not known, the answer is "unknown".',
     invariants: [35],
-    proofs: [['e2e/what-if.spec.ts', 'A prediction and the failure that follows it (invariant 35)']],
+    proofs: [
+      ['unit/votes/rules/prediction.spec.ts', 'a failure on top of what is broken'],
+      ['e2e/what-if.spec.ts', 'A prediction and the failure that follows it (invariant 35)'],
+    ],
+    mutations: [
+      {
+        what: 'assumes that every device is connected',
+        file: 'src/votes/rules/present-situation.ts',
+        from: "running.filter(({ connection }) => connection === 'disconnected').map(({ id }) => id)",
+        to: '[]',
+      },
+    ],
   },
   {
     never: '**Stop votes when the service stops**. Nodes and arbiter talk to each other directly.',
     invariants: [30],
-    proofs: [['e2e/tour.spec.ts', 'keeps its votes while the service is dead']],
+    proofs: [
+      ['unit/corosync/scripts/support-files.spec.ts', 'no unit of the vote depends on the tunnel or the agent'],
+      ['e2e/tour.spec.ts', 'keeps its votes while the service is dead'],
+    ],
+    mutations: [
+      {
+        what: 'restarts the device with the tunnel, which ends with the service',
+        file: 'src/corosync/node-support.ts',
+        from: '[Service]\nExecCondition=',
+        to: '[Unit]\nPartOf=umpire-tunnel.service\n[Service]\nExecCondition=',
+      },
+    ],
   },
 ];

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { declaredTests } from './declared-tests.ts';
 
 const runs = (source: string, path = 'test/unit/some.spec.ts'): boolean[] =>
-  declaredTests(path, source).map(({ runsInNpmTest }) => runsInNpmTest);
+  declaredTests(path, source).map(({ runsInCi }) => runsInCi);
 
 describe('A declared test', () => {
   it('has the titles of its suites', () => {
@@ -21,7 +21,7 @@ describe('A declared test', () => {
     "it.concurrent.each([1])('a', { timeout: 5 }, () => {});",
     "describe.skipIf(labObstacle() !== null)('a', () => { it('b', () => {}); });",
     "onEachDatabase('a', (start) => { it('b', () => {}); });",
-  ])('runs in npm test: %s', (source) => {
+  ])('runs in CI: %s', (source) => {
     expect(runs(source)).toEqual([true]);
   });
 

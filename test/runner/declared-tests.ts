@@ -6,12 +6,13 @@ import { QUICK } from '../e2e/worlds/all.ts';
 export interface DeclaredTest {
   /** The titles of its suites and its own, as they are written. */
   readonly titles: readonly string[];
-  readonly runsInNpmTest: boolean;
+  /** Whether `npm test` or `npm run test:ci` runs it. */
+  readonly runsInCi: boolean;
 }
 
-/** Functions that declare a suite which `npm test` runs. Tests inside any other function do not count as running. */
+/** Functions that declare a suite which CI runs. Tests inside any other function do not count as running. */
 const SUITES = ['describe', 'describeWorld', 'onEachDatabase', 'onEachDatabasePreferringPostgres'];
-/** Skipped only where `npm test` cannot start a lab, which fails in CI. */
+/** Skipped only where no lab can start, which fails in CI. */
 const IN_A_LAB = 'describe.skipIf(labObstacle() !== null)';
 const MODIFIERS = ['each', 'for', 'concurrent'];
 
@@ -22,7 +23,7 @@ const MODIFIERS = ['each', 'for', 'concurrent'];
 export const declaredTests = (path: string, text: string): DeclaredTest[] => {
   const file = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
   const isSelected = !path.startsWith('test/e2e/') || QUICK.includes(basename(path, '.spec.ts'));
-  return testsIn(file, { titles: [], runsInNpmTest: isSelected && !text.includes('@module-tag thorough') });
+  return testsIn(file, { titles: [], runsInCi: isSelected && !text.includes('@module-tag thorough') });
 };
 
 const testsIn = (node: ts.Node, outer: DeclaredTest): DeclaredTest[] => {
@@ -34,13 +35,13 @@ const testsIn = (node: ts.Node, outer: DeclaredTest): DeclaredTest[] => {
     const isPlain = modifiers.every((modifier) => MODIFIERS.includes(modifier)) && options.every(selectsNothing);
     const inner = {
       titles: [...outer.titles, ts.isStringLiteralLike(title) ? title.text : title.getText().slice(1, -1)],
-      runsInNpmTest: outer.runsInNpmTest && isPlain && (name === 'it' || SUITES.includes(name)),
+      runsInCi: outer.runsInCi && isPlain && (name === 'it' || SUITES.includes(name)),
     };
     if (name === 'it') return [inner];
     return rest.flatMap((argument) => testsIn(ts.isArrowFunction(argument) ? argument.body : argument, inner));
   }
   const isUncertain = ts.isIfStatement(node) || ts.isConditionalExpression(node) || ts.isFunctionLike(node);
-  const inner = { ...outer, runsInNpmTest: outer.runsInNpmTest && !isUncertain };
+  const inner = { ...outer, runsInCi: outer.runsInCi && !isUncertain };
   const found: DeclaredTest[] = [];
   node.forEachChild((child) => void found.push(...testsIn(child, inner)));
   return found;
