@@ -2,6 +2,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { PROJECT } from '../machine/build.ts';
 
+const SCRIPT_TESTS = 'test/unit/corosync/scripts/';
+
 const texts = new Map<string, string>();
 
 const filesWhere = (matches: (file: string, text: string) => boolean): string[] => {
@@ -23,9 +25,10 @@ const isUnitSpec = (file: string): boolean => file.startsWith('test/unit/') && f
 /** No test imports a script, and many run it as a part of another one. */
 const testsOfScript = (script: string): string[][] => {
   const name = new RegExp(`\\b${basename(script, '.sh').replaceAll('-', '[-_]?')}\\b`, 'i');
-  const all = filesWhere((file, text) => isUnitSpec(file) && /\/scripts\b/.test(file + text));
-  const naming = filesWhere((file, text) => all.includes(file) && name.test(text));
-  return [naming, all.filter((file) => !naming.includes(file))];
+  const naming = filesWhere((file, text) => file.startsWith(SCRIPT_TESTS) && name.test(text));
+  const nearest = [...new Set([...naming, ...importersOf(naming)])].filter(isUnitSpec);
+  const others = filesWhere((file) => file.startsWith(SCRIPT_TESTS) && isUnitSpec(file) && !nearest.includes(file));
+  return [nearest, others];
 };
 
 /**

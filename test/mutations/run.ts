@@ -23,7 +23,7 @@ const { values: flags, positionals: words } = parseArgs({
 });
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
-const firstLineOf = (text: string): string => stripVTControlCharacters(text).split('\n', 1).join('').slice(0, 200);
+const firstLineOf = (text: string): string => stripVTControlCharacters(text).split('\n', 1).join('').slice(0, 120);
 
 const isWanted = ({ name, inLab }: Trial): boolean =>
   !(flags.quick && inLab) &&
@@ -63,9 +63,11 @@ const resultsOf = async (trial: Trial, copy: ProjectCopy, quick: QuickTests): Pr
   return results;
 };
 
+const howFailed = ({ file, failure }: Result): string => `${file}: ${firstLineOf(failure ?? '')}`;
+
 const whyMissed = (results: readonly Result[]): string => {
-  const { file, failure } = results.find((result) => result.failure !== null) ?? {};
-  if (failure) return `no assertion of a proof fails, only ${file}: ${firstLineOf(failure)}`;
+  const failed = results.find(({ failure }) => failure !== null);
+  if (failed) return `no assertion of its tests fails, only ${howFailed(failed)}`;
   return results.length === 0 ? 'no test found' : `${results.length} tests pass`;
 };
 
@@ -75,11 +77,13 @@ const tryAll = async (copy: ProjectCopy, quick: QuickTests): Promise<Map<Trial, 
   for (const trial of trials) {
     const results = await resultsOf(trial, copy, quick).catch((thrown: unknown) => String(thrown));
     if (stop.signal.aborted) break;
-    const caught = typeof results === 'string' ? undefined : results.find(isCatch);
+    if (typeof results === 'string') {
+      say(`INVALID  ${trial.name} (${firstLineOf(results)})`);
+      continue;
+    }
+    const caught = results.find(isCatch);
     if (caught) catches.set(trial, caught);
-    if (caught) say(`caught   ${trial.name} (${caught.file}: ${caught.title})`);
-    else if (typeof results === 'string') say(`INVALID  ${trial.name} (${firstLineOf(results)})`);
-    else say(`MISSED   ${trial.name} (${whyMissed(results)})`);
+    say(caught ? `caught   ${trial.name} (${howFailed(caught)})` : `MISSED   ${trial.name} (${whyMissed(results)})`);
   }
   return catches;
 };

@@ -6,7 +6,7 @@ export const QUORUM: readonly SafetyPromise[] = [
       '**Take quorum away from a node**. Steps run in an order that keeps quorum, and the gates are checked again before each risky step. In all tests on real hosts, a sampler on each node watches for a single moment without quorum.',
     invariants: [1],
     proofs: [
-      ['unit/changes/rules/gates/step-gates.spec.ts', 'is stopped by %s: %s'],
+      ['unit/changes/rules/gates/step-gates.spec.ts', 'a step that can affect the quorum of a cluster'],
       ['e2e/tour.spec.ts', 'gives %s its vote (invariants 1, 2, 13)'],
       ['e2e/tour.spec.ts', 'off-boards a cluster, whose certificates are refused from then on'],
     ],
