@@ -63,6 +63,7 @@ export default defineConfig({
         oxc: decorators,
         test: {
           name: 'e2e',
+          setupFiles: 'test/e2e/watch-quorum.ts',
           include: PROJECT_FILES.e2e,
           // Many a question starts a process on a host.
           expect: { poll: { ...patient.poll, interval: 250 } },

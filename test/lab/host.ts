@@ -2,6 +2,7 @@ import { dirname, join } from 'node:path';
 
 import type { CommandOptions, Output } from './command.ts';
 import { command } from './command.ts';
+import { isDisturbing, noteDisturbance } from './disturbances.ts';
 import type { Network } from './network.ts';
 import type { LabPaths } from './paths.ts';
 import type { Layer, PlannedHost } from './plan.ts';
@@ -73,13 +74,15 @@ export class LabHost {
     const pid = await this.pid();
     if (pid === null) throw new Error(`${this.name} has no power`);
     const argv = typeof line === 'string' ? ['sh', '-c', line] : line;
+    if (isDisturbing(argv.join(' '))) await noteDisturbance(this);
     // -r and -w: without them the working directory would be the machine's.
     return ['nsenter', '-t', String(pid), '-m', '-u', '-i', '-n', '-p', '-C', '-r', '-w', '--', ...argv];
   }
 
   /** A real power cut: no process shuts down cleanly, and the disk stays as it is. */
-  powerOff(): Promise<void> {
-    return this.wiring.power.off(this.name);
+  async powerOff(): Promise<void> {
+    await noteDisturbance(this);
+    await this.wiring.power.off(this.name);
   }
 
   /** Boots the host and returns when sshd listens; its cluster may still be forming. */
@@ -88,8 +91,9 @@ export class LabHost {
   }
 
   /** Pulls the network plug. */
-  cut(): Promise<void> {
-    return this.wiring.network.setPort(this.name, 'cut');
+  async cut(): Promise<void> {
+    await noteDisturbance(this);
+    await this.wiring.network.setPort(this.name, 'cut');
   }
 
   /** Puts the network plug back. */

@@ -3,6 +3,7 @@ import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 
 import { command } from './command.ts';
+import { noteDisturbance, separatedFromPeers } from './disturbances.ts';
 import { untilFormed } from './formation.ts';
 import { LabHost } from './host.ts';
 import { makeLayers } from './layers.ts';
@@ -198,6 +199,8 @@ export class Lab {
 
   /** Separates two groups of hosts; `controller` is the machine from which the product works. */
   async partition(one: readonly string[], other: readonly string[]): Promise<void> {
+    const among = (names: readonly string[]): LabHost[] => this.allHosts.filter(({ name }) => names.includes(name));
+    for (const node of separatedFromPeers(among(one), among(other))) await noteDisturbance(node);
     await this.network.separate(
       one.map((name) => this.address(name)),
       other.map((name) => this.address(name)),
@@ -214,6 +217,7 @@ export class Lab {
 
   /** Drops all packets from and to a host; its link stays up. */
   async blackHole(name: string): Promise<void> {
+    if (this.hosts.has(name)) await noteDisturbance(this.host(name));
     await this.network.swallow(this.address(name));
   }
 

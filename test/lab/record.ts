@@ -102,6 +102,20 @@ export class SampleRecord {
     return this.intervals(({ quorum }) => quorum === null || quorum.deviceVotes === 0, node);
   }
 
+  /** When a node was not quorate, or did not count this many votes of nodes. */
+  withoutNodeVotes(votes: number): Interval[] {
+    return this.intervals(({ quorum }) => !quorum?.quorate || quorum.totalVotes - quorum.deviceVotes !== votes);
+  }
+
+  /** When a node was not sampled for at least so long, including the record's edges. */
+  unsampled(atLeastMs: number): Interval[] {
+    return this.series.flatMap(({ node, samples }) =>
+      [this.start, ...samples.map(({ at }) => at)]
+        .map((start, index) => ({ node, start, end: samples[index]?.at ?? this.end }))
+        .filter(({ start, end }) => end - start >= atLeastMs),
+    );
+  }
+
   /** When all nodes of a cluster were without the device's vote at once; each named by the cluster. */
   simultaneouslyWithoutVote(cluster: string): Interval[] {
     const nodes = this.series.filter((one) => one.cluster === cluster).map(({ node }) => node);

@@ -1,7 +1,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 
+import { command } from './command.ts';
 import { describeInOwnLab } from './own-lab.ts';
+import { QuorumWatch } from './quorum-watch.ts';
 import { until } from './waiting.ts';
 
 // Every end-to-end suite relies on what the sampler sees.
@@ -49,6 +51,19 @@ describeInOwnLab('the sampler on a cluster of three', { clusters: ['trio:3'], qu
     await sampler.stop();
     expect(share).toBeGreaterThan(0);
     expect(share).toBeLessThan(0.02);
+  });
+
+  it('reports a corosync that is restarted over SSH, as by the product, but not one that a test restarts', async () => {
+    const { clusters, network, paths } = lab();
+    const watch = new QuorumWatch();
+    const restart = 'systemctl restart corosync';
+    expect(await watch.check(clusters)).toEqual([]);
+    await command(network.inController(['ssh', '-F', paths.sshConfig, 'trio-1', restart]));
+    await whole();
+    expect(await watch.check(clusters)).toContainEqual(expect.stringMatching(/^trio-1 lost its quorum at /));
+    await lab().host('trio-2').run(restart);
+    await whole();
+    expect(await watch.check(clusters)).toEqual([]);
   });
 
   it('sees the moment at which two of three nodes are stopped', async () => {
@@ -103,6 +118,7 @@ describeInOwnLab('the sampler on a cluster of three', { clusters: ['trio:3'], qu
 
   it('records real time on a host whose clock was moved', async () => {
     await lab().host('trio-1').setClockOffset(3600);
+    await lab().host('trio-1').run('systemctl restart umpire-lab-sampler');
     const sampler = lab().sampler();
     await sampler.start();
     await pause(500);

@@ -1,5 +1,7 @@
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
+import { appendFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 
 import type { LabCluster } from './lab.ts';
 import type { LabHost } from './host.ts';
@@ -8,16 +10,19 @@ import { parseSample, SampleRecord } from './record.ts';
 import { until } from './waiting.ts';
 
 const UNIT = 'umpire-lab-sampler.service';
-/** Shared with the hosts as /run/umpire-lab; the unit runs, also after a reboot, while it exists. */
-const FLAG = 'sampling';
+
+/** The node sees it below /run/umpire-lab. The unit runs, also after a reboot, once this file exists. */
+const samplesOf = (node: LabHost): string => join(node.shared, 'sampling');
+const sizeOf = async (node: LabHost): Promise<number> => (await stat(samplesOf(node))).size;
 
 /**
- * Watches the quorum of all nodes of some clusters, about every 50 ms, from a unit on each node.
- * It survives a restart of corosync or the host. One sampler at a time per cluster: a second takes the nodes over.
+ * Watches the quorum of all nodes of some clusters. A unit on each node takes a sample about every 50 ms, from the first watch
+ * until the lab goes down, and survives a restart of corosync or the host. Any number of watches can share it.
  */
 export class Sampler {
   private readonly clusters: readonly LabCluster[];
-  private readonly file = `samples-${process.pid}-${Math.round(performance.now() * 1000)}`;
+  /** Where this watch begins in each node's file. */
+  private readonly offsets = new Map<LabHost, number>();
   private startedAt: number | null = null;
 
   constructor(clusters: readonly LabCluster[]) {
@@ -26,7 +31,7 @@ export class Sampler {
 
   /** Starts watching; returns once every running node has been sampled. */
   async start(): Promise<void> {
-    await Promise.all(this.nodes.map((node) => this.startOn(node)));
+    await Promise.all(this.clusters.flatMap(({ nodes }) => nodes.map((node) => this.startOn(node))));
     this.startedAt = Date.now();
   }
 
@@ -43,36 +48,22 @@ export class Sampler {
   /** Ends the watch. */
   async stop(): Promise<SampleRecord> {
     const record = await this.record();
-    await Promise.all(this.nodes.map((node) => this.stopOn(node)));
     this.startedAt = null;
     return record;
   }
 
-  private get nodes(): LabHost[] {
-    return this.clusters.flatMap(({ nodes }) => nodes);
-  }
-
   private async startOn(node: LabHost): Promise<void> {
-    const left = (await readdir(node.shared)).filter((name) => name.startsWith('samples-'));
-    for (const file of left) await rm(join(node.shared, file)); // left by a test that ended without stopping its sampler
-    await writeFile(join(node.shared, FLAG), this.file);
+    await appendFile(samplesOf(node), '');
+    const offset = await sizeOf(node);
+    this.offsets.set(node, offset);
     if ((await node.pid()) === null) return;
-    await node.run(['systemctl', 'restart', UNIT]);
-    await until(`${node.name} is watched`, async () => (await this.text(node)).includes('\n'), { everyMs: 20 });
-  }
-
-  private async stopOn(node: LabHost): Promise<void> {
-    await rm(join(node.shared, FLAG), { force: true });
-    if ((await node.pid()) !== null) await node.run(['systemctl', 'stop', UNIT]);
-    await rm(join(node.shared, this.file), { force: true });
+    await node.run(['systemctl', 'start', UNIT]);
+    await until(`${node.name} is watched`, async () => (await sizeOf(node)) > offset, { everyMs: 20 });
   }
 
   private async read(cluster: string, node: LabHost): Promise<NodeSamples> {
-    const lines = (await this.text(node)).split('\n').filter(Boolean);
+    const written = await text(createReadStream(samplesOf(node), { start: this.offsets.get(node) }));
+    const lines = written.split('\n').slice(0, -1);
     return { cluster, node: node.name, samples: lines.map(parseSample).filter((sample) => sample !== null) };
-  }
-
-  private text(node: LabHost): Promise<string> {
-    return readFile(join(node.shared, this.file), 'utf8').catch(() => '');
   }
 }

@@ -1,3 +1,4 @@
+import { noteDisturbance } from '../../lab/disturbances.ts';
 import { untilFormed } from '../../lab/formation.ts';
 import { PVE_DATABASE } from '../../lab/pve-database.ts';
 import { emptyHost, seedStandalone } from '../../lab/seed.ts';
@@ -151,6 +152,7 @@ export class LivingCluster {
   /** Drops all packets between one node and the others until they have noticed. */
   async partition(machine: Machine): Promise<void> {
     const others = this.nodes.filter((node) => node !== machine).map(({ address }) => address);
+    await noteDisturbance(machine.host);
     await this.lab.network.separate([machine.address], others);
     const view = () => machine.host.run('corosync-quorumtool -s', { allowFailure: true });
     await until(`${machine.host.name} is alone`, async () => /^Nodes:\s+1$/m.test((await view()).stdout), {

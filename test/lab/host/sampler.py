@@ -1,6 +1,6 @@
 """Records this node's quorum about every 50 ms.
 
-Argument: a flag file that holds the name of the file to append to, beside it. One line per sample, fields separated by spaces:
+Argument: the file to append to. One line per sample, fields separated by spaces:
 epoch in ms, monotonic time in ms, quorate (1 or 0), expected votes, total votes, quorum, votes cast by the device, flags of votequorum.h;
 or both times and the word "down" where corosync does not answer.
 """
@@ -29,9 +29,7 @@ def look(corosync, previous):
     return f"{int(quorate)} {votes}"
 
 
-def main(flag):
-    with open(flag, encoding="ascii") as lines:
-        target = os.path.join(os.path.dirname(flag), lines.read().strip())
+def main(target):
     corosync = Corosync()
     due, fields = time.monotonic(), None
     with open(target, "ab", buffering=0) as samples:

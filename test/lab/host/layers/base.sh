@@ -54,7 +54,6 @@ cat >/usr/lib/systemd/system/umpire-lab-sampler.service <<'UNIT'
 [Unit]
 Description=Lab: records the quorum of this node
 ConditionPathExists=/run/umpire-lab/sampling
-# Every test starts it afresh.
 StartLimitIntervalSec=0
 
 [Service]
