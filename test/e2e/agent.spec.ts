@@ -6,6 +6,7 @@ import { eventually } from './eventually.ts';
 const PORT = 8750;
 /** The controller as the nodes see it. */
 const REPORT_TO = `http://10.77.0.1:${PORT}`;
+const THOROUGH = { tags: ['thorough'] };
 
 interface Sourced extends VoteView {
   readonly sources: readonly { readonly source: string; readonly at: string }[];
@@ -63,7 +64,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     expect(await vote()).toMatchObject({ state: 'ok', findings: [] });
   });
 
-  it('hides its token from other users of the node, and has almost no privileges', async () => {
+  it('hides its token from other users of the node, and has almost no privileges', THOROUGH, async () => {
     const node = world().lab.host('duo-1');
     expect((await node.run('stat -c "%a %U" /etc/umpire-agent /etc/umpire-agent/curl.conf')).stdout).toBe(
       '700 root\n600 root\n',
@@ -117,7 +118,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     await until(vote, ({ state }) => state === 'ok');
   });
 
-  it('continues with higher sequence numbers after a reboot', async () => {
+  it('continues with higher sequence numbers after a reboot', THOROUGH, async () => {
     const node = world().lab.host('duo-2');
     const number = async () => Number(await node.readFile('/var/lib/umpire-agent/sequence'));
     const last = await number();
@@ -133,7 +134,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     expect(await metric('replayed')).toBe(0);
   });
 
-  it('can repeat a report, which changes nothing (invariant 21)', async () => {
+  it('can repeat a report, which changes nothing (invariant 21)', THOROUGH, async () => {
     const { client, lab } = world();
     const node = lab.host('duo-1');
     const token = /ump_\S+(?=")/.exec(await node.readFile('/etc/umpire-agent/curl.conf'))?.[0] ?? '';
@@ -156,7 +157,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     expect((await vote()).state).toBe('ok');
   });
 
-  it('leaves no trace when a job removes it', async () => {
+  it('leaves no trace when a job removes it', THOROUGH, async () => {
     const { client, lab } = world();
     const { result: job } = await watched(world(), ['duo'], () => client.run({ kind: 'remove-agent', clusterId: id }));
     expect(job.state, stepsOf(job)).toBe('done');
@@ -170,7 +171,7 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     expect((await vote()).sources.map(({ source }) => source)).not.toContain('push');
   });
 
-  it('is removed with the device when the cluster is off-boarded (invariant 27)', async () => {
+  it('is removed with the device when the cluster is off-boarded (invariant 27)', THOROUGH, async () => {
     const { client, inventory, lab } = world();
     const options = { reportTo: REPORT_TO };
     expect((await client.run({ kind: 'install-agent', clusterId: id, options })).state).toBe('done');

@@ -36,8 +36,13 @@ export class MovedTime {
 
   async #move(lab: Lab, service: Service): Promise<void> {
     await Promise.all(lab.allHosts.map((host) => host.setClockOffset(this.#aheadMs / 1_000)));
+    await this.setServiceAhead(service, 0);
+  }
+
+  /** Puts the service alone this far ahead of the hosts, and returns when it has checked for due renewals. */
+  async setServiceAhead(service: Service, byMs: number): Promise<void> {
     const answered = once(this.#answers, 'followed', { signal: AbortSignal.timeout(FOLLOWS_MS) });
-    service.tell({ aheadMs: this.#aheadMs } satisfies TimeOrder);
+    service.tell({ aheadMs: this.#aheadMs + byMs } satisfies TimeOrder);
     await answered;
   }
 }

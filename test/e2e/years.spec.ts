@@ -18,6 +18,7 @@ const STEP_MS = 84 * HOUR_MS;
 const JUMPS_PER_LINE = 50;
 const RENEWED_WITHIN_MS = 180_000;
 const BETWEEN_LOOKS_MS = 120_000;
+const THOROUGH = { tags: ['thorough'] };
 const NAMES = ['duo'];
 const QNETD_PID = 'systemctl show -p MainPID --value corosync-qnetd';
 const DEVICE_PID = 'systemctl show -p MainPID -p NRestarts --value corosync-qdevice';
@@ -62,41 +63,62 @@ describeWorld('As time passes, 14-day node certificates and a 42-day arbiter cer
     }
   });
 
-  it('expire if not renewed, and the running qnetd refuses them until they are (invariants 17, 29)', async () => {
-    const { client, inventory, lab, service } = world();
-    const qnetd = (await lab.arbiter.run(QNETD_PID)).stdout;
-    const shown = await shownIn(lab, NAMES);
-    const clients = shown.filter(({ host }) => host !== lab.arbiter.name);
-    const endsLast = Math.max(...clients.map(({ endsAt }) => endsAt));
-    expect(await handshakesOf(lab, NAMES)).toEqual(everyNode('accepted'));
+  it('are renewed unasked and in time, also after the clock of the service was ahead (invariants 17, 19)', async () => {
+    const { lab, service } = world();
+    const before = await shownIn(lab, NAMES);
+    // The renewal is due by this clock. It is refused, and the next attempt is planned for three days after it is really due.
+    await time.setServiceAhead(service, 13 * DAY_MS);
+    await expect.poll(() => renewals()).toContainEqual(expect.objectContaining({ waitsFor: 'back_off' }));
+    expect(await shownIn(lab, NAMES)).toEqual(before);
+    await time.setServiceAhead(service, 0);
+    await expect.poll(() => service.log).toContain('planned work was moved back');
 
-    await client.post('/v1/freeze', { reason: 'a test lets certificates end' });
-    await time.forward(lab, service, endsLast + HOUR_MS - time.now());
-    expect(await shownIn(lab, NAMES)).toEqual(shown);
-    expect(await handshakesOf(lab, NAMES)).toEqual(
-      everyNode(expect.stringMatching(/^closed[^]*SSL_ERROR_EXPIRED_CERT_ALERT/)),
-    );
-    expect((await lab.arbiter.run(QNETD_PID)).stdout).toBe(qnetd);
-    // A restart would end these connections for good, so qnetd must not be restarted now.
-    const { body } = await client.ask<Answered>('POST', '/v1/jobs', {
-      kind: 'rotate',
-      arbiterId: inventory.arbiterId,
-      dryRun: true,
-    });
-    expect(codesOf(body.findings).filter((code) => code === 'client_certificate_ended')).toHaveLength(NAMES.length);
-    expect(body.allowed).toBe(false);
-    const latent = await renewals('?reason=latent_expiry');
-    expect(latent.map(({ subject }) => subject.id).toSorted()).toEqual(ids.toSorted());
-
-    const { headers } = await client.ask('GET', '/v1/freeze');
-    await client.ask('DELETE', '/v1/freeze', undefined, { 'if-match': headers.get('etag') ?? '' });
-    await forward(0);
+    const renewed = new Renewed(before);
+    await forward(10 * DAY_MS);
+    renewed.note(await shownIn(lab, NAMES), time.now());
+    for (const { name } of nodes()) expect(renewed.timesOf(name), name).toBe(1);
     expect(await handshakesOf(lab, NAMES)).toEqual(everyNode('accepted'));
   });
 
   it(
+    'expire if not renewed, and the running qnetd refuses them until they are (invariants 17, 29)',
+    THOROUGH,
+    async () => {
+      const { client, inventory, lab, service } = world();
+      const qnetd = (await lab.arbiter.run(QNETD_PID)).stdout;
+      const shown = await shownIn(lab, NAMES);
+      const clients = shown.filter(({ host }) => host !== lab.arbiter.name);
+      const endsLast = Math.max(...clients.map(({ endsAt }) => endsAt));
+      expect(await handshakesOf(lab, NAMES)).toEqual(everyNode('accepted'));
+
+      await client.post('/v1/freeze', { reason: 'a test lets certificates end' });
+      await time.forward(lab, service, endsLast + HOUR_MS - time.now());
+      expect(await shownIn(lab, NAMES)).toEqual(shown);
+      expect(await handshakesOf(lab, NAMES)).toEqual(
+        everyNode(expect.stringMatching(/^closed[^]*SSL_ERROR_EXPIRED_CERT_ALERT/)),
+      );
+      expect((await lab.arbiter.run(QNETD_PID)).stdout).toBe(qnetd);
+      // A restart would end these connections for good, so qnetd must not be restarted now.
+      const { body } = await client.ask<Answered>('POST', '/v1/jobs', {
+        kind: 'rotate',
+        arbiterId: inventory.arbiterId,
+        dryRun: true,
+      });
+      expect(codesOf(body.findings).filter((code) => code === 'client_certificate_ended')).toHaveLength(NAMES.length);
+      expect(body.allowed).toBe(false);
+      const latent = await renewals('?reason=latent_expiry');
+      expect(latent.map(({ subject }) => subject.id).toSorted()).toEqual(ids.toSorted());
+
+      const { headers } = await client.ask('GET', '/v1/freeze');
+      await client.ask('DELETE', '/v1/freeze', undefined, { 'if-match': headers.get('etag') ?? '' });
+      await forward(0);
+      expect(await handshakesOf(lab, NAMES)).toEqual(everyNode('accepted'));
+    },
+  );
+
+  it(
     `are all renewed in time for ${DAYS} days, and none is presented after it expires; then qnetd is restarted, and every cluster returns (invariant 17)`,
-    { timeout: 600_000 + DAYS * 4_000 },
+    { ...THOROUGH, timeout: 600_000 + DAYS * 4_000 },
     async () => {
       const { client, lab } = world();
       const begun = performance.now();

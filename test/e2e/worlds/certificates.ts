@@ -4,7 +4,7 @@ export const CERTIFICATES: Worlds = {
   rollover: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 7 },
   rotation: { clusters: ['duo:2', 'trio:3'], arbiter: 'fresh', minutes: 9 },
   revocation: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 4 },
-  years: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2 },
+  years: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 2, isQuick: true },
   histories: {
     clusters: ['revoked', 'offboarded', 'onboarded', 'moved', 'new-ca', 'unheard-of'].map((name) => `${name}:2`),
     arbiter: 'fresh',

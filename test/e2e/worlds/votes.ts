@@ -19,7 +19,7 @@ export const VOTES: Worlds = {
     minutes: 6,
   },
   lines: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1 },
-  agent: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1 },
+  agent: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 1, isQuick: true },
   hosts: {
     clusters: ['duo:2', 'pair:2', 'twin:2'],
     arbiter: 'fresh',
