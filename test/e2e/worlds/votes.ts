@@ -3,7 +3,7 @@ import type { Worlds } from './world-plan.ts';
 export const VOTES: Worlds = {
   'what-if': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 7, isQuick: true },
   'what-if-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 7 },
-  'fault-table': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 20, isQuick: true },
+  'fault-table': { clusters: ['duo:2', 'pair:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 20 },
   situations: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
   'split-alerts': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
   advice: { clusters: ['life:3'], arbiter: 'stock', minutes: 7 },
@@ -27,5 +27,5 @@ export const VOTES: Worlds = {
     minutes: 3,
   },
   conformance: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 6 },
-  dashboard: { clusters: ['hansen-pve:2:pve', 'lager:3'], arbiter: 'fresh', minutes: 14, isQuick: true },
+  dashboard: { clusters: ['hansen-pve:2:pve', 'lager:3'], arbiter: 'fresh', minutes: 14 },
 };

@@ -10,7 +10,7 @@ export interface WorldPlan {
   readonly extraPackages?: Readonly<Record<string, readonly string[]>>;
   /** Roughly how long it takes. The longest start first, so that all end at about the same time. */
   readonly minutes: number;
-  /** Whether CI runs it: it proves a promise, or is the one suite for a kind of host, route or user. */
+  /** Whether CI runs it: it proves a promise, or is the one suite for a kind of host or route. */
   readonly isQuick?: true;
 }
 
