@@ -31,8 +31,8 @@ const invariantsIn = (text: string): number[] =>
   );
 
 describe('What Umpire never does', () => {
-  it.each(PROMISES)('is proven by tests that CI runs: $never', ({ proofs, more = [] }) => {
-    expect(proofs).not.toEqual([]);
+  it.each(PROMISES)('is proven by tests that CI runs, also on real daemons: $never', ({ proofs, more = [] }) => {
+    expect(proofs.filter(needsLab), 'name a test in e2e').not.toEqual([]);
     const notRun = proofs.filter((proof) => !testsOf(proof).some(({ runsInCi }) => runsInCi));
     expect(notRun, 'CI does not run these: move them to "more"').toEqual([]);
     expect(more.filter((proof) => testsOf(proof).length === 0)).toEqual([]);

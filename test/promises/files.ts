@@ -11,6 +11,7 @@ export const FILES: readonly SafetyPromise[] = [
         'unit/corosync/conf/edit.spec.ts',
         'gives back the file byte for byte after adding one, through a journal and a file',
       ],
+      ['e2e/safeguards.spec.ts', 'has changed only the device, two_node and config_version'],
     ],
     mutations: [
       {
@@ -28,6 +29,7 @@ export const FILES: readonly SafetyPromise[] = [
     proofs: [
       ['unit/corosync/scripts/refusals.spec.ts', 'swap-config.sh'],
       ['features/changes/undo.spec.ts', 'keeps a manual edit that was made'],
+      ['e2e/safeguards.spec.ts', 'keeps an edit that is made just before it replaces corosync.conf'],
     ],
     mutations: [
       {

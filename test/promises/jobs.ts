@@ -63,6 +63,7 @@ export const JOBS: readonly SafetyPromise[] = [
         'features/changes/lease.spec.ts',
         'writes nothing more into the journal and changes nothing more on any host (invariant 11)',
       ],
+      ['e2e/tour.spec.ts', 'stops an onboarding at a freeze, and undoes it when asked'],
     ],
     mutations: [
       {
@@ -105,6 +106,7 @@ export const JOBS: readonly SafetyPromise[] = [
         'features/changes/request.spec.ts',
         'is refused while another one runs, by its id; nor may the arbiter be changed meanwhile',
       ],
+      ['e2e/safeguards.spec.ts', 'refuses a second change, one of the arbiter'],
     ],
     mutations: [
       {
@@ -123,6 +125,7 @@ export const JOBS: readonly SafetyPromise[] = [
         'unit/corosync/scripts/change.spec.ts',
         'is refused while ours has changed the host less than two minutes ago, whatever it is about (invariant 6)',
       ],
+      ['e2e/safeguards.spec.ts', 'and one by another installation'],
     ],
     mutations: [
       {
@@ -140,6 +143,7 @@ export const JOBS: readonly SafetyPromise[] = [
     proofs: [
       ['features/changes/once.spec.ts', 'gets the same job, also when it has ended'],
       ['features/changes/redis-lost.spec.ts', 'when Redis (invariant 23)'],
+      ['e2e/safeguards.spec.ts', 'runs a job exactly once if it is killed'],
     ],
     mutations: [
       {
@@ -158,6 +162,7 @@ export const JOBS: readonly SafetyPromise[] = [
         'unit/platform/database/unit-of-work.spec.ts',
         'commits reach the disk before they are acknowledged: WAL with synchronous=FULL (invariant 24)',
       ],
+      ['e2e/safeguards.spec.ts', 'right after accepting it'],
     ],
     mutations: [
       {
@@ -171,7 +176,10 @@ export const JOBS: readonly SafetyPromise[] = [
   {
     never: '**Change a host without a record in the audit log**.',
     invariants: [22],
-    proofs: [['features/changes/audit-away.spec.ts', 'while the audit log cannot be written (invariant 22)']],
+    proofs: [
+      ['features/changes/audit-away.spec.ts', 'while the audit log cannot be written (invariant 22)'],
+      ['e2e/safeguards.spec.ts', 'changes no host while its audit log cannot be written'],
+    ],
     mutations: [
       {
         what: 'records only the steps of an undo',
@@ -187,6 +195,7 @@ export const JOBS: readonly SafetyPromise[] = [
     proofs: [
       ['unit/platform/ssh/hostile-commands.spec.ts', 'is detected as dead after 45 seconds'],
       ['features/inventory/hosts/black-holes.spec.ts', 'a host that swallows what it is sent'],
+      ['e2e/safeguards.spec.ts', 'gives up on a node that swallows its packets'],
     ],
     more: [['e2e/bare-hosts.spec.ts', 'while a long command runs on it ends the step within a minute']],
     mutations: [
@@ -202,7 +211,10 @@ export const JOBS: readonly SafetyPromise[] = [
     never:
       '**Repeat one mistake on the whole fleet**. A campaign starts with one cluster and stops at the first failure or lost vote.',
     invariants: [20],
-    proofs: [['unit/renewal/campaigns/rules/next-move.spec.ts', 'the next move of a campaign (invariant 20)']],
+    proofs: [
+      ['unit/renewal/campaigns/rules/next-move.spec.ts', 'the next move of a campaign (invariant 20)'],
+      ['e2e/safeguards.spec.ts', 'stops a campaign at a broken canary'],
+    ],
     mutations: [
       {
         what: 'goes on after a lost vote',

@@ -11,6 +11,7 @@ export const KEYS: readonly SafetyPromise[] = [
         'features/changes/onboard.spec.ts',
         'keeps every command in the transcript, and no private key or secret anywhere in it',
       ],
+      ['e2e/safeguards.spec.ts', 'no private key has reached the service'],
     ],
     mutations: [
       {
@@ -53,6 +54,7 @@ export const KEYS: readonly SafetyPromise[] = [
     proofs: [
       ['unit/renewal/rules/begin.spec.ts', 'at its last call regardless of schedules'],
       ['unit/renewal/rules/three-years.spec.ts', 'serve none that has expired (invariant 17)'],
+      ['e2e/years.spec.ts', 'are renewed unasked and in time'],
     ],
     mutations: [
       {
@@ -72,6 +74,7 @@ export const KEYS: readonly SafetyPromise[] = [
         'features/timekeeping/clock-ahead.spec.ts',
         'renews, proves, checks, backs up, delivers and reports on time (invariant 17)',
       ],
+      ['e2e/years.spec.ts', 'also after the clock of the service was ahead'],
     ],
     mutations: [
       {
@@ -92,6 +95,7 @@ export const KEYS: readonly SafetyPromise[] = [
         'unit/renewal/campaigns/rules/rollover.spec.ts',
         'goes through its phases in the only order in which every client can connect (invariant 18)',
       ],
+      ['e2e/safeguards.spec.ts', 'replaces a CA only once every node trusts the new one'],
     ],
     mutations: [
       {
@@ -105,7 +109,10 @@ export const KEYS: readonly SafetyPromise[] = [
   {
     never: '**Issue a certificate when clocks differ by more than 30 s**.',
     invariants: [19],
-    proofs: [['unit/changes/onboard/rules/rules.spec.ts', 'a clock may be off by 30 s, either way, and no more']],
+    proofs: [
+      ['unit/changes/onboard/rules/rules.spec.ts', 'a clock may be off by 30 s, either way, and no more'],
+      ['e2e/safeguards.spec.ts', 'issues no certificate while the clock of a node is 40 s off'],
+    ],
     mutations: [
       {
         what: 'overlooks a clock that is behind',
@@ -118,7 +125,10 @@ export const KEYS: readonly SafetyPromise[] = [
   {
     never: '**Claim that a certificate is refused without trying it**.',
     invariants: [27],
-    proofs: [['unit/corosync/qnetd/trial.spec.ts', 'is unclear for %s: that proves nothing (invariant 27)']],
+    proofs: [
+      ['unit/corosync/qnetd/trial.spec.ts', 'is unclear for %s: that proves nothing (invariant 27)'],
+      ['e2e/safeguards.spec.ts', 'does not claim that a certificate is refused if it could not try it'],
+    ],
     mutations: [
       {
         what: 'takes a broken connection for a refusal',

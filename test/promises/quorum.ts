@@ -3,7 +3,7 @@ import type { SafetyPromise } from './promise.ts';
 export const QUORUM: readonly SafetyPromise[] = [
   {
     never:
-      '**Take quorum away from a node**. Steps run in an order that keeps quorum, and the gates are checked again before each risky step. In all tests on real hosts, a sampler on each node watches for a single moment without quorum.',
+      '**Take quorum away from a node**. Steps run in an order that keeps quorum, and the gates are checked again before each risky step. In every end-to-end test, a sampler asks each node for its quorum about every 50 ms. A loss fails the test, unless the tests have disturbed that cluster themselves, for example by cutting a node off.',
     invariants: [1],
     proofs: [
       ['unit/changes/rules/gates/step-gates.spec.ts', 'a step that can affect the quorum of a cluster'],
@@ -64,6 +64,8 @@ export const QUORUM: readonly SafetyPromise[] = [
         'features/changes/gates.spec.ts',
         'every node is checked again, after the step’s intent and before its effect (invariant 2)',
       ],
+      ['e2e/safeguards.spec.ts', 'does not reload corosync if a node leaves just before'],
+      ['e2e/safeguards.spec.ts', 'does not restart a device if a node leaves just before'],
     ],
     mutations: [
       {
@@ -94,6 +96,7 @@ export const QUORUM: readonly SafetyPromise[] = [
       ['unit/changes/steps/until-stable.spec.ts', 'ends only after two good checks in a row'],
       ['features/inventory/hosts/no-restarts.spec.ts', 'no script restarts anything on a node'],
       ['features/changes/onboard.spec.ts', 'starts the device on one node at a time'],
+      ['e2e/safeguards.spec.ts', 'has restarted no corosync in all these jobs'],
     ],
     mutations: [
       {
@@ -121,6 +124,7 @@ export const QUORUM: readonly SafetyPromise[] = [
       ],
       ['unit/corosync/scripts/rotation.spec.ts', 'never when %s since it was judged'],
       ['e2e/tour.spec.ts', 'rotates the certificate of the arbiter'],
+      ['e2e/site-upkeep.spec.ts', 'prints no restart that takes the vote from the last node'],
     ],
     more: [
       ['e2e/refusals.spec.ts', 'where such clusters would be locked out'],

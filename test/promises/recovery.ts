@@ -183,6 +183,7 @@ export const RECOVERY: readonly SafetyPromise[] = [
         'unit/changes/rules/gates/kept-device-gates.spec.ts',
         'a change that adds or keeps a device is refused where sbd would reset the nodes (invariant 31)',
       ],
+      ['e2e/sbd.spec.ts', 'is not onboarded with the settings that Debian ships'],
     ],
     mutations: [
       {

@@ -7,6 +7,7 @@ export const VOTES: readonly SafetyPromise[] = [
     proofs: [
       ['unit/votes/rules/vote-state.spec.ts', 'is ok to the last millisecond of freshness, and not one later'],
       ['unit/votes/rules/vote-state.properties.spec.ts', 'removing a source never yields ok'],
+      ['e2e/sites.spec.ts', 'are unreachable without their route, never dead'],
     ],
     mutations: [
       {
@@ -20,7 +21,10 @@ export const VOTES: readonly SafetyPromise[] = [
   {
     never: "**Let a node's own report improve the state of its vote**.",
     invariants: [21],
-    proofs: [['unit/votes/rules/pushes.spec.ts', 'a push can lower the state and never raise it (invariant 21)']],
+    proofs: [
+      ['unit/votes/rules/pushes.spec.ts', 'a push can lower the state and never raise it (invariant 21)'],
+      ['e2e/agent.spec.ts', 'cannot raise the state again'],
+    ],
     mutations: [
       {
         what: 'believes a report that is better than the reading',
