@@ -14,7 +14,8 @@ const TUNNEL_END = join(import.meta.dirname, 'tunnel-end.ts');
 /** The service's own default, inside the lab's network as on the machine. */
 const HOST = '127.0.0.1';
 const PORT = 8750;
-const READY_MS = 30_000;
+/** A start can take half a minute on a busy machine. */
+const READY_MS = 120_000;
 
 /** The built service in the lab's network, on its own data directory, with a tunnel from the machine. */
 export class ServiceInLab {

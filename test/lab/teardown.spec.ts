@@ -66,6 +66,7 @@ const [program, ...args] = lab.inside(['sh', '-c', 'mount -t tmpfs tmpfs "$(mkte
 spawn(program, args, { detached: true, stdio: 'inherit' });
 `;
 
+/** A killed process whose parent has ended is listed until the machine's PID 1 collects it. */
 const untilGone = (name: string): Promise<void> =>
   until('no trace is left', async () => (await traces(name)).length === 0);
 
@@ -93,7 +94,7 @@ describe.skipIf(labObstacle() !== null)('a lab ends with the process that starte
     await pause(3_000);
     expect((await (await Lab.attach(ownName())).arbiter.run('hostname')).stdout).toBe('arbiter\n');
     await Promise.all([Lab.down(ownName()), Lab.down(ownName())]);
-    expect(await traces(ownName())).toEqual([]);
+    await untilGone(ownName());
   });
 });
 

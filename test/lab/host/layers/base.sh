@@ -85,6 +85,8 @@ ExecStartPre=-/bin/sh /run/umpire-lab/lib/clock.sh
 CONF
 # Five processes at each login, for a message that nobody reads.
 sed -i '/pam_motd/d' /etc/pam.d/sshd
+# Like the other users, root has no start-up files unless a test writes them.
+rm /root/.bashrc /root/.profile
 for user in umpire nosudo; do
   useradd --create-home --shell /bin/bash --skel /nonexistent "$user"
   install -d -m 700 -o "$user" -g "$user" "/home/$user/.ssh"
