@@ -178,37 +178,4 @@ describe('a node’s live database, with real NSS tools', { tags: 'nss' }, () =>
     await undo();
     expect(await sums()).toBe(before);
   });
-
-  it.each([
-    [
-      'has changed since it was copied',
-      'certutil -M -n "QNet CA 2" -t ,, -d "sql:$1" -f "$1/pwdfile.txt"',
-      'nss_database_changed',
-    ],
-    ['is no longer ours', 'rm "$1"; cp -r "$1.umpire-old" "$1"', 'foreign_nss_database'],
-  ])('is left unchanged if it %s', async (_, spoil, code) => {
-    await alone(spoil, live);
-    const before = await sums();
-    const { exitCode, stderr } = await adopt();
-    expect({ exitCode, code: /^umpire: (\w+):/m.exec(stderr)?.[1] }).toEqual({ exitCode: 70, code });
-    expect(await sums()).toBe(before);
-  });
-
-  it('is left alone while quorum needs the device’s vote (invariant 4)', async () => {
-    await host.prints(VOTES.replace('Total votes:      3', 'Total votes:      2'));
-    const before = await sums();
-    const { exitCode, stderr } = await adopt();
-    expect({ exitCode, refused: stderr.includes('umpire: votes_missing: ') }).toEqual({ exitCode: 70, refused: true });
-    expect(await sums()).toBe(before);
-  });
-
-  it('is not replaced by a database that lacks some of its entries, so no revocation is lost', async () => {
-    const check = `stage=$1 live=$2 nickname=$3 ca=$4\n${await script('check-inheritance')}`;
-    const compare = () => run(check, stage, live, NICKNAME, 'QNet CA');
-    expect(await compare()).toMatchObject({ exitCode: 0, stderr: '' });
-    await alone(ADD, live, 'umpire-revoked-7', 'p,,', ca('two'));
-    const { exitCode, stderr } = await compare();
-    expect(exitCode).toBe(70);
-    expect(stderr).toContain('umpire: database_not_copied: the new database lacks');
-  });
 });

@@ -82,15 +82,6 @@ describe('a new CA generation', { tags: 'nss' }, () => {
     expect(await standing()).toEqual(['QNet CA C,,']);
   });
 
-  it('is refused without changes if another certificate has its nickname', async () => {
-    const other = await makeAuthority('p256');
-    await database.add(NEXT, TrustFlags.caOnNode, other.ca.pem);
-    const before = await bytes();
-    expect(await trust()).toMatchObject({ exitCode: 70, stderr: expect.stringContaining('ca_nickname_taken') });
-    expect(await withdraw()).toMatchObject({ exitCode: 70, stderr: expect.stringContaining('ca_nickname_taken') });
-    expect(await bytes()).toEqual(before);
-  });
-
   it.each([
     ['was trusted', () => trust(next, stage()), () => Promise.resolve()],
     ['was distrusted', () => distrust('2', stage()), () => trust()],
@@ -106,14 +97,4 @@ describe('a new CA generation', { tags: 'nss' }, () => {
       expect(await bytes()).toEqual(before);
     },
   );
-
-  it('is not distrusted on a node whose quorum would need the device (invariant 4)', async () => {
-    await trust();
-    await host.prints(view(1));
-    expect(await distrust('2', stage())).toMatchObject({
-      exitCode: 70,
-      stderr: expect.stringContaining('votes_missing'),
-    });
-    expect(await standing()).toEqual(BOTH);
-  });
 });

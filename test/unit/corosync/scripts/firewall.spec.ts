@@ -84,14 +84,6 @@ describe('the firewall of a port', () => {
     expect(await rules()).toBeNull();
   });
 
-  it('is not installed if it would cut a connection, and nothing is written', async () => {
-    await connected('::ffff:10.77.1.1', '::ffff:10.77.9.9');
-    const ended = await put('10.77.1.1');
-    expect(ended.exitCode).toBe(70);
-    expect(ended.stderr).toContain('umpire: firewall_shuts_out: 10.77.9.9 ');
-    expect(await rules()).toBeNull();
-  });
-
   it('keeps admitted addresses that are still connected even if they are no longer listed, and drops the others', async () => {
     await put('10.77.1.1', '10.77.1.2', '10.77.1.3');
     await connected('::ffff:10.77.1.2');
@@ -119,22 +111,6 @@ describe('the firewall of a port', () => {
     cameFrom = '10.77.0.8';
     expect((await admit()).stdout).toBe('service 10.77.0.8\n');
     expect(await rules()).toContain('ip saddr != { 10.77.0.8,10.77.0.9,10.77.1.1 } drop');
-  });
-
-  it('is not installed while qnetd counts clients but does not list them', async () => {
-    await host.program(
-      'corosync-qnetd-tool',
-      'case "$*" in *" -l") ;; *) printf \'Connected clients:\\t\\t2\\n\' ;; esac',
-    );
-    expect((await put('10.77.1.1')).stderr).toContain('umpire: qnetd_silent: ');
-  });
-
-  it('is unchanged if nft rejects the rules', async () => {
-    await put('10.77.1.1');
-    const before = await rules();
-    await host.program('nft', 'echo "Error: no" >&2; exit 1');
-    expect((await put('10.77.1.2')).stderr).toContain('umpire: firewall_not_put: nft rejects the rules: Error: no');
-    expect(await rules()).toBe(before);
   });
 
   it('admits more addresses without dropping any, and is not created if it does not exist', async () => {

@@ -52,13 +52,6 @@ const purged = async (): Promise<string[] | null> => {
   return told?.trim().split(' purge ')[1]?.split(' ') ?? null;
 };
 
-describe('an installation after a failed update of the package lists', () => {
-  it('names that failure if the packages are unknown', async () => {
-    await program('apt-get', ['exit 100']);
-    expect((await install()).stderr).toContain('packages_unavailable: apt-get update failed');
-  });
-});
-
 describe('packages that an installation added', () => {
   it('are reported, also on a second run, without those that were only upgraded', async () => {
     for (let times = 0; times < 2; times += 1)

@@ -92,10 +92,10 @@ const outcomeOf = (table: Table, one: Case): Promise<Outcome> => {
 const expectRefusal = ({ exitCode, stdout, stderr }: ToolOutput, refusal: Refusal): void => {
   if (typeof refusal !== 'string')
     return expect([exitCode, stdout + stderr]).toEqual([refusal.exitCode, expect.stringContaining(refusal.says)]);
-  // The service reads the first such line.
-  const [, code, message] = /^umpire: ([a-z_]+): (.{1,300})$/m.exec(stderr) ?? [];
-  const [expectedCode, words = ''] = refusal.split(': ');
-  expect([exitCode, code, message], stderr).toEqual([70, expectedCode, expect.stringContaining(words)]);
+  // A second such line would mean that the script went on after a refusal.
+  const said = [...stderr.matchAll(/^umpire: ([a-z_]+): (.{1,300})$/gm)].map((line) => line.slice(1));
+  const [code, words = ''] = refusal.split(': ');
+  expect([exitCode, said], stderr).toEqual([70, [[code, expect.stringContaining(words)]]]);
 };
 
 for (const table of TABLES)

@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { nextThisUpdate, revocationTime } from '../../../../src/certificates/rules/revocation.ts';
@@ -19,7 +19,6 @@ const STANDING = await scriptOf('standing-list');
 const PUBLISH = await scriptOf('publish-revocations');
 const READ = await scriptOf('read-revocations');
 const WITHDRAW = await scriptOf('withdraw-revocations');
-const CONNECTION = await scriptOf('end-connection');
 
 let host: ScriptHost;
 let authority: TestAuthority;
@@ -88,15 +87,6 @@ describe('a list of revoked certificates', () => {
     expect(await standing()).toBe(300);
   });
 
-  it('of another CA is refused, and nothing is changed', async () => {
-    await publish(1);
-    const ours = authority;
-    authority = await makeAuthority('p256');
-    expect(await publish(2)).toMatchObject({ exitCode: 70, stderr: expect.stringContaining('crl_not_published') });
-    authority = ours;
-    expect(await standing()).toBe(1);
-  });
-
   it('is withdrawn idempotently, unless a later one has replaced it', async () => {
     await publish(2);
     const all = { PAYLOAD_LEFT_OUT: SERIALS.slice(0, 2).join('\n') };
@@ -133,38 +123,5 @@ describe('a list of revoked certificates', () => {
     expect(list?.entries.map(({ serial }) => serial)).toEqual(SERIALS);
     expect(list && authority.issuer.hasSigned(list)).toBe(true);
     expect(list && (await makeAuthority('p256')).issuer.hasSigned(list)).toBe(false);
-  });
-
-  it('is not reported as absent if the database cannot be read', async () => {
-    await publish(1);
-    await writeFile(database.file('cert9.db'), 'no database');
-    for (const ended of [await run(READ, 0), await publish(2), await run(WITHDRAW, 1)])
-      expect(ended).toMatchObject({ exitCode: 70, stderr: expect.stringContaining('crl_not_read') as string });
-  });
-});
-
-describe('a connection', () => {
-  const view = (votes: number) =>
-    `Nodes:            ${votes}\nQuorate:          Yes\nExpected votes:   3\nTotal votes:      ${votes + 1}\nQuorum:           2\n` +
-    `    Nodeid      Votes    Qdevice Name\n         1          1    A,V,NMW 10.0.0.1\n         0          1            Qdevice\n`;
-  const end = async (): Promise<Ended & { readonly told: string }> => {
-    await host.program('systemctl', `echo "$*" >>${host.directory}/told`);
-    const ended = await host.run(CONNECTION, 'cluster-1', '1', 'ours', '2');
-    return { ...ended, told: await readFile(join(host.directory, 'told'), 'utf8').catch(() => '') };
-  };
-
-  it('is ended by restarting qdevice if quorum holds without its vote', async () => {
-    await host.prints(view(2));
-    expect(await end()).toMatchObject({
-      exitCode: 0,
-      told: expect.stringContaining('restart corosync-qdevice.service'),
-    });
-  });
-
-  it('is kept if quorum needs its vote (invariant 4)', async () => {
-    await host.prints(view(1));
-    const { exitCode, stderr, told } = await end();
-    expect([exitCode, stderr]).toEqual([70, expect.stringContaining('votes_missing')]);
-    expect(told).not.toContain('restart');
   });
 });

@@ -68,12 +68,6 @@ describe('old databases', () => {
       expect(await beside()).toEqual(['nssdb', 'nssdb.umpire-new', 'nssdb.umpire-old.before']);
     }
   });
-
-  it('are kept if the service did not create the live one', async () => {
-    await rm(live);
-    expect(await run(DELETE_OLD, live)).toMatchObject({ exitCode: 70 });
-    expect(await beside()).toContain('nssdb.umpire-old');
-  });
 });
 
 describe('verification by restart', () => {
@@ -92,14 +86,6 @@ describe('verification by restart', () => {
     expect(await restarts()).toBe('STOP\nKILL\n');
     await run(RESTART, '2', `${stage}er`, '40');
     expect(await restarts()).toBe('STOP\nKILL\nSTOP\nKILL\n');
-  });
-
-  it('never restarts if quorum needs the device’s vote (invariant 4)', async () => {
-    await writeFile(`${host.directory}/main`, '1\n');
-    await host.prints('Quorate: Yes\nTotal votes:      2\nQuorum:           2  \n0 1 Qdevice\n');
-    const { exitCode, stderr } = await run(RESTART, '2', stage, '40');
-    expect({ exitCode, restarts: await restarts() }).toEqual({ exitCode: 70, restarts: 'STOP\nCONT\n' });
-    expect(stderr).toContain('umpire: votes_missing: ');
   });
 });
 

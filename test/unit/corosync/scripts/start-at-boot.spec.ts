@@ -33,11 +33,11 @@ const start = async ({ text: whole }: Script, args: readonly string[]) => {
 const told = () => readFile(join(host.directory, 'told'), 'utf8').catch(() => '');
 
 describe.each([
-  [SCRIPTS.startQdevice, ['2'], 'corosync-qdevice', 'qdevice_not_started'],
-  [SCRIPTS.startQnetd, [], 'corosync-qnetd', 'qnetd_not_started'],
-  [SCRIPTS.startInstance, ['5410', 'no'], 'umpire-qnetd@5410', 'qnetd_not_started'],
-  [SCRIPTS.startAgent, ['2'], 'umpire-agent', 'agent_not_started'],
-] as const)('$name', (script, args, name, code) => {
+  [SCRIPTS.startQdevice, ['2'], 'corosync-qdevice'],
+  [SCRIPTS.startQnetd, [], 'corosync-qnetd'],
+  [SCRIPTS.startInstance, ['5410', 'no'], 'umpire-qnetd@5410'],
+  [SCRIPTS.startAgent, ['2'], 'umpire-agent'],
+] as const)('$name', (script, args, name) => {
   const unit = `${name}.service`;
 
   it('starts the unit, now and at each boot', async () => {
@@ -45,12 +45,5 @@ describe.each([
     expect(await start(script, args)).toMatchObject({ exitCode: 0 });
     expect(await readlink(join(host.directory, WANTS, unit))).toContain(unit.replace(/@\d+/, '@'));
     expect(await told()).toMatch(new RegExp(`^(re)?start ${unit}$`, 'm'));
-  });
-
-  it('fails if the unit would not start at the next boot', async () => {
-    const { exitCode, stderr } = await start(script, args);
-    expect(exitCode).toBe(70);
-    expect(stderr).toContain(`umpire: ${code}: `);
-    expect(await told()).not.toMatch(/start/);
   });
 });

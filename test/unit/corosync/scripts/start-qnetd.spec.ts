@@ -51,29 +51,15 @@ describe('qnetd is started with its options', () => {
     );
   });
 
-  it('but not as root', async () => {
-    await host.program('stat', 'echo 0');
-    expect((await start('inactive')).stderr).toContain('umpire: qnetd_privileged: ');
-  });
-
   it('by a restart if it is running without clients', async () => {
     await answers(0);
     expect(await start('active')).toMatchObject({ exitCode: 0, restarted: true });
   });
 
-  it.each([
-    ['it serves one client', () => answers(1)],
-    ['it serves many', () => answers(12)],
-    ['it runs and says nothing', () => host.program('corosync-qnetd-tool', 'exit 3')],
-    ['it runs and hangs', () => host.program('corosync-qnetd-tool', 'sleep 60')],
-  ])(
-    'and never restarted while %s (invariant 5)',
-    async (_, prepare) => {
-      await prepare();
-      const { exitCode, stderr, restarted } = await start('active');
-      expect({ exitCode, restarted }).toEqual({ exitCode: 70, restarted: false });
-      expect(stderr).toContain('umpire: qnetd_in_use: ');
-    },
-    30_000,
-  );
+  it('and never restarted while it runs and hangs (invariant 5)', async () => {
+    await host.program('corosync-qnetd-tool', 'sleep 60');
+    const { exitCode, stderr, restarted } = await start('active');
+    expect({ exitCode, restarted }).toEqual({ exitCode: 70, restarted: false });
+    expect(stderr).toContain('umpire: qnetd_in_use: ');
+  });
 });

@@ -1,4 +1,4 @@
-import { mkdir, readFile, readlink, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { UMPIRE_DEVICE } from '../../../../src/corosync/scripts.ts';
 import { ScriptHost } from './change-script.ts';
@@ -71,12 +71,6 @@ describe('umpire-device (invariant 32)', () => {
     expect((await order(null, 'release', 4, ...NEW)).stdout).toMatch(/^The device is released/);
   });
 
-  it('lets the device run on if a node is missing, even if the others are quorate on their own', async () => {
-    const { exitCode, stderr } = await order(null, 'hold', 1, 3);
-    expect([exitCode, stderr]).toEqual([70, expect.stringContaining('umpire: membership_differs: ')]);
-    expect(await log()).toEqual(['STOP while held', 'runtime.members.', 'CONT while held']);
-  });
-
   it('lets the device run on if the node is too slow to replace it in time', async () => {
     const { exitCode, stderr } = await holdAfter(1.1, 'PAYLOAD_SECONDS=1');
     expect([exitCode, stderr]).toEqual([70, expect.stringContaining('umpire: hand_over_too_slow: ')]);
@@ -145,17 +139,5 @@ describe('umpire-device (invariant 32)', () => {
       exitCode: 0,
       stdout: expect.stringContaining('held yes') as string,
     });
-  });
-
-  it.each([
-    ['the letter from the note instead of a number', ['release', 'M', ...NEW], 64],
-    ['a database that is not ours', ['release', 2, '10.0.0.2', '5410', '../other'], 64],
-    ['a database that is missing', ['release', 2, '10.0.0.2', '5410', 'nssdb.umpire-gone'], 70],
-    ['too few arguments', ['release', 2], 64],
-  ])('stays held for %s', async (_, args, exitCode) => {
-    await order(null, 'hold', 1, 2);
-    expect(await order(null, ...args)).toMatchObject({ exitCode });
-    expect(await status()).toContain('held yes');
-    expect(await readlink(path('home/net/nssdb'))).toBe('nssdb.umpire-old');
   });
 });

@@ -2,7 +2,7 @@ import { clientLines } from '../../../../../src/changes/steps/qnetd/rules/client
 import { sha256 } from '../../../../../src/platform/crypto/digest.ts';
 import { world, type Condition } from '../../../votes/rules/worlds.ts';
 import { printQnetdList } from '../../tools/print-qnetd-tool.ts';
-import { active, all, enabled, fails, file, on, prints, UNITS, type Case, type Step } from './table.ts';
+import { active, all, enabled, ends, fails, file, on, prints, UNITS, type Case, type Step } from './table.ts';
 
 export const STOCK = 'corosync-qnetd.service';
 export const INSTANCE = 'umpire-qnetd@5410.service';
@@ -26,7 +26,8 @@ export const silent = on('corosync-qnetd-tool', '*', 'exit 3');
 export const CLIENT_CASES: readonly Case[] = [
   ['a client has gone since the service looked', 'clients_changed', lists(listFor({ nodeCount: 2, down: [2] }))],
   ['a node has lost sight of another', 'clients_changed', lists(listFor({ nodeCount: 2, partitions: [[1], [2]] }))],
-  ['qnetd does not list its clients', 'qnetd_in_use', silent],
+  // This refusal ends a subshell, so `clients_changed` follows. The service reads the first.
+  ['qnetd does not list its clients', ends(70, 'umpire: qnetd_in_use: '), silent],
 ];
 
 /** The firewall or the redirect of port 5410. */

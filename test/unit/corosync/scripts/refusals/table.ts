@@ -38,15 +38,11 @@ export interface Table {
 
 export const FENCE = 5;
 
-/** Runs a script that takes no fencing number. */
-export const read =
-  (script: Script, args: Args, payload?: Payload): Run =>
-  (host) =>
-    host.run({ ...script, text: traced(script.text).text }, args, payload);
-
 /** Runs a script as a job does. */
-export const change = (script: Script, args: Args = [], payload?: Payload): Run =>
-  read(script, ['cluster-1', FENCE, 'ours', ...args], payload);
+export const change =
+  (script: Script, args: Args = [], payload?: Payload): Run =>
+  (host) =>
+    host.run({ ...script, text: traced(script.text).text }, ['cluster-1', FENCE, 'ours', ...args], payload);
 
 export const installed =
   (path: string, { text }: Pick<Script, 'text'>): Step =>

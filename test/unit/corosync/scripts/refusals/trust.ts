@@ -60,6 +60,7 @@ const listFive = all(liveDatabase, await publish(5, [ONE]));
 const withdraw = (number: number, serial: SerialNumber): Run =>
   change(SCRIPTS.withdrawRevocations, [LIVE, Nickname.qnetCa, number], { PAYLOAD_LEFT_OUT: serial });
 const DAMAGED: Case = ['the database is damaged', 'crl_not_read', file(CERTIFICATES, 'no database')];
+const unreadableOnce = on('crlutil', '-L *', `[ -e ${STATE}/tried ] || { : >${STATE}/tried; exit 255; }`);
 const unreadableAfter = (pattern: string): Step =>
   all(
     on('crlutil', '-L *', `[ ! -e ${STATE}/unreadable ] || exit 255`),
@@ -161,6 +162,7 @@ const TABLES: readonly Table[] = [
     does: [CERTIFICATES],
     cases: [
       DAMAGED,
+      ['the database is unreadable for a moment', 'crl_not_read', unreadableOnce],
       ['the list cannot be written', 'crl_not_published: be written', fails('base64', '-d')],
       ['a later list lacks one of its certificates', 'crl_overtaken: already there', await publish(7, [ONE])],
       ['the list would drop a revocation', 'crl_overtaken: is there', nothing, { run: await publish(6, [TWO]) }],
