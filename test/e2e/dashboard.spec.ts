@@ -74,7 +74,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     rmSync(directory, { recursive: true });
   });
 
-  /** `npm test` looks at each page in the light theme only. */
+  /** Only `npm run test:all` looks at each page in more than the light theme. */
   const inspect = async (name: string, visitor = admin): Promise<void> =>
     void blemishes.push(...(await visitor.inspect(name, runsEverything ? LOOKS : LOOKS.slice(0, 1))));
   const here = (): string => admin.page.url().replace(URL, '');

@@ -10,7 +10,7 @@ import { refused } from './refusal.ts';
 import { codesOf, configsAt, describeWorld, stepsOf, watched } from './world.ts';
 
 /*
- * The life of one cluster, with the promises that `npm test` has to prove. The fault matrix runs every other kind of job; the demo,
+ * The life of one cluster, with the promises that CI has to prove. The fault matrix runs every other kind of job; the demo,
  * which runs before this suite, onboards clusters of two, three and four nodes.
  */
 

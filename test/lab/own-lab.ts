@@ -6,7 +6,7 @@ import { Lab, labObstacle } from './lab.ts';
 /**
  * A suite with a lab of its own, up before the first test and down after the last.
  * Where the machine cannot run a lab the suite is skipped, and its title says why.
- * @param options.quick whether `npm test` runs it, and not only `npm run test:all`
+ * @param options.quick whether CI runs it, and not only `npm run test:all`
  * @param body gets a function that returns the lab; to be called inside tests only
  */
 export function describeInOwnLab(

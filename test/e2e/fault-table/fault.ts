@@ -30,7 +30,7 @@ export type Act = (scene: Scene) => Promise<unknown>;
 /** A row of the table. */
 export interface Fault {
   readonly name: string;
-  /** Also run by `npm test`. */
+  /** Also run with `--quick`. */
   readonly quick?: boolean;
   readonly inject: Act;
   /** Undoes it by hand. It also runs after a row has failed, so that the next one starts from a healthy cluster. */
