@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startMailServer } from '../unit/platform/mail/mail-server.ts';
 import { CLUSTER_FAULTS } from './fault-table/cluster-faults.ts';
-import { EXPIRY, letQnetdFollowClock } from './fault-table/expiry.ts';
+import { EXPIRY } from './fault-table/expiry.ts';
 import type { Fault, Scene } from './fault-table/fault.ts';
 import { onboardFleet, shortenDelays } from './fault-table/fleet.ts';
 import { ARBITER_NAME, OnCall } from './fault-table/on-call.ts';
@@ -81,11 +81,5 @@ describeWorld('One cause is one incident, with one sentence and a command that e
     expect(opened).toEqual(opened.map(() => expect.objectContaining({ clusterId })));
   });
 
-  it(EXPIRY.name, { tags: tagsOf(EXPIRY) }, async () => {
-    const scene = sceneOf('pve');
-    const trial = new Trial(onCall, scene, [scene]);
-    await trial.untilWell();
-    await letQnetdFollowClock(scene);
-    await run(trial, EXPIRY);
-  });
+  it(EXPIRY.name, { tags: tagsOf(EXPIRY) }, () => run(new Trial(onCall, sceneOf('pve'), [sceneOf('pve')]), EXPIRY));
 });

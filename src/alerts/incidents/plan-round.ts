@@ -14,7 +14,7 @@ import { assessAlert, isQuorumRule, ownKeyOf, UMPIRE, type Subject } from './rul
 import { statusIn, statusOfAll } from './rules/cause-status.ts';
 import { keepsItsAlerts, placeAlert } from './rules/placement.ts';
 import type { CauseStatus } from './rules/review.ts';
-import { isTooEarly, mayBeOutdated, mayWorsen } from './rules/too-early.ts';
+import { isTooEarly, opensNoIncident } from './rules/too-early.ts';
 
 /** Alerts that go to the incident with one key. */
 export interface Move {
@@ -91,7 +91,7 @@ export class PlanRound {
     for (const [key, status] of fleetWide) statuses.set(key, status);
     const idOf = new Map(open.map(({ key, id }) => [key, id]));
     const moves = [...placed].flatMap(([key, own]): Move[] => {
-      if (!idOf.has(key) && own.every((alert) => mayWorsen(alert, now) || mayBeOutdated(alert, now))) return [];
+      if (!idOf.has(key) && own.every((alert) => opensNoIncident(alert, now))) return [];
       const [first, ...others] = own.filter(({ incidentId }) => incidentId === null || incidentId !== idOf.get(key));
       const assessment = first && openingAssessment(key, first, statuses.get(key), evidence);
       return first && assessment ? [{ key, alerts: [first, ...others], assessment }] : [];
