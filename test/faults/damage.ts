@@ -11,9 +11,12 @@ export const OWN_QNETD = 'umpire-qnetd@5410.service';
 
 const linkOf = (unit: string): string => `/etc/systemd/system/multi-user.target.wants/${unit}`;
 
+/** qnetd 3.0.3 can crash if the devices of a cluster are stopped while they connect, and all lanes share one qnetd. */
+const UNTIL_VOTING = `timeout 20 sh -c 'until corosync-qdevice-tool -sv | grep -q "Yes (cast vote)"; do sleep 0.1; done'`;
+
 export const stopped = (unit: string): Damage => ({
   cause: `systemctl stop ${unit}`,
-  repair: `systemctl reset-failed; systemctl start ${unit}`,
+  repair: `systemctl reset-failed; systemctl start ${unit}${unit === DEVICE ? ` && ${UNTIL_VOTING}` : ''}`,
 });
 
 /** `systemctl disable` and `enable` would also change the SysV links. */

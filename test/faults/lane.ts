@@ -19,7 +19,7 @@ import { snapshotOf, type Snapshot } from './snapshot.ts';
 /** The sampler starts a new file after this many trials, because its record is always read in full. */
 const TRIALS_PER_RECORD = 8;
 /** The service treats a new qnetd as flapping for ten seconds, or for a minute if systemd had to restart it. */
-const SETTLES_MS = 75_000;
+export const SETTLES_MS = 75_000;
 /** The lab's network is private, so a lane's service can listen on this port plus its cluster's number. */
 const FIRST_PORT = 8_750;
 

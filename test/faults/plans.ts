@@ -1,7 +1,7 @@
 import { until } from '../lab/waiting.ts';
 import { partOf, type KindPlan } from './cell.ts';
 import { KINDS, type JobKindRow } from './kinds.ts';
-import type { Lane } from './lane.ts';
+import { SETTLES_MS, type Lane } from './lane.ts';
 
 /** The steps of these kinds of jobs on every shape among these lanes, as their services plan them. */
 export const plansOf = async (
@@ -27,7 +27,7 @@ const plansOn = async (lane: Lane, kinds: readonly string[]): Promise<KindPlan[]
   return plans;
 };
 
-const PATIENCE = { withinMs: 30_000, everyMs: 2_000 };
+const PATIENCE = { withinMs: SETTLES_MS, everyMs: 2_000 };
 
 interface DryRun {
   readonly findings: readonly object[];
@@ -37,7 +37,6 @@ interface DryRun {
 const planOf = async (lane: Lane, row: JobKindRow): Promise<KindPlan> => {
   await lane.service();
   const dryRun = async () => lane.client.post<DryRun>('/v1/jobs', { ...(await lane.jobOf(row)), dryRun: true });
-  // A qnetd that a repair has started counts as flapping for some seconds.
   await until('there is a plan', async () => (await dryRun()).steps.length > 0, PATIENCE).catch(() => undefined);
   const { steps, findings } = await dryRun();
   if (steps.length === 0) throw new Error(`no step of ${row.kind} on ${lane.name}: ${JSON.stringify(findings)}`);
