@@ -58,7 +58,6 @@ const runVitest = async (suite: string, lab: Lab): Promise<boolean> => {
       NODE_COMPILE_CACHE: COMPILE_CACHE,
       UMPIRE_LAB: lab.paths.lab,
       UMPIRE_LAB_RELEASE: release ?? '',
-      UMPIRE_BESIDE_OTHERS: suites.length > 1 ? 'yes' : undefined,
     },
   });
   using _ = addAbortListener(stop.signal, () => child.pid && process.kill(-child.pid, 'SIGKILL'));

@@ -45,8 +45,6 @@ const HEALED_MS = 120_000;
 /** A notice is sent as soon as its alert is on record. */
 const NOTICE_S = 3;
 const EVERY_MS = 400;
-/** The time limits are for an idle machine (`npm run e2e -- situations`). Alongside other suites they are three times as long. */
-const PATIENCE = process.env['UMPIRE_BESIDE_OTHERS'] === undefined ? 1 : 3;
 
 const secondsFrom = (begun: number, end = performance.now()): number => Math.round((end - begun) / 100) / 10;
 
@@ -108,7 +106,7 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
   /** Polls until everything is reported, or gives up. */
   const told = async (situation: Situation) => {
     const isFact = performance.now();
-    const end = isFact + situation.withinS * PATIENCE * 1_000 + GRACE_MS;
+    const end = isFact + situation.withinS * 1_000 + GRACE_MS;
     let stateS: number | null = null;
     let alertS: number | null = null;
     for (;;) {
@@ -126,14 +124,12 @@ describeWorld('The vote is reported correctly', { env: { UMPIRE_WEBHOOK_ALLOW: '
   };
 
   const meet = async (situation: Situation): Promise<void> => {
-    const { fact, advice, heal } = situation;
-    const withinS = situation.withinS * PATIENCE;
+    const { fact, advice, heal, withinS } = situation;
     let seen: Omit<Measured, 'healedS'> | undefined;
     try {
       const begun = performance.now();
       await situation.cause(scene);
-      if (fact)
-        await until('the cause has taken effect', () => fact(scene), { withinMs: FACT_MS * PATIENCE, everyMs: 500 });
+      if (fact) await until('the cause has taken effect', () => fact(scene), { withinMs: FACT_MS, everyMs: 500 });
       const factS = secondsFrom(begun);
       const { last, stateS, alertS, noticeS } = await told(situation);
       seen = {

@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { CERTIFICATES } from './certificates.ts';
 import { FAILURES } from './failures.ts';
 import { JOBS } from './jobs.ts';
@@ -19,4 +20,5 @@ const nodesOf = (suite: string): number =>
   (WORLDS[suite]?.clusters ?? []).reduce((sum, cluster) => sum + Number(cluster.split(':')[1]), 0);
 
 /** How many processor cores a suite keeps busy. It mostly waits for daemons: measured were 0.25 with two nodes, and 0.6 with ten. */
-export const coresOf = (suite: string): number => 0.19 + 0.035 * nodesOf(suite);
+export const coresOf = (suite: string): number =>
+  WORLDS[suite]?.runsAlone ? availableParallelism() : 0.19 + 0.035 * nodesOf(suite);

@@ -12,6 +12,8 @@ export interface WorldPlan {
   readonly minutes: number;
   /** Whether CI runs it: it proves a promise, or is the one suite for a kind of host or route. */
   readonly isQuick?: true;
+  /** Whether it needs the machine to itself, because it tests how soon something happens. */
+  readonly runsAlone?: true;
 }
 
 export type Worlds = Readonly<Record<string, WorldPlan>>;
