@@ -11,7 +11,7 @@ import { AdviceInterceptor } from './changes/advice/advice.interceptor.ts';
 import type { Clock } from './kernel/time.ts';
 import { ENTITIES } from './entities.ts';
 import { SystemClock } from './platform/clock/clock.ts';
-import { WorkerLoops } from './platform/clock/worker-loops.ts';
+import { Loops } from './platform/clock/loops.ts';
 import type { Config } from './platform/config/config.ts';
 import type { Secret } from './platform/crypto/secret.ts';
 import { lockDirectory } from './platform/database/directory-lock.ts';
@@ -30,6 +30,7 @@ import { newJob, newJobOfKinds } from './changes/engine/records/job-requests.sch
 /** Dependencies that tests replace. */
 export interface Overrides {
   readonly clock?: Clock;
+  readonly loops?: Loops;
   readonly ssh?: Ssh;
   readonly log?: DestinationStream;
 }
@@ -55,14 +56,14 @@ const LAST_ANSWERS_MS = 3_000;
 export const createApp = async (config: Config, overrides: Overrides = {}): Promise<Umpire> => {
   // Closes everything again if the start fails.
   await using opened = new AsyncDisposableStack();
-  const { clock = new SystemClock(), log = openLog() } = overrides;
+  const { clock = new SystemClock(), loops = new Loops(config), log = openLog() } = overrides;
   const ssh = overrides.ssh ?? opened.use(new PacedSsh(new Ssh2Connector(clock)));
   if (config.databaseUrl === null) opened.adopt(lockDirectory(config.dataDirectory), (lock) => lock.release());
   const { dataDirectory, databaseUrl: url } = config;
   const database = await openDatabase({ url, dataDirectory, entities: ENTITIES, migrations: MIGRATIONS });
   opened.adopt(database, () => database.close());
   const { keyring, warning } = await sealingKey(config.kekFile, database);
-  const surroundings = { config, clock, database, keyring, ssh };
+  const surroundings = { config, clock, loops, database, keyring, ssh };
   const logger = new Log(log);
   const options = { logger, bodyParser: false, abortOnError: false };
   const app = await NestFactory.create<NestExpressApplication>(AppModule.for(surroundings), options);
@@ -77,7 +78,7 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
     detailedSchemas: () => new Map([[newJob, newJobOfKinds(app.get(JobKinds).all())]]),
   });
   await app.init();
-  if (config.role !== 'api') app.get(WorkerLoops).start();
+  loops.startWorkerLoops();
   const madeToken = config.role === 'worker' ? null : await app.get(BootToken).ensure(config.adminToken);
   const running = opened.move();
   return { app, madeToken, listen: () => listen(app, config, running), close: () => running.disposeAsync() };
@@ -99,7 +100,7 @@ const closeApp = async (app: NestExpressApplication): Promise<void> => {
   const server = app.getHttpServer();
   const timer = setInterval(() => server.closeAllConnections(), LAST_ANSWERS_MS);
   try {
-    await app.get(WorkerLoops).stop();
+    await app.get(Loops).stopWorkerLoops();
     await app.close();
   } finally {
     clearInterval(timer);

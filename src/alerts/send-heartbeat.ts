@@ -7,7 +7,8 @@ import {
 } from '@nestjs/common';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
+import { Loops } from '../platform/clock/loops.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import type { HeartbeatConfig } from '../platform/config/heartbeat-config.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
@@ -28,7 +29,7 @@ const SHORTEST_INTERVAL = 0.8;
 @Injectable()
 export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationShutdown {
   private readonly log = new Logger('heartbeat');
-  private loop: Repeat | null = null;
+  private readonly loop: Repeat;
   private problem: string | null = null;
 
   constructor(
@@ -37,19 +38,20 @@ export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationS
     private readonly alerts: WatchAlerts,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
-  ) {}
-
-  onApplicationBootstrap(): void {
-    const { heartbeat, role } = this.config;
-    if (heartbeat === null || role === 'api') return;
-    const run = async (signal: AbortSignal): Promise<void> => this.note(await this.attempt(heartbeat, signal), signal);
-    this.loop = new Repeat({ everyMs: heartbeat.everyMs, what: 'sending the heartbeat', log: this.log, run });
-    this.loop.start();
-    void this.loop.now();
+    loops: Loops,
+  ) {
+    this.loop = loops.add('send-heartbeat', async (signal) => {
+      if (config.heartbeat) this.note(await this.attempt(config.heartbeat, signal), signal);
+    });
   }
 
-  async beforeApplicationShutdown(): Promise<void> {
-    await this.loop?.stop();
+  onApplicationBootstrap(): void {
+    this.loop.start();
+    if (this.loop.runsHere) void this.loop.now();
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.loop.stop();
   }
 
   private async attempt(heartbeat: HeartbeatConfig, signal: AbortSignal): Promise<string | null> {

@@ -1,9 +1,9 @@
-import { Inject, Injectable, Logger } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { hasElapsed } from '../kernel/clock-change.ts';
-import { SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
+import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
-import { WorkerLoops } from '../platform/clock/worker-loops.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { AlertSource } from './alert-source.ts';
@@ -19,11 +19,6 @@ import { RegisteredClustersSource } from './sources/registered-clusters.ts';
 import { UnwatchedSource } from './sources/unwatched.ts';
 import { VotesSource } from './sources/votes.ts';
 
-const EVERY_MS = 2 * SECOND_MS;
-/** A new alert waits this long for its first message. */
-const INCIDENTS_EVERY_MS = SECOND_MS;
-/** With thousands of alerts a round takes seconds. Rounds without a pause would starve the readings that end those alerts. */
-const INCIDENTS_SHARE = 0.2;
 const BATCH = 500;
 /** On SQLite, subjects evaluated side by side share a commit. On PostgreSQL each takes a connection from everyone else. */
 const SIDE_BY_SIDE = 8;
@@ -31,10 +26,6 @@ const SIDE_BY_SIDE = 8;
 /** Evaluates the alert rules for every subject that is due, and groups the alerts into incidents, in each worker process. */
 @Injectable()
 export class WatchAlerts {
-  private readonly log = new Logger('alerts');
-  /** One for each source, so that a slow source does not hold up the others. */
-  private readonly loops: readonly Repeat[];
-  private readonly incidentsLoop: Repeat;
   private votesEvaluatedAt = performance.now();
 
   constructor(
@@ -51,47 +42,26 @@ export class WatchAlerts {
     private readonly evaluate: EvaluateSubject,
     incidents: UpdateIncidents,
     @Inject(CLOCK) private readonly clock: Clock,
-    private readonly workerLoops: WorkerLoops,
+    private readonly loops: Loops,
   ) {
     const sources = [votes, registered, instances, jobs, certificates, conformance, disks, ownTls, unwatched];
-    this.loops = sources.map((source) => this.loopOver(source));
-    this.incidentsLoop = workerLoops.add({
-      everyMs: INCIDENTS_EVERY_MS,
-      maxShare: INCIDENTS_SHARE,
-      what: 'updating incidents',
-      log: this.log,
-      run: () => incidents.run(),
-    });
+    // One loop for each source, so that a slow source does not hold up the others.
+    for (const source of sources) this.loopOver(source);
+    loops.add('update-incidents', () => incidents.run());
   }
 
   get msSinceVotesWereEvaluated(): number {
     return performance.now() - this.votesEvaluatedAt;
   }
 
-  async stop(): Promise<void> {
-    await Promise.all([...this.loops, this.incidentsLoop].map((loop) => loop.stop()));
-  }
-
-  /** Evaluates all sources that are due, or waits for the evaluation that is under way. Never rejects. */
-  async evaluateDue(): Promise<void> {
-    await Promise.all(this.loops.map((loop) => loop.now()));
-    await this.incidentsLoop.again();
-  }
-
-  private loopOver(source: AlertSource): Repeat {
+  private loopOver(source: AlertSource): void {
     let last: Instant | null = null;
-    const loop: Repeat = this.workerLoops.add({
-      everyMs: EVERY_MS,
-      what: 'evaluating the alert rules',
-      log: this.log,
-      run: async () => {
-        const now = this.clock.now();
-        if (last !== null && !hasElapsed(last, source.everyMs, now)) return;
-        last = now;
-        while (await this.evaluateBatch(source, loop));
-      },
+    const loop: Repeat = this.loops.add('evaluate-alerts', async () => {
+      const now = this.clock.now();
+      if (last !== null && !hasElapsed(last, source.everyMs, now)) return;
+      last = now;
+      while (await this.evaluateBatch(source, loop));
     });
-    return loop;
   }
 
   /** @returns whether more subjects may be due */

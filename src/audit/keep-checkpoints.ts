@@ -1,8 +1,8 @@
 import { Inject, Injectable, Logger } from '@nestjs/common';
 import { hasElapsed } from '../kernel/clock-change.ts';
-import { HOUR_MS, SECOND_MS, type Clock } from '../kernel/time.ts';
+import { HOUR_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { WorkerLoops } from '../platform/clock/worker-loops.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { isUniqueViolation } from '../platform/database/constraint.ts';
@@ -44,14 +44,9 @@ export class KeepCheckpoints {
     private readonly recheck: RecheckLog,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    loops.add({
-      everyMs: SECOND_MS,
-      what: 'storing audit checkpoints',
-      log: this.log,
-      run: () => this.runAndReport(),
-    });
+    loops.add('store-checkpoints', () => this.runAndReport());
   }
 
   onStored(listener: CheckpointListener): void {

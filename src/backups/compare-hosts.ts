@@ -1,4 +1,4 @@
-import { Inject, Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { LeaseKeeper } from '../changes/engine/hosts/lease-keeper.ts';
 import { Leases } from '../changes/engine/hosts/leases.ts';
@@ -9,11 +9,10 @@ import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { SECOND_MS, type Clock } from '../kernel/time.ts';
+import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
-import { WorkerLoops } from '../platform/clock/worker-loops.ts';
-import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
 import { WatchVotes } from '../votes/watch-votes.ts';
 import { AdoptArbiters, type AdoptedArbiter, type Comparison } from './adopt-arbiters.ts';
@@ -52,20 +51,14 @@ export class CompareHosts implements OnApplicationBootstrap {
     private readonly leases: Leases,
     private readonly votes: WatchVotes,
     private readonly audit: AuditStore,
-    @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    this.repeat = loops.add({
-      everyMs: 10 * SECOND_MS,
-      what: 'comparing the hosts with the restored database',
-      log: new Logger('backups'),
-      run: (stop) => this.compareIfDue(stop),
-    });
+    this.repeat = loops.add('compare-restored-hosts', (stop) => this.compareIfDue(stop));
   }
 
   onApplicationBootstrap(): void {
-    this.isWorking = this.config.role !== 'api';
+    this.isWorking = this.repeat.runsHere;
     this.wake();
   }
 

@@ -1,7 +1,6 @@
 import {
   Inject,
   Injectable,
-  Logger,
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
   type OnModuleInit,
@@ -20,7 +19,8 @@ import { THE_SERVICE } from '../kernel/actor.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { MINUTE_MS, SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
+import { Loops } from '../platform/clock/loops.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { ConnectionPool } from '../votes/connection-pool.ts';
@@ -44,12 +44,7 @@ type Which = 'all' | 'watched';
  */
 @Injectable()
 export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: 5 * SECOND_MS,
-    what: 'marking the history on the arbiters',
-    log: new Logger('backups'),
-    run: (stop) => this.markAll(AbortSignal.any([stop, AbortSignal.timeout(PATIENTLY_MS)]), 'watched'),
-  });
+  private readonly repeat: Repeat;
   /** By the id of the arbiter: the mark that it has, and when to try one again that did not answer. */
   private readonly marks = new Map<string, string>();
   private readonly notBefore = new Map<string, number>();
@@ -69,7 +64,11 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
     @Inject(CONFIG) private readonly config: Config,
     reach: ReachHosts,
     @Inject(CLOCK) clock: Clock,
+    loops: Loops,
   ) {
+    this.repeat = loops.add('mark-history', (stop) =>
+      this.markAll(AbortSignal.any([stop, AbortSignal.timeout(PATIENTLY_MS)]), 'watched'),
+    );
     this.connections = new ConnectionPool((host) => reach.connections([host]), clock, MINUTE_MS);
   }
 
@@ -81,17 +80,13 @@ export class HistoryMarks implements OnModuleInit, OnApplicationBootstrap, Befor
   }
 
   onApplicationBootstrap(): void {
-    if (this.isMarking) this.repeat.start();
+    this.repeat.start();
   }
 
   async beforeApplicationShutdown(): Promise<void> {
     await this.repeat.stop();
-    if (this.isMarking) await this.markAll(AbortSignal.timeout(BRIEFLY_MS), 'all').catch(() => undefined);
+    if (this.repeat.runsHere) await this.markAll(AbortSignal.timeout(BRIEFLY_MS), 'all').catch(() => undefined);
     await this.connections.closeAll();
-  }
-
-  private get isMarking(): boolean {
-    return this.config.startFrozen !== 'no' && this.config.role !== 'api';
   }
 
   private async markAll(until: AbortSignal, which: Which): Promise<void> {

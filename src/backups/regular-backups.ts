@@ -10,9 +10,10 @@ import {
 import { AuditStore } from '../audit/audit.store.ts';
 import { isTrusted } from '../kernel/clock-change.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { HOUR_MS, MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
+import { HOUR_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
+import { Loops } from '../platform/clock/loops.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { Metrics } from '../platform/metrics/metrics.ts';
@@ -30,12 +31,7 @@ import {
 @Injectable()
 export class RegularBackups implements OnApplicationBootstrap, BeforeApplicationShutdown {
   private readonly log = new Logger('backups');
-  private readonly repeat = new Repeat({
-    everyMs: MINUTE_MS,
-    what: 'making a backup',
-    log: this.log,
-    run: () => this.run(),
-  });
+  private readonly repeat: Repeat;
   private dueAt = Infinity;
   /** Backups that were made while the clock was ahead. They are older than their names say, even once that time has come. */
   private readonly misdated = new Set<string>();
@@ -46,7 +42,10 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     private readonly metrics: Metrics,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
+    loops: Loops,
+  ) {
+    this.repeat = loops.add('make-backups', () => this.run());
+  }
 
   onApplicationBootstrap(): void {
     const overdueS = (): number => Math.max(0, this.clock.now() - this.dueAt) / SECOND_MS;
@@ -57,19 +56,14 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
         this.set(overdueS());
       },
     });
-    if (this.config.backups === null || this.config.role === 'api') return;
+    if (!this.repeat.runsHere) return;
     this.dueAt = this.clock.now();
     this.repeat.start();
-    void this.backUpIfDue();
+    void this.repeat.again();
   }
 
   beforeApplicationShutdown(): Promise<void> {
     return this.repeat.stop();
-  }
-
-  /** Never rejects. */
-  backUpIfDue(): Promise<void> {
-    return this.repeat.again();
   }
 
   async status(): Promise<{ everyHours: number | null; lastAt: Instant | null }> {

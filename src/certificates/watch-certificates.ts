@@ -1,8 +1,8 @@
-import { Inject, Injectable, Logger } from '@nestjs/common';
-import { MINUTE_MS, type Clock } from '../kernel/time.ts';
+import { Inject, Injectable } from '@nestjs/common';
+import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
-import { WorkerLoops } from '../platform/clock/worker-loops.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { RecordExpiry } from './record-expiry.ts';
 import { ScanHost } from './scan-host.ts';
@@ -25,24 +25,15 @@ export class WatchCertificates {
     private readonly scan: ScanHost,
     private readonly expiry: RecordExpiry,
     @Inject(CLOCK) private readonly clock: Clock,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    this.repeat = loops.add({
-      everyMs: MINUTE_MS,
-      what: 'checking the certificates on hosts',
-      log: new Logger('certificates'),
-      run: (signal) => this.run(signal),
-    });
+    this.repeat = loops.add('scan-certificates', (signal) => this.run(signal));
   }
 
   /** Queues the hosts that a job changed for the next scan. */
   async afterJob(about: { readonly clusterId: string | null; readonly arbiterId: string }): Promise<void> {
     for (const scanned of await this.sightings.hostsOf(this.database.read, about))
       this.changed.set(scanned.host.id, scanned);
-  }
-
-  scanNow(): Promise<void> {
-    return this.repeat.now();
   }
 
   private async run(signal: AbortSignal): Promise<void> {

@@ -1,12 +1,12 @@
-import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { MINUTE_MS, type Clock } from '../kernel/time.ts';
+import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
-import { WorkerLoops } from '../platform/clock/worker-loops.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { Watchers } from '../votes/watchers/watchers.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
@@ -35,14 +35,9 @@ export class WatchConformance implements OnModuleInit {
     private readonly clusters: ClustersStore,
     private readonly watchers: Watchers,
     @Inject(CLOCK) private readonly clock: Clock,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    this.repeat = loops.add({
-      everyMs: MINUTE_MS,
-      what: 'checking conformance',
-      log: new Logger('conformance'),
-      run: (signal) => this.run(signal),
-    });
+    this.repeat = loops.add('check-conformance', (signal) => this.run(signal));
   }
 
   onModuleInit(): void {
@@ -51,16 +46,12 @@ export class WatchConformance implements OnModuleInit {
       source.listen((arbiterId) => this.afterJob({ arbiterId, clusterId: null }));
   }
 
-  /** Runs now, or waits for the current run. Never rejects: a subject whose check failed stays due. */
-  checkDue(): Promise<void> {
-    return this.repeat.now();
-  }
-
   private afterJob({ clusterId, arbiterId }: Pick<Job, 'clusterId' | 'arbiterId'>): void {
     this.soon.set(arbiterId, { kind: 'arbiter', id: arbiterId });
     if (clusterId !== null) this.soon.set(clusterId, { kind: 'cluster', id: clusterId });
   }
 
+  /** A subject whose check failed stays due. */
   private async run(signal: AbortSignal): Promise<void> {
     await this.database.write((tx) => this.results.prune(tx));
     await this.repeat.each(await this.due(), CONCURRENT, async (subject) => {

@@ -1,4 +1,4 @@
-import { Inject, Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
+import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { refuseServers, ServerCertificates } from '../changes/steps/former-hosts/server-certificates.ts';
 import { HostWork, type Visit } from '../changes/engine/hosts/host-work.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
@@ -10,10 +10,8 @@ import { awaitsNewHost } from '../inventory/arbiters/rules/former-host.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { HostRefusal } from '../inventory/hosts/host-session.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { MINUTE_MS } from '../kernel/time.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
-import { WorkerLoops } from '../platform/clock/worker-loops.ts';
-import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { SshFailure } from '../platform/ssh/ssh-failure.ts';
 
@@ -33,21 +31,14 @@ export class RefuseOldHosts implements OnApplicationBootstrap {
     private readonly servers: ServerCertificates,
     private readonly work: HostWork,
     private readonly ends: JobEnds,
-    @Inject(CONFIG) private readonly config: Config,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    this.repeat = loops.add({
-      everyMs: MINUTE_MS,
-      what: 'making nodes refuse the old hosts of arbiters',
-      log: new Logger('failover'),
-      run: (signal) => this.run(signal),
-    });
+    this.repeat = loops.add('refuse-old-hosts', (signal) => this.run(signal));
   }
 
   onApplicationBootstrap(): void {
-    if (this.config.role === 'api') return;
     this.ends.listen(({ kind }) => {
-      if (kind === 'prepare-arbiter') void this.repeat.again();
+      if (kind === 'prepare-arbiter') void this.repeat.wake();
     });
   }
 

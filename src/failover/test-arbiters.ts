@@ -1,10 +1,4 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { isInFuture } from '../kernel/clock-change.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
@@ -22,7 +16,7 @@ import { MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { localRecurrence } from '../platform/clock/cron.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
-import { WorkerLoops } from '../platform/clock/worker-loops.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { ConnectionPool } from '../votes/connection-pool.ts';
@@ -70,38 +64,28 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly freezes: FreezeStore,
     private readonly watchers: Watchers,
     reach: ReachHosts,
-    @Inject(CONFIG) private readonly config: Config,
+    @Inject(CONFIG) config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    this.repeat = loops.add({
-      everyMs: MINUTE_MS,
-      what: 'testing the arbiters',
-      log: new Logger('failover'),
-      run: (signal) => this.run(signal),
-    });
+    this.repeat = loops.add('test-arbiters', (signal) => this.run(signal));
     this.schedule = config.arbiterTestsCron === null ? null : localRecurrence(config.arbiterTestsCron);
     this.startedAt = clock.now();
     this.standbys = new ConnectionPool((host) => reach.connections([host]), clock, MINUTE_MS);
   }
 
   onApplicationBootstrap(): void {
-    if (this.config.role === 'api') return;
+    if (!this.repeat.runsHere) return;
     this.ends.listen((job) => {
       if (!isTestKind(job.kind)) return;
       this.ended.push(job);
-      void this.testDue();
+      void this.repeat.again();
     });
   }
 
   async beforeApplicationShutdown(): Promise<void> {
     await this.routine.ended();
     await this.standbys.closeAll();
-  }
-
-  /** Never rejects. */
-  testDue(): Promise<void> {
-    return this.repeat.again();
   }
 
   private async run(stop: AbortSignal): Promise<void> {

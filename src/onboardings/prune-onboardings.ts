@@ -1,8 +1,8 @@
-import { Inject, Injectable, Logger } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { isTrusted } from '../kernel/clock-change.ts';
-import { DAY_MS, HOUR_MS, plus, type Clock } from '../kernel/time.ts';
+import { DAY_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { WorkerLoops } from '../platform/clock/worker-loops.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
@@ -17,17 +17,12 @@ export class PruneOnboardings {
     private readonly store: OnboardingsStore,
     private readonly read: ReadOnboarding,
     @Inject(CLOCK) private readonly clock: Clock,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    loops.add({
-      everyMs: HOUR_MS,
-      what: 'deleting old onboardings',
-      log: new Logger('onboardings'),
-      run: () => this.run(),
-    });
+    loops.add('prune-onboardings', () => this.run());
   }
 
-  async run(): Promise<void> {
+  private async run(): Promise<void> {
     if (!isTrusted(this.clock)) return;
     const before = plus(this.clock.now(), -RETENTION_MS);
     for (const onboarding of await this.store.createdBefore(this.database.read, before)) {

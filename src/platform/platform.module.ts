@@ -1,7 +1,7 @@
 import { Global, Module, type DynamicModule } from '@nestjs/common';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from './clock/clock.ts';
-import { WorkerLoops } from './clock/worker-loops.ts';
+import { Loops } from './clock/loops.ts';
 import { CONFIG, type Config } from './config/config.ts';
 import { Keyring } from './crypto/kek.ts';
 import { Database } from './database/database.ts';
@@ -17,6 +17,7 @@ import { WebhookTargets } from './webhook/webhook-target.ts';
 export interface PlatformDependencies {
   readonly config: Config;
   readonly clock: Clock;
+  readonly loops: Loops;
   readonly database: Database;
   readonly keyring: Keyring;
   readonly ssh: Ssh;
@@ -26,13 +27,14 @@ export interface PlatformDependencies {
 @Global()
 @Module({})
 export class PlatformModule {
-  static for({ config, clock, database, keyring, ssh }: PlatformDependencies): DynamicModule {
+  static for({ config, clock, loops, database, keyring, ssh }: PlatformDependencies): DynamicModule {
     return {
       module: PlatformModule,
       providers: [
         { provide: Database, useValue: database },
         { provide: CONFIG, useValue: config },
         { provide: CLOCK, useValue: clock },
+        { provide: Loops, useValue: loops },
         { provide: Keyring, useValue: keyring },
         { provide: WebhookTargets, useValue: new WebhookTargets(config.webhookAllow) },
         { provide: WebhookSender, useValue: new WebhookSender() },
@@ -40,7 +42,6 @@ export class PlatformModule {
         { provide: SSH, useFactory: (metrics: Metrics) => new MeasuredSsh(ssh, metrics), inject: [Metrics] },
         Metrics,
         EventStreams,
-        WorkerLoops,
       ],
       exports: [
         Database,
@@ -53,7 +54,7 @@ export class PlatformModule {
         Mailer,
         Metrics,
         EventStreams,
-        WorkerLoops,
+        Loops,
       ],
     };
   }

@@ -9,6 +9,7 @@ import { DAY_MS, MINUTE_MS, plus, type Clock, type Instant } from '../kernel/tim
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { WorkQueue } from '../platform/queue/queue.ts';
@@ -63,6 +64,7 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
     private readonly queue: WorkQueue,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
+    private readonly loops: Loops,
   ) {
     this.retiringSince = plus(clock.now(), -DAY_MS);
   }
@@ -77,12 +79,14 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
     this.ends.listen((job) => void this.afterJob(job.clusterId ?? job.instanceId ?? ''));
     this.restored.listen(async (tx, targetId) => {
       await this.renewals.recheck(tx, targetId, this.clock.now());
-      tx.afterCommit(() => void this.queue.wake(WATCH, FLEET).catch((thrown: unknown) => this.log.warn(thrown)));
+      tx.afterCommit(
+        () => void this.loops.runEarly(WATCH, this.queue, FLEET).catch((thrown: unknown) => this.log.warn(thrown)),
+      );
     });
   }
 
   async onApplicationBootstrap(): Promise<void> {
-    if (this.config.role !== 'api') await this.queue.every(WATCH, FLEET, MINUTE_MS);
+    await this.loops.schedule(WATCH, this.queue, FLEET);
   }
 
   /** Runs one pass, or waits for the one that is under way. */
@@ -172,7 +176,7 @@ export class WatchRenewals implements OnModuleInit, OnApplicationBootstrap {
   private async afterJob(targetId: string): Promise<void> {
     try {
       await this.database.write((tx) => this.renewals.recheck(tx, targetId, this.clock.now()));
-      await this.queue.wake(WATCH, FLEET);
+      await this.loops.runEarly(WATCH, this.queue, FLEET);
     } catch (thrown) {
       this.log.warn(thrown);
     }

@@ -1,6 +1,7 @@
 import { Inject, Injectable, type OnApplicationBootstrap, type OnModuleInit } from '@nestjs/common';
-import { SECOND_MS, type Clock } from '../kernel/time.ts';
+import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
@@ -11,7 +12,6 @@ import { RunReport } from './run-report.ts';
 
 const WORK = 'reports';
 const ALL = 'all';
-const EVERY_MS = 15 * SECOND_MS;
 const BATCH = 10;
 
 /**
@@ -26,6 +26,7 @@ export class WorkReports implements OnModuleInit, OnApplicationBootstrap {
     private readonly runReport: RunReport,
     private readonly schedules: ReportSchedules,
     private readonly queue: WorkQueue,
+    private readonly loops: Loops,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -40,7 +41,7 @@ export class WorkReports implements OnModuleInit, OnApplicationBootstrap {
     if (this.config.databaseUrl === null) {
       await this.database.write((tx) => this.reports.releaseAll(tx, this.clock.now()));
     }
-    await this.queue.every(WORK, ALL, EVERY_MS);
+    await this.loops.schedule(WORK, this.queue, ALL);
     await this.wake();
   }
 

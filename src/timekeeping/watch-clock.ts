@@ -8,7 +8,8 @@ import {
 import { hasElapsed } from '../kernel/clock-change.ts';
 import { instant, MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { Repeat } from '../platform/clock/repeat.ts';
+import { Loops } from '../platform/clock/loops.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
 import { Database } from '../platform/database/database.ts';
 import { ReportSchedules } from '../reports/report-schedules.ts';
 import { StoredTimesStore, TOLERANCE_MS } from './stored-times.store.ts';
@@ -23,12 +24,7 @@ const EARLIEST = instant(1_767_225_600_000);
 @Injectable()
 export class WatchClock implements OnApplicationBootstrap, BeforeApplicationShutdown {
   private readonly log = new Logger('clock');
-  private readonly repeat = new Repeat({
-    everyMs: SECOND_MS,
-    what: 'correcting times in the future',
-    log: this.log,
-    run: () => this.run(),
-  });
+  private readonly repeat: Repeat;
   /** The latest time that the clock has shown since the last correction. */
   private latest = instant(0);
   private checkedAt: Instant | null = null;
@@ -38,7 +34,10 @@ export class WatchClock implements OnApplicationBootstrap, BeforeApplicationShut
     private readonly times: StoredTimesStore,
     private readonly reportSchedules: ReportSchedules,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
+    loops: Loops,
+  ) {
+    this.repeat = loops.add('correct-times', () => this.run());
+  }
 
   async onApplicationBootstrap(): Promise<void> {
     await this.repeat.now();

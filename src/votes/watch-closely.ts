@@ -1,12 +1,10 @@
-import { Inject, Injectable, Logger, type BeforeApplicationShutdown } from '@nestjs/common';
-import { Repeat } from '../platform/clock/repeat.ts';
-import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Injectable, type BeforeApplicationShutdown } from '@nestjs/common';
+import { Loops } from '../platform/clock/loops.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
 import { Database } from '../platform/database/database.ts';
 import { VotesStore } from './votes.store.ts';
 import { WatchVotes } from './watch-votes.ts';
 
-/** Of the regular interval: 2 s instead of 5. */
-const SHARE = 0.4;
 /** Beyond this, the extra checks would cost too much. Such a fleet has agents, which report a change by themselves. */
 const MOST_CLUSTERS = 500;
 
@@ -23,10 +21,9 @@ export class WatchClosely implements BeforeApplicationShutdown {
     private readonly database: Database,
     private readonly votes: VotesStore,
     private readonly watch: WatchVotes,
-    @Inject(CONFIG) { cadence }: Config,
+    loops: Loops,
   ) {
-    const everyMs = SHARE * cadence.arbiterEveryMs;
-    this.repeat = new Repeat({ everyMs, what: 'checking arbiters', log: new Logger('votes'), run: () => this.run() });
+    this.repeat = loops.add('watch-closely', () => this.run());
   }
 
   /** Asks for one more round. */

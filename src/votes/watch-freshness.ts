@@ -1,8 +1,7 @@
-import { Inject, Injectable, Logger } from '@nestjs/common';
-import { SECOND_MS, type Clock } from '../kernel/time.ts';
+import { Inject, Injectable } from '@nestjs/common';
+import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import type { Repeat } from '../platform/clock/repeat.ts';
-import { WorkerLoops } from '../platform/clock/worker-loops.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import { ExtendStates, type ExtendedState } from './extend-states.ts';
@@ -23,8 +22,6 @@ const BATCH = 200;
  */
 @Injectable()
 export class WatchFreshness {
-  readonly loop: Repeat;
-
   constructor(
     private readonly database: Database,
     private readonly freshness: FreshnessStore,
@@ -36,18 +33,13 @@ export class WatchFreshness {
     private readonly extend: ExtendStates,
     @Inject(Watchers) private readonly watchers: Pick<Watchers, 'processId'>,
     @Inject(CLOCK) private readonly clock: Clock,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    this.loop = loops.add({
-      everyMs: SECOND_MS,
-      what: 'judging clusters with expired views',
-      log: new Logger('votes'),
-      run: () => this.run(),
-    });
+    loops.add('expire-views', () => this.run());
   }
 
   /** Handles every cluster that is due. */
-  async run(): Promise<void> {
+  private async run(): Promise<void> {
     await this.readings.rejudge(this.pace.due());
     for (let isMore = true; isMore;) {
       const expiring = this.times.expiringStates();

@@ -2,6 +2,7 @@ import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { LocalQueue } from '../platform/queue/local-queue.ts';
@@ -43,6 +44,7 @@ export class WatchRegistered implements OnModuleInit {
     private readonly judge: JudgeVotes,
     private readonly queue: LocalQueue,
     private readonly watchers: Watchers,
+    private readonly loops: Loops,
     @Inject(CONFIG) private readonly config: Config,
   ) {}
 
@@ -113,7 +115,7 @@ export class WatchRegistered implements OnModuleInit {
       (await this.readAndContinue(cluster))
     ) {
       this.watched.add(id);
-      return { againInMs: this.config.cadence.nodesEveryMs };
+      return this.loops.nextRound(LOOK_AT_REGISTERED, this.queue, id);
     }
     this.watched.delete(id);
     return 'done';
@@ -144,6 +146,6 @@ export class WatchRegistered implements OnModuleInit {
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
     if (!arbiter || !(await this.clusters.hasRegistered(this.database.read, EVERYTHING, arbiterId))) return 'done';
     const isRunning = await this.votes.ofStockQnetd(arbiterId, this.sessions.to(arbiter));
-    return isRunning ? { againInMs: this.config.cadence.arbiterEveryMs } : 'done';
+    return isRunning ? this.loops.nextRound(LOOK_AT_STOCK_QNETD, this.queue, arbiterId) : 'done';
   }
 }

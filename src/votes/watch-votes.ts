@@ -1,8 +1,7 @@
-import { setTimeout as wait } from 'node:timers/promises';
-import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
-import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { LocalQueue } from '../platform/queue/local-queue.ts';
@@ -27,9 +26,6 @@ const SCHEDULE = 'schedule-checks';
 const ARBITERS_AT_ONCE = 200;
 const NODES_AT_ONCE = 500;
 
-/** The delay after a job, which has just read the hosts itself, so that the hosts and other jobs go first. */
-const SOON_MS = 2_000;
-
 /**
  * Regularly reads the arbiters that this process watches, with their prepared instances (by default every 5 s), and the nodes of their
  * onboarded clusters (every 60 s).
@@ -50,7 +46,7 @@ export class WatchVotes implements OnModuleInit {
     private readonly lines: MeasureLines,
     private readonly queue: LocalQueue,
     private readonly watchers: Watchers,
-    @Inject(CONFIG) private readonly config: Config,
+    private readonly loops: Loops,
   ) {}
 
   onModuleInit(): void {
@@ -72,14 +68,13 @@ export class WatchVotes implements OnModuleInit {
   async schedule(): Promise<void> {
     await Promise.all([this.sessions.closeIdle(), this.firewalls.closeIdle(), this.watchers.refresh()]);
     await this.registered.schedule();
-    const { arbiterEveryMs, nodesEveryMs } = this.config.cadence;
     const instances = await this.arbiters.preparedInstances(this.database.read);
     const serving = new Set(instances.map(({ arbiterId }) => arbiterId));
     for (const { id } of await this.arbiters.all(this.database.read)) {
       if (!this.watchers.owns(id)) continue;
-      if (serving.has(id)) await this.queue.every(LOOK_AT_ARBITER, id, arbiterEveryMs);
+      if (serving.has(id)) await this.loops.schedule(LOOK_AT_ARBITER, this.queue, id);
       for (const clusterId of await this.clusters.idsAt(this.database.read, EVERYTHING, id, 'onboarded'))
-        await this.queue.every(LOOK_AT_NODES, clusterId, nodesEveryMs);
+        await this.loops.schedule(LOOK_AT_NODES, this.queue, clusterId);
     }
   }
 
@@ -91,7 +86,7 @@ export class WatchVotes implements OnModuleInit {
 
   /** The last view of an arbiter may be about to expire. Those of its nodes outlast a missed check. */
   private async takeOver(arbiterIds: readonly string[]): Promise<void> {
-    for (const id of arbiterIds) await this.queue.wake(LOOK_AT_ARBITER, id);
+    for (const id of arbiterIds) await this.loops.runEarly(LOOK_AT_ARBITER, this.queue, id);
     await this.queue.wake(SCHEDULE, 'all');
   }
 
@@ -99,11 +94,10 @@ export class WatchVotes implements OnModuleInit {
   async soon(clusterId: string): Promise<void> {
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
     if (cluster?.state !== 'onboarded') return;
-    const { signal } = this.sessions;
-    await wait(SOON_MS, undefined, { signal }).catch(() => undefined);
-    if (signal.aborted) return;
-    await this.nodesNow(clusterId);
-    await this.arbiterNow(cluster.arbiterId);
+    await this.loops.followUp('read-after-job', this.sessions.signal, async () => {
+      await this.nodesNow(clusterId);
+      await this.arbiterNow(cluster.arbiterId);
+    });
   }
 
   async arbiterNow(arbiterId: string): Promise<void> {

@@ -1,5 +1,6 @@
 import ts from 'typescript';
 import type { HouseFile } from './house.ts';
+import { repeatsWork } from './repeats-work.ts';
 
 /** An architecture rule. */
 export interface HouseRule {
@@ -74,6 +75,16 @@ const HTTP_TOO: Readonly<Record<string, string>> = {
   'src/create-app.ts': 'it starts the HTTP server',
   'src/access/authenticate.ts': 'it inspects a request for the token guard',
   'src/access/rate-limits.ts': 'it adds the limits to the response for the token guard',
+};
+
+/** Where a timer repeats outside the registry of loops, and why it is no loop of the service. */
+const REPEATS_TOO: Readonly<Record<string, string>> = {
+  'src/create-app.ts': 'it closes connections until the shutdown is over',
+  'src/platform/http/event-stream.ts': 'it keeps one connection alive',
+  'src/changes/engine/hosts/lease-keeper.ts': 'it renews the lease of one piece of work',
+  'src/changes/engine/run/run-job.ts': 'it returns to one job that has not ended',
+  'src/changes/freeze/freeze-watch.ts': 'it checks for a freeze only while work is running',
+  'src/reports/run-report.ts': 'it renews the lease of one report',
 };
 
 /** Runs on this machine, not on a host: the driver of a hardware token is a program. */
@@ -249,6 +260,22 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     ],
   },
   {
+    says: 'the service repeats work only through the registry of loops, src/platform/clock/loop-registry.ts',
+    breaches: (file) =>
+      /^src\/(cli|platform\/(clock|queue))\//.test(file.path) || file.path in REPEATS_TOO
+        ? []
+        : placesOf(file, repeatsWork),
+    wouldBreak: [
+      `setInterval(() => void sweep(), 1_000);`,
+      `const loop = new Repeat({ everyMs: 1_000, run });`,
+      `await this.queue.every('sweep', 'all', 1_000);`,
+      `const process = () => ({ againInMs: 1_000 });`,
+      `class A { sweep() { setTimeout(() => this.sweep(), 1_000); } }`,
+      `const sweep = () => void setTimeout(sweep, 1_000);`,
+      `class A { async onModuleInit() { for (;;) await wait(1_000); } }`,
+    ].map((text) => ({ path: 'src/votes/a.ts', text })),
+  },
+  {
     says: 'randomness comes from platform/crypto, and key pairs from certificates/x509/keys.ts',
     breaches: (file) =>
       isIn('src/platform/crypto')(file.path) || file.path === 'src/certificates/x509/keys.ts'
@@ -350,4 +377,4 @@ export const HOUSE_RULES: readonly HouseRule[] = [
 ];
 
 /** Exemptions from the rules, each with its reason. */
-export const LET_OFF: readonly Readonly<Record<string, string>>[] = [HTTP_TOO, TYPEORM_TOO];
+export const LET_OFF: readonly Readonly<Record<string, string>>[] = [HTTP_TOO, TYPEORM_TOO, REPEATS_TOO];

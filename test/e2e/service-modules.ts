@@ -2,7 +2,6 @@ import 'reflect-metadata';
 
 /* What the programs that start the service for a lab need of it. They get it from `bundle.ts`. */
 export { CertificatesSource } from '../../src/alerts/sources/certificates.ts';
-export { WatchCertificates } from '../../src/certificates/watch-certificates.ts';
 export { JobsStore } from '../../src/changes/engine/records/jobs.store.ts';
 export { RunJob } from '../../src/changes/engine/run/run-job.ts';
 export { StepWatch } from '../../src/changes/engine/run/step-watch.ts';
@@ -10,6 +9,7 @@ export { Steps } from '../../src/changes/engine/steps.ts';
 export { RUN_JOB } from '../../src/changes/engine/waking.ts';
 export { createApp } from '../../src/create-app.ts';
 export { instant } from '../../src/kernel/time.ts';
+export { Loops } from '../../src/platform/clock/loops.ts';
 export { readConfig } from '../../src/platform/config/config.ts';
 export { Database } from '../../src/platform/database/database.ts';
 export { WorkQueue } from '../../src/platform/queue/queue.ts';

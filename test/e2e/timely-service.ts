@@ -4,8 +4,7 @@ import { loadService } from './bundle.ts';
 import type { TimeOrder } from './moved-time.ts';
 import type { PauseOrder } from './step-pauses.ts';
 
-const { CertificatesSource, createApp, instant, readConfig, StepWatch, WatchCertificates, WatchRenewals } =
-  await loadService();
+const { CertificatesSource, createApp, instant, Loops, readConfig, StepWatch, WatchRenewals } = await loadService();
 
 /*
  * The built service on a clock that is moved over its channel. Its timers keep real time, so the periodic scan of the hosts and
@@ -18,7 +17,6 @@ const read = readConfig(process.env);
 if (!read.ok) throw new Error(read.problems.join('\n'));
 const umpire = await createApp(read.config, { clock });
 const watch = umpire.app.get(WatchRenewals);
-const scans = umpire.app.get(WatchCertificates);
 // Not every five minutes: that would be right after each jump, when the views are too old to say who is connected.
 Object.assign(umpire.app.get(CertificatesSource), { everyMs: 0 });
 // For tests of certificates that automatic renewal has failed to replace.
@@ -26,7 +24,7 @@ if (process.env['WITHOUT_RENEWALS']) Object.assign(watch, { pass: () => Promise.
 
 const follow = async (order: TimeOrder): Promise<void> => {
   ({ aheadMs } = order);
-  await scans.scanNow();
+  await umpire.app.get(Loops).run('scan-certificates');
   // The first one may already have been running.
   await watch.pass();
   await watch.pass();

@@ -3,12 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import supertest from 'supertest';
 import { inject } from 'vitest';
+import type { LoopName } from '../../src/platform/clock/loop-registry.ts';
 import type { AccessConfig } from '../../src/platform/config/access-config.ts';
 import type { Config } from '../../src/platform/config/config.ts';
 import { Database } from '../../src/platform/database/database.ts';
 import { createApp, type Umpire } from '../../src/create-app.ts';
 import { instant, plus, type Clock, type Instant } from '../../src/kernel/time.ts';
 import { FakeSsh } from './fake-ssh.ts';
+import { ManualLoops } from './manual-loops.ts';
 
 export type Agent = ReturnType<typeof supertest.agent>;
 
@@ -25,7 +27,7 @@ export class TestClock implements Clock {
   }
 }
 
-/** The running service with its own data directory. The test controls the time and the hosts. */
+/** The running service with its own data directory. The test controls the time, the hosts and the loops. */
 export interface TestApp {
   readonly umpire: Umpire;
   readonly url: string;
@@ -42,6 +44,8 @@ export interface TestApp {
   tokenFor(asked: { scopes: string[]; customerId?: string; expiresAt?: string }): Promise<IssuedToken>;
   /** A new customer's id. */
   customer(name: string): Promise<string>;
+  /** Runs one round of each of these loops, one after the other, and waits for it. */
+  tick(...names: readonly LoopName[]): Promise<void>;
   /** Everything that was logged so far. */
   logged(): string;
   /** The contents of the data directory, except the key file. */
@@ -75,6 +79,8 @@ export interface TestOptions {
   readonly dataDirectory?: string;
   readonly config?: Partial<Config>;
   readonly clock?: TestClock;
+  /** The loops that run by themselves, for a test of when they run. `all` wires them as in production. */
+  readonly loops?: readonly LoopName[] | 'all';
   /** Answers SSH logins from the start, because unfinished jobs resume at once. */
   readonly login?: FakeSsh['answer'];
 }
@@ -119,11 +125,13 @@ export const startApp = async (options: TestOptions = {}): Promise<TestApp> => {
   };
   if (config.databaseUrl === null && isEmpty(dataDirectory))
     copyFileSync(inject('migratedFile'), join(dataDirectory, 'umpire.sqlite'));
-  const { clock = new TestClock() } = options;
+  const { clock = new TestClock(), loops: on = [] } = options;
+  const loops = on === 'all' ? null : new ManualLoops(config, on);
   const ssh = new FakeSsh();
   if (options.login) ssh.answer = options.login;
   const begun = lines.length;
-  const umpire = await createApp(config, { clock, ssh, log: { write: (line: string) => void lines.push(line) } });
+  const log = { write: (line: string) => void lines.push(line) };
+  const umpire = await createApp(config, { clock, ssh, log, ...(loops && { loops }) });
   const url = await umpire.listen();
   const as = (token: string): Agent => supertest.agent(url).auth(token, { type: 'bearer' });
   const admin = as(config.adminToken ?? umpire.madeToken?.reveal() ?? '');
@@ -141,6 +149,10 @@ export const startApp = async (options: TestOptions = {}): Promise<TestApp> => {
     nobody: supertest.agent(url),
     tokenFor: (asked) => tokenFor(admin, as, asked),
     customer: (name) => customerCalled(admin, name),
+    tick: async (...names) => {
+      if (!loops) throw new Error('all loops are on');
+      for (const name of names) await loops.tick(name);
+    },
     logged: () => lines.slice(begun).join(''),
     stored: () => bytesIn(dataDirectory),
     close: async () => {

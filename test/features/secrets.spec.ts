@@ -21,6 +21,7 @@ import { ADMIN_TOKEN, startApp, TestClock } from './app.ts';
 import { onEachDatabase } from './each-database.ts';
 import { startJobsApp, type JobsApp } from './changes/jobs-app.ts';
 import { ALLOWED, registerAt } from './alerts/delivery/receiver.ts';
+import { loopsOf } from './manual-loops.ts';
 import { ask, ended, fileOf } from './reports/reports-app.ts';
 
 /** Every encoding in which a text could leak. */
@@ -134,6 +135,7 @@ onEachDatabase('planted secrets are found nowhere (invariant 16)', (start) => {
     planted.set('a rotated webhook’s secret', (rotated.body as { secret: string }).secret.slice('whsec_'.length));
     await app.admin.post(`/v1/webhooks/${webhook.id}/test`).expect(202);
     await vi.waitFor(() => expect(web.seen).toHaveLength(1), { timeout: 50_000 });
+    await app.tick(...loopsOf(app.config));
     await app.database.write((tx) => tx.manager.query('ALTER TABLE audit_events RENAME TO audit_away'));
     await app.admin.post('/v1/ssh-credentials').send(asked).expect(500);
     await app.database.write((tx) => tx.manager.query('ALTER TABLE audit_away RENAME TO audit_events'));

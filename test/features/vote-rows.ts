@@ -6,7 +6,6 @@ import { Cluster } from '../../src/inventory/clusters/cluster.entity.ts';
 import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';
 import { insertRows } from '../../src/platform/database/rows.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from '../../src/votes/vote.entity.ts';
-import { WatchFreshness } from '../../src/votes/watch-freshness.ts';
 import type { TestApp } from './app.ts';
 
 const PRESENCE_OF: Readonly<Record<State, Presence>> = {
@@ -51,13 +50,11 @@ export const withOwnTime = (row: Partial<VoteStateRow>): Partial<VoteStateRow> =
 
 /** Writes the vote state of a cluster as the watch would, backed by views for a minute. */
 export const putState = async (
-  { umpire, database, clock }: TestApp,
+  { database, clock }: TestApp,
   { clusterId, customerId }: Whose,
   state: State,
   columns: Partial<VoteStateRow> = {},
 ): Promise<void> => {
-  // No readings stand behind this state, so the watch would replace it within a second of its expiry.
-  await umpire.app.get(WatchFreshness, { strict: false }).loop.stop();
   await database.write(async (tx) => {
     const at = clock.now();
     const row: VoteStateRow = {

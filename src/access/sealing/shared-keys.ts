@@ -1,14 +1,9 @@
 import { hostname } from 'node:os';
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { MINUTE_MS, plus, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Repeat } from '../../platform/clock/repeat.ts';
+import { Loops } from '../../platform/clock/loops.ts';
+import type { Repeat } from '../../platform/clock/repeat.ts';
 import { Keyring } from '../../platform/crypto/kek.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -21,33 +16,31 @@ export const SILENT_MS = 3 * MINUTE_MS;
 @Injectable()
 export class SharedKeys implements OnApplicationBootstrap, BeforeApplicationShutdown {
   private readonly id = randomUUIDv7();
-  private readonly repeat = new Repeat({
-    everyMs: MINUTE_MS,
-    what: 'recording the key-encryption keys of this process',
-    log: new Logger('sealing'),
-    run: () => this.record(),
-  });
+  private readonly repeat: Repeat;
 
   constructor(
     private readonly database: Database,
     private readonly processes: SealingProcessesStore,
     private readonly keyring: Keyring,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
+    loops: Loops,
+  ) {
+    this.repeat = loops.add('record-sealing-keys', () => this.record());
+  }
 
   async onApplicationBootstrap(): Promise<void> {
-    if (!this.database.isShared) return;
+    if (!this.repeat.runsHere) return;
     await this.repeat.now();
     this.repeat.start();
   }
 
   async beforeApplicationShutdown(): Promise<void> {
-    if (!this.database.isShared) return;
+    if (!this.repeat.runsHere) return;
     await this.repeat.stop();
     await this.database.write((tx) => this.processes.forget(tx, this.id));
   }
 
-  async record(): Promise<void> {
+  private async record(): Promise<void> {
     const seenAt = this.clock.now();
     const keyIds = this.keyring.all.map(({ id }) => id);
     const process = { id: this.id, host: hostname(), keyIds, seenAt };

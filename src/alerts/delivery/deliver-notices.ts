@@ -1,13 +1,8 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { SECOND_MS, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Repeat } from '../../platform/clock/repeat.ts';
+import { Loops } from '../../platform/clock/loops.ts';
+import type { Repeat } from '../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
 import { AttemptDelivery } from './attempt-delivery.ts';
@@ -33,12 +28,7 @@ const SHORT_PAUSE_MS = 10 * SECOND_MS;
  */
 @Injectable()
 export class DeliverNotices implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly loop = new Repeat({
-    everyMs: SECOND_MS,
-    what: 'delivering notices',
-    log: new Logger('notifications'),
-    run: (signal) => this.startDue(signal),
-  });
+  private readonly loop: Repeat;
   private readonly cutOff = new AbortController();
   private readonly underWay = new Map<Promise<void>, Delivery>();
   /** Targets that answered last time, with whatever status. */
@@ -54,10 +44,13 @@ export class DeliverNotices implements OnApplicationBootstrap, BeforeApplication
     private readonly pruning: PruneNotices,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
+    loops: Loops,
+  ) {
+    this.loop = loops.add('deliver-notices', (signal) => this.startDue(signal));
+  }
 
   async onApplicationBootstrap(): Promise<void> {
-    if (this.config.role === 'api') return;
+    if (!this.loop.runsHere) return;
     // Only one process can use the embedded database, so every existing claim belongs to a dead one.
     if (this.config.databaseUrl === null) {
       await this.database.write((tx) => this.deliveries.releaseAll(tx, this.clock.now()));

@@ -3,7 +3,7 @@ import { MINUTE_MS, plus, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import type { Repeat } from '../../platform/clock/repeat.ts';
-import { WorkerLoops } from '../../platform/clock/worker-loops.ts';
+import { Loops } from '../../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
 import { PacesStore } from '../delivery/paces.store.ts';
@@ -23,7 +23,7 @@ const BATCH = 100;
 @Injectable()
 export class RepeatIncidents {
   private readonly log = new Logger('notifications');
-  readonly loop: Repeat;
+  private readonly loop: Repeat;
 
   constructor(
     private readonly database: Database,
@@ -34,16 +34,11 @@ export class RepeatIncidents {
     private readonly paces: PacesStore,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    this.loop = loops.add({
-      everyMs: MINUTE_MS,
-      what: 'repeating incidents for Alertmanager',
-      log: this.log,
-      run: async (signal) => {
-        const webhooks = await this.webhooks.activeIn(this.database.read, 'alertmanager');
-        await this.loop.each(webhooks, 8, (webhook) => this.repeatTo(webhook, signal));
-      },
+    this.loop = loops.add('repeat-incidents', async (signal) => {
+      const webhooks = await this.webhooks.activeIn(this.database.read, 'alertmanager');
+      await this.loop.each(webhooks, 8, (webhook) => this.repeatTo(webhook, signal));
     });
   }
 

@@ -1,21 +1,14 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Inject, Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import { plus, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { Repeat } from '../../platform/clock/repeat.ts';
+import { Loops } from '../../platform/clock/loops.ts';
+import type { Repeat } from '../../platform/clock/repeat.ts';
 import { Database } from '../../platform/database/database.ts';
 import { UNUSED_MS } from './rules/enrolment.ts';
 import { TunnelAccess } from './tunnel-access.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 import { Tunnels } from './tunnels.ts';
-
-const EVERY_MS = 10_000;
 
 /**
  * Deletes the tunnels that no node uses, and closes those that were deleted. It compares the tables, because nodes disappear in many ways
@@ -23,12 +16,7 @@ const EVERY_MS = 10_000;
  */
 @Injectable()
 export class SweepTunnels implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: EVERY_MS,
-    what: 'removing unused tunnels',
-    log: new Logger('tunnels'),
-    run: () => this.run(),
-  });
+  private readonly repeat: Repeat;
 
   constructor(
     private readonly database: Database,
@@ -36,17 +24,20 @@ export class SweepTunnels implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly tunnels: Tunnels,
     private readonly access: TunnelAccess,
     @Inject(CLOCK) private readonly clock: Clock,
-  ) {}
+    loops: Loops,
+  ) {
+    this.repeat = loops.add('sweep-tunnels', () => this.run());
+  }
 
   onApplicationBootstrap(): void {
-    if (this.access.live) this.repeat.start();
+    this.repeat.start();
   }
 
   beforeApplicationShutdown(): Promise<void> {
     return this.repeat.stop();
   }
 
-  async run(): Promise<void> {
+  private async run(): Promise<void> {
     const before = plus(this.clock.now(), -UNUSED_MS);
     for (const { id } of await this.store.newlyUsed(this.database.read))
       await this.database.write((tx) => this.store.update(tx, id, { wasUsed: true }));

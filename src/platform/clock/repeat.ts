@@ -4,10 +4,11 @@ import type { Logger } from '@nestjs/common';
 const LONGEST_PAUSE_MS = 15_000;
 
 export interface RepeatedWork {
-  readonly everyMs: number;
+  /** null if this process leaves the work to others. */
+  readonly everyMs: number | null;
   /** The largest part of the time that the runs may take, between 0 and 1. After a long run, some are left out. */
   readonly maxShare?: number;
-  /** Names the work in error logs: "checking the certificates". */
+  /** Names the work in error logs. */
   readonly what: string;
   readonly log: Logger;
   /** One run. The signal is aborted when the service stops. */
@@ -26,8 +27,14 @@ export class Repeat {
 
   constructor(private readonly work: RepeatedWork) {}
 
+  get runsHere(): boolean {
+    return this.work.everyMs !== null;
+  }
+
   start(): void {
-    if (!this.stopping.signal.aborted) this.timer ??= setInterval(() => void this.runIfDue(), this.work.everyMs);
+    const { everyMs } = this.work;
+    if (everyMs !== null && !this.stopping.signal.aborted)
+      this.timer ??= setInterval(() => void this.runIfDue(), everyMs);
   }
 
   private async runIfDue(): Promise<void> {
@@ -53,6 +60,11 @@ export class Repeat {
   async again(): Promise<void> {
     await this.current;
     await this.now();
+  }
+
+  /** The same, unless this process leaves the work to others. */
+  async wake(): Promise<void> {
+    if (this.runsHere) await this.again();
   }
 
   /** Logs a failure that does not end the run. Once the service is stopping, failures are to be expected. */

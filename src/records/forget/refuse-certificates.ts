@@ -1,4 +1,4 @@
-import { Inject, Injectable, Logger } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Certificate } from '../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
@@ -9,11 +9,10 @@ import { SCRIPTS } from '../../corosync/scripts.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { THE_SERVICE, type Actor } from '../../kernel/actor.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import { MINUTE_MS, type Clock } from '../../kernel/time.ts';
+import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import type { Repeat } from '../../platform/clock/repeat.ts';
-import { WorkerLoops } from '../../platform/clock/worker-loops.ts';
-import { CONFIG, type Config } from '../../platform/config/config.ts';
+import { Loops } from '../../platform/clock/loops.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { HostWork, type Visit } from '../../changes/engine/hosts/host-work.ts';
 import { ForgetStore } from './forget.store.ts';
@@ -32,21 +31,15 @@ export class RefuseCertificates {
     private readonly arbiters: ArbitersStore,
     private readonly work: HostWork,
     private readonly audit: AuditStore,
-    @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    this.repeat = loops.add({
-      everyMs: MINUTE_MS,
-      what: 'revoking the certificates of deleted nodes',
-      log: new Logger('records'),
-      run: (signal) => this.run(signal),
-    });
+    this.repeat = loops.add('revoke-deleted-nodes', (signal) => this.run(signal));
   }
 
   /** Does what is due now. Never rejects. */
-  async wake(): Promise<void> {
-    if (this.config.role !== 'api') await this.repeat.again();
+  wake(): Promise<void> {
+    return this.repeat.wake();
   }
 
   /** Puts the certificate on all future revocation lists. @param hasArbiter false if no arbiter is left to refuse it */

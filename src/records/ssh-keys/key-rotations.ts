@@ -1,4 +1,4 @@
-import { Inject, Injectable, Logger } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
 import { refusedByFreeze } from '../../changes/freeze/service-frozen.ts';
@@ -12,11 +12,10 @@ import type { Caller } from '../../kernel/caller.ts';
 import { demandMatch } from '../../kernel/expected-version.ts';
 import { conflict } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import { MINUTE_MS, plus, SECOND_MS, type Clock } from '../../kernel/time.ts';
+import { MINUTE_MS, plus, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import type { Repeat } from '../../platform/clock/repeat.ts';
-import { WorkerLoops } from '../../platform/clock/worker-loops.ts';
-import { CONFIG, type Config } from '../../platform/config/config.ts';
+import { Loops } from '../../platform/clock/loops.ts';
 import { generateSshKey, type SshKeyPair } from '../../platform/crypto/ssh-keys.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { HostWork, type Visit } from '../../changes/engine/hosts/host-work.ts';
@@ -44,21 +43,15 @@ export class KeyRotations {
     private readonly work: HostWork,
     private readonly exchange: ExchangeKeys,
     private readonly freezes: FreezeStore,
-    @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    this.repeat = loops.add({
-      everyMs: 10 * SECOND_MS,
-      what: 'rotating SSH keys',
-      log: new Logger('records'),
-      run: (signal) => this.continueAll(signal),
-    });
+    this.repeat = loops.add('rotate-ssh-keys', (signal) => this.continueAll(signal));
   }
 
   /** Does what is due now. Never rejects. */
-  async wake(): Promise<void> {
-    if (this.config.role !== 'api') await this.repeat.again();
+  wake(): Promise<void> {
+    return this.repeat.wake();
   }
 
   /** Begins a rotation, or has the one that is under way try again now. */

@@ -1,13 +1,12 @@
-import { Inject, Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { JobEnds } from '../../changes/engine/records/job-ends.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import { SECOND_MS, type Clock } from '../../kernel/time.ts';
+import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import type { Repeat } from '../../platform/clock/repeat.ts';
-import { WorkerLoops } from '../../platform/clock/worker-loops.ts';
-import { CONFIG, type Config } from '../../platform/config/config.ts';
+import { Loops } from '../../platform/clock/loops.ts';
 import { Database } from '../../platform/database/database.ts';
 import { AdvanceRollover } from './advance-rollover.ts';
 import { BeginMember } from './begin-member.ts';
@@ -36,29 +35,18 @@ export class DriveCampaigns implements OnApplicationBootstrap {
     private readonly ends: JobEnds,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
-    @Inject(CONFIG) private readonly config: Config,
-    loops: WorkerLoops,
+    loops: Loops,
   ) {
-    this.repeat = loops.add({
-      everyMs: 2 * SECOND_MS,
-      what: 'driving the campaigns',
-      log: new Logger('campaigns'),
-      run: () => this.run(),
-    });
+    this.repeat = loops.add('drive-campaigns', () => this.run());
   }
 
   onApplicationBootstrap(): void {
-    if (this.config.role === 'api') return;
     this.ends.listen(() => this.wake());
   }
 
   /** Drives the campaigns without waiting for the next interval. Processes that run no jobs leave that to the others. */
   wake(): void {
-    if (this.config.role !== 'api') void this.repeat.again();
-  }
-
-  now(): Promise<void> {
-    return this.repeat.now();
+    void this.repeat.wake();
   }
 
   private async run(): Promise<void> {

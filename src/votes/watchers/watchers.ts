@@ -1,8 +1,8 @@
-import { Inject, Injectable, Logger, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
+import { Injectable, Logger, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import { SECOND_MS } from '../../kernel/time.ts';
-import { Repeat } from '../../platform/clock/repeat.ts';
+import { Loops } from '../../platform/clock/loops.ts';
+import type { Repeat } from '../../platform/clock/repeat.ts';
 import { withinMs } from '../../platform/clock/within.ts';
-import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database } from '../../platform/database/database.ts';
 import { LocalQueue } from '../../platform/queue/local-queue.ts';
@@ -21,12 +21,7 @@ const RELEASE_MS = 3 * SECOND_MS;
 export class Watchers implements OnApplicationBootstrap, OnModuleDestroy {
   readonly processId = randomUUIDv7();
   private readonly log = new Logger('votes');
-  private readonly repeat = new Repeat({
-    everyMs: SECOND_MS,
-    what: 'dividing the arbiters among the processes',
-    log: this.log,
-    run: () => this.run(),
-  });
+  private readonly repeat: Repeat;
   private readonly listeners: ((arbiterIds: readonly string[]) => void)[] = [];
   private owned: ReadonlySet<string> = new Set();
 
@@ -34,16 +29,18 @@ export class Watchers implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly database: Database,
     private readonly store: WatchersStore,
     private readonly queue: LocalQueue,
-    @Inject(CONFIG) private readonly config: Config,
-  ) {}
+    loops: Loops,
+  ) {
+    this.repeat = loops.add('divide-arbiters', () => this.run());
+  }
 
   onApplicationBootstrap(): void {
-    if (this.holdsLeases) this.repeat.start();
+    this.repeat.start();
   }
 
   /** The first phase of a stop, so that another process takes over while this one still ends its jobs. */
   async onModuleDestroy(): Promise<void> {
-    if (this.holdsLeases) await withinMs(RELEASE_MS, this.release()).catch(() => undefined);
+    if (this.repeat.runsHere) await withinMs(RELEASE_MS, this.release()).catch(() => undefined);
   }
 
   owns(arbiterId: string): boolean {
@@ -51,8 +48,8 @@ export class Watchers implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /** Reads the leases now, because an arbiter may just have been added. Never rejects. */
-  async refresh(): Promise<void> {
-    if (this.holdsLeases) await this.repeat.again();
+  refresh(): Promise<void> {
+    return this.repeat.wake();
   }
 
   /** Listeners hear which arbiters this process has begun to watch. */
@@ -74,10 +71,6 @@ export class Watchers implements OnApplicationBootstrap, OnModuleDestroy {
     const others = (await this.store.leases(this.database.read)).filter((lease) => !this.isOwn(lease));
     const arbiterIds = new Map(others.map(({ processId, arbiterId }) => [processId, arbiterId])).values();
     for (const arbiterId of arbiterIds) await this.request({ arbiterId, name, subjectId });
-  }
-
-  private get holdsLeases(): boolean {
-    return this.database.isShared && this.config.role !== 'api';
   }
 
   private isOwn({ processId }: StoredLease): boolean {

@@ -8,15 +8,7 @@ const { createApp } = await built<typeof import('../../../src/create-app.ts')>('
 const { readConfig } = await built<typeof import('../../../src/platform/config/config.ts')>(
   'src/platform/config/config.js',
 );
-const { WatchCertificates } = await built<typeof import('../../../src/certificates/watch-certificates.ts')>(
-  'src/certificates/watch-certificates.js',
-);
-const { WatchConformance } = await built<typeof import('../../../src/conformance/watch-conformance.ts')>(
-  'src/conformance/watch-conformance.js',
-);
-const { TestArbiters } = await built<typeof import('../../../src/failover/test-arbiters.ts')>(
-  'src/failover/test-arbiters.js',
-);
+const { Loops } = await built<typeof import('../../../src/platform/clock/loops.ts')>('src/platform/clock/loops.js');
 const { WatchRenewals } = await built<typeof import('../../../src/renewal/watch-renewals.ts')>(
   'src/renewal/watch-renewals.js',
 );
@@ -35,9 +27,8 @@ if (!read.ok) throw new Error(read.problems.join('\n'));
 const umpire = await createApp(read.config);
 
 const doDueWork = async (): Promise<void> => {
-  await umpire.app.get(TestArbiters).testDue();
-  await umpire.app.get(WatchCertificates).scanNow();
-  await umpire.app.get(WatchConformance).checkDue();
+  for (const name of ['test-arbiters', 'scan-certificates', 'check-conformance'] as const)
+    await umpire.app.get(Loops).run(name);
   await umpire.app.get(WatchRenewals).pass();
   await umpire.app.get(PruneHistory).run();
   process.send?.(['done']);

@@ -7,15 +7,11 @@ import { THE_SERVICE } from '../../../src/kernel/actor.ts';
 import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { WorkReports } from '../../../src/reports/work-reports.ts';
-import { WorkerLoops } from '../../../src/platform/clock/worker-loops.ts';
-import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
-import { WatchClosely } from '../../../src/votes/watch-closely.ts';
 import type { Agent, TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
 import { created, FINGERPRINT } from '../changes/jobs-app.ts';
 import { putRowsOf, type OwnRows } from './world-rows.ts';
 import { WebhookSender } from '../../../src/platform/webhook/webhook-sender.ts';
-import { disableRegularChecks } from '../regular-checks.ts';
 
 /** One of each resource that a customer can own, as identified in the route's path. */
 export interface Things extends OwnRows {
@@ -58,12 +54,7 @@ export interface World extends TestApp {
 const SMTP = { host: '127.0.0.1', port: 9, isTls: false, login: null, from: 'umpire@example.net' };
 
 export const startWorld = async (start: Start): Promise<World> => {
-  // No polling and no background work, so only requests change anything.
-  disableRegularChecks();
-  vi.spyOn(WatchClosely.prototype, 'extend').mockReturnValue();
-  vi.spyOn(WorkerLoops.prototype, 'start').mockReturnValue();
-  vi.spyOn(WatchRenewals.prototype, 'pass').mockResolvedValue();
-  vi.spyOn(WorkReports.prototype, 'onApplicationBootstrap').mockResolvedValue();
+  // Requested reports stay queued, so that only requests change anything.
   vi.spyOn(WorkReports.prototype, 'wake').mockResolvedValue();
   // A customer's token can register only a public address, which must not be dialled.
   vi.spyOn(WebhookSender.prototype, 'send').mockResolvedValue({ kind: 'timeout' });

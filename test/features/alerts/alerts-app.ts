@@ -1,5 +1,4 @@
 import { vi } from 'vitest';
-import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { MaintenanceWindowRow } from '../../../src/inventory/maintenance/maintenance-window.entity.ts';
 import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
@@ -16,7 +15,6 @@ import { startApp, type TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
 import { created, FINGERPRINT } from '../changes/jobs-app.ts';
 import { withOwnTime } from '../vote-rows.ts';
-import { disableRegularChecks } from '../regular-checks.ts';
 
 export const POLL_MS = 2 * SECOND_MS;
 
@@ -86,8 +84,6 @@ export const startAlertsApp = async (
   start: Start = startApp,
   options: Parameters<Start>[0] = {},
 ): Promise<AlertsApp> => {
-  // The hosts do not exist, so they are not polled. Only the test sets states, even after a restart.
-  disableRegularChecks();
   const app = await start(options);
   const credentialId = await created(app.admin, '/v1/ssh-credentials', { name: 'c', user: 'root', generate: true });
   const bakery = { name: 'Bakery', externalRefs: [{ system: 'psa', id: '4711' }] };
@@ -123,7 +119,6 @@ export const handsOn = (
   ids: Pick<AlertsApp, 'customerId' | 'arbiterId' | 'instanceId' | 'clusterId'>,
 ): Pick<AlertsApp, 'notices' | 'incidentNotices' | 'vote' | 'instance' | 'pass' | 'alerts' | 'announce'> => {
   const { app: nest } = app.umpire;
-  const watch = nest.get(WatchAlerts, { strict: false });
   const notices: Notice[] = [];
   const incidentNotices: Notice[] = [];
   const outbox = nest.get(EnqueueNotice, { strict: false });
@@ -159,9 +154,7 @@ export const handsOn = (
       }),
     pass: async (seconds = POLL_MS / SECOND_MS) => {
       app.clock.advance(seconds * SECOND_MS);
-      // The service also evaluates on a timer, so a running evaluation may have begun before the test's last change.
-      await watch.evaluateDue();
-      await watch.evaluateDue();
+      await app.tick('evaluate-alerts', 'update-incidents');
     },
     alerts: async (query = '') => {
       const { body } = await app.admin.get(`/v1/alerts${query}`).expect(200);

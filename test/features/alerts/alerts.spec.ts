@@ -220,7 +220,7 @@ onEachDatabase('alerts', (start) => {
     const outbox = vi.spyOn(app.umpire.app.get(EnqueueNotice, { strict: false }), 'run');
     outbox.mockRejectedValueOnce(new Error('the outbox is full'));
     await app.vote(ABSENT);
-    await app.pass();
+    await expect(app.pass()).rejects.toThrow('the outbox is full');
     expect(await app.alerts()).toEqual([]);
     expect(await audited()).toEqual([]);
     await app.pass();
@@ -246,7 +246,7 @@ onEachDatabase('alerts', (start) => {
     const other = await app.cluster('other');
     await app.vote({ ...ABSENT, findings: 'not a list' as never });
     await app.vote(ABSENT, other);
-    await app.pass();
+    await expect(app.pass()).rejects.toThrow(TypeError);
     expect((await app.alerts()).map(({ dedupKey }) => dedupKey)).toEqual([`vote_absent:cluster:${other}`]);
   });
 

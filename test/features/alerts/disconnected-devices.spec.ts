@@ -1,6 +1,5 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Incident } from '../../../client/umpire.ts';
-import { WorkerLoops } from '../../../src/platform/clock/worker-loops.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
 import { disconnected, found, reconnecting, silent, type Vote } from './troubled-votes.ts';
@@ -12,8 +11,6 @@ onEachDatabasePreferringPostgres('a device without a connection', (start) => {
   let app: AlertsApp;
 
   beforeEach(async () => {
-    // Only `pass` evaluates, so that no round sees the clock jump.
-    vi.spyOn(WorkerLoops.prototype, 'start').mockReturnValue();
     app = await startAlertsApp(start);
     await app.instance({});
   });

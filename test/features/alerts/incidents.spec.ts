@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Incident } from '../../../client/umpire.ts';
 import { Alert } from '../../../src/alerts/alert.entity.ts';
-import { WorkerLoops } from '../../../src/platform/clock/worker-loops.ts';
 import { WatchedStore } from '../../../src/alerts/watched.store.ts';
 import { Cluster, Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { Arbiter } from '../../../src/inventory/arbiters/arbiter.entity.ts';
@@ -37,8 +36,6 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
   beforeEach(async () => {
     mail = await startMailServer();
     const smtp = { host: '127.0.0.1', port: mail.port, isTls: false, login: null, from: 'umpire@msp.example' };
-    // Only `pass` evaluates. A round on a timer could see the clock jump between two clusters, and report them one by one.
-    vi.spyOn(WorkerLoops.prototype, 'start').mockReturnValue();
     app = await startAlertsApp(start, { config: { smtp } });
     millId = await app.customer('Mill');
     Object.assign(ids, { duo: app.clusterId, pair: await app.cluster('pair'), mill: await app.cluster('mill') });

@@ -1,6 +1,5 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Incident } from '../../../client/umpire.ts';
-import { WorkerLoops } from '../../../src/platform/clock/worker-loops.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
 import { nodeDown, rejoined } from './troubled-votes.ts';
@@ -9,8 +8,6 @@ onEachDatabasePreferringPostgres('a node that rejoins its cluster before Umpire 
   let app: AlertsApp;
 
   beforeEach(async () => {
-    // Only `pass` evaluates, so that no round sees the clock jump.
-    vi.spyOn(WorkerLoops.prototype, 'start').mockReturnValue();
     app = await startAlertsApp(start);
     await app.instance({});
   });

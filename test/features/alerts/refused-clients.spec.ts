@@ -1,10 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { Certificate, CertificateAuthority } from '../../../src/certificates/certificate.entity.ts';
-import { WatchCertificates } from '../../../src/certificates/watch-certificates.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
-import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
 import { JudgeVotes } from '../../../src/votes/judge-votes.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { ARBITER_ADDRESS } from '../fake-cluster.ts';
@@ -16,7 +13,6 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
   beforeEach(async () => {
     app = await startJobsApp({ start });
     expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
-    vi.spyOn(get(WatchRenewals), 'pass').mockResolvedValue();
     // The test clock runs faster than the hosts are polled.
     vi.spyOn(get(JudgeVotes), 'isFresh').mockReturnValue(true);
   });
@@ -27,7 +23,7 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
   const findingsWhen = async (isGood: (alerts: readonly ShownAlert[]) => boolean): Promise<string[]> => {
     const open = async () => {
       app.clock.advance(MINUTE_MS);
-      await get(WatchAlerts).evaluateDue();
+      await app.tick('evaluate-alerts', 'update-incidents');
       const { body } = await app.admin.get('/v1/alerts?rule=certificate_expired&state=open').expect(200);
       return body.items as ShownAlert[];
     };
@@ -47,7 +43,7 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
       const line = [Buffer.from('QNet CA').toString('base64'), trust, new X509Certificate(pem).raw.toString('base64')];
       app.hosts.cluster.databases.set(ARBITER_ADDRESS, `${line.join(' ')}\n`);
       app.clock.advance(DAY_MS);
-      await get(WatchCertificates).scanNow();
+      await app.tick('scan-certificates');
     };
     await standing('T,,');
     await standing(',,');

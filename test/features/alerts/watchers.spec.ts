@@ -1,6 +1,5 @@
 /** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { RepeatIncidents } from '../../../src/alerts/incidents/repeat-incidents.ts';
 import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { heartbeatOf } from '../../../src/platform/config/heartbeat-config.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
@@ -34,7 +33,7 @@ describe('a real Alertmanager', { tags: 'alertmanager' }, () => {
     const config = { ...ALLOWED, publicUrl: 'https://umpire.example' };
     const app = await startAlertsApp(startApp, { config, clock: clockAt(-200_000) });
     onTestFinished(() => app.close());
-    const repeat = () => app.umpire.app.get(RepeatIncidents, { strict: false }).loop.again();
+    const repeat = () => app.tick('repeat-incidents');
     const { id } = await registerAt(app, web, { format: 'alertmanager', url: manager.url });
     await app.vote(LOST);
     await app.pass();
@@ -74,7 +73,8 @@ describe('a real Alertmanager', { tags: 'alertmanager' }, () => {
     onTestFinished(() => manager.stop());
     const clock = new TestClock();
     vi.spyOn(clock, 'now').mockImplementation(() => Date.now() as ReturnType<TestClock['now']>);
-    const app = await startApp({ clock, config: { heartbeat: heartbeatOf(`${manager.url}/api/v2/alerts`, 1_000) } });
+    const heartbeat = heartbeatOf(`${manager.url}/api/v2/alerts`, 1_000);
+    const app = await startApp({ clock, config: { heartbeat }, loops: ['send-heartbeat', 'evaluate-alerts'] });
     const told = () => web.seen.map(({ body }) => JSON.parse(body).status);
     await expect.poll(told, PATIENT).toEqual(['firing']);
     await app.close();
@@ -85,7 +85,7 @@ describe('a real Alertmanager', { tags: 'alertmanager' }, () => {
 it('incidents are not repeated while the proxy in front of Alertmanager has asked for a pause', async () => {
   const app = await startAlertsApp(startApp, { config: ALLOWED });
   onTestFinished(() => app.close());
-  const repeat = () => app.umpire.app.get(RepeatIncidents, { strict: false }).loop.again();
+  const repeat = () => app.tick('repeat-incidents');
   const { id } = await registerAt(app, web, { format: 'alertmanager' });
   await app.vote(LOST);
   await app.pass();
@@ -104,7 +104,7 @@ it('incidents are not repeated while the proxy in front of Alertmanager has aske
 describe('a heartbeat by ping', () => {
   const beating = async (path: string, login = '') => {
     const app = await startApp({
-      config: { heartbeat: heartbeatOf(`http://${login}127.0.0.1:${web.port}${path}`, 50) },
+      config: { heartbeat: heartbeatOf(`http://${login}127.0.0.1:${web.port}${path}`, 1_000) },
     });
     onTestFinished(() => app.close());
     return app;
@@ -113,17 +113,17 @@ describe('a heartbeat by ping', () => {
   it('is a GET, and stops while alerts are not evaluated', async () => {
     web.answer = (response) => void response.end('{"ok":true}');
     const app = await beating('/api/push/token?status=up&msg=OK', 'noc:p%40ss@');
-    await expect.poll(() => web.seen.length, PATIENT).toBeGreaterThan(2);
+    await app.tick('send-heartbeat', 'send-heartbeat');
+    expect(web.seen).toHaveLength(3);
     const headers = { authorization: `Basic ${btoa('noc:p@ss')}` };
     expect(web.seen[0]).toMatchObject({ method: 'GET', path: '/api/push/token?status=up&msg=OK', headers });
     const stalled = vi.spyOn(WatchAlerts.prototype, 'msSinceVotesWereEvaluated', 'get').mockReturnValue(31_000);
-    await expect.poll(() => app.logged(), PATIENT).toContain('no heartbeat: the alert rules are not being evaluated');
-    const beats = web.seen.length;
-    const checks = stalled.mock.calls.length;
-    await expect.poll(() => stalled.mock.calls.length, PATIENT).toBeGreaterThan(checks + 2);
-    expect(web.seen).toHaveLength(beats);
+    await app.tick('send-heartbeat', 'send-heartbeat', 'send-heartbeat');
+    expect(app.logged()).toContain('no heartbeat: the alert rules are not being evaluated');
+    expect(web.seen).toHaveLength(3);
     stalled.mockRestore();
-    await expect.poll(() => app.logged(), PATIENT).toContain('the heartbeat is back');
+    await app.tick('send-heartbeat');
+    expect(app.logged()).toContain('the heartbeat is back');
   });
 
   it('gives up on a watcher that hangs, and does not wait for the end of an answer', async () => {
@@ -131,7 +131,8 @@ describe('a heartbeat by ping', () => {
     const app = await beating('/check');
     await expect.poll(() => web.seen.length, PATIENT).toBe(1);
     web.answer = (response) => void response.write('OK');
-    await expect.poll(() => app.logged(), PATIENT).toMatch(/the watcher does not answer.*the heartbeat is back/s);
+    await app.tick('send-heartbeat');
+    expect(app.logged()).toMatch(/the watcher does not answer.*the heartbeat is back/s);
   });
 
   it.each([

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Alert, PendingAlert } from '../../../src/alerts/alert.entity.ts';
 import { HOUR_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
-import { WatchFreshness } from '../../../src/votes/watch-freshness.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { startApp } from '../app.ts';
 import { ABSENT, AT_RISK, handsOn, HEALTHY, startAlertsApp, type AlertsApp } from './alerts-app.ts';
@@ -39,7 +38,7 @@ describe('a restart of the service', () => {
     clock.advance(HOUR_MS);
     const app = await startApp({ dataDirectory: config.dataDirectory, clock });
     const next = handsOn(app, first);
-    await app.umpire.app.get(WatchFreshness, { strict: false }).run();
+    await app.tick('expire-views');
     await next.pass(118);
     const { body } = await app.admin.get(`/v1/clusters/${first.clusterId}/vote`).expect(200);
     expect(body).toMatchObject({ state: 'unknown' });

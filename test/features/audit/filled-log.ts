@@ -1,5 +1,4 @@
 import { AuditStore } from '../../../src/audit/audit.store.ts';
-import { KeepCheckpoints } from '../../../src/audit/keep-checkpoints.ts';
 import { THE_SERVICE, type Actor } from '../../../src/kernel/actor.ts';
 import type { AuditEvent } from '../../../src/audit/rules/event.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
@@ -59,7 +58,7 @@ export const fillLog = async (
       }
     });
     app.clock.advance(3_600_000);
-    await app.umpire.app.get(KeepCheckpoints).run();
+    await app.tick('store-checkpoints');
   }
 };
 

@@ -72,7 +72,8 @@ onEachDatabase('a completely rewritten audit log whose checkpoint rows were dele
       told.push(detail);
       return Promise.resolve();
     });
-    await expect.poll(() => told).toEqual([expect.stringContaining('checkpoint-000000000301.txt')]);
+    await app.tick('store-checkpoints');
+    expect(told).toEqual([expect.stringContaining('checkpoint-000000000301.txt')]);
     expect(app.logged()).toContain('checkpoint-000000000301.txt in UMPIRE_AUDIT_CHECKPOINT_DIR');
     await refused('checkpoint-000000000301.txt');
     expect((await app.admin.get('/v1/audit/checkpoints').expect(200)).body).toMatchObject({ items: [] });

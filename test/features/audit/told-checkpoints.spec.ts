@@ -1,6 +1,5 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { KeepCheckpoints } from '../../../src/audit/keep-checkpoints.ts';
+import { NoticeRow } from '../../../src/alerts/delivery/delivery.entity.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/kernel/time.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp, type TestApp } from '../app.ts';
@@ -31,7 +30,7 @@ describe('a stored checkpoint of the audit log', () => {
     await webhook('all-it-says', {});
     await webhook('alerts', { events: ['alert.opened'] });
     app.clock.advance(HOUR_MS);
-    await app.umpire.app.get(KeepCheckpoints).run();
+    await app.tick('store-checkpoints');
     const kept = ((await app.admin.get('/v1/audit/checkpoints').expect(200)).body as { items: { text: string }[] })
       .items;
     await expect.poll(() => web.seen.length).toBe(2 * kept.length);
@@ -46,6 +45,7 @@ describe('a stored checkpoint of the audit log', () => {
     const before = web.seen.length;
     await app.database.write((tx) => tx.manager.query("UPDATE audit_events SET data = '{}' WHERE seq = 1"));
     app.clock.advance(DAY_MS);
+    await app.tick('store-checkpoints');
     await expect.poll(() => web.seen.length).toBe(before + 1);
     const { path, body } = web.seen.at(-1) ?? { path: '', body: '' };
     expect(path).toBe('/all-it-says');
@@ -53,7 +53,8 @@ describe('a stored checkpoint of the audit log', () => {
       type: 'audit.damaged',
       data: { detail: expect.stringContaining('event 1 was changed') as string },
     });
-    await wait(2_500);
+    await app.tick('store-checkpoints', 'store-checkpoints');
+    expect(await app.database.read.manager.countBy(NoticeRow, { event: 'audit.damaged' })).toBe(1);
     expect(web.seen).toHaveLength(before + 1);
   });
 });

@@ -14,9 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { KeepCheckpoints } from '../../../src/audit/keep-checkpoints.ts';
 import { runBackup, runReset, runRestore } from '../../../src/backups/backup-commands.ts';
-import { RegularBackups } from '../../../src/backups/regular-backups.ts';
 import { Authorities } from '../../../src/certificates/authorities.ts';
 import { ENTITIES } from '../../../src/entities.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
@@ -100,7 +98,7 @@ onEachDatabase('A backup', (start) => {
     app = await start({ config: { backups: { directory, everyHours: 24, days: 2 } } });
     const daysAfter = async (ms: number): Promise<string[]> => {
       app.clock.advance(ms);
-      await app.umpire.app.get(RegularBackups, { strict: false }).backUpIfDue();
+      await app.tick('make-backups');
       return readdirSync(directory).map((name) => name.replace(/^umpire-2026-11-(\d\d).*/, '$1'));
     };
     writeFileSync(join(directory, 'notes'), '');
@@ -118,7 +116,7 @@ onEachDatabase('A backup', (start) => {
     const addKey = (name: string) => created(app.admin, '/v1/ssh-credentials', { name, user: 'root', generate: true });
     const filesAfter = async (ms: number): Promise<string[]> => {
       app.clock.advance(ms);
-      await app.umpire.app.get(RegularBackups, { strict: false }).backUpIfDue();
+      await app.tick('make-backups');
       return readdirSync(directory).toSorted();
     };
 
@@ -174,7 +172,7 @@ onEachDatabase('After the key file is lost', (start) => {
     });
     await app.customer('Before');
     await fillSealedColumns(app);
-    await app.umpire.app.get(KeepCheckpoints).run();
+    await app.tick('store-checkpoints');
     using user = new User({ UMPIRE_TOKEN: ADMIN_TOKEN });
     const { vkey } = (await app.admin.get('/v1/audit/key')).body as { vkey: string };
     const kept = join(checkpointDirectory, readdirSync(checkpointDirectory)[0] ?? '');

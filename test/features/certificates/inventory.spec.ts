@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { SightingsStore } from '../../../src/certificates/sightings.store.ts';
-import { WatchCertificates } from '../../../src/certificates/watch-certificates.ts';
 import { DAY_MS, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { onEachDatabase, type Start } from '../each-database.ts';
@@ -42,7 +41,7 @@ const line = (nickname: string, trust: string, pem: string): string =>
 
 const shown = async (query = '', agent = app.admin): Promise<Shown[]> =>
   (await agent.get(`/v1/certificates${query}`).expect(200)).body.items as Shown[];
-const scan = () => app.umpire.app.get(WatchCertificates, { strict: false }).scanNow();
+const scan = () => app.tick('scan-certificates');
 const events = async (kind: string): Promise<Record<string, unknown>[]> =>
   (await app.database.read.manager.find(AuditEventRow, { where: { kind }, order: { id: 'ASC' } })).map(
     ({ data }) => data as Record<string, unknown>,

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { SweepJobs } from '../../../src/changes/engine/run/sweep-jobs.ts';
+import type { LoopName } from '../../../src/platform/clock/loop-registry.ts';
 import { findRedis, RedisServer } from '../../unit/platform/queue/redis-server.ts';
 import { created, expectOnce, jobsOnRecord, startJobsApp, type JobsApp } from './jobs-app.ts';
 
@@ -23,8 +23,9 @@ describe('when Redis (invariant 23)', () => {
     };
   });
 
-  const start = async () => (app = await startJobsApp({ app: { config: { redisUrl: redis.url } } }));
-  const sweep = () => app.umpire.app.get(SweepJobs, { strict: false }).sweep();
+  const start = async (...loops: LoopName[]) =>
+    (app = await startJobsApp({ app: { config: { redisUrl: redis.url }, loops } }));
+  const sweep = () => app.tick('sweep-jobs');
   const expectReads = async () => {
     for (const path of ['/v1/jobs', '/v1/clusters', '/v1/customers', '/v1/audit/events'])
       await app.admin.get(path).expect(200);
@@ -98,7 +99,7 @@ describe('when Redis (invariant 23)', () => {
 
   it('loses a job’s wake-up: within a minute the sweep’s own timer finds the job, though the queue has lost every schedule', async () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
-    await start();
+    await start('sweep-jobs');
     await redis.away();
     const id = await app.onboard();
     await redis.restart();

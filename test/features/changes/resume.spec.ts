@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { ResumeJobs } from '../../../src/changes/engine/run/resume-jobs.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { addressOf } from '../fake-cluster.ts';
 import { startJobsApp, type JobsApp } from './jobs-app.ts';
@@ -23,7 +22,7 @@ it('a job that froze because a node was away ends by itself when the node is bac
     finding: { code: 'job_frozen', message: expect.stringMatching(/10\.77\.1\.2.*continues by itself/) },
   });
   const retries = async (): Promise<unknown[]> => {
-    await app.umpire.app.get(ResumeJobs, { strict: false }).now();
+    await app.tick('resume-jobs');
     return (await app.admin.get('/v1/audit/events?kind=job.retried').expect(200)).body.items;
   };
   expect(await retries()).toEqual([]);

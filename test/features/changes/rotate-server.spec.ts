@@ -4,7 +4,6 @@ import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { Steps } from '../../../src/changes/engine/steps.ts';
 import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
 import { StepFailure } from '../../../src/changes/engine/step.ts';
-import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
 import { plus } from '../../../src/kernel/time.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
@@ -117,8 +116,6 @@ describe('a rotation of an arbiter’s server certificate', () => {
 
   it('is refused, naming the node, while a connected node has an expired certificate that a restarted qnetd would reject (invariant 17)', async () => {
     await onboarded();
-    // Otherwise the service would rotate it within a minute.
-    vi.spyOn(app.umpire.app.get(WatchRenewals, { strict: false }), 'pass').mockResolvedValue();
     await app.database.write((tx) =>
       tx.manager.update(Certificate, { purpose: 'client' }, { notAfter: plus(app.clock.now(), -1_000) }),
     );
@@ -131,7 +128,6 @@ describe('a rotation of an arbiter’s server certificate', () => {
 
   it('skips a node whose certificate was revoked, and names it: qnetd will not accept it again', async () => {
     const probe = await onboarded();
-    vi.spyOn(app.umpire.app.get(WatchRenewals, { strict: false }), 'pass').mockResolvedValue();
     const { nodes } = (await app.admin.get(`/v1/clusters/${app.clusterId}`).expect(200)).body;
     const { id: nodeId } = nodes.find(({ address }: { address: string }) => address === addressOf(1));
     await app.database.write((tx) =>

@@ -1,19 +1,11 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { WatchVotes } from '../../../src/votes/watch-votes.ts';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
-import { disableRegularChecks } from '../regular-checks.ts';
 
 let app: JobsApp;
 beforeAll(async () => {
-  // Only the jobs read the hosts, so that no later reading makes up for what they leave out.
-  disableRegularChecks();
-  vi.spyOn(WatchVotes.prototype, 'soon').mockResolvedValue();
   app = await startJobsApp();
 });
-afterAll(async () => {
-  await app.close();
-  vi.restoreAllMocks();
-});
+afterAll(() => app.close());
 
 it('a cluster is ok as soon as its onboarding is done', async () => {
   expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });

@@ -1,6 +1,5 @@
 import { X509Certificate } from 'node:crypto';
 import { expect } from 'vitest';
-import { WatchConformance } from '../../../src/conformance/watch-conformance.ts';
 import {
   ARBITER_SECTIONS,
   INSTANCE_SECTIONS,
@@ -99,7 +98,7 @@ export const startConformanceApp = async (start?: Start): Promise<ConformanceApp
     oldQnetd,
     shown: async (kind, agent = admin) => (await agent.get(pathOf(kind)).expect(200)).body as ShownConformance,
     checkNow: async (kind) => (await admin.post(pathOf(kind)).send({}).expect(200)).body as ShownConformance,
-    turn: () => app.umpire.app.get(WatchConformance, { strict: false }).checkDue(),
+    turn: () => app.tick('check-conformance'),
   };
 };
 

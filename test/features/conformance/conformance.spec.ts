@@ -1,7 +1,6 @@
 /** @module-tag thorough */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ConformanceSource } from '../../../src/alerts/sources/conformance.ts';
-import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { HOUR_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { HostKey } from '../../../src/inventory/hosts/host-key.entity.ts';
@@ -20,7 +19,7 @@ const PROBE_SCRIPTS = ['look-conformance-arbiter.sh', 'look-conformance-node.sh'
 const probes = (): number => app.hosts.calls.filter(({ script }) => PROBE_SCRIPTS.includes(script)).length;
 const alerts = async (): Promise<Record<string, unknown>[]> => {
   app.clock.advance(11_000);
-  await app.umpire.app.get(WatchAlerts, { strict: false }).evaluateDue();
+  await app.tick('evaluate-alerts', 'update-incidents');
   const { items } = (await app.admin.get('/v1/alerts?state=open&rule=not_conformant').expect(200)).body;
   return items as Record<string, unknown>[];
 };

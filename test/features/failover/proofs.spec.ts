@@ -5,7 +5,6 @@ import { Job, JobStep, TranscriptEntry } from '../../../src/changes/engine/recor
 import { Proof } from '../../../src/changes/engine/proofs/proof.entity.ts';
 import { RoutineVoteProof } from '../../../src/changes/proofs/routine-vote-proof.ts';
 import { RoutineTests } from '../../../src/failover/routine-tests.ts';
-import { TestArbiters } from '../../../src/failover/test-arbiters.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
 import { DAY_MS, iso } from '../../../src/kernel/time.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
@@ -47,7 +46,7 @@ onEachDatabase('The nightly proof', (start) => {
   const decideSplits = (decide = () => Promise.resolve({ winner: 1 })): void =>
     void vi.spyOn(part(RoutineVoteProof), 'withSerial').mockReturnValue({ name: 'prove-vote', do: decide, undo: null });
   const runDue = async (): Promise<void> => {
-    await part(TestArbiters).testDue();
+    await app.tick('test-arbiters');
     await part(RoutineTests).ended();
   };
   const night = async (): Promise<void> => {
@@ -155,9 +154,9 @@ onEachDatabase('The nightly proof', (start) => {
     const split = Promise.withResolvers<{ winner: number }>();
     decideSplits(() => split.promise);
     app.clock.advance(DAY_MS);
-    await part(TestArbiters).testDue();
+    await app.tick('test-arbiters');
     await eventually(proofs, (rows) => rows.length > 0);
-    await part(TestArbiters).testDue();
+    await app.tick('test-arbiters');
     const id = await created(app.admin, '/v1/jobs', { kind: 'prove-arbiter', arbiterId: app.arbiterId }, 202);
     expect(await app.job(id)).toMatchObject({ state: 'queued' });
     await app.admin.post(`/v1/jobs/${id}/cancel`).expect(202);

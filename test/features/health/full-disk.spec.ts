@@ -69,13 +69,14 @@ describe('a disk that fills up', () => {
   it('ends readiness and the heartbeat, which says why, until there is room', async () => {
     leaveFree(0);
     using watcher = await startWatcher();
-    const heartbeat = { url: new Secret(watcher.url + CHECK), watcher: 'ping', everyMs: 100 } as const;
+    const heartbeat = { url: new Secret(watcher.url + CHECK), watcher: 'ping', everyMs: 15_000 } as const;
     const app = await startApp({ config: { heartbeat } });
     expect((await app.nobody.get('/readyz').expect(503)).text).toContain('The disk of the database is full');
     await expect.poll(() => watcher.heard[0]).toContain(`${CHECK}/fail Umpire: the disk of the database is full`);
     leaveFree(5_000);
     await app.nobody.get('/readyz').expect(200);
-    await expect.poll(() => watcher.heard.at(-1)).toBe(`${CHECK} `);
+    await app.tick('send-heartbeat');
+    expect(watcher.heard.at(-1)).toBe(`${CHECK} `);
 
     const onPostgres = { ...app.config, databaseUrl: 'postgres://db/umpire' };
     expect(await isDatabaseFull(app.database, onPostgres)).toBe(false);

@@ -4,7 +4,6 @@ import { TunnelAccess } from '../../../src/inventory/tunnels/tunnel-access.ts';
 import { error } from '../../../src/kernel/finding.ts';
 import { refused } from '../../../src/kernel/refusal.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/kernel/time.ts';
-import { PruneOnboardings } from '../../../src/onboardings/prune-onboardings.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { report } from '../../unit/corosync/facts/frames.ts';
 import { startApp } from '../app.ts';
@@ -14,7 +13,6 @@ import { addressOf, CLUSTER_NAME, told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { codesIn, remove, shown } from '../records/requests.ts';
 import { keyOfNode, PATH, requestsOf, runLine, startUnregistered } from './onboardings-app.ts';
-import { disableRegularChecks } from '../regular-checks.ts';
 
 const FIRST = addressOf(1);
 const SECOND = addressOf(2);
@@ -29,7 +27,6 @@ const customerNames = async (): Promise<string[]> =>
 
 onEachDatabase('an onboarding', (start) => {
   it('says what it waits for, from an address to the vote, and repeating a call is harmless', async () => {
-    disableRegularChecks();
     onTestFinished(() => void vi.restoreAllMocks());
     app = await startUnregistered({ start });
     const { create, next, approve, afterJob } = requestsOf(app.admin);
@@ -259,7 +256,7 @@ it('has a preview that stores nothing, and is deleted after 30 days', async () =
 
   const countAfter = async (days: number): Promise<number> => {
     app.clock.advance(days * DAY_MS);
-    await app.umpire.app.get(PruneOnboardings).run();
+    await app.tick('prune-onboardings');
     return (await shown(app.admin, PATH)).items.length;
   };
   expect([await countAfter(29), await countAfter(2)]).toEqual([1, 0]);

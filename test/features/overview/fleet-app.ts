@@ -3,7 +3,6 @@ import { startApp, type TestApp, type TestOptions } from '../app.ts';
 import { created, FINGERPRINT } from '../changes/jobs-app.ts';
 import type { Start } from '../each-database.ts';
 import { putState, takeForOnboarded } from '../vote-rows.ts';
-import { disableRegularChecks } from '../regular-checks.ts';
 
 /** customer, cluster, state of its vote; in order of registration. */
 const CLUSTERS = [
@@ -30,8 +29,6 @@ export interface FleetApp extends TestApp {
 }
 
 export const startFleetApp = async (start: Start = startApp, options?: TestOptions): Promise<FleetApp> => {
-  // The hosts do not exist.
-  disableRegularChecks();
   const app = await start(options);
   const credentialId = await created(app.admin, '/v1/ssh-credentials', {
     name: 'all hosts',

@@ -7,11 +7,14 @@ import { ADMIN_TOKEN, startApp } from '../app.ts';
 import { putInstanceState } from '../vote-rows.ts';
 import { startFleetApp, type FleetApp } from './fleet-app.ts';
 
-const config = { cadence: { arbiterEveryMs: 250, nodesEveryMs: 60_000 } };
+const options = {
+  config: { cadence: { arbiterEveryMs: 250, nodesEveryMs: 60_000 } },
+  loops: ['watch-closely'],
+} as const;
 
 describe('while somebody follows the votes, the arbiter', () => {
   let app: FleetApp;
-  beforeAll(async () => void (app = await startFleetApp(startApp, { config })));
+  beforeAll(async () => void (app = await startFleetApp(startApp, options)));
   afterAll(async () => {
     await app.close();
     vi.restoreAllMocks();

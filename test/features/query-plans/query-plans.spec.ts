@@ -5,8 +5,6 @@ import { SendToWebhook } from '../../../src/alerts/delivery/send-to-webhook.ts';
 import { JobArchive } from '../../../src/changes/engine/archive/job-archive.entity.ts';
 import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
-import { Repeat } from '../../../src/platform/clock/repeat.ts';
-import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
 import { Report } from '../../../src/reports/report.entity.ts';
 import { reportOptions } from '../../../src/reports/reports.schema.ts';
 import { startWorld, type World } from '../access/world.ts';
@@ -14,6 +12,7 @@ import type { TestApp } from '../app.ts';
 import { startJobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { closeVotePorts } from '../failover/closed-ports.ts';
+import { loopsOf } from '../manual-loops.ts';
 import { ask, ended } from '../reports/reports-app.ts';
 import { HISTORY_TABLES } from './history-tables.ts';
 import { laterPage, readingPaths, WRITING_ROUTES } from './requests.ts';
@@ -36,7 +35,6 @@ onEachDatabase('the history is read through indexes', (start) => {
   const statements = new Statements();
   let world: World;
   let app: TestApp;
-  let sweeps: Repeat[];
   beforeAll(async () => {
     app = world = await startWorld(start);
   });
@@ -51,18 +49,9 @@ onEachDatabase('the history is read through indexes', (start) => {
     expect(await wideReads(app, run)).toEqual([]);
   };
 
-  const startWithSweeps = async <T extends TestApp>(startApp: () => Promise<T>): Promise<T> => {
-    using starting = vi.spyOn(Repeat.prototype, 'start');
-    const started = await startApp();
-    app = started;
-    sweeps = [...starting.mock.contexts] as Repeat[];
-    return started;
-  };
-
   const sweepAfter = async (days: number): Promise<void> => {
     app.clock.advance(days * DAY_MS);
-    for (const sweep of sweeps) await sweep.again();
-    await app.umpire.app.get(WatchRenewals, { strict: false }).pass();
+    await app.tick(...loopsOf(app.config));
   };
 
   it('by every route, with its filters', async () => {
@@ -106,11 +95,11 @@ onEachDatabase('the history is read through indexes', (start) => {
     const { config, clock, ssh } = world;
     await expectIndexed(async () => {
       statements.causedBy('the start');
-      await startWithSweeps(() => start({ config, clock, dataDirectory: config.dataDirectory, login: ssh.answer }));
+      app = await start({ config, clock, dataDirectory: config.dataDirectory, login: ssh.answer });
       statements.causedBy('a sweep');
       await sweepAfter(2);
     });
-    expect(sweeps.length).toBeGreaterThan(15);
+    expect(loopsOf(app.config).length).toBeGreaterThan(15);
   });
 
   it('by every kind of report', async () => {
@@ -139,13 +128,14 @@ onEachDatabase('the history is read through indexes', (start) => {
 
   it('by the jobs of a cluster, and by a nightly proof', async () => {
     await app.close();
-    const jobs = await startWithSweeps(() =>
-      startJobsApp({ start, app: { config: { arbiterTestsCron: '17 3 * * *' } } }),
-    );
+    const jobs = await startJobsApp({ start, app: { config: { arbiterTestsCron: '17 3 * * *' } } });
+    app = jobs;
     await expectIndexed(async () => {
       statements.causedBy('a job');
-      for (const request of [() => jobs.onboard(), () => jobs.rotate(), () => jobs.offboard()])
+      for (const request of [() => jobs.onboard(), () => jobs.rotate(), () => jobs.offboard()]) {
         expect(await jobs.ended(await request())).toMatchObject({ state: 'done' });
+        await jobs.tick('sweep-jobs', 'look-at-nodes', 'look-at-arbiter', 'evaluate-alerts', 'watch-renewals');
+      }
       await jobs.admin.delete(`/v1/clusters/${jobs.clusterId}`).set('If-Match', '*').expect(204);
       statements.causedBy('a proof');
       await sweepAfter(1);

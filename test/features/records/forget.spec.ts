@@ -1,24 +1,19 @@
 /** @module-tag thorough */
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { Database } from '../../../src/platform/database/database.ts';
-import { RefuseCertificates } from '../../../src/records/forget/refuse-certificates.ts';
-import { WatchVotes } from '../../../src/votes/watch-votes.ts';
 import { authoritiesOf } from '../access/sealing/sealed-rows.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { LOST, startAlertsApp } from '../alerts/alerts-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { refusing } from '../fake-hosts.ts';
 import { codesIn, patch, remove, shown } from './requests.ts';
-import { disableRegularChecks } from '../regular-checks.ts';
 
 onEachDatabase('forgetting', (start) => {
   let app: JobsApp;
   let cluster: string;
   const begin = async (before = () => {}) => {
-    disableRegularChecks();
-    vi.spyOn(WatchVotes.prototype, 'soon').mockResolvedValue();
     app = await startJobsApp({ start });
     onTestFinished(() => app.close());
     cluster = `/v1/clusters/${app.clusterId}`;
@@ -26,11 +21,11 @@ onEachDatabase('forgetting', (start) => {
     return app.ended(await app.onboard());
   };
   const forget = (path: string, options: object = {}) => app.admin.post(`${path}/forget`).send(options);
-  const certificateStates = async () => {
-    await app.umpire.app.get(RefuseCertificates).wake();
+  const storedStates = async () => {
     const { items } = await shown(app.admin, `/v1/certificates?clusterId=${app.clusterId}`);
     return items.map(({ state }: { state: string }) => state).toSorted();
   };
+  const certificateStates = () => app.tick('revoke-deleted-nodes').then(storedStates);
   const erase = () => app.admin.post(`/v1/customers/${app.customerId}/erasure`).send({ name: 'The customer' });
 
   it('refuses while the vote is in use; later it revokes as soon as the arbiter can be told', async () => {
@@ -53,7 +48,8 @@ onEachDatabase('forgetting', (start) => {
     const findings = plan.findings.map((finding: object) => ({ ...finding, subjectName: null }));
     await app.admin.post(`${cluster}/forget`).expect(200, { ...plan, findings });
     await app.admin.get(cluster).expect(404);
-    expect(await certificateStates()).toEqual(['installed', 'revoked']);
+    await expect(app.tick('revoke-deleted-nodes')).rejects.toThrow('ssh_connect_timeout');
+    expect(await storedStates()).toEqual(['installed', 'revoked']);
     await erase().expect(200);
     app.hosts.cluster.arbiterIsDown = false;
     expect(await certificateStates()).toEqual(['revoked', 'revoked']);

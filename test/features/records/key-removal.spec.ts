@@ -1,14 +1,12 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { generateSshKey, readSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
-import { KeyRotations } from '../../../src/records/ssh-keys/key-rotations.ts';
 import { must } from '../../unit/certificates/x509/authority.ts';
 import { created, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { addressOf, told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { codesIn, keyOf, patch, remove, shown } from './requests.ts';
-import { disableRegularChecks } from '../regular-checks.ts';
 
 const FIRST = addressOf(1);
 const SECOND = addressOf(2);
@@ -31,7 +29,6 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
   let down: string | null;
 
   beforeEach(async () => {
-    disableRegularChecks();
     app = await startJobsApp({ start });
     cluster = `/v1/clusters/${app.clusterId}`;
     const own = { name: 'own', user: 'root', generate: true, customerId: app.customerId };
@@ -62,7 +59,7 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
   const rotate = async () => {
     const path = `/v1/ssh-credentials/${credential.id}`;
     await app.admin.post(`${path}/rotation`).expect(202);
-    await app.umpire.app.get(KeyRotations).wake();
+    await app.tick('rotate-ssh-keys');
     return (await shown(app.admin, path)).rotation;
   };
 

@@ -3,7 +3,6 @@ import { AuditStore } from '../../../src/audit/audit.store.ts';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { generateSshKey, readSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
-import { KeyRotations } from '../../../src/records/ssh-keys/key-rotations.ts';
 import { report } from '../../unit/corosync/facts/frames.ts';
 import { must } from '../../unit/certificates/x509/authority.ts';
 import { created, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
@@ -49,7 +48,7 @@ onEachDatabase('rotating an SSH key', (start) => {
   afterAll(() => app.close());
 
   const settled = async () => {
-    await app.umpire.app.get(KeyRotations).wake();
+    await app.tick('rotate-ssh-keys');
     return shown(app.admin, path);
   };
   const rotate = async () => {
@@ -136,7 +135,7 @@ onEachDatabase('rotating an SSH key', (start) => {
       .spyOn(app.umpire.app.get(AuditStore), 'record')
       .mockRejectedValue(new Error('full'))
       .mockResolvedValueOnce();
-    await rotate();
+    await expect(rotate()).rejects.toThrow('full');
     expect(keysOnHosts()).toEqual([[old], [old], [old]]);
     record.mockRestore();
     expectRotated(await settled());

@@ -9,7 +9,7 @@ let app: JobsApp;
 afterEach(() => app.close());
 
 it('a cluster’s certificates are replaced automatically when due, with new keys and serials, and are then no longer due (invariant 17)', async () => {
-  app = await startJobsApp();
+  app = await startJobsApp({ app: { loops: ['watch-renewals'] } });
   expect((await app.ended(await app.onboard())).state).toBe('done');
   const watch = app.umpire.app.get(WatchRenewals, { strict: false });
   const pass = async () => {

@@ -9,7 +9,6 @@ import { JobKinds } from '../../../src/changes/engine/job-kinds.ts';
 import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { CertificatesInUseStore } from '../../../src/renewal/certificates-in-use.store.ts';
-import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
 import { instant, plus } from '../../../src/kernel/time.ts';
 import type { TestApp, TestOptions } from '../app.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
@@ -36,9 +35,9 @@ export interface RenewalApp extends JobsApp {
   rotations: 'replace' | 'change-nothing' | Finding;
   /** The target of this test's rotations. A kind of job has only one kind of target. */
   about: 'cluster' | 'arbiter';
-  /** Runs one complete renewal pass that starts after this call. */
+  /** Runs one renewal pass. */
   pass(): Promise<void>;
-  /** Keeps the vote's state constant, because the service reads it in the background at unpredictable times. */
+  /** Keeps the vote `ok`, however far the clock moves. */
   holdVote(): void;
   renewal(id?: string): Promise<ShownRenewal>;
   /** All stored rotations. */
@@ -63,12 +62,7 @@ export const startRenewalApp = async (start: (options: TestOptions) => Promise<T
     rotations: 'replace' as const,
     about: 'cluster' as const,
     certificates,
-    pass: async () => {
-      const watch = jobsApp.umpire.app.get(WatchRenewals, { strict: false });
-      // The first call may only join a background pass that had already begun.
-      await watch.pass();
-      await watch.pass();
-    },
+    pass: () => jobsApp.tick('watch-renewals'),
     holdVote: () => {
       const inUse = jobsApp.umpire.app.get(CertificatesInUseStore, { strict: false });
       vi.spyOn(inUse, 'voteOf').mockResolvedValue('ok');

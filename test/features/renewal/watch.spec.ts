@@ -77,10 +77,9 @@ onEachDatabase('automatic renewal', (start) => {
         data: { jobId: job?.id, subjectId: app.clusterId, reason: 'renewal_due', because: 'no_schedule' },
       },
     ]);
-    const after = await eventually(
-      () => app.renewal(),
-      ({ state }) => state === 'resting',
-    );
+    await app.pass();
+    const after = await app.renewal();
+    expect(after.state).toBe('resting');
     expect(epoch(after.dueAt)).toBeGreaterThan(plus(app.clock.now(), 100 * DAY_MS));
   });
 

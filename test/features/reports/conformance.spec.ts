@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { HOUR_MS, iso, plus, type Instant } from '../../../src/kernel/time.ts';
 import { output } from '../../unit/conformance/rules/seen.ts';
 import type { Agent } from '../app.ts';
@@ -44,7 +43,7 @@ onEachDatabase('a conformance report', (start) => {
       app.hosts.printed.set(addressOf(2), { ...printed, clock: output(String(plus(since, 40_000))) });
       await app.checkNow('clusters');
       app.clock.advance(11_000);
-      await app.umpire.app.get(WatchAlerts, { strict: false }).evaluateDue();
+      await app.tick('evaluate-alerts', 'update-incidents');
 
       const own = await read(owner);
       expect(own.summary).toMatchObject({ subjects: 2, notConformant: 1, failed: 1, met: 41, deviations: 1 });
@@ -68,7 +67,7 @@ onEachDatabase('a conformance report', (start) => {
       await app.checkNow('clusters');
       for (let round = 0; round < 3; round += 1) {
         app.clock.advance(HOUR_MS / 4);
-        await app.umpire.app.get(WatchAlerts, { strict: false }).evaluateDue();
+        await app.tick('evaluate-alerts', 'update-incidents');
       }
       const { summary, tables } = await read(owner);
       expect(summary).toMatchObject({ conformant: 2, failed: 0, deviations: 1 });

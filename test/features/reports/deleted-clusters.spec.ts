@@ -1,26 +1,19 @@
 /** @module-tag thorough */
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS, iso, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
 import { PruneHistory } from '../../../src/votes/prune-history.ts';
-import { WatchFreshness } from '../../../src/votes/watch-freshness.ts';
-import { WatchVotes } from '../../../src/votes/watch-votes.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { putState, putTransition } from '../vote-rows.ts';
 import { readJson, type JsonReport } from './reports-app.ts';
-import { disableRegularChecks } from '../regular-checks.ts';
 
 onEachDatabase('an availability report', (start) => {
   let app: JobsApp;
   let period: { from: string; to: string };
   /** A cluster that lost its vote for an hour and has since been off-boarded. */
   beforeEach(async () => {
-    // The clock jumps by minutes here, and the service would add what it sees in between to this history.
-    vi.spyOn(WatchVotes.prototype, 'soon').mockResolvedValue();
-    disableRegularChecks();
     app = await startJobsApp({ start });
-    await app.umpire.app.get(WatchFreshness, { strict: false }).loop.stop();
     const begun = plus(app.clock.now(), -2 * DAY_MS);
     await putTransition(app, app, begun, 'ok');
     await putTransition(app, app, plus(begun, DAY_MS), 'lost');
@@ -37,10 +30,7 @@ onEachDatabase('an availability report', (start) => {
     app.clock.advance(MINUTE_MS);
     period = { from: iso(begun), to: iso(app.clock.now()) };
   });
-  afterEach(async () => {
-    await app.close();
-    vi.restoreAllMocks();
-  });
+  afterEach(() => app.close());
 
   const read = (agent = app.admin): Promise<JsonReport> => readJson(agent, { kind: 'availability', ...period });
   /** @returns when it happened */

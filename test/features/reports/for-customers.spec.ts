@@ -4,7 +4,6 @@ import { ConformanceStore } from '../../../src/conformance/conformance.store.ts'
 import { keepChecks } from '../../../src/conformance/rules/judge.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { DAY_MS, HOUR_MS, instant, iso, plus } from '../../../src/kernel/time.ts';
-import { WorkReports } from '../../../src/reports/work-reports.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
@@ -182,7 +181,7 @@ onEachDatabasePreferringPostgres('what customers get to see', (start) => {
     await schedule({ forEachCustomer: true }).expect(201);
     await schedule({ customerId: mill.customerId, language: 'de' }).expect(201);
     app.clock.advance(9 * DAY_MS);
-    await app.umpire.app.get(WorkReports, { strict: false }).wake();
+    await app.tick('reports');
     // Three PDFs take seconds of processor time.
     await expect.poll(() => mail.seen.length, { timeout: 200_000 }).toBe(3);
     const mails = mail.seen.map(({ to, source }) => `${to.join()} ${source.replaceAll('=\r\n', '')}`).toSorted();

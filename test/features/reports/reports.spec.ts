@@ -10,7 +10,6 @@ import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { putState, putTransition } from '../vote-rows.ts';
 import { ask, ended, fileOf, isSigned, PATH, readJson, shown } from './reports-app.ts';
 import type { JsonReport, ShownReport, Signature } from './reports-app.ts';
-import { disableRegularChecks } from '../regular-checks.ts';
 
 onEachDatabase('a report', (start) => {
   let app: JobsApp;
@@ -18,7 +17,6 @@ onEachDatabase('a report', (start) => {
   let another: Agent;
   let period: { from: string; to: string };
   beforeAll(async () => {
-    disableRegularChecks();
     app = await startJobsApp({ start });
     const begun: Instant = plus(app.clock.now(), -2 * DAY_MS);
     await putTransition(app, app, begun, 'ok');

@@ -6,7 +6,6 @@ import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { Pace, ReportFailure, type ReportSource } from '../../../src/reports/report-source.ts';
 import { Report, ReportPart } from '../../../src/reports/report.entity.ts';
 import { ReportsStore } from '../../../src/reports/reports.store.ts';
-import { WorkReports } from '../../../src/reports/work-reports.ts';
 import { startApp, type TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { eventually } from '../changes/jobs-app.ts';
@@ -21,7 +20,6 @@ const forEver: ReportSource['gather'] = async ({ pace }) => {
     await pace.between();
   }
 };
-const wake = (app: TestApp) => app.umpire.app.get(WorkReports, { strict: false }).wake();
 
 onEachDatabase('a running report', (start) => {
   let app: TestApp;
@@ -40,11 +38,10 @@ onEachDatabase('a running report', (start) => {
     // Simulates a process that was killed while it created the report.
     const dead = { run: randomUUIDv7(), dueAt: plus(app.clock.now(), MINUTE_MS), state: 'running' as const };
     await app.database.write((tx) => updateRow(tx, Report, { id }, dead));
-    await wake(app);
-    await wait(300);
+    await app.tick('reports');
     expect(await shown(app.admin, path)).toMatchObject({ state: 'running' });
     app.clock.advance(MINUTE_MS);
-    await wake(app);
+    await app.tick('reports');
     expect(await ended(app.admin, path)).toMatchObject({ state: 'done' });
     await fileOf(app.admin, path);
   });
@@ -54,7 +51,7 @@ onEachDatabase('a running report', (start) => {
     instead(app, () => Promise.reject(new Error('the disk is full')));
     const path = await ask(app.admin, CHANGES);
     await eventually(
-      () => wake(app).then(() => shown(app.admin, path)),
+      () => app.tick('reports').then(() => shown(app.admin, path)),
       ({ state }) => state === 'failed',
     );
     expect(await ended(app.admin, path)).toMatchObject({ state: 'failed', finding: { code: 'report_gave_up' } });

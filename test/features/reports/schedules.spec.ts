@@ -3,12 +3,10 @@ import { DAY_MS, HOUR_MS, instant, iso } from '../../../src/kernel/time.ts';
 import { lastPeriod } from '../../../src/reports/rules/periods.ts';
 import { NoticeRow } from '../../../src/alerts/delivery/delivery.entity.ts';
 import { ReportFailure, tooLarge } from '../../../src/reports/report-source.ts';
-import { WorkReports } from '../../../src/reports/work-reports.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import type { Agent, TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { eventually } from '../changes/jobs-app.ts';
 import { ALLOWED, registerAt } from '../alerts/delivery/receiver.ts';
 import { ended, fileOf, instead, isSigned, PATH, type ShownReport, type Signature } from './reports-app.ts';
 
@@ -71,7 +69,7 @@ onEachDatabase('a report schedule', (start) => {
   const codeOf = async (answer: ReturnType<typeof create>) => ((await answer).body as { code: string }).code;
   const reportsOf = async (scheduleId: string): Promise<readonly ShownReport[]> =>
     ((await app.admin.get(`${PATH}?scheduleId=${scheduleId}`).expect(200)).body as { items: ShownReport[] }).items;
-  const pass = () => app.umpire.app.get(WorkReports, { strict: false }).wake();
+  const pass = () => app.tick('reports');
 
   it('belongs to a customer and is invisible to others', async () => {
     const { body, headers } = await create(owner, { deliver: ['mail'] }).expect(201);
@@ -115,10 +113,8 @@ onEachDatabase('a report schedule', (start) => {
     const { id } = body as { id: string };
     app.clock.advance(9 * DAY_MS);
     await pass();
-    const [report] = await eventually(
-      () => reportsOf(id),
-      (all) => all.length === 1,
-    );
+    const [report, ...others] = await reportsOf(id);
+    expect(others).toEqual([]);
     expect(report).toMatchObject({ customerId, from: '2026-11-01T00:00:00.000Z', to: '2026-12-01T00:00:00.000Z' });
     const path = `${PATH}/${report?.id}`;
     const { fileName, sha256 } = await ended(app.admin, path);
@@ -171,10 +167,7 @@ onEachDatabase('a report schedule', (start) => {
     const { id } = body as { id: string };
     app.clock.advance(5 * DAY_MS);
     await pass();
-    await eventually(
-      () => reportsOf(id),
-      (all) => all.length > 0,
-    );
+    expect(await reportsOf(id)).toHaveLength(1);
     await pass();
     expect(await reportsOf(id)).toHaveLength(1);
   });

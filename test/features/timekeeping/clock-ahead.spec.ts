@@ -2,27 +2,19 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, inject, it, vi } from 'vitest';
-import { PruneNotices } from '../../../src/alerts/delivery/prune-notices.ts';
 import { AuditCheckpointRow } from '../../../src/audit/audit-checkpoint.entity.ts';
-import { RegularBackups } from '../../../src/backups/regular-backups.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { CertificateScan } from '../../../src/certificates/sighted-certificate.entity.ts';
-import { WatchCertificates } from '../../../src/certificates/watch-certificates.ts';
 import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { Leases } from '../../../src/changes/engine/hosts/leases.ts';
 import { ConformanceRow } from '../../../src/conformance/conformance.entity.ts';
-import { WatchConformance } from '../../../src/conformance/watch-conformance.ts';
 import { ArbiterTest } from '../../../src/failover/arbiter-test.entity.ts';
-import { TestArbiters } from '../../../src/failover/test-arbiters.ts';
 import { Refusal } from '../../../src/kernel/refusal.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
 import { CampaignMember } from '../../../src/renewal/campaigns/campaign.entity.ts';
 import { Rollover } from '../../../src/renewal/campaigns/rollover.entity.ts';
 import { Renewal } from '../../../src/renewal/renewal.entity.ts';
-import { WatchRenewals } from '../../../src/renewal/watch-renewals.ts';
 import { Report } from '../../../src/reports/report.entity.ts';
-import { WorkReports } from '../../../src/reports/work-reports.ts';
-import { PruneHistory } from '../../../src/votes/prune-history.ts';
 import { Reading } from '../../../src/votes/vote.entity.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
@@ -57,16 +49,11 @@ afterEach(async () => {
 const part = <T>(type: new (...args: never[]) => T): T => app.umpire.app.get(type, { strict: false });
 const rows = <T extends object>(entity: Table<T>): Promise<T[]> => app.database.read.manager.find(entity);
 
-/** Runs the work that the service's timers run once a minute. */
+/** One round of each loop whose work is due at a stored time. */
 const runTimers = async (): Promise<void> => {
-  await part(WatchRenewals).pass();
-  await part(TestArbiters).testDue();
-  await part(WatchConformance).checkDue();
-  await part(WatchCertificates).scanNow();
-  await part(RegularBackups).backUpIfDue();
-  await part(WorkReports).wake();
-  await part(PruneHistory).run();
-  await part(PruneNotices).run();
+  await app.tick('correct-times', 'sweep-jobs', 'look-at-nodes', 'look-at-arbiter', 'expire-views', 'watch-renewals');
+  await app.tick('test-arbiters', 'check-conformance', 'scan-certificates', 'store-checkpoints');
+  await app.tick('make-backups', 'reports', 'deliver-notices');
 };
 
 /** Runs the timers until all of these are true. A failure names those that are not. */
@@ -217,7 +204,8 @@ it(
         (await rows(CampaignMember)).some(({ notBefore }) => (notBefore ?? 0) > clock.now() + HOUR_MS);
       clock.aheadMs = 0;
       clock.advance(MINUTE_MS);
-      await eventually(isAhead, (isSo) => !isSo);
+      await app.tick('correct-times');
+      expect(await isAhead()).toBe(false);
     };
     fleet.refusals.set('trust-ca c1', new Refusal('conflict', 'change_in_progress', 'Another job is changing c1.'));
     const id = await fleet.begin({ restMinutes: 60 });
@@ -243,7 +231,7 @@ it(
     const fleet = await startJobsApp({ start: startWithTrueHosts });
     app = fleet;
     await fleet.ended(await fleet.onboard());
-    await part(WatchRenewals).pass();
+    await app.tick('watch-renewals');
     const heldUntil = plus(clock.now(), 400 * DAY_MS);
     await app.database.write((tx) => tx.manager.update(Renewal, { id: fleet.clusterId }, { heldUntil }));
     await setBack(true);

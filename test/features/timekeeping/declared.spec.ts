@@ -38,7 +38,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'inventory/tunnels/sweep-tunnels.ts': STORED,
   'onboardings/prune-onboardings.ts': INTERVAL,
   'platform/clock/repeat.ts': INTERVAL,
-  'platform/clock/worker-loops.ts': INTERVAL,
+  'platform/clock/loops.ts': INTERVAL,
   'platform/http/event-stream.ts': INTERVAL,
   'records/forget/refuse-certificates.ts': INTERVAL,
   'records/ssh-keys/key-rotations.ts': COMPARED,
@@ -62,7 +62,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
 };
 
 const HAS_SCHEDULE =
-  /new Repeat\(|[lL]oops\.add\(|setInterval\(|queue\.every\(|againInMs:|delayMs:|^ {2}private [^(\n]*\bInstant\b/m;
+  /new Repeat\(|loops\.(add|schedule|nextRound)\(|setInterval\(|queue\.every\(|againInMs:|delayMs:|^ {2}private [^(\n]*\bInstant\b/m;
 
 it('every time column declares what happens to it after the clock was ahead, in src/timekeeping/stored-times.ts', async () => {
   const app = await startApp();

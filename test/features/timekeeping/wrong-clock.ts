@@ -1,7 +1,7 @@
+import { expect } from 'vitest';
 import { plus, type Instant } from '../../../src/kernel/time.ts';
 import { SystemClock } from '../../../src/platform/clock/clock.ts';
 import { TestClock, type TestApp } from '../app.ts';
-import { eventually } from '../changes/jobs-app.ts';
 
 /** The clock of a service: the true time, which the hosts have, plus an error. */
 export class WrongClock extends TestClock {
@@ -25,8 +25,7 @@ export class WrongClock extends TestClock {
   }
 }
 
-export const corrected = (app: TestApp): Promise<string> =>
-  eventually(
-    () => Promise.resolve(app.logged()),
-    (log) => log.includes('planned work was moved back'),
-  );
+export const corrected = async (app: TestApp): Promise<void> => {
+  await app.tick('correct-times');
+  expect(app.logged()).toContain('planned work was moved back');
+};

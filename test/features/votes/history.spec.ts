@@ -5,7 +5,6 @@ import { KeepStates } from '../../../src/votes/keep-states.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { putState, putTransition } from '../vote-rows.ts';
-import { disableRegularChecks } from '../regular-checks.ts';
 
 interface Shown {
   readonly id: string;
@@ -19,7 +18,6 @@ interface Shown {
 onEachDatabase('the history of a cluster’s vote', (start) => {
   let app: JobsApp;
   beforeEach(async () => {
-    disableRegularChecks();
     app = await startJobsApp({ start });
   });
   afterEach(() => app.close());

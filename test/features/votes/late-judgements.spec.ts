@@ -2,7 +2,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { VoteTransition } from '../../../src/votes/vote.entity.ts';
-import { WatchFreshness } from '../../../src/votes/watch-freshness.ts';
 import { onEachDatabase } from '../each-database.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
 import { codesOf, sourcesOf, startWellApp } from './sources.ts';
@@ -15,8 +14,6 @@ onEachDatabase('a judgement that comes late', (start) => {
 
   beforeEach(async () => {
     app = await startWellApp(start);
-    // A regular sweep between a jump of the clock and the next readings would judge in time.
-    await app.umpire.app.get(WatchFreshness, { strict: false }).loop.stop();
   });
   afterEach(() => app.close());
 

@@ -1,7 +1,6 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import type { State } from '../../../src/votes/rules/vote-state.ts';
-import { ReadVotes } from '../../../src/votes/read-votes.ts';
 import type { NewReading } from '../../../src/votes/source.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
@@ -16,14 +15,8 @@ const { state, instance, newest, saying, keep, sweep } = sourcesOf(() => app);
 beforeAll(async () => {
   app = await startWellApp();
   well = await newest();
-  // Hours pass here, and a regular check would return something other than the test's readings.
-  vi.spyOn(ReadVotes.prototype, 'ofInstances').mockResolvedValue([]);
-  vi.spyOn(ReadVotes.prototype, 'ofNodes').mockResolvedValue([]);
 });
-afterAll(async () => {
-  await app.close();
-  vi.restoreAllMocks();
-});
+afterAll(() => app.close());
 
 type Say = (outputs: Outputs) => Outputs;
 const honest: Say = (same) => same;

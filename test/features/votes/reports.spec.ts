@@ -65,10 +65,7 @@ const revoke = (app: JobsApp, nodeId: string) => {
 
 const onboarded = async (app: JobsApp): Promise<void> => {
   await app.ended(await app.onboard());
-  await eventually(
-    () => voteOf(app),
-    ({ since }) => since !== null,
-  );
+  expect((await voteOf(app)).since).not.toBeNull();
 };
 
 describe('a report', () => {

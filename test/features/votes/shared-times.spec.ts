@@ -8,7 +8,6 @@ import { SharedTimeRow } from '../../../src/votes/shared-times/shared-time.entit
 import { SharedTimes } from '../../../src/votes/shared-times/shared-times.ts';
 import { Reading, VoteTransition } from '../../../src/votes/vote.entity.ts';
 import { VotesStore } from '../../../src/votes/votes.store.ts';
-import { WatchFreshness } from '../../../src/votes/watch-freshness.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { startApp, type TestApp } from '../app.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
@@ -46,7 +45,6 @@ const check = async (rounds: number, sources: readonly ('arbiter' | number)[] = 
 /** Its state and its readings refer to shared times, and their own times are long past. */
 const startQuietApp = async (start: Start): Promise<void> => {
   app = await startWellApp(start);
-  await app.umpire.app.get(WatchFreshness, { strict: false }).loop.stop();
   await check(6);
   // A state is otherwise extended only when it is about to expire.
   app.clock.advance(ARBITER_EVERY_MS);
@@ -83,7 +81,7 @@ onEachDatabase('checks that find nothing new', (start) => {
     await app.stop();
     app.clock.advance(downMs);
     other = await start({ config: app.config, dataDirectory: app.config.dataDirectory, clock: app.clock });
-    await other.umpire.app.get(WatchFreshness, { strict: false }).run();
+    await other.tick('expire-views');
     return other;
   };
 

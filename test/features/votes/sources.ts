@@ -1,16 +1,13 @@
-import { expect, vi } from 'vitest';
+import { expect } from 'vitest';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
-import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { KeepReadings } from '../../../src/votes/keep-readings.ts';
 import { rawOf } from '../../../src/votes/raw-reading.ts';
 import { SharedTimes } from '../../../src/votes/shared-times/shared-times.ts';
 import type { NewReading } from '../../../src/votes/source.ts';
 import { InstanceStateRow, Reading, VoteStateRow } from '../../../src/votes/vote.entity.ts';
-import { ReadVotes } from '../../../src/votes/read-votes.ts';
-import { WatchFreshness } from '../../../src/votes/watch-freshness.ts';
 import type { Start } from '../each-database.ts';
 import { told } from '../fake-cluster.ts';
-import { eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import type { Table } from '../../../src/platform/database/table.ts';
 
 export type Outputs = Record<string, string>;
@@ -80,38 +77,18 @@ export const sourcesOf = (app: () => JobsApp) => {
     keep: (...readings: readonly NewReading[]) => app().umpire.app.get(KeepReadings, { strict: false }).run(readings),
     /** Stores the times and counts that are only in memory. */
     release: () => app().umpire.app.get(SharedTimes, { strict: false }).releaseAll(),
-    sweep: () => app().umpire.app.get(WatchFreshness, { strict: false }).run(),
+    sweep: () => app().tick('expire-views'),
   };
 };
 
-/** The suspended regular checks, which are restored for the next app. */
-const suspended: { mockRestore(): void }[] = [];
-
-/** A service with a healthy, onboarded cluster and no regular checks, so that the test controls every reading. */
+/** A service with a healthy, onboarded cluster, whose hosts were read once after the job. */
 export const startWellApp = async (start?: Start): Promise<JobsApp> => {
-  for (const held of suspended.splice(0)) held.mockRestore();
   const app = await startJobsApp({
     app: { config: { cadence: { arbiterEveryMs: 300_000, nodesEveryMs: 3_600_000 } } },
     ...(start ? { start } : {}),
   });
-  const { rows, state, release } = sourcesOf(() => app);
-  const looks = async (): Promise<number> => {
-    await release();
-    return (await rows(Reading)).reduce((sum, one) => sum + one.looks, 0);
-  };
-  // The evaluation of alerts would clear `evaluateAt` at a moment of its own choosing.
-  await app.umpire.app.get(WatchAlerts).stop();
   await app.ended(await app.onboard());
-  // Each host is read once automatically after the job.
-  const before = await looks();
-  await eventually(looks, (now) => now >= before + 3);
-  await eventually(state, (row) => row?.state === 'ok');
-  // On a slow machine, the service's own readings would otherwise interleave with those of the test.
-  suspended.push(
-    vi.spyOn(ReadVotes.prototype, 'ofInstances').mockResolvedValue([]),
-    vi.spyOn(ReadVotes.prototype, 'ofNodes').mockResolvedValue([]),
-  );
-  // The check that was under way ends with a judgement.
-  await app.umpire.app.get(KeepReadings, { strict: false }).rejudge([app.clusterId]);
+  await app.tick('read-after-job');
+  expect(await sourcesOf(() => app).state()).toMatchObject({ state: 'ok' });
   return app;
 };

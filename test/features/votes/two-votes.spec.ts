@@ -1,5 +1,4 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { WatchVotes } from '../../../src/votes/watch-votes.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { addressOf, CLUSTER_NAME, told } from '../fake-cluster.ts';
 
@@ -12,18 +11,18 @@ describe('a reading that shows the nodes on two qnetds', () => {
     printed.set(addressOf(id), { quorum, device: told(device.stdout.replace(/^(QNetd host:.*):\d+$/m, '$1:5999')) });
     cluster.disconnected.add(id);
   };
-  const readNodes = () => app.umpire.app.get(WatchVotes, { strict: false }).nodesNow(app.clusterId);
-  const readArbiter = () => app.umpire.app.get(WatchVotes, { strict: false }).arbiterNow(app.arbiterId);
   const vote = async () => (await app.admin.get(`/v1/clusters/${app.clusterId}/vote`).expect(200)).body as object;
   const alerts = async () => {
     app.clock.advance(2_000);
+    await app.tick('evaluate-alerts');
     return (await app.admin.get('/v1/alerts?rule=two_qnetds').expect(200)).body.items as object[];
   };
 
   beforeEach(async () => {
     app = await startJobsApp({ app: { config: { cadence: { arbiterEveryMs: 300_000, nodesEveryMs: 3_600_000 } } } });
     await app.ended(await app.onboard());
-    await expect.poll(vote).toMatchObject({ state: 'ok' });
+    await app.tick('read-after-job');
+    expect(await vote()).toMatchObject({ state: 'ok' });
   });
   afterEach(() => app.close());
 
@@ -38,10 +37,9 @@ describe('a reading that shows the nodes on two qnetds', () => {
     // Unlike real nodes, the fake ones print their clock in this reading too, which would make each one differ from the last.
     for (const address of [addressOf(1), addressOf(2)])
       app.hosts.printed.set(address, { ...app.hosts.printed.get(address), clock: told('') });
-    await readArbiter();
-    await readNodes();
+    await app.tick('look-at-arbiter', 'look-at-nodes');
     const repairCommand = `umpire reconcile 'The customer/${CLUSTER_NAME}'`;
-    await expect.poll(vote).toMatchObject({ state: 'lost' });
+    expect(await vote()).toMatchObject({ state: 'lost' });
     await expect.poll(alerts).toMatchObject([{ severity: 'critical', findings: [{ params: { repairCommand } }] }]);
   });
 });

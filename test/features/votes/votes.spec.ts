@@ -1,10 +1,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { LocalQueue } from '../../../src/platform/queue/local-queue.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
-import { WatchFreshness } from '../../../src/votes/watch-freshness.ts';
-import { WatchVotes } from '../../../src/votes/watch-votes.ts';
-import { eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
-import { disableRegularChecks } from '../regular-checks.ts';
+import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 
 interface ShownVote {
   readonly state: string;
@@ -62,15 +59,9 @@ describe('the vote of a cluster that was never read', () => {
 describe('the vote of an onboarded cluster', () => {
   let app: JobsApp;
   beforeEach(async () => {
-    // Only the job reads the hosts.
-    disableRegularChecks();
-    vi.spyOn(WatchVotes.prototype, 'soon').mockResolvedValue();
     app = await startJobsApp();
     await app.ended(await app.onboard());
-    await eventually(
-      () => voteOf(app),
-      ({ since }) => since !== null,
-    );
+    expect((await voteOf(app)).since).not.toBeNull();
   });
   afterEach(() => app.close());
 
@@ -94,8 +85,6 @@ describe('the vote of an onboarded cluster', () => {
   });
 
   it('changes from ok to unknown after ten minutes without a reading (invariant 21)', async () => {
-    // The answer must be right even before the service has stored the change.
-    await app.umpire.app.get(WatchFreshness, { strict: false }).loop.stop();
     app.clock.advance(10 * MINUTE_MS);
     const vote = await voteOf(app);
     expect(vote).toMatchObject({ state: 'unknown', since: null });

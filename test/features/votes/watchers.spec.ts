@@ -33,10 +33,12 @@ describe('two workers on one PostgreSQL', () => {
       );
       const { arbiterId, clusterId, clock } = one;
       const { kekFile, cadence } = one.config;
-      const two = await startApp({ config: { databaseUrl, kekFile, cadence }, clock });
+      const loops = ['look-at-arbiter', 'look-at-nodes'] as const;
+      const two = await startApp({ config: { databaseUrl, kekFile, cadence }, clock, loops });
       apps.push(two, one);
       const owners = (): boolean[] => [one, two].map((app) => watchersOf(app).owns(arbiterId));
       const watch = two.umpire.app.get(WatchVotes, { strict: false });
+      await one.tick('divide-arbiters');
       await watch.schedule();
       expect(owners()).toEqual([true, false]);
       expect(await scheduledIn(two)).toEqual([]);
@@ -48,20 +50,23 @@ describe('two workers on one PostgreSQL', () => {
 
       const { mock } = vi.spyOn(ReadVotes.prototype, 'ofNodes').mockClear();
       await watch.nodesNow(clusterId);
+      await one.tick('divide-arbiters');
       await expect.poll(() => mock.contexts.length).toBeGreaterThan(0);
       expect(mock.contexts.every((reader) => reader === one.umpire.app.get(ReadVotes, { strict: false }))).toBe(true);
 
       await watchersOf(one).onModuleDestroy();
-      await watchersOf(two).refresh();
+      await two.tick('divide-arbiters');
       expect(owners()).toEqual([false, true]);
       await expect.poll(() => scheduledIn(two)).toEqual(['look-at-arbiter', 'look-at-nodes']);
 
       const setLease = (change: string) =>
         two.database.write((tx) => tx.manager.query(`UPDATE watch_leases SET ${change}`));
       await setLease(`process_id = 'another', expires_at = ${Date.now() + 12_000}`);
-      await expect.poll(owners).toEqual([false, false]);
+      await two.tick('divide-arbiters');
+      expect(owners()).toEqual([false, false]);
       await setLease('expires_at = 0');
-      await expect.poll(owners).toEqual([false, true]);
+      await two.tick('divide-arbiters');
+      expect(owners()).toEqual([false, true]);
     });
   });
 });

@@ -1,15 +1,8 @@
-import {
-  Inject,
-  Injectable,
-  Logger,
-  type BeforeApplicationShutdown,
-  type OnApplicationBootstrap,
-} from '@nestjs/common';
+import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { hostFailure } from '../../../inventory/hosts/host-session.ts';
 import { ReachHosts, type HostRef } from '../../../inventory/hosts/reach-hosts.ts';
-import { SECOND_MS } from '../../../kernel/time.ts';
-import { Repeat } from '../../../platform/clock/repeat.ts';
-import { CONFIG, type Config } from '../../../platform/config/config.ts';
+import { Loops } from '../../../platform/clock/loops.ts';
+import type { Repeat } from '../../../platform/clock/repeat.ts';
 import { FreezeStore } from '../../freeze/freeze.store.ts';
 import { JobContext } from '../plan/job-context.ts';
 import { JobControl } from './job-control.ts';
@@ -20,19 +13,13 @@ import type { Job, JobStep } from '../records/job.entity.ts';
 import { begunSteps, stuckSteps } from '../../rules/jobs/frozen.ts';
 import { isRetryDue } from '../../rules/jobs/resumption.ts';
 
-const EVERY_MS = 15 * SECOND_MS;
 /** A host that drops packets takes ten seconds, and a power cut can freeze many jobs. */
 const AT_ONCE = 50;
 
 /** Retries the jobs that froze only because a host was away, once all their hosts answer again. */
 @Injectable()
 export class ResumeJobs implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: EVERY_MS,
-    what: 'resuming frozen jobs',
-    log: new Logger('jobs'),
-    run: (signal) => this.run(signal),
-  });
+  private readonly repeat: Repeat;
 
   constructor(
     private readonly tools: JobTools,
@@ -40,19 +27,17 @@ export class ResumeJobs implements OnApplicationBootstrap, BeforeApplicationShut
     private readonly control: JobControl,
     private readonly freezes: FreezeStore,
     private readonly reach: ReachHosts,
-    @Inject(CONFIG) private readonly config: Config,
-  ) {}
+    loops: Loops,
+  ) {
+    this.repeat = loops.add('resume-jobs', (signal) => this.run(signal));
+  }
 
   onApplicationBootstrap(): void {
-    if (this.config.role !== 'api' && this.config.resumesJobs) this.repeat.start();
+    this.repeat.start();
   }
 
   beforeApplicationShutdown(): Promise<void> {
     return this.repeat.stop();
-  }
-
-  now(): Promise<void> {
-    return this.repeat.again();
   }
 
   private async run(signal: AbortSignal): Promise<void> {

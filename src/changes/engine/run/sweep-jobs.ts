@@ -1,14 +1,14 @@
 import {
   Inject,
   Injectable,
-  Logger,
   type BeforeApplicationShutdown,
   type OnApplicationBootstrap,
   type OnModuleInit,
 } from '@nestjs/common';
 import { WatchCertificates } from '../../../certificates/watch-certificates.ts';
 import { ReadHostKeys } from '../../../inventory/hosts/read-host-keys.ts';
-import { Repeat } from '../../../platform/clock/repeat.ts';
+import { Loops } from '../../../platform/clock/loops.ts';
+import type { Repeat } from '../../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../../platform/config/config.ts';
 import { WorkQueue } from '../../../platform/queue/queue.ts';
 import { PruneHistory } from '../../../votes/prune-history.ts';
@@ -28,12 +28,7 @@ const MAX_JOBS = 500;
  */
 @Injectable()
 export class SweepJobs implements OnModuleInit, OnApplicationBootstrap, BeforeApplicationShutdown {
-  private readonly repeat = new Repeat({
-    everyMs: 60_000,
-    what: 'sweeping the jobs',
-    log: new Logger('jobs'),
-    run: () => this.sweepAll(),
-  });
+  private readonly repeat: Repeat;
 
   constructor(
     private readonly tools: JobTools,
@@ -45,7 +40,10 @@ export class SweepJobs implements OnModuleInit, OnApplicationBootstrap, BeforeAp
     private readonly hostKeys: ReadHostKeys,
     private readonly history: PruneHistory,
     @Inject(CONFIG) private readonly config: Config,
-  ) {}
+    loops: Loops,
+  ) {
+    this.repeat = loops.add('sweep-jobs', () => this.sweepAll());
+  }
 
   onModuleInit(): void {
     this.ends.listen((job) => void this.afterJob(job).catch((thrown: unknown) => this.repeat.logFailure(thrown)));
@@ -54,21 +52,17 @@ export class SweepJobs implements OnModuleInit, OnApplicationBootstrap, BeforeAp
   }
 
   async onApplicationBootstrap(): Promise<void> {
-    if (this.config.role === 'api') return;
+    if (!this.repeat.runsHere) return;
     // Only one process can use the embedded database, so any previous lease holder is dead.
     if (this.config.databaseUrl === null) await this.tools.leases.endAll();
     this.repeat.start();
     // Not awaited: hosts may take a while to show their keys, and the service should be available meanwhile.
-    void this.sweep();
+    void this.repeat.now();
   }
 
   /** The database is closed after this, so no sweep may still be reading it. */
   beforeApplicationShutdown(): Promise<void> {
     return this.repeat.stop();
-  }
-
-  sweep(): Promise<void> {
-    return this.repeat.now();
   }
 
   /** In parallel: a host that drops packets takes ten seconds to show no key, and must not delay the rest. */

@@ -2,7 +2,6 @@ import { copyFileSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
-import { SharedKeys } from '../../../../src/access/sealing/shared-keys.ts';
 import { onPostgres, PostgresServer } from '../../../unit/platform/postgres-server.ts';
 import { startApp, type TestApp } from '../../app.ts';
 import { MIGRATED } from '../../prepared-databases.ts';
@@ -37,7 +36,7 @@ describe('a new key-encryption key for several machines', () => {
       expect(body).toMatchObject({ code: 'kek_not_everywhere', detail: expect.stringContaining(hostname()) });
       expect(await closedTo(one, next.kek)).toEqual(before);
       putKeys(other, old, next);
-      await other.umpire.app.get(SharedKeys, { strict: false }).record();
+      await other.tick('record-sealing-keys');
       await one.admin.post('/v1/sealing/rekey').expect(200);
       expect(await closedTo(one, next.kek)).toEqual([]);
     });

@@ -130,10 +130,12 @@ onEachDatabase('notices for webhooks', (start) => {
     expect(pause).toBeGreaterThanOrEqual(5 * SECOND_MS);
     expect(pause).toBeLessThanOrEqual(6 * SECOND_MS);
     app.clock.advance(5 * SECOND_MS - 1);
-    await new Promise((resolve) => setTimeout(resolve, 1_300));
+    await app.tick('deliver-notices');
+    expect(await deliveriesOf(app, `/v1/webhooks/${hook.id}`)).toEqual([failed]);
     expect(web.seen).toHaveLength(1);
     web.answer = (response) => void response.writeHead(200).end('thanks');
     app.clock.advance(SECOND_MS + 1);
+    await app.tick('deliver-notices');
     await becomes(hook.id, 'delivered');
     const [first, second] = web.seen;
     expect(second?.headers['webhook-id']).toBe(first?.headers['webhook-id']);
@@ -161,6 +163,7 @@ onEachDatabase('notices for webhooks', (start) => {
       await expect.poll(async () => (await deliveriesOf(app, path))[0]?.log.length).toBe(attempt);
       const next = (await deliveriesOf(app, path))[0]?.nextAttemptAt;
       if (next) app.clock.advance(Date.parse(next) - app.clock.now());
+      await app.tick('deliver-notices');
     }
     const [failed] = await deliveriesOf(app, path);
     expect(failed).toMatchObject({ state: 'failed', nextAttemptAt: null });
@@ -249,14 +252,16 @@ onEachDatabase('notices for webhooks', (start) => {
   const received = () => web.seen.map(({ body }) => (JSON.parse(body) as { data: { of: string } }).data.of);
 
   it('go to a working receiver eight at a time', async () => {
-    await registerAt(app, web);
+    const { id } = await registerAt(app, web);
     await enqueue(app);
     await seen(1);
     const waiting: (() => void)[] = [];
     web.answer = (response) => void waiting.push(() => response.writeHead(204).end());
     for (let n = 0; n < 12; n += 1) await enqueue(app);
     await seen(9);
-    await new Promise((resolve) => setTimeout(resolve, 1_300));
+    await app.tick('deliver-notices');
+    const deliveries = await deliveriesOf(app, `/v1/webhooks/${id}`);
+    expect(deliveries.filter(({ attempts }) => attempts > 0)).toHaveLength(9);
     expect(web.seen).toHaveLength(9);
     web.answer = (response) => void response.writeHead(204).end();
     for (const answer of waiting) answer();
@@ -310,6 +315,7 @@ onEachDatabase('notices for webhooks', (start) => {
     await enqueue(app);
     await becomes(hook.id, 'delivered', 'delivered');
     app.clock.advance(2 * HOUR_MS);
+    await app.tick('deliver-notices');
     await becomes(hook.id, 'delivered');
     const left = await app.database.read.manager.query('SELECT count(*) AS n FROM delivery_attempts');
     const notices = await app.database.read.manager.query('SELECT count(*) AS n FROM notices');

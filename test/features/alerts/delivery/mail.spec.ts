@@ -66,6 +66,7 @@ describe('notices by e-mail', () => {
     expect((await log())[0]).toMatchObject({ status: 451, answer: expect.stringContaining('greylisted') as string });
     mail.refuse = null;
     app.clock.advance(MINUTE_MS);
+    await app.tick('deliver-notices');
     await seen(1);
     await expect.poll(async () => (await deliveriesOf(app, path))[0]?.state).toBe('delivered');
     await remove(id);

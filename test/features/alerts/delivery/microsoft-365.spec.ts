@@ -62,6 +62,7 @@ it('says why Microsoft 365 gives no token, and sends the mail once it does', asy
   expect((await lastAttempt()) + app.logged()).not.toContain(SECRET);
   secret = SECRET;
   app.clock.advance(10_000);
+  await app.tick('deliver-notices');
   await arrived(1);
 });
 
@@ -73,5 +74,6 @@ it('keeps a token until it is refused', async () => {
   await enqueue(app);
   await expect.poll(lastAttempt, PATIENT).toContain('5.7.3');
   app.clock.advance(10_000);
+  await app.tick('deliver-notices');
   await arrived(3);
 });

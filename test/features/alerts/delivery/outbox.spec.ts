@@ -5,7 +5,7 @@ import { plus, SECOND_MS } from '../../../../src/kernel/time.ts';
 import { onPostgres, PostgresServer } from '../../../unit/platform/postgres-server.ts';
 import { startWebServer, type WebServer } from '../../../unit/platform/webhook/web-server.ts';
 import { startApp, type TestApp } from '../../app.ts';
-import { ALLOWED, deliveriesOf, enqueue, registerAt } from './receiver.ts';
+import { ALLOWED, deliveriesOf, enqueue, registerAt, settled } from './receiver.ts';
 import { unhinderedMs } from '../../../runner/cpu-time.ts';
 
 describe('pending deliveries survive a restart', () => {
@@ -43,6 +43,7 @@ describe('pending deliveries survive a restart', () => {
     const second = await restarted(first);
     web.answer = (response) => void response.writeHead(204).end();
     second.clock.advance(10 * SECOND_MS);
+    await second.tick('deliver-notices');
     await expect.poll(async () => (await deliveriesOf(second, `/v1/webhooks/${id}`))[0]?.state).toBe('delivered');
     expect(web.seen).toHaveLength(2);
   });
@@ -58,6 +59,7 @@ describe('pending deliveries survive a restart', () => {
     expect(unhinderedMs() - before).toBeLessThan(6_000);
     web.answer = (response) => void response.writeHead(204).end();
     const second = await start({ dataDirectory: first.config.dataDirectory, clock: first.clock });
+    await second.tick('deliver-notices');
     await expect.poll(async () => (await deliveriesOf(second, `/v1/webhooks/${id}`))[0]?.state).toBe('delivered');
     expect((await deliveriesOf(second, `/v1/webhooks/${id}`))[0]).toMatchObject({ attempts: 1, sequence: 1 });
   });
@@ -78,6 +80,7 @@ describe('pending deliveries survive a restart', () => {
     const first = await start();
     const id = await killWithOneInHand(first);
     const second = await restarted(first);
+    await second.tick('deliver-notices');
     await expect.poll(async () => (await deliveriesOf(second, `/v1/webhooks/${id}`))[0]?.state).toBe('delivered');
   });
 
@@ -96,7 +99,7 @@ describe('pending deliveries survive a restart', () => {
         const hooks = await Promise.all(['a', 'b', 'c', 'd'].map((name) => registerAt(first, web, { name })));
         await Promise.all(Array.from({ length: 40 }, (_, n) => enqueue(n % 2 ? first : second, { data: { n } })));
         await expect.poll(() => web.seen.length).toBe(160);
-        await new Promise((resolve) => setTimeout(resolve, 1_500));
+        await Promise.all(hooks.flatMap(({ id }) => [settled(first, id), settled(second, id)]));
         expect(web.seen).toHaveLength(160);
         for (const { id } of hooks) {
           const deliveries = await deliveriesOf(first, `/v1/webhooks/${id}`);
@@ -113,15 +116,20 @@ describe('pending deliveries survive a restart', () => {
         const id = await killWithOneInHand(first);
         const second = await start({ config: { databaseUrl, kekFile: first.config.kekFile }, clock: first.clock });
         second.clock.advance(59 * SECOND_MS);
-        await new Promise((resolve) => setTimeout(resolve, 1_500));
+        await second.tick('deliver-notices');
+        expect(await deliveriesOf(second, `/v1/webhooks/${id}`)).toMatchObject([{ attempts: 1 }]);
         expect(web.seen).toHaveLength(1);
         second.clock.advance(SECOND_MS);
+        await second.tick('deliver-notices');
         await expect.poll(() => web.seen.length).toBe(2);
         await expect.poll(async () => (await deliveriesOf(second, `/v1/webhooks/${id}`))[0]?.state).toBe('delivered');
       });
 
       it('a process with the role api sends nothing itself', async () => {
-        const api = await start({ config: { databaseUrl: server.createDatabase(), role: 'api' } });
+        const api = await start({
+          config: { databaseUrl: server.createDatabase(), role: 'api' },
+          loops: ['deliver-notices'],
+        });
         const { id } = await registerAt(api, web);
         await api.admin.post(`/v1/webhooks/${id}/test`).expect(202);
         await new Promise((resolve) => setTimeout(resolve, 1_500));

@@ -1,9 +1,7 @@
 /** @module-tag thorough */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { DeliverNotices } from '../../../../src/alerts/delivery/deliver-notices.ts';
-import { SendHeartbeat } from '../../../../src/alerts/send-heartbeat.ts';
 import { DAY_MS, HOUR_MS, SECOND_MS } from '../../../../src/kernel/time.ts';
-import type { Repeat } from '../../../../src/platform/clock/repeat.ts';
+import type { LoopName } from '../../../../src/platform/clock/loop-registry.ts';
 import { heartbeatOf } from '../../../../src/platform/config/heartbeat-config.ts';
 import { startMailServer, type MailServer } from '../../../unit/platform/mail/mail-server.ts';
 import { startWebServer, type WebServer } from '../../../unit/platform/webhook/web-server.ts';
@@ -49,18 +47,14 @@ onEachDatabasePreferringPostgres('the pace of deliveries', (start) => {
     await Promise.all([web.close(), watcher.close(), mail.close()]);
   });
 
-  /** Lets every process do a whole round of this work. */
-  const runLoops = async (work: typeof DeliverNotices | typeof SendHeartbeat): Promise<void> => {
-    const loops = processes.map(({ umpire }) => Reflect.get(umpire.app.get(work, { strict: false }), 'loop') as Repeat);
-    await Promise.all(loops.map((loop) => loop.again()));
-  };
+  const tickAll = (name: LoopName) => Promise.all(processes.map((one) => one.tick(name)));
   /** Advances the clock, and waits for the attempts that this allows. @returns the deliveries, oldest first */
   const after = async (ms: number, path: string) => {
     app.clock.advance(ms);
     let deliveries = await deliveriesOf(app, path);
     for (let before = ''; before !== JSON.stringify(deliveries);) {
       before = JSON.stringify(deliveries);
-      await runLoops(DeliverNotices);
+      await tickAll('deliver-notices');
       const isUnderWay = async (): Promise<boolean> => {
         deliveries = await deliveriesOf(app, path);
         return deliveries.some(({ state, nextAttemptAt }) => state === 'pending' && nextAttemptAt === null);
@@ -122,7 +116,7 @@ onEachDatabasePreferringPostgres('the pace of deliveries', (start) => {
       const paths: string[] = [];
       for (let n = 0; n < 7; n += 1) paths.push(await addRecipient(`noc${n}@msp.example`));
       await enqueue(app);
-      await runLoops(DeliverNotices);
+      await tickAll('deliver-notices');
       const deliveries = await Promise.all(paths.map((path) => deliveriesOf(app, path)));
       expect(deliveries.flat().filter(({ attempts }) => attempts > 0)).toHaveLength(3);
       greet = (done) => done();
@@ -140,16 +134,17 @@ onEachDatabasePreferringPostgres('the pace of deliveries', (start) => {
       await app.admin.post(`${second}/test`).expect(202);
       expect(await after(5 * SECOND_MS - 1, second)).toMatchObject([{ state: 'pending', log: [] }]);
       app.clock.advance(1);
+      await tickAll('deliver-notices');
       await expect.poll(() => mail.seen.length, PATIENT).toBe(2);
     });
   });
 
   it('sends one heartbeat for all workers', async () => {
-    await runLoops(SendHeartbeat);
+    await tickAll('send-heartbeat');
     watcher.seen.length = 0;
     for (let beat = 0; beat < 3; beat += 1) {
       app.clock.advance(HOUR_MS);
-      await runLoops(SendHeartbeat);
+      await tickAll('send-heartbeat');
     }
     expect(watcher.seen).toHaveLength(3);
   });

@@ -68,9 +68,11 @@ export interface SeenDelivery {
 export const deliveriesOf = async (app: TestApp, path: string): Promise<readonly SeenDelivery[]> =>
   ((await app.admin.get(`${path}/deliveries?limit=500`).expect(200)).body as { items: SeenDelivery[] }).items;
 
-/** A webhook's deliveries once none is pending. */
-export const settled = (app: TestApp, webhookId: string): Promise<readonly SeenDelivery[]> =>
-  eventually(
+/** Sends what is due. @returns a webhook's deliveries once none is pending */
+export const settled = async (app: TestApp, webhookId: string): Promise<readonly SeenDelivery[]> => {
+  await app.tick('deliver-notices');
+  return eventually(
     () => deliveriesOf(app, `/v1/webhooks/${webhookId}`),
     (all) => all.every(({ state }) => state !== 'pending'),
   );
+};

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
-import { disableRegularChecks } from '../../regular-checks.ts';
 
 const ABSENT = '01900000-0000-7000-8000-000000000000';
 
@@ -8,7 +7,6 @@ describe('clusters', () => {
   let app: JobsApp;
   let serial = 0;
   beforeAll(async () => {
-    disableRegularChecks();
     app = await startJobsApp();
   });
   afterAll(() => app.close());

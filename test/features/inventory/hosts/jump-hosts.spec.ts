@@ -12,7 +12,6 @@ import { freePort, Sshd } from '../../../unit/platform/ssh/sshd.ts';
 import { created, eventually, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { addressOf, ARBITER_ADDRESS } from '../../fake-cluster.ts';
 import { SshHosts, type HostPlace } from '../../ssh-hosts.ts';
-import { disableRegularChecks } from '../../regular-checks.ts';
 
 describe('a real sshd as a jump host, with an account that may only forward', { tags: 'sshd' }, () => {
   const directory = mkdtempSync(join(tmpdir(), 'umpire-jump-'));
@@ -51,7 +50,6 @@ describe('a real sshd as a jump host, with an account that may only forward', { 
   };
 
   beforeAll(async () => {
-    disableRegularChecks();
     app = await startJobsApp();
     behind = await SshHosts.start(app.hosts);
     first = behind.placeOf(addressOf(1));

@@ -8,7 +8,6 @@ import { fingerprintOfKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { addressOf, ARBITER_ADDRESS } from '../../fake-cluster.ts';
 import { codesIn } from '../../records/requests.ts';
-import { disableRegularChecks } from '../../regular-checks.ts';
 
 const FIRST = addressOf(1);
 const SECOND = addressOf(2);
@@ -44,7 +43,6 @@ describe('the route of a host (invariant 33)', () => {
   };
 
   beforeAll(async () => {
-    disableRegularChecks();
     app = await startJobsApp();
     app.umpire.app.get(Routes, { strict: false }).register({
       find: (id) => Promise.resolve(routes.get(id) ?? null),

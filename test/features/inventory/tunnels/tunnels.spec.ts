@@ -15,7 +15,6 @@ import { ENTITIES } from '../../../../src/entities.ts';
 import { HostsStore } from '../../../../src/inventory/hosts/hosts.store.ts';
 import { ReachHosts } from '../../../../src/inventory/hosts/reach-hosts.ts';
 import { Routes } from '../../../../src/inventory/hosts/routes.ts';
-import { SweepTunnels } from '../../../../src/inventory/tunnels/sweep-tunnels.ts';
 import type { HostKeyFingerprint } from '../../../../src/kernel/names.ts';
 import { EVERYTHING } from '../../../../src/kernel/scope.ts';
 import { DAY_MS, HOUR_MS } from '../../../../src/kernel/time.ts';
@@ -189,7 +188,7 @@ onEachDatabase('nodes that call in', (start) => {
     const refused = await app.admin.delete(`/v1/tunnels/${tunnel.id}`).set('If-Match', '*').expect(409);
     expect(refused.body.code).toBe('tunnel_in_use');
     const sweep = async (): Promise<string[]> => {
-      await app.umpire.app.get(SweepTunnels).run();
+      await app.tick('sweep-tunnels');
       return (await tunnelsOf(customerId)).map(({ hostname }) => hostname);
     };
     expect(await sweep()).toEqual(['pve-2', 'pve-1']);

@@ -89,7 +89,7 @@ export const startCampaignApp = async (start: Start = startApp): Promise<Campaig
         { kind: 'rotation', reason: 'a test', selector: { everything: true }, ...body },
         202,
       ),
-    until: (id, isGood) => eventually(() => campaign(id), isGood),
+    until: (id, isGood) => eventually(() => app.tick('drive-campaigns').then(() => campaign(id)), isGood),
     end: (index, state = 'done') => endJob(app, clusterIds[index] ?? '', state),
   };
 };
@@ -127,7 +127,10 @@ const runningJob = (app: TestApp, caller: Caller, kind: string, cluster: Cluster
 const FAILED: Finding = anyError('vote_not_cast', 'a node', 'No vote within 40 seconds.');
 
 const endJob = async (app: TestApp, clusterId: string, state: JobState): Promise<void> => {
-  const running = () => app.database.read.manager.findOneBy(Job, { clusterId, state: 'running' });
+  const running = async () => {
+    await app.tick('drive-campaigns');
+    return app.database.read.manager.findOneBy(Job, { clusterId, state: 'running' });
+  };
   const job = await eventually(running, (found) => found !== null);
   if (!job) throw new Error('no such job');
   app.clock.advance(1_000);

@@ -1,9 +1,7 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { IdempotentAnswer } from '../../../../src/access/idempotency.entity.ts';
 import { BeginMember } from '../../../../src/renewal/campaigns/begin-member.ts';
 import { CampaignsStore } from '../../../../src/renewal/campaigns/campaigns.store.ts';
-import { DriveCampaigns } from '../../../../src/renewal/campaigns/drive-campaigns.ts';
 import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';
 import { NOTHING_REMEMBERED } from '../../../../src/renewal/rules/progress.ts';
 import { DAY_MS, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
@@ -27,15 +25,14 @@ afterEach(() => app.close());
 
 const idOf = (index: number): string => app.clusterIds[index] ?? '';
 const indexes = (): number[] => app.asked.map((id) => app.clusterIds.indexOf(id));
-const drive = () => app.umpire.app.get(DriveCampaigns, { strict: false });
 const isState = (state: string) => (campaign: { state: string }) => campaign.state === state;
 /** Expects exactly this many job requests, and no more during the next two passes. */
 const expectAsked = async (...expected: readonly number[]): Promise<void> => {
   await eventually(
-    () => Promise.resolve(indexes()),
+    () => app.tick('drive-campaigns').then(indexes),
     (asked) => asked.length >= expected.length,
   );
-  await wait(300);
+  await app.tick('drive-campaigns', 'drive-campaigns');
   expect(indexes().toSorted()).toEqual([...expected].toSorted());
 };
 const members = async (id: string) =>
@@ -189,7 +186,9 @@ describe('a campaign', () => {
   it('makes the umpire command fail with the reason if a cluster was refused', async () => {
     app.refuse.set(idOf(0), refused([anyError('node_offline', 'c0', 'A node is away.')]));
     using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
-    const { exitCode, out, err } = await user.run('campaign', 'rotate', idOf(0), '--reason', 'a test', '--yes');
+    const running = user.run('campaign', 'rotate', idOf(0), '--reason', 'a test', '--yes');
+    await expectAsked(0);
+    const { exitCode, out, err } = await running;
     expect(exitCode).toBe(1);
     expect(err + out).toMatch(/Canaries: \S+ \(.+\)[^]*1 refused\.\n\S+ \(.+\) was not changed:\n.*A node is away/);
   });
@@ -220,8 +219,8 @@ describe('a campaign', () => {
   it('starts nothing during a freeze, and continues automatically afterwards (invariant 29)', async () => {
     await app.admin.post('/v1/freeze').send({ reason: 'A bad day' }).expect(200);
     const id = await app.start({ selector: { clusterIds: [idOf(0)] } });
-    await drive().now();
-    await drive().now();
+    await app.tick('drive-campaigns');
+    await app.tick('drive-campaigns');
     expect([indexes(), await eventsOf(id)]).toEqual([[], ['campaign.started']]);
     await app.admin.delete('/v1/freeze').set('If-Match', '*').expect(204);
     await app.end(0);
@@ -233,12 +232,12 @@ describe('a campaign', () => {
     const [renewed] = await app.database.read.manager.findBy(Cluster, { id: idOf(2) });
     await app.database.write((tx) => insertRows(tx, Renewal, askedFor(renewed, app.clock.now())));
     await Promise.all([0, 1, 5].map((index) => app.start({ pace, selector: { clusterIds: [idOf(index)] } })));
-    await drive().now();
-    await drive().now();
+    await app.tick('drive-campaigns');
+    await app.tick('drive-campaigns');
     expect(indexes()).toHaveLength(1);
     await app.database.write((tx) => tx.manager.delete(Renewal, { id: idOf(2) }));
-    await drive().now();
-    await drive().now();
+    await app.tick('drive-campaigns');
+    await app.tick('drive-campaigns');
     expect(indexes()).toHaveLength(2);
   });
 
@@ -247,8 +246,8 @@ describe('a campaign', () => {
     await app.start();
     await expectAsked(0);
     app.clock.advance(DAY_MS);
-    await drive().now();
-    await drive().now();
+    await app.tick('drive-campaigns');
+    await app.tick('drive-campaigns');
     expect(read.mock.lastCall?.[3]).toBe(app.clock.now() - 2 * MINUTE_MS);
   });
 
@@ -271,7 +270,7 @@ describe('a campaign', () => {
     app.refuse.set(idOf(0), new Error('another process plans it'));
     const id = await app.start({ selector: { clusterIds: [idOf(0)] } });
     await expectAsked(0);
-    await drive().now();
+    await app.tick('drive-campaigns');
     expect([indexes(), (await members(id))[0]?.state]).toEqual([[0], 'under-way']);
     app.clock.advance(10 * MINUTE_MS);
     await app.end(0);

@@ -1,6 +1,5 @@
 import { vi } from 'vitest';
 import { QnetdInstance } from '../../../../src/inventory/arbiters/arbiter.entity.ts';
-import { DriveCampaigns } from '../../../../src/renewal/campaigns/drive-campaigns.ts';
 import { Authorities } from '../../../../src/certificates/authorities.ts';
 import { Certificate, CertificateAuthority } from '../../../../src/certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../../src/certificates/certificates.store.ts';
@@ -77,7 +76,6 @@ export const startRolloverApp = async (start?: Start): Promise<RolloverApp> => {
     await database.write((tx) => insertRows(tx, Job, job));
     return { kind: 'job', job, steps: [] };
   });
-  const drive = app.umpire.app.get(DriveCampaigns, { strict: false });
   const shown = async (id: string) => (await app.admin.get(`/v1/campaigns/${id}`).expect(200)).body as ShownRollover;
   return Object.assign(app as RolloverApp, {
     arbiterId,
@@ -90,7 +88,7 @@ export const startRolloverApp = async (start?: Start): Promise<RolloverApp> => {
       created(app.admin, '/v1/campaigns', { kind: 'ca-rollover', arbiterId, reason: 'a test', ...changes }, 202),
     settle: async (id: string) => {
       for (let before = '', calm = 0; calm < 4;) {
-        await drive.now();
+        await app.tick('drive-campaigns');
         const now = JSON.stringify([await shown(id), did]);
         calm = now === before ? calm + 1 : 0;
         before = now;

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS, plus } from '../../../../src/kernel/time.ts';
 import { Certificate } from '../../../../src/certificates/certificate.entity.ts';
 import { Customer } from '../../../../src/customers/customer.entity.ts';
-import { eventually, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
+import { startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { putInstanceState, putState } from '../../vote-rows.ts';
 
 describe('the Prometheus metrics', () => {
@@ -21,20 +21,15 @@ describe('the Prometheus metrics', () => {
 
   const text = async () => (await app.nobody.get('/metrics').expect(200)).text;
   const lines = async (name: string) => (await text()).split('\n').filter((line) => line.startsWith(`${name}{`));
-  /** Vote monitoring may still be saving its readings from the onboarding, so repeat this until it has finished. */
-  const expectSeries = (
+  const expectSeries = async (
     name: string,
     state: Parameters<typeof putState>[2],
     expected: readonly string[],
     changes: Parameters<typeof putState>[3] = {},
-  ) =>
-    eventually(
-      async () => {
-        await putState(app, app, state, changes);
-        return lines(name);
-      },
-      (found) => JSON.stringify(found) === JSON.stringify(expected),
-    );
+  ) => {
+    await putState(app, app, state, changes);
+    expect(await lines(name)).toEqual(expected);
+  };
 
   it('have the state and presence of each vote', async () => {
     await expectSeries('umpire_vote_state', 'ok', [`umpire_vote_state{${labels},state="ok",presence="present"} 1`]);

@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import supertest from 'supertest';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { QnetdInstance } from '../../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Certificate } from '../../../../src/certificates/certificate.entity.ts';
 import type { HostAddress } from '../../../../src/kernel/names.ts';
@@ -14,7 +14,6 @@ import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
 import { SSH, type Ssh, type SshTarget } from '../../../../src/platform/ssh/ssh.ts';
-import { WatchVotes } from '../../../../src/votes/watch-votes.ts';
 import { freePort } from '../../alerts/alertmanager.ts';
 import { startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { putInstanceState, putState } from '../../vote-rows.ts';
@@ -162,12 +161,8 @@ describe('promtool', { tags: 'prometheus' }, () => {
   });
 
   it('runs the rules and the queries of the dashboard in a Prometheus that scrapes the service', async () => {
-    // Otherwise the service would judge the cluster again, and find it healthy.
-    const watching = (['soon', 'schedule'] as const).map((name) =>
-      vi.spyOn(WatchVotes.prototype, name).mockResolvedValue(),
-    );
     const app = await startJobsApp();
-    onTestFinished(() => app.close().finally(() => watching.forEach((spy) => spy.mockRestore())));
+    onTestFinished(() => app.close());
     await app.ended(await app.onboard());
     await putState(app, app, 'lost');
     const instanceId: string = (await app.admin.get(`/v1/arbiters/${app.arbiterId}`)).body.instances[0].id;

@@ -9,7 +9,6 @@ import { addressOf } from '../../fake-cluster.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { putInstanceState, putState, takeForOnboarded } from '../../vote-rows.ts';
-import { disableRegularChecks } from '../../regular-checks.ts';
 
 onEachDatabase('the fleet summary', (start) => {
   let app: JobsApp;
@@ -17,7 +16,6 @@ onEachDatabase('the fleet summary', (start) => {
   let whose: Record<string, { clusterId: string; customerId: string }>;
 
   beforeEach(async () => {
-    disableRegularChecks();
     app = await startJobsApp({ start });
     const customerId = await app.customer('Another');
     whose = { c1: { clusterId: app.clusterId, customerId: app.customerId } };

@@ -8,14 +8,12 @@ import { anyError } from '../../../unit/any-finding.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { putState, putTransition } from '../../vote-rows.ts';
-import { disableRegularChecks } from '../../regular-checks.ts';
 
 const NOVEMBER = instant(Date.UTC(2026, 10, 1));
 
 onEachDatabase('the availability of a cluster’s vote', (start) => {
   let app: JobsApp;
   beforeEach(async () => {
-    disableRegularChecks();
     app = await startJobsApp({ start });
   });
   afterEach(() => app.close());

@@ -3,11 +3,10 @@ import { Cluster } from '../../../../src/inventory/clusters/cluster.entity.ts';
 import type { HostAddress } from '../../../../src/kernel/names.ts';
 import { MINUTE_MS } from '../../../../src/kernel/time.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
-import { WatchVotes } from '../../../../src/votes/watch-votes.ts';
 import type { Agent } from '../../app.ts';
 import { onEachDatabasePreferringPostgres } from '../../each-database.ts';
 import { addressOf } from '../../fake-cluster.ts';
-import { created, eventually, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
+import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { putState, takeForOnboarded } from '../../vote-rows.ts';
 
 describe('what-if for an onboarded cluster', () => {
@@ -90,10 +89,8 @@ onEachDatabasePreferringPostgres('an arbiter with clusters of two customers', (s
   beforeAll(async () => {
     app = await startJobsApp({ start });
     await app.ended(await app.onboard());
-    await eventually(
-      async () => (await app.admin.get(`/v1/arbiters/${app.arbiterId}/clients`)).body.items.length as number,
-      (clients) => clients === 2,
-    );
+    await app.tick('read-after-job');
+    expect((await app.admin.get(`/v1/arbiters/${app.arbiterId}/clients`)).body.items).toHaveLength(2);
     customerId = await app.customer('Another');
     otherCluster = await created(app.admin, '/v1/clusters', {
       customerId,
@@ -218,19 +215,11 @@ onEachDatabasePreferringPostgres('an arbiter with clusters of two customers', (s
       () => Promise.reject(new SshFailure('ssh_connect_timeout', address as HostAddress)),
       address,
     );
-    await app.umpire.app.get(WatchVotes, { strict: false }).soon(app.clusterId);
-    await eventually(
-      async () => (await app.admin.get(`/v1/clusters/${app.clusterId}/vote`)).body.findings as { code: string }[],
-      (findings) => findings.some(({ code }) => code === 'one_failure_from_loss'),
-    );
-    // The watcher may still be storing a reading, so wait until the stored state is what this test needs.
-    const { safe, instances } = await eventually(
-      async () => {
-        await putState(app, app, 'at-risk');
-        return impact(app.admin);
-      },
-      (told) => told.instances[0].wouldLose.length > 0,
-    );
+    await app.tick('look-at-nodes', 'look-at-arbiter');
+    const { findings } = (await app.admin.get(`/v1/clusters/${app.clusterId}/vote`)).body;
+    expect(findings).toContainEqual(expect.objectContaining({ code: 'one_failure_from_loss' }));
+    await putState(app, app, 'at-risk');
+    const { safe, instances } = await impact(app.admin);
     expect(safe).toBe(false);
     expect(instances).toMatchObject([
       {
