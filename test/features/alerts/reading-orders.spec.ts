@@ -1,8 +1,7 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Alert } from '../../../src/alerts/alert.entity.ts';
 import { Incident } from '../../../src/alerts/incidents/incident.entity.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
-import { WorkerLoops } from '../../../src/platform/clock/worker-loops.ts';
 import { repeats } from '../../runner/selection.ts';
 import { seeded } from '../audit/seeded.ts';
 import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
@@ -15,7 +14,6 @@ const SEEDS = Array.from({ length: repeats(30) }, (_, seed) => seed);
 describe('recorded readings, in any order and with delays', () => {
   let app: AlertsApp;
   beforeAll(async () => {
-    vi.spyOn(WorkerLoops.prototype, 'start').mockReturnValue();
     app = await startAlertsApp();
     await app.database.write(async ({ manager }) => {
       for (const nodeId of [1, 2])

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { WatchAlerts } from '../../../src/alerts/watch-alerts.ts';
 import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
@@ -100,7 +99,7 @@ export class Replay {
   }
 
   #evaluate(): Promise<void> {
-    return this.#app.umpire.app.get(WatchAlerts, { strict: false }).evaluateDue();
+    return this.#app.tick('evaluate-alerts', 'update-incidents');
   }
 
   #sourceOf(host: HostName): Source {
