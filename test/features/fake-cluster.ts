@@ -2,7 +2,6 @@ import { createHash, generateKeyPairSync } from 'node:crypto';
 import type { ToolOutput } from '../../src/kernel/tool-output.ts';
 import type { RevocationListReading } from '../../src/certificates/rules/revocation-list-reading.ts';
 import { STOCK_INSTANCE } from '../../src/corosync/qnetd/instance-place.ts';
-import type { NodeView } from '../../src/votes/rules/views.ts';
 import { printQdeviceStatus } from '../unit/corosync/tools/print-qdevice-tool.ts';
 import { printQnetdList, printQnetdStatus } from '../unit/corosync/tools/print-qnetd-tool.ts';
 import { linesOf } from '../unit/corosync/tools/print-ss.ts';
@@ -15,7 +14,7 @@ export const CLUSTER_NAME: string = CLUSTER;
 export { addressOf };
 
 const FORMAT = { hexadecimalIds: false, decimalRingId: false, quorateIsExitCode1: false };
-const DOWN: ToolOutput = {
+export const NO_DEVICE: ToolOutput = {
   exitCode: 3,
   stdout: '',
   stderr: "corosync-qdevice-tool: Can't connect to QDevice socket (is QDevice running?): No such file or directory\n",
@@ -30,6 +29,8 @@ export const refusing = (code: string, sentence = 'it cannot be'): ToolOutput =>
   stderr: `umpire: ${code}: ${sentence}\n`,
 });
 
+export const DONE = told('');
+
 export const sha256 = (bytes: string | Buffer): string => createHash('sha256').update(bytes).digest('hex');
 
 /** What a node has and runs. */
@@ -39,13 +40,21 @@ export interface FakeNode {
   config: string;
   runningVersion: string;
   readonly packages: Set<string>;
+  /** The packages that each job has added, by the path of its record. */
+  readonly brought: Map<string, readonly string[]>;
+  /** Whether qdevice's NSS database is in place. */
   hasCertificates: boolean;
-  /** The directory in which qdevice's NSS database was staged, and the previous one while it is kept. */
+  /** The directory in which its certificate was staged, and the previous one while it is kept. */
   database: string | null;
   databaseBefore: string | null;
+  /** For a certificate that was copied into the live database, the directory of that database. */
+  readonly copiedInto: Map<string, string>;
   /** How often its device was restarted. */
   restarts: number;
+  /** The staged database for which the running device was restarted. */
+  restartedFor: string | null;
   runsDevice: boolean;
+  startsAtBoot: boolean;
   /** The qnetd instance that its device connects to, as named in script arguments, and the one that the running configuration names. */
   instance: string;
   named: string;
@@ -59,6 +68,9 @@ export interface FakeNode {
   /** PKCS#10 of the key that it made, in base64. */
   readonly request: string;
 }
+
+/** The directory that a node's live NSS database is a link to. */
+export const linkOf = ({ database, copiedInto }: FakeNode): string | null => copiedInto.get(database ?? '') ?? database;
 
 const certificateRequest = (): string =>
   request(generateKeyPairSync('ec', { namedCurve: 'P-256' }), { subject: named(CLUSTER_NAME) }).toString('base64');
@@ -106,11 +118,15 @@ export class FakeCluster {
       config: configText(nodeCount),
       runningVersion: '7',
       packages: new Set(['corosync']),
+      brought: new Map(),
       hasCertificates: false,
       database: null,
       databaseBefore: null,
+      copiedInto: new Map(),
       restarts: 0,
+      restartedFor: null,
       runsDevice: false,
+      startsAtBoot: false,
       instance: STOCK_INSTANCE.key,
       named: STOCK_INSTANCE.key,
       held: false,
@@ -137,10 +153,19 @@ export class FakeCluster {
   }
 
   /** What `corosync-quorumtool -s` and `corosync-qdevice-tool -sv` print on a node. */
-  viewOf({ id }: FakeNode): Record<'quorum' | 'device', ToolOutput> {
-    const view = this.evidence().nodes[id - 1];
-    if (!view || !('quorum' in view) || view.quorum.kind !== 'known') throw new Error(`node ${id} is switched off`);
-    return { quorum: told(printQuorumStatus(view.quorum.value, FORMAT)), device: deviceOutput(view) };
+  viewOf(node: FakeNode): Record<'quorum' | 'device', ToolOutput> {
+    const { quorum, device } = this.statusOf(node);
+    return {
+      quorum: told(printQuorumStatus(quorum, FORMAT)),
+      device: device.kind === 'known' ? told(printQdeviceStatus(device.value)) : NO_DEVICE,
+    };
+  }
+
+  /** Whether a node would be quorate without the device. Takes the arguments of `has_votes` (count-votes.sh). */
+  hasVotes(node: FakeNode, votes = '0', nodes = '0'): boolean {
+    const { quorate, quorum } = this.statusOf(node).quorum;
+    const needed = votes.startsWith('=') ? Number(votes.slice(1)) : Math.max(Number(votes), quorum);
+    return quorate && this.online >= Math.max(needed, Number(nodes));
   }
 
   /** What `corosync-qnetd-tool -s -v` and `-l -v` print on the arbiter for one of its instances. */
@@ -166,6 +191,12 @@ export class FakeCluster {
     return linesOf(Object.fromEntries(keys.map((key) => [key, this.arbiterView(key).clients.stdout])));
   }
 
+  private statusOf({ id }: FakeNode) {
+    const view = this.evidence().nodes[id - 1];
+    if (!view || !('quorum' in view) || view.quorum.kind !== 'known') throw new Error(`node ${id} is switched off`);
+    return { quorum: view.quorum.value, device: view.device };
+  }
+
   private stillConnected(instance: string) {
     const elsewhere = this.nodes.filter((node) => node.instance !== instance).map(({ id }) => id);
     return withClusters((clusters) =>
@@ -186,6 +217,3 @@ export class FakeCluster {
       : world({ nodeCount, down, device: null, twoNode: nodeCount === 2 });
   }
 }
-
-const deviceOutput = (view: Extract<NodeView, { quorum: unknown }>): ToolOutput =>
-  view.device.kind === 'known' ? told(printQdeviceStatus(view.device.value)) : DOWN;

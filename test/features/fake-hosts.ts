@@ -1,9 +1,7 @@
-import { basename } from 'node:path';
 import type { ToolOutput } from '../../src/kernel/tool-output.ts';
 import type { Clock } from '../../src/kernel/time.ts';
 import type { HostAddress } from '../../src/kernel/names.ts';
 import { SUPPORT_DIGEST } from '../../src/corosync/node-support.ts';
-import { DatabaseDirectory } from '../../src/corosync/qnetd/nss.ts';
 import { within } from '../../src/platform/ssh/deadline.ts';
 import type { Payload, Script } from '../../src/platform/ssh/script.ts';
 import { SshFailure } from '../../src/platform/ssh/ssh-failure.ts';
@@ -15,19 +13,11 @@ import type {
   SshTarget,
 } from '../../src/platform/ssh/ssh.ts';
 import { report } from '../unit/corosync/facts/frames.ts';
-import { changeArbiter } from './fake-arbiter.ts';
-import {
-  ARBITER_ADDRESS,
-  FakeCluster,
-  instanceIn,
-  refusing,
-  sha256,
-  told,
-  versionIn,
-  type FakeNode,
-} from './fake-cluster.ts';
-import { textOf } from './fake-payloads.ts';
-import { handOverFiles, obey, startDevice } from './fake-device.ts';
+import { ARBITER_SCRIPTS } from './fake-arbiter.ts';
+import { ARBITER_ADDRESS, DONE, FakeCluster, linkOf, refusing, sha256, told, type FakeNode } from './fake-cluster.ts';
+import { BEFORE_REFUSAL, handOverFiles } from './fake-device.ts';
+import { authorizeKey } from './fake-keys.ts';
+import { NODE_SCRIPTS } from './fake-node.ts';
 
 export { refusing };
 
@@ -67,10 +57,20 @@ const REMEMBERED = ['raise-fence.sh', 'leave.sh'];
 /** Reads under the host's lock, so that nothing changes meanwhile. */
 const READS = ['read-revocations.sh'];
 
+/** Every script that a fake host answers. Each needs a case in test/unit/fakes, which runs it against the real script too. */
+export const IMITATED = {
+  node: Object.keys(NODE_SCRIPTS),
+  arbiter: Object.keys(ARBITER_SCRIPTS),
+  either: ['look-login.sh', 'authorize-key.sh', ...LOOKS, ...REMEMBERED],
+} as const;
+
 const endingsOn = (address: HostAddress) => ({
   timedOut: () => new SshFailure('ssh_command_timeout', address),
   aborted: () => new SshFailure('ssh_aborted', address),
 });
+
+const DATABASE_FILES = ['/etc/corosync/qdevice/net/nssdb/cert9.db\n', '/etc/corosync/qdevice/net/nssdb\n'];
+const NO_LINK: ToolOutput = { exitCode: 1, stdout: '', stderr: '' };
 
 const flat = (address: string): string => sha256(address).slice(0, 32);
 
@@ -86,6 +86,8 @@ export class FakeHosts {
   readonly twins = new Set<string>();
   /** The SSH host key, in base64, that the other nodes see at the ring address of a node, by its id. */
   readonly ringKeys = new Map<number, string>();
+  /** The lines of `authorized_keys`, by address. A host without an entry does not store them. */
+  readonly authorizedKeys = new Map<string, Set<string>>();
   /** Nodes lack the tools to test a certificate. */
   withoutMeans = false;
   private readonly clock: Clock;
@@ -143,7 +145,11 @@ export class FakeHosts {
     const output = await within(limits, endingsOn(address), async () => {
       this.calls.push(call);
       const instead = await this.interferences.get(name)?.(call);
-      if (instead) return instead;
+      if (instead) {
+        const code = /^umpire: (\w+):/.exec(instead.stderr)?.[1];
+        BEFORE_REFUSAL[`${name} ${code}`]?.(this.cluster.node(address), args.slice(3));
+        return instead;
+      }
       if (this.isDown(address)) throw new SshFailure('ssh_connect_timeout', address);
       return this.answer(call);
     });
@@ -160,7 +166,8 @@ export class FakeHosts {
   private answer({ address, script, args, payload }: Call): ToolOutput {
     if (script === 'look-login.sh') return told(report({ user: told('0') }, args[0] ?? ''));
     if (![...LOOKS, ...WAITS].includes(script) && !this.admits(address, args)) return refusing('fenced');
-    if (REMEMBERED.includes(script) || script === 'authorize-key.sh') return told('');
+    if (REMEMBERED.includes(script)) return DONE;
+    if (script === 'authorize-key.sh') return authorizeKey(this.authorizedKeys.get(address), args[3], payload);
     const isArbiter = address === ARBITER_ADDRESS;
     if (script === 'look-arbiter.sh') return told(report(this.cluster.instanceViews(args.slice(2)), args[0] ?? ''));
     if (script === 'look-lines.sh') return told(report(this.cluster.lineViews(args.slice(4)), args[0] ?? ''));
@@ -176,8 +183,13 @@ export class FakeHosts {
           args[0] ?? '',
         ),
       );
-    if (isArbiter) return changeArbiter(this.cluster, script, args.slice(3), payload);
-    return this.change(this.cluster.node(address), script, WAITS.includes(script) ? args : args.slice(3), payload);
+    const { cluster } = this;
+    const run = { cluster, args: WAITS.includes(script) ? args : args.slice(3), payload };
+    const output = isArbiter
+      ? ARBITER_SCRIPTS[script]?.(run)
+      : NODE_SCRIPTS[script]?.({ ...run, node: cluster.node(address) });
+    if (!output) throw new Error(`the fake host ${address} does not know ${script}`);
+    return output;
   }
 
   /** As change.sh does: the highest number wins. */
@@ -216,7 +228,7 @@ export class FakeHosts {
     const bytes = Buffer.from(node.config, 'latin1');
     const version = `totem.config_version (u64) = ${node.runningVersion}\n`;
     const device = node.runsDevice ? 'active' : 'inactive';
-    const boot = node.runsDevice || node.hasCertificates ? 'enabled' : 'disabled';
+    const boot = node.startsAtBoot ? 'enabled' : 'disabled';
     return {
       ...this.ofHost(node.address, node.packages),
       units: told(
@@ -224,10 +236,10 @@ export class FakeHosts {
       ),
       config: told(bytes.toString('base64')),
       runningVersion: told(version),
-      files: told(
-        [...(node.hasCertificates ? ['/etc/corosync/qdevice/net/nssdb\n'] : []), ...handOverFiles(node)].join(''),
-      ),
-      database: told(node.hasCertificates ? `link ${node.database ?? ''}\n` : 'absent\n'),
+      files: told([...(node.hasCertificates ? DATABASE_FILES : []), ...handOverFiles(node)].join('')),
+      database: told(node.hasCertificates ? `link ${linkOf(node) ?? ''}\n` : 'absent\n'),
+      wanted: node.startsAtBoot ? told('/lib/systemd/system/corosync-qdevice.service\n') : NO_LINK,
+      hold: told(node.handOver.isHeld ? 'brief\n' : ''),
       support: told(node.hasSupport ? `files ${SUPPORT_DIGEST}\nalone\nsupervisor\n` : 'files none\n'),
       means: this.withoutMeans ? { exitCode: 127, stdout: '', stderr: '' } : told('/usr/bin/tstclnt\n/usr/bin/perl\n'),
       file: told(`${sha256(bytes)}\n`),
@@ -250,133 +262,5 @@ export class FakeHosts {
   private ofProof(node: FakeNode, otherPorts: readonly string[]): Record<string, ToolOutput> {
     const heard = this.twins.has(node.address) ? [] : otherPorts;
     return { ring: this.ringOf(node), heard: told(heard.map((port) => `${port}\n`).join('')) };
-  }
-
-  private get refuses(): boolean {
-    return this.cluster.distrusted.size > 0 || (this.cluster.revocations?.entries.length ?? 0) > 0;
-  }
-
-  private change(node: FakeNode, script: string, args: readonly string[], payload: Payload): ToolOutput {
-    const [first = '', second = ''] = args;
-    const has = sha256(Buffer.from(node.config, 'latin1'));
-    switch (script) {
-      case 'install-packages.sh':
-        for (const name of args.slice(1)) node.packages.add(name);
-        return told(args.slice(1).join('\n'));
-      case 'remove-packages.sh':
-        for (const name of ['corosync-qdevice', 'libnss3-tools']) node.packages.delete(name);
-        return told('');
-      case 'request-key.sh':
-        return told(`${node.request}\n`);
-      case 'build-database.sh':
-      case 'complete-database.sh':
-        return told('');
-      case 'install-certificates.sh':
-      case 'swap-database.sh':
-      case 'adopt-certificate.sh':
-        Object.assign(node, { databaseBefore: node.database, database: basename(first), hasCertificates: true });
-        return told('');
-      case 'give-back-database.sh':
-      case 'remove-certificates.sh':
-        if (node.database === basename(first))
-          Object.assign(node, { database: node.databaseBefore, databaseBefore: null });
-        node.hasCertificates = node.database !== null;
-        return told('');
-      case 'delete-old-databases.sh':
-        node.databaseBefore = null;
-        return told('');
-      case 'restart-qdevice.sh':
-        node.restarts += 1;
-        return told('');
-      case 'disarm-restore.sh':
-        return told('');
-      case 'swap-config.sh':
-      case 'write-config.sh': {
-        const [, expected, wanted] = script === 'write-config.sh' ? args.slice(-5) : args;
-        if (has !== expected && has !== wanted) return refusing('config_changed');
-        node.config = Buffer.from(textOf(payload['PAYLOAD_CONFIG']), 'base64').toString('latin1');
-        return told('');
-      }
-      case 'reload.sh':
-        if (has !== first) return refusing('config_changed');
-        if (node.runningVersion === second) return told('');
-        // Like demand_votes: each node has one vote, and all must be online if that is required.
-        if (this.cluster.online < Math.max(...args.slice(2, 4).map(Number))) return refusing('votes_missing');
-        for (const each of this.cluster.nodes)
-          Object.assign(each, { runningVersion: versionIn(each.config), named: instanceIn(each.config) });
-        return told('');
-      case 'await-config.sh':
-        return has === first && node.runningVersion === second ? told('') : refusing('config_not_running');
-      case 'start-qdevice.sh':
-        startDevice(node);
-        return told('');
-      case 'stop-qdevice.sh':
-        node.runsDevice = false;
-        return told('');
-      case 'install-support.sh':
-      case 'remove-support.sh':
-        node.hasSupport = script.startsWith('install');
-        return told('');
-      case 'prepare-device.sh':
-        if (args.length > 0) node.handOver.side ??= args.join(' ');
-        return told('');
-      case 'hold-device.sh':
-        return this.cluster.online < Number(first)
-          ? refusing('votes_missing')
-          : obey(this.cluster, node, args.slice(1));
-      case 'claim-device.sh':
-      case 'release-device.sh':
-        return obey(this.cluster, node, args);
-      case 'finish-device.sh':
-        if (first !== 'keep-side') node.handOver.side = null;
-        return told('');
-      case 'remove-device-control.sh':
-        Object.assign(node.handOver, { number: 0, claim: '-', isHeld: false, side: null });
-        return told('');
-      case 'hold-qdevice.sh':
-        node.held = true;
-        return told('');
-      case 'release-qdevice.sh':
-      case 'stop-standby.sh':
-        node.held = false;
-        return told('');
-      case 'try-port.sh':
-        return told('connected\n');
-      case 'try-certificate.sh':
-        // One refused certificate stands for all devices, because all certificates of a cluster are distrusted together.
-        return told(
-          this.refuses && first === DatabaseDirectory.qdevice
-            ? 'closed\nSSL_ERROR_ACCESS_DENIED_ALERT\n'
-            : 'accepted\n',
-        );
-      case 'end-connection.sh':
-        if (this.refuses) this.cluster.disconnected.add(node.id);
-        return told('');
-      case 'set-aside-database.sh':
-      case 'delete-database.sh':
-      case 'put-back-database.sh':
-        node.hasCertificates = script.startsWith('put-back');
-        if (script.startsWith('delete')) Object.assign(node, { database: null, hasSupport: false });
-        return told('');
-      case 'purge-packages.sh':
-        for (const name of args) node.packages.delete(name);
-        return told('');
-      case 'install-agent.sh':
-      case 'remove-agent.sh':
-        node.agent = script.startsWith('install') ? { url: first, token: textOf(payload['PAYLOAD_TOKEN']) } : null;
-        return told('');
-      case 'start-agent.sh':
-        return node.agent ? told('') : refusing('agent_not_started');
-      case 'await-cast.sh':
-      case 'await-pve-lock.sh':
-      case 'restore-unit.sh':
-      case 'refuse-servers.sh':
-      case 'trust-certificate.sh':
-      case 'forget-packages.sh':
-      case 'leave.sh':
-        return told('');
-      default:
-        throw new Error(`no host of this test knows ${script}`);
-    }
   }
 }

@@ -2,6 +2,13 @@ import { readRevocationList } from '../../src/certificates/rules/revocation-list
 import type { Payload } from '../../src/platform/ssh/script.ts';
 import type { FakeCluster } from './fake-cluster.ts';
 
+/** What a fake script gets. The arguments are its own, without those of change.sh. */
+export interface ScriptRun {
+  readonly cluster: FakeCluster;
+  readonly args: readonly string[];
+  readonly payload: Payload;
+}
+
 export const textOf = (value: Payload[`PAYLOAD_${string}`] | undefined): string =>
   typeof value === 'string' ? value : (value?.reveal() ?? '');
 

@@ -141,10 +141,6 @@ describe('an offboarding whose arbiter is gone for good', () => {
     await onboarded();
     app.hosts.cluster.arbiterIsDown = true;
     app.hosts.before('stop-qdevice.sh', () => refusing('qdevice_not_stopped'), SECOND);
-    app.hosts.before('start-qdevice.sh', ({ address }) => {
-      app.hosts.cluster.node(address).runsDevice = true;
-      return refusing('vote_not_cast');
-    });
     expect(await app.ended(await app.offboard(gone))).toMatchObject({ state: 'undone' });
     expect(app.hosts.cluster.nodes.map(({ runsDevice }) => runsDevice)).toEqual([true, true]);
   });
@@ -161,13 +157,13 @@ describe('an offboarding with a failing step', () => {
         script,
         () => {
           app.hosts.leave(script);
-          return refusing('votes_missing');
+          return refusing('run_not_written');
         },
         address,
       );
       expect(await app.ended(await app.offboard())).toMatchObject({
         state: 'undone',
-        finding: { code: 'votes_missing' },
+        finding: { code: 'run_not_written' },
       });
       for (const node of app.hosts.cluster.nodes) {
         expect(node.config.replace(/config_version: \d+/, '')).toBe(config.replace(/config_version: \d+/, ''));

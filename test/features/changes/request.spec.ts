@@ -53,10 +53,10 @@ describe('a job request', () => {
   it('is refused with 409 and every finding when a node is away, and nothing on any node is touched (invariant 3)', async () => {
     await start();
     app.hosts.cluster.down.add(2);
-    app.hosts.before('gather-node.sh', () => refusing('config_unreadable'), '10.77.1.2');
+    app.hosts.before('gather-node.sh', () => refusing('run_not_written'), '10.77.1.2');
     const refused = await onboard().expect(409);
     expect(refused.body).toMatchObject({ code: 'refused', status: 409 });
-    expect(codesOf(refused)).toEqual(expect.arrayContaining(['config_unreadable', 'membership_differs']));
+    expect(codesOf(refused)).toEqual(expect.arrayContaining(['run_not_written', 'membership_differs']));
     expect(app.hosts.changes).toEqual([]);
     expect(await jobsOnRecord(app)).toBe(0);
   });
@@ -89,7 +89,7 @@ describe('a job request', () => {
 
   it('is accepted once the obstacle is removed', async () => {
     await start();
-    app.hosts.before('gather-node.sh', () => refusing('config_unreadable'));
+    app.hosts.before('gather-node.sh', () => refusing('run_not_written'));
     await onboard().expect(409);
     app.hosts.leave('gather-node.sh');
     const { body } = await onboard().expect(202);

@@ -117,11 +117,11 @@ onEachDatabase('The nightly proof', (start) => {
 
   it('keeps a warning as a job only the first time', async () => {
     decideSplits();
-    app.hosts.before('renew-settings.sh', () => refusing('unit_not_written'));
+    app.hosts.before('renew-settings.sh', () => refusing('run_not_written'));
     await night();
     const job = await latestJob();
     await night();
-    const warned = { outcome: 'passed', cause: 'unit_not_written' };
+    const warned = { outcome: 'passed', cause: 'run_not_written' };
     expect(await proofs()).toMatchObject([
       { ...warned, jobId: null },
       { ...warned, jobId: job.id },

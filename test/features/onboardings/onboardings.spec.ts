@@ -139,7 +139,7 @@ it('starts no other plan than the approved one (invariant 36), and plans again a
   await expect(approve(planned)).rejects.toThrow(/409.*plan_changed/);
   expect([(await get(begun)).stage, await jobsOnRecord(app)]).toEqual(['ready', 0]);
 
-  app.hosts.before('request-key.sh', () => refusing('fenced_by_test'));
+  app.hosts.before('request-key.sh', () => refusing('key_not_made'));
   const failed = await afterJob(await approve(await next(begun)));
   expect(failed).toMatchObject({ stage: 'blocked', findings: [{ severity: 'error' }], plan: null });
   app.hosts.leave('request-key.sh');
@@ -180,7 +180,7 @@ it('starts a missing qnetd once, unless it is told not to', async () => {
   const preparing = await next(begun);
   expect([preparing.stage, (await next(begun)).jobId]).toEqual(['preparing', preparing.jobId]);
   expect(await app.job(preparing.jobId!)).toMatchObject({ kind: 'prepare-arbiter' });
-  resolve(refusing('fenced_by_test'));
+  resolve(refusing('packages_unavailable'));
   expect((await afterJob(begun)).stage).toBe('blocked');
   app.hosts.leave('gather-arbiter.sh');
   await takeForPrepared(app, app.arbiterId);

@@ -45,11 +45,7 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
         throw new SshFailure('ssh_authentication_failed', address);
       return app.hosts.connect(target, options);
     };
-    app.hosts.before('authorize-key.sh', ({ args, payload }) => {
-      for (const key of String(payload['PAYLOAD_KEY']).split('\n'))
-        authorized[args[3] === 'add' ? 'add' : 'delete'](key);
-      return told('');
-    });
+    for (const address of [FIRST, SECOND]) app.hosts.authorizedKeys.set(address, authorized);
   });
   afterEach(() => app.close());
 

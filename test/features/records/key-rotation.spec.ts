@@ -3,11 +3,11 @@ import { AuditStore } from '../../../src/audit/audit.store.ts';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import { generateSshKey, readSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
-import { report } from '../../unit/corosync/facts/frames.ts';
 import { must } from '../../unit/certificates/x509/authority.ts';
 import { created, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { ARBITER_ADDRESS, told } from '../fake-cluster.ts';
+import { ARBITER_ADDRESS } from '../fake-cluster.ts';
+import { authorizeKey } from '../fake-keys.ts';
 import { codesIn, keyOf, patch, remove, shown } from './requests.ts';
 
 const FIRST = '10.77.1.1';
@@ -33,11 +33,10 @@ onEachDatabase('rotating an SSH key', (start) => {
         throw new SshFailure('ssh_authentication_failed', address);
       return app.hosts.connect(target, options);
     };
-    app.hosts.before('look-login.sh', ({ args }) => told(report({ user: told('0') }, args[0] ?? '')));
     app.hosts.before('authorize-key.sh', async ({ address, args, payload }) => {
-      authorized.get(address)?.[args[3] === 'add' ? 'add' : 'delete'](payload['PAYLOAD_KEY'] as string);
+      const output = authorizeKey(authorized.get(address), args[3], payload);
       await afterEdit(address, args[3]);
-      return told('');
+      return output;
     });
   });
   beforeEach(async () => {
