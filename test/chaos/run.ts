@@ -49,7 +49,9 @@ if (obstacle !== null) {
 }
 
 const stop = new AbortController();
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
+// Any other signal ends this process at once, and the watchers take the labs down.
+process.on('SIGINT', () => stop.abort());
+stop.signal.addEventListener('abort', () => say('stopping when the running rounds have ended'));
 
 const firstSeeds = flags.seed ?? [1 + Math.floor(Math.random() * 1_000_000)];
 const rounds = firstSeeds.flatMap((seed) => Array.from({ length: flags.rounds }, (_, index) => roundOf(seed + index)));

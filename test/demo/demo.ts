@@ -42,5 +42,6 @@ try {
 }
 await cleanup.disposeAsync().catch((failure: unknown) => failures.push(failure));
 for (const failure of failures) say(`FAILED: ${failure instanceof Error ? failure.message : String(failure)}`);
-if (failures.length === 0) say(`no lab is left; "npm run lab -- uninstall" removes the root trees in ${ROOTS_DIRECTORY}`);
+if (failures.length === 0)
+  say(`no lab is left; "npm run lab -- uninstall" removes the root trees in ${ROOTS_DIRECTORY}`);
 process.exitCode = failures.length > 0 ? 1 : once && stop.signal.aborted ? EXIT_INTERRUPTED : 0;

@@ -10,12 +10,14 @@ import { RESULTS } from './results.ts';
 
 /*
  * `npm run faults -- …`: brings a lab up, runs itself again inside the lab's network (there UMPIRE_FAULTS_INSIDE is set), and takes
- * the lab down. After Ctrl-C the running cells finish first; `--continue` resumes from there.
+ * the lab down. After Ctrl-C the running cells finish first, but not after SIGTERM or SIGHUP; `--continue` resumes from there.
  */
 const INSIDE = 'UMPIRE_FAULTS_INSIDE';
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 const stop = new AbortController();
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
+for (const signal of process.env[INSIDE] ? ['SIGINT'] : ['SIGINT', 'SIGTERM', 'SIGHUP'])
+  process.on(signal, () => stop.abort());
+if (process.env[INSIDE]) stop.signal.addEventListener('abort', () => say('stopping when the running cells have ended'));
 
 /** @returns the exit code of the same command, run inside a new lab */
 const inLab = async (clusters: readonly string[]): Promise<number> => {
