@@ -10,6 +10,9 @@ import { DEFAULT_RELEASE } from './plan.ts';
 import type { Progress } from './progress.ts';
 import { useRoot } from './roots.ts';
 
+/** Installing Pacemaker takes about a minute on a busy machine. */
+const LAYER_MS = 10 * 60_000;
+
 /** The script that makes a layer, if it is not named after it. */
 const SCRIPT_OF: Record<string, string> = { 'bare-pve': 'pve' };
 
@@ -41,6 +44,6 @@ async function makeLayer(paths: LabPaths, [layer, ...below]: readonly Layer[]): 
   const build = ['sh', join(SCRIPTS, 'layer.sh'), directory, lower.join(':'), script];
   // A pid namespace of its own: a package that is removed has its daemons killed by the path of their program
   // (start-stop-daemon --exec), and those of running hosts look the same.
-  await command(['unshare', '--mount', '--pid', '--fork', '--kill-child', '--', ...build]);
+  await command(['unshare', '--mount', '--pid', '--fork', '--kill-child', '--', ...build], { timeoutMs: LAYER_MS });
   await writeFile(join(directory, 'made'), '');
 }
