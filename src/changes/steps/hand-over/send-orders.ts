@@ -60,11 +60,12 @@ export const sendOrders = async <Node extends { readonly subject: string }>(
     failures.push(...replies.failures);
     const next = nextOrder(order, replies.answers, handOver.goal);
     if (next === 'finished') return order;
+    // Also after the last attempt, because the undo may hold the devices again.
+    if (order.kind === 'release' && next !== 'failed' && next.kind === 'hold' && sent.hold > 0) await wait(PAUSE_MS);
     const cause = failures.find(({ code }) => code !== 'hand_over_too_slow');
     const mayBeginAgain = cause === undefined && sent.hold < attempts.length && sent.claim < MAX_CLAIMS;
     if (next === 'failed' || (['claim', 'hold'].includes(next.kind) && !mayBeginAgain))
       throw new StepFailure(cause ?? failures[0] ?? superseded(handOver.subject));
-    if (order.kind === 'release' && next.kind === 'hold' && sent.hold > 0) await wait(PAUSE_MS);
     order = next;
   }
 };
