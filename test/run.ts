@@ -7,7 +7,6 @@ import { digestOf, readProject } from './runner/digest.ts';
 import { readHistory } from './runner/history.ts';
 import { leftOut } from './runner/left-out.ts';
 import { measureLoad } from './runner/machine-load.ts';
-import { takeOrphansDown } from './runner/orphan-labs.ts';
 import { prepareFor } from './runner/prepare.ts';
 import { Progress } from './runner/progress.ts';
 import { durations, failuresOnRecord, summary, whatFailed } from './runner/report.ts';
@@ -34,12 +33,11 @@ const readRequest = (): Request => {
   }
 };
 const { suites, names, cores } = readRequest();
-const needsLab = suites.some(({ needs }) => needs.includes('lab'));
 const load = measureLoad();
 
 // An old build proves nothing about these sources.
 if ((await buildWhenStale()) !== 0) process.exit(1);
-if (needsLab) await bundleService();
+if (suites.some(({ needs }) => needs.includes('lab'))) await bundleService();
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());
@@ -77,7 +75,6 @@ const outcomes = await runAll(suites, {
   run: (suite) => (runsEverything ? runAsRequired(suite) : runOnce(suite)).finally(() => progress.ended()),
 });
 progress[Symbol.dispose]();
-if (needsLab && (await obstacles.lab) === null) await takeOrphansDown(show);
 
 const slowest = durations(suites.flatMap(({ name }) => logOf(name)));
 writeFileSync(join(RESULTS, 'durations.txt'), [summary(outcomes), '', ...slowest, ''].join('\n'));

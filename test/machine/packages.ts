@@ -1,8 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { labObstacle, machineObstacle, missingLabPackages } from '../lab/machine.ts';
 import { runInPlace } from '../lab/passthrough.ts';
-import { LABS_DIRECTORY } from '../lab/paths.ts';
 import { DEFAULT_RELEASE } from '../lab/plan.ts';
 import { spokenProgress, type Progress } from '../lab/progress.ts';
 import { buildRoot, rootOf } from '../lab/roots.ts';
@@ -49,11 +48,4 @@ export const installLab = async (say: Progress = spokenProgress()): Promise<stri
   }
   say(`the hosts boot from ${rootOf(DEFAULT_RELEASE)}; "npm run lab -- uninstall" removes it`);
   return null;
-};
-
-/** The names of all labs on this machine, complete or not. */
-export const labsThatAreUp = (): string[] => {
-  if (!existsSync(LABS_DIRECTORY)) return [];
-  const entries = readdirSync(LABS_DIRECTORY, { withFileTypes: true });
-  return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
 };

@@ -1,6 +1,5 @@
 import { installLab, installTools, toolsObstacle } from '../machine/packages.ts';
 import { isInstalled } from '../machine/tools.ts';
-import { takeOrphansDown } from './orphan-labs.ts';
 import type { Tier } from './selection.ts';
 import type { Need, Suite } from './suite.ts';
 
@@ -11,14 +10,10 @@ export type Obstacles = Readonly<Record<Need, Promise<string | null>>>;
 export const prepareFor = (tier: Tier, suites: readonly Suite[], show: (line: string) => void): Obstacles => {
   const needs = new Set(suites.flatMap((suite) => suite.needs));
   const tools = tier === 'quick' || needs.size === 0 ? Promise.resolve(toolsObstacle()) : installTools();
-  const prepareLab = async (): Promise<string | null> => {
-    await takeOrphansDown(show);
-    return installLab();
-  };
   return {
     tools,
     shellcheck: tools.then(() => (isInstalled('shellcheck') ? null : 'shellcheck is not installed.')),
     // apt runs only once at a time.
-    lab: tools.then(() => (needs.has('lab') ? prepareLab() : null)),
+    lab: tools.then(() => (needs.has('lab') ? installLab(show) : null)),
   };
 };
