@@ -23,10 +23,13 @@ const isSleepLoopFromStart = (node: ts.Node): boolean =>
   contains(node, (inner) => isCallOf(inner, /^(wait|sleep)$/)) &&
   functionsAround(node).some((name) => /^on(ModuleInit|ApplicationBootstrap)$/.test(name));
 
+/** Only a file with one of these can repeat work. Looking for them is much faster than walking its tree. */
+export const TIMER_WORDS = /setInterval|setTimeout|new Repeat\b|[qQ]ueue\.every\(|againInMs|\b(wait|sleep)\(/;
+
 /** Whether this code has work done again and again as time passes. */
 export const repeatsWork = (node: ts.Node): boolean =>
   isCallOf(node, /\bsetInterval$/) ||
-  (isCallOf(node, /\.every$/) && node.arguments.length === 3) ||
+  isCallOf(node, /[qQ]ueue\.every$/) ||
   (ts.isNewExpression(node) && node.expression.getText() === 'Repeat') ||
   (ts.isObjectLiteralElement(node) && node.name?.getText() === 'againInMs') ||
   isSelfRenewingTimeout(node) ||

@@ -1,6 +1,6 @@
 import ts from 'typescript';
 import type { HouseFile } from './house.ts';
-import { repeatsWork } from './repeats-work.ts';
+import { repeatsWork, TIMER_WORDS } from './repeats-work.ts';
 
 /** An architecture rule. */
 export interface HouseRule {
@@ -262,7 +262,9 @@ export const HOUSE_RULES: readonly HouseRule[] = [
   {
     says: 'the service repeats work only through the registry of loops, src/platform/clock/loop-registry.ts',
     breaches: (file) =>
-      /^src\/(cli|platform\/(clock|queue))\//.test(file.path) || file.path in REPEATS_TOO
+      /^src\/(cli|platform\/(clock|queue))\//.test(file.path) ||
+      file.path in REPEATS_TOO ||
+      !TIMER_WORDS.test(file.text)
         ? []
         : placesOf(file, repeatsWork),
     wouldBreak: [
