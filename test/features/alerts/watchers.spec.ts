@@ -122,7 +122,7 @@ describe('a heartbeat by ping', () => {
     expect(app.logged()).toContain('no heartbeat: the alert rules are not being evaluated');
     expect(web.seen).toHaveLength(3);
     stalled.mockRestore();
-    await app.tick('send-heartbeat');
+    await app.tick('evaluate-alerts', 'send-heartbeat');
     expect(app.logged()).toContain('the heartbeat is back');
   });
 
@@ -131,7 +131,7 @@ describe('a heartbeat by ping', () => {
     const app = await beating('/check');
     await expect.poll(() => web.seen.length, PATIENT).toBe(1);
     web.answer = (response) => void response.write('OK');
-    await app.tick('send-heartbeat');
+    await app.tick('evaluate-alerts', 'send-heartbeat');
     expect(app.logged()).toMatch(/the watcher does not answer.*the heartbeat is back/s);
   });
 

@@ -75,7 +75,7 @@ describe('a disk that fills up', () => {
     await expect.poll(() => watcher.heard[0]).toContain(`${CHECK}/fail Umpire: the disk of the database is full`);
     leaveFree(5_000);
     await app.nobody.get('/readyz').expect(200);
-    await app.tick('send-heartbeat');
+    await app.tick('evaluate-alerts', 'send-heartbeat');
     expect(watcher.heard.at(-1)).toBe(`${CHECK} `);
 
     const onPostgres = { ...app.config, databaseUrl: 'postgres://db/umpire' };
