@@ -21,7 +21,7 @@ const NOT_COPIED = ['.git', 'node_modules', 'data', 'coverage', 'test-results', 
 const CACHES = /^\.(cache|vite)/;
 
 /** A copy of the built project, which shares only the installed packages with the checkout. */
-export class ProjectCopy implements Disposable {
+export class ProjectCopy {
   readonly directory: string = realpathSync(mkdtempSync(join(tmpdir(), 'umpire-mutations-')));
 
   fill(): void {
@@ -53,7 +53,7 @@ export class ProjectCopy implements Disposable {
     return { [Symbol.dispose]: () => this.write(original) };
   }
 
-  [Symbol.dispose](): void {
+  remove(): void {
     rmSync(this.directory, { recursive: true, force: true });
   }
 

@@ -103,10 +103,11 @@ const rerun = async (catches: Map<Trial, Result>, copy: ProjectCopy, quick: Quic
 
 const main = async (): Promise<number> => {
   stopAtSignals();
-  using copy = new ProjectCopy();
+  const copy = new ProjectCopy();
+  process.on('exit', () => copy.remove());
   copy.fill();
   await using quick = await QuickTests.start(copy);
-  // Vitest has added handlers that would exit at once, and leave the copy and its databases behind.
+  // Vitest has added handlers that would exit at once, and leave its databases behind.
   stopAtSignals();
   stop.signal.addEventListener('abort', () => quick.cancel());
   const catches = await tryAll(copy, quick);
