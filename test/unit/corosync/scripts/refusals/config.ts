@@ -1,6 +1,7 @@
 import { RESTORE, SCRIPTS } from '../../../../../src/corosync/scripts.ts';
 import { sha256 } from '../../../../../src/platform/crypto/digest.ts';
-import { LOSE_NODE } from '../sandbox/corosync.ts';
+import type { Payload } from '../../../../../src/platform/ssh/script.ts';
+import { changeCorosync, LOSE_NODE } from '../sandbox/corosync.ts';
 import { BOOT, UPTIME } from '../sandbox/sandbox.ts';
 import {
   all,
@@ -15,6 +16,7 @@ import {
   file,
   ignores,
   missing,
+  nothing,
   on,
   prints,
   type Args,
@@ -44,12 +46,13 @@ const DRAFT = `${MASTER}.new`;
 const NOW = BOOT + UPTIME;
 const swapArgs = (path: string): Args => [path, sha256(BEFORE), sha256(AFTER), 2, 2];
 
-const writeConfig = (path: string, role: string): Run =>
+const writeConfig = (path: string, role: string, damaged: Payload = {}): Run =>
   change(SCRIPTS.writeConfig, [TIMER, 600, path, role, ...RESTORE_ARGS, ...swapArgs(path)], {
     PAYLOAD_BEFORE: base64(BEFORE),
     PAYLOAD_RESTORED: base64(RESTORED),
     PAYLOAD_RESTORE: RESTORE.text,
     PAYLOAD_CONFIG: base64(AFTER),
+    ...damaged,
   });
 
 const editCases = (path: string): Case[] => [
@@ -90,6 +93,20 @@ export const CONFIG_TABLES: readonly Table[] = [
     ],
   },
   {
+    title: 'swap-config.sh on Proxmox VE, where three of four nodes would have enough votes',
+    given: all(file(MASTER, BEFORE), corosync({ nodes: 4 })),
+    run: change(SCRIPTS.swapConfig, [MASTER, sha256(BEFORE), sha256(AFTER), 3, 4], { PAYLOAD_CONFIG: base64(AFTER) }),
+    does: [MASTER],
+    cases: [
+      [
+        'a node is away, without asking for the lock',
+        'votes_missing',
+        all(corosync({ nodes: 4, away: 1 }), directory(PVE_LOCK)),
+      ],
+      ['a node is lost while the writes wait', 'votes_missing', on('sync', '*', changeCorosync({ nodes: 4, away: 1 }))],
+    ],
+  },
+  {
     title: 'write-config.sh',
     given: file(CONF, BEFORE),
     run: writeConfig(CONF, 'reloads'),
@@ -109,6 +126,15 @@ export const CONFIG_TABLES: readonly Table[] = [
         ignores('base64'),
         { after: [`${HOME}/*`] },
       ],
+      ...['before', 'restored'].map((name): Case => [
+        `only the text "${name}" arrives cut short`,
+        `restore_not_armed: ${name} is not what was sent`,
+        nothing,
+        {
+          run: writeConfig(CONF, 'reloads', { [`PAYLOAD_${name.toUpperCase()}`]: base64('totem {') }),
+          after: [`${HOME}/*`],
+        },
+      ]),
       ['the timer does not start', 'restore_not_armed', fails('systemctl', 'start *'), { after: [THE_TIMER] }],
     ],
   },

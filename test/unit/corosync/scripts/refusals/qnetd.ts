@@ -18,6 +18,7 @@ import {
   prints,
   UNITS,
   WANTS,
+  type Case,
   type Step,
   type Table,
 } from './table.ts';
@@ -152,6 +153,11 @@ export const QNETD_TABLES: readonly Table[] = [
     cases: [
       ['the database is one of ours', 'foreign_nss_database', link(STOCK_DATABASE, 'nssdb.umpire-1')],
       ['qnetd has certified another cluster', ends(0, '1'), certified],
+      ...['our', 'ours2', 'OURS', 'o.rs'].map((name): Case => [
+        `qnetd has certified "${name}", which only resembles the adopted "ours"`,
+        ends(0, '1'),
+        file(`${STOCK_DATABASE}/cluster-${name}.crt`),
+      ]),
       ['qnetd has clients', ends(0, '2'), clientCount(2)],
       [
         'a client comes back after some seconds',

@@ -1,5 +1,5 @@
 import { REARM_HA, RESTORE } from '../../../../../src/corosync/scripts.ts';
-import { LOSE_NODE } from '../sandbox/corosync.ts';
+import { changeCorosync, LOSE_NODE } from '../sandbox/corosync.ts';
 import { STATE } from '../sandbox/sandbox.ts';
 import {
   AFTER,
@@ -40,6 +40,9 @@ const STOP_DEVICE = `systemctl stop ${DEVICE}`;
 const NODE_AWAY = ends(0, 'not now: a node is away');
 const NO_PVE = ends(0, 'not now: /etc/pve is not mounted, or has no quorum');
 const away = corosync({ version: 8, away: 1 });
+const THREE_OF_FOUR = { version: 8, nodes: 4, away: 1 };
+/** pmxcfs reloads corosync when the file is replaced. */
+const pmxcfs = on('mv', '*', `sed -i '/config_version/s/8/9/' ${STATE}/cmap`);
 
 const unconfirmed = (path: string): Step =>
   all(
@@ -101,8 +104,7 @@ export const RESTORE_TABLES: readonly Table[] = [
   },
   {
     title: 'restore.sh on Proxmox VE',
-    // pmxcfs reloads corosync when the file is replaced.
-    given: all(unconfirmed(MASTER), on('mv', '*', `sed -i '/config_version/s/8/9/' ${STATE}/cmap`)),
+    given: all(unconfirmed(MASTER), pmxcfs),
     run: restore(MASTER, 'writes'),
     does: [MASTER, STOP_DEVICE],
     cases: [
@@ -111,6 +113,16 @@ export const RESTORE_TABLES: readonly Table[] = [
       ['a node is away', NODE_AWAY, away],
       ['a node is lost while the writes wait', DECLINES, on('sync', '*', LOSE_NODE)],
       ['pvecm holds the lock', DECLINES, directory(PVE_LOCK)],
+    ],
+  },
+  {
+    title: 'restore.sh on Proxmox VE, where three of four nodes would have enough votes',
+    given: all(unconfirmed(MASTER), corosync({ version: 8, nodes: 4 }), pmxcfs),
+    run: command(RESTORE, [TIMER, MASTER, 'writes', ...RESTORE_ARGS.slice(0, -3), 4, 3, 'stops']),
+    does: [MASTER, STOP_DEVICE],
+    cases: [
+      ['a node is away', NODE_AWAY, corosync(THREE_OF_FOUR)],
+      ['a node is lost while the writes wait', DECLINES, on('sync', '*', changeCorosync(THREE_OF_FOUR))],
     ],
   },
   {
