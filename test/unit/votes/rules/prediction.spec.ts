@@ -19,8 +19,11 @@ import {
   unreachable,
   withClient,
   withClients,
+  withDevice,
   withInventory,
+  withNet,
   withoutArbiter,
+  withOwnRow,
   withQuorum,
   withRouterOn,
   world,
@@ -125,6 +128,28 @@ describe('a cluster whose state is not known (invariant 35)', () => {
     ['the arbiter refuses a vote that the node counts', withClient(1, { vote: { sent: 'nack', stands: 'nack' } })],
     ['the arbiter has not decided', withClient(1, { vote: { sent: 'waitForReply', stands: 'ack' } })],
     ['the arbiter has other members', withClient(1, { membership: ids(1) })],
+    [
+      'the arbiter has the same members in another ring',
+      withClient(1, { ringId: { representative: 1, sequence: 'ff' } }),
+    ],
+    [
+      'a node has the same members in another ring',
+      withQuorum(2, (status) => ({ ...status, ringId: { representative: 1, sequence: 'ff' } })),
+    ],
+    [
+      'a device has a ring with another representative',
+      withDevice(2, (status) => ({ ...status, ringId: { representative: 2, sequence: '12' } })),
+    ],
+    [
+      'corosync is stopped on a node that the other still lists',
+      faults(readingOfNode(2, 'quorum', 'down'), readingOfNode(2, 'device', 'down')),
+    ],
+    ['the arbiter lists a node whose device has lost the connection', withNet(1, { state: 'connecting' })],
+    [
+      'the arbiter lists a node whose device is not registered',
+      withOwnRow(1, (row) => ({ ...row, device: 'not-registered' })),
+    ],
+    ['the arbiter lists a node twice', withClients((clients) => [...clients, ...clients.slice(0, 1)])],
     ['the nodelist has another node', withClient(1, { configuredNodes: ids(1, 2, 3) })],
     ['the nodes require different votes', withQuorum(1, (status) => ({ ...status, quorum: 1 }))],
     [

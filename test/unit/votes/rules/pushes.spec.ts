@@ -16,7 +16,10 @@ import {
   staleArbiter,
   staleNode,
   unreachable,
+  withInventory,
+  withNet,
   withoutView,
+  withView,
   world,
 } from './worlds.ts';
 import { repeats } from '../../../runner/selection.ts';
@@ -124,6 +127,35 @@ describe('a push can lower the state and never raise it (invariant 21)', () => {
     const told = voteState({ ...seen, nodes: [...looked, pushed] });
     expect(told.state).toBe('at-risk');
     expect(told.findings.map(({ code }) => code)).toContain('qdevice_down');
+  });
+
+  it('a report that makes the state worse does not also supply a figure that the readings lack', () => {
+    const withoutId = withInventory((inventory) => ({
+      ...inventory,
+      nodes: inventory.nodes.map((node) => (node.nodeId === 2 ? { ...node, nodeId: null } : node)),
+    }));
+    const faulty = faults(
+      withoutId,
+      withNet(2, { tlsActive: { active: false, certificateSent: false } }),
+    )(world({ nodeCount: NODES }));
+    expect(voteState(faulty).lossesSurvived).toEqual({ withArbiter: 2, withoutArbiter: 1 });
+    expect(voteState(withoutView(2)(faulty)).state).toBe('unknown');
+    expect(voteState(withView(2, { source: 'push' })(faulty))).toMatchObject({
+      state: 'at-risk',
+      lossesSurvived: { withArbiter: null, withoutArbiter: null },
+    });
+  });
+
+  it('a report that leaves the state as it is can still lower a figure', () => {
+    const polled = world({ nodeCount: NODES, down: [4] });
+    const pushed = faults(
+      withNet(1, { state: 'connecting' }),
+      withView(1, { source: 'push', at: instant(NOW + 1) }),
+    )(polled);
+    expect(voteState(polled).lossesSurvived.withArbiter).toBe(1);
+    expect(
+      voteState({ ...polled, nodes: [...polled.nodes, ...pushed.nodes.slice(0, 1)] }).lossesSurvived.withArbiter,
+    ).toBeNull();
   });
 
   it('a push adds its findings if the state is already equally bad', () => {

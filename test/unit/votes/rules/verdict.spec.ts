@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { QnetdClient } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import type { VoteFinding } from '../../../../src/votes/rules/vote-finding.ts';
 import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
@@ -9,6 +10,7 @@ import {
   faults,
   readingOfNode,
   unreachable,
+  withClient,
   withCluster,
   withInventory,
   withOwnRow,
@@ -51,6 +53,17 @@ describe('proof that quorum is lost', () => {
     expect(voteState(arbiterReading('down')(loser)).state).toBe('lost');
     const gone = withCluster((cluster) => ({ ...cluster, clients: cluster.clients.filter((one) => one.nodeId === 2) }));
     expect(voteState(gone(loser)).state).toBe('lost');
+  });
+
+  it.each<QnetdClient['vote']>([
+    { sent: 'waitForReply', stands: 'ack' },
+    { sent: 'waitForReply', stands: 'nack' },
+    { sent: 'askLater', stands: null },
+    { sent: 'noChange', stands: null },
+    null,
+  ])('only a NACK rules out that a silent node has the vote, and %j does not', (vote) => {
+    const loser = unreachable(1)(world({ nodeCount: 2, partitions: [[2], [1]] }));
+    expect(voteState(withClient(1, { vote })(loser)).state).toBe('unknown');
   });
 
   it('lms with wait_for_all keeps its vote without qnetd, so a silent node may be quorate', () => {

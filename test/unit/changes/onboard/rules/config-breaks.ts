@@ -4,6 +4,8 @@ import { onNode, onNodes, withConfig, type Break } from './situations.ts';
 const afterLine = (line: string, added: string) => (text: string) => text.replace(line, `${line}\n${added}`);
 const inQuorum = (line: string): Break => withConfig(afterLine('  provider: corosync_votequorum', `  ${line}`));
 const replaced = (from: string, to: string): Break => withConfig((text) => text.replace(from, to));
+const runningAt = (...addresses: readonly string[]): Break =>
+  onNodes({ runningNodes: addresses.map((address, at) => ({ address, nodeId: at + 1, isLocal: false })) });
 
 export const CONFIGS: readonly Row[] = [
   {
@@ -19,6 +21,22 @@ export const CONFIGS: readonly Row[] = [
   {
     what: 'an address that was changed only in the file',
     breaks: onNodes({ runningNodes: [{ address: '10.77.9.2', nodeId: 2, isLocal: false }] }),
+    code: 'config_not_running',
+  },
+  {
+    what: 'one of two addresses that was changed only in the file',
+    breaks: runningAt('10.77.1.1', '10.77.9.2'),
+    code: 'config_not_running',
+  },
+  {
+    what: 'an address that was moved to the second link only in the file',
+    breaks: (situation) =>
+      runningAt(
+        '10.77.1.1',
+        '10.77.9.2',
+      )(
+        withConfig((text) => text.replaceAll(/ring0_addr: 10.77.1.(\d)/g, '$&\n    ring1_addr: 10.77.9.$1'))(situation),
+      ),
     code: 'config_not_running',
   },
   {
