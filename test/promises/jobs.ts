@@ -8,6 +8,7 @@ export const JOBS: readonly SafetyPromise[] = [
     proofs: [
       ['unit/corosync/scripts/refusals.spec.ts', 'reload.sh'],
       ['unit/corosync/scripts/restore.spec.ts', 'the restore timer on Proxmox VE'],
+      ['unit/corosync/scripts/refusals.spec.ts', 'write-config.sh'],
       ['e2e/tour.spec.ts', 'lets nodes restore themselves after kill -9 of the service'],
       ['e2e/power-cuts.spec.ts', 'restores its file and arms HA without the service'],
       [
@@ -28,6 +29,12 @@ export const JOBS: readonly SafetyPromise[] = [
         file: 'src/corosync/scripts/restore.sh',
         from: 'then reload; else put',
         to: 'then exit 0; else put',
+      },
+      {
+        what: 'arms the timer with a damaged text to restore',
+        file: 'src/corosync/scripts/arm-restore.sh',
+        from: 'for kept in "$3 before" "$7 restored"; do',
+        to: 'for kept in "$3 before"; do',
       },
     ],
   },

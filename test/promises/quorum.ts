@@ -7,6 +7,8 @@ export const QUORUM: readonly SafetyPromise[] = [
     invariants: [1],
     proofs: [
       ['unit/changes/rules/gates/step-gates.spec.ts', 'a step that can affect the quorum of a cluster'],
+      ['unit/corosync/scripts/signals.spec.ts', 'never leaves the device frozen'],
+      ['unit/changes/hand-over/sides.spec.ts', 'a hand-over needs a device timeout of ten seconds'],
       ['e2e/tour.spec.ts', 'gives %s its vote (invariants 1, 2, 13)'],
       ['e2e/tour.spec.ts', 'off-boards a cluster, whose certificates are refused from then on'],
     ],
@@ -28,6 +30,18 @@ export const QUORUM: readonly SafetyPromise[] = [
         to: 'systemctl restart corosync.service "$unit" || {',
         lab: { file: 'e2e/tour.spec.ts', after: ['begins with an arbiter', 'lets nodes restore themselves'] },
       },
+      {
+        what: 'leaves the device frozen if the script is told to end',
+        file: 'src/corosync/scripts/kill-qdevice.sh',
+        from: "  trap '' TERM HUP INT\n",
+        to: '',
+      },
+      {
+        what: 'hands over a device whose vote expires too soon',
+        file: 'src/changes/steps/hand-over/rules/sides.ts',
+        from: 'device.value.heartbeatMs >= MIN_TIMEOUT_MS',
+        to: 'device.value.heartbeatMs >= MIN_TIMEOUT_MS / 2',
+      },
     ],
   },
   {
@@ -36,6 +50,7 @@ export const QUORUM: readonly SafetyPromise[] = [
     invariants: [3],
     proofs: [
       ['unit/changes/onboard/rules/rules.spec.ts', 'an onboarding is refused, and nothing decided'],
+      ['unit/corosync/scripts/refusals.spec.ts', 'swap-config.sh on Proxmox VE, where three of four nodes'],
       ['e2e/tour.spec.ts', 'refuses to onboard a cluster whose files differ, and touches no host'],
       [
         'features/changes/request.spec.ts',
@@ -49,6 +64,12 @@ export const QUORUM: readonly SafetyPromise[] = [
         file: 'src/changes/rules/gates/cluster-gates.ts',
         from: 'facts.config)).size <= 1',
         to: 'facts.config)).size <= 2',
+      },
+      {
+        what: 'replaces the file although a node has failed during the write',
+        file: 'src/corosync/scripts/swap-config.sh',
+        from: '(demand_votes "$4" "${5:-0}") ||',
+        to: '(demand_votes "$4") ||',
       },
     ],
   },
@@ -64,6 +85,7 @@ export const QUORUM: readonly SafetyPromise[] = [
         'features/changes/gates.spec.ts',
         'every node is checked again, after the step’s intent and before its effect (invariant 2)',
       ],
+      ['unit/changes/offboard/rules/rules.spec.ts', 'a device counts as removed by another tool'],
       ['e2e/safeguards.spec.ts', 'does not reload corosync if a node leaves just before'],
       ['e2e/safeguards.spec.ts', 'does not restart a device if a node leaves just before'],
     ],
@@ -85,6 +107,12 @@ export const QUORUM: readonly SafetyPromise[] = [
         file: 'src/corosync/scripts/count-votes.sh',
         from: 'total - device >= needed',
         to: 'total >= needed',
+      },
+      {
+        what: 'takes a device that still votes for removed',
+        file: 'src/changes/kinds/offboard/rules/rules.ts',
+        from: "deviceStateOf(node) !== 'voting'",
+        to: "deviceStateOf(node) !== 'running'",
       },
     ],
   },

@@ -8,6 +8,7 @@ export const RECOVERY: readonly SafetyPromise[] = [
     invariants: [39],
     proofs: [
       ['unit/corosync/scripts/support-files.spec.ts', 'gets quorum from a person'],
+      ['unit/corosync/scripts/umpire-alone.spec.ts', 'a node that runs alone and loses quorum'],
       ['e2e/run-alone.spec.ts', 'gets quorum from a person, without Umpire and the arbiter'],
       ['e2e/run-alone.spec.ts', 'does not run alone while it has quorum, or while the other node has the vote'],
       ['e2e/run-alone.spec.ts', 'gets its device back when the other node has joined, and never loses quorum'],
@@ -24,12 +25,19 @@ export const RECOVERY: readonly SafetyPromise[] = [
         from: 'cmap -s quorum.device.votes u32 0 && quorumtool -e 1',
         to: 'quorumtool -e 1',
       },
+      {
+        what: 'lowers the quorum again after another node has been seen',
+        file: 'src/corosync/scripts/umpire-alone.sh',
+        from: 'corosync.service) $joins"',
+        to: 'corosync.service)"',
+      },
     ],
   },
   {
     never: '**Stop, park or test a qnetd that a cluster still needs**, even if no client is connected.',
     proofs: [
       ['unit/changes/steps/former-hosts.spec.ts', 'a qnetd on a former host'],
+      ['unit/corosync/scripts/refusals.spec.ts', 'retire-stock-qnetd.sh'],
       ['e2e/failover.spec.ts', 'keeps the qnetd on its old host that a cluster without power still needs'],
     ],
     mutations: [
@@ -38,6 +46,12 @@ export const RECOVERY: readonly SafetyPromise[] = [
         file: 'src/inventory/arbiters/rules/dependency.ts',
         from: "kind !== 'taken-over'",
         to: "kind === 'unfinished-move'",
+      },
+      {
+        what: 'takes a cluster for adopted if its name is part of another',
+        file: 'src/corosync/scripts/retire-stock-qnetd.sh',
+        from: 'grep -qxF -e',
+        to: 'grep -qF -e',
       },
     ],
   },

@@ -32,6 +32,12 @@ export const VOTES: readonly SafetyPromise[] = [
         from: 'isWorse(reported, polled) ? reported : polled',
         to: 'reported',
       },
+      {
+        what: 'takes the survivable losses from a report alone',
+        file: 'src/votes/rules/pushes.ts',
+        from: 'fewerLosses(polled.lossesSurvived, reported.lossesSurvived)',
+        to: 'fewerLosses(worse.lossesSurvived, reported.lossesSurvived)',
+      },
     ],
   },
   {
@@ -40,6 +46,8 @@ export const VOTES: readonly SafetyPromise[] = [
     invariants: [35],
     proofs: [
       ['unit/votes/rules/prediction.spec.ts', 'a failure on top of what is broken'],
+      ['unit/votes/rules/verdict.spec.ts', 'only a NACK rules out that a silent node has the vote'],
+      ['unit/votes/rules/prediction.spec.ts', 'a cluster whose state is not known'],
       ['e2e/what-if.spec.ts', 'A prediction and the failure that follows it (invariant 35)'],
     ],
     mutations: [
@@ -48,6 +56,18 @@ export const VOTES: readonly SafetyPromise[] = [
         file: 'src/votes/rules/present-situation.ts',
         from: "running.filter(({ connection }) => connection === 'disconnected').map(({ id }) => id)",
         to: '[]',
+      },
+      {
+        what: 'takes an undecided vote for a refused one',
+        file: 'src/votes/rules/verdict.ts',
+        from: "effectiveVote(client) !== 'nack'",
+        to: "effectiveVote(client) === 'ack'",
+      },
+      {
+        what: 'predicts although the views come from different rings',
+        file: 'src/votes/rules/present-situation.ts',
+        from: ' || same.ring !== ring',
+        to: '',
       },
     ],
   },
