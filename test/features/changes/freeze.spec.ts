@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Freeze } from '../../../src/changes/freeze/freeze.entity.ts';
+import { Repeat } from '../../../src/platform/clock/repeat.ts';
 import { WorkQueue } from '../../../src/platform/queue/queue.ts';
 import { RUN_JOB } from '../../../src/changes/engine/waking.ts';
 import { versionIn } from '../fake-cluster.ts';
@@ -86,6 +87,8 @@ describe('a freeze', () => {
   });
 
   it('that only the permit check sees stops the change before it is sent (invariant 29)', async () => {
+    // On a busy machine, the poll for a freeze would often see it first.
+    using _ = vi.spyOn(Repeat.prototype, 'start').mockReturnValue();
     let changes = Infinity;
     app.hosts.before('look-gates.sh', async () => {
       await freezeElsewhere();
