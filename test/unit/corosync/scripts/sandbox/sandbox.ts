@@ -20,6 +20,8 @@ export const SERVICE_ADDRESS = '192.0.2.10';
 /** The files of programs.sh: `cmap`, `quorum` (what corosync-quorumtool prints), and in `units` the process id of each that runs. */
 export const STATE = '/run/sandbox';
 
+/** Above every real process id (PID_MAX_LIMIT in proc(5)), because the script's own is in the sandbox's /proc too. */
+const FIRST_PID = 5_000_000;
 const ABSOLUTE_PATH = /(?<![\w.}/*])\/(?:etc|home|lib|proc|root|run|sys|tmp|usr|var)(?![\w.-])/g;
 const DIRECTORIES = ['/etc/systemd/system/multi-user.target.wants', '/etc/default', '/run/systemd/system', '/tmp'];
 /** Root runs scripts as `nobody`, so that a path that was missed cannot harm the machine, and permissions work as for any user. */
@@ -32,14 +34,14 @@ const USER = isRoot ? { uid: 65_534, gid: 65_534 } : undefined;
 export class Sandbox implements Disposable {
   readonly #root = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'umpire-sandbox-')));
   readonly #missingPrograms: string[] = [];
-  #lastPid = 100;
+  #lastPid = FIRST_PID;
 
   constructor() {
     this.#own('/');
     this.mkdir(...DIRECTORIES, `${STATE}/units`, `${STATE}/bin`);
     this.write('/proc/uptime', `${UPTIME}.00 0.00\n`);
-    this.write('/proc/self/stat', '99 (sh) S\n');
-    this.write(`${STATE}/last-pid`, '1000\n');
+    this.write('/proc/self/stat', `${FIRST_PID} (sh) S\n`);
+    this.write(`${STATE}/last-pid`, `${FIRST_PID + 1000}\n`);
   }
 
   /** Runs a script as the service does. One that changes a host takes SUBJECT FENCE INSTALLATION before its own arguments. */
