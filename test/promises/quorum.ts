@@ -15,6 +15,7 @@ export const QUORUM: readonly SafetyPromise[] = [
     more: [
       ['e2e/onboarding.spec.ts', 'gives two nodes their vote, with no inquorate moment'],
       ['e2e/offboarding.spec.ts', 'removes the device of four nodes while one is dead'],
+      ['e2e/slow-hosts.spec.ts', 'a job is done or undone, and costs no quorum'],
     ],
     mutations: [
       {
