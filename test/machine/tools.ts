@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { userInfo } from 'node:os';
 import { delimiter, join } from 'node:path';
 
 /** Programs from outside that some tests run. */
@@ -38,11 +39,24 @@ export const missingTools = (): Tool[] => TOOLS.filter(({ programs }) => !progra
 /** For any other user, a script over SSH would ask the machine's real sudo. */
 export const isRoot = process.getuid?.() === 0;
 
+/** Tests log in to their own sshd as the user who runs them, which an account such as `nobody` cannot do. */
+export const canLogIn = (): boolean => {
+  try {
+    return !/\/(nologin|false)$/.test(userInfo().shell ?? '');
+  } catch {
+    // The user has no account at all, as in many containers.
+    return false;
+  }
+};
+
 /** For Vitest: a test is skipped if it has the tag of a missing tool, or `root` without being it. In CI it runs, and fails. */
 export const machineTags = (): { readonly name: string; readonly skip?: true }[] => {
   const missing = missingTools();
   const needs = [
-    ...TOOLS.map((tool) => ({ name: tool.name, isMet: !missing.includes(tool) })),
+    ...TOOLS.map((tool) => ({
+      name: tool.name,
+      isMet: !missing.includes(tool) && (tool.name !== 'sshd' || canLogIn()),
+    })),
     { name: 'root', isMet: isRoot },
   ];
   return needs.map(({ name, isMet }) => (isMet || process.env['CI'] ? { name } : { name, skip: true }));

@@ -42,6 +42,9 @@ describe('A declared test', () => {
 
   it('runs in an end-to-end suite only if that is a quick one', () => {
     const source = "describeWorld('a', options, (world) => { it('b', () => {}); });";
-    expect([runs(source, 'test/e2e/tour.spec.ts'), runs(source, 'test/e2e/rollover.spec.ts')]).toEqual([[true], [false]]);
+    expect([runs(source, 'test/e2e/tour.spec.ts'), runs(source, 'test/e2e/rollover.spec.ts')]).toEqual([
+      [true],
+      [false],
+    ]);
   });
 });

@@ -1,5 +1,5 @@
 import { QUICK, SUITES } from '../e2e/worlds/all.ts';
-import { isRoot } from '../machine/tools.ts';
+import { canLogIn, isRoot } from '../machine/tools.ts';
 import { COMMANDS, type Tier } from './selection.ts';
 import { isProofOfPromise, isThorough, specsOf } from './spec-files.ts';
 
@@ -12,8 +12,9 @@ export const leftOut = (tier: Tier, missingTools: string | null): string[] => {
     tier === 'quick' &&
       `Everything on real daemons, which includes a proof of each safety promise (${QUICK.length} suites, faults and chaos), ${inCi} feature files, the package and the stored mutations. "${COMMANDS.ci}" runs these, as root.`,
     tier !== 'all' &&
-      `The tests tagged "thorough": ${SUITES.length - QUICK.length} more suites on real daemons, ${thorough} more feature files, most tests on PostgreSQL, and the fault matrix. "${COMMANDS.all}" runs everything, as root.`,
+      `The tests tagged "thorough": ${SUITES.length - QUICK.length} more suites on real daemons, ${thorough} more feature files, most tests on PostgreSQL, the fault matrix, and some slow unit tests. "${COMMANDS.all}" runs everything, as root.`,
     !isRoot && `A few tests of scripts over SSH. "${COMMANDS[tier]}" runs them as root.`,
+    !canLogIn() && 'The tests that log in over SSH. They need an account with a login shell.',
     missingTools !== null && `The tests that need other programs. ${missingTools}`,
   ].filter((line) => line !== false);
   return lines.length === 0 ? [] : ['Left out:', ...lines.map((line) => `- ${line}`)];

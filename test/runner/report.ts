@@ -19,11 +19,7 @@ export const summary = (outcomes: readonly Outcome[]): string => {
 export const failuresOnRecord = (history: readonly Run[]): string[] => {
   const failures = history.filter(({ result }) => result === 'failed');
   if (failures.length === 0) return [];
-  return [
-    'Failures on record:',
-    ...failures.map(({ suite, at, log }) => `- ${suite} at ${at}: ${log}`),
-    'A failed suite runs again when its files have changed, or when you name it.',
-  ];
+  return ['Failures on record:', ...failures.map(({ suite, at, log }) => `- ${suite} at ${at}: ${log}`)];
 };
 
 /** Vitest marks a failure with `FAIL`, the fault matrix and the suites with `FAILED`. The details follow below it. */

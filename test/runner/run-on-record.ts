@@ -22,7 +22,11 @@ export const runOnRecord = async (suite: Suite, options: OnRecord): Promise<Outc
   const history = readHistory(historyFileIn(options.directory));
   const failure = options.isNamed(suite) ? undefined : unfixedFailure(suite, digest, history);
   if (failure)
-    return notRun(suite, 'failed', `on these same files, at ${failure.at}: find the cause in ${failure.log}`);
+    return notRun(
+      suite,
+      'failed',
+      `earlier, on these same files. Fix the cause in ${failure.log}, or name the suite if it was the machine`,
+    );
 
   const due = passesDue(suite, digest, history);
   if (due === 0) return notRun(suite, 'passed', 'earlier, on these same files');

@@ -8,7 +8,7 @@ export const specsOf = (project: Project): string[] => globSync(PROJECT_FILES[pr
 
 /** Whether only `npm run test:all` runs anything in this file. */
 export const isThorough = (spec: string): boolean =>
-  /^\/\*\* @module-tag thorough/m.test(readFileSync(join(PROJECT, spec), 'utf8'));
+  /^(?:\/\*| )\* @module-tag thorough/m.test(readFileSync(join(PROJECT, spec), 'utf8'));
 
 export const isProofOfPromise = (spec: string): boolean =>
   Object.values(PROMISES_BY_SUBJECT)

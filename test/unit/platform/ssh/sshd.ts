@@ -67,9 +67,9 @@ export class Sshd implements AsyncDisposable {
     // sshd's privilege separation directory, which systemd normally creates. Only root needs it.
     if (userInfo().uid === 0) mkdirSync('/run/sshd', { recursive: true });
     const log: string[] = [];
-    const process = spawn('/usr/sbin/sshd', ['-D', '-e', '-f', join(directory, 'sshd_config')], {
-      stdio: ['ignore', 'ignore', 'pipe'],
-    });
+    const sshd = ['/usr/sbin/sshd', '-D', '-e', '-f', join(directory, 'sshd_config')];
+    // It ends with this process, even if a failed test never stops it.
+    const process = spawn('setpriv', ['--pdeathsig', 'TERM', ...sshd], { stdio: ['ignore', 'ignore', 'pipe'] });
     await listening(process, log);
     const target: SshTarget = {
       address: LOOPBACK,
