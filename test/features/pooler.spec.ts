@@ -79,7 +79,9 @@ describe('The tables in PostgreSQL', () => {
       sql("SELECT schemaname FROM pg_tables WHERE tablename = 'customers' ORDER BY 1").split('\n');
     const start = async (databaseUrl: string, config: TestOptions['config'] = {}): Promise<TestApp> => {
       const dataDirectory = join(directory, 'data');
-      const app = await startApp({ dataDirectory, clock: new MachineClock(), config: { databaseUrl, ...config } });
+      // The loops and schedules use the pooler too.
+      const options = { dataDirectory, clock: new MachineClock(), loops: 'all' } as const;
+      const app = await startApp({ ...options, config: { databaseUrl, ...config } });
       running.push(app);
       return app;
     };
