@@ -131,6 +131,6 @@ const mutations = (...args: readonly string[]): Suite => ({
 const chaos = (seeds: readonly string[]): Suite =>
   inLab('chaos', 0.7, 30, node('test/chaos/run.ts', '--labs', '2', '--seed', ...seeds));
 
-const lab = (tier: Tier): Suite => ({ ...inLab('lab', 0.5, 30, vitest(tier, 'lab', [])), specs: specsOf('lab') });
+const lab = (tier: Tier): Suite => ({ ...inLab('lab', 0.8, 30, vitest(tier, 'lab', [])), specs: specsOf('lab') });
 
 const demo = (): Suite => inLab('demo', 0.8, 10, node('test/demo/demo.ts', '--once'));
