@@ -5,7 +5,7 @@ import type { SubjectKey } from '../../../src/certificates/rules/order.ts';
 import { CertutilUsage, Nickname, TrustFlags } from '../../../src/corosync/qnetd/nss.ts';
 import type { Script } from '../../../src/platform/ssh/script.ts';
 import { makeAuthority, must, orderFor } from '../certificates/x509/authority.ts';
-import { LIVE, QNETD_LIVE, type LateCall } from './shared-case.ts';
+import { LIVE, QNETD_LIVE, type LateCall } from './case.ts';
 
 export const AUTHORITY = await makeAuthority('p256');
 

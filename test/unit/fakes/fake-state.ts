@@ -1,6 +1,6 @@
 import { ARBITER_ADDRESS, linkOf, type FakeNode } from '../../features/fake-cluster.ts';
 import type { FakeHosts } from '../../features/fake-hosts.ts';
-import type { ArbiterState, NodeState } from './shared-case.ts';
+import type { ArbiterState, NodeState } from './case.ts';
 
 const keysOf = (hosts: FakeHosts, address: string): string[] => [...(hosts.authorizedKeys.get(address) ?? [])];
 

@@ -10,7 +10,7 @@ import { must } from '../certificates/x509/authority.ts';
 import { STATE, type Sandbox } from '../corosync/scripts/sandbox/sandbox.ts';
 import { AUTHORITY } from './certificates.ts';
 import { addLogin, addPlainDatabase, realHostState, restartCounter, stagePlainDatabase } from './real-host.ts';
-import { OWN_PORT, QNETD_LIVE, type ArbiterState } from './shared-case.ts';
+import { OWN_PORT, QNETD_LIVE, type ArbiterState } from './case.ts';
 
 const QNETD = 'corosync-qnetd.service';
 

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readlinkSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { sha256 } from '../../features/fake-cluster.ts';
 import { STATE, type Sandbox } from '../corosync/scripts/sandbox/sandbox.ts';
-import { NEW, OLD, type HostState } from './shared-case.ts';
+import { NEW, OLD, type HostState } from './case.ts';
 
 /* What real nodes and real arbiters have in common. */
 

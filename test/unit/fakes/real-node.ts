@@ -11,7 +11,7 @@ import {
   restartCounter,
   stagePlainDatabase,
 } from './real-host.ts';
-import { CONFIG, LIVE, type NodeState } from './shared-case.ts';
+import { CONFIG, LIVE, type NodeState } from './case.ts';
 
 const DEVICE = 'corosync-qdevice.service';
 const WANTED = `/etc/systemd/system/multi-user.target.wants/${DEVICE}`;

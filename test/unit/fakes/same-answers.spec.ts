@@ -3,7 +3,7 @@ import type { ToolOutput } from '../../../src/kernel/tool-output.ts';
 import { refusing, told } from '../../features/fake-cluster.ts';
 import { Sandbox } from '../corosync/scripts/sandbox/sandbox.ts';
 import { ARBITER, NODE, READINGS } from './cases/all.ts';
-import type { Expected, HostState, SharedCase } from './shared-case.ts';
+import type { Expected, HostState, SharedCase } from './case.ts';
 import { SIDES, TwinHosts } from './twin-hosts.ts';
 
 type Case = SharedCase<HostState>;

@@ -12,7 +12,7 @@ import type { Sandbox } from '../corosync/scripts/sandbox/sandbox.ts';
 import { fakeArbiterState, fakeNodeState } from './fake-state.ts';
 import { buildArbiter } from './real-arbiter.ts';
 import { buildNode } from './real-node.ts';
-import type { Call, HostState, SharedCase, Step } from './shared-case.ts';
+import type { Call, HostState, SharedCase, Step } from './case.ts';
 
 export type Side = 'fake' | 'real';
 export type Setup = Pick<SharedCase<unknown>, 'nodeCount' | 'given' | 'earlier' | 'nss'>;

@@ -1,4 +1,4 @@
-import type { NodeCase } from '../shared-case.ts';
+import type { NodeCase } from '../case.ts';
 import { ANY_HOST } from './any-host.ts';
 import { CONFIGURATION } from './config.ts';
 import { DATABASES } from './databases.ts';

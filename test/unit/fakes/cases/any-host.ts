@@ -1,5 +1,5 @@
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
-import { call, ONBOARDED, onNode, type Given, type NodeCase } from '../shared-case.ts';
+import { call, ONBOARDED, onNode, type Given, type NodeCase } from '../case.ts';
 
 const [OWN, NEXT, OTHER] = ['ssh-ed25519 AAAAown a', 'ssh-ed25519 AAAAnext b', 'ssh-ed25519 AAAAother c'];
 const hasKeys =

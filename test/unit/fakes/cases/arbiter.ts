@@ -24,7 +24,7 @@ import {
   type ArbiterCase,
   type Given,
   type Step,
-} from '../shared-case.ts';
+} from '../case.ts';
 
 const given = [devicesRun];
 const usesOwnInstance: Given = ({ cluster }) => {

@@ -1,6 +1,6 @@
 import { RESTORE, SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import { FakeCluster, sha256 } from '../../../features/fake-cluster.ts';
-import { call, CONFIG, DEGRADED, nodeIsDown, onNode, type Given, type NodeCase } from '../shared-case.ts';
+import { call, CONFIG, DEGRADED, nodeIsDown, onNode, type Given, type NodeCase } from '../case.ts';
 
 const BEFORE = new FakeCluster(2).config;
 const AFTER = BEFORE.replace('config_version: 7', 'config_version: 8');

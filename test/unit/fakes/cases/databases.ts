@@ -15,7 +15,7 @@ import {
   STAGE,
   type NodeCase,
   type Step,
-} from '../shared-case.ts';
+} from '../case.ts';
 import { HELD, NO_FILES } from './hand-over.ts';
 import { INSTALL_SUPPORT } from './services.ts';
 

@@ -1,14 +1,5 @@
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
-import {
-  arbiterIsDown,
-  call,
-  DEGRADED,
-  deviceIsStopped,
-  ONBOARDED,
-  onNode,
-  STAGE,
-  type NodeCase,
-} from '../shared-case.ts';
+import { arbiterIsDown, call, DEGRADED, deviceIsStopped, ONBOARDED, onNode, STAGE, type NodeCase } from '../case.ts';
 import { HELD } from './hand-over.ts';
 
 const UNIT = 'corosync-qdevice.service';

@@ -1,6 +1,6 @@
 import { SCRIPTS, UMPIRE_DEVICE } from '../../../../src/corosync/scripts.ts';
 import { ARBITER_ADDRESS } from '../../../features/fake-cluster.ts';
-import { call, DEGRADED, NEW, OLD, ONBOARDED, onNode, type NodeCase, type NodeState } from '../shared-case.ts';
+import { call, DEGRADED, NEW, OLD, ONBOARDED, onNode, type NodeCase, type NodeState } from '../case.ts';
 
 const PREVIOUS = `${ARBITER_ADDRESS} 5403 required`;
 const NEXT = `${ARBITER_ADDRESS} 5410 required`;

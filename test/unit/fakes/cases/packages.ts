@@ -1,5 +1,5 @@
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
-import { call, onNode, type Given, type NodeCase } from '../shared-case.ts';
+import { call, onNode, type Given, type NodeCase } from '../case.ts';
 
 const [RECORD, OTHER_RECORD] = ['/var/lib/umpire/packages-1', '/var/lib/umpire/packages-2'];
 const INSTALL = call(SCRIPTS.installPackages, [RECORD, 'libnss3-tools', 'corosync-qdevice']);

@@ -12,7 +12,7 @@ import { instant } from '../../../../src/kernel/time.ts';
 import { fingerprintOfKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { nodeSight } from '../../../../src/votes/raw-reading.ts';
 import { addressOf } from '../../../features/fake-cluster.ts';
-import { DEGRADED, devicesRun, hasDatabase, OLD, ONBOARDED, type ReadingCase } from '../shared-case.ts';
+import { DEGRADED, devicesRun, hasDatabase, OLD, ONBOARDED, type ReadingCase } from '../case.ts';
 import { HELD } from './hand-over.ts';
 
 const NOW = instant(0);

@@ -1,6 +1,6 @@
 import { SUPPORT_FILES } from '../../../../src/corosync/node-support.ts';
 import { AGENT, SCRIPTS } from '../../../../src/corosync/scripts.ts';
-import { call, ONBOARDED, onNode, type NodeCase } from '../shared-case.ts';
+import { call, ONBOARDED, onNode, type NodeCase } from '../case.ts';
 import { hasPackage } from './packages.ts';
 
 export const INSTALL_SUPPORT = call(SCRIPTS.installSupport, [], SUPPORT_FILES);
