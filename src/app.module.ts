@@ -6,7 +6,7 @@ import { JumpHostsModule } from './inventory/jump-hosts/jump-hosts.module.ts';
 import { ArbitersModule } from './inventory/arbiters/arbiters.module.ts';
 import { AuditModule } from './audit/audit.module.ts';
 import { RecordsModule } from './records/records.module.ts';
-import { AvailabilityModule } from './votes/availability/availability.module.ts';
+import { AvailabilityModule } from './votes/serve/availability/availability.module.ts';
 import { CampaignsModule } from './renewal/campaigns/campaigns.module.ts';
 import { CertificatesModule } from './certificates/certificates.module.ts';
 import { ClustersModule } from './inventory/clusters/clusters.module.ts';
@@ -24,7 +24,7 @@ import { PlatformModule, type PlatformDependencies } from './platform/platform.m
 import { QueueModule } from './platform/queue/queue.module.ts';
 import { ReportsModule } from './reports/reports.module.ts';
 import { RenewalModule } from './renewal/renewal.module.ts';
-import { RiskModule } from './votes/risk/risk.module.ts';
+import { RiskModule } from './votes/serve/risk/risk.module.ts';
 import { SealingModule } from './access/sealing/sealing.module.ts';
 import { TimekeepingModule } from './timekeeping/timekeeping.module.ts';
 import { TunnelsModule } from './inventory/tunnels/tunnels.module.ts';

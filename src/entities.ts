@@ -33,9 +33,9 @@ import { RenewalPolicyRow } from './renewal/renewal-policy.entity.ts';
 import { RotationSchedule } from './renewal/rotation-schedule.entity.ts';
 import { Report, ReportPart, ReportSchedule } from './reports/report.entity.ts';
 import { SealingProcess } from './access/sealing/sealing-process.entity.ts';
-import { CheckRequest, WatchLease } from './votes/watchers/watchers.entity.ts';
-import { NodeOutage } from './votes/outages/node-outage.entity.ts';
-import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './votes/vote.entity.ts';
+import { CheckRequest, WatchLease } from './votes/store/watchers/watchers.entity.ts';
+import { NodeOutage } from './votes/store/outages/node-outage.entity.ts';
+import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './votes/store/vote.entity.ts';
 import { Delivery, DeliveryAttempt, NoticeRow } from './alerts/delivery/delivery.entity.ts';
 import { MailRecipient } from './alerts/delivery/mail-recipient.entity.ts';
 import { MailUsage } from './alerts/delivery/mail-usage.entity.ts';
@@ -48,7 +48,7 @@ import { Incident } from './alerts/incidents/incident.entity.ts';
 import { TicketRow } from './alerts/tickets/ticket.entity.ts';
 import { Onboarding } from './onboardings/onboarding.entity.ts';
 import { StatusPageRow } from './overview/status/status-page.entity.ts';
-import { SharedTimeRow } from './votes/shared-times/shared-time.entity.ts';
+import { SharedTimeRow } from './votes/store/shared-times/shared-time.entity.ts';
 
 /** Every table. */
 export const ENTITIES = [

@@ -5,7 +5,7 @@ import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
-import { PruneHistory } from '../votes/prune-history.ts';
+import { PruneHistory } from '../votes/store/prune-history.ts';
 import type { Alert } from './alert.entity.ts';
 import type { AlertNotes } from './alerts.schema.ts';
 import { AlertsStore } from './alerts.store.ts';

@@ -8,7 +8,7 @@ import { Job } from '../changes/engine/records/job.entity.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { Renewal } from '../renewal/renewal.entity.ts';
-import { InstanceStateRow, VoteStateRow } from '../votes/vote.entity.ts';
+import { InstanceStateRow, VoteStateRow } from '../votes/store/vote.entity.ts';
 import type { AlertSource } from './alert-source.ts';
 import { changeRows } from '../platform/database/each-row.ts';
 import { entityRows, rowWhere } from '../platform/database/entity-rows.ts';

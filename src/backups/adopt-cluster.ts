@@ -14,7 +14,7 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Transaction } from '../platform/database/database.ts';
-import { KeepStates } from '../votes/keep-states.ts';
+import { KeepStates } from '../votes/evaluate/store-states.ts';
 import { deviceFor } from '../votes/rules/arithmetic.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
 import { AdoptDependencies } from './adopt-dependencies.ts';

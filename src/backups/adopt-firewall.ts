@@ -9,8 +9,8 @@ import type { Finding } from '../kernel/finding.ts';
 import { standardRanges } from '../kernel/ip-range.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import { sourceAddresses } from '../votes/firewall/rules/source-addresses.ts';
-import { NewestViews } from '../votes/newest-views.ts';
+import { sourceAddresses } from '../votes/rules/firewall/source-addresses.ts';
+import { NewestViews } from '../votes/store/newest-views.ts';
 import { adopted } from './rules/differences.ts';
 import type { SeenInstance } from './survey-hosts.ts';
 

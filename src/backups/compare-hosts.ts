@@ -14,7 +14,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import { WatchVotes } from '../votes/watch-votes.ts';
+import { WatchVotes } from '../votes/watch/watch-votes.ts';
 import { AdoptArbiters, type AdoptedArbiter, type Comparison } from './adopt-arbiters.ts';
 import { AdoptCluster, type PlacedInstance } from './adopt-cluster.ts';
 import { AdoptFirewall } from './adopt-firewall.ts';

@@ -23,8 +23,8 @@ import { Loops } from '../platform/clock/loops.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
-import { ConnectionPool } from '../votes/connection-pool.ts';
-import { Watchers } from '../votes/watchers/watchers.ts';
+import { ConnectionPool } from '../votes/read/connection-pool.ts';
+import { Watchers } from '../votes/store/watchers/watchers.ts';
 import { NoticeRestore } from './notice-restore.ts';
 import { RestoresStore } from './restores.store.ts';
 

@@ -8,7 +8,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
-import { Watchers } from '../votes/watchers/watchers.ts';
+import { Watchers } from '../votes/store/watchers/watchers.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
 import { ConformanceStore, type ConformanceSubject } from './conformance.store.ts';
 import { RefuseOldHosts } from '../failover/refuse-old-hosts.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { Scope } from '../kernel/scope.ts';
 import { actionSchema } from '../platform/http/schemas.ts';
-import { linesSchema } from '../votes/lines/lines.schema.ts';
-import { voteSchema } from '../votes/votes.schema.ts';
+import { linesSchema } from '../votes/serve/lines.schema.ts';
+import { voteSchema } from '../votes/serve/votes.schema.ts';
 import { CAUSE_CODES, type Assessment } from './rules/cause.ts';
 import { diagnosisOf, type Diagnosis, type Reader } from './rules/diagnosis.ts';
 

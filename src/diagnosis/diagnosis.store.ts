@@ -6,7 +6,7 @@ import type { Session } from '../platform/database/database.ts';
 import { marks, rowsWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import type { Votes } from '../votes/rules/vote-state.ts';
-import { InstanceStateRow, VoteStateRow } from '../votes/vote.entity.ts';
+import { InstanceStateRow, VoteStateRow } from '../votes/store/vote.entity.ts';
 import type { Login, Reachability } from './rules/access.ts';
 
 const IS_SILENT = `findings LIKE '%"no_fresh_node_view"%' AND findings LIKE '%"node_unreachable"%'`;

@@ -1,6 +1,6 @@
 import type { Instant } from '../kernel/time.ts';
 import { isCurrent } from '../votes/rules/state-now.ts';
-import type { VoteStateRow } from '../votes/vote.entity.ts';
+import type { VoteStateRow } from '../votes/store/vote.entity.ts';
 import type { Vote } from './rules/cluster-facts.ts';
 
 const UNKNOWN: Vote = { state: 'unknown', presence: 'unknown', findings: [], arbiterVote: 'unknown' };

@@ -3,7 +3,7 @@ import { ProveWithoutJob } from '../changes/proofs/prove-without-job.ts';
 import type { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { Database } from '../platform/database/database.ts';
-import { Watchers } from '../votes/watchers/watchers.ts';
+import { Watchers } from '../votes/store/watchers/watchers.ts';
 import { RequestTest } from './request-test.ts';
 import type { TestKind } from './rules/test-result.ts';
 import { TestResults } from './test-results.ts';

@@ -2,7 +2,7 @@ import { customerOf, type Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Bound } from '../platform/database/prepared.ts';
 import { countsSince } from '../votes/rules/state-now.ts';
-import { MAY_BE_UNWELL } from '../votes/unwell-clusters.ts';
+import { MAY_BE_UNWELL } from '../votes/store/unwell-clusters.ts';
 import type { ClusterFilter } from './cluster-list.schema.ts';
 import { literally } from './like.ts';
 import { termsIn, wordsIn, type Term } from './rules/filter-terms.ts';

@@ -7,8 +7,8 @@ import { invalidCursor, pageOf, pageQuery, pageRequest } from '../platform/http/
 import { resource } from '../platform/http/resource.ts';
 import { uuid } from '../platform/http/schemas.ts';
 import { isCurrent } from '../votes/rules/state-now.ts';
-import type { VoteStateRow } from '../votes/vote.entity.ts';
-import { presence, state, voteSchema } from '../votes/votes.schema.ts';
+import type { VoteStateRow } from '../votes/store/vote.entity.ts';
+import { presence, state, voteSchema } from '../votes/serve/votes.schema.ts';
 import { termsIn } from './rules/filter-terms.ts';
 
 const MAX_WORDS = 6;

@@ -6,11 +6,11 @@ import { entityRows, marks } from '../platform/database/entity-rows.ts';
 import type { Bound } from '../platform/database/prepared.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import { countsSince } from '../votes/rules/state-now.ts';
-import { VoteStateRow } from '../votes/vote.entity.ts';
+import { VoteStateRow } from '../votes/store/vote.entity.ts';
 import type { ClusterFilter, Place, Sort } from './cluster-list.schema.ts';
 import { conditionsOf, type Condition } from './cluster-conditions.ts';
 import type { State } from '../votes/rules/vote-state.ts';
-import { freshUntilOf } from '../votes/shared-times/shared-time.entity.ts';
+import { freshUntilOf } from '../votes/store/shared-times/shared-time.entity.ts';
 
 /** A state without recent reports counts as unknown (invariant 21), as in `stateNow`. */
 const CLUSTERS = `(SELECT c.id, c.customer_id, c.arbiter_id, c.kind, c.state, c.name, c.folded_name, o.folded_name AS owner,

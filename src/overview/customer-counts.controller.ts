@@ -6,7 +6,7 @@ import { TheCaller } from '../platform/http/caller.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { resource } from '../platform/http/resource.ts';
 import { idList, uuid } from '../platform/http/schemas.ts';
-import { state } from '../votes/votes.schema.ts';
+import { state } from '../votes/serve/votes.schema.ts';
 import { ListClusters } from './list-clusters.ts';
 
 const countsQuery = z.strictObject({ customerIds: idList });

@@ -7,7 +7,7 @@ import { covers, type Scope } from '../kernel/scope.ts';
 import { SECOND_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
-import { WatchClosely } from '../votes/watch-closely.ts';
+import { WatchClosely } from '../votes/watch/watch-closely.ts';
 import { ChangesStore } from './changes.store.ts';
 import type { EventQuery } from './events.schema.ts';
 import { ReadThings } from './read-things.ts';

@@ -6,7 +6,7 @@ import { Certificate, CertificateAuthority, type CertificateState } from '../cer
 import { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import { Job } from '../changes/engine/records/job.entity.ts';
 import type { Session } from '../platform/database/database.ts';
-import { VoteStateRow } from '../votes/vote.entity.ts';
+import { VoteStateRow } from '../votes/store/vote.entity.ts';
 import { Renewal } from './renewal.entity.ts';
 
 /** The kind of job that replaces certificates. */

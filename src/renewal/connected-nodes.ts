@@ -2,8 +2,8 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { JudgeVotes } from '../votes/judge-votes.ts';
-import { NewestViews } from '../votes/newest-views.ts';
+import { JudgeVotes } from '../votes/evaluate/evaluate-votes.ts';
+import { NewestViews } from '../votes/store/newest-views.ts';
 
 /** Which nodes are connected, according to the arbiter's last view. */
 @Injectable()

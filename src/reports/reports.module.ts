@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { ProofsStore } from '../changes/engine/proofs/proofs.store.ts';
-import { AvailabilityModule } from '../votes/availability/availability.module.ts';
+import { AvailabilityModule } from '../votes/serve/availability/availability.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { AdviceModule } from '../changes/advice/advice.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';

@@ -12,7 +12,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
-import { PruneHistory } from '../votes/prune-history.ts';
+import { PruneHistory } from '../votes/store/prune-history.ts';
 import type { FinishedReport, Report } from './report.entity.ts';
 import type { NewReport } from './reports.schema.ts';
 import { ReportsStore } from './reports.store.ts';

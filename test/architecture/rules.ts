@@ -187,8 +187,8 @@ export const HOUSE_RULES: readonly HouseRule[] = [
       return [...importsOf(file, (name) => /^(@nestjs\/)?typeorm(\/|$)/.test(name)), ...places(file, /\.manager\./)];
     },
     wouldBreak: [
-      { path: 'src/votes/read-votes.ts', text: `import { In } from 'typeorm';` },
-      { path: 'src/votes/votes.controller.ts', text: `const rows = await this.database.read.manager.find(Reading);` },
+      { path: 'src/votes/read/read-votes.ts', text: `import { In } from 'typeorm';` },
+      { path: 'src/votes/serve/votes.controller.ts', text: `const rows = await this.database.read.manager.find(Reading);` },
     ],
   },
   {

@@ -8,7 +8,7 @@ import type { Config } from '../../src/platform/config/config.ts';
 import { heartbeatOf } from '../../src/platform/config/heartbeat-config.ts';
 import { LocalQueue } from '../../src/platform/queue/local-queue.ts';
 import { WorkQueue } from '../../src/platform/queue/queue.ts';
-import { WatchClosely } from '../../src/votes/watch-closely.ts';
+import { WatchClosely } from '../../src/votes/watch/watch-closely.ts';
 import { freePort } from '../unit/platform/ssh/sshd.ts';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
 import { startWebServer } from '../unit/platform/webhook/web-server.ts';

@@ -5,7 +5,7 @@ import { plus, type Instant } from '../../src/kernel/time.ts';
 import { Cluster } from '../../src/inventory/clusters/cluster.entity.ts';
 import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';
 import { insertRows } from '../../src/platform/database/rows.ts';
-import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from '../../src/votes/vote.entity.ts';
+import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from '../../src/votes/store/vote.entity.ts';
 import type { TestApp } from './app.ts';
 
 const PRESENCE_OF: Readonly<Record<State, Presence>> = {

@@ -66,7 +66,7 @@ export const RECOVERY: readonly SafetyPromise[] = [
     mutations: [
       {
         what: 'does not warn of a single translated address',
-        file: 'src/votes/firewall/rules/port-firewall.ts',
+        file: 'src/votes/rules/firewall/port-firewall.ts',
         from: 'undeclared.length === 0',
         to: 'undeclared.length <= 1',
       },

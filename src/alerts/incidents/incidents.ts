@@ -12,7 +12,7 @@ import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database, type Session } from '../../platform/database/database.ts';
-import { PruneHistory } from '../../votes/prune-history.ts';
+import { PruneHistory } from '../../votes/store/prune-history.ts';
 import type { AlertNotes } from '../alerts.schema.ts';
 import { notesOf } from '../rules/notes.ts';
 import type { Incident } from './incident.entity.ts';

@@ -10,7 +10,7 @@ import type { Notes } from '../rules/notes.ts';
 import { ALERT_RULE_NAMES, ALERT_SEVERITIES, type AlertSeverity } from '../rules/rule.ts';
 import type { Incident } from './incident.entity.ts';
 import type { AffectedCluster } from './rules/affected.ts';
-import { freshUntilOf } from '../../votes/shared-times/shared-time.entity.ts';
+import { freshUntilOf } from '../../votes/store/shared-times/shared-time.entity.ts';
 
 /** The open alerts of an incident that have the same severity and customer. */
 export interface Tally {

@@ -1,5 +1,5 @@
 import type { Instant } from '../../kernel/time.ts';
-import type { EvaluatedLine, Extent } from '../../votes/lines/rules/line.ts';
+import type { EvaluatedLine, Extent } from '../../votes/rules/lines/line.ts';
 import { verdictFrom, type Symptom } from './symptom.ts';
 
 export interface MeasuredLines {

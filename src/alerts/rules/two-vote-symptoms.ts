@@ -1,6 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { isMissingView } from '../../votes/rules/sight-rules.ts';
+import { isMissingView } from '../../votes/rules/view-rules.ts';
 import { isSplitSuspected } from '../../votes/rules/split-brain.ts';
 import type { State } from '../../votes/rules/vote-state.ts';
 import type { AlertRuleName } from './rule.ts';

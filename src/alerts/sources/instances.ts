@@ -6,7 +6,7 @@ import type { AlertSubject } from '../rules/symptom.ts';
 import { SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import { InstanceStateRow } from '../../votes/vote.entity.ts';
+import { InstanceStateRow } from '../../votes/store/vote.entity.ts';
 import type { AlertSource, SubjectStatus } from '../alert-source.ts';
 import { WatchedStore } from '../watched.store.ts';
 

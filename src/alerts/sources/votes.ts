@@ -11,8 +11,8 @@ import { voteSymptoms } from '../rules/vote-symptoms.ts';
 import { plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
-import { evaluateLines } from '../../votes/lines/rules/line.ts';
-import { VoteStateRow } from '../../votes/vote.entity.ts';
+import { evaluateLines } from '../../votes/rules/lines/line.ts';
+import { VoteStateRow } from '../../votes/store/vote.entity.ts';
 import type { AlertSource, SubjectStatus } from '../alert-source.ts';
 import { WatchedStore } from '../watched.store.ts';
 

@@ -3,8 +3,8 @@ import { jobStep } from '../engine/declare-step.ts';
 import type { StepWork } from '../engine/step.ts';
 import { theJob } from '../../kernel/actor.ts';
 import { Database } from '../../platform/database/database.ts';
-import { NewestViews } from '../../votes/newest-views.ts';
-import { VotesStore } from '../../votes/votes.store.ts';
+import { NewestViews } from '../../votes/store/newest-views.ts';
+import { VotesStore } from '../../votes/store/votes.store.ts';
 
 interface Input {
   readonly clusterId: string;

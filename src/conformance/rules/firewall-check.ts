@@ -1,5 +1,5 @@
 import { describeTranslation } from '../../kernel/findings/closed-ports.ts';
-import { findTranslation, type ConnectingNode, type PortFirewall } from '../../votes/firewall/rules/port-firewall.ts';
+import { findTranslation, type ConnectingNode, type PortFirewall } from '../../votes/rules/firewall/port-firewall.ts';
 import { failed, met, type Verdict } from './check.ts';
 
 /** The firewall of a qnetd's port, if it has one, and the nodes of its onboarded clusters. */

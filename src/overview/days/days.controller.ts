@@ -10,7 +10,7 @@ import { TheCaller } from '../../platform/http/caller.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { resource } from '../../platform/http/resource.ts';
 import { idList, time, uuid } from '../../platform/http/schemas.ts';
-import { state } from '../../votes/votes.schema.ts';
+import { state } from '../../votes/serve/votes.schema.ts';
 import { DaysStore } from './days.store.ts';
 import { DAYS } from './rules/worst-days.ts';
 

@@ -10,7 +10,7 @@ import { entityRows } from '../../platform/database/entity-rows.ts';
 import { indexed } from '../../platform/database/index-choice.ts';
 import { Renewal } from '../../renewal/renewal.entity.ts';
 import { RotationSchedule } from '../../renewal/rotation-schedule.entity.ts';
-import { InstanceStateRow, VoteStateRow } from '../../votes/vote.entity.ts';
+import { InstanceStateRow, VoteStateRow } from '../../votes/store/vote.entity.ts';
 
 type Owner = { readonly clusterId: string } | { readonly arbiterId: string };
 

@@ -21,7 +21,7 @@ import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { ConnectedNodes } from '../../renewal/connected-nodes.ts';
-import { KeepStates } from '../../votes/keep-states.ts';
+import { KeepStates } from '../../votes/evaluate/store-states.ts';
 import { isCurrent } from '../../votes/rules/state-now.ts';
 import { ForgetStore } from './forget.store.ts';
 import { RefuseCertificates } from './refuse-certificates.ts';

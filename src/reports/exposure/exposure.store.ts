@@ -7,8 +7,8 @@ import { plainRows } from '../../platform/database/plain-rows.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
 import { countsSince } from '../../votes/rules/state-now.ts';
 import type { State } from '../../votes/rules/vote-state.ts';
-import { MAY_BE_UNWELL } from '../../votes/unwell-clusters.ts';
-import { freshUntilOf } from '../../votes/shared-times/shared-time.entity.ts';
+import { MAY_BE_UNWELL } from '../../votes/store/unwell-clusters.ts';
+import { freshUntilOf } from '../../votes/store/shared-times/shared-time.entity.ts';
 
 /** PostgreSQL returns 64-bit numbers as text. */
 type Figure = 'nodes' | 'since' | 'fresh_until' | 'losses_with_arbiter' | 'losses_without_arbiter';

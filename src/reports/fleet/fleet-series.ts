@@ -1,4 +1,4 @@
-import type { NodeLine } from '../../votes/lines/rules/line.ts';
+import type { NodeLine } from '../../votes/rules/lines/line.ts';
 import { isCurrent, stateNow } from '../../votes/rules/state-now.ts';
 import { DAY_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { GaugeFamily, labelText } from '../../platform/metrics/exposition.ts';

@@ -7,7 +7,7 @@ import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { BadCluster, InstanceHealth } from './fleet.store.ts';
 import type { FleetSummary } from './summarise-fleet.ts';
 import { resource } from '../../platform/http/resource.ts';
-import { lossesSchema, presence, state } from '../../votes/votes.schema.ts';
+import { lossesSchema, presence, state } from '../../votes/serve/votes.schema.ts';
 
 const count = z.int().min(0);
 

@@ -14,8 +14,8 @@ import { CONFIG, type Config } from '../../platform/config/config.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
 import { customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
-import { InstanceStateRow, VoteStateRow } from '../../votes/vote.entity.ts';
-import { freshUntilOf, lastAtOf } from '../../votes/shared-times/shared-time.entity.ts';
+import { InstanceStateRow, VoteStateRow } from '../../votes/store/vote.entity.ts';
+import { freshUntilOf, lastAtOf } from '../../votes/store/shared-times/shared-time.entity.ts';
 
 export interface VoteCount {
   readonly state: State;

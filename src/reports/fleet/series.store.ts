@@ -4,7 +4,7 @@ import { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.
 import { Certificate, CertificateAuthority } from '../../certificates/certificate.entity.ts';
 import { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import type { ConformanceState } from '../../conformance/rules/judge.ts';
-import { linesFrom } from '../../votes/lines/lines.store.ts';
+import { linesFrom } from '../../votes/store/lines.store.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
 import type { State } from '../../votes/rules/vote-state.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
@@ -12,8 +12,8 @@ import { Freeze } from '../../changes/freeze/freeze.entity.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
 import { customerOf, type Scope } from '../../kernel/scope.ts';
-import type { VoteStateRow } from '../../votes/vote.entity.ts';
-import { freshUntilOf, lastAtOf } from '../../votes/shared-times/shared-time.entity.ts';
+import type { VoteStateRow } from '../../votes/store/vote.entity.ts';
+import { freshUntilOf, lastAtOf } from '../../votes/store/shared-times/shared-time.entity.ts';
 
 export interface ClusterFigures {
   readonly clusterId: string;

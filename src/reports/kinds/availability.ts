@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { ReportAvailability, type ClusterWithHistory } from '../../votes/availability/report-availability.ts';
+import { ReportAvailability, type ClusterWithHistory } from '../../votes/serve/availability/report-availability.ts';
 import { PresenceBars } from '../rules/chart-bars.ts';
 import type { Body } from '../rules/document.ts';
 import {

@@ -1,6 +1,6 @@
 import { inOrder } from '../../kernel/in-order.ts';
 import { allIdsAreKnown, inventoryIds, sameIds, type ClusterRule } from './rule.ts';
-import { testimoniesIn, type Testimony } from './testimony.ts';
+import { testimoniesIn, type Testimony } from './compared-values.ts';
 import { voteError, voteInfo, voteWarning } from './vote-finding.ts';
 
 /** `10.0.0.1: 1, 2; arbiter for node 2: 2` */

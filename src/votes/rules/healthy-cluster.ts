@@ -1,4 +1,4 @@
-import * as firewall from '../firewall/rules/vote-rules.ts';
+import * as firewall from './firewall/vote-rules.ts';
 import * as agreement from './agreement-rules.ts';
 import * as atArbiter from './arbiter-rules.ts';
 import { type NodeEvidence, type World } from './evidence.ts';
@@ -9,7 +9,7 @@ import { deviceIsNotHeld } from './hold-rules.ts';
 import * as onNode from './node-rules.ts';
 import * as risk from './risk-rules.ts';
 import { type ClusterRule, type NodeRule } from './rule.ts';
-import * as sight from './sight-rules.ts';
+import * as sight from './view-rules.ts';
 import { hasOneVote } from './split-brain-rules.ts';
 import { isProvenQuorate } from './verdict.ts';
 import type { VoteFinding } from './vote-finding.ts';

@@ -3,7 +3,7 @@ import { info, warning, type Finding } from '../../kernel/finding.ts';
 import { seenAtArbiter, valueOf } from './evidence.ts';
 import { unauthorisedClients, type RegisteredCluster } from './imposters.ts';
 import { firstOfEachCode } from './shortened.ts';
-import { withStartAdvice } from './sight-rules.ts';
+import { withStartAdvice } from './view-rules.ts';
 import type { ArbiterView } from './views.ts';
 
 /** `ok`: qnetd answers and all its clients are legitimate. `degraded`: it answers, but there are problems (see the findings). */

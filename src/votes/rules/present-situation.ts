@@ -8,7 +8,7 @@ import { hasForcedVotes } from './forced-vote-rules.ts';
 import { opinionOf, ownVotes } from './opinion.ts';
 import { allIdsAreKnown, inventoryIds, isTwoNode, ownCluster, sameIds } from './rule.ts';
 import { activePartitionOf, namesOf, type Situation, type Unknown } from './situation.ts';
-import { testimoniesIn } from './testimony.ts';
+import { testimoniesIn } from './compared-values.ts';
 import { verdictOf } from './verdict.ts';
 import { whatIf } from './what-if.ts';
 

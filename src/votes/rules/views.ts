@@ -12,7 +12,7 @@ import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import type { VersionExit } from '../../corosync/tools/version-exit.ts';
 import type { ToolReading } from '../../corosync/tools/tool.ts';
 import type { FirewallTrace } from '../../inventory/clusters/rules/firewall-trace.ts';
-import type { ConnectingNode, PortFirewall } from '../firewall/rules/port-firewall.ts';
+import type { ConnectingNode, PortFirewall } from './firewall/port-firewall.ts';
 import type { Device } from './arithmetic.ts';
 
 export interface InventoryNode {

@@ -9,7 +9,7 @@ import { generateSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { hashToken } from '../../../src/platform/crypto/token-hash.ts';
 import { makeKekFile } from '../../../src/platform/config/kek-file.ts';
 import { LONGEST_REST_MS } from '../../../src/renewal/rules/progress.ts';
-import { digestOf, textOf } from '../../../src/votes/raw-reading.ts';
+import { digestOf, textOf } from '../../../src/votes/store/raw-reading.ts';
 import { told } from '../../unit/corosync/facts/frames.ts';
 import { openMigrated } from '../footprint/built.ts';
 import { addressOf, nodeTools, NODES_OF_ONE } from '../readings/fleet.ts';

@@ -13,7 +13,7 @@ const { WatchRenewals } = await built<typeof import('../../../src/renewal/watch-
   'src/renewal/watch-renewals.js',
 );
 const { PruneHistory } =
-  await built<typeof import('../../../src/votes/prune-history.ts')>('src/votes/prune-history.js');
+  await built<typeof import('../../../src/votes/store/prune-history.ts')>('src/votes/store/prune-history.js');
 
 subscribe('net.client.socket', (message) => {
   const { socket } = message as { readonly socket: Socket };

@@ -9,14 +9,14 @@ import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { Customer } from '../../../src/customers/customer.entity.ts';
 import { ENTITIES } from '../../../src/entities.ts';
 import { InstallationRow } from '../../../src/inventory/hosts/installation.entity.ts';
-import { WatchLease } from '../../../src/votes/watchers/watchers.entity.ts';
+import { WatchLease } from '../../../src/votes/store/watchers/watchers.entity.ts';
 import { startApp, type Agent } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
 import type { Row } from './route-row.ts';
 import { ROUTES } from './route-table.ts';
 import { pageWith, sessionOf } from './signed-in.ts';
 import { SCOPES, startWorld, type HeldScope, type Things, type World } from './world.ts';
-import { SharedTimeRow } from '../../../src/votes/shared-times/shared-time.entity.ts';
+import { SharedTimeRow } from '../../../src/votes/store/shared-times/shared-time.entity.ts';
 
 interface Answer {
   readonly status: number;

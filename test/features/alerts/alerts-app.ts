@@ -9,7 +9,7 @@ import type { Notice } from '../../../src/alerts/delivery/rules/notice.ts';
 import { EnqueueNotice } from '../../../src/alerts/delivery/enqueue-notice.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
-import { InstanceStateRow, VoteStateRow } from '../../../src/votes/vote.entity.ts';
+import { InstanceStateRow, VoteStateRow } from '../../../src/votes/store/vote.entity.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { startApp, type TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';

@@ -4,8 +4,8 @@ import { ConformanceSource } from '../../../src/alerts/sources/conformance.ts';
 import { InstancesSource } from '../../../src/alerts/sources/instances.ts';
 import { EnqueueNotice } from '../../../src/alerts/delivery/enqueue-notice.ts';
 import { DAY_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
-import { PruneHistory } from '../../../src/votes/prune-history.ts';
-import { VotesStore } from '../../../src/votes/votes.store.ts';
+import { PruneHistory } from '../../../src/votes/store/prune-history.ts';
+import { VotesStore } from '../../../src/votes/store/votes.store.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { ABSENT, AT_RISK, found, HEALTHY, LOST, startAlertsApp, UNKNOWN, type AlertsApp } from './alerts-app.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Incident } from '../../../client/umpire.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
-import type { ClusterLines, Extent } from '../../../src/votes/lines/rules/line.ts';
+import type { ClusterLines, Extent } from '../../../src/votes/rules/lines/line.ts';
 import { ABSENT, found, startAlertsApp, type AlertsApp } from './alerts-app.ts';
 
 const lines = (extent: Extent, ...roundTrips: (number | null)[]): { lines: ClusterLines } => {

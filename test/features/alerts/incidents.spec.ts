@@ -7,7 +7,7 @@ import { Arbiter } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { Tunnel } from '../../../src/inventory/tunnels/tunnel.entity.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
-import { VoteStateRow } from '../../../src/votes/vote.entity.ts';
+import { VoteStateRow } from '../../../src/votes/store/vote.entity.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { created } from '../changes/jobs-app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Certificate, CertificateAuthority } from '../../../src/certificates/certificate.entity.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
-import { JudgeVotes } from '../../../src/votes/judge-votes.ts';
+import { JudgeVotes } from '../../../src/votes/evaluate/evaluate-votes.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { ARBITER_ADDRESS } from '../fake-cluster.ts';
 import { eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';

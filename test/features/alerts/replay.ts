@@ -3,10 +3,10 @@ import { expect } from 'vitest';
 import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
-import { JudgedClusters } from '../../../src/votes/judged-clusters.ts';
-import { KeepReadings } from '../../../src/votes/keep-readings.ts';
-import type { RawReading } from '../../../src/votes/raw-reading.ts';
-import { nodeSource, type NewReading, type Source } from '../../../src/votes/source.ts';
+import { JudgedClusters } from '../../../src/votes/evaluate/evaluated-clusters.ts';
+import { KeepReadings } from '../../../src/votes/evaluate/process-readings.ts';
+import type { RawReading } from '../../../src/votes/store/raw-reading.ts';
+import { nodeSource, type NewReading, type Source } from '../../../src/votes/store/source.ts';
 import {
   HOSTS,
   RECORDING_FILE,

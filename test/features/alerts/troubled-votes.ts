@@ -1,5 +1,5 @@
 import type { Finding, Params } from '../../../src/kernel/finding.ts';
-import type { VoteStateRow } from '../../../src/votes/vote.entity.ts';
+import type { VoteStateRow } from '../../../src/votes/store/vote.entity.ts';
 
 /* The vote states of a two-node cluster in each kind of outage. */
 

@@ -3,7 +3,7 @@ import { JobArchive } from '../../../src/changes/engine/archive/job-archive.enti
 import { JobEvent, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
 import { Steps } from '../../../src/changes/engine/steps.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
-import { PruneHistory } from '../../../src/votes/prune-history.ts';
+import { PruneHistory } from '../../../src/votes/store/prune-history.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
 import { readJson } from '../reports/reports-app.ts';

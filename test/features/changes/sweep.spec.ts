@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import type { HostAddress } from '../../../src/kernel/names.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
-import { PruneHistory } from '../../../src/votes/prune-history.ts';
+import { PruneHistory } from '../../../src/votes/store/prune-history.ts';
 import { startApp } from '../app.ts';
 import { FakeSsh } from '../fake-ssh.ts';
 import { created } from './jobs-app.ts';

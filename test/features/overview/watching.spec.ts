@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Umpire } from '../../../client/umpire.ts';
-import { VotesStore } from '../../../src/votes/votes.store.ts';
-import { WatchVotes } from '../../../src/votes/watch-votes.ts';
+import { VotesStore } from '../../../src/votes/store/votes.store.ts';
+import { WatchVotes } from '../../../src/votes/watch/watch-votes.ts';
 import { ADMIN_TOKEN, startApp } from '../app.ts';
 import { putInstanceState } from '../vote-rows.ts';
 import { startFleetApp, type FleetApp } from './fleet-app.ts';

@@ -1,7 +1,7 @@
 /** @module-tag thorough */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS, iso, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
-import { PruneHistory } from '../../../src/votes/prune-history.ts';
+import { PruneHistory } from '../../../src/votes/store/prune-history.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { REPORT_KINDS } from '../../../src/reports/rules/report-kind.ts';
 import { DAY_MS, HOUR_MS, iso, plus, type Instant } from '../../../src/kernel/time.ts';
-import { PruneHistory } from '../../../src/votes/prune-history.ts';
+import { PruneHistory } from '../../../src/votes/store/prune-history.ts';
 import { ReportPart } from '../../../src/reports/report.entity.ts';
 import type { Agent } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';

@@ -15,7 +15,7 @@ import { CampaignMember } from '../../../src/renewal/campaigns/campaign.entity.t
 import { Rollover } from '../../../src/renewal/campaigns/rollover.entity.ts';
 import { Renewal } from '../../../src/renewal/renewal.entity.ts';
 import { Report } from '../../../src/reports/report.entity.ts';
-import { Reading } from '../../../src/votes/vote.entity.ts';
+import { Reading } from '../../../src/votes/store/vote.entity.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { AT_RISK, handsOn, HEALTHY, LOST, startAlertsApp } from '../alerts/alerts-app.ts';

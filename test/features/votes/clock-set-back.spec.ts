@@ -1,7 +1,7 @@
 /** @module-tag thorough */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { HOUR_MS, SECOND_MS } from '../../../src/kernel/time.ts';
-import { VoteTransition } from '../../../src/votes/vote.entity.ts';
+import { VoteTransition } from '../../../src/votes/store/vote.entity.ts';
 import { onEachDatabase } from '../each-database.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
 import { codesOf, DOWN, sourcesOf, startWellApp, type Outputs } from './sources.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { MINUTE_MS } from '../../../src/kernel/time.ts';
 import type { HostRef } from '../../../src/inventory/hosts/reach-hosts.ts';
 import type { HostConnections } from '../../../src/platform/ssh/host-connections.ts';
-import { ConnectionPool } from '../../../src/votes/connection-pool.ts';
+import { ConnectionPool } from '../../../src/votes/read/connection-pool.ts';
 import { TestClock } from '../app.ts';
 
 const kept = (everyMs = MINUTE_MS) => {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { State } from '../../../src/votes/rules/vote-state.ts';
 import { DAY_MS, instant, iso, MINUTE_MS, monthOf, plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
-import { KeepStates } from '../../../src/votes/keep-states.ts';
+import { KeepStates } from '../../../src/votes/evaluate/store-states.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { putState, putTransition } from '../vote-rows.ts';

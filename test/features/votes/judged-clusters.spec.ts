@@ -3,7 +3,7 @@ import type { ClusterWithNodes } from '../../../src/inventory/clusters/clusters.
 import type { VoteEvidence } from '../../../src/votes/rules/views.ts';
 import type { State, VoteState } from '../../../src/votes/rules/vote-state.ts';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
-import { JudgedClusters } from '../../../src/votes/judged-clusters.ts';
+import { JudgedClusters } from '../../../src/votes/evaluate/evaluated-clusters.ts';
 import { TestClock } from '../app.ts';
 
 const clusterOf = (id: string, instanceId: string): ClusterWithNodes =>

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import type { State } from '../../../src/votes/rules/vote-state.ts';
-import type { NewReading } from '../../../src/votes/source.ts';
+import type { NewReading } from '../../../src/votes/store/source.ts';
 import { anyError } from '../../unit/any-finding.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';

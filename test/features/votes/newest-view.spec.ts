@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { InstanceSight } from '../../../src/votes/rules/instance-state.ts';
 import { instant } from '../../../src/kernel/time.ts';
-import { NewestView } from '../../../src/votes/newest-view.ts';
-import { instanceSight } from '../../../src/votes/raw-reading.ts';
+import { NewestView } from '../../../src/votes/store/newest-view.ts';
+import { instanceSight } from '../../../src/votes/store/raw-reading.ts';
 import { arbiterTools, type Condition } from '../../bench/readings/fleet.ts';
 import { anyError } from '../../unit/any-finding.ts';
 

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { NodeOutage } from '../../../client/umpire.ts';
 import { DAY_MS, iso, SECOND_MS } from '../../../src/kernel/time.ts';
-import { PruneHistory } from '../../../src/votes/prune-history.ts';
-import type { NewReading } from '../../../src/votes/source.ts';
+import { PruneHistory } from '../../../src/votes/store/prune-history.ts';
+import type { NewReading } from '../../../src/votes/store/source.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { sourcesOf, startWellApp } from './sources.ts';

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
-import { KeepReadings } from '../../../src/votes/keep-readings.ts';
-import { JudgeVotes } from '../../../src/votes/judge-votes.ts';
-import { Reading, VoteTransition } from '../../../src/votes/vote.entity.ts';
+import { KeepReadings } from '../../../src/votes/evaluate/process-readings.ts';
+import { JudgeVotes } from '../../../src/votes/evaluate/evaluate-votes.ts';
+import { Reading, VoteTransition } from '../../../src/votes/store/vote.entity.ts';
 import { startApp } from '../app.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';

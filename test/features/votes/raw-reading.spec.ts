@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rawOf, textOf, type RawReading } from '../../../src/votes/raw-reading.ts';
+import { rawOf, textOf, type RawReading } from '../../../src/votes/store/raw-reading.ts';
 
 const lookOf = (clusters: number): RawReading => {
   const stdout = Array.from(

@@ -1,8 +1,8 @@
 /** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
-import type { NewReading } from '../../../src/votes/source.ts';
-import { VoteTransition } from '../../../src/votes/vote.entity.ts';
+import type { NewReading } from '../../../src/votes/store/source.ts';
+import { VoteTransition } from '../../../src/votes/store/vote.entity.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
 import { sourcesOf, startWellApp, withoutTheVote, type Outputs } from './sources.ts';
 

@@ -8,7 +8,7 @@ import type { ToolOutput } from '../../../src/kernel/tool-output.ts';
 import type { HostAddress } from '../../../src/kernel/names.ts';
 import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
-import { Reading } from '../../../src/votes/vote.entity.ts';
+import { Reading } from '../../../src/votes/store/vote.entity.ts';
 import type { Agent } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';

@@ -1,13 +1,13 @@
 /** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, inject, it, vi } from 'vitest';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
-import { KeepReadings } from '../../../src/votes/keep-readings.ts';
-import { PruneHistory } from '../../../src/votes/prune-history.ts';
+import { KeepReadings } from '../../../src/votes/evaluate/process-readings.ts';
+import { PruneHistory } from '../../../src/votes/store/prune-history.ts';
 import { JUDGING_MS } from '../../../src/votes/rules/state-now.ts';
-import { SharedTimeRow } from '../../../src/votes/shared-times/shared-time.entity.ts';
-import { SharedTimes } from '../../../src/votes/shared-times/shared-times.ts';
-import { Reading, VoteTransition } from '../../../src/votes/vote.entity.ts';
-import { VotesStore } from '../../../src/votes/votes.store.ts';
+import { SharedTimeRow } from '../../../src/votes/store/shared-times/shared-time.entity.ts';
+import { SharedTimes } from '../../../src/votes/store/shared-times/shared-times.ts';
+import { Reading, VoteTransition } from '../../../src/votes/store/vote.entity.ts';
+import { VotesStore } from '../../../src/votes/store/votes.store.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { startApp, type TestApp } from '../app.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
-import { KeepReadings } from '../../../src/votes/keep-readings.ts';
-import { rawOf } from '../../../src/votes/raw-reading.ts';
-import { SharedTimes } from '../../../src/votes/shared-times/shared-times.ts';
-import type { NewReading } from '../../../src/votes/source.ts';
-import { InstanceStateRow, Reading, VoteStateRow } from '../../../src/votes/vote.entity.ts';
+import { KeepReadings } from '../../../src/votes/evaluate/process-readings.ts';
+import { rawOf } from '../../../src/votes/store/raw-reading.ts';
+import { SharedTimes } from '../../../src/votes/store/shared-times/shared-times.ts';
+import type { NewReading } from '../../../src/votes/store/source.ts';
+import { InstanceStateRow, Reading, VoteStateRow } from '../../../src/votes/store/vote.entity.ts';
 import type { Start } from '../each-database.ts';
 import { told } from '../fake-cluster.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
-import { InstanceStateRow } from '../../../src/votes/vote.entity.ts';
+import { InstanceStateRow } from '../../../src/votes/store/vote.entity.ts';
 import { created, type JobsApp } from '../changes/jobs-app.ts';
 import { takeOwnForPrepared } from '../changes/own-instance.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';

@@ -1,10 +1,10 @@
 /** @module-tag thorough */
 import { afterEach, describe, expect, inject, it, vi } from 'vitest';
 import { LocalQueue } from '../../../src/platform/queue/local-queue.ts';
-import { FreshnessStore } from '../../../src/votes/freshness.store.ts';
-import { ReadVotes } from '../../../src/votes/read-votes.ts';
-import { WatchVotes } from '../../../src/votes/watch-votes.ts';
-import { Watchers } from '../../../src/votes/watchers/watchers.ts';
+import { FreshnessStore } from '../../../src/votes/store/freshness.store.ts';
+import { ReadVotes } from '../../../src/votes/read/read-votes.ts';
+import { WatchVotes } from '../../../src/votes/watch/watch-votes.ts';
+import { Watchers } from '../../../src/votes/store/watchers/watchers.ts';
 import { DAY_MS, plus } from '../../../src/kernel/time.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { startApp, type TestApp } from '../app.ts';

@@ -4,7 +4,7 @@ import { quorumtool } from '../../../src/corosync/tools/quorumtool.ts';
 import type { ToolOutput } from '../../../src/kernel/tool-output.ts';
 import type { ClusterName, NodeId } from '../../../src/kernel/names.ts';
 import { deviceFor } from '../../../src/votes/rules/arithmetic.ts';
-import { voteState } from '../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteState } from '../../../src/votes/rules/vote-state.ts';
 import { instant } from '../../../src/kernel/time.ts';
 import type { Recording, ToolName } from '../../fixtures/tools/recording.ts';

@@ -7,7 +7,7 @@ import { sidesIn } from '../../../diagnosis/rules/node-causes.ts';
 import { jobRequest, onHosts, umpireCommand, type Action } from '../../../kernel/action.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Instant } from '../../../kernel/time.ts';
-import type { Extent } from '../../../votes/lines/rules/line.ts';
+import type { Extent } from '../../../votes/rules/lines/line.ts';
 import { HA_RULES } from '../../rules/ha-symptoms.ts';
 import type { AlertRuleName, AlertSeverity } from '../../rules/rule.ts';
 

@@ -1,5 +1,5 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { PruneHistory } from '../../../votes/prune-history.ts';
+import { PruneHistory } from '../../../votes/store/prune-history.ts';
 import { JobArchivesStore } from './job-archives.store.ts';
 
 const ARCHIVE_AFTER_DAYS = 30;

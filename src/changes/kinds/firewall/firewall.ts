@@ -15,8 +15,8 @@ import { error, hasError, info, warning, type Finding } from '../../../kernel/fi
 import { standardRanges } from '../../../kernel/ip-range.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
-import { PortFirewalls } from '../../../votes/firewall/port-firewalls.ts';
-import { findTranslation } from '../../../votes/firewall/rules/port-firewall.ts';
+import { PortFirewalls } from '../../../votes/evaluate/port-firewalls.ts';
+import { findTranslation } from '../../../votes/rules/firewall/port-firewall.ts';
 
 const options = z.strictObject({
   ...customerOption,

@@ -12,9 +12,9 @@ import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database, type Transaction } from '../../../platform/database/database.ts';
-import { KeepStates } from '../../../votes/keep-states.ts';
+import { KeepStates } from '../../../votes/evaluate/store-states.ts';
 import type { Device } from '../../../votes/rules/arithmetic.ts';
-import { WatchRegistered } from '../../../votes/watch-registered.ts';
+import { WatchRegistered } from '../../../votes/watch/watch-registered.ts';
 
 interface Input {
   readonly clusterId: string;

@@ -9,7 +9,7 @@ import { standInName } from '../../../corosync/qnetd/voting.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { error } from '../../../kernel/finding.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { testPort } from '../../../votes/firewall/test-port.ts';
+import { testPort } from '../../../votes/read/test-port.ts';
 
 interface Parked {
   /** The keys of all instances of the arbiter. */

@@ -5,7 +5,7 @@ import { STOCK_INSTANCE } from '../../../corosync/qnetd/instance-place.ts';
 import { listContradictsStatus } from '../../../corosync/tools/qnetd-list.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { sameClusterName, type ClusterName } from '../../../kernel/names.ts';
-import { arbiterUnreadable } from '../../../votes/rules/sight-rules.ts';
+import { arbiterUnreadable } from '../../../votes/rules/view-rules.ts';
 
 /** Conditions for the instance that will serve a cluster, whether the cluster is new or comes from another instance. */
 export const INSTANCE_RULES: readonly Gate<[situation: Pick<ClusterSituation, 'cluster' | 'arbiter'>]>[] = [

@@ -7,7 +7,7 @@ import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { ReadVotes } from '../../../votes/read-votes.ts';
+import { ReadVotes } from '../../../votes/read/read-votes.ts';
 import { deviceFor, type Device } from '../../../votes/rules/arithmetic.ts';
 
 interface Input {

@@ -12,7 +12,7 @@ import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { KeepReadings } from '../../../votes/keep-readings.ts';
+import { KeepReadings } from '../../../votes/evaluate/process-readings.ts';
 import type { Device } from '../../../votes/rules/arithmetic.ts';
 
 interface Input {

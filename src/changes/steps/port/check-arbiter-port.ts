@@ -4,10 +4,10 @@ import type { FirewallTrace } from '../../../inventory/clusters/rules/firewall-t
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 import { error, hasError, type Finding } from '../../../kernel/finding.ts';
 import { isWithin } from '../../../kernel/ip-range.ts';
-import { PortFirewalls } from '../../../votes/firewall/port-firewalls.ts';
-import { findDrop, possibleDrop } from '../../../votes/firewall/rules/port-firewall.ts';
-import { testPort } from '../../../votes/firewall/test-port.ts';
-import { TraceFirewall, type TracedPort } from '../../../votes/firewall/trace-firewall.ts';
+import { PortFirewalls } from '../../../votes/evaluate/port-firewalls.ts';
+import { findDrop, possibleDrop } from '../../../votes/rules/firewall/port-firewall.ts';
+import { testPort } from '../../../votes/read/test-port.ts';
+import { TraceFirewall, type TracedPort } from '../../../votes/read/trace-firewall.ts';
 import type { Destination, PlanRequest } from '../../engine/job-kind.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import { refusal, type Plan } from '../../rules/jobs/plan.ts';

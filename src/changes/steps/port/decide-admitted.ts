@@ -6,7 +6,7 @@ import { DependenciesStore } from '../../../inventory/arbiters/dependencies.stor
 import { ClustersStore, type ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { NewestViews } from '../../../votes/newest-views.ts';
+import { NewestViews } from '../../../votes/store/newest-views.ts';
 import type { RegisteredCluster } from '../../../votes/rules/imposters.ts';
 
 /** Decides from the records whom the port of a qnetd admits. */

@@ -7,7 +7,7 @@ import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { sourceAddresses } from '../../../votes/firewall/rules/source-addresses.ts';
+import { sourceAddresses } from '../../../votes/rules/firewall/source-addresses.ts';
 import { numericAddresses } from '../../../votes/rules/addresses.ts';
 
 interface Replaced extends Port {

@@ -16,9 +16,9 @@ import { warning, type Finding } from '../../../kernel/finding.ts';
 import { isWithin, standardRanges } from '../../../kernel/ip-range.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { PortFirewalls } from '../../../votes/firewall/port-firewalls.ts';
-import { admitCommand } from '../../../votes/firewall/rules/port-firewall.ts';
-import { NewestViews } from '../../../votes/newest-views.ts';
+import { PortFirewalls } from '../../../votes/evaluate/port-firewalls.ts';
+import { admitCommand } from '../../../votes/rules/firewall/port-firewall.ts';
+import { NewestViews } from '../../../votes/store/newest-views.ts';
 
 /** Adds to the plan of a job what it means for a port's firewall that nodes stop using the port. */
 @Injectable()

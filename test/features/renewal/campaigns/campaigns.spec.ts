@@ -10,7 +10,7 @@ import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { EVERYTHING } from '../../../../src/kernel/scope.ts';
 import { notFound, Refusal, refused } from '../../../../src/kernel/refusal.ts';
 import { Renewal } from '../../../../src/renewal/renewal.entity.ts';
-import { VoteTransition } from '../../../../src/votes/vote.entity.ts';
+import { VoteTransition } from '../../../../src/votes/store/vote.entity.ts';
 import { User } from '../../../cli/user.ts';
 import { anyError } from '../../../unit/any-finding.ts';
 import { ADMIN_TOKEN } from '../../app.ts';

@@ -12,7 +12,7 @@ import { Job, JobStep, TranscriptEntry } from '../../../../src/changes/engine/re
 import { Steps } from '../../../../src/changes/engine/steps.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
-import { VoteTransition } from '../../../../src/votes/vote.entity.ts';
+import { VoteTransition } from '../../../../src/votes/store/vote.entity.ts';
 import { GENEROUS, startApp, type TestApp } from '../../app.ts';
 import { exported } from '../../audit/filled-log.ts';
 import { onEachDatabase } from '../../each-database.ts';

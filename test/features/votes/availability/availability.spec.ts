@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS, instant, iso, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
-import { PruneHistory } from '../../../../src/votes/prune-history.ts';
-import { Reading, VoteTransition } from '../../../../src/votes/vote.entity.ts';
+import { PruneHistory } from '../../../../src/votes/store/prune-history.ts';
+import { Reading, VoteTransition } from '../../../../src/votes/store/vote.entity.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { anyError } from '../../../unit/any-finding.ts';

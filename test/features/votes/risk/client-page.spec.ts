@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { QnetdClient } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
-import { clientPage } from '../../../../src/votes/risk/client-page.ts';
-import type { ClientRow } from '../../../../src/votes/risk/arbiter-risk.ts';
+import { clientPage } from '../../../../src/votes/serve/risk/client-page.ts';
+import type { ClientRow } from '../../../../src/votes/serve/risk/arbiter-risk.ts';
 
 const row = (nodeId: number, address: string, port: number): ClientRow => ({
   instanceId: '01a21455-cd82-7020-be38-4604d6e38df8',

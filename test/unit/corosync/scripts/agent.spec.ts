@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AGENT } from '../../../../src/corosync/scripts.ts';
-import { report, type Report } from '../../../../src/votes/reports.schema.ts';
+import { report, type Report } from '../../../../src/votes/serve/reports.schema.ts';
 import { printQdeviceStatus } from '../tools/print-qdevice-tool.ts';
 import { world } from '../../votes/rules/worlds.ts';
 

@@ -10,7 +10,7 @@ import { qnetdListTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import { listedCluster } from '../../../../src/inventory/clusters/rules/discovery.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { fingerprintOfKey } from '../../../../src/platform/crypto/ssh-keys.ts';
-import { nodeSight } from '../../../../src/votes/raw-reading.ts';
+import { nodeSight } from '../../../../src/votes/store/raw-reading.ts';
 import { addressOf } from '../../../features/fake-cluster.ts';
 import { DEGRADED, devicesRun, hasDatabase, OLD, ONBOARDED, type ReadingCase } from '../case.ts';
 import { HELD } from './hand-over.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PortTest } from '../../../../src/corosync/qnetd/port-test.ts';
 import type { ConnectionAttempt } from '../../../../src/corosync/qnetd/port-traffic.ts';
-import { evaluateTrace } from '../../../../src/votes/firewall/rules/trace.ts';
+import { evaluateTrace } from '../../../../src/votes/rules/firewall/trace.ts';
 
 const SITE = '198.51.100.9';
 const OTHER = '203.0.113.5';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FirewallTrace } from '../../../../src/inventory/clusters/rules/firewall-trace.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import { faults, withClusters, withInventory, withStatus, world } from '../rules/worlds.ts';
 

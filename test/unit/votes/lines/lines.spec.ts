@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { instant, MINUTE_MS } from '../../../../src/kernel/time.ts';
-import { extentOf, isArbiterAtFault, type MeasuredCluster } from '../../../../src/votes/lines/rules/extent.ts';
-import { figuresOf, withSample, type LineHistory } from '../../../../src/votes/lines/rules/history.ts';
+import { extentOf, isArbiterAtFault, type MeasuredCluster } from '../../../../src/votes/rules/lines/extent.ts';
+import { figuresOf, withSample, type LineHistory } from '../../../../src/votes/rules/lines/history.ts';
 import {
   evaluateLines,
   isWorthStoring,
@@ -9,8 +9,8 @@ import {
   type ClusterLines,
   type Extent,
   type LineFigures,
-} from '../../../../src/votes/lines/rules/line.ts';
-import type { Sample } from '../../../../src/votes/lines/rules/sample.ts';
+} from '../../../../src/votes/rules/lines/line.ts';
+import type { Sample } from '../../../../src/votes/rules/lines/sample.ts';
 
 type Minute = (Partial<Sample> & { readonly isExcused?: boolean }) | null;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import { clientAddresses } from '../../../../src/votes/rules/client-addresses.ts';
 import {
   addressOf,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { instant } from '../../../../src/kernel/time.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import { addressOf, faults, withClients, withNet, withOwnRow, withQuorum, world, type Fault } from './worlds.ts';
 import { repeats } from '../../../runner/selection.ts';

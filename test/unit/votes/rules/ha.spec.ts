@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { haSymptoms } from '../../../../src/alerts/rules/ha-symptoms.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import { addressOf, NOW, withHaPause, withoutPveCluster, world } from './worlds.ts';
 

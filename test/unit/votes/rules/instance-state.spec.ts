@@ -4,7 +4,7 @@ import { unauthorisedClientsIn } from '../../../../src/diagnosis/rules/strangers
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { unauthorisedClients, type RegisteredCluster } from '../../../../src/votes/rules/imposters.ts';
 import { instanceState, type InstanceSight } from '../../../../src/votes/rules/instance-state.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import { anyError } from '../../any-finding.ts';
 import {
   addressOf,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { nodeSight } from '../../../../src/votes/raw-reading.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { nodeSight } from '../../../../src/votes/store/raw-reading.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import { addressOf, readingOfNode, withNet, world, type Fault } from './worlds.ts';
 
 /** The reason in a finding about the second node, if the question about its device's log ended with this code. */

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { deviceFor, quorumNeeded } from '../../../../src/votes/rules/arithmetic.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { Failure } from '../../../../src/votes/rules/prediction.ts';
 import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import { answerWhatIf, type StartingPoint, type WhatIfAnswer } from '../../../../src/votes/rules/what-if-answer.ts';

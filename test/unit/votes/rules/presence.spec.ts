@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { presenceOf } from '../../../../src/votes/rules/judge-vote.ts';
+import { presenceOf } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { ArbiterVote, State } from '../../../../src/votes/rules/vote-state.ts';
 
 const presence = (state: State, arbiterVote: ArbiterVote, qdevice: number | null) =>

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Presence } from '../../../../src/votes/rules/presence.ts';
 import type { NodeView, VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import { isUnproven } from '../../../../src/votes/rules/verdict.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { State, VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { singleFaults } from './faulty-worlds.ts';

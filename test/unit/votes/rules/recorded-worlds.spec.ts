@@ -6,7 +6,7 @@ import { qdeviceTool } from '../../../../src/corosync/tools/qdevice-tool.ts';
 import { qnetdListTool, qnetdStatusTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import { quorumtool } from '../../../../src/corosync/tools/quorumtool.ts';
 import { deviceFor } from '../../../../src/votes/rules/arithmetic.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { State, VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import type { NodeView, VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import type { RecordedOutput, Recording, ToolName } from '../../../fixtures/tools/recording.ts';

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../../src/kernel/names.ts';
 import { deviceFor } from '../../../../src/votes/rules/arithmetic.ts';
 import { isSafe, restartImpactFrom } from '../../../../src/votes/rules/restart-impact.ts';
 import type { NodeView } from '../../../../src/votes/rules/views.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import { whatIf } from '../../../../src/votes/rules/what-if.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { InventoryNode, VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import { faults, unreachable, withClients, withInventory, world, type Fault } from './worlds.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { instant } from '../../../../src/kernel/time.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import { hasTwoVotes, needsSecondReading } from '../../../../src/votes/rules/split-brain.ts';
 import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import {

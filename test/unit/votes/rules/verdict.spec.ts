@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { QnetdClient } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import type { VoteFinding } from '../../../../src/votes/rules/vote-finding.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import {
   addressOf,

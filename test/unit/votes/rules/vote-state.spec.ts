@@ -4,7 +4,7 @@ import type { NodeId } from '../../../../src/kernel/names.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { deviceFor } from '../../../../src/votes/rules/arithmetic.ts';
 import { VOTE_FINDING_CODES, type VoteFinding } from '../../../../src/votes/rules/vote-finding.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
 import { singleFaults } from './faulty-worlds.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { VoteFinding } from '../../../../src/votes/rules/vote-finding.ts';
-import { voteState } from '../../../../src/votes/rules/judge-vote.ts';
+import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import { withForeignDevice } from '../../../../src/votes/rules/foreign-device.ts';
 import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';

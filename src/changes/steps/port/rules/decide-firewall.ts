@@ -2,7 +2,7 @@ import type { QnetdCluster } from '../../../../corosync/tools/qnetd-tool.ts';
 import type { ToolReading } from '../../../../corosync/tools/tool.ts';
 import { error, info, type Finding } from '../../../../kernel/finding.ts';
 import { isWithin, standardRanges } from '../../../../kernel/ip-range.ts';
-import { sourceAddresses } from '../../../../votes/firewall/rules/source-addresses.ts';
+import { sourceAddresses } from '../../../../votes/rules/firewall/source-addresses.ts';
 import { numericAddresses } from '../../../../votes/rules/addresses.ts';
 import { unauthorisedClients, type RegisteredCluster } from '../../../../votes/rules/imposters.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LEASE_MS, leasesToTake } from '../../../../../src/votes/watchers/rules/leases.ts';
+import { LEASE_MS, leasesToTake } from '../../../../../src/votes/rules/leases.ts';
 
 type Held = readonly [processId: string | null, leftMs?: number];
 

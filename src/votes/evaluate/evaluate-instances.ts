@@ -1,0 +1,121 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { hasElapsed, isInFuture } from '../../kernel/clock-change.ts';
+import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
+import { ClustersStore, type ClusterAtInstance } from '../../inventory/clusters/clusters.store.ts';
+import { comesFrom } from '../rules/addresses.ts';
+import type { RegisteredCluster } from '../rules/imposters.ts';
+import { instanceState, type InstanceCondition, type InstanceSight } from '../rules/instance-state.ts';
+import { foldedName } from '../rules/changed-clusters.ts';
+import { MINUTE_MS, type Clock, type Instant } from '../../kernel/time.ts';
+import { findingsKey } from '../../kernel/findings-key.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { Database } from '../../platform/database/database.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
+import { NewestViews } from '../store/newest-views.ts';
+import type { InstanceSource } from '../store/source.ts';
+import { StoppedUnits } from './stopped-units.ts';
+import type { ReadingChanges, ReadInstance } from './reading-changes.ts';
+import type { InstanceStateRow } from '../store/vote.entity.ts';
+import { VotesStore } from '../store/votes.store.ts';
+
+/** A healthy instance is judged again after this time even if its readings are the same, because the registered clusters may have changed. */
+const REJUDGE_AFTER_MS = MINUTE_MS;
+
+/** Judges each qnetd instance from its newest view: whether it answers, and whether unauthorised clients are connected. */
+@Injectable()
+export class JudgeInstances {
+  private readonly judged = new Map<string, { readonly at: Instant; readonly state: InstanceCondition }>();
+
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+    private readonly dependencies: DependenciesStore,
+    private readonly views: NewestViews,
+    private readonly stopped: StoppedUnits,
+    private readonly votes: VotesStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** @returns the rows that have changed; `evaluateAt` is null if no alert can have (see `VotesStore.putInstanceStates`) */
+  async run(instances: readonly ReadInstance[]): Promise<readonly InstanceStateRow[]> {
+    const rows: InstanceStateRow[] = [];
+    for (const { source } of instances.filter((instance) => this.isDue(instance))) {
+      const row = await this.judge(source);
+      if (row) rows.push(row);
+    }
+    return rows;
+  }
+
+  /** The ids of the clusters to judge again. */
+  async changedClusterIds({ clusterIds, instances }: ReadingChanges): Promise<ReadonlySet<string>> {
+    const changed = new Set(clusterIds);
+    for (const { source, clusters } of instances) {
+      if (clusters !== 'all' && clusters.size === 0) continue;
+      const names = await this.clusters.namesAtInstance(this.database.read, EVERYTHING, source.instanceId);
+      for (const { id, name } of names) if (clusters === 'all' || clusters.has(foldedName(name))) changed.add(id);
+    }
+    return changed;
+  }
+
+  private isDue({ source, isChanged }: ReadInstance): boolean {
+    const last = this.judged.get(source.instanceId);
+    return isChanged || last?.state !== 'ok' || hasElapsed(last.at, REJUDGE_AFTER_MS, this.clock.now());
+  }
+
+  /** @returns null if the stored row says the same */
+  private async judge(source: InstanceSource): Promise<InstanceStateRow | null> {
+    const session = this.database.read;
+    const view = await this.views.of(source);
+    if (!view) throw new Error(`qnetd ${source.instanceId} has never been read`);
+    const registered = await this.registeredAt(source, view.sight);
+    const unit = await this.stopped.unitOf(source.instanceId, view.sight);
+    const { state, findings, clients } = instanceState(view.sight, registered, unit);
+    const at = this.clock.now();
+    const known = await this.votes.findInstanceState(session, source.instanceId);
+    this.judged.set(source.instanceId, { at, state });
+    const isChanged =
+      known?.state !== state || findingsKey(known.findings) !== findingsKey(findings) || isInFuture(known.judgedAt, at);
+    const shown = JSON.stringify([source.arbiterId, clients, findings]);
+    if (!isChanged && shown === JSON.stringify([known.arbiterId, known.clients, known.findings])) return null;
+    return {
+      instanceId: source.instanceId,
+      arbiterId: source.arbiterId,
+      state,
+      findings,
+      clients,
+      judgedAt: at,
+      since: known?.state === state ? (Math.min(known.since, at) as Instant) : at,
+      evaluateAt: isChanged ? at : null,
+    };
+  }
+
+  /** Loads the other addresses of a node only if its client does not come from the registered one. */
+  private async registeredAt({ instanceId }: InstanceSource, { reading }: InstanceSight): Promise<RegisteredCluster[]> {
+    const listed = new Map((reading.kind === 'known' ? reading.value : []).map(({ name, clients }) => [name, clients]));
+    const registered: RegisteredCluster[] = [];
+    const yielder = new EventLoopYielder();
+    for (const { name, nodes } of await this.clustersAt(instanceId, [...listed.keys()])) {
+      await yielder.yieldIfDue();
+      const known: RegisteredCluster['nodes'][number][] = [];
+      for (const node of nodes) {
+        const clients = listed.get(name)?.filter(({ nodeId }) => nodeId === node.nodeId) ?? [];
+        const isElsewhere = clients.some((client) => !comesFrom(client, [node.address]));
+        const heard = isElsewhere ? await this.views.addressesOf(node) : [];
+        known.push({ nodeId: node.nodeId, addresses: [node.address, ...heard] });
+      }
+      registered.push({ name, nodes: known });
+    }
+    return registered;
+  }
+
+  /** A node at the other qnetd of a move may have nothing but that vote, and must not be reported as a stranger (invariant 40). */
+  private async clustersAt(instanceId: string, listed: readonly string[]): Promise<ClusterAtInstance[]> {
+    const session = this.database.read;
+    const own = await this.clusters.atInstance(session, EVERYTHING, instanceId);
+    const names = new Set(own.map(({ name }) => name));
+    if (listed.every((name) => names.has(name))) return own;
+    const visitorIds = await this.dependencies.visitorIdsOf(session, instanceId);
+    return [...(await this.clusters.findAll(session, EVERYTHING, visitorIds)), ...own];
+  }
+}

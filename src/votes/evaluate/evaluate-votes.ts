@@ -1,0 +1,170 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { CustomersStore } from '../../customers/customers.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { nodeId, type ClusterName } from '../../kernel/names.ts';
+import { freshUntil, limitsOf } from '../rules/cadence.ts';
+import { isFresh, type Inventory, type VoteEvidence } from '../rules/views.ts';
+import { voteState } from '../rules/evaluate-vote.ts';
+import { hasRepairCommand } from '../rules/repair.ts';
+import type { VoteState } from '../rules/vote-state.ts';
+import type { Clock, Instant } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { CONFIG, type Config } from '../../platform/config/config.ts';
+import { Database } from '../../platform/database/database.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
+import { PortFirewalls } from './port-firewalls.ts';
+import type { NewestView } from '../store/newest-view.ts';
+import { NewestViews } from '../store/newest-views.ts';
+import type { NodeSight } from '../store/raw-reading.ts';
+import { withForeignDevice } from '../rules/foreign-device.ts';
+import { nodeSource, stockSource, type InstanceSource, type NodeSource, type Source } from '../store/source.ts';
+import { StoppedUnits } from './stopped-units.ts';
+
+/** The vote state of a cluster at one moment. */
+export interface Judgement {
+  readonly cluster: ClusterWithNodes;
+  readonly vote: VoteState;
+  readonly evidence: VoteEvidence;
+  readonly at: Instant;
+  /** The sources with fresh views, on which it is based. */
+  readonly sources: readonly Source[];
+  /** When the first of those views expires. */
+  readonly freshUntil: Instant | null;
+}
+
+/** Judges the votes of clusters from the newest views. Changes nothing. */
+@Injectable()
+export class JudgeVotes {
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+    private readonly stopped: StoppedUnits,
+    private readonly customers: CustomersStore,
+    private readonly views: NewestViews,
+    private readonly firewalls: PortFirewalls,
+    @Inject(CONFIG) private readonly config: Config,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async judge(cluster: ClusterWithNodes): Promise<Judgement> {
+    const { instance, nodes } = sourcesOf(cluster);
+    const ofArbiter = await this.views.of(instance);
+    const ofNodes: { source: NodeSource; view: NewestView<NodeSight> }[] = [];
+    for (const source of nodes) {
+      const view = await this.views.of(source);
+      if (view) ofNodes.push({ source, view });
+    }
+    const firewall = await this.firewalls.ofCluster(cluster);
+    const unit = await this.stopped.unitOf(cluster.instanceId, ofArbiter?.sight);
+    const at = this.clock.now();
+    const evidence: VoteEvidence = {
+      inventory: { ...inventoryOf(cluster), firewall, unit },
+      arbiter: ofArbiter && { ...ofArbiter.sight, at: ofArbiter.lastAt, unchanged: ofArbiter.unchanged },
+      nodes: ofNodes.map(({ source, view }) => ({
+        ...view.sight,
+        id: source.nodeId,
+        address: source.address,
+        at: view.lastAt,
+        unchanged: view.unchanged,
+        source: source.kind,
+      })),
+      at,
+      limits: limitsOf(this.config.cadence),
+    };
+    const sources = [{ source: instance, view: ofArbiter }, ...ofNodes]
+      .filter(({ source, view }) => view && this.isFresh(source, view.lastAt, at))
+      .map(({ source }) => source);
+    return {
+      cluster,
+      vote: await this.stateOf(cluster, evidence),
+      evidence,
+      at,
+      sources,
+      freshUntil: freshUntil(evidence),
+    };
+  }
+
+  /** Votes are evaluated often, so the customer is loaded only if a finding has a command that names the cluster. */
+  async stateOf({ name, customerId }: ClusterWithNodes, evidence: VoteEvidence): Promise<VoteState> {
+    const vote = voteState(evidence);
+    if (!hasRepairCommand(vote)) return vote;
+    const customer = await this.customers.find(this.database.read, EVERYTHING, customerId);
+    const path = customer ? `${customer.name}/${name}` : name;
+    return voteState({ ...evidence, inventory: { ...evidence.inventory, path } });
+  }
+
+  /** The evidence about a cluster that is not onboarded. Older views than its record may show a device that was removed since. */
+  async asFound(cluster: ClusterWithNodes): Promise<VoteEvidence> {
+    const { evidence } = await this.judge({ ...cluster, instanceId: stockSource(cluster.arbiterId).instanceId });
+    return withForeignDevice({ ...evidence, nodes: evidence.nodes.filter(({ at }) => at >= cluster.updatedAt) });
+  }
+
+  /** Whether a view taken at `viewAt` is still fresh at `at`. */
+  isFresh(source: Source, viewAt: Instant, at: Instant): boolean {
+    return isFresh({ at: viewAt }, at, this.limitOf(source));
+  }
+
+  hasExpired(source: Source, viewAt: Instant): boolean {
+    return !this.isFresh(source, viewAt, this.clock.now());
+  }
+
+  private limitOf({ kind }: Source): number {
+    const { arbiterFreshMs, nodeFreshMs } = limitsOf(this.config.cadence);
+    return kind === 'arbiter' ? arbiterFreshMs : nodeFreshMs;
+  }
+
+  /** Skips clusters that are not onboarded: they are not watched and have no stored state. */
+  async judgeAll(clusterIds: Iterable<string>): Promise<readonly Judgement[]> {
+    const clusters = await this.clusters.findAll(this.database.read, EVERYTHING, [...clusterIds]);
+    const judgements: Judgement[] = [];
+    const yielder = new EventLoopYielder();
+    for (const cluster of clusters) {
+      if (cluster.state !== 'onboarded') continue;
+      await yielder.yieldIfDue();
+      judgements.push(await this.judge(cluster));
+    }
+    return judgements;
+  }
+
+  /**
+   * When the first of the newest views of these sources expires.
+   * @returns null if one of them has already expired
+   */
+  async stillFreshUntil(sources: readonly Source[]): Promise<Instant | null> {
+    const now = this.clock.now();
+    const ends: number[] = [];
+    for (const source of sources) {
+      const view = await this.views.of(source);
+      ends.push(view ? view.lastAt + this.limitOf(source) + 1 : now);
+    }
+    const first = Math.min(...ends);
+    return first > now && first < Infinity ? (first as Instant) : null;
+  }
+}
+
+/** All sources of readings about a cluster. */
+export const sourcesOf = (cluster: ClusterWithNodes): { instance: InstanceSource; nodes: readonly NodeSource[] } => ({
+  instance: { kind: 'arbiter', instanceId: cluster.instanceId, arbiterId: cluster.arbiterId },
+  nodes: cluster.nodes.flatMap((node) => [nodeSource(node), nodeSource(node, 'push')]),
+});
+
+/** The registered cluster in the form that the rules use. */
+export const inventoryOf = (cluster: ClusterWithNodes): Inventory => ({
+  clusterName: cluster.name as ClusterName,
+  nodes: cluster.nodes.map((node) => ({
+    id: node.id,
+    nodeId: node.nodeId === null ? null : nodeId(node.nodeId),
+    address: node.address,
+    isRouted: node.via !== null,
+    ...(node.name === null ? {} : { name: node.name }),
+  })),
+  device: cluster.device,
+  ...formerQnetdsOf(cluster),
+  hasJob: cluster.jobId !== null,
+});
+
+const formerQnetdsOf = ({ dependencies }: ClusterWithNodes): Pick<Inventory, 'formerQnetds'> => {
+  const left = dependencies.filter(({ kind }) => kind === 'left-behind');
+  return left.length > 0 ? { formerQnetds: left.map(({ address, unit }) => ({ address, unit })) } : {};
+};

@@ -1,0 +1,143 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { hasElapsed } from '../../kernel/clock-change.ts';
+import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { inventoryOf, type Judgement } from './evaluate-votes.ts';
+import type { Source } from '../store/source.ts';
+
+/** How long after a change a cluster is checked more often, because its state may still be settling. */
+const UNSETTLED_MS = 5 * MINUTE_MS;
+/** The shortest time between two extra checks of a cluster's nodes. */
+const PAUSE_MS = 2 * SECOND_MS;
+
+/**
+ * The most extra checks per second over all clusters. When an arbiter that serves thousands of clusters fails, logging in to all their nodes
+ * at once would leave no time for the reports of the agents, nor for alerts. With the regular checks, this covers 3,000 clusters in 40 s.
+ */
+const MAX_PER_SECOND = 40;
+
+interface Note {
+  readonly instanceId: string;
+  readonly sources: readonly Source[];
+  readonly registration: string;
+  /** When its state last changed; null while it is healthy. */
+  readonly changedAt: Instant | null;
+  /** When the last extra check of its nodes was granted. */
+  readonly checkedAt: Instant | null;
+  /** When its nodes were last read before the judgement. */
+  readonly readAt: number;
+  readonly isVoteAbsent: boolean;
+}
+
+/**
+ * What this process remembers of the clusters that it has judged: the sources used, the registration at that time, and whether the
+ * cluster is healthy. This only saves work: a cluster that is not remembered is judged again.
+ */
+@Injectable()
+export class JudgedClusters {
+  private readonly notes = new Map<string, Note>();
+  /** The unhealthy clusters, by instance. */
+  private readonly unhealthy = new Map<string, Set<string>>();
+  /** Clusters whose extra check was due but exceeded the limit. It stays due, however long that takes. */
+  private readonly overdue = new Map<string, Note>();
+  /** The instances whose arbiter did not answer its last check. */
+  private readonly silent = new Set<string>();
+  private granted = { second: 0, checks: 0 };
+
+  constructor(@Inject(CLOCK) private readonly clock: Clock) {}
+
+  /** @param since when the cluster entered its state; for a cluster that is new to this process, that is not now */
+  note({ cluster, vote, sources, evidence, at }: Judgement, since: Instant = at): void {
+    const { id, instanceId } = cluster;
+    const before = this.notes.get(id);
+    const changedAt = vote.state === 'ok' ? null : before ? at : since;
+    const checkedAt = before?.checkedAt ?? null;
+    const registration = registrationOf(cluster);
+    const readAt = Math.max(0, ...evidence.nodes.flatMap((view) => (view.source === 'push' ? [] : view.at)));
+    const isVoteAbsent = vote.state === 'at-risk' && vote.presence === 'absent';
+    this.forget(id);
+    this.notes.set(id, { instanceId, sources, registration, changedAt, checkedAt, readAt, isVoteAbsent });
+    if (changedAt === null) return;
+    const others = this.unhealthy.get(instanceId) ?? new Set();
+    this.unhealthy.set(instanceId, others.add(id));
+  }
+
+  forget(clusterId: string): void {
+    const note = this.notes.get(clusterId);
+    if (!note) return;
+    this.notes.delete(clusterId);
+    this.overdue.delete(clusterId);
+    this.unhealthy.get(note.instanceId)?.delete(clusterId);
+  }
+
+  /** Whether the cluster was judged with its current registration. */
+  isJudged(cluster: ClusterWithNodes): boolean {
+    return this.notes.get(cluster.id)?.registration === registrationOf(cluster);
+  }
+
+  /** The sources used for the last judgement of a cluster; null if this process has not judged it. */
+  sourcesOf(clusterId: string): readonly Source[] | null {
+    return this.notes.get(clusterId)?.sources ?? null;
+  }
+
+  /** The clusters of an instance for which `claimCheck` grants a check now. */
+  claimChecksOf(instanceId: string): readonly string[] {
+    return [...(this.unhealthy.get(instanceId) ?? [])].filter((clusterId) => this.claimCheck(clusterId));
+  }
+
+  noteArbiterCheck(instanceId: string, wasReached: boolean): void {
+    if (wasReached) this.silent.delete(instanceId);
+    else this.silent.add(instanceId);
+  }
+
+  /**
+   * The extra checks that must not wait for the next reading of an arbiter, as far as the limit allows now: those that exceeded the limit,
+   * and those whose arbiter is silent, because such readings are 15 s apart.
+   */
+  claimOverdueChecks(): readonly string[] {
+    const now = this.clock.now();
+    for (const clusterId of [...this.silent].flatMap((instanceId) => [...(this.unhealthy.get(instanceId) ?? [])])) {
+      const note = this.notes.get(clusterId);
+      if (note && isCheckDue(note, now)) this.overdue.set(clusterId, note);
+    }
+    const next = [...this.overdue].toSorted(([, a], [, b]) => byUrgency(a, b)).slice(0, MAX_PER_SECOND);
+    return next.map(([clusterId]) => clusterId).filter((clusterId) => this.claimCheck(clusterId));
+  }
+
+  /**
+   * Whether the caller is to check the nodes of a cluster now, in addition to the regular checks. That is so after the state of an unhealthy
+   * cluster changed, and then after three times as long each time, so that an unchanging fault costs little.
+   */
+  claimCheck(clusterId: string): boolean {
+    const note = this.notes.get(clusterId);
+    const now = this.clock.now();
+    if (!note || !(this.overdue.has(clusterId) || isCheckDue(note, now))) return false;
+    if (!this.grant(now)) {
+      this.overdue.set(clusterId, note);
+      return false;
+    }
+    this.overdue.delete(clusterId);
+    this.notes.set(clusterId, { ...note, checkedAt: now });
+    return true;
+  }
+
+  private grant(now: Instant): boolean {
+    const second = Math.floor(now / SECOND_MS);
+    const checks = second === this.granted.second ? this.granted.checks + 1 : 1;
+    if (checks > MAX_PER_SECOND) return false;
+    this.granted = { second, checks };
+    return true;
+  }
+}
+
+/** A vote that is known to be missing can wait. Otherwise the nodes that were read last go first: their regular check is furthest away. */
+const byUrgency = (a: Note, b: Note): number => Number(a.isVoteAbsent) - Number(b.isVoteAbsent) || b.readAt - a.readAt;
+
+const isCheckDue = ({ changedAt, checkedAt }: Note, now: Instant): boolean => {
+  if (changedAt === null || hasElapsed(changedAt, UNSETTLED_MS, now)) return false;
+  return checkedAt === null || hasElapsed(checkedAt, Math.max(PAUSE_MS, 2 * (checkedAt - changedAt)), now);
+};
+
+/** The version shows whether the cluster was off-boarded and onboarded again in the meantime. */
+const registrationOf = (cluster: ClusterWithNodes): string => JSON.stringify([cluster.version, inventoryOf(cluster)]);

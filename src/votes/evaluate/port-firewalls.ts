@@ -1,0 +1,59 @@
+import { Injectable } from '@nestjs/common';
+import type { QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
+import type { ToolReading } from '../../corosync/tools/tool.ts';
+import { CustomersStore } from '../../customers/customers.store.ts';
+import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
+import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import { Database } from '../../platform/database/database.ts';
+import { NewestViews } from '../store/newest-views.ts';
+import { plainAddress } from '../rules/addresses.ts';
+import type { FirewalledNode, Inventory } from '../rules/views.ts';
+import { firewallCommand, translatedAddresses, type PortFirewall } from '../rules/firewall/port-firewall.ts';
+
+/** Collects what findings say about the firewall of a port and the nodes behind it. */
+@Injectable()
+export class PortFirewalls {
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly customers: CustomersStore,
+    private readonly views: NewestViews,
+  ) {}
+
+  /** The firewall that the instance has, or would get. */
+  async of({ arbiterId, customerId, port, admit }: QnetdInstance): Promise<PortFirewall> {
+    const session = this.database.read;
+    const arbiter = await this.arbiters.find(session, EVERYTHING, arbiterId);
+    const customer = customerId === null ? null : await this.customers.find(session, EVERYTHING, customerId);
+    return { port, admit, command: firewallCommand(arbiter?.address ?? arbiterId, customer?.name ?? customerId) };
+  }
+
+  /**
+   * The nodes of the onboarded clusters among these.
+   * @param listed qnetd's clients, whose addresses are more recent than the stored ones, for example right after an onboarding
+   */
+  async nodesOf(
+    clusters: readonly ClusterWithNodes[],
+    listed?: ToolReading<readonly QnetdCluster[]>,
+  ): Promise<FirewalledNode[]> {
+    const clients = new Map((listed?.kind === 'known' ? listed.value : []).map((one) => [one.name, one.clients]));
+    const described: FirewalledNode[] = [];
+    for (const { name, nodes } of clusters.filter(({ state }) => state === 'onboarded'))
+      for (const node of nodes) {
+        const client = clients.get(name)?.find(({ nodeId }) => nodeId === node.nodeId);
+        const wayIn = client ? plainAddress(client.address) : node.wayIn;
+        described.push({ id: node.id, wayIn, trace: node.firewallTrace, own: await this.views.addressesOf(node) });
+      }
+    return described;
+  }
+
+  /** Votes are evaluated often, so the firewall is loaded only if a finding could be about it. */
+  async ofCluster(cluster: ClusterWithNodes): Promise<Inventory['firewall']> {
+    const nodes = await this.nodesOf([cluster]);
+    if (nodes.every(({ trace }) => trace === null) && translatedAddresses(nodes).length === 0) return undefined;
+    const instance = await this.arbiters.findInstance(this.database.read, cluster.instanceId);
+    return instance?.firewalled ? { ...(await this.of(instance)), nodes } : undefined;
+  }
+}

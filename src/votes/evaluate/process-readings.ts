@@ -1,0 +1,191 @@
+import { Injectable } from '@nestjs/common';
+import { isInFuture } from '../../kernel/clock-change.ts';
+import type { Instant } from '../../kernel/time.ts';
+import { randomUUIDv7 } from '../../platform/crypto/random.ts';
+import { Database } from '../../platform/database/database.ts';
+import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
+import { JudgeInstances } from './evaluate-instances.ts';
+import { JudgeVotes } from './evaluate-votes.ts';
+import { KeepStates } from './store-states.ts';
+import { NewestViews, sightOf } from '../store/newest-views.ts';
+import { digestOf, textOf } from '../store/raw-reading.ts';
+import { ReadingChanges } from './reading-changes.ts';
+import { RecordClientAddresses } from './record-client-addresses.ts';
+import { RepeatedReadings } from '../store/repeated-readings.ts';
+import { ReportPace } from './report-pace.ts';
+import { SharedTimes } from '../store/shared-times/shared-times.ts';
+import type { NewReading, Source } from '../store/source.ts';
+import type { Reading } from '../store/vote.entity.ts';
+import { VotesStore } from '../store/votes.store.ts';
+
+interface Waiting {
+  readonly readings: readonly NewReading[];
+  /** Clusters to judge even if their readings have not changed. */
+  readonly clusterIds: readonly string[];
+  readonly resolve: () => void;
+  readonly reject: (reason: unknown) => void;
+}
+
+/**
+ * These go first. Behind the readings of a thousand nodes, the view of an arbiter would expire, and all its clusters would have to be
+ * judged twice more.
+ */
+const isOfArbiter = ({ readings }: Pick<Waiting, 'readings'>): boolean =>
+  readings.length > 0 && readings.every(({ source }) => source.kind === 'arbiter');
+
+/** The most readings in one transaction, so that the first of them does not wait too long. */
+const MAX_BATCH = 500;
+
+/** The database changes that a batch of readings causes. */
+interface Batch {
+  readonly rows: Map<string, Reading>;
+  readonly repeated: RepeatedReadings;
+  readonly changes: ReadingChanges;
+  /** Sources whose last stored reading lies in the future. */
+  readonly inFuture: { readonly source: Source; readonly at: Instant }[];
+}
+
+/**
+ * Stores readings, and judges the clusters whose readings have changed. Readings that arrive while others are being stored share the
+ * next transaction.
+ */
+@Injectable()
+export class KeepReadings {
+  private waiting: Waiting[] = [];
+  private isRunning = false;
+  /** On SQLite only the disk interrupts this work, so a queue that never empties would block the event loop. */
+  private readonly yielder = new EventLoopYielder();
+
+  constructor(
+    private readonly database: Database,
+    private readonly votes: VotesStore,
+    private readonly views: NewestViews,
+    private readonly judge: JudgeVotes,
+    private readonly judgeInstances: JudgeInstances,
+    private readonly states: KeepStates,
+    private readonly pace: ReportPace,
+    private readonly clientAddresses: RecordClientAddresses,
+    private readonly times: SharedTimes,
+  ) {}
+
+  /**
+   * Resolves once all that is new in the readings, and the resulting states, are durable.
+   * @throws whatever the database throws; then none of the readings is stored
+   */
+  run(readings: readonly NewReading[]): Promise<void> {
+    return this.enqueue({ readings, clusterIds: [] });
+  }
+
+  /** Judges clusters again whose readings have not changed, because their registration changed or their views expired. */
+  rejudge(clusterIds: readonly string[]): Promise<void> {
+    return clusterIds.length === 0 ? Promise.resolve() : this.enqueue({ readings: [], clusterIds });
+  }
+
+  private enqueue(work: Pick<Waiting, 'readings' | 'clusterIds'>): Promise<void> {
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    const firstOther = isOfArbiter(work) ? this.waiting.findIndex((one) => !isOfArbiter(one)) : -1;
+    this.waiting.splice(firstOther === -1 ? this.waiting.length : firstOther, 0, { ...work, resolve, reject });
+    if (!this.isRunning) void this.work();
+    return promise;
+  }
+
+  private async work(): Promise<void> {
+    this.isRunning = true;
+    while (this.waiting.length > 0) {
+      await this.yielder.yieldIfDue();
+      await this.times.exclusively(() => this.settle(this.next()));
+    }
+    this.isRunning = false;
+  }
+
+  private async settle(batch: readonly Waiting[]): Promise<void> {
+    const readings = batch.flatMap((one) => one.readings);
+    const clusterIds = batch.flatMap((one) => one.clusterIds);
+    try {
+      await this.keep(readings, clusterIds);
+      for (const { source } of readings) this.views.stored(source);
+      for (const { resolve } of batch) resolve();
+    } catch (reason) {
+      for (const { source } of readings) this.views.forget(source);
+      for (const { reject } of batch) reject(reason);
+    }
+  }
+
+  private next(): Waiting[] {
+    const batch: Waiting[] = [];
+    let count = 0;
+    for (let one = this.waiting[0]; one && count < MAX_BATCH; one = this.waiting[0]) {
+      batch.push(one);
+      count += one.readings.length + one.clusterIds.length;
+      this.waiting.shift();
+    }
+    return batch;
+  }
+
+  private async keep(readings: readonly NewReading[], clusterIds: readonly string[]): Promise<void> {
+    const changes = new ReadingChanges(clusterIds);
+    const repeated = new RepeatedReadings(this.times, this.votes);
+    const batch: Batch = { rows: new Map(), repeated, changes, inFuture: [] };
+    for (const reading of readings) {
+      await this.yielder.yieldIfDue();
+      await this.take(reading, batch);
+    }
+    const hasRepeatsToStore = await repeated.extendInMemory(this.database.read);
+    const instances = await this.judgeInstances.run(changes.instances);
+    const changed = await this.judgeInstances.changedClusterIds(changes);
+    const reported = this.pace.admit([...changes.reported].filter((id) => !changed.has(id)));
+    const readAgain = await this.votes.awaitingSecondReading(this.database.read, [...changes.repeated]);
+    const judgements = await this.judge.judgeAll(new Set([...changed, ...reported, ...readAgain]));
+    await this.clientAddresses.run(judgements);
+    await this.yielder.yieldIfDue();
+    const judged = new Set(judgements.map(({ cluster }) => cluster.id));
+    const unwatched = clusterIds.filter((id) => !judged.has(id));
+    const news = [batch.inFuture, [...batch.rows], instances, judgements, unwatched];
+    if (!hasRepeatsToStore && news.every(({ length }) => length === 0)) return;
+    await this.database.write(async (tx) => {
+      await repeated.store(tx);
+      await this.votes.clampFutureReadings(tx, batch.inFuture);
+      await this.votes.insertReadings(tx, [...batch.rows.values()]);
+      await this.votes.putInstanceStates(tx, instances);
+      await this.states.run(tx, judgements);
+      await this.states.forget(tx, unwatched);
+    });
+  }
+
+  private async take(reading: NewReading, { rows, repeated, changes, inFuture }: Batch): Promise<void> {
+    const { source, at, askedAt, raw } = reading;
+    const digest = digestOf(raw);
+    const known = await this.views.of(source);
+    if (known && isInFuture(known.lastAt, at)) inFuture.push({ source, at });
+    // After a gap so long that the last view had expired, a new row begins: a row stands for readings without a gap. The clusters that
+    // were judged without this view are then judged again.
+    const before = known && this.judge.isFresh(source, known.lastAt, at) ? known : null;
+    if (before?.digest === digest) {
+      this.views.putAgain(reading, before);
+      const id = before.readingId;
+      const row = rows.get(id);
+      if (row) rows.set(id, { ...row, lastAt: at, looks: row.looks + 1 });
+      else repeated.add(source, id, at);
+      // The view may have expired while this reading waited, and its clusters may have been judged without it.
+      if (this.judge.hasExpired(source, before.lastAt)) changes.addChanged(source, null, before.sight);
+      else changes.addUnchanged(source);
+      return;
+    }
+    if (known) repeated.addReplaced(source, known.readingId);
+    const sight = known?.digest === digest ? known.sight : sightOf(source, raw);
+    // For an arbiter with hundreds of clusters, parsing, storing and comparing take milliseconds each.
+    await this.yielder.yieldIfDue();
+    const id = randomUUIDv7();
+    rows.set(id, { id, ...columnsOf(source), at, lastAt: at, looks: 1, digest, raw: textOf(raw) });
+    const view = this.views.put(source, { readingId: id, digest, firstAt: at, lastAt: at, askedAt }, sight);
+    await this.yielder.yieldIfDue();
+    changes.addChanged(source, before?.sight ?? null, view.sight);
+  }
+}
+
+const columnsOf = (source: Source): Pick<Reading, 'source' | 'instanceId' | 'clusterId' | 'customerId' | 'nodeId'> => {
+  if (source.kind === 'arbiter')
+    return { source: 'arbiter', instanceId: source.instanceId, clusterId: null, customerId: null, nodeId: null };
+  const { kind, clusterId, customerId, nodeId } = source;
+  return { source: kind, instanceId: null, clusterId, customerId, nodeId };
+};

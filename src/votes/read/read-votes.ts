@@ -1,0 +1,153 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
+import type { Node } from '../../inventory/clusters/cluster.entity.ts';
+import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import type { ToolOutput } from '../../kernel/tool-output.ts';
+import { section, type Sections } from '../../corosync/facts/sections.ts';
+import {
+  placeOf,
+  STOCK_INSTANCE,
+  type InstanceIdentity,
+  type InstancePlace,
+} from '../../corosync/qnetd/instance-place.ts';
+import type { Device } from '../rules/arithmetic.ts';
+import type { VoteState } from '../rules/vote-state.ts';
+import { SECOND_MS, type Clock } from '../../kernel/time.ts';
+import { HostRefusal, type HostSession, type ReadOptions } from '../../inventory/hosts/host-session.ts';
+import { readingInstances, SCRIPTS } from '../../corosync/scripts.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
+import type { Script } from '../../platform/ssh/script.ts';
+import { JudgeVotes } from '../evaluate/evaluate-votes.ts';
+import { JudgedClusters } from '../evaluate/evaluated-clusters.ts';
+import { KeepReadings } from '../evaluate/process-readings.ts';
+import type { RawReading } from '../store/raw-reading.ts';
+import { ReadingSessions } from './reading-sessions.ts';
+import { nodeSource, stockSource, type InstanceSource, type NewReading } from '../store/source.ts';
+
+/**
+ * A healthy arbiter answers within tenths of a second, one whose qnetd hangs within three seconds (`look-arbiter.sh`). One that takes longer
+ * has no power or no network, and that must be known before the next reading begins.
+ */
+const INSTANCES_LOOK_MS = 5 * SECOND_MS;
+/** Two hanging daemons take six seconds (`look-node.sh`). The other nodes of the cluster are not read again before that. */
+const NODE_LOOK_MS = 8 * SECOND_MS;
+
+interface ReadContext {
+  readonly hostOf: (hostId: string) => HostSession;
+  readonly qnetd: InstancePlace;
+}
+
+/** An instance to read, with the key by which the script knows it. */
+interface AskedInstance {
+  readonly source: InstanceSource;
+  readonly key: InstancePlace['key'];
+}
+
+/** Reads arbiters and nodes over SSH, and stores what they print. */
+@Injectable()
+export class ReadVotes {
+  constructor(
+    private readonly sessions: ReadingSessions,
+    private readonly readings: KeepReadings,
+    private readonly judge: JudgeVotes,
+    private readonly judged: JudgedClusters,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /**
+   * Reads some instances of an arbiter, with all their clusters.
+   * @returns the clusters whose nodes should be read soon
+   */
+  async ofInstances(
+    instances: readonly Pick<QnetdInstance, 'arbiterId' | 'id' | keyof InstanceIdentity>[],
+    session: HostSession,
+  ): Promise<readonly string[]> {
+    const asked = instances.map((instance) => ({ source: sourceOf(instance), key: placeOf(instance).key }));
+    const readings = await this.probeInstances(asked, session);
+    await Promise.all(readings.map((reading) => this.readings.run([reading])));
+    const isReached = readings.some(wasReached);
+    for (const { id } of instances) this.judged.noteArbiterCheck(id, isReached);
+    return instances.flatMap(({ id }) => this.judged.claimChecksOf(id));
+  }
+
+  /** Reads the stock qnetd of an arbiter. @returns whether it runs */
+  async ofStockQnetd(arbiterId: string, session: HostSession): Promise<boolean> {
+    const readings = await this.probeInstances([{ source: stockSource(arbiterId), key: STOCK_INSTANCE.key }], session);
+    await this.readings.run(readings);
+    return readings.some(({ raw }) => 'tools' in raw && raw.tools['status']?.exitCode === 0);
+  }
+
+  /**
+   * Reads some nodes of a cluster.
+   * @returns those that answered
+   */
+  async ofNodes(cluster: ClusterWithNodes, nodes: readonly Node[]): Promise<Node[]> {
+    // Each reading is stored as soon as it arrives, so that it does not wait for a node that does not answer.
+    const reached = await Promise.all(
+      nodes.map(async (node) => {
+        const reading = await this.probeNode(node, this.sessions.to(node));
+        await this.readings.run([reading]);
+        return wasReached(reading) ? [node] : [];
+      }),
+    );
+    if (!this.judged.isJudged(cluster)) await this.readings.rejudge([cluster.id]);
+    return reached.flat();
+  }
+
+  /**
+   * Reads the arbiter and all nodes of a cluster at once.
+   * @param device the device that the cluster should have; it may not be stored yet
+   */
+  async readNow(cluster: ClusterWithNodes, { hostOf, qnetd }: ReadContext, device: Device): Promise<VoteState> {
+    const { instanceId, arbiterId } = cluster;
+    const asked = { source: sourceOf({ id: instanceId, arbiterId }), key: qnetd.key };
+    const readings = await Promise.all([
+      this.probeInstances([asked], hostOf(arbiterId)),
+      ...cluster.nodes.map((node) => this.probeNode(node, hostOf(node.id))),
+    ]);
+    await this.readings.run(readings.flat());
+    return (await this.judge.judge({ ...cluster, device })).vote;
+  }
+
+  private async probeInstances(asked: readonly AskedInstance[], session: HostSession): Promise<NewReading[]> {
+    const options = { args: asked.map(({ key }) => key), timeoutMs: INSTANCES_LOOK_MS };
+    const askedAt = this.clock.now();
+    const raw = await rawOf(session, readingInstances(asked.length), options);
+    const at = this.clock.now();
+    if ('unreachable' in raw) return asked.map(({ source }) => ({ source, at, raw }));
+    const sections = new Map(Object.entries(raw.tools));
+    return asked.map(({ source, key }) => ({ source, at, askedAt, raw: { tools: outputOf(key, sections) } }));
+  }
+
+  private async probeNode(node: Node, session: HostSession): Promise<NewReading> {
+    const askedAt = this.clock.now();
+    const raw = await rawOf(session, SCRIPTS.lookNode, { timeoutMs: NODE_LOOK_MS });
+    return { source: nodeSource(node), at: this.clock.now(), askedAt, raw };
+  }
+}
+
+const sourceOf = ({ id, arbiterId }: Pick<QnetdInstance, 'id' | 'arbiterId'>): InstanceSource => ({
+  kind: 'arbiter',
+  instanceId: id,
+  arbiterId,
+});
+
+/** The output of one instance. A missing section reads like a failed command. */
+const outputOf = (key: string, sections: Sections): Readonly<Record<string, ToolOutput>> => ({
+  status: section(sections, `status.${key}`),
+  clients: section(sections, `clients.${key}`),
+  ...(sections.has(`outdated.${key}`) && { outdated: section(sections, `outdated.${key}`) }),
+});
+
+const wasReached = ({ raw }: NewReading): boolean => 'tools' in raw;
+
+/** An unreachable host is a reading, too. */
+const rawOf = async (session: HostSession, script: Script, options: ReadOptions): Promise<RawReading> => {
+  try {
+    return { tools: Object.fromEntries(await session.read(script, options)) };
+  } catch (thrown) {
+    if (thrown instanceof SshFailure || thrown instanceof HostRefusal) return { unreachable: thrown.finding };
+    throw thrown;
+  }
+};

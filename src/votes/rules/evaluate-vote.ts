@@ -1,0 +1,119 @@
+import type { Instant } from '../../kernel/time.ts';
+import { valueOf, weigh, type NodeEvidence, type World } from './evidence.ts';
+import { findingsIn } from './healthy-cluster.ts';
+import { lossesSurvived } from './losses.ts';
+import { effectiveVote, opinionOf } from './opinion.ts';
+import type { Presence } from './presence.ts';
+import { quorateSituation } from './present-situation.ts';
+import { loweredByPushes } from './pushes.ts';
+import { deviceVoteOf } from './risk-rules.ts';
+import { ownCluster } from './rule.ts';
+import { isMissingView } from './view-rules.ts';
+import { hasTwoVotes } from './split-brain.ts';
+import { verdictOf } from './verdict.ts';
+import { ageMs, isFresh, type VoteEvidence } from './views.ts';
+import type { VoteFinding } from './vote-finding.ts';
+import type { ArbiterVote, SourceState, State, Votes, VoteState } from './vote-state.ts';
+
+/** If either side denies the vote, it is absent: `present` needs proof. */
+export const presenceOf = ({ state, votes, arbiter }: Pick<VoteState, 'state' | 'votes' | 'arbiter'>): Presence => {
+  if (state === 'ok') return 'present';
+  if (state === 'unknown') return 'unknown';
+  const nodesCountIt = (votes.qdevice ?? 0) > 0;
+  const arbiterDeniesIt = arbiter.vote !== 'ack' && arbiter.vote !== 'unknown';
+  return state === 'at-risk' && nodesCountIt && !arbiterDeniesIt ? 'degraded' : 'absent';
+};
+
+/**
+ * A quorate cluster is `ok` only if every rule holds. It is `at-risk` as soon as a fault is seen, even if it could survive another failure.
+ * If views are merely missing, its health is neither proven nor disproven, so the state is `unknown` (invariant 21: stale is unknown).
+ */
+const stateOf = (world: World, findings: readonly VoteFinding[]): State => {
+  const verdict = verdictOf(world);
+  if (verdict === 'lost' || hasTwoVotes({ findings })) return 'lost';
+  if (verdict === 'unproven') return 'unknown';
+  // Guests stay frozen after their node has left the cluster. That takes no vote away, and must not fail the job that removes the node.
+  const problems = findings.filter(({ code, severity }) => severity !== 'info' && code !== 'guests_frozen');
+  if (problems.length === 0) return 'ok';
+  return problems.every(isMissingView) ? 'unknown' : 'at-risk';
+};
+
+const votesIn = ({ reference }: World): Votes => ({
+  expected: reference?.expectedVotes ?? null,
+  total: reference?.totalVotes ?? null,
+  quorum: reference?.quorum ?? null,
+  qdevice: reference && (reference.device?.votes ?? 0),
+});
+
+/** If a partition is quorate, all nodes outside it are offline. Otherwise only nodes that are seen running are known to be online. */
+const isOnlineNow = ({ reference }: World, node: NodeEvidence): boolean | null => {
+  if (node.quorum.kind === 'down') return false;
+  if (reference === null || node.nodeId === null) return null;
+  if (reference.members.some((member) => member.nodeId === node.nodeId)) return true;
+  if (opinionOf(reference) === 'quorate') return false;
+  return valueOf(node.quorum) ? true : null;
+};
+
+/** One value for all clients. A split cluster has `ack` if one of its partitions has it. */
+const arbiterVoteIn = (world: World): ArbiterVote => {
+  if (valueOf(world.clusters) === null) return 'unknown';
+  const clients = ownCluster(world)?.clients ?? [];
+  const effective = clients.map(effectiveVote);
+  if (effective.includes('ack')) return 'ack';
+  if (clients.some((client) => client.vote?.sent === 'waitForReply')) return 'wait-for-reply';
+  if (clients.some((client) => client.vote?.sent === 'askLater')) return 'ask-later';
+  return effective.includes('nack') ? 'nack' : 'none';
+};
+
+/** Leaves out failed readings, which are findings and not sources. */
+const sourcesOf = ({ arbiter, nodes, at, limits }: VoteEvidence): readonly SourceState[] => {
+  const source = (name: SourceState['source'], view: { readonly at: Instant }, limitMs: number): SourceState => ({
+    source: name,
+    at: view.at,
+    ageMs: ageMs(view, at),
+    fresh: isFresh(view, at, limitMs),
+  });
+  const readings = nodes
+    .filter((view) => 'quorum' in view)
+    .toSorted((a, b) => (a.address === b.address ? b.at - a.at : a.address < b.address ? -1 : 1));
+  return [
+    ...(arbiter === null ? [] : [source('arbiter', arbiter, limits.arbiterFreshMs)]),
+    ...readings.map((view) => source(view.source ?? 'node', view, limits.nodeFreshMs)),
+  ];
+};
+
+/** Judges all views equally, including the reports of agents. */
+const judge = (evidence: VoteEvidence): VoteState => {
+  const world = weigh(evidence);
+  const findings = findingsIn(world);
+  const facts = {
+    state: stateOf(world, findings),
+    findings,
+    votes: votesIn(world),
+    nodes: world.nodes.map((node) => ({
+      nodeId: node.nodeId,
+      name: node.name,
+      online: isOnlineNow(world, node),
+      qdevice: deviceVoteOf(world, node),
+    })),
+    arbiter: { vote: arbiterVoteIn(world) },
+    lossesSurvived: lossesSurvived(
+      hasTwoVotes({ findings }) ? { unknown: 'it has two votes.' } : quorateSituation(world),
+    ),
+    sources: sourcesOf(evidence),
+  };
+  return { ...facts, presence: presenceOf(facts) };
+};
+
+/**
+ * Judges the vote of a cluster from the newest views of its arbiter and nodes.
+ *
+ * `ok`: the cluster is quorate, every node is online and counts the device's vote, and the views of all nodes and the arbiter are fresh and
+ * agree. `at-risk`: the cluster is provably quorate, but one of these conditions is provably violated. `lost`: provably, no partition is
+ * quorate, or two are, or two qnetds vote. `unknown`: none of these is proven, for example because a view is missing.
+ * A cluster without a device is judged without the rules for the device, and is never `ok` (`no_device`).
+ * Reports from agents can make the state worse, but never better.
+ *
+ * A single reading decides, except about two votes. While the membership changes, nodes contradict each other for some seconds.
+ */
+export const voteState = (evidence: VoteEvidence): VoteState => loweredByPushes(judge, evidence);

@@ -1,0 +1,91 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { hasElapsed } from '../../kernel/clock-change.ts';
+import { AgentTokensStore } from '../../access/agent-tokens.store.ts';
+import { AuthenticateAgent } from '../../access/authenticate-agent.ts';
+import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
+import type { Agent } from '../../kernel/agent.ts';
+import { notFound, unauthenticated } from '../../kernel/refusal.ts';
+import { onlyCustomer } from '../../kernel/scope.ts';
+import { MINUTE_MS, parseInstant, type Clock, type Instant } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { Database } from '../../platform/database/database.ts';
+import { Metrics } from '../../platform/metrics/metrics.ts';
+import { JudgedClusters } from '../evaluate/evaluated-clusters.ts';
+import { KeepReadings } from '../evaluate/process-readings.ts';
+import { ReportSequences } from '../store/report-sequences.ts';
+import type { Report } from './reports.schema.ts';
+import { WatchVotes } from '../watch/watch-votes.ts';
+
+/** Findings only use the address to name the node, so it does not matter if a changed address shows up this late. */
+const ADDRESS_CACHED_MS = 10 * MINUTE_MS;
+
+/** Accepts the reports of the agents on nodes, each of them once, and updates the vote state. */
+@Injectable()
+export class TakeReport {
+  private readonly addresses = new Map<string, { readonly address: string; readonly at: Instant }>();
+  private readonly count: (outcome: 'taken' | 'replayed', by?: number) => void;
+
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+    private readonly tokens: AgentTokensStore,
+    private readonly sequences: ReportSequences,
+    private readonly agents: AuthenticateAgent,
+    private readonly readings: KeepReadings,
+    private readonly judged: JudgedClusters,
+    private readonly watch: WatchVotes,
+    metrics: Metrics,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {
+    const counter = metrics.counter({
+      name: 'umpire_reports_total',
+      help: 'Reports from agents on nodes. "replayed": repeated or older than one already accepted, and therefore ignored.',
+      labelNames: ['outcome'],
+    });
+    this.count = (outcome, by = 1) => counter.inc({ outcome }, by);
+    this.count('taken', 0);
+    this.count('replayed', 0);
+  }
+
+  /**
+   * Ignores a report that was already accepted, or that arrives after a newer one. If the cluster is unhealthy, the service also
+   * reads its nodes itself: a report alone neither confirms a fault nor clears it.
+   * @throws `notFound` if the cluster is not the agent's; `token_invalid` if the token was revoked
+   */
+  async run(agent: Agent, clusterId: string, report: Report): Promise<void> {
+    if (agent.clusterId !== clusterId) throw notFound('cluster');
+    // The number is recorded first, because that also checks whether the token is still valid. If the process dies after it, the agent
+    // gets no answer and sends a new report.
+    if (!(await this.sequences.accept(agent.tokenId, report.sequence))) return this.ignore(agent);
+    this.count('taken');
+    await this.keep(agent, report);
+    if (this.judged.claimCheck(clusterId)) await this.watch.nodesNow(clusterId);
+  }
+
+  private async keep(agent: Agent, { sequence, sentAt, tools }: Report): Promise<void> {
+    const address = await this.addressOf(agent);
+    const { nodeId, clusterId, customerId } = agent;
+    const at = this.clock.now();
+    const report = { sequence, clockOffsetMs: (parseInstant(sentAt) ?? at) - at };
+    const source = { kind: 'push', nodeId, clusterId, customerId, address } as const;
+    await this.readings.run([{ source, at, raw: { tools, report } }]);
+  }
+
+  private async addressOf({ nodeId, clusterId, customerId }: Agent): Promise<string> {
+    const cached = this.addresses.get(nodeId);
+    if (cached && !hasElapsed(cached.at, ADDRESS_CACHED_MS, this.clock.now())) return cached.address;
+    this.addresses.delete(nodeId);
+    const cluster = await this.clusters.find(this.database.read, onlyCustomer(customerId), clusterId);
+    const address = cluster?.nodes.find(({ id }) => id === nodeId)?.address;
+    if (address === undefined) throw notFound('cluster');
+    this.addresses.set(nodeId, { address, at: this.clock.now() });
+    return address;
+  }
+
+  private async ignore(agent: Agent): Promise<void> {
+    const token = await this.tokens.find(this.database.read, onlyCustomer(agent.customerId), agent.tokenId);
+    if (token) return this.count('replayed');
+    this.agents.forget(agent);
+    throw unauthenticated('token_invalid', { reason: 'agent-revoked' });
+  }
+}

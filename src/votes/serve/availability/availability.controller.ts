@@ -1,0 +1,36 @@
+import { Controller, Get, Inject, Param, Query } from '@nestjs/common';
+import type { Clock } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Answers, Operation } from '../../../platform/http/answers.ts';
+import { TheCaller } from '../../../platform/http/caller.ts';
+import { type Caller } from '../../../kernel/caller.ts';
+import { Requires } from '../../../platform/http/requires.ts';
+import { idParam } from '../../../platform/http/schemas.ts';
+import {
+  availabilityQuery,
+  availabilitySchema,
+  periodIn,
+  presentAvailability,
+  type AvailabilityQuery,
+} from './availability.schema.ts';
+import { ReportAvailability } from './report-availability.ts';
+
+@Controller('v1/clusters/:id/availability')
+export class AvailabilityController {
+  constructor(
+    private readonly report: ReportAvailability,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  @Get()
+  @Operation('votes.availability', 'Get the availability of a vote', 'Give either `month`, or `from` and `to`.')
+  @Requires('read')
+  @Answers(200, 'How long the vote was present in a month or another period, and the incidents.', availabilitySchema)
+  async one(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Query({ schema: availabilityQuery }) query: AvailabilityQuery,
+  ) {
+    return presentAvailability(await this.report.run(caller, id, periodIn(query, this.clock.now())));
+  }
+}

@@ -1,0 +1,114 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
+import type { Finding } from '../../../kernel/finding.ts';
+import { AvailabilityTally, type Availability } from '../../rules/availability.ts';
+import type { Incident } from '../../rules/incidents.ts';
+import { JUDGING_MS } from '../../rules/state-now.ts';
+import { Stretches, type Stretch } from '../../rules/stretches.ts';
+import { type Clock, type Instant, type Period } from '../../../kernel/time.ts';
+import { MaintenanceStore } from '../../../inventory/maintenance/maintenance.store.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { onlyCustomer } from '../../../kernel/scope.ts';
+import type { Caller } from '../../../kernel/caller.ts';
+import { notFound } from '../../../kernel/refusal.ts';
+import { EventLoopYielder } from '../../../platform/clock/event-loop-yielder.ts';
+import { VotesStore } from '../../store/votes.store.ts';
+import { HistoryStore } from './history.store.ts';
+
+/** The most incidents in a response. The vote history contains every change. */
+const MAX_INCIDENTS = 500;
+
+export interface ShownIncident extends Incident {
+  readonly findings: readonly Finding[];
+}
+
+/** What is needed to report on a cluster, even after it was deleted. */
+export interface ClusterWithHistory {
+  readonly clusterId: string;
+  readonly customerId: string;
+  readonly arbiterId: string;
+}
+
+export interface AvailabilityReport extends Availability {
+  readonly clusterId: string;
+  readonly period: Period;
+  /** The end of the reported time: now, if the period has not ended. */
+  readonly until: Instant;
+  /** When the cluster was first checked, if that was after the period began. */
+  readonly firstCheckAt: Instant | null;
+  readonly incidents: readonly ShownIncident[];
+}
+
+@Injectable()
+export class ReportAvailability {
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+    private readonly votes: VotesStore,
+    private readonly history: HistoryStore,
+    private readonly windows: MaintenanceStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /**
+   * Reports the availability of a cluster's vote in a period, up to now.
+   * @throws `notFound`
+   */
+  async run({ scope }: Pick<Caller, 'scope'>, clusterId: string, period: Period): Promise<AvailabilityReport> {
+    const cluster = await this.clusters.find(this.database.read, scope, clusterId);
+    if (!cluster) throw notFound('cluster');
+    const { customerId, arbiterId } = cluster;
+    return this.of({ clusterId, customerId, arbiterId }, period);
+  }
+
+  /**
+   * The same from the stored history, even if the cluster was deleted.
+   * @param onStretch receives each stretch, oldest first, with the end of the reported time, for reports that split the period
+   */
+  async of(
+    cluster: ClusterWithHistory,
+    period: Period,
+    onStretch: (stretch: Stretch, until: Instant) => void = () => undefined,
+  ): Promise<AvailabilityReport> {
+    const session = this.database.read;
+    const { clusterId } = cluster;
+    const scope = onlyCustomer(cluster.customerId);
+    const now = this.clock.now();
+    const stored = await this.votes.findState(session, scope, clusterId);
+    const evidenceUntil = stored && (stored.freshUntil ?? stored.judgedAt);
+    const until = endOf(period, now, evidenceUntil);
+    const reported = { from: period.from, to: until };
+    const windows = await this.windows.over(session, cluster, reported);
+    const account = new AvailabilityTally({ period: reported, windows, mostIncidents: MAX_INCIDENTS });
+    let firstCheckAt: Instant | null = null;
+    const stretches = new Stretches((stretch) => {
+      if (stretch.from === null && stretch.to !== null && stretch.to > period.from) firstCheckAt = stretch.to;
+      account.add(stretch);
+      onStretch(stretch, until);
+    });
+    const yielder = new EventLoopYielder();
+    for await (const piece of this.history.changes(session, scope, clusterId, reported)) {
+      for (const change of piece) stretches.add(change);
+      await yielder.yieldIfDue();
+    }
+    stretches.end(evidenceUntil);
+    const { incidents, ...total } = account.total();
+    const changeIds = incidents.flatMap(({ changeId }) => changeId ?? []);
+    const findings = await this.history.findings(session, scope, changeIds);
+    return {
+      ...total,
+      clusterId,
+      period,
+      until,
+      firstCheckAt,
+      incidents: incidents.map((incident) => ({ ...incident, findings: findings.get(incident.changeId ?? '') ?? [] })),
+    };
+  }
+}
+
+/** If the views have just expired, the cluster is about to be judged again, so the report ends at that moment. */
+const endOf = ({ from, to }: Period, now: Instant, evidenceUntil: Instant | null): Instant => {
+  const isJustStale = evidenceUntil !== null && evidenceUntil < now && now - evidenceUntil <= JUDGING_MS;
+  return Math.max(from, Math.min(to, isJustStale ? evidenceUntil : now)) as Instant;
+};

@@ -1,0 +1,29 @@
+import { Body, Controller, Param, Post } from '@nestjs/common';
+import { TheAgent } from '../../platform/http/agent.ts';
+import { type Agent } from '../../kernel/agent.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
+import { RequiresAgent } from '../../platform/http/requires.ts';
+import { idParam } from '../../platform/http/schemas.ts';
+import { report, type Report } from './reports.schema.ts';
+import { TakeReport } from './accept-report.ts';
+
+@Controller('v1/clusters/:id/readings')
+export class ReportsController {
+  constructor(private readonly takeReport: TakeReport) {}
+
+  @Post()
+  @Operation(
+    'votes.report',
+    'Send the report of an agent',
+    'Only for the agents that an `install-agent` job puts on nodes.',
+  )
+  @RequiresAgent()
+  @Answers(204, 'The report is stored. A repeated report changes nothing.')
+  async take(
+    @TheAgent() agent: Agent,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Body({ schema: report }) body: Report,
+  ): Promise<void> {
+    await this.takeReport.run(agent, id, body);
+  }
+}

@@ -1,0 +1,182 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { QnetdClient } from '../../../corosync/tools/qnetd-tool.ts';
+import type { Arbiter, QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.ts';
+import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
+import type { Caller } from '../../../kernel/caller.ts';
+import { warning, type Finding } from '../../../kernel/finding.ts';
+import { notFound } from '../../../kernel/refusal.ts';
+import { EVERYTHING } from '../../../kernel/scope.ts';
+import type { Clock, Instant } from '../../../kernel/time.ts';
+import { CLOCK } from '../../../platform/clock/clock.ts';
+import { EventLoopYielder } from '../../../platform/clock/event-loop-yielder.ts';
+import { Database } from '../../../platform/database/database.ts';
+import { JudgeVotes } from '../../evaluate/evaluate-votes.ts';
+import {
+  isSafe,
+  notKnown,
+  restartImpactFrom,
+  restartVerdict,
+  whileOk,
+  type Impact,
+  type RestartImpact,
+  type RestartVerdict,
+} from '../../rules/restart-impact.ts';
+import { stateNow } from '../../rules/state-now.ts';
+import { InstanceViews, type InstanceView } from './instance-views.ts';
+import { RiskStore, type ServedCluster } from './risk.store.ts';
+
+/** The part of an arbiter that the caller may see. */
+interface VisibleArbiter {
+  readonly arbiter: Arbiter;
+  readonly instances: readonly QnetdInstance[];
+  readonly clusters: readonly ServedCluster[];
+  /** The caller may see everything on this arbiter. */
+  readonly isWhole: boolean;
+}
+
+/** One node's connection to qnetd, with the registered cluster of that name. */
+export interface ClientRow {
+  readonly instanceId: string;
+  readonly clusterName: string;
+  readonly cluster: ServedCluster | null;
+  readonly client: QnetdClient;
+}
+
+export interface ListedClients extends Pick<VisibleArbiter, 'isWhole'> {
+  readonly views: readonly InstanceView[];
+  readonly clients: readonly ClientRow[];
+}
+
+export interface ClusterImpact extends RestartImpact {
+  /** Null for a connected cluster that is not registered. */
+  readonly clusterId: string | null;
+  readonly customerId: string | null;
+  readonly name: string;
+}
+
+export interface InstanceImpact {
+  readonly instance: QnetdInstance;
+  readonly safe: boolean;
+  readonly clusters: readonly ClusterImpact[];
+  /** Why the list of connected clusters may be incomplete. */
+  readonly findings: readonly Finding[];
+}
+
+export interface ArbiterImpact {
+  readonly arbiterId: string;
+  readonly at: Instant;
+  readonly safe: boolean;
+  readonly verdict: RestartVerdict;
+  readonly instances: readonly InstanceImpact[];
+}
+
+/**
+ * Who depends on an arbiter. Customers see only the instances that serve them, and only their own clusters there.
+ * Every method throws `notFound` for an arbiter that does not exist or does not serve the caller.
+ */
+@Injectable()
+export class ArbiterRisk {
+  private readonly yielder = new EventLoopYielder();
+
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly clusters: ClustersStore,
+    private readonly risk: RiskStore,
+    private readonly views: InstanceViews,
+    private readonly judge: JudgeVotes,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** The clients that were connected when qnetd was last read. */
+  async clients(caller: Caller, arbiterId: string): Promise<ListedClients> {
+    const { instances, clusters, isWhole } = await this.find(caller, arbiterId);
+    const views = await Promise.all(instances.map((instance) => this.views.ofInstance(instance)));
+    const clients = views.flatMap((view) => rowsOf(view, clusters));
+    return { views, isWhole, clients: clients.filter(({ cluster }) => isWhole || cluster !== null) };
+  }
+
+  /** Which clusters would lose quorum if the arbiter's qnetd stopped now. */
+  async restartImpact(caller: Caller, arbiterId: string): Promise<ArbiterImpact> {
+    const arbiter = await this.find(caller, arbiterId);
+    const instances: InstanceImpact[] = [];
+    for (const instance of arbiter.instances)
+      instances.push(await this.impactOfInstance(arbiter, await this.views.ofInstance(instance)));
+    const safe = instances.every((instance) => instance.safe);
+    const verdict = restartVerdict(
+      safe,
+      instances.flatMap(({ clusters }) => clusters),
+    );
+    return { arbiterId, at: this.clock.now(), safe, verdict, instances };
+  }
+
+  private async find({ scope }: Caller, arbiterId: string): Promise<VisibleArbiter> {
+    const session = this.database.read;
+    const arbiter = await this.arbiters.find(session, EVERYTHING, arbiterId);
+    const clusters = arbiter ? await this.risk.servedBy(session, scope, arbiterId) : [];
+    const isWhole = scope.kind === 'all';
+    if (!arbiter || (!isWhole && clusters.length === 0)) throw notFound('arbiter');
+    const serving = new Set(clusters.map(({ instanceId }) => instanceId));
+    const instances = await this.arbiters.instancesOf(session, EVERYTHING, arbiterId);
+    return { arbiter, clusters, isWhole, instances: instances.filter(({ id }) => isWhole || serving.has(id)) };
+  }
+
+  private async impactOfInstance(
+    { arbiter, clusters, isWhole }: VisibleArbiter,
+    seen: InstanceView,
+  ): Promise<InstanceImpact> {
+    await this.yielder.yieldIfDue();
+    const { instance } = seen;
+    const own = clusters.filter(({ instanceId }) => instanceId === instance.id);
+    const impacts = unwatchedOn(seen, own).filter(({ clusterId }) => isWhole || clusterId !== null);
+    for (const cluster of own.filter(isWatched)) {
+      const { id: clusterId, customerId, name } = cluster;
+      impacts.push({ clusterId, customerId, name, ...(await this.impactOn(cluster)) });
+    }
+    const isListKnown = seen.isFresh && seen.view?.reading.kind === 'known';
+    const findings = isWhole && instance.state === 'prepared' && !isListKnown ? [listUnknown(arbiter.name)] : [];
+    return { instance, clusters: impacts, findings, safe: isSafe(impacts) && findings.length === 0 };
+  }
+
+  /** For a healthy cluster the stored state is enough; any other is judged from its newest views. */
+  private async impactOn({ id, name, vote }: ServedCluster): Promise<RestartImpact> {
+    if (stateNow(vote, this.clock.now()) === 'ok') return whileOk(name);
+    await this.yielder.yieldIfDue();
+    const cluster = await this.clusters.find(this.database.read, EVERYTHING, id);
+    return cluster ? restartImpactFrom((await this.judge.judge(cluster)).evidence) : unknownImpact(name);
+  }
+}
+
+const rowsOf = ({ instance, view }: InstanceView, clusters: readonly ServedCluster[]): ClientRow[] => {
+  if (view?.reading.kind !== 'known') return [];
+  const own = clusters.filter(({ instanceId }) => instanceId === instance.id);
+  const byName = new Map(own.map((cluster) => [cluster.name, cluster]));
+  return view.reading.value.flatMap(({ name: clusterName, clients }) => {
+    const cluster = byName.get(clusterName) ?? null;
+    return clients.map((client) => ({ instanceId: instance.id, clusterName, client, cluster }));
+  });
+};
+
+const unknownImpact = (name: string): RestartImpact => notKnown(name, 'none of its nodes was read recently.');
+
+const isWatched = ({ state }: ServedCluster): boolean => state === 'onboarded';
+
+/**
+ * Connected clusters whose nodes are not watched: they are not registered here or not onboarded, for example because the onboarding is
+ * still running or the device was set up by hand. All that is known is that they rely on qnetd.
+ */
+const unwatchedOn = ({ view }: InstanceView, own: readonly ServedCluster[]): ClusterImpact[] => {
+  if (view?.reading.kind !== 'known') return [];
+  const byName = new Map(own.map((cluster) => [cluster.name, cluster]));
+  return view.reading.value.flatMap(({ name }) => {
+    const cluster = byName.get(name);
+    if (cluster && isWatched(cluster)) return [];
+    return [{ clusterId: cluster?.id ?? null, customerId: cluster?.customerId ?? null, name, ...unknownImpact(name) }];
+  });
+};
+
+const listUnknown = (arbiterName: string): Finding => warning('connected_clusters_unknown', arbiterName);
+
+export const withImpact = ({ clusters }: InstanceImpact, impact: Impact): ClusterImpact[] =>
+  clusters.filter((cluster) => cluster.impact === impact);

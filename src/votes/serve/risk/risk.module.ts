@@ -1,0 +1,17 @@
+import { Module } from '@nestjs/common';
+import { ArbitersModule } from '../../../inventory/arbiters/arbiters.module.ts';
+import { ClustersModule } from '../../../inventory/clusters/clusters.module.ts';
+import { VotesModule } from '../../votes.module.ts';
+import { AnswerWhatIf } from './answer-what-if.ts';
+import { ArbiterRiskController } from './arbiter-risk.controller.ts';
+import { ArbiterRisk } from './arbiter-risk.ts';
+import { InstanceViews } from './instance-views.ts';
+import { RiskStore } from './risk.store.ts';
+import { WhatIfController } from './what-if.controller.ts';
+
+@Module({
+  imports: [ArbitersModule, ClustersModule, VotesModule],
+  controllers: [WhatIfController, ArbiterRiskController],
+  providers: [RiskStore, InstanceViews, AnswerWhatIf, ArbiterRisk],
+})
+export class RiskModule {}

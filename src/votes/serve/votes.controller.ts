@@ -1,0 +1,74 @@
+import { Controller, Get, Param, Query } from '@nestjs/common';
+import type { z } from 'zod';
+import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
+import { withIsoTimes } from '../../kernel/iso-times.ts';
+import { parseInstant } from '../../kernel/time.ts';
+import { Database } from '../../platform/database/database.ts';
+import { mapPage } from '../../platform/database/page.ts';
+import { Answers, Operation } from '../../platform/http/answers.ts';
+import { TheCaller } from '../../platform/http/caller.ts';
+import { type Caller } from '../../kernel/caller.ts';
+import { pageRequest, presentPage } from '../../platform/http/paging.ts';
+import { notFound } from '../../kernel/refusal.ts';
+import { Requires } from '../../platform/http/requires.ts';
+import { idParam } from '../../platform/http/schemas.ts';
+import { OutagesStore } from '../store/outages/outages.store.ts';
+import { historyQuery, historySchema, outageQuery, outagesSchema, presentTransition } from './votes.schema.ts';
+import { VotesStore } from '../store/votes.store.ts';
+
+@Controller('v1/clusters/:id')
+export class VotesController {
+  constructor(
+    private readonly database: Database,
+    private readonly clusters: ClustersStore,
+    private readonly votes: VotesStore,
+    private readonly outages: OutagesStore,
+  ) {}
+
+  @Get('vote-history')
+  @Operation(
+    'votes.history',
+    'List the changes of a vote',
+    'Time in which the service was not watching appears as `unknown`.',
+  )
+  @Requires('read')
+  @Answers(200, 'The changes of the vote state with their reasons, newest first.', historySchema)
+  async history(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Query({ schema: historyQuery }) query: z.output<typeof historyQuery>,
+  ) {
+    await this.demand(caller, id);
+    const period = { from: instantOf(query.from), to: instantOf(query.to) };
+    const page = await this.votes.transitions(this.database.read, caller.scope, id, period, pageRequest(query));
+    return presentPage(mapPage(page, presentTransition));
+  }
+
+  @Get('outages')
+  @Operation('votes.outages', 'List when nodes were down', 'A node that Umpire merely cannot reach is not down.')
+  @Requires('read')
+  @Answers(200, 'The times in which a node was out of the cluster, newest first.', outagesSchema)
+  async outagesOf(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Query({ schema: outageQuery }) query: z.output<typeof outageQuery>,
+  ) {
+    await this.demand(caller, id);
+    const page = await this.outages.page(
+      this.database.read,
+      caller.scope,
+      id,
+      instantOf(query.from),
+      pageRequest(query),
+    );
+    return presentPage(mapPage(page, (outage) => withIsoTimes(outage, 'from', 'to')));
+  }
+
+  private async demand({ scope }: Caller, id: string): Promise<ClusterWithNodes> {
+    const cluster = await this.clusters.find(this.database.read, scope, id);
+    if (!cluster) throw notFound('cluster');
+    return cluster;
+  }
+}
+
+const instantOf = (text: string | undefined) => (text === undefined ? undefined : (parseInstant(text) ?? undefined));

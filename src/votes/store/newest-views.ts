@@ -1,0 +1,129 @@
+import { Injectable } from '@nestjs/common';
+import type { InstanceSight } from '../rules/instance-state.ts';
+import { instant } from '../../kernel/time.ts';
+import { Database } from '../../platform/database/database.ts';
+import { NewestView, type AnySight, type StoredReading } from './newest-view.ts';
+import { instanceSight, nodeSight, rawOf, type NodeSight, type RawReading } from './raw-reading.ts';
+import {
+  keyOf,
+  nodeSource,
+  type InstanceSource,
+  type NewReading,
+  type NodeAtAddress,
+  type NodeSource,
+  type Source,
+} from './source.ts';
+import { SharedTimes } from './shared-times/shared-times.ts';
+import { VotesStore } from './votes.store.ts';
+
+type AnyView = NewestView<AnySight>;
+
+export const sightOf = (source: Source, raw: RawReading): AnySight =>
+  source.kind === 'arbiter' ? instanceSight(raw) : nodeSight(raw, source.address);
+
+const viewOf = (source: Source, stored: StoredReading, sight: AnySight, before?: AnySight): AnyView =>
+  source.kind === 'arbiter'
+    ? NewestView.ofArbiter(stored, sight as InstanceSight, before as InstanceSight | undefined)
+    : NewestView.ofNode(stored, sight as NodeSight);
+
+const addressesIn = (sight: AnySight | undefined): readonly string[] =>
+  sight && 'addresses' in sight ? (sight.addresses ?? []) : [];
+
+/** A node that does not answer keeps its last known addresses, because its device may still be connected from one of them. */
+const withLastAddresses = (before: AnySight | undefined, sight: AnySight): AnySight => {
+  const addresses = addressesIn(before);
+  return 'unreachable' in sight && addresses.length > 0 ? { ...sight, addresses } : sight;
+};
+
+/**
+ * Caches the newest view of each source, so that each is parsed only once. The database is authoritative: a view that is not cached is
+ * loaded from it, and when several processes share a database, it decides which view is the newest.
+ */
+@Injectable()
+export class NewestViews {
+  /** null: the source has never been read. */
+  private readonly views = new Map<string, AnyView | null>();
+  /** Sources whose newest view is not stored yet, so the database only has an older one. */
+  private readonly unstored = new Set<string>();
+
+  constructor(
+    private readonly database: Database,
+    private readonly votes: VotesStore,
+    private readonly times: SharedTimes,
+  ) {}
+
+  /** @returns null if the source has never been read */
+  async of(source: InstanceSource): Promise<NewestView<InstanceSight> | null>;
+  async of(source: NodeSource): Promise<NewestView<NodeSight> | null>;
+  async of(source: Source): Promise<AnyView | null>;
+  async of(source: Source): Promise<AnyView | null> {
+    const key = keyOf(source);
+    const known = this.views.get(key);
+    if (known !== undefined && (!this.database.isShared || this.unstored.has(key))) return known;
+    return this.load(source, known ?? null);
+  }
+
+  /** The last known addresses of a node. They rarely change, so the cache is good enough even if other processes read the node too. */
+  async addressesOf(node: NodeAtAddress): Promise<readonly string[]> {
+    const source = nodeSource(node);
+    return addressesIn((this.views.get(keyOf(source)) ?? (await this.of(source)))?.sight);
+  }
+
+  /** Caches a view whose content has changed. */
+  put(source: Source, stored: StoredReading, sight: AnySight): AnyView {
+    const key = keyOf(source);
+    const before = this.views.get(key)?.sight;
+    const view = viewOf(source, stored, withLastAddresses(before, sight), before);
+    this.views.set(key, view);
+    this.unstored.add(key);
+    return view;
+  }
+
+  /** Caches a later reading with unchanged content. */
+  putAgain({ source, at, askedAt }: NewReading, view: AnyView): void {
+    this.views.set(keyOf(source), view.confirmedAt(at, askedAt));
+    this.unstored.add(keyOf(source));
+  }
+
+  /** Call this once the view is stored. */
+  stored(source: Source): void {
+    this.unstored.delete(keyOf(source));
+  }
+
+  /** Call this if the view could not be stored; the next access loads the stored one. */
+  forget(source: Source): void {
+    this.views.delete(keyOf(source));
+    this.unstored.delete(keyOf(source));
+  }
+
+  /** Drops the reports of agents that were removed. */
+  forgetReports(nodeIds: readonly string[]): void {
+    for (const nodeId of nodeIds) this.views.delete(`push ${nodeId}`);
+  }
+
+  private async load(source: Source, known: AnyView | null): Promise<AnyView | null> {
+    const session = this.database.read;
+    const head = await this.votes.newestOf(session, source);
+    if (!head) return this.keep(source, null, known);
+    const lastAt = instant(Math.max(head.lastAt, this.times.lastAtOf(head.id) ?? 0));
+    if (known?.readingId === head.id && known.lastAt === lastAt) return this.keep(source, known, known);
+    if (known?.readingId === head.id) return this.keep(source, known.confirmedAt(lastAt), known);
+    const sight = sightOf(source, rawOf(await this.votes.rawOf(session, head.id)));
+    const before = source.kind === 'node' && 'unreachable' in sight ? await this.lastAnswerOf(source) : undefined;
+    const stored = { readingId: head.id, digest: head.digest, firstAt: head.at, lastAt };
+    return this.keep(source, viewOf(source, stored, withLastAddresses(before, sight)), known);
+  }
+
+  private async lastAnswerOf(source: NodeSource): Promise<AnySight | undefined> {
+    const raw = await this.votes.lastAnswerOf(this.database.read, source);
+    return raw === null ? undefined : sightOf(source, rawOf(raw));
+  }
+
+  /** @param before the cached view when the query began; a view that arrived since then is newer than the row */
+  private keep(source: Source, view: AnyView | null, before: AnyView | null): AnyView | null {
+    const meanwhile = this.views.get(keyOf(source));
+    if (meanwhile && meanwhile !== before && meanwhile.lastAt > (view?.lastAt ?? 0)) return meanwhile;
+    this.views.set(keyOf(source), view);
+    return view;
+  }
+}

@@ -1,0 +1,116 @@
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { lastAttemptIn } from '../../corosync/tools/device-attempt.ts';
+import { holdIn } from '../../corosync/tools/device-hold.ts';
+import { hasDeviceModel } from '../../corosync/tools/device-model.ts';
+import { qdeviceTool } from '../../corosync/tools/qdevice-tool.ts';
+import { qnetdListTool, qnetdStatusTool } from '../../corosync/tools/qnetd-tool.ts';
+import { quorumtool } from '../../corosync/tools/quorumtool.ts';
+import { withoutTimestamps } from '../../corosync/tools/timestamps.ts';
+import { versionExitIn } from '../../corosync/tools/version-exit.ts';
+import type { ToolOutput } from '../../kernel/tool-output.ts';
+import { forcedVotesOf } from '../../corosync/facts/forced-votes.ts';
+import { haPauseIn } from '../../corosync/facts/ha-pause.ts';
+import { routerGuestsOf } from '../../corosync/facts/guests.ts';
+import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
+import { answer, section } from '../../corosync/facts/sections.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import type { InstanceSight } from '../rules/instance-state.ts';
+import type { NodeView } from '../rules/views.ts';
+import { SECOND_MS } from '../../kernel/time.ts';
+import { sha256 } from '../../platform/crypto/digest.ts';
+
+/** The unparsed output of each tool by section, or why there is none. It is stored as JSON and can be parsed again by newer parsers. */
+export type RawReading =
+  | { readonly tools: Readonly<Record<string, ToolOutput>>; readonly report?: ReportMark }
+  | { readonly unreachable: Finding };
+
+/** What an agent adds to its report. */
+export interface ReportMark {
+  readonly sequence: number;
+  /** The node's clock when it sent the report minus the service's clock when the report arrived. */
+  readonly clockOffsetMs: number;
+}
+
+/** A new row is stored when the clock difference exceeds this, and again each time it doubles. */
+const CLOCK_STEP_MS = 30 * SECOND_MS;
+
+/**
+ * The rough size of a clock difference, on a logarithmic scale. A delayed report looks like a slow clock: on a linear scale an overloaded
+ * service would see a change in every report and fall further behind.
+ */
+const clockSteps = (offsetMs: number): number =>
+  Math.sign(offsetMs) * Math.max(0, Math.floor(Math.log2(Math.abs(offsetMs) / CLOCK_STEP_MS)) + 1);
+
+/** The result of reading a node, without the node's identity and the time. */
+export type NodeSight =
+  | Omit<Extract<NodeView, { readonly quorum: unknown }>, 'id' | 'address' | 'at' | 'source'>
+  | Omit<Extract<NodeView, { readonly unreachable: unknown }>, 'id' | 'address' | 'at' | 'source'>;
+
+/** The output of a qnetd with 2,000 clusters is 1.7 MB, and is stored each time one of them changes. Deflated, it takes a sixteenth. */
+const DEFLATED_FROM = 64 * 1024;
+/** JSON never begins like this. */
+const DEFLATED = 'deflated:';
+
+/** The form in which a reading is stored. */
+export const textOf = (raw: RawReading): string => {
+  const text = JSON.stringify(raw);
+  return text.length < DEFLATED_FROM ? text : DEFLATED + deflateRawSync(text, { level: 1 }).toString('base64');
+};
+
+export const rawOf = (text: string): RawReading => {
+  const isDeflated = text.startsWith(DEFLATED);
+  const json = isDeflated ? inflateRawSync(Buffer.from(text.slice(DEFLATED.length), 'base64')).toString() : text;
+  return JSON.parse(json) as RawReading;
+};
+
+/** Readings have the same digest if they differ only in the times that the tools print and in small clock differences. */
+export const digestOf = (raw: RawReading): string => {
+  if ('unreachable' in raw) return sha256(JSON.stringify(raw.unreachable));
+  const parts = Object.entries(raw.tools).map(([name, { exitCode, stdout, stderr }]) => {
+    const text = withoutTimestamps(stdout);
+    return `${name} ${exitCode} ${text.length} ${stderr.length}\n${text}${stderr}`;
+  });
+  return sha256([...parts, `clock ${clockSteps(raw.report?.clockOffsetMs ?? 0)}`].join(''));
+};
+
+/** @param subject the node's address, for findings */
+export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
+  if ('unreachable' in raw) return { unreachable: raw.unreachable };
+  const sections = new Map(Object.entries(raw.tools));
+  const addresses = answer(sections, 'ownAddresses')?.split(/\s+/) ?? [];
+  const isConfigured = hasDeviceModel(section(sections, 'deviceModel'));
+  const hold = holdIn(section(sections, 'hold'));
+  const haPause = haPauseIn(sections);
+  const versionExit = versionExitIn(section(sections, 'versionExit'));
+  const lastAttempt = lastAttemptIn(section(sections, 'rejected'));
+  const quorum = quorumtool.parse(section(sections, 'quorum'), subject);
+  const forcedVotes = forcedVotesOf(sections, quorum);
+  const routers = routerGuestsOf(sections) ?? [];
+  return {
+    quorum,
+    device: qdeviceTool.parse(section(sections, 'device'), subject),
+    ...(isConfigured === null ? {} : { deviceIsConfigured: isConfigured }),
+    ...(hold === null ? {} : { hold }),
+    ...(forcedVotes ? { forcedVotes } : {}),
+    ...(versionExit ? { versionExit } : {}),
+    ...(isPveClusterStopped(sections) ? { isPveClusterStopped: true } : {}),
+    ...(haPause ? { haPause } : {}),
+    ...(lastAttempt ? { lastAttempt } : {}),
+    ...(routers.length > 0 ? { routers } : {}),
+    ...(addresses.length > 0 ? { addresses } : {}),
+    ...(raw.report ? { clockOffsetMs: raw.report.clockOffsetMs } : {}),
+  };
+};
+
+const ARBITER = 'arbiter';
+
+export const instanceSight = (raw: RawReading): InstanceSight => {
+  if ('unreachable' in raw)
+    return { reading: { kind: 'unknown', finding: raw.unreachable }, unreachable: raw.unreachable };
+  const sections = new Map(Object.entries(raw.tools));
+  return {
+    reading: qnetdListTool.parse(section(sections, 'clients'), ARBITER),
+    status: qnetdStatusTool.parse(section(sections, 'status'), ARBITER),
+    ...(sections.has('outdated') ? { isOutdated: true } : {}),
+  };
+};

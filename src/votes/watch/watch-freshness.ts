@@ -1,0 +1,80 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { Loops } from '../../platform/clock/loops.ts';
+import { Database } from '../../platform/database/database.ts';
+import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
+import { ExtendStates, type ExtendedState } from '../store/extend-states.ts';
+import { FreshnessStore } from '../store/freshness.store.ts';
+import { JudgedClusters } from '../evaluate/evaluated-clusters.ts';
+import { JudgeVotes } from '../evaluate/evaluate-votes.ts';
+import { KeepReadings } from '../evaluate/process-readings.ts';
+import { ReportPace } from '../evaluate/report-pace.ts';
+import { SharedTimes } from '../store/shared-times/shared-times.ts';
+import { Watchers } from '../store/watchers/watchers.ts';
+
+/** Clusters per batch. */
+const BATCH = 200;
+
+/**
+ * Handles clusters whose views have expired, because silence changes a state too. If newer views with the same content have arrived
+ * since, only the time of the next check moves on.
+ */
+@Injectable()
+export class WatchFreshness {
+  constructor(
+    private readonly database: Database,
+    private readonly freshness: FreshnessStore,
+    private readonly judged: JudgedClusters,
+    private readonly judge: JudgeVotes,
+    private readonly readings: KeepReadings,
+    private readonly pace: ReportPace,
+    private readonly times: SharedTimes,
+    private readonly extend: ExtendStates,
+    @Inject(Watchers) private readonly watchers: Pick<Watchers, 'processId'>,
+    @Inject(CLOCK) private readonly clock: Clock,
+    loops: Loops,
+  ) {
+    loops.add('expire-views', () => this.run());
+  }
+
+  /** Handles every cluster that is due. */
+  private async run(): Promise<void> {
+    await this.readings.rejudge(this.pace.due());
+    for (let isMore = true; isMore;) {
+      const expiring = this.times.expiringStates();
+      while (expiring.length > 0) await this.handle(expiring.splice(0, BATCH));
+      await this.times.run();
+      const stale = await this.freshness.staleClusters(
+        this.database.read,
+        this.clock.now(),
+        BATCH,
+        this.watchers.processId,
+      );
+      await this.handle(stale);
+      isMore = stale.length === BATCH;
+    }
+  }
+
+  /** If other processes store readings too, only a new judgement shows that nothing has changed. */
+  private async handle(clusterIds: readonly string[]): Promise<void> {
+    if (this.database.isShared || clusterIds.length === 0) return this.readings.rejudge(clusterIds);
+    await this.readings.rejudge(await this.times.exclusively(() => this.extendIfFresh(clusterIds)));
+  }
+
+  /** @returns the others */
+  private async extendIfFresh(clusterIds: readonly string[]): Promise<string[]> {
+    const stillFresh: ExtendedState[] = [];
+    const expired: string[] = [];
+    const yielder = new EventLoopYielder();
+    for (const clusterId of clusterIds) {
+      await yielder.yieldIfDue();
+      const sources = this.judged.sourcesOf(clusterId);
+      const freshUntil = sources && (await this.judge.stillFreshUntil(sources));
+      if (freshUntil === null) expired.push(clusterId);
+      else stillFresh.push({ clusterId, freshUntil, isWatchedHere: true });
+    }
+    if (stillFresh.length > 0) await this.database.write((tx) => this.extend.run(tx, stillFresh));
+    return expired;
+  }
+}

@@ -1,0 +1,31 @@
+import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
+import { Loops } from '../../platform/clock/loops.ts';
+import type { Repeat } from '../../platform/clock/repeat.ts';
+import { JudgedClusters } from '../evaluate/evaluated-clusters.ts';
+import { WatchVotes } from './watch-votes.ts';
+
+/** Starts the extra checks of nodes that no reading of their arbiter has started. */
+@Injectable()
+export class WatchOverdue implements OnApplicationBootstrap, BeforeApplicationShutdown {
+  private readonly repeat: Repeat;
+
+  constructor(
+    private readonly judged: JudgedClusters,
+    private readonly watch: WatchVotes,
+    loops: Loops,
+  ) {
+    this.repeat = loops.add('start-overdue-checks', () => this.run());
+  }
+
+  onApplicationBootstrap(): void {
+    this.repeat.start();
+  }
+
+  beforeApplicationShutdown(): Promise<void> {
+    return this.repeat.stop();
+  }
+
+  private async run(): Promise<void> {
+    await Promise.all(this.judged.claimOverdueChecks().map((clusterId) => this.watch.nodesNow(clusterId)));
+  }
+}

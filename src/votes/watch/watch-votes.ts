@@ -1,0 +1,147 @@
+import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
+import { Loops } from '../../platform/clock/loops.ts';
+import { Database } from '../../platform/database/database.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import { LocalQueue } from '../../platform/queue/local-queue.ts';
+import type { WorkContext, WorkOutcome } from '../../platform/queue/queue.ts';
+import { WatchFirewalls } from './watch-firewalls.ts';
+import { MeasureLines } from './measure-lines.ts';
+import { ReadVotes } from '../read/read-votes.ts';
+import { ReadingSessions } from '../read/reading-sessions.ts';
+import { UnreachableHosts } from './unreachable-hosts.ts';
+import { VotesStore } from '../store/votes.store.ts';
+import { WatchRegistered } from './watch-registered.ts';
+import { Watchers } from '../store/watchers/watchers.ts';
+
+const LOOK_AT_ARBITER = 'look-at-arbiter';
+const LOOK_AT_NODES = 'look-at-nodes';
+const SCHEDULE = 'schedule-checks';
+
+/**
+ * Reading a host is mostly waiting, and one that drops packets takes ten seconds. The limits are high enough that healthy hosts never
+ * queue behind such hosts. The queue spreads the readings over their period, so that few begin together.
+ */
+const ARBITERS_AT_ONCE = 200;
+const NODES_AT_ONCE = 500;
+
+/**
+ * Regularly reads the arbiters that this process watches, with their prepared instances (by default every 5 s), and the nodes of their
+ * onboarded clusters (every 60 s).
+ */
+@Injectable()
+export class WatchVotes implements OnModuleInit {
+  private readonly unreachable = new UnreachableHosts();
+
+  constructor(
+    private readonly database: Database,
+    private readonly arbiters: ArbitersStore,
+    private readonly clusters: ClustersStore,
+    private readonly sessions: ReadingSessions,
+    private readonly votes: ReadVotes,
+    private readonly states: VotesStore,
+    private readonly registered: WatchRegistered,
+    private readonly firewalls: WatchFirewalls,
+    private readonly lines: MeasureLines,
+    private readonly queue: LocalQueue,
+    private readonly watchers: Watchers,
+    private readonly loops: Loops,
+  ) {}
+
+  onModuleInit(): void {
+    this.queue.register({
+      name: LOOK_AT_ARBITER,
+      concurrency: ARBITERS_AT_ONCE,
+      process: (id) => this.readArbiter(id),
+    });
+    this.queue.register({
+      name: LOOK_AT_NODES,
+      concurrency: NODES_AT_ONCE,
+      process: (id, context) => this.readNodes(id, context),
+    });
+    this.queue.register({ name: SCHEDULE, concurrency: 1, process: () => this.schedule().then(() => 'done') });
+    this.watchers.listen((arbiterIds) => void this.takeOver(arbiterIds));
+  }
+
+  /** Adapts the schedules of this process to the registered arbiters and clusters. Runs at boot and every minute. */
+  async schedule(): Promise<void> {
+    await Promise.all([this.sessions.closeIdle(), this.firewalls.closeIdle(), this.watchers.refresh()]);
+    await this.registered.schedule();
+    const instances = await this.arbiters.preparedInstances(this.database.read);
+    const serving = new Set(instances.map(({ arbiterId }) => arbiterId));
+    for (const { id } of await this.arbiters.all(this.database.read)) {
+      if (!this.watchers.owns(id)) continue;
+      if (serving.has(id)) await this.loops.schedule(LOOK_AT_ARBITER, this.queue, id);
+      for (const clusterId of await this.clusters.idsAt(this.database.read, EVERYTHING, id, 'onboarded'))
+        await this.loops.schedule(LOOK_AT_NODES, this.queue, clusterId);
+    }
+  }
+
+  /** Adapts the schedules of all processes, after something has changed what is to be watched. */
+  async scheduleEverywhere(): Promise<void> {
+    await this.schedule();
+    await this.watchers.requestOfOthers(SCHEDULE, 'all');
+  }
+
+  /** The last view of an arbiter may be about to expire. Those of its nodes outlast a missed check. */
+  private async takeOver(arbiterIds: readonly string[]): Promise<void> {
+    for (const id of arbiterIds) await this.loops.runEarly(LOOK_AT_ARBITER, this.queue, id);
+    await this.queue.wake(SCHEDULE, 'all');
+  }
+
+  /** Reads one cluster soon, both its arbiter and its nodes. */
+  async soon(clusterId: string): Promise<void> {
+    const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
+    if (cluster?.state !== 'onboarded') return;
+    await this.loops.followUp('read-after-job', this.sessions.signal, async () => {
+      await this.nodesNow(clusterId);
+      await this.arbiterNow(cluster.arbiterId);
+    });
+  }
+
+  async arbiterNow(arbiterId: string): Promise<void> {
+    await this.watchers.request({ arbiterId, name: LOOK_AT_ARBITER, subjectId: arbiterId });
+  }
+
+  /** Reads the nodes of one cluster now, to confirm what an agent or the arbiter reported. */
+  async nodesNow(clusterId: string): Promise<void> {
+    const arbiterId = await this.clusters.arbiterIdOf(this.database.read, EVERYTHING, clusterId);
+    if (arbiterId !== null) await this.watchers.request({ arbiterId, name: LOOK_AT_NODES, subjectId: clusterId });
+  }
+
+  private async readArbiter(arbiterId: string): Promise<WorkOutcome> {
+    const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
+    const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiterId);
+    const prepared = instances.filter(({ state }) => state === 'prepared');
+    if (!arbiter || prepared.length === 0 || !this.watchers.owns(arbiterId)) {
+      this.lines.forget(arbiterId);
+      await this.queue.cancel(LOOK_AT_ARBITER, arbiterId);
+      return 'done';
+    }
+    const unsettled = await this.votes.ofInstances(prepared, this.sessions.to(arbiter));
+    // The views of the nodes should be as recent as the change that the arbiter shows.
+    for (const clusterId of unsettled) await this.nodesNow(clusterId);
+    await this.lines.runIfDue(arbiter, prepared);
+    return 'done';
+  }
+
+  private async readNodes(clusterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
+    const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
+    if (cluster?.state !== 'onboarded' || !this.watchers.owns(cluster.arbiterId)) {
+      await this.queue.cancel(LOOK_AT_NODES, clusterId);
+      return 'done';
+    }
+    const nodes = cluster.nodes.filter((node) => !beat || this.unreachable.isDue(node.id));
+    const answering = await this.votes.ofNodes(cluster, nodes);
+    for (const node of nodes) this.unreachable.record(node.id, answering.includes(node));
+    if ((await this.states.awaitingSecondReading(this.database.read, [clusterId])).length > 0) {
+      await this.arbiterNow(cluster.arbiterId);
+      // Waiting for a node that did not answer would only delay the alert about a split brain.
+      await this.votes.ofNodes(cluster, answering);
+    }
+    await this.sessions.release(nodes);
+    await this.firewalls.traceIfNeeded(cluster);
+    return 'done';
+  }
+}
