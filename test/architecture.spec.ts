@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { houseFile, pathsIn, ROOT, theHouse } from './architecture/house.ts';
 import { JOB_RULES } from './architecture/job-rules.ts';
+import { VOTE_RULES } from './architecture/vote-rules.ts';
 import { HOUSE_RULES, LET_OFF } from './architecture/rules.ts';
 
 const house = theHouse();
-const RULES = [...HOUSE_RULES, ...JOB_RULES];
+const RULES = [...HOUSE_RULES, ...JOB_RULES, ...VOTE_RULES];
 
 describe('the source tree', () => {
   it('is read completely, and every internal import resolves', () => {

@@ -14,7 +14,7 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Transaction } from '../platform/database/database.ts';
-import { KeepStates } from '../votes/evaluate/store-states.ts';
+import { StoreStates } from '../votes/evaluate/store-states.ts';
 import { deviceFor } from '../votes/rules/arithmetic.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';
 import { AdoptDependencies } from './adopt-dependencies.ts';
@@ -34,7 +34,7 @@ export class AdoptCluster {
     private readonly store: CertificatesStore,
     private readonly certificates: AdoptCertificates,
     private readonly dependencies: AdoptDependencies,
-    private readonly votes: KeepStates,
+    private readonly votes: StoreStates,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
-import { JudgeVotes } from '../votes/evaluate/evaluate-votes.ts';
+import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
 import { evaluateLines } from '../votes/rules/lines/line.ts';
 import type { VoteState } from '../votes/rules/vote-state.ts';
 import { presentVote } from '../votes/serve/votes.schema.ts';
@@ -19,18 +19,18 @@ export class DiagnoseVote {
   constructor(
     private readonly database: Database,
     private readonly votes: VotesStore,
-    private readonly judge: JudgeVotes,
+    private readonly evaluate: EvaluateVotes,
     private readonly watch: WatchRegistered,
     private readonly assess: Assess,
   ) {}
 
   async of(scope: Scope, cluster: ClusterWithNodes) {
     if (cluster.state !== 'onboarded') {
-      const found = await this.judge.stateOf(cluster, await this.watch.onRequest(cluster));
+      const found = await this.evaluate.stateOf(cluster, await this.watch.onRequest(cluster));
       const diagnosis = concernsAnyCluster(found.findings) ? await this.diagnose(cluster, found, scope) : null;
       return { ...presentVote(found, null), lines: [], diagnosis };
     }
-    const { vote } = await this.judge.judge(cluster);
+    const { vote } = await this.evaluate.run(cluster);
     const known = await this.votes.findState(this.database.read, scope, cluster.id);
     // Views may have expired since the last judgement, so the state may differ from the stored one.
     const since = known?.state === vote.state ? known.since : null;

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
-import { JudgeVotes } from '../votes/evaluate/evaluate-votes.ts';
+import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
 import { NewestViews } from '../votes/store/newest-views.ts';
 
 /** Which nodes are connected, according to the arbiter's last view. */
@@ -10,7 +10,7 @@ import { NewestViews } from '../votes/store/newest-views.ts';
 export class ConnectedNodes {
   constructor(
     private readonly views: NewestViews,
-    private readonly judge: JudgeVotes,
+    private readonly judge: EvaluateVotes,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -19,7 +19,7 @@ export class ConnectedNodes {
     const source = { kind: 'arbiter', instanceId, arbiterId } as const;
     const newest = await this.views.of(source);
     const isFresh = newest !== null && this.judge.isFresh(source, newest.lastAt, this.clock.now());
-    const clusters = isFresh && newest.sight.reading.kind === 'known' ? newest.sight.reading.value : null;
+    const clusters = isFresh && newest.content.reading.kind === 'known' ? newest.content.reading.value : null;
     if (clusters === null) return new Map(nodes.map(({ id }) => [id, null]));
     const clients = clusters.find((cluster) => cluster.name === name)?.clients ?? [];
     const connected = new Set<number>(clients.map(({ nodeId }) => nodeId));

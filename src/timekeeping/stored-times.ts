@@ -39,9 +39,9 @@ const PENDING = 'due_at IS NOT NULL';
 const IN_OPEN_CAMPAIGN = 'campaign_id IN (SELECT id FROM campaigns WHERE ended_at IS NULL)';
 const BY_EVALUATION = handled('renewal/evaluate-renewal.ts');
 const AS_REASON = handled('renewal/rules/reasons.ts');
-const BY_NEXT_READING = handled('votes/keep-readings.ts');
-const BY_NEXT_STATE = handled('votes/keep-states.ts');
-const BY_NEXT_INSTANCE_STATE = handled('votes/judge-instances.ts');
+const BY_NEXT_READING = handled('votes/evaluate/process-readings.ts');
+const BY_NEXT_STATE = handled('votes/evaluate/store-states.ts');
+const BY_NEXT_INSTANCE_STATE = handled('votes/evaluate/evaluate-instances.ts');
 const FOR_CHECKPOINTS = handled('audit/keep-checkpoints.ts');
 
 /** Every column that holds a time. A test fails for one that is missing. */
@@ -111,7 +111,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   instance_states: { since: BY_NEXT_INSTANCE_STATE, judged_at: BY_NEXT_INSTANCE_STATE, evaluate_at: EVALUATED_AGAIN },
   vote_transitions: { at: BY_NEXT_STATE },
   shared_times: { at: BY_NEXT_READING },
-  watch_leases: { expires_at: handled('votes/watchers/rules/leases.ts') },
+  watch_leases: { expires_at: handled('votes/rules/leases.ts') },
   node_outages: { from_at: RECORD, to_at: RECORD },
 
   jobs: {

@@ -9,11 +9,11 @@ import { TraceFirewall } from './read/trace-firewall.ts';
 import { WatchFirewalls } from './watch/watch-firewalls.ts';
 import { ExtendStates } from './store/extend-states.ts';
 import { FreshnessStore } from './store/freshness.store.ts';
-import { JudgeInstances } from './evaluate/evaluate-instances.ts';
-import { JudgeVotes } from './evaluate/evaluate-votes.ts';
-import { JudgedClusters } from './evaluate/evaluated-clusters.ts';
-import { KeepReadings } from './evaluate/process-readings.ts';
-import { KeepStates } from './evaluate/store-states.ts';
+import { EvaluateInstances } from './evaluate/evaluate-instances.ts';
+import { EvaluateVotes } from './evaluate/evaluate-votes.ts';
+import { EvaluatedClusters } from './evaluate/evaluated-clusters.ts';
+import { ProcessReadings } from './evaluate/process-readings.ts';
+import { StoreStates } from './evaluate/store-states.ts';
 import { LinesStore } from './store/lines.store.ts';
 import { MeasureLines } from './watch/measure-lines.ts';
 import { ReadLines } from './read/read-lines.ts';
@@ -28,7 +28,7 @@ import { ReportSequences } from './store/report-sequences.ts';
 import { ReportsController } from './serve/reports.controller.ts';
 import { SharedTimesStore } from './store/shared-times/shared-times.store.ts';
 import { SharedTimes } from './store/shared-times/shared-times.ts';
-import { TakeReport } from './serve/accept-report.ts';
+import { AcceptReport } from './serve/accept-report.ts';
 import { VotesController } from './serve/votes.controller.ts';
 import { StoppedUnits } from './evaluate/stopped-units.ts';
 import { VotesStore } from './store/votes.store.ts';
@@ -51,13 +51,13 @@ import { Watchers } from './store/watchers/watchers.ts';
     FreshnessStore,
     OutagesStore,
     NewestViews,
-    JudgedClusters,
-    JudgeVotes,
-    JudgeInstances,
-    KeepStates,
+    EvaluatedClusters,
+    EvaluateVotes,
+    EvaluateInstances,
+    StoreStates,
     ReportPace,
     RecordClientAddresses,
-    KeepReadings,
+    ProcessReadings,
     ReadingSessions,
     ReadVotes,
     SharedTimesStore,
@@ -76,7 +76,7 @@ import { Watchers } from './store/watchers/watchers.ts';
     WatchFreshness,
     PruneHistory,
     ReportSequences,
-    TakeReport,
+    AcceptReport,
   ],
   exports: [
     ReadVotes,
@@ -86,10 +86,10 @@ import { Watchers } from './store/watchers/watchers.ts';
     WatchClosely,
     VotesStore,
     PruneHistory,
-    KeepReadings,
-    KeepStates,
+    ProcessReadings,
+    StoreStates,
     NewestViews,
-    JudgeVotes,
+    EvaluateVotes,
     PortFirewalls,
     TraceFirewall,
   ],

@@ -188,7 +188,10 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     },
     wouldBreak: [
       { path: 'src/votes/read/read-votes.ts', text: `import { In } from 'typeorm';` },
-      { path: 'src/votes/serve/votes.controller.ts', text: `const rows = await this.database.read.manager.find(Reading);` },
+      {
+        path: 'src/votes/serve/votes.controller.ts',
+        text: `const rows = await this.database.read.manager.find(Reading);`,
+      },
     ],
   },
   {

@@ -3,7 +3,7 @@ import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { Session } from '../../platform/database/database.ts';
-import { JudgeVotes } from '../../votes/evaluate/evaluate-votes.ts';
+import { EvaluateVotes } from '../../votes/evaluate/evaluate-votes.ts';
 import { WatchRegistered } from '../../votes/watch/watch-registered.ts';
 import type { AlertSource, SubjectStatus } from '../alert-source.ts';
 import { AlertsStore } from '../alerts.store.ts';
@@ -23,7 +23,7 @@ export class RegisteredClustersSource implements AlertSource {
     private readonly alerts: AlertsStore,
     private readonly clusters: ClustersStore,
     private readonly registered: WatchRegistered,
-    private readonly judge: JudgeVotes,
+    private readonly judge: EvaluateVotes,
   ) {}
 
   async due(session: Session): Promise<readonly AlertSubject[]> {

@@ -21,7 +21,7 @@ import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { ConnectedNodes } from '../../renewal/connected-nodes.ts';
-import { KeepStates } from '../../votes/evaluate/store-states.ts';
+import { StoreStates } from '../../votes/evaluate/store-states.ts';
 import { isCurrent } from '../../votes/rules/state-now.ts';
 import { ForgetStore } from './forget.store.ts';
 import { RefuseCertificates } from './refuse-certificates.ts';
@@ -55,7 +55,7 @@ export class Removals {
     private readonly jobs: AbandonJob,
     private readonly certificates: RefuseCertificates,
     private readonly generations: Generations,
-    private readonly votes: KeepStates,
+    private readonly votes: StoreStates,
     private readonly alerts: KeepAlerts,
     private readonly connected: ConnectedNodes,
     private readonly audit: AuditStore,

@@ -4,7 +4,7 @@ import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.t
 import { ClustersStore, type ClusterAtInstance } from '../../inventory/clusters/clusters.store.ts';
 import { comesFrom } from '../rules/addresses.ts';
 import type { RegisteredCluster } from '../rules/imposters.ts';
-import { instanceState, type InstanceCondition, type InstanceSight } from '../rules/instance-state.ts';
+import { instanceState, type InstanceCondition, type ArbiterViewContent } from '../rules/instance-state.ts';
 import { foldedName } from '../rules/changed-clusters.ts';
 import { MINUTE_MS, type Clock, type Instant } from '../../kernel/time.ts';
 import { findingsKey } from '../../kernel/findings-key.ts';
@@ -19,13 +19,13 @@ import type { ReadingChanges, ReadInstance } from './reading-changes.ts';
 import type { InstanceStateRow } from '../store/vote.entity.ts';
 import { VotesStore } from '../store/votes.store.ts';
 
-/** A healthy instance is judged again after this time even if its readings are the same, because the registered clusters may have changed. */
-const REJUDGE_AFTER_MS = MINUTE_MS;
+/** A healthy instance is evaluated again after this time even if its readings are the same, because the registered clusters may have changed. */
+const REEVALUATE_AFTER_MS = MINUTE_MS;
 
-/** Judges each qnetd instance from its newest view: whether it answers, and whether unauthorised clients are connected. */
+/** Evaluates each qnetd instance from its newest view: whether it answers, and whether unauthorised clients are connected. */
 @Injectable()
-export class JudgeInstances {
-  private readonly judged = new Map<string, { readonly at: Instant; readonly state: InstanceCondition }>();
+export class EvaluateInstances {
+  private readonly evaluated = new Map<string, { readonly at: Instant; readonly state: InstanceCondition }>();
 
   constructor(
     private readonly database: Database,
@@ -41,13 +41,13 @@ export class JudgeInstances {
   async run(instances: readonly ReadInstance[]): Promise<readonly InstanceStateRow[]> {
     const rows: InstanceStateRow[] = [];
     for (const { source } of instances.filter((instance) => this.isDue(instance))) {
-      const row = await this.judge(source);
+      const row = await this.changedStateOf(source);
       if (row) rows.push(row);
     }
     return rows;
   }
 
-  /** The ids of the clusters to judge again. */
+  /** The ids of the clusters to evaluate again. */
   async changedClusterIds({ clusterIds, instances }: ReadingChanges): Promise<ReadonlySet<string>> {
     const changed = new Set(clusterIds);
     for (const { source, clusters } of instances) {
@@ -59,21 +59,21 @@ export class JudgeInstances {
   }
 
   private isDue({ source, isChanged }: ReadInstance): boolean {
-    const last = this.judged.get(source.instanceId);
-    return isChanged || last?.state !== 'ok' || hasElapsed(last.at, REJUDGE_AFTER_MS, this.clock.now());
+    const last = this.evaluated.get(source.instanceId);
+    return isChanged || last?.state !== 'ok' || hasElapsed(last.at, REEVALUATE_AFTER_MS, this.clock.now());
   }
 
   /** @returns null if the stored row says the same */
-  private async judge(source: InstanceSource): Promise<InstanceStateRow | null> {
+  private async changedStateOf(source: InstanceSource): Promise<InstanceStateRow | null> {
     const session = this.database.read;
     const view = await this.views.of(source);
     if (!view) throw new Error(`qnetd ${source.instanceId} has never been read`);
-    const registered = await this.registeredAt(source, view.sight);
-    const unit = await this.stopped.unitOf(source.instanceId, view.sight);
-    const { state, findings, clients } = instanceState(view.sight, registered, unit);
+    const registered = await this.registeredAt(source, view.content);
+    const unit = await this.stopped.unitOf(source.instanceId, view.content);
+    const { state, findings, clients } = instanceState(view.content, registered, unit);
     const at = this.clock.now();
     const known = await this.votes.findInstanceState(session, source.instanceId);
-    this.judged.set(source.instanceId, { at, state });
+    this.evaluated.set(source.instanceId, { at, state });
     const isChanged =
       known?.state !== state || findingsKey(known.findings) !== findingsKey(findings) || isInFuture(known.judgedAt, at);
     const shown = JSON.stringify([source.arbiterId, clients, findings]);
@@ -91,7 +91,10 @@ export class JudgeInstances {
   }
 
   /** Loads the other addresses of a node only if its client does not come from the registered one. */
-  private async registeredAt({ instanceId }: InstanceSource, { reading }: InstanceSight): Promise<RegisteredCluster[]> {
+  private async registeredAt(
+    { instanceId }: InstanceSource,
+    { reading }: ArbiterViewContent,
+  ): Promise<RegisteredCluster[]> {
     const listed = new Map((reading.kind === 'known' ? reading.value : []).map(({ name, clients }) => [name, clients]));
     const registered: RegisteredCluster[] = [];
     const yielder = new EventLoopYielder();

@@ -3,7 +3,7 @@ import { CustomersStore } from '../../customers/customers.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { nodeId, type ClusterName } from '../../kernel/names.ts';
 import { freshUntil, limitsOf } from '../rules/cadence.ts';
-import { isFresh, type Inventory, type VoteEvidence } from '../rules/views.ts';
+import { isFresh, type Inventory, type ClusterViews } from '../rules/views.ts';
 import { voteState } from '../rules/evaluate-vote.ts';
 import { hasRepairCommand } from '../rules/repair.ts';
 import type { VoteState } from '../rules/vote-state.ts';
@@ -16,16 +16,16 @@ import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { PortFirewalls } from './port-firewalls.ts';
 import type { NewestView } from '../store/newest-view.ts';
 import { NewestViews } from '../store/newest-views.ts';
-import type { NodeSight } from '../store/raw-reading.ts';
+import type { NodeViewContent } from '../store/raw-reading.ts';
 import { withForeignDevice } from '../rules/foreign-device.ts';
 import { nodeSource, stockSource, type InstanceSource, type NodeSource, type Source } from '../store/source.ts';
 import { StoppedUnits } from './stopped-units.ts';
 
 /** The vote state of a cluster at one moment. */
-export interface Judgement {
+export interface Evaluation {
   readonly cluster: ClusterWithNodes;
   readonly vote: VoteState;
-  readonly evidence: VoteEvidence;
+  readonly views: ClusterViews;
   readonly at: Instant;
   /** The sources with fresh views, on which it is based. */
   readonly sources: readonly Source[];
@@ -33,9 +33,9 @@ export interface Judgement {
   readonly freshUntil: Instant | null;
 }
 
-/** Judges the votes of clusters from the newest views. Changes nothing. */
+/** Evaluates the votes of clusters from the newest views. Changes nothing. */
 @Injectable()
-export class JudgeVotes {
+export class EvaluateVotes {
   constructor(
     private readonly database: Database,
     private readonly clusters: ClustersStore,
@@ -47,22 +47,22 @@ export class JudgeVotes {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  async judge(cluster: ClusterWithNodes): Promise<Judgement> {
+  async run(cluster: ClusterWithNodes): Promise<Evaluation> {
     const { instance, nodes } = sourcesOf(cluster);
     const ofArbiter = await this.views.of(instance);
-    const ofNodes: { source: NodeSource; view: NewestView<NodeSight> }[] = [];
+    const ofNodes: { source: NodeSource; view: NewestView<NodeViewContent> }[] = [];
     for (const source of nodes) {
       const view = await this.views.of(source);
       if (view) ofNodes.push({ source, view });
     }
     const firewall = await this.firewalls.ofCluster(cluster);
-    const unit = await this.stopped.unitOf(cluster.instanceId, ofArbiter?.sight);
+    const unit = await this.stopped.unitOf(cluster.instanceId, ofArbiter?.content);
     const at = this.clock.now();
-    const evidence: VoteEvidence = {
+    const views: ClusterViews = {
       inventory: { ...inventoryOf(cluster), firewall, unit },
-      arbiter: ofArbiter && { ...ofArbiter.sight, at: ofArbiter.lastAt, unchanged: ofArbiter.unchanged },
+      arbiter: ofArbiter && { ...ofArbiter.content, at: ofArbiter.lastAt, unchanged: ofArbiter.unchanged },
       nodes: ofNodes.map(({ source, view }) => ({
-        ...view.sight,
+        ...view.content,
         id: source.nodeId,
         address: source.address,
         at: view.lastAt,
@@ -77,27 +77,27 @@ export class JudgeVotes {
       .map(({ source }) => source);
     return {
       cluster,
-      vote: await this.stateOf(cluster, evidence),
-      evidence,
+      vote: await this.stateOf(cluster, views),
+      views,
       at,
       sources,
-      freshUntil: freshUntil(evidence),
+      freshUntil: freshUntil(views),
     };
   }
 
   /** Votes are evaluated often, so the customer is loaded only if a finding has a command that names the cluster. */
-  async stateOf({ name, customerId }: ClusterWithNodes, evidence: VoteEvidence): Promise<VoteState> {
-    const vote = voteState(evidence);
+  async stateOf({ name, customerId }: ClusterWithNodes, views: ClusterViews): Promise<VoteState> {
+    const vote = voteState(views);
     if (!hasRepairCommand(vote)) return vote;
     const customer = await this.customers.find(this.database.read, EVERYTHING, customerId);
     const path = customer ? `${customer.name}/${name}` : name;
-    return voteState({ ...evidence, inventory: { ...evidence.inventory, path } });
+    return voteState({ ...views, inventory: { ...views.inventory, path } });
   }
 
   /** The evidence about a cluster that is not onboarded. Older views than its record may show a device that was removed since. */
-  async asFound(cluster: ClusterWithNodes): Promise<VoteEvidence> {
-    const { evidence } = await this.judge({ ...cluster, instanceId: stockSource(cluster.arbiterId).instanceId });
-    return withForeignDevice({ ...evidence, nodes: evidence.nodes.filter(({ at }) => at >= cluster.updatedAt) });
+  async asFound(cluster: ClusterWithNodes): Promise<ClusterViews> {
+    const { views } = await this.run({ ...cluster, instanceId: stockSource(cluster.arbiterId).instanceId });
+    return withForeignDevice({ ...views, nodes: views.nodes.filter(({ at }) => at >= cluster.updatedAt) });
   }
 
   /** Whether a view taken at `viewAt` is still fresh at `at`. */
@@ -115,16 +115,16 @@ export class JudgeVotes {
   }
 
   /** Skips clusters that are not onboarded: they are not watched and have no stored state. */
-  async judgeAll(clusterIds: Iterable<string>): Promise<readonly Judgement[]> {
+  async evaluateAll(clusterIds: Iterable<string>): Promise<readonly Evaluation[]> {
     const clusters = await this.clusters.findAll(this.database.read, EVERYTHING, [...clusterIds]);
-    const judgements: Judgement[] = [];
+    const evaluations: Evaluation[] = [];
     const yielder = new EventLoopYielder();
     for (const cluster of clusters) {
       if (cluster.state !== 'onboarded') continue;
       await yielder.yieldIfDue();
-      judgements.push(await this.judge(cluster));
+      evaluations.push(await this.run(cluster));
     }
-    return judgements;
+    return evaluations;
   }
 
   /**

@@ -3,7 +3,7 @@ import { hasElapsed } from '../../kernel/clock-change.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
-import { inventoryOf, type Judgement } from './evaluate-votes.ts';
+import { inventoryOf, type Evaluation } from './evaluate-votes.ts';
 import type { Source } from '../store/source.ts';
 
 /** How long after a change a cluster is checked more often, because its state may still be settling. */
@@ -25,17 +25,17 @@ interface Note {
   readonly changedAt: Instant | null;
   /** When the last extra check of its nodes was granted. */
   readonly checkedAt: Instant | null;
-  /** When its nodes were last read before the judgement. */
+  /** When its nodes were last read before the evaluation. */
   readonly readAt: number;
   readonly isVoteAbsent: boolean;
 }
 
 /**
- * What this process remembers of the clusters that it has judged: the sources used, the registration at that time, and whether the
- * cluster is healthy. This only saves work: a cluster that is not remembered is judged again.
+ * What this process remembers of the clusters that it has evaluated: the sources used, the registration at that time, and whether the
+ * cluster is healthy. This only saves work: a cluster that is not remembered is evaluated again.
  */
 @Injectable()
-export class JudgedClusters {
+export class EvaluatedClusters {
   private readonly notes = new Map<string, Note>();
   /** The unhealthy clusters, by instance. */
   private readonly unhealthy = new Map<string, Set<string>>();
@@ -48,13 +48,13 @@ export class JudgedClusters {
   constructor(@Inject(CLOCK) private readonly clock: Clock) {}
 
   /** @param since when the cluster entered its state; for a cluster that is new to this process, that is not now */
-  note({ cluster, vote, sources, evidence, at }: Judgement, since: Instant = at): void {
+  note({ cluster, vote, sources, views, at }: Evaluation, since: Instant = at): void {
     const { id, instanceId } = cluster;
     const before = this.notes.get(id);
     const changedAt = vote.state === 'ok' ? null : before ? at : since;
     const checkedAt = before?.checkedAt ?? null;
     const registration = registrationOf(cluster);
-    const readAt = Math.max(0, ...evidence.nodes.flatMap((view) => (view.source === 'push' ? [] : view.at)));
+    const readAt = Math.max(0, ...views.nodes.flatMap((view) => (view.source === 'push' ? [] : view.at)));
     const isVoteAbsent = vote.state === 'at-risk' && vote.presence === 'absent';
     this.forget(id);
     this.notes.set(id, { instanceId, sources, registration, changedAt, checkedAt, readAt, isVoteAbsent });
@@ -71,12 +71,12 @@ export class JudgedClusters {
     this.unhealthy.get(note.instanceId)?.delete(clusterId);
   }
 
-  /** Whether the cluster was judged with its current registration. */
-  isJudged(cluster: ClusterWithNodes): boolean {
+  /** Whether the cluster was evaluated with its current registration. */
+  isEvaluated(cluster: ClusterWithNodes): boolean {
     return this.notes.get(cluster.id)?.registration === registrationOf(cluster);
   }
 
-  /** The sources used for the last judgement of a cluster; null if this process has not judged it. */
+  /** The sources used for the last evaluation of a cluster; null if this process has not evaluated it. */
   sourcesOf(clusterId: string): readonly Source[] | null {
     return this.notes.get(clusterId)?.sources ?? null;
   }

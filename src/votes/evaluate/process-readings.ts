@@ -4,10 +4,10 @@ import type { Instant } from '../../kernel/time.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Database } from '../../platform/database/database.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
-import { JudgeInstances } from './evaluate-instances.ts';
-import { JudgeVotes } from './evaluate-votes.ts';
-import { KeepStates } from './store-states.ts';
-import { NewestViews, sightOf } from '../store/newest-views.ts';
+import { EvaluateInstances } from './evaluate-instances.ts';
+import { EvaluateVotes } from './evaluate-votes.ts';
+import { StoreStates } from './store-states.ts';
+import { NewestViews, parseReading } from '../store/newest-views.ts';
 import { digestOf, textOf } from '../store/raw-reading.ts';
 import { ReadingChanges } from './reading-changes.ts';
 import { RecordClientAddresses } from './record-client-addresses.ts';
@@ -20,7 +20,7 @@ import { VotesStore } from '../store/votes.store.ts';
 
 interface Waiting {
   readonly readings: readonly NewReading[];
-  /** Clusters to judge even if their readings have not changed. */
+  /** Clusters to evaluate even if their readings have not changed. */
   readonly clusterIds: readonly string[];
   readonly resolve: () => void;
   readonly reject: (reason: unknown) => void;
@@ -28,7 +28,7 @@ interface Waiting {
 
 /**
  * These go first. Behind the readings of a thousand nodes, the view of an arbiter would expire, and all its clusters would have to be
- * judged twice more.
+ * evaluated twice more.
  */
 const isOfArbiter = ({ readings }: Pick<Waiting, 'readings'>): boolean =>
   readings.length > 0 && readings.every(({ source }) => source.kind === 'arbiter');
@@ -46,11 +46,11 @@ interface Batch {
 }
 
 /**
- * Stores readings, and judges the clusters whose readings have changed. Readings that arrive while others are being stored share the
+ * Stores readings, and evaluates the clusters whose readings have changed. Readings that arrive while others are being stored share the
  * next transaction.
  */
 @Injectable()
-export class KeepReadings {
+export class ProcessReadings {
   private waiting: Waiting[] = [];
   private isRunning = false;
   /** On SQLite only the disk interrupts this work, so a queue that never empties would block the event loop. */
@@ -60,9 +60,9 @@ export class KeepReadings {
     private readonly database: Database,
     private readonly votes: VotesStore,
     private readonly views: NewestViews,
-    private readonly judge: JudgeVotes,
-    private readonly judgeInstances: JudgeInstances,
-    private readonly states: KeepStates,
+    private readonly evaluate: EvaluateVotes,
+    private readonly evaluateInstances: EvaluateInstances,
+    private readonly states: StoreStates,
     private readonly pace: ReportPace,
     private readonly clientAddresses: RecordClientAddresses,
     private readonly times: SharedTimes,
@@ -76,8 +76,8 @@ export class KeepReadings {
     return this.enqueue({ readings, clusterIds: [] });
   }
 
-  /** Judges clusters again whose readings have not changed, because their registration changed or their views expired. */
-  rejudge(clusterIds: readonly string[]): Promise<void> {
+  /** Evaluates clusters again whose readings have not changed, because their registration changed or their views expired. */
+  reevaluate(clusterIds: readonly string[]): Promise<void> {
     return clusterIds.length === 0 ? Promise.resolve() : this.enqueue({ readings: [], clusterIds });
   }
 
@@ -102,7 +102,7 @@ export class KeepReadings {
     const readings = batch.flatMap((one) => one.readings);
     const clusterIds = batch.flatMap((one) => one.clusterIds);
     try {
-      await this.keep(readings, clusterIds);
+      await this.store(readings, clusterIds);
       for (const { source } of readings) this.views.stored(source);
       for (const { resolve } of batch) resolve();
     } catch (reason) {
@@ -122,7 +122,7 @@ export class KeepReadings {
     return batch;
   }
 
-  private async keep(readings: readonly NewReading[], clusterIds: readonly string[]): Promise<void> {
+  private async store(readings: readonly NewReading[], clusterIds: readonly string[]): Promise<void> {
     const changes = new ReadingChanges(clusterIds);
     const repeated = new RepeatedReadings(this.times, this.votes);
     const batch: Batch = { rows: new Map(), repeated, changes, inFuture: [] };
@@ -131,23 +131,23 @@ export class KeepReadings {
       await this.take(reading, batch);
     }
     const hasRepeatsToStore = await repeated.extendInMemory(this.database.read);
-    const instances = await this.judgeInstances.run(changes.instances);
-    const changed = await this.judgeInstances.changedClusterIds(changes);
+    const instances = await this.evaluateInstances.run(changes.instances);
+    const changed = await this.evaluateInstances.changedClusterIds(changes);
     const reported = this.pace.admit([...changes.reported].filter((id) => !changed.has(id)));
     const readAgain = await this.votes.awaitingSecondReading(this.database.read, [...changes.repeated]);
-    const judgements = await this.judge.judgeAll(new Set([...changed, ...reported, ...readAgain]));
-    await this.clientAddresses.run(judgements);
+    const evaluations = await this.evaluate.evaluateAll(new Set([...changed, ...reported, ...readAgain]));
+    await this.clientAddresses.run(evaluations);
     await this.yielder.yieldIfDue();
-    const judged = new Set(judgements.map(({ cluster }) => cluster.id));
-    const unwatched = clusterIds.filter((id) => !judged.has(id));
-    const news = [batch.inFuture, [...batch.rows], instances, judgements, unwatched];
+    const evaluated = new Set(evaluations.map(({ cluster }) => cluster.id));
+    const unwatched = clusterIds.filter((id) => !evaluated.has(id));
+    const news = [batch.inFuture, [...batch.rows], instances, evaluations, unwatched];
     if (!hasRepeatsToStore && news.every(({ length }) => length === 0)) return;
     await this.database.write(async (tx) => {
       await repeated.store(tx);
       await this.votes.clampFutureReadings(tx, batch.inFuture);
       await this.votes.insertReadings(tx, [...batch.rows.values()]);
       await this.votes.putInstanceStates(tx, instances);
-      await this.states.run(tx, judgements);
+      await this.states.run(tx, evaluations);
       await this.states.forget(tx, unwatched);
     });
   }
@@ -158,28 +158,28 @@ export class KeepReadings {
     const known = await this.views.of(source);
     if (known && isInFuture(known.lastAt, at)) inFuture.push({ source, at });
     // After a gap so long that the last view had expired, a new row begins: a row stands for readings without a gap. The clusters that
-    // were judged without this view are then judged again.
-    const before = known && this.judge.isFresh(source, known.lastAt, at) ? known : null;
+    // were evaluated without this view are then evaluated again.
+    const before = known && this.evaluate.isFresh(source, known.lastAt, at) ? known : null;
     if (before?.digest === digest) {
       this.views.putAgain(reading, before);
       const id = before.readingId;
       const row = rows.get(id);
       if (row) rows.set(id, { ...row, lastAt: at, looks: row.looks + 1 });
       else repeated.add(source, id, at);
-      // The view may have expired while this reading waited, and its clusters may have been judged without it.
-      if (this.judge.hasExpired(source, before.lastAt)) changes.addChanged(source, null, before.sight);
+      // The view may have expired while this reading waited, and its clusters may have been evaluated without it.
+      if (this.evaluate.hasExpired(source, before.lastAt)) changes.addChanged(source, null, before.content);
       else changes.addUnchanged(source);
       return;
     }
     if (known) repeated.addReplaced(source, known.readingId);
-    const sight = known?.digest === digest ? known.sight : sightOf(source, raw);
+    const content = known?.digest === digest ? known.content : parseReading(source, raw);
     // For an arbiter with hundreds of clusters, parsing, storing and comparing take milliseconds each.
     await this.yielder.yieldIfDue();
     const id = randomUUIDv7();
     rows.set(id, { id, ...columnsOf(source), at, lastAt: at, looks: 1, digest, raw: textOf(raw) });
-    const view = this.views.put(source, { readingId: id, digest, firstAt: at, lastAt: at, askedAt }, sight);
+    const view = this.views.put(source, { readingId: id, digest, firstAt: at, lastAt: at, askedAt }, content);
     await this.yielder.yieldIfDue();
-    changes.addChanged(source, before?.sight ?? null, view.sight);
+    changes.addChanged(source, before?.content ?? null, view.content);
   }
 }
 

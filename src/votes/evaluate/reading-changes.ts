@@ -1,5 +1,5 @@
-import type { AnySight } from '../store/newest-view.ts';
-import type { InstanceSight } from '../rules/instance-state.ts';
+import type { ViewContent } from '../store/newest-view.ts';
+import type { ArbiterViewContent } from '../rules/instance-state.ts';
 import { changedClusters } from '../rules/changed-clusters.ts';
 import { isStock, type InstanceSource, type Source } from '../store/source.ts';
 
@@ -11,7 +11,7 @@ export interface ReadInstance {
   readonly clusters: ReadonlySet<string> | 'all';
 }
 
-/** What a batch of readings changes. Only the clusters affected are judged again. */
+/** What a batch of readings changes. Only the clusters affected are evaluated again. */
 export class ReadingChanges {
   readonly clusterIds: Set<string>;
   /** Clusters for which only the agents on their nodes reported a change. */
@@ -20,7 +20,7 @@ export class ReadingChanges {
   readonly repeated = new Set<string>();
   private readonly byInstance = new Map<string, ReadInstance>();
 
-  /** @param clusterIds clusters to judge again in any case */
+  /** @param clusterIds clusters to evaluate again in any case */
   constructor(clusterIds: readonly string[]) {
     this.clusterIds = new Set(clusterIds);
   }
@@ -37,12 +37,12 @@ export class ReadingChanges {
   }
 
   /** @param before the previous view; null if there was none or it had expired */
-  addChanged(source: Source, before: AnySight | null, now: AnySight): void {
+  addChanged(source: Source, before: ViewContent | null, now: ViewContent): void {
     if (source.kind !== 'arbiter') {
       (source.kind === 'push' ? this.reported : this.clusterIds).add(source.clusterId);
       return;
     }
-    const changed = changedClusters(before as InstanceSight | null, now as InstanceSight);
+    const changed = changedClusters(before as ArbiterViewContent | null, now as ArbiterViewContent);
     const earlier = this.byInstance.get(source.instanceId)?.clusters ?? new Set<string>();
     const clusters = changed === 'all' || earlier === 'all' ? 'all' : new Set([...earlier, ...changed]);
     this.byInstance.set(source.instanceId, { source, isChanged: true, clusters });

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { Database } from '../../platform/database/database.ts';
-import type { Judgement } from './evaluate-votes.ts';
+import type { Evaluation } from './evaluate-votes.ts';
 import { clientAddresses, hasSuspects } from '../rules/client-addresses.ts';
 
 /**
@@ -17,11 +17,11 @@ export class RecordClientAddresses {
     private readonly arbiters: ArbitersStore,
   ) {}
 
-  async run(judgements: readonly Judgement[]): Promise<void> {
+  async run(evaluations: readonly Evaluation[]): Promise<void> {
     const changed: { id: string; wayIn: string }[] = [];
-    for (const judgement of judgements) {
-      const addresses = clientAddresses(judgement.evidence, judgement.vote, await this.permittedFor(judgement));
-      for (const { id, wayIn: before } of judgement.cluster.nodes) {
+    for (const evaluation of evaluations) {
+      const addresses = clientAddresses(evaluation.views, evaluation.vote, await this.permittedFor(evaluation));
+      for (const { id, wayIn: before } of evaluation.cluster.nodes) {
         const wayIn = addresses.get(id) ?? before;
         if (wayIn !== null && wayIn !== before) changed.push({ id, wayIn });
       }
@@ -29,7 +29,7 @@ export class RecordClientAddresses {
     if (changed.length > 0) await this.database.write((tx) => this.clusters.recordClientAddresses(tx, changed));
   }
 
-  private async permittedFor({ vote, cluster }: Judgement): Promise<readonly string[]> {
+  private async permittedFor({ vote, cluster }: Evaluation): Promise<readonly string[]> {
     if (!hasSuspects(vote)) return [];
     return (await this.arbiters.findInstance(this.database.read, cluster.instanceId))?.admit ?? [];
   }

@@ -3,12 +3,12 @@ import { take, type Bucket } from '../../kernel/token-bucket.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 
-/** How often reports alone can have a cluster judged again. A full minute's allowance may be used at once, for example when all nodes report one fault. */
+/** How often reports alone can have a cluster evaluated again. A full minute's allowance may be used at once, for example when all nodes report one fault. */
 const PER_MINUTE = 6;
 
 /**
  * Limits how often reports can change a cluster's state. A client with a node's token could otherwise add a change to the history twice a
- * second. Reports above the limit are judged later; readings that the service takes itself are not limited.
+ * second. Reports above the limit are evaluated later; readings that the service takes itself are not limited.
  */
 @Injectable()
 export class ReportPace {
@@ -17,7 +17,7 @@ export class ReportPace {
 
   constructor(@Inject(CLOCK) private readonly clock: Clock) {}
 
-  /** @returns the clusters to judge now; the others follow with `due` */
+  /** @returns the clusters to evaluate now; the others follow with `due` */
   admit(clusterIds: Iterable<string>): string[] {
     return [...clusterIds].filter((clusterId) => {
       const { bucket, isAllowed } = take(this.buckets.get(clusterId) ?? null, PER_MINUTE, this.clock.now());
@@ -28,7 +28,7 @@ export class ReportPace {
   }
 
   /**
-   * The delayed clusters that can be judged now. In an `api` process nothing calls this: the workers judge these clusters when their views
+   * The delayed clusters that can be evaluated now. In an `api` process nothing calls this: the workers evaluate these clusters when their views
    * expire.
    */
   due(): string[] {

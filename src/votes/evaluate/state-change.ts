@@ -2,29 +2,29 @@ import { isInFuture } from '../../kernel/clock-change.ts';
 import { info, warning, type Finding } from '../../kernel/finding.ts';
 import { iso, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { findingsKey } from '../../kernel/findings-key.ts';
-import type { Judgement } from './evaluate-votes.ts';
+import type { Evaluation } from './evaluate-votes.ts';
 import type { VoteStateRow, VoteTransition } from '../store/vote.entity.ts';
 
 export type NewTransition = Omit<VoteTransition, 'id'>;
 
-/** The database changes that a judgement causes. */
+/** The database changes that an evaluation causes. */
 export interface StateChange {
   /** The new row; null if nothing has changed. */
   readonly row: VoteStateRow | null;
   readonly transitions: readonly NewTransition[];
 }
 
-/** A judgement is due when the first view expires. If it is later than this, the service was not watching. */
+/** An evaluation is due when the first view expires. If it is later than this, the service was not watching. */
 const UNWATCHED_MS = 15 * SECOND_MS;
 
-/** @param gap the time before the judgement in which the service did not watch, see `gapBetween` */
+/** @param gap the time before the evaluation in which the service did not watch, see `gapBetween` */
 export const stateChange = (
   before: VoteStateRow | undefined,
-  judgement: Judgement,
+  evaluation: Evaluation,
   gap: NewTransition | null,
 ): StateChange => {
   const known = gap && before ? { ...before, state: gap.to, presence: gap.presence, since: gap.at } : before;
-  const row = rowOf(known, judgement);
+  const row = rowOf(known, evaluation);
   const { clusterId, customerId, state, presence, findings, judgedAt: at } = row;
   const transitions = gap ? [gap] : [];
   if (known?.state !== state || known.presence !== presence)
@@ -33,7 +33,7 @@ export const stateChange = (
   return { row: isUnchanged ? null : row, transitions };
 };
 
-const rowOf = (known: VoteStateRow | undefined, { cluster, vote, at, freshUntil }: Judgement): VoteStateRow => {
+const rowOf = (known: VoteStateRow | undefined, { cluster, vote, at, freshUntil }: Evaluation): VoteStateRow => {
   const { state, presence, findings, arbiter, lossesSurvived, votes } = vote;
   return {
     clusterId: cluster.id,
@@ -74,7 +74,7 @@ const toUnknown = ({ clusterId, customerId, state }: VoteStateRow, at: Instant, 
 
 /**
  * Marks the time in which the service did not watch, for example because it was down, as unknown. It begins when the last views expired.
- * Null if the judgement came on time.
+ * Null if the evaluation came on time.
  */
 export const gapBetween = (before: VoteStateRow, now: Instant): NewTransition | null => {
   const { freshUntil, presence } = before;

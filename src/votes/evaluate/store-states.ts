@@ -9,47 +9,47 @@ import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import type { Transaction } from '../../platform/database/database.ts';
 import { ExtendStates } from '../store/extend-states.ts';
 import { FreshnessStore } from '../store/freshness.store.ts';
-import { sourcesOf, type Judgement } from './evaluate-votes.ts';
+import { sourcesOf, type Evaluation } from './evaluate-votes.ts';
 import { OutagesStore } from '../store/outages/outages.store.ts';
 import { countedThroughout, limitsOf, type Heard } from '../rules/cadence.ts';
-import type { VoteEvidence } from '../rules/views.ts';
+import type { ClusterViews } from '../rules/views.ts';
 import type { Source } from '../store/source.ts';
 import { closing, gapBetween, stateChange, type NewTransition, type StateChange } from './state-change.ts';
-import { JudgedClusters } from './evaluated-clusters.ts';
+import { EvaluatedClusters } from './evaluated-clusters.ts';
 import type { VoteStateRow, VoteTransition } from '../store/vote.entity.ts';
 import { VotesStore } from '../store/votes.store.ts';
 import { Watchers } from '../store/watchers/watchers.ts';
 
 interface Change extends StateChange {
-  readonly judgement: Judgement;
+  readonly evaluation: Evaluation;
   readonly known: VoteStateRow | undefined;
 }
 
-/** Stores judgements that differ from the last one, with a transition for each change of state or presence. */
+/** Stores evaluations that differ from the last one, with a transition for each change of state or presence. */
 @Injectable()
-export class KeepStates {
+export class StoreStates {
   constructor(
     private readonly votes: VotesStore,
     private readonly freshness: FreshnessStore,
     private readonly outages: OutagesStore,
     private readonly audit: AuditStore,
-    private readonly judged: JudgedClusters,
+    private readonly evaluated: EvaluatedClusters,
     private readonly extend: ExtendStates,
     @Inject(Watchers) private readonly watchers: Pick<Watchers, 'owns'>,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  async run(tx: Transaction, judgements: readonly Judgement[]): Promise<void> {
-    if (judgements.length === 0) return;
-    const changes = await this.changesBy(tx, judgements);
+  async run(tx: Transaction, evaluations: readonly Evaluation[]): Promise<void> {
+    if (evaluations.length === 0) return;
+    const changes = await this.changesBy(tx, evaluations);
     const rows = changes.flatMap(({ row }) => row ?? []);
-    const extended = changes.flatMap(({ row, known, judgement: { cluster, freshUntil } }) =>
+    const extended = changes.flatMap(({ row, known, evaluation: { cluster, freshUntil } }) =>
       row || known?.freshUntil === freshUntil
         ? []
         : [{ clusterId: cluster.id, freshUntil, isWatchedHere: this.watchers.owns(cluster.arbiterId) }],
     );
-    const inFuture = changes.flatMap(({ known, judgement: { cluster, at } }) =>
+    const inFuture = changes.flatMap(({ known, evaluation: { cluster, at } }) =>
       known && isInFuture(known.judgedAt, at) ? [{ clusterId: cluster.id, at }] : [],
     );
     const transitions = changes.flatMap((change) => change.transitions);
@@ -65,7 +65,7 @@ export class KeepStates {
     );
     await this.audit.recordAll(tx, THE_SERVICE, events);
     tx.afterCommit(() => {
-      for (const { judgement, row, known } of changes) this.judged.note(judgement, (row ?? known)?.since);
+      for (const { evaluation, row, known } of changes) this.evaluated.note(evaluation, (row ?? known)?.since);
     });
   }
 
@@ -83,36 +83,36 @@ export class KeepStates {
     );
     for (const clusterId of clusterIds) {
       await this.votes.forgetCluster(tx, clusterId);
-      this.judged.forget(clusterId);
+      this.evaluated.forget(clusterId);
     }
   }
 
-  /** Skips judgements that are older than the stored one. */
-  private async changesBy(tx: Transaction, judgements: readonly Judgement[]): Promise<readonly Change[]> {
-    const ids = judgements.map(({ cluster }) => cluster.id);
+  /** Skips evaluations that are older than the stored one. */
+  private async changesBy(tx: Transaction, evaluations: readonly Evaluation[]): Promise<readonly Change[]> {
+    const ids = evaluations.map(({ cluster }) => cluster.id);
     const before = await this.votes.statesForChange(tx, ids);
     const changes: Change[] = [];
-    for (const judgement of judgements) {
-      const { cluster, at } = judgement;
+    for (const evaluation of evaluations) {
+      const { cluster, at } = evaluation;
       const known = before.get(cluster.id);
       if (known && known.judgedAt > at && !isInFuture(known.judgedAt, at)) continue;
       const gap = known && gapBetween(known, at);
-      const isUnwatched = gap && !(await this.wasWatched(tx, judgement, gap.at));
-      changes.push({ judgement, known, ...stateChange(known, judgement, isUnwatched ? gap : null) });
+      const isUnwatched = gap && !(await this.wasWatched(tx, evaluation, gap.at));
+      changes.push({ evaluation, known, ...stateChange(known, evaluation, isUnwatched ? gap : null) });
     }
     return changes;
   }
 
   /**
-   * Whether the arbiter and every node were read without a gap until the judgement. Then the judgement is merely late, and the stored state
+   * Whether the arbiter and every node were read without a gap until the evaluation. Then the evaluation is merely late, and the stored state
    * held until now.
    * @param since when the first view behind the stored state expired
    */
-  private async wasWatched(tx: Transaction, { cluster, evidence, at }: Judgement, since: Instant): Promise<boolean> {
+  private async wasWatched(tx: Transaction, { cluster, views, at }: Evaluation, since: Instant): Promise<boolean> {
     const { arbiterFreshMs, nodeFreshMs } = limitsOf(this.config.cadence);
     const { instance, nodes } = sourcesOf(cluster);
     for (const source of [instance, ...nodes.filter(({ kind }) => kind === 'node')]) {
-      const heard = [...(await this.freshness.heardSince(tx, source, since)), ...newestHeard(evidence, source)];
+      const heard = [...(await this.freshness.heardSince(tx, source, since)), ...newestHeard(views, source)];
       const limitMs = source.kind === 'arbiter' ? arbiterFreshMs : nodeFreshMs;
       if (!countedThroughout(heard, since, at, limitMs)) return false;
     }
@@ -121,7 +121,7 @@ export class KeepStates {
 }
 
 /** On PostgreSQL, the view in memory may be later than the stored one. */
-const newestHeard = ({ arbiter, nodes }: VoteEvidence, source: Source): Heard[] => {
+const newestHeard = ({ arbiter, nodes }: ClusterViews, source: Source): Heard[] => {
   const view =
     source.kind === 'arbiter' ? arbiter : nodes.find((one) => one.id === source.nodeId && one.source === source.kind);
   return view?.unchanged ? [{ from: view.unchanged.from, to: view.at }] : [];

@@ -54,7 +54,7 @@ export class ReadLines {
   }
 
   private async clientsOf({ id, arbiterId }: QnetdInstance): Promise<Clients> {
-    const reading = (await this.views.of({ kind: 'arbiter', instanceId: id, arbiterId }))?.sight.reading;
+    const reading = (await this.views.of({ kind: 'arbiter', instanceId: id, arbiterId }))?.content.reading;
     return new Map(reading?.kind === 'known' ? reading.value.map(({ name, clients }) => [name, clients]) : []);
   }
 

@@ -18,9 +18,9 @@ import { readingInstances, SCRIPTS } from '../../corosync/scripts.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import type { Script } from '../../platform/ssh/script.ts';
-import { JudgeVotes } from '../evaluate/evaluate-votes.ts';
-import { JudgedClusters } from '../evaluate/evaluated-clusters.ts';
-import { KeepReadings } from '../evaluate/process-readings.ts';
+import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
+import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
+import { ProcessReadings } from '../evaluate/process-readings.ts';
 import type { RawReading } from '../store/raw-reading.ts';
 import { ReadingSessions } from './reading-sessions.ts';
 import { nodeSource, stockSource, type InstanceSource, type NewReading } from '../store/source.ts';
@@ -49,9 +49,9 @@ interface AskedInstance {
 export class ReadVotes {
   constructor(
     private readonly sessions: ReadingSessions,
-    private readonly readings: KeepReadings,
-    private readonly judge: JudgeVotes,
-    private readonly judged: JudgedClusters,
+    private readonly readings: ProcessReadings,
+    private readonly evaluate: EvaluateVotes,
+    private readonly evaluated: EvaluatedClusters,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -67,8 +67,8 @@ export class ReadVotes {
     const readings = await this.probeInstances(asked, session);
     await Promise.all(readings.map((reading) => this.readings.run([reading])));
     const isReached = readings.some(wasReached);
-    for (const { id } of instances) this.judged.noteArbiterCheck(id, isReached);
-    return instances.flatMap(({ id }) => this.judged.claimChecksOf(id));
+    for (const { id } of instances) this.evaluated.noteArbiterCheck(id, isReached);
+    return instances.flatMap(({ id }) => this.evaluated.claimChecksOf(id));
   }
 
   /** Reads the stock qnetd of an arbiter. @returns whether it runs */
@@ -91,7 +91,7 @@ export class ReadVotes {
         return wasReached(reading) ? [node] : [];
       }),
     );
-    if (!this.judged.isJudged(cluster)) await this.readings.rejudge([cluster.id]);
+    if (!this.evaluated.isEvaluated(cluster)) await this.readings.reevaluate([cluster.id]);
     return reached.flat();
   }
 
@@ -107,7 +107,7 @@ export class ReadVotes {
       ...cluster.nodes.map((node) => this.probeNode(node, hostOf(node.id))),
     ]);
     await this.readings.run(readings.flat());
-    return (await this.judge.judge({ ...cluster, device })).vote;
+    return (await this.evaluate.run({ ...cluster, device })).vote;
   }
 
   private async probeInstances(asked: readonly AskedInstance[], session: HostSession): Promise<NewReading[]> {

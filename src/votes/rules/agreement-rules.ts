@@ -1,60 +1,60 @@
 import { inOrder } from '../../kernel/in-order.ts';
 import { allIdsAreKnown, inventoryIds, sameIds, type ClusterRule } from './rule.ts';
-import { testimoniesIn, type Testimony } from './compared-values.ts';
+import { comparedValuesIn, type ComparedValues } from './compared-values.ts';
 import { voteError, voteInfo, voteWarning } from './vote-finding.ts';
 
 /** `10.0.0.1: 1, 2; arbiter for node 2: 2` */
-const bySource = (testimonies: readonly Testimony[], describe: (testimony: Testimony) => string | null): string[] =>
-  testimonies.flatMap((testimony) => {
-    const text = describe(testimony);
-    return text === null ? [] : [`${testimony.by}: ${text}`];
+const bySource = (compared: readonly ComparedValues[], describe: (values: ComparedValues) => string | null): string[] =>
+  compared.flatMap((values) => {
+    const text = describe(values);
+    return text === null ? [] : [`${values.by}: ${text}`];
   });
 
 const differ = (values: readonly (string | null)[]): boolean =>
   new Set(values.filter((text) => text !== null)).size > 1;
 
 /** The full list: `inOrder` would cut long lists that differ only at the end. */
-const membershipOf = ({ membership }: Testimony): string | null =>
+const membershipOf = ({ membership }: ComparedValues): string | null =>
   membership && membership.toSorted((a, b) => a - b).join();
-const membershipInWords = ({ membership }: Testimony): string | null => membership && inOrder(membership);
-const ringOf = ({ ringId }: Testimony): string | null => ringId && `${ringId.representative}.${ringId.sequence}`;
+const membershipInWords = ({ membership }: ComparedValues): string | null => membership && inOrder(membership);
+const ringOf = ({ ringId }: ComparedValues): string | null => ringId && `${ringId.representative}.${ringId.sequence}`;
 
 /** No node outside the inventory is a member. */
-export const membersAreOurs: ClusterRule = (world) => {
-  if (!allIdsAreKnown(world)) return null;
-  const ids = inventoryIds(world);
-  const strangers = world.reference?.members.filter((member) => !ids.includes(member.nodeId)) ?? [];
+export const membersAreOurs: ClusterRule = (evidence) => {
+  if (!allIdsAreKnown(evidence)) return null;
+  const ids = inventoryIds(evidence);
+  const strangers = evidence.reference?.members.filter((member) => !ids.includes(member.nodeId)) ?? [];
   if (strangers.length === 0) return null;
-  return voteWarning('unexpected_member', world.inventory.clusterName, {
+  return voteWarning('unexpected_member', evidence.inventory.clusterName, {
     nodeIds: strangers.map((member) => member.nodeId).toSorted((a, b) => a - b),
   });
 };
 
 /** Every view lists the same members. */
-export const membershipsAgree: ClusterRule = (world) => {
-  const testimonies = testimoniesIn(world);
-  if (!differ(testimonies.map(membershipOf))) return null;
-  return voteError('memberships_differ', world.inventory.clusterName, {
-    members: bySource(testimonies, membershipInWords),
+export const membershipsAgree: ClusterRule = (evidence) => {
+  const compared = comparedValuesIn(evidence);
+  if (!differ(compared.map(membershipOf))) return null;
+  return voteError('memberships_differ', evidence.inventory.clusterName, {
+    members: bySource(compared, membershipInWords),
   });
 };
 
 /** Every view has the same ring id. Different ones mean a partition or a transition, even if the members look the same. */
-export const ringIdsAgree: ClusterRule = (world) => {
-  const testimonies = testimoniesIn(world);
-  if (!differ(testimonies.map(ringOf))) return null;
-  return voteError('ring_ids_differ', world.inventory.clusterName, { rings: bySource(testimonies, ringOf) });
+export const ringIdsAgree: ClusterRule = (evidence) => {
+  const compared = comparedValuesIn(evidence);
+  if (!differ(compared.map(ringOf))) return null;
+  return voteError('ring_ids_differ', evidence.inventory.clusterName, { rings: bySource(compared, ringOf) });
 };
 
 /** Every node is configured with the nodes of the inventory, or ffsplit never settles (`qnetd_algo_ffsplit_is_membership_stable`). */
-export const configuredNodesAreOurs: ClusterRule = (world) => {
-  if (!allIdsAreKnown(world)) return null;
-  const ids = inventoryIds(world);
-  const deviating = testimoniesIn(world).filter(
+export const configuredNodesAreOurs: ClusterRule = (evidence) => {
+  if (!allIdsAreKnown(evidence)) return null;
+  const ids = inventoryIds(evidence);
+  const deviating = comparedValuesIn(evidence).filter(
     ({ configuredNodes }) => configuredNodes !== null && !sameIds(configuredNodes, ids),
   );
   if (deviating.length === 0) return null;
-  return voteWarning('configured_nodes_differ', world.inventory.clusterName, {
+  return voteWarning('configured_nodes_differ', evidence.inventory.clusterName, {
     nodelists: bySource(deviating, ({ configuredNodes }) => configuredNodes && inOrder(configuredNodes)),
     registeredIds: ids,
   });
@@ -64,9 +64,9 @@ export const configuredNodesAreOurs: ClusterRule = (world) => {
  * The number of nodes has not changed from even to odd since the onboarding, or from odd to even. Otherwise the device is the wrong one:
  * ffsplit refuses an odd number of votes, and lms with the votes for another number of nodes decides alone.
  */
-export const parityFitsTheDevice: ClusterRule = (world) => {
-  const { device, clusterName, nodes } = world.inventory;
-  const flipped = testimoniesIn(world).filter(
+export const parityFitsTheDevice: ClusterRule = (evidence) => {
+  const { device, clusterName, nodes } = evidence.inventory;
+  const flipped = comparedValuesIn(evidence).filter(
     ({ configuredNodes }) => configuredNodes !== null && configuredNodes.length % 2 !== nodes.length % 2,
   );
   if (device === null || flipped.length === 0) return null;
@@ -82,10 +82,10 @@ export const parityFitsTheDevice: ClusterRule = (world) => {
  * version it read when it started or when the nodelist last changed, not that of the last reload (corosync-qdevice,
  * `qdevice-cmap.c:qdevice_cmap_node_list_event`), so restarting one daemon of a healthy cluster makes them differ.
  */
-export const configVersionsAgree: ClusterRule = (world) => {
-  const testimonies = testimoniesIn(world);
-  if (!differ(testimonies.map(({ configVersion }) => configVersion))) return null;
-  return voteInfo('config_versions_differ', world.inventory.clusterName, {
-    versions: bySource(testimonies, ({ configVersion }) => configVersion),
+export const configVersionsAgree: ClusterRule = (evidence) => {
+  const compared = comparedValuesIn(evidence);
+  if (!differ(compared.map(({ configVersion }) => configVersion))) return null;
+  return voteInfo('config_versions_differ', evidence.inventory.clusterName, {
+    versions: bySource(compared, ({ configVersion }) => configVersion),
   });
 };

@@ -1,6 +1,6 @@
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
 import { comesFrom, isVerified, shareOneAddress } from './addresses.ts';
-import { valueOf, type NodeEvidence, type World } from './evidence.ts';
+import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { countsDeviceVotes, effectiveVote, isConnected } from './opinion.ts';
 import { about, allIdsAreKnown, clientsOf, inventoryIds, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning } from './vote-finding.ts';
@@ -31,30 +31,30 @@ export const nameIsUnique: ClusterRule = ({ clusters, inventory }) => {
 };
 
 /** qnetd decides by the algorithm the cluster was onboarded with. */
-export const arbiterRunsTheAlgorithm: ClusterRule = (world) => {
-  const cluster = ownCluster(world);
-  const { device, clusterName } = world.inventory;
+export const arbiterRunsTheAlgorithm: ClusterRule = (evidence) => {
+  const cluster = ownCluster(evidence);
+  const { device, clusterName } = evidence.inventory;
   return device !== null && cluster && cluster.algorithm !== device.algorithm
     ? voteWarning('arbiter_device_differs', clusterName, { seen: cluster.algorithm, expected: device.algorithm })
     : null;
 };
 
 /** Only registered nodes are connected as this cluster. */
-export const hasNoStrangers: ClusterRule = (world) => {
-  if (!allIdsAreKnown(world)) return null;
-  const ids = inventoryIds(world);
-  const strangers = (ownCluster(world)?.clients ?? []).filter((client) => !ids.includes(client.nodeId));
-  if (world.inventory.device === null || strangers.length === 0) return null;
-  return voteError('unexpected_client', world.inventory.clusterName, {
+export const hasNoStrangers: ClusterRule = (evidence) => {
+  if (!allIdsAreKnown(evidence)) return null;
+  const ids = inventoryIds(evidence);
+  const strangers = (ownCluster(evidence)?.clients ?? []).filter((client) => !ids.includes(client.nodeId));
+  if (evidence.inventory.device === null || strangers.length === 0) return null;
+  return voteError('unexpected_client', evidence.inventory.clusterName, {
     nodeIds: strangers.map((client) => client.nodeId).toSorted((a, b) => a - b),
     addresses: strangers.map((client) => client.address).toSorted(),
   });
 };
 
 /** Exactly one client is connected as this node. */
-export const hasOneClient: NodeRule = (world, node) => {
-  if (world.inventory.device === null || ownCluster(world) === null || node.nodeId === null) return null;
-  const clients = clientsOf(world, node);
+export const hasOneClient: NodeRule = (evidence, node) => {
+  if (evidence.inventory.device === null || ownCluster(evidence) === null || node.nodeId === null) return null;
+  const clients = clientsOf(evidence, node);
   if (clients.length === 1) return null;
   return clients.length === 0
     ? voteError('client_absent', about(node))
@@ -62,18 +62,18 @@ export const hasOneClient: NodeRule = (world, node) => {
 };
 
 /** The node has authenticated itself with a certificate. */
-export const clientIsVerified: NodeRule = (world, node) =>
-  world.inventory.device !== null && clientsOf(world, node).some((client) => !isVerified(client))
+export const clientIsVerified: NodeRule = (evidence, node) =>
+  evidence.inventory.device !== null && clientsOf(evidence, node).some((client) => !isVerified(client))
     ? voteError('client_not_verified', about(node))
     : null;
 
 /** The same for clients that are not registered nodes. */
-export const strangersAreVerified: ClusterRule = (world) => {
-  const ids = inventoryIds(world);
-  const clients = ownCluster(world)?.clients ?? [];
+export const strangersAreVerified: ClusterRule = (evidence) => {
+  const ids = inventoryIds(evidence);
+  const clients = ownCluster(evidence)?.clients ?? [];
   const unverified = clients.filter((client) => !ids.includes(client.nodeId) && !isVerified(client));
-  if (world.inventory.device === null || unverified.length === 0) return null;
-  return voteError('client_not_verified', world.inventory.clusterName, {
+  if (evidence.inventory.device === null || unverified.length === 0) return null;
+  return voteError('client_not_verified', evidence.inventory.clusterName, {
     addresses: unverified.map((client) => client.address).toSorted(),
   });
 };
@@ -83,17 +83,17 @@ export const strangersAreVerified: ClusterRule = (world) => {
  * that it is connected: qnetd refuses a second client for a node (`qnetd_client_msg_received_init_check_new_client`), so the listed client
  * is then the node's own.
  */
-const isTranslated = (world: World, node: NodeEvidence): boolean => {
-  const clients = ownCluster(world)?.clients ?? [];
+const isTranslated = (evidence: Evidence, node: NodeEvidence): boolean => {
+  const clients = ownCluster(evidence)?.clients ?? [];
   const daemon = valueOf(node.device);
   return shareOneAddress(clients) && (clients.length > 1 || (daemon !== null && isConnected(daemon)));
 };
 
 /** The node's client comes from an address of the node. If an address translation explains the difference, it is only information. */
-export const clientComesFromItsNode: NodeRule = (world, node) => {
-  const elsewhere = clientsOf(world, node).filter((client) => comesFrom(client, node.addresses) === false);
-  if (world.inventory.device === null || elsewhere.length === 0) return null;
-  const isExplained = isTranslated(world, node);
+export const clientComesFromItsNode: NodeRule = (evidence, node) => {
+  const elsewhere = clientsOf(evidence, node).filter((client) => comesFrom(client, node.addresses) === false);
+  if (evidence.inventory.device === null || elsewhere.length === 0) return null;
+  const isExplained = isTranslated(evidence, node);
   // A node that needs a route is expected to be behind a router.
   if (isExplained && node.isRouted) return null;
   const finding = isExplained ? voteInfo : voteWarning;
@@ -102,9 +102,9 @@ export const clientComesFromItsNode: NodeRule = (world, node) => {
 };
 
 /** The arbiter's current vote for the node is ACK. */
-export const clientHasAck: NodeRule = (world, node) => {
-  if (world.inventory.device === null) return null;
-  const votes = clientsOf(world, node).map(effectiveVote);
+export const clientHasAck: NodeRule = (evidence, node) => {
+  if (evidence.inventory.device === null) return null;
+  const votes = clientsOf(evidence, node).map(effectiveVote);
   if (votes.includes('nack')) {
     return voteError('client_vote_refused', about(node));
   }
@@ -112,12 +112,12 @@ export const clientHasAck: NodeRule = (world, node) => {
 };
 
 /** Node and arbiter agree on the vote. The finding quotes both, because either may be wrong. */
-export const viewsAgreeOnTheVote: NodeRule = (world, node) => {
-  const { device } = world.inventory;
+export const viewsAgreeOnTheVote: NodeRule = (evidence, node) => {
+  const { device } = evidence.inventory;
   const status = valueOf(node.quorum);
-  if (device === null || status === null || valueOf(world.clusters) === null) return null;
+  if (device === null || status === null || valueOf(evidence.clusters) === null) return null;
   const isCounted = countsDeviceVotes(status, device);
-  const votes = clientsOf(world, node).map(effectiveVote);
+  const votes = clientsOf(evidence, node).map(effectiveVote);
   const granted = votes.includes('ack');
   if (isCounted === granted || votes.includes('undecided')) return null;
   return voteError('views_disagree', about(node), {

@@ -1,6 +1,6 @@
 import type { Cadence } from '../../kernel/cadence.ts';
 import { SECOND_MS, type Instant } from '../../kernel/time.ts';
-import { isFresh, type FreshnessLimits, type VoteEvidence } from './views.ts';
+import { isFresh, type FreshnessLimits, type ClusterViews } from './views.ts';
 
 /** Reading a host that drops packets takes ten seconds, and for a node happens only every other time (`UnreachableHosts`). */
 const SLOWEST_READING_MS = 20 * SECOND_MS;
@@ -35,7 +35,7 @@ export const countedThroughout = (heard: readonly Heard[], from: Instant, to: In
  * When the first of the fresh views expires, which may change the state.
  * @returns null if no view is fresh
  */
-export const freshUntil = ({ arbiter, nodes, at, limits }: VoteEvidence): Instant | null => {
+export const freshUntil = ({ arbiter, nodes, at, limits }: ClusterViews): Instant | null => {
   const endOf = (view: { readonly at: Instant } | null, limitMs: number): number[] =>
     view && isFresh(view, at, limitMs) ? [view.at + limitMs + 1] : [];
   const ends = [...endOf(arbiter, limits.arbiterFreshMs), ...nodes.flatMap((view) => endOf(view, limits.nodeFreshMs))];

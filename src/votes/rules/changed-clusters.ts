@@ -1,9 +1,9 @@
 import type { QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
-import { seenAtArbiter } from './evidence.ts';
+import { arbiterEvidence } from './evidence.ts';
 import type { ArbiterView } from './views.ts';
 
-type Sight = Omit<ArbiterView, 'at'>;
+type Content = Omit<ArbiterView, 'at'>;
 
 /** The form in which `nameIsUnique` compares names: a cluster that appears or disappears affects others of the same folded name. */
 export const foldedName = (name: string): string => foldClusterName(name as ClusterName);
@@ -12,14 +12,14 @@ export const foldedName = (name: string): string => foldClusterName(name as Clus
 const TIMEOUTS: readonly string[] = ['ssh_command_timeout', 'ssh_connect_timeout'];
 
 /** The state of qnetd itself, which affects every cluster. */
-const qnetdStateOf = (sight: Sight): string => {
-  const seen = seenAtArbiter(sight);
-  if ('finding' in seen && TIMEOUTS.includes(seen.finding.code)) return 'silent';
-  const tls = sight.status?.kind === 'known' ? sight.status.value.tls : null;
-  return JSON.stringify(seen.kind === 'seen' ? [tls] : seen);
+const qnetdStateOf = (content: Content): string => {
+  const evidence = arbiterEvidence(content);
+  if ('finding' in evidence && TIMEOUTS.includes(evidence.finding.code)) return 'silent';
+  const tls = content.status?.kind === 'known' ? content.status.value.tls : null;
+  return JSON.stringify(evidence.kind === 'known' ? [tls] : evidence);
 };
 
-const byName = ({ reading }: Sight): ReadonlyMap<string, QnetdCluster> =>
+const byName = ({ reading }: Content): ReadonlyMap<string, QnetdCluster> =>
   new Map(reading.kind === 'known' ? reading.value.map((cluster) => [cluster.name, cluster]) : []);
 
 /** Views share the objects of unchanged clusters, so few have to be compared. */
@@ -30,7 +30,7 @@ const differs = (one?: QnetdCluster, other?: QnetdCluster): boolean =>
  * The folded names of the clusters whose data differs between two views of an arbiter.
  * @returns `all` if the state of qnetd itself changed, for example because it is down, or if there was no view before
  */
-export const changedClusters = (before: Sight | null, now: Sight): ReadonlySet<string> | 'all' => {
+export const changedClusters = (before: Content | null, now: Content): ReadonlySet<string> | 'all' => {
   if (before === null || qnetdStateOf(before) !== qnetdStateOf(now)) return 'all';
   const was = byName(before);
   const is = byName(now);

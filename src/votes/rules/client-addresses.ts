@@ -1,6 +1,6 @@
 import { isWithin } from '../../kernel/ip-range.ts';
 import { isVerified, plainAddress } from './addresses.ts';
-import type { VoteEvidence } from './views.ts';
+import type { ClusterViews } from './views.ts';
 import type { VoteState } from './vote-state.ts';
 
 /** The nodes whose clients connect from an unexpected address, with no address translation to explain it. */
@@ -16,7 +16,7 @@ export const hasSuspects = (vote: Pick<VoteState, 'findings'>): boolean => suspe
  * @param permitted addresses and ranges that a person has confirmed as belonging to nodes
  */
 export const clientAddresses = (
-  { inventory, arbiter }: Pick<VoteEvidence, 'inventory' | 'arbiter'>,
+  { inventory, arbiter }: Pick<ClusterViews, 'inventory' | 'arbiter'>,
   vote: Pick<VoteState, 'findings' | 'arbiter'>,
   permitted: readonly string[],
 ): ReadonlyMap<string, string> => {

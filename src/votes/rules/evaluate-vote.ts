@@ -1,5 +1,5 @@
 import type { Instant } from '../../kernel/time.ts';
-import { valueOf, weigh, type NodeEvidence, type World } from './evidence.ts';
+import { valueOf, evidenceIn, type NodeEvidence, type Evidence } from './evidence.ts';
 import { findingsIn } from './healthy-cluster.ts';
 import { lossesSurvived } from './losses.ts';
 import { effectiveVote, opinionOf } from './opinion.ts';
@@ -11,7 +11,7 @@ import { ownCluster } from './rule.ts';
 import { isMissingView } from './view-rules.ts';
 import { hasTwoVotes } from './split-brain.ts';
 import { verdictOf } from './verdict.ts';
-import { ageMs, isFresh, type VoteEvidence } from './views.ts';
+import { ageMs, isFresh, type ClusterViews } from './views.ts';
 import type { VoteFinding } from './vote-finding.ts';
 import type { ArbiterVote, SourceState, State, Votes, VoteState } from './vote-state.ts';
 
@@ -28,8 +28,8 @@ export const presenceOf = ({ state, votes, arbiter }: Pick<VoteState, 'state' | 
  * A quorate cluster is `ok` only if every rule holds. It is `at-risk` as soon as a fault is seen, even if it could survive another failure.
  * If views are merely missing, its health is neither proven nor disproven, so the state is `unknown` (invariant 21: stale is unknown).
  */
-const stateOf = (world: World, findings: readonly VoteFinding[]): State => {
-  const verdict = verdictOf(world);
+const stateOf = (evidence: Evidence, findings: readonly VoteFinding[]): State => {
+  const verdict = verdictOf(evidence);
   if (verdict === 'lost' || hasTwoVotes({ findings })) return 'lost';
   if (verdict === 'unproven') return 'unknown';
   // Guests stay frozen after their node has left the cluster. That takes no vote away, and must not fail the job that removes the node.
@@ -38,7 +38,7 @@ const stateOf = (world: World, findings: readonly VoteFinding[]): State => {
   return problems.every(isMissingView) ? 'unknown' : 'at-risk';
 };
 
-const votesIn = ({ reference }: World): Votes => ({
+const votesIn = ({ reference }: Evidence): Votes => ({
   expected: reference?.expectedVotes ?? null,
   total: reference?.totalVotes ?? null,
   quorum: reference?.quorum ?? null,
@@ -46,7 +46,7 @@ const votesIn = ({ reference }: World): Votes => ({
 });
 
 /** If a partition is quorate, all nodes outside it are offline. Otherwise only nodes that are seen running are known to be online. */
-const isOnlineNow = ({ reference }: World, node: NodeEvidence): boolean | null => {
+const isOnlineNow = ({ reference }: Evidence, node: NodeEvidence): boolean | null => {
   if (node.quorum.kind === 'down') return false;
   if (reference === null || node.nodeId === null) return null;
   if (reference.members.some((member) => member.nodeId === node.nodeId)) return true;
@@ -55,9 +55,9 @@ const isOnlineNow = ({ reference }: World, node: NodeEvidence): boolean | null =
 };
 
 /** One value for all clients. A split cluster has `ack` if one of its partitions has it. */
-const arbiterVoteIn = (world: World): ArbiterVote => {
-  if (valueOf(world.clusters) === null) return 'unknown';
-  const clients = ownCluster(world)?.clients ?? [];
+const arbiterVoteIn = (evidence: Evidence): ArbiterVote => {
+  if (valueOf(evidence.clusters) === null) return 'unknown';
+  const clients = ownCluster(evidence)?.clients ?? [];
   const effective = clients.map(effectiveVote);
   if (effective.includes('ack')) return 'ack';
   if (clients.some((client) => client.vote?.sent === 'waitForReply')) return 'wait-for-reply';
@@ -66,7 +66,7 @@ const arbiterVoteIn = (world: World): ArbiterVote => {
 };
 
 /** Leaves out failed readings, which are findings and not sources. */
-const sourcesOf = ({ arbiter, nodes, at, limits }: VoteEvidence): readonly SourceState[] => {
+const sourcesOf = ({ arbiter, nodes, at, limits }: ClusterViews): readonly SourceState[] => {
   const source = (name: SourceState['source'], view: { readonly at: Instant }, limitMs: number): SourceState => ({
     source: name,
     at: view.at,
@@ -82,38 +82,38 @@ const sourcesOf = ({ arbiter, nodes, at, limits }: VoteEvidence): readonly Sourc
   ];
 };
 
-/** Judges all views equally, including the reports of agents. */
-const judge = (evidence: VoteEvidence): VoteState => {
-  const world = weigh(evidence);
-  const findings = findingsIn(world);
+/** Evaluates all views equally, including the reports of agents. */
+const evaluate = (views: ClusterViews): VoteState => {
+  const evidence = evidenceIn(views);
+  const findings = findingsIn(evidence);
   const facts = {
-    state: stateOf(world, findings),
+    state: stateOf(evidence, findings),
     findings,
-    votes: votesIn(world),
-    nodes: world.nodes.map((node) => ({
+    votes: votesIn(evidence),
+    nodes: evidence.nodes.map((node) => ({
       nodeId: node.nodeId,
       name: node.name,
-      online: isOnlineNow(world, node),
-      qdevice: deviceVoteOf(world, node),
+      online: isOnlineNow(evidence, node),
+      qdevice: deviceVoteOf(evidence, node),
     })),
-    arbiter: { vote: arbiterVoteIn(world) },
+    arbiter: { vote: arbiterVoteIn(evidence) },
     lossesSurvived: lossesSurvived(
-      hasTwoVotes({ findings }) ? { unknown: 'it has two votes.' } : quorateSituation(world),
+      hasTwoVotes({ findings }) ? { unknown: 'it has two votes.' } : quorateSituation(evidence),
     ),
-    sources: sourcesOf(evidence),
+    sources: sourcesOf(views),
   };
   return { ...facts, presence: presenceOf(facts) };
 };
 
 /**
- * Judges the vote of a cluster from the newest views of its arbiter and nodes.
+ * Evaluates the vote of a cluster from the newest views of its arbiter and nodes.
  *
  * `ok`: the cluster is quorate, every node is online and counts the device's vote, and the views of all nodes and the arbiter are fresh and
  * agree. `at-risk`: the cluster is provably quorate, but one of these conditions is provably violated. `lost`: provably, no partition is
  * quorate, or two are, or two qnetds vote. `unknown`: none of these is proven, for example because a view is missing.
- * A cluster without a device is judged without the rules for the device, and is never `ok` (`no_device`).
+ * A cluster without a device is evaluated without the rules for the device, and is never `ok` (`no_device`).
  * Reports from agents can make the state worse, but never better.
  *
  * A single reading decides, except about two votes. While the membership changes, nodes contradict each other for some seconds.
  */
-export const voteState = (evidence: VoteEvidence): VoteState => loweredByPushes(judge, evidence);
+export const voteState = (views: ClusterViews): VoteState => loweredByPushes(evaluate, views);

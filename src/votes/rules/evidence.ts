@@ -21,15 +21,15 @@ import {
   type Inventory,
   type InventoryNode,
   type NodeView,
-  type VoteEvidence,
+  type ClusterViews,
 } from './views.ts';
 
 /**
- * A reading after the freshness check. Only `seen` has a value, so that no rule can use a stale one (stale means unknown). `down` is fresh
+ * A reading after the freshness check. Only `known` has a value, so that no rule can use a stale one (stale means unknown). `down` is fresh
  * evidence, too: the daemon does not run.
  */
-export type Seen<T> =
-  | { readonly kind: 'seen'; readonly value: T }
+export type ToolEvidence<T> =
+  | { readonly kind: 'known'; readonly value: T }
   | { readonly kind: 'down' | 'unreadable' | 'unreachable'; readonly finding: Finding }
   | { readonly kind: 'foreign'; readonly found: string }
   | { readonly kind: 'stale'; readonly ageMs: number }
@@ -45,8 +45,8 @@ export interface NodeEvidence {
   readonly isRouted: boolean;
   readonly name: string;
   readonly nodeId: NodeId | null;
-  readonly quorum: Seen<QuorumStatus>;
-  readonly device: Seen<QdeviceStatus>;
+  readonly quorum: ToolEvidence<QuorumStatus>;
+  readonly device: ToolEvidence<QdeviceStatus>;
   /** The cluster was given a device, but corosync runs with a configuration that has none. */
   readonly lacksItsDevice: boolean;
   readonly hold: Hold | null;
@@ -63,9 +63,9 @@ export interface NodeEvidence {
 }
 
 /** The complete input of the rules. */
-export interface World {
+export interface Evidence {
   readonly inventory: Inventory;
-  readonly clusters: Seen<readonly QnetdCluster[]>;
+  readonly clusters: ToolEvidence<readonly QnetdCluster[]>;
   /** The one that all devices ask. The present host knows nothing about the cluster then, so `clusters` has no value. */
   readonly formerQnetd: FormerQnetd | null;
   /** The same as `NodeEvidence.unchanged`, for `clusters`. */
@@ -78,10 +78,10 @@ export interface World {
 }
 
 /** The value; null unless it was read successfully and is fresh. */
-export const valueOf = <T>(seen: Seen<T>): T | null => (seen.kind === 'seen' ? seen.value : null);
+export const valueOf = <T>(tool: ToolEvidence<T>): T | null => (tool.kind === 'known' ? tool.value : null);
 
-const settle = <T>(reading: ToolReading<T>): Seen<T> => {
-  if (reading.kind === 'known') return { kind: 'seen', value: reading.value };
+const settle = <T>(reading: ToolReading<T>): ToolEvidence<T> => {
+  if (reading.kind === 'known') return { kind: 'known', value: reading.value };
   return { kind: reading.kind === 'down' ? 'down' : 'unreadable', finding: reading.finding };
 };
 
@@ -91,16 +91,16 @@ const settle = <T>(reading: ToolReading<T>): Seen<T> => {
  * daemon stops with corosync (`Requires=corosync.service`), and its tool can tell the two cases apart. On a node that never had a device
  * this proves nothing, so `verdictOf` requires that a device is expected.
  */
-const settleQuorum = ({ quorum, device, address }: ReadingView): Seen<QuorumStatus> => {
+const settleQuorum = ({ quorum, device, address }: ReadingView): ToolEvidence<QuorumStatus> => {
   if (quorum.kind !== 'down' || device.kind === 'down') return settle(quorum);
   return { kind: 'unreadable', finding: warning('corosync_out_of_reach', address) };
 };
 
-type Sight = Omit<NodeEvidence, 'id' | 'address' | 'subject' | 'isRouted' | 'name' | 'nodeId' | 'addresses'>;
+type NodeCondition = Omit<NodeEvidence, 'id' | 'address' | 'subject' | 'isRouted' | 'name' | 'nodeId' | 'addresses'>;
 
-const both = (seen: Seen<never>): Sight => ({
-  quorum: seen,
-  device: seen,
+const both = (tool: ToolEvidence<never>): NodeCondition => ({
+  quorum: tool,
+  device: tool,
   lacksItsDevice: false,
   hold: null,
   unchanged: null,
@@ -114,7 +114,7 @@ type ReadingView = Extract<NodeView, { readonly quorum: unknown }>;
 const isReading = (view: NodeView): view is ReadingView => 'quorum' in view;
 
 /** If the service cannot reach a node, its earlier readings are void, but the reports of the agent still count: there may just be a firewall. */
-const settleNode = (views: readonly NodeView[], { inventory, at, limits }: VoteEvidence): Sight => {
+const settleNode = (views: readonly NodeView[], { inventory, at, limits }: ClusterViews): NodeCondition => {
   const pulled = newest(views.filter((view) => view.source !== 'push'));
   const pushed = newest(views.filter((view) => view.source === 'push'));
   const fresh = [pulled, pushed].filter((view) => view !== undefined && isFresh(view, at, limits.nodeFreshMs));
@@ -149,7 +149,11 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: VoteE
 const addressesIn = ({ source, addresses = [] }: NodeView): readonly string[] => (source === 'push' ? [] : addresses);
 
 /** What shows that a view comes from another machine or cluster. Such a view proves nothing about this node, however fresh it is. */
-const foreignIdentityIn = ({ quorum, device }: Sight, node: InventoryNode, inventory: Inventory): string | null => {
+const foreignIdentityIn = (
+  { quorum, device }: NodeCondition,
+  node: InventoryNode,
+  inventory: Inventory,
+): string | null => {
   const status = valueOf(quorum);
   const daemon = valueOf(device);
   if (status && node.nodeId !== null && status.nodeId !== node.nodeId) return `node id ${status.nodeId}`;
@@ -158,19 +162,19 @@ const foreignIdentityIn = ({ quorum, device }: Sight, node: InventoryNode, inven
   return null;
 };
 
-const nodeEvidence = (node: InventoryNode, evidence: VoteEvidence): NodeEvidence => {
-  const views = evidence.nodes.filter((view) => view.id === node.id);
-  const sight = settleNode(views, evidence);
-  const found = foreignIdentityIn(sight, node, evidence.inventory);
+const nodeEvidence = (node: InventoryNode, views: ClusterViews): NodeEvidence => {
+  const own = views.nodes.filter((view) => view.id === node.id);
+  const condition = settleNode(own, views);
+  const found = foreignIdentityIn(condition, node, views.inventory);
   return {
     id: node.id,
     address: node.address,
-    subject: subjectOf(node, evidence.inventory.nodes),
+    subject: subjectOf(node, views.inventory.nodes),
     isRouted: node.isRouted ?? false,
     name: node.name ?? node.address,
-    nodeId: node.nodeId ?? (found === null ? (valueOf(sight.quorum)?.nodeId ?? null) : null),
-    ...(found === null ? sight : both({ kind: 'foreign', found })),
-    addresses: [node.address, ...views.flatMap(addressesIn)],
+    nodeId: node.nodeId ?? (found === null ? (valueOf(condition.quorum)?.nodeId ?? null) : null),
+    ...(found === null ? condition : both({ kind: 'foreign', found })),
+    addresses: [node.address, ...own.flatMap(addressesIn)],
   };
 };
 
@@ -188,16 +192,19 @@ const doubtOf = (clusters: readonly QnetdCluster[], status: ToolReading<QnetdSta
 };
 
 /** Evaluates a fresh view of the arbiter. */
-export const seenAtArbiter = ({ reading, status }: Omit<ArbiterView, 'at'>): Seen<readonly QnetdCluster[]> => {
+export const arbiterEvidence = ({
+  reading,
+  status,
+}: Omit<ArbiterView, 'at'>): ToolEvidence<readonly QnetdCluster[]> => {
   if (status?.kind === 'down') return { kind: 'down', finding: status.finding };
   const doubt = reading.kind === 'known' ? doubtOf(reading.value, status) : null;
   return doubt ? { kind: 'unreadable', finding: doubt } : settle(reading);
 };
 
-const settleArbiter = ({ arbiter, at, limits }: VoteEvidence): Seen<readonly QnetdCluster[]> => {
+const settleArbiter = ({ arbiter, at, limits }: ClusterViews): ToolEvidence<readonly QnetdCluster[]> => {
   if (arbiter === null) return { kind: 'never' };
   const fresh = isFresh(arbiter, at, limits.arbiterFreshMs);
-  return fresh ? seenAtArbiter(arbiter) : { kind: 'stale', ageMs: ageMs(arbiter, at) };
+  return fresh ? arbiterEvidence(arbiter) : { kind: 'stale', ageMs: ageMs(arbiter, at) };
 };
 
 const worth = (status: QuorumStatus): number => (opinionOf(status) === 'quorate' ? 1e9 : 0) + status.totalVotes;
@@ -214,17 +221,17 @@ const formerQnetdOf = ({ formerQnetds }: Inventory, nodes: readonly NodeEvidence
 };
 
 /** Keeps only views that are fresh and belong to this cluster. All rules use the result. */
-export const weigh = (evidence: VoteEvidence): World => {
-  const nodes = evidence.inventory.nodes.map((node) => nodeEvidence(node, evidence)).toSorted(byIdThenAddress);
-  const formerQnetd = formerQnetdOf(evidence.inventory, nodes);
-  const clusters = settleArbiter(formerQnetd ? { ...evidence, arbiter: null } : evidence);
-  const status = evidence.arbiter?.status;
+export const evidenceIn = (views: ClusterViews): Evidence => {
+  const nodes = views.inventory.nodes.map((node) => nodeEvidence(node, views)).toSorted(byIdThenAddress);
+  const formerQnetd = formerQnetdOf(views.inventory, nodes);
+  const clusters = settleArbiter(formerQnetd ? { ...views, arbiter: null } : views);
+  const status = views.arbiter?.status;
   return {
-    inventory: evidence.inventory,
+    inventory: views.inventory,
     clusters,
     formerQnetd,
-    clustersUnchanged: evidence.arbiter?.unchanged ?? null,
-    acceptsPlaintext: clusters.kind === 'seen' && status?.kind === 'known' && status.value.tls !== 'required',
+    clustersUnchanged: views.arbiter?.unchanged ?? null,
+    acceptsPlaintext: clusters.kind === 'known' && status?.kind === 'known' && status.value.tls !== 'required',
     nodes,
     reference: chooseReference(nodes),
   };

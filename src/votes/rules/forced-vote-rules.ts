@@ -1,8 +1,8 @@
-import type { World } from './evidence.ts';
+import type { Evidence } from './evidence.ts';
 import { about, type NodeRule } from './rule.ts';
 import { voteError } from './vote-finding.ts';
 
-export const hasForcedVotes = ({ nodes }: World): boolean => nodes.some(({ forcedVotes }) => forcedVotes);
+export const hasForcedVotes = ({ nodes }: Evidence): boolean => nodes.some(({ forcedVotes }) => forcedVotes);
 
 /** Nobody has overridden the node's votes. A node that joins one that runs alone takes over its expected votes, which is no fault of its own. */
 export const votesAreAsConfigured: NodeRule = ({ nodes }, node) => {

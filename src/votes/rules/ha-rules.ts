@@ -1,5 +1,5 @@
 import { ARM_HA } from '../../kernel/findings/watchdogs.ts';
-import { valueOf, type NodeEvidence, type World } from './evidence.ts';
+import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { opinionOf } from './opinion.ts';
 import type { ClusterRule } from './rule.ts';
 import { voteError, voteInfo } from './vote-finding.ts';
@@ -9,10 +9,10 @@ const isQuorate = ({ quorum }: NodeEvidence): boolean => {
   return status !== null && opinionOf(status) === 'quorate';
 };
 
-const answers = ({ quorum }: NodeEvidence): boolean => ['seen', 'down', 'unreadable'].includes(quorum.kind);
+const answers = ({ quorum }: NodeEvidence): boolean => ['known', 'down', 'unreadable'].includes(quorum.kind);
 
 /** Without quorum, a node's copy of HA's status is out of date, and cannot be changed. */
-const reporterIn = ({ nodes }: World): NodeEvidence | undefined =>
+const reporterIn = ({ nodes }: Evidence): NodeEvidence | undefined =>
   nodes.find((node) => node.haPause && isQuorate(node));
 
 /**
@@ -27,16 +27,16 @@ const recoveryOf = (guests: readonly string[]): string =>
   ].join('; ');
 
 /** HA has frozen no guest of a node that is away (invariant 37). */
-export const hasNoFrozenGuests: ClusterRule = (world) => {
-  const reporter = reporterIn(world);
+export const hasNoFrozenGuests: ClusterRule = (evidence) => {
+  const reporter = reporterIn(evidence);
   if (!reporter?.haPause?.frozenGuests.length) return null;
   const { frozenGuests, isDisarmed } = reporter.haPause;
   const guests = frozenGuests.map(({ id }) => id);
   const nodes = [...new Set(frozenGuests.map(({ node }) => node))];
   // Such a node has released its watchdog, so its guests may still run, and would then run twice (invariant 40).
-  const isRunning = world.nodes.some((node) => nodes.includes(node.name) && answers(node));
+  const isRunning = evidence.nodes.some((node) => nodes.includes(node.name) && answers(node));
   const command = `${isDisarmed ? `${ARM_HA}; ` : ''}${recoveryOf(guests)}`;
-  return voteError('guests_frozen', world.inventory.clusterName, {
+  return voteError('guests_frozen', evidence.inventory.clusterName, {
     guests,
     nodes,
     ...(!isRunning && { command, host: reporter.name }),
@@ -44,8 +44,8 @@ export const hasNoFrozenGuests: ClusterRule = (world) => {
 };
 
 /** Only for information, because a job or an administrator may do this for a while. The alert waits. */
-export const haIsArmed: ClusterRule = (world) => {
-  const reporter = reporterIn(world);
+export const haIsArmed: ClusterRule = (evidence) => {
+  const reporter = reporterIn(evidence);
   if (!reporter?.haPause?.isDisarmed) return null;
-  return voteInfo('ha_disarmed', world.inventory.clusterName, { command: ARM_HA, host: reporter.name });
+  return voteInfo('ha_disarmed', evidence.inventory.clusterName, { command: ARM_HA, host: reporter.name });
 };

@@ -1,7 +1,7 @@
 import * as firewall from './firewall/vote-rules.ts';
 import * as agreement from './agreement-rules.ts';
 import * as atArbiter from './arbiter-rules.ts';
-import { type NodeEvidence, type World } from './evidence.ts';
+import { type NodeEvidence, type Evidence } from './evidence.ts';
 import { hasForcedVotes, votesAreAsConfigured } from './forced-vote-rules.ts';
 import { usesPresentHost } from './former-host.ts';
 import { haIsArmed, hasNoFrozenGuests } from './ha-rules.ts';
@@ -9,7 +9,7 @@ import { deviceIsNotHeld } from './hold-rules.ts';
 import * as onNode from './node-rules.ts';
 import * as risk from './risk-rules.ts';
 import { type ClusterRule, type NodeRule } from './rule.ts';
-import * as sight from './view-rules.ts';
+import * as view from './view-rules.ts';
 import { hasOneVote } from './split-brain-rules.ts';
 import { isProvenQuorate } from './verdict.ts';
 import type { VoteFinding } from './vote-finding.ts';
@@ -26,8 +26,8 @@ const clusterRules: readonly ClusterRule[] = [
   hasNoFrozenGuests,
   haIsArmed,
   usesPresentHost,
-  sight.arbiterIsSeen,
-  sight.arbiterRequiresTls,
+  view.arbiterAnswers,
+  view.arbiterRequiresTls,
   atArbiter.isListedOnce,
   atArbiter.nameIsUnique,
   atArbiter.arbiterRunsTheAlgorithm,
@@ -44,7 +44,7 @@ const clusterRules: readonly ClusterRule[] = [
 
 /** What is true of each node of a healthy cluster. */
 const nodeRules: readonly NodeRule[] = [
-  sight.nodeIsSeen,
+  view.nodeAnswers,
   votesAreAsConfigured,
   onNode.isSettled,
   onNode.isOnline,
@@ -55,7 +55,7 @@ const nodeRules: readonly NodeRule[] = [
   onNode.deviceIsConfigured,
   deviceIsNotHeld,
   onNode.castsTheVote,
-  sight.deviceDaemonIsSeen,
+  view.deviceDaemonAnswers,
   onNode.deviceIsConnected,
   onNode.deviceUsesTls,
   onNode.deviceIsAsExpected,
@@ -75,27 +75,27 @@ const rulesThatNeedTheDevice: readonly NodeRule[] = [
   onNode.hasTheQuorumOfItsShape,
   onNode.hasNoIncompatibleOption,
   onNode.castsTheVote,
-  sight.deviceDaemonIsSeen,
+  view.deviceDaemonAnswers,
   atArbiter.hasOneClient,
 ];
 
 /** These are skipped while a hold keeps the device stopped: they would advise starting it, which does nothing. */
 const rulesThatStartTheDevice: readonly NodeRule[] = [
   onNode.castsTheVote,
-  sight.deviceDaemonIsSeen,
+  view.deviceDaemonAnswers,
   atArbiter.hasOneClient,
 ];
 
-const rulesFor = (world: World, { lacksItsDevice, hold, device }: NodeEvidence): readonly NodeRule[] => {
-  if (lacksItsDevice || hasForcedVotes(world))
+const rulesFor = (evidence: Evidence, { lacksItsDevice, hold, device }: NodeEvidence): readonly NodeRule[] => {
+  if (lacksItsDevice || hasForcedVotes(evidence))
     return nodeRules.filter((rule) => !rulesThatNeedTheDevice.includes(rule));
   if (hold !== null && device.kind === 'down')
     return nodeRules.filter((rule) => !rulesThatStartTheDevice.includes(rule));
   return nodeRules;
 };
 
-export const findingsIn = (world: World): readonly VoteFinding[] =>
+export const findingsIn = (evidence: Evidence): readonly VoteFinding[] =>
   [
-    ...clusterRules.map((rule) => rule(world)),
-    ...world.nodes.flatMap((node) => rulesFor(world, node).map((rule) => rule(world, node))),
+    ...clusterRules.map((rule) => rule(evidence)),
+    ...evidence.nodes.flatMap((node) => rulesFor(evidence, node).map((rule) => rule(evidence, node))),
   ].filter((finding) => finding !== null);

@@ -1,6 +1,6 @@
 import type { QnetdStatus } from '../../corosync/tools/qnetd-tool.ts';
 import { info, warning, type Finding } from '../../kernel/finding.ts';
-import { seenAtArbiter, valueOf } from './evidence.ts';
+import { arbiterEvidence, valueOf } from './evidence.ts';
 import { unauthorisedClients, type RegisteredCluster } from './imposters.ts';
 import { firstOfEachCode } from './shortened.ts';
 import { withStartAdvice } from './view-rules.ts';
@@ -17,7 +17,7 @@ export interface InstanceState {
 }
 
 /** The result of reading an instance. */
-export type InstanceSight = Omit<ArbiterView, 'at'> & {
+export type ArbiterViewContent = Omit<ArbiterView, 'at'> & {
   readonly unreachable?: Finding;
   /** Its program was upgraded after it had started. */
   readonly isOutdated?: boolean;
@@ -27,24 +27,26 @@ const demandsTls = ({ tls }: QnetdStatus): Finding[] =>
   tls === 'required' ? [] : [warning('arbiter_accepts_plaintext', 'arbiter', { tls })];
 
 /**
- * Judges a qnetd instance from a single reading, so that unauthorised clients are found at once.
+ * Evaluates a qnetd instance from a single reading, so that unauthorised clients are found at once.
  * @param registered all clusters of the instance
  * @param unit its systemd unit, for the advice if it does not run
  */
 export const instanceState = (
-  sight: InstanceSight,
+  content: ArbiterViewContent,
   registered: readonly RegisteredCluster[],
   unit?: string,
 ): InstanceState => {
-  if (sight.unreachable) return { state: 'unreachable', findings: [sight.unreachable], clients: null };
+  if (content.unreachable) return { state: 'unreachable', findings: [content.unreachable], clients: null };
   // A list that contradicts the status cannot be trusted, so the clients are then unknown.
-  const seen = seenAtArbiter(sight);
-  const listed = valueOf(seen);
+  const evidence = arbiterEvidence(content);
+  const listed = valueOf(evidence);
   const findings = [
-    ...('finding' in seen ? [seen.kind === 'down' ? withStartAdvice(seen.finding, unit) : seen.finding] : []),
-    ...(sight.status?.kind === 'known' ? demandsTls(sight.status.value) : []),
+    ...('finding' in evidence
+      ? [evidence.kind === 'down' ? withStartAdvice(evidence.finding, unit) : evidence.finding]
+      : []),
+    ...(content.status?.kind === 'known' ? demandsTls(content.status.value) : []),
     ...(listed ? firstOfEachCode(unauthorisedClients(listed, registered)) : []),
-    ...(sight.isOutdated ? [info('qnetd_outdated', 'arbiter')] : []),
+    ...(content.isOutdated ? [info('qnetd_outdated', 'arbiter')] : []),
   ];
   return {
     state: findings.every(({ severity }) => severity === 'info') ? 'ok' : 'degraded',

@@ -5,7 +5,7 @@ import { about, expectedQuorum, type NodeRule } from './rule.ts';
 import { voteError, voteWarning } from './vote-finding.ts';
 
 /** The three quorum values that a node prints agree. */
-export const isSettled: NodeRule = (_world, node) => {
+export const isSettled: NodeRule = (_evidence, node) => {
   const status = valueOf(node.quorum);
   return status && opinionOf(status) === 'unclear'
     ? voteWarning('quorum_in_transition', about(node), {
@@ -43,9 +43,9 @@ export const sharesTheQuorum: NodeRule = ({ reference }, node) => {
  * The printed quorum matches the registered cluster. Expected votes are not checked: they drop after a reload on a degraded cluster and
  * rise again (measured on Debian 12), and only the quorum matters.
  */
-export const hasTheQuorumOfItsShape: NodeRule = (world, node) => {
+export const hasTheQuorumOfItsShape: NodeRule = (evidence, node) => {
   const status = valueOf(node.quorum);
-  const expected = expectedQuorum(world);
+  const expected = expectedQuorum(evidence);
   return status && status.quorum !== expected
     ? voteWarning('quorum_differs', about(node), { seen: status.quorum, expected })
     : null;
@@ -61,11 +61,11 @@ export const hasNoIncompatibleOption: NodeRule = ({ inventory }, node) => {
 };
 
 /** Without pve-cluster, the node counts the vote but can start no guest, and root cannot log in. */
-export const pveClusterRuns: NodeRule = (_world, node) =>
+export const pveClusterRuns: NodeRule = (_evidence, node) =>
   node.isPveClusterStopped ? voteError('pve_cluster_stopped', about(node), { inVoteState: true }) : null;
 
 /** The running configuration of the node still contains the device. */
-export const deviceIsConfigured: NodeRule = (_world, node) =>
+export const deviceIsConfigured: NodeRule = (_evidence, node) =>
   node.lacksItsDevice ? voteError('device_not_configured', about(node)) : null;
 
 /** The node's own row shows a device that is registered, alive and voting, and its votes are really counted. */

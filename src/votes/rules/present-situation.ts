@@ -3,12 +3,12 @@ import type { QuorumFlag, QuorumStatus } from '../../corosync/tools/quorumtool.t
 import { configuredNodesAreOurs, membersAreOurs } from './agreement-rules.ts';
 import { connectionOf, countsAsCalculated } from './connection.ts';
 import type { Partition } from './device-vote.ts';
-import { valueOf, type World } from './evidence.ts';
+import { valueOf, type Evidence } from './evidence.ts';
 import { hasForcedVotes } from './forced-vote-rules.ts';
 import { opinionOf, ownVotes } from './opinion.ts';
 import { allIdsAreKnown, inventoryIds, isTwoNode, ownCluster, sameIds } from './rule.ts';
 import { activePartitionOf, namesOf, type Situation, type Unknown } from './situation.ts';
-import { testimoniesIn } from './compared-values.ts';
+import { comparedValuesIn } from './compared-values.ts';
 import { verdictOf } from './verdict.ts';
 import { whatIf } from './what-if.ts';
 
@@ -21,10 +21,10 @@ const ascending = (ids: readonly NodeId[]): NodeId[] => ids.toSorted((a, b) => a
  * The partitions that the views report. A node that none of them lists is down, or cut off from everybody, which comes to the same.
  * @returns null if two views report something different about one node
  */
-const partitionsIn = (world: World): Partition[] | null => {
-  const ids = inventoryIds(world);
+const partitionsIn = (evidence: Evidence): Partition[] | null => {
+  const ids = inventoryIds(evidence);
   const rings: { members: Partition; ring: string }[] = [];
-  for (const { membership, ringId } of testimoniesIn(world)) {
+  for (const { membership, ringId } of comparedValuesIn(evidence)) {
     if (!membership?.some((id) => ids.includes(id))) continue;
     const ring = `${ringId?.representative}.${ringId?.sequence}`;
     const same = rings.find(({ members }) => members.some((id) => membership.includes(id)));
@@ -32,7 +32,7 @@ const partitionsIn = (world: World): Partition[] | null => {
     else if (!sameIds(same.members, membership) || same.ring !== ring) return null;
   }
   const partitions = rings.map(({ members }) => members);
-  const stopped = world.nodes.filter(({ quorum }) => quorum.kind === 'down').map(({ nodeId }) => nodeId);
+  const stopped = evidence.nodes.filter(({ quorum }) => quorum.kind === 'down').map(({ nodeId }) => nodeId);
   return partitions.flat().some((id) => stopped.includes(id) || !ids.includes(id)) ? null : partitions;
 };
 
@@ -43,47 +43,47 @@ const hasOneVoteEach = (status: QuorumStatus): boolean =>
   status.members.every(({ votes }) => votes === 1) && ownVotes(status) === status.members.length;
 
 /** Why the views of the nodes allow no calculation; null if they do. */
-const doubtAbout = (world: World, statuses: readonly QuorumStatus[]): string | null => {
+const doubtAbout = (evidence: Evidence, statuses: readonly QuorumStatus[]): string | null => {
   if (statuses.length === 0) return 'none of its nodes was read recently.';
-  if (verdictOf(world) === 'unproven') return 'the nodes that answer are not quorate, but the others may be.';
-  if (hasForcedVotes(world)) return 'somebody has overridden its votes.';
-  if (!allIdsAreKnown(world)) return 'some of its nodes have never been read.';
-  if (membersAreOurs(world) ?? configuredNodesAreOurs(world)) return 'its nodes are not the registered ones.';
+  if (verdictOf(evidence) === 'unproven') return 'the nodes that answer are not quorate, but the others may be.';
+  if (hasForcedVotes(evidence)) return 'somebody has overridden its votes.';
+  if (!allIdsAreKnown(evidence)) return 'some of its nodes have never been read.';
+  if (membersAreOurs(evidence) ?? configuredNodesAreOurs(evidence)) return 'its nodes are not the registered ones.';
   if (new Set(statuses.map(({ quorum }) => quorum)).size > 1) return 'its nodes require different numbers of votes.';
   if (!statuses.every(isConsistent)) return 'a node reports quorum values that do not fit together.';
   if (!statuses.every(hasOneVoteEach)) return 'its nodes do not report exactly one vote each.';
-  if (world.inventory.device === null && statuses.some(({ device }) => device))
+  if (evidence.inventory.device === null && statuses.some(({ device }) => device))
     return 'it has a quorum device whose settings are not known.';
   const [option] = statuses.flatMap(({ flags }) => flags.filter((flag) => NOT_CALCULATED.includes(flag)));
   return option ? `it runs with ${option}, which Umpire cannot calculate.` : null;
 };
 
 /** The cluster as it is now: who runs in which partition, and whose device is connected to the arbiter (invariant 35). */
-export const presentSituation = (world: World): Situation | Unknown => {
-  const statuses = world.nodes.flatMap(({ quorum }) => valueOf(quorum) ?? []);
-  const doubt = doubtAbout(world, statuses);
+export const presentSituation = (evidence: Evidence): Situation | Unknown => {
+  const statuses = evidence.nodes.flatMap(({ quorum }) => valueOf(quorum) ?? []);
+  const doubt = doubtAbout(evidence, statuses);
   if (doubt !== null) return { unknown: doubt };
-  const partitions = partitionsIn(world);
+  const partitions = partitionsIn(evidence);
   if (partitions === null) return { unknown: 'its nodes and the arbiter contradict each other about the members.' };
 
-  const nodes = inventoryIds(world);
-  const running = world.nodes.flatMap((node) =>
+  const nodes = inventoryIds(evidence);
+  const running = evidence.nodes.flatMap((node) =>
     node.nodeId !== null && partitions.flat().includes(node.nodeId)
-      ? [{ node, id: node.nodeId, connection: connectionOf(world, node) }]
+      ? [{ node, id: node.nodeId, connection: connectionOf(evidence, node) }]
       : [],
   );
-  const listed = ownCluster(world);
+  const listed = ownCluster(evidence);
   const situation: Situation = {
     nodes,
-    names: namesOf(world.nodes),
-    device: world.inventory.device,
-    twoNode: world.inventory.device === null && isTwoNode(world),
+    names: namesOf(evidence.nodes),
+    device: evidence.inventory.device,
+    twoNode: evidence.inventory.device === null && isTwoNode(evidence),
     quorum: Math.max(...statuses.map(({ quorum }) => quorum)),
     tieBreaker: listed?.tieBreaker ?? 'lowest',
     activePartition: activePartitionOf(listed),
     down: nodes.filter((id) => !running.some((one) => one.id === id)),
     partitions,
-    arbiter: world.clusters.kind === 'down' ? 'down' : 'up',
+    arbiter: evidence.clusters.kind === 'down' ? 'down' : 'up',
     disconnected: running.filter(({ connection }) => connection === 'disconnected').map(({ id }) => id),
     refused: [],
     unconfirmed: [],
@@ -92,11 +92,11 @@ export const presentSituation = (world: World): Situation | Unknown => {
   const { outcomes } = whatIf(situation);
   const unconfirmed = running.filter(
     ({ node, connection }) =>
-      connection === 'unconfirmed' || (connection === 'connected' && !countsAsCalculated(world, node, outcomes)),
+      connection === 'unconfirmed' || (connection === 'connected' && !countsAsCalculated(evidence, node, outcomes)),
   );
   return { ...situation, unconfirmed: unconfirmed.map(({ id }) => id) };
 };
 
 /** The same for figures about further losses, which only a quorate cluster has. */
-export const quorateSituation = (world: World): Situation | Unknown =>
-  verdictOf(world) === 'quorate' ? presentSituation(world) : { unknown: 'no partition is known to be quorate.' };
+export const quorateSituation = (evidence: Evidence): Situation | Unknown =>
+  verdictOf(evidence) === 'quorate' ? presentSituation(evidence) : { unknown: 'no partition is known to be quorate.' };

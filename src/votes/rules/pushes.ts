@@ -3,7 +3,7 @@ import { SECOND_MS } from '../../kernel/time.ts';
 import { fewerLosses } from './losses.ts';
 import type { Presence } from './presence.ts';
 import { isUnproven } from './verdict.ts';
-import { ageMs, isFresh, type NodeView, type VoteEvidence } from './views.ts';
+import { ageMs, isFresh, type NodeView, type ClusterViews } from './views.ts';
 import { voteInfo, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
 import type { State, VoteState } from './vote-state.ts';
 
@@ -23,9 +23,9 @@ const NEVER_DROPPED: readonly VoteFindingCode[] = ['split_brain_suspected', 'dev
 const isPush = ({ source }: NodeView): boolean => source === 'push';
 
 /** Only the evidence that the service has read itself. */
-export const withoutPushes = (evidence: VoteEvidence): VoteEvidence => ({
-  ...evidence,
-  nodes: evidence.nodes.filter((view) => !isPush(view)),
+export const withoutPushes = (views: ClusterViews): ClusterViews => ({
+  ...views,
+  nodes: views.nodes.filter((view) => !isPush(view)),
 });
 
 const badnessOf = ({ state, findings }: VoteState): number =>
@@ -39,20 +39,20 @@ const isWorse = (a: VoteState, b: VoteState): boolean =>
 /**
  * The state without the agents' reports, or with them if that is worse. The service must confirm good news from an agent with a reading of
  * its own, while bad news counts at once. So no number of reports can improve the state.
- * @param judge judges all given views equally
+ * @param evaluate evaluates all given views equally
  */
-export const loweredByPushes = (judge: (evidence: VoteEvidence) => VoteState, evidence: VoteEvidence): VoteState => {
-  const pushes = evidence.nodes.filter(isPush);
-  if (pushes.length === 0) return judge(evidence);
-  const polled = judge(withoutPushes(evidence));
-  const reported = judge(evidence);
+export const loweredByPushes = (evaluate: (views: ClusterViews) => VoteState, views: ClusterViews): VoteState => {
+  const pushes = views.nodes.filter(isPush);
+  if (pushes.length === 0) return evaluate(views);
+  const polled = evaluate(withoutPushes(views));
+  const reported = evaluate(views);
   const worse = isWorse(reported, polled) ? reported : polled;
   // A reported fault makes the state worse, but does not prove that the vote is present: if that was unknown, it stays unknown.
   const presence = isMoreAbsent(polled.presence, worse.presence) ? polled.presence : worse.presence;
   const others = reported.findings
     .filter(({ code }) => reported.state === worse.state || NEVER_DROPPED.includes(code))
     .filter((finding) => !includes(worse, finding));
-  const findings = [...worse.findings, ...others, ...agentFindings(pushes, evidence)];
+  const findings = [...worse.findings, ...others, ...agentFindings(pushes, views)];
   const lossesSurvived = fewerLosses(polled.lossesSurvived, reported.lossesSurvived);
   return { ...worse, presence, findings, lossesSurvived, sources: reported.sources };
 };
@@ -61,7 +61,7 @@ const includes = ({ findings }: VoteState, { code, subject }: VoteFinding): bool
   findings.some((finding) => finding.code === code && finding.subject === subject);
 
 /** Checks the agents themselves, by the newest report of each registered node. */
-const agentFindings = (pushes: readonly NodeView[], { inventory, at, limits }: VoteEvidence): VoteFinding[] =>
+const agentFindings = (pushes: readonly NodeView[], { inventory, at, limits }: ClusterViews): VoteFinding[] =>
   inventory.nodes.flatMap((node) => {
     const subject = subjectOf(node, inventory.nodes);
     const last = pushes.filter((view) => view.id === node.id).toSorted((a, b) => b.at - a.at)[0];

@@ -1,11 +1,11 @@
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
-import { weigh } from './evidence.ts';
+import { evidenceIn } from './evidence.ts';
 import { predict } from './prediction.ts';
 import { presentSituation } from './present-situation.ts';
 import { withoutPushes } from './pushes.ts';
 import { isUnknown } from './situation.ts';
 import { verdictOf } from './verdict.ts';
-import type { VoteEvidence } from './views.ts';
+import type { ClusterViews } from './views.ts';
 
 /** What would happen to a cluster if its qnetd stopped now. `lost`: it has already lost quorum. */
 export type Impact = 'stays-quorate' | 'would-lose' | 'not-known' | 'lost';
@@ -42,11 +42,11 @@ export const whileOk = (name: string): RestartImpact => ({
   reason: info('restart_keeps_quorum', name, { allOnline: true }),
 });
 
-const impactIn = (evidence: VoteEvidence): RestartImpact => {
-  const world = weigh(evidence);
-  const name = world.inventory.clusterName;
-  if (verdictOf(world) === 'lost') return alreadyLost(name);
-  const prediction = predict(presentSituation(world), { isArbiterDown: true });
+const impactIn = (views: ClusterViews): RestartImpact => {
+  const evidence = evidenceIn(views);
+  const name = evidence.inventory.clusterName;
+  if (verdictOf(evidence) === 'lost') return alreadyLost(name);
+  const prediction = predict(presentSituation(evidence), { isArbiterDown: true });
   if (isUnknown(prediction)) return notKnown(name, prediction.unknown);
   return byVotes(name, { own: Math.max(...prediction.outcomes.map(({ votes }) => votes)), quorum: prediction.quorum });
 };
@@ -57,9 +57,9 @@ const WORST_FIRST: readonly Impact[] = ['would-lose', 'not-known', 'lost', 'stay
  * Whether a cluster would lose quorum if qnetd stopped now. As for the state, reports from agents count only if they make the result worse: an attacker with a
  * node's token must not be able to make an unsafe restart look safe.
  */
-export const restartImpactFrom = (evidence: VoteEvidence): RestartImpact => {
-  const polled = impactIn(withoutPushes(evidence));
-  const reported = impactIn(evidence);
+export const restartImpactFrom = (views: ClusterViews): RestartImpact => {
+  const polled = impactIn(withoutPushes(views));
+  const reported = impactIn(views);
   return WORST_FIRST.indexOf(reported.impact) < WORST_FIRST.indexOf(polled.impact) ? reported : polled;
 };
 

@@ -1,4 +1,4 @@
-import type { NodeEvidence, World } from './evidence.ts';
+import type { NodeEvidence, Evidence } from './evidence.ts';
 import { effectiveVote } from './opinion.ts';
 import { clientsOf } from './rule.ts';
 
@@ -17,12 +17,12 @@ export interface Choice {
 const lowestId = (side: Side): number => Math.min(...side.map(({ nodeId }) => nodeId ?? Number.MAX_SAFE_INTEGER));
 
 /** 2 if the recorded qnetd gives the side its vote, 1 if the side is only connected to it. */
-const standing = (world: World, side: Side): number => {
-  const clients = side.flatMap((node) => clientsOf(world, node));
+const standing = (evidence: Evidence, side: Side): number => {
+  const clients = side.flatMap((node) => clientsOf(evidence, node));
   return clients.some((client) => effectiveVote(client) === 'ack') ? 2 : Math.min(clients.length, 1);
 };
 
-const CRITERIA: readonly (readonly [Reason, (world: World, side: Side) => number])[] = [
+const CRITERIA: readonly (readonly [Reason, (evidence: Evidence, side: Side) => number])[] = [
   // Its guests have run all along, so it has the newest data.
   ['runs-alone', (_, side) => Number(side.some(({ forcedVotes }) => forcedVotes === 'alone'))],
   ['recorded-qnetd', standing],
@@ -31,13 +31,13 @@ const CRITERIA: readonly (readonly [Reason, (world: World, side: Side) => number
 ];
 
 /** Each criterion narrows the sides down, until one is left. The last is qnetd's own default tie-breaker. */
-export const chooseSide = (world: World, sides: readonly Side[]): Choice => {
+export const chooseSide = (evidence: Evidence, sides: readonly Side[]): Choice => {
   let left = sides;
   let reason: Reason = 'lowest-node-id';
   for (const [criterion, score] of CRITERIA) {
     if (left.length === 1) break;
-    const best = Math.max(...left.map((side) => score(world, side)));
-    left = left.filter((side) => score(world, side) === best);
+    const best = Math.max(...left.map((side) => score(evidence, side)));
+    left = left.filter((side) => score(evidence, side) === best);
     reason = criterion;
   }
   const [keep = []] = left;

@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/names.ts';
 import { quorumNeeded } from './arithmetic.ts';
 import type { NodeNames, Partition } from './device-vote.ts';
 import { effectiveVote } from './opinion.ts';
-import type { VoteEvidence } from './views.ts';
+import type { ClusterViews } from './views.ts';
 import type { QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
 import type { WhatIfQuestion } from './what-if.ts';
 
@@ -35,12 +35,12 @@ export const activePartitionOf = (listed: QnetdCluster | null): Partition | null
     : null;
 
 /** The cluster as qnetd last listed it, however long ago. */
-export const lastListed = ({ arbiter, inventory }: VoteEvidence): QnetdCluster | null =>
+export const lastListed = ({ arbiter, inventory }: ClusterViews): QnetdCluster | null =>
   arbiter?.reading.kind === 'known'
     ? (arbiter.reading.value.find(({ name }) => name === inventory.clusterName) ?? null)
     : null;
 
-const lastHadTwoNode = ({ nodes }: VoteEvidence): boolean =>
+const lastHadTwoNode = ({ nodes }: ClusterViews): boolean =>
   nodes.some(
     (view) =>
       view.source !== 'push' &&
@@ -50,11 +50,11 @@ const lastHadTwoNode = ({ nodes }: VoteEvidence): boolean =>
   );
 
 /** The cluster if nothing were broken. Only its settings come from the views, so their age does not matter. */
-export const healthySituation = (evidence: VoteEvidence): Situation => {
-  const { device, nodes: registered } = evidence.inventory;
+export const healthySituation = (views: ClusterViews): Situation => {
+  const { device, nodes: registered } = views.inventory;
   const nodes = registered.flatMap(({ nodeId }) => nodeId ?? []).toSorted((a, b) => a - b);
-  const listed = lastListed(evidence);
-  const twoNode = device === null && lastHadTwoNode(evidence);
+  const listed = lastListed(views);
+  const twoNode = device === null && lastHadTwoNode(views);
   return {
     nodes,
     names: namesOf(registered),

@@ -2,7 +2,7 @@ import { inOrder } from '../../kernel/in-order.ts';
 import type { Period } from '../../kernel/time.ts';
 import type { QdeviceNet } from '../../corosync/tools/qdevice-tool-net.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
-import { valueOf, type NodeEvidence, type World } from './evidence.ts';
+import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { opinionOf } from './opinion.ts';
 import { repairOf } from './repair.ts';
 import { clientsOf, type ClusterRule } from './rule.ts';
@@ -36,8 +36,8 @@ const lists = ({ members }: QuorumStatus, id: number | null): boolean => members
  * At most one partition is quorate. A view that still lists the other side does not count: it dates from before the split, or corosync is
  * waiting for the device and prints the old members meanwhile (measured for 9 s on Debian 12). `membershipsAgree` reports that.
  */
-const onePartitionIsQuorate: ClusterRule = (world) => {
-  const quorate = world.nodes.flatMap((node): Quorate[] => {
+const onePartitionIsQuorate: ClusterRule = (evidence) => {
+  const quorate = evidence.nodes.flatMap((node): Quorate[] => {
     const status = valueOf(node.quorum);
     return status && opinionOf(status) === 'quorate' ? [{ node, status }] : [];
   });
@@ -47,15 +47,15 @@ const onePartitionIsQuorate: ClusterRule = (world) => {
   if (apart.length === 0) return null;
   const proven = apart.filter(([a, b]) => overlapMs([a.node.unchanged, b.node.unchanged]) > 0);
   if (proven.length === 0)
-    return voteWarning('split_brain_suspected', world.inventory.clusterName, { reason: 'two-partitions' });
+    return voteWarning('split_brain_suspected', evidence.inventory.clusterName, { reason: 'two-partitions' });
 
   // A member that Umpire cannot read belongs to its partition too.
   const sides = [...new Set(proven.flat())].map(({ status }) =>
-    world.nodes.filter(({ nodeId }) => lists(status, nodeId)),
+    evidence.nodes.filter(({ nodeId }) => lists(status, nodeId)),
   );
   const distinct = [...new Map(sides.map((side) => [side.map(({ id }) => id).join(), side])).values()];
-  const choice = chooseSide(world, distinct);
-  return voteError('two_quorate_partitions', world.inventory.clusterName, {
+  const choice = chooseSide(evidence, distinct);
+  return voteError('two_quorate_partitions', evidence.inventory.clusterName, {
     ...paramsOf(choice),
     command: POWER_OFF,
     quorate: quorate.map(({ status }) => `node ${status.nodeId} with ${inOrder(status.members.map((m) => m.nodeId))}`),
@@ -71,12 +71,12 @@ interface Attached {
 }
 
 /** With lms, a device keeps its vote after it has lost the connection. */
-const attachedIn = (world: World): Attached[] =>
-  world.nodes.flatMap((node) => {
+const attachedIn = (evidence: Evidence): Attached[] =>
+  evidence.nodes.flatMap((node) => {
     const net = valueOf(node.device)?.net;
     if (!net || (net.state !== 'connected' && !net.pollTimer.castVote)) return [];
     return [
-      { node, net, endpoint: `${net.host.toLowerCase()}:${net.port}`, isListed: clientsOf(world, node).length > 0 },
+      { node, net, endpoint: `${net.host.toLowerCase()}:${net.port}`, isListed: clientsOf(evidence, node).length > 0 },
     ];
   });
 
@@ -86,11 +86,11 @@ const qnetdOf = ({ isListed, endpoint }: Attached): string => (isListed ? 'recor
 /** A device notices within two heartbeats that its qnetd is gone, and says "Connected" until then. */
 const HEARTBEATS_TO_NOTICE = 3;
 
-const isProvenApart = (world: World, a: Attached, b: Attached): boolean => {
+const isProvenApart = (evidence: Evidence, a: Attached, b: Attached): boolean => {
   const views = [a.node.unchanged, b.node.unchanged];
   if (overlapMs(views) <= 0) return false;
-  if (a.net.port !== b.net.port || valueOf(world.clusters) === null) return true;
-  const list = world.clustersUnchanged;
+  if (a.net.port !== b.net.port || valueOf(evidence.clusters) === null) return true;
+  const list = evidence.clustersUnchanged;
   if (a.endpoint === b.endpoint)
     return overlapMs([...views, list]) > HEARTBEATS_TO_NOTICE * Math.max(a.net.heartbeatMs, b.net.heartbeatMs);
   // An older list may lack a node that has only just connected, by another address of the same qnetd.
@@ -101,28 +101,28 @@ const mayBeApart = (a: Attached, b: Attached): boolean =>
   qnetdOf(a) !== qnetdOf(b) && (a.endpoint !== b.endpoint || [a, b].every(({ net }) => net.state === 'connected'));
 
 /** All devices use one qnetd. Two of them would each give their vote to another half of a split cluster. */
-const nodesUseOneQnetd: ClusterRule = (world) => {
-  const attached = attachedIn(world);
+const nodesUseOneQnetd: ClusterRule = (evidence) => {
+  const attached = attachedIn(evidence);
   const apart = pairsOf(attached).filter(([a, b]) => mayBeApart(a, b));
-  if (!apart.some(([a, b]) => isProvenApart(world, a, b)))
+  if (!apart.some(([a, b]) => isProvenApart(evidence, a, b)))
     return apart.some(([a, b]) => a.endpoint !== b.endpoint)
-      ? voteWarning('split_brain_suspected', world.inventory.clusterName, { reason: 'two-qnetds' })
+      ? voteWarning('split_brain_suspected', evidence.inventory.clusterName, { reason: 'two-qnetds' })
       : null;
 
   const groups = [...Map.groupBy(attached, qnetdOf).values()];
   const sideOf = (group: readonly Attached[]): Side => group.map(({ node }) => node);
-  const choice = chooseSide(world, groups.map(sideOf));
+  const choice = chooseSide(evidence, groups.map(sideOf));
   const qnetds = groups.map((group) => `${listed(sideOf(group))} at ${group[0]?.endpoint}`);
-  return voteError('nodes_on_two_qnetds', world.inventory.clusterName, {
+  return voteError('nodes_on_two_qnetds', evidence.inventory.clusterName, {
     ...paramsOf(choice),
     command: STOP_DEVICE,
-    ...repairOf(world.inventory),
+    ...repairOf(evidence.inventory),
     qnetds,
   });
 };
 
 /** Only the worst that is proven is reported: the advice for two qnetds does not work while the cluster is split. */
-export const hasOneVote: ClusterRule = (world) => {
-  const found = [onePartitionIsQuorate(world), nodesUseOneQnetd(world)].filter((finding) => finding !== null);
+export const hasOneVote: ClusterRule = (evidence) => {
+  const found = [onePartitionIsQuorate(evidence), nodesUseOneQnetd(evidence)].filter((finding) => finding !== null);
   return found.find(({ severity }) => severity === 'error') ?? found[0] ?? null;
 };

@@ -2,7 +2,7 @@ import { plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { State } from './vote-state.ts';
 
 /**
- * How long a stored state stays valid after its views have expired. `WatchFreshness` runs every second and needs a moment to judge clusters
+ * How long a stored state stays valid after its views have expired. `WatchFreshness` runs every second and needs a moment to evaluate clusters
  * again; without this, a few clusters would always appear as unknown for a moment.
  */
 export const JUDGING_MS = 5 * SECOND_MS;
@@ -18,7 +18,7 @@ export const isCurrent = ({ freshUntil }: StoredState, now: Instant): boolean =>
 
 /**
  * The stored state, or `unknown` if its views have expired since (invariant 21).
- * @param vote null if the cluster was never judged
+ * @param vote null if the cluster was never evaluated
  */
 export const stateNow = (vote: ({ readonly state: State } & StoredState) | null, now: Instant): State =>
   vote !== null && isCurrent(vote, now) ? vote.state : 'unknown';

@@ -36,10 +36,10 @@ export const withStartAdvice = <Found extends Finding>(finding: Found, unit: str
 const because = ({ code, message }: Finding) => ({ reason: code, detail: message });
 
 /** There is a fresh, readable view of the arbiter. Only for clusters with a device. */
-export const arbiterIsSeen: ClusterRule = ({ clusters, inventory, formerQnetd }) => {
+export const arbiterAnswers: ClusterRule = ({ clusters, inventory, formerQnetd }) => {
   if (inventory.device === null || formerQnetd) return null;
   switch (clusters.kind) {
-    case 'seen':
+    case 'known':
       return null;
     case 'never':
     case 'foreign':
@@ -55,18 +55,18 @@ export const arbiterIsSeen: ClusterRule = ({ clusters, inventory, formerQnetd })
 };
 
 /** qnetd refuses clients without TLS. This is not a fault of the cluster, so it is only information. */
-export const arbiterRequiresTls: ClusterRule = (world) =>
-  world.acceptsPlaintext && ownCluster(world) !== null ? voteInfo('arbiter_accepts_plaintext', ARBITER) : null;
+export const arbiterRequiresTls: ClusterRule = (evidence) =>
+  evidence.acceptsPlaintext && ownCluster(evidence) !== null ? voteInfo('arbiter_accepts_plaintext', ARBITER) : null;
 
 /** There is a fresh, readable quorum view of the node, and it comes from the right machine. */
-export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
+export const nodeAnswers: NodeRule = ({ inventory }, node) => {
   // Such a corosync may be running just now, between two exits.
   if (node.versionExit) {
     const detail = { ...node.versionExit, command: repairOf(inventory).repairCommand };
     return voteError('corosync_down', about(node), { reason: 'config_outdated', detail });
   }
   switch (node.quorum.kind) {
-    case 'seen':
+    case 'known':
       return null;
     case 'never':
       return voteWarning('node_not_read', about(node));
@@ -87,8 +87,8 @@ export const nodeIsSeen: NodeRule = ({ inventory }, node) => {
 };
 
 /** The device daemon of the node answers. Only for clusters with a device, and for nodes that were read. */
-export const deviceDaemonIsSeen: NodeRule = ({ inventory }, node) => {
-  if (inventory.device === null || node.quorum.kind !== 'seen') return null;
+export const deviceDaemonAnswers: NodeRule = ({ inventory }, node) => {
+  if (inventory.device === null || node.quorum.kind !== 'known') return null;
   if (node.device.kind === 'down') {
     return voteError('qdevice_down', about(node), { reason: node.device.finding.code });
   }

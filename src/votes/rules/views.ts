@@ -60,7 +60,7 @@ export interface FormerQnetd {
 
 interface Timed {
   readonly at: Instant;
-  /** The time throughout which the source is proven to have shown this. It takes two readings, or it ends before it begins. */
+  /** The time throughout which the source is proven to have shown this. After a single reading the period is empty. */
   readonly unchanged?: Period;
 }
 
@@ -114,7 +114,7 @@ export interface FreshnessLimits {
 }
 
 /** All views of one cluster at one moment. */
-export interface VoteEvidence {
+export interface ClusterViews {
   readonly inventory: Inventory;
   readonly arbiter: ArbiterView | null;
   /** In any order. The newest view of each node counts, but reports from agents can only make the state worse (see `pushes.ts`). Views of unregistered nodes are ignored. */

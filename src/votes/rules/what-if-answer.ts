@@ -2,14 +2,14 @@ import { fail, succeed, type Finding, type Result } from '../../kernel/finding.t
 import type { Instant } from '../../kernel/time.ts';
 import { expectedVotesOf } from './arithmetic.ts';
 import { nodesInWords, type Reason } from './device-vote.ts';
-import { weigh } from './evidence.ts';
+import { evidenceIn } from './evidence.ts';
 import { routerFindings, routersIn, routersLost } from './guest-routers.ts';
 import { lossesSurvived, type LossesSurvived } from './losses.ts';
 import { predict, problemsWith, type Failure, type Prediction } from './prediction.ts';
 import { presentSituation } from './present-situation.ts';
 import { withoutPushes } from './pushes.ts';
 import { healthySituation, isUnknown, lastListed, type Situation, type Unknown } from './situation.ts';
-import { isFresh, type VoteEvidence } from './views.ts';
+import { isFresh, type ClusterViews } from './views.ts';
 import type { WhatIf } from './what-if.ts';
 
 /** `now`: the cluster as it is. `healthy`: as it would be if nothing were broken. */
@@ -51,7 +51,7 @@ const damageIn = ({ down, partitions, arbiter, disconnected, device, names }: Si
   return texts.flatMap((text) => (text ? [{ text, source: READ }] : []));
 };
 
-const oldestFreshView = ({ arbiter, nodes, at, limits }: VoteEvidence): Instant | null => {
+const oldestFreshView = ({ arbiter, nodes, at, limits }: ClusterViews): Instant | null => {
   const views = [
     ...nodes.filter((view) => isFresh(view, at, limits.nodeFreshMs)),
     ...(arbiter && isFresh(arbiter, at, limits.arbiterFreshMs) ? [arbiter] : []),
@@ -63,13 +63,13 @@ const answerFrom = (
   situation: Situation | Unknown,
   from: StartingPoint,
   failure: Failure,
-  evidence: VoteEvidence,
+  views: ClusterViews,
 ): WhatIfAnswer => {
-  const start = isUnknown(situation) ? healthySituation(evidence) : situation;
+  const start = isUnknown(situation) ? healthySituation(views) : situation;
   const { device, tieBreaker, twoNode, activePartition } = start;
-  const assumed = { device, tieBreaker, tieBreakerSeen: lastListed(evidence) !== null, twoNode, activePartition };
-  const findings = routerFindings(evidence.inventory.clusterName, routersIn(evidence));
-  const cutOff = routersLost(evidence, failure);
+  const assumed = { device, tieBreaker, tieBreakerSeen: lastListed(views) !== null, twoNode, activePartition };
+  const findings = routerFindings(views.inventory.clusterName, routersIn(views));
+  const cutOff = routersLost(views, failure);
   const prediction = predict(situation, cutOff.length > 0 ? { ...failure, isArbiterDown: true } : failure);
   if (isUnknown(prediction)) {
     return {
@@ -90,7 +90,7 @@ const answerFrom = (
   return {
     ...result,
     from,
-    asOf: from === 'now' ? oldestFreshView(evidence) : null,
+    asOf: from === 'now' ? oldestFreshView(views) : null,
     reasons: [...(from === 'now' ? damageIn(start) : [IF_HEALTHY]), ...cutOff, ...reasons],
     lossesSurvived: lossesSurvived(after),
     findings,
@@ -110,14 +110,14 @@ const isWorse = (a: WhatIfAnswer, b: WhatIfAnswer): boolean =>
  * worse.
  * @returns `what_if_…` errors if the question does not fit the cluster
  */
-export const answerWhatIf = (evidence: VoteEvidence, from: StartingPoint, failure: Failure): Result<WhatIfAnswer> => {
-  const polledEvidence = withoutPushes(evidence);
-  const healthy = healthySituation(evidence);
-  const start = from === 'healthy' ? healthy : presentSituation(weigh(polledEvidence));
+export const answerWhatIf = (views: ClusterViews, from: StartingPoint, failure: Failure): Result<WhatIfAnswer> => {
+  const polledViews = withoutPushes(views);
+  const healthy = healthySituation(views);
+  const start = from === 'healthy' ? healthy : presentSituation(evidenceIn(polledViews));
   const problems = problemsWith(failure, healthy, isUnknown(start) ? healthy.nodes : start.down);
   if (problems.length > 0) return fail(...problems);
-  const polled = answerFrom(start, from, failure, polledEvidence);
+  const polled = answerFrom(start, from, failure, polledViews);
   if (from === 'healthy') return succeed(polled);
-  const reported = answerFrom(presentSituation(weigh(evidence)), from, failure, evidence);
+  const reported = answerFrom(presentSituation(evidenceIn(views)), from, failure, views);
   return succeed(isWorse(reported, polled) ? reported : polled);
 };

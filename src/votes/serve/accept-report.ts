@@ -10,8 +10,8 @@ import { MINUTE_MS, parseInstant, type Clock, type Instant } from '../../kernel/
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
-import { JudgedClusters } from '../evaluate/evaluated-clusters.ts';
-import { KeepReadings } from '../evaluate/process-readings.ts';
+import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
+import { ProcessReadings } from '../evaluate/process-readings.ts';
 import { ReportSequences } from '../store/report-sequences.ts';
 import type { Report } from './reports.schema.ts';
 import { WatchVotes } from '../watch/watch-votes.ts';
@@ -21,7 +21,7 @@ const ADDRESS_CACHED_MS = 10 * MINUTE_MS;
 
 /** Accepts the reports of the agents on nodes, each of them once, and updates the vote state. */
 @Injectable()
-export class TakeReport {
+export class AcceptReport {
   private readonly addresses = new Map<string, { readonly address: string; readonly at: Instant }>();
   private readonly count: (outcome: 'taken' | 'replayed', by?: number) => void;
 
@@ -31,8 +31,8 @@ export class TakeReport {
     private readonly tokens: AgentTokensStore,
     private readonly sequences: ReportSequences,
     private readonly agents: AuthenticateAgent,
-    private readonly readings: KeepReadings,
-    private readonly judged: JudgedClusters,
+    private readonly readings: ProcessReadings,
+    private readonly evaluated: EvaluatedClusters,
     private readonly watch: WatchVotes,
     metrics: Metrics,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -58,11 +58,11 @@ export class TakeReport {
     // gets no answer and sends a new report.
     if (!(await this.sequences.accept(agent.tokenId, report.sequence))) return this.ignore(agent);
     this.count('taken');
-    await this.keep(agent, report);
-    if (this.judged.claimCheck(clusterId)) await this.watch.nodesNow(clusterId);
+    await this.store(agent, report);
+    if (this.evaluated.claimCheck(clusterId)) await this.watch.nodesNow(clusterId);
   }
 
-  private async keep(agent: Agent, { sequence, sentAt, tools }: Report): Promise<void> {
+  private async store(agent: Agent, { sequence, sentAt, tools }: Report): Promise<void> {
     const address = await this.addressOf(agent);
     const { nodeId, clusterId, customerId } = agent;
     const at = this.clock.now();

@@ -5,11 +5,11 @@ import { Answers, Operation } from '../../platform/http/answers.ts';
 import { RequiresAgent } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import { report, type Report } from './reports.schema.ts';
-import { TakeReport } from './accept-report.ts';
+import { AcceptReport } from './accept-report.ts';
 
 @Controller('v1/clusters/:id/readings')
 export class ReportsController {
-  constructor(private readonly takeReport: TakeReport) {}
+  constructor(private readonly takeReport: AcceptReport) {}
 
   @Post()
   @Operation(

@@ -1,9 +1,9 @@
 import type { QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
-import type { InstanceSight } from '../rules/instance-state.ts';
+import type { ArbiterViewContent } from '../rules/instance-state.ts';
 import { instant, plus, SECOND_MS, type Instant, type Period } from '../../kernel/time.ts';
-import type { NodeSight } from './raw-reading.ts';
+import type { NodeViewContent } from './raw-reading.ts';
 
-export type AnySight = InstanceSight | NodeSight;
+export type ViewContent = ArbiterViewContent | NodeViewContent;
 
 /** The stored reading behind a view. */
 export interface StoredReading {
@@ -18,8 +18,8 @@ export interface StoredReading {
 /** How long a reading is taken to have been under way if its beginning is unknown. */
 const TRANSIT_MS = 5 * SECOND_MS;
 
-const clustersOf = (sight: InstanceSight | undefined): readonly QnetdCluster[] =>
-  sight?.reading.kind === 'known' ? sight.reading.value : [];
+const clustersOf = (content: ArbiterViewContent | undefined): readonly QnetdCluster[] =>
+  content?.reading.kind === 'known' ? content.reading.value : [];
 
 /** A copy through JSON shares short strings such as `noChange`; `structuredClone` would keep one for each client. */
 const copyOf = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value)) as Value;
@@ -28,9 +28,9 @@ const copyOf = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value))
  * Few clusters of an arbiter change from one reading to the next. The others reuse their old objects: copying all of them every few seconds
  * would cause long garbage collection pauses in large installations.
  */
-const copyChanged = (sight: InstanceSight, before: InstanceSight | undefined): InstanceSight => {
-  const { reading, ...rest } = sight;
-  if (reading.kind !== 'known') return copyOf(sight);
+const copyChanged = (content: ArbiterViewContent, before: ArbiterViewContent | undefined): ArbiterViewContent => {
+  const { reading, ...rest } = content;
+  if (reading.kind !== 'known') return copyOf(content);
   const known = new Map(clustersOf(before).map((cluster) => [cluster.name, cluster]));
   const value = reading.value.map((cluster) => {
     const same = known.get(cluster.name);
@@ -45,35 +45,39 @@ const copyChanged = (sight: InstanceSight, before: InstanceSight | undefined): I
  * each. Parsing it takes about ten microseconds. An arbiter's view covers hundreds of clusters and is needed for each of them, so it stays
  * parsed.
  */
-export class NewestView<Sight> {
+export class NewestView<Content> {
   readonly readingId: string;
   readonly digest: string;
   readonly lastAt: Instant;
   private readonly firstAt: Instant;
   private readonly askedAt: Instant;
-  private readonly content: Sight | string;
+  private readonly stored: Content | string;
 
-  private constructor({ readingId, digest, firstAt, lastAt, askedAt }: StoredReading, content: Sight | string) {
+  private constructor({ readingId, digest, firstAt, lastAt, askedAt }: StoredReading, content: Content | string) {
     this.readingId = readingId;
     this.digest = digest;
     this.lastAt = lastAt;
     // The clock may have been set back.
     this.firstAt = instant(Math.min(firstAt, lastAt));
     this.askedAt = askedAt ?? plus(lastAt, -TRANSIT_MS);
-    this.content = content;
+    this.stored = content;
   }
 
   /** @param before the view that this one replaces */
-  static ofArbiter(stored: StoredReading, sight: InstanceSight, before?: InstanceSight): NewestView<InstanceSight> {
-    return new NewestView(stored, copyChanged(sight, before));
+  static ofArbiter(
+    stored: StoredReading,
+    content: ArbiterViewContent,
+    before?: ArbiterViewContent,
+  ): NewestView<ArbiterViewContent> {
+    return new NewestView(stored, copyChanged(content, before));
   }
 
-  static ofNode(stored: StoredReading, sight: NodeSight): NewestView<NodeSight> {
-    return new NewestView<NodeSight>(stored, JSON.stringify(sight));
+  static ofNode(stored: StoredReading, content: NodeViewContent): NewestView<NodeViewContent> {
+    return new NewestView<NodeViewContent>(stored, JSON.stringify(content));
   }
 
-  get sight(): Sight {
-    return typeof this.content === 'string' ? (JSON.parse(this.content) as Sight) : this.content;
+  get content(): Content {
+    return typeof this.stored === 'string' ? (JSON.parse(this.stored) as Content) : this.stored;
   }
 
   /** From the arrival of the first reading with this content to the beginning of the last. */
@@ -82,8 +86,8 @@ export class NewestView<Sight> {
   }
 
   /** The same view, confirmed by a later reading. */
-  confirmedAt(lastAt: Instant, askedAt?: Instant): NewestView<Sight> {
+  confirmedAt(lastAt: Instant, askedAt?: Instant): NewestView<Content> {
     const { readingId, digest, firstAt } = this;
-    return new NewestView<Sight>({ readingId, digest, firstAt, lastAt, askedAt }, this.content);
+    return new NewestView<Content>({ readingId, digest, firstAt, lastAt, askedAt }, this.content);
   }
 }

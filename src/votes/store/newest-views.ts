@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import type { InstanceSight } from '../rules/instance-state.ts';
+import type { ArbiterViewContent } from '../rules/instance-state.ts';
 import { instant } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
-import { NewestView, type AnySight, type StoredReading } from './newest-view.ts';
-import { instanceSight, nodeSight, rawOf, type NodeSight, type RawReading } from './raw-reading.ts';
+import { NewestView, type ViewContent, type StoredReading } from './newest-view.ts';
+import { parseArbiterReading, parseNodeReading, rawOf, type NodeViewContent, type RawReading } from './raw-reading.ts';
 import {
   keyOf,
   nodeSource,
@@ -16,23 +16,23 @@ import {
 import { SharedTimes } from './shared-times/shared-times.ts';
 import { VotesStore } from './votes.store.ts';
 
-type AnyView = NewestView<AnySight>;
+type AnyView = NewestView<ViewContent>;
 
-export const sightOf = (source: Source, raw: RawReading): AnySight =>
-  source.kind === 'arbiter' ? instanceSight(raw) : nodeSight(raw, source.address);
+export const parseReading = (source: Source, raw: RawReading): ViewContent =>
+  source.kind === 'arbiter' ? parseArbiterReading(raw) : parseNodeReading(raw, source.address);
 
-const viewOf = (source: Source, stored: StoredReading, sight: AnySight, before?: AnySight): AnyView =>
+const viewOf = (source: Source, stored: StoredReading, content: ViewContent, before?: ViewContent): AnyView =>
   source.kind === 'arbiter'
-    ? NewestView.ofArbiter(stored, sight as InstanceSight, before as InstanceSight | undefined)
-    : NewestView.ofNode(stored, sight as NodeSight);
+    ? NewestView.ofArbiter(stored, content as ArbiterViewContent, before as ArbiterViewContent | undefined)
+    : NewestView.ofNode(stored, content as NodeViewContent);
 
-const addressesIn = (sight: AnySight | undefined): readonly string[] =>
-  sight && 'addresses' in sight ? (sight.addresses ?? []) : [];
+const addressesIn = (content: ViewContent | undefined): readonly string[] =>
+  content && 'addresses' in content ? (content.addresses ?? []) : [];
 
 /** A node that does not answer keeps its last known addresses, because its device may still be connected from one of them. */
-const withLastAddresses = (before: AnySight | undefined, sight: AnySight): AnySight => {
+const withLastAddresses = (before: ViewContent | undefined, content: ViewContent): ViewContent => {
   const addresses = addressesIn(before);
-  return 'unreachable' in sight && addresses.length > 0 ? { ...sight, addresses } : sight;
+  return 'unreachable' in content && addresses.length > 0 ? { ...content, addresses } : content;
 };
 
 /**
@@ -53,8 +53,8 @@ export class NewestViews {
   ) {}
 
   /** @returns null if the source has never been read */
-  async of(source: InstanceSource): Promise<NewestView<InstanceSight> | null>;
-  async of(source: NodeSource): Promise<NewestView<NodeSight> | null>;
+  async of(source: InstanceSource): Promise<NewestView<ArbiterViewContent> | null>;
+  async of(source: NodeSource): Promise<NewestView<NodeViewContent> | null>;
   async of(source: Source): Promise<AnyView | null>;
   async of(source: Source): Promise<AnyView | null> {
     const key = keyOf(source);
@@ -66,14 +66,14 @@ export class NewestViews {
   /** The last known addresses of a node. They rarely change, so the cache is good enough even if other processes read the node too. */
   async addressesOf(node: NodeAtAddress): Promise<readonly string[]> {
     const source = nodeSource(node);
-    return addressesIn((this.views.get(keyOf(source)) ?? (await this.of(source)))?.sight);
+    return addressesIn((this.views.get(keyOf(source)) ?? (await this.of(source)))?.content);
   }
 
   /** Caches a view whose content has changed. */
-  put(source: Source, stored: StoredReading, sight: AnySight): AnyView {
+  put(source: Source, stored: StoredReading, content: ViewContent): AnyView {
     const key = keyOf(source);
-    const before = this.views.get(key)?.sight;
-    const view = viewOf(source, stored, withLastAddresses(before, sight), before);
+    const before = this.views.get(key)?.content;
+    const view = viewOf(source, stored, withLastAddresses(before, content), before);
     this.views.set(key, view);
     this.unstored.add(key);
     return view;
@@ -104,23 +104,23 @@ export class NewestViews {
   private async load(source: Source, known: AnyView | null): Promise<AnyView | null> {
     const session = this.database.read;
     const head = await this.votes.newestOf(session, source);
-    if (!head) return this.keep(source, null, known);
+    if (!head) return this.cache(source, null, known);
     const lastAt = instant(Math.max(head.lastAt, this.times.lastAtOf(head.id) ?? 0));
-    if (known?.readingId === head.id && known.lastAt === lastAt) return this.keep(source, known, known);
-    if (known?.readingId === head.id) return this.keep(source, known.confirmedAt(lastAt), known);
-    const sight = sightOf(source, rawOf(await this.votes.rawOf(session, head.id)));
-    const before = source.kind === 'node' && 'unreachable' in sight ? await this.lastAnswerOf(source) : undefined;
+    if (known?.readingId === head.id && known.lastAt === lastAt) return this.cache(source, known, known);
+    if (known?.readingId === head.id) return this.cache(source, known.confirmedAt(lastAt), known);
+    const content = parseReading(source, rawOf(await this.votes.rawOf(session, head.id)));
+    const before = source.kind === 'node' && 'unreachable' in content ? await this.lastAnswerOf(source) : undefined;
     const stored = { readingId: head.id, digest: head.digest, firstAt: head.at, lastAt };
-    return this.keep(source, viewOf(source, stored, withLastAddresses(before, sight)), known);
+    return this.cache(source, viewOf(source, stored, withLastAddresses(before, content)), known);
   }
 
-  private async lastAnswerOf(source: NodeSource): Promise<AnySight | undefined> {
+  private async lastAnswerOf(source: NodeSource): Promise<ViewContent | undefined> {
     const raw = await this.votes.lastAnswerOf(this.database.read, source);
-    return raw === null ? undefined : sightOf(source, rawOf(raw));
+    return raw === null ? undefined : parseReading(source, rawOf(raw));
   }
 
   /** @param before the cached view when the query began; a view that arrived since then is newer than the row */
-  private keep(source: Source, view: AnyView | null, before: AnyView | null): AnyView | null {
+  private cache(source: Source, view: AnyView | null, before: AnyView | null): AnyView | null {
     const meanwhile = this.views.get(keyOf(source));
     if (meanwhile && meanwhile !== before && meanwhile.lastAt > (view?.lastAt ?? 0)) return meanwhile;
     this.views.set(keyOf(source), view);

@@ -14,7 +14,7 @@ import { routerGuestsOf } from '../../corosync/facts/guests.ts';
 import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
 import { answer, section } from '../../corosync/facts/sections.ts';
 import type { Finding } from '../../kernel/finding.ts';
-import type { InstanceSight } from '../rules/instance-state.ts';
+import type { ArbiterViewContent } from '../rules/instance-state.ts';
 import type { NodeView } from '../rules/views.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
@@ -42,7 +42,7 @@ const clockSteps = (offsetMs: number): number =>
   Math.sign(offsetMs) * Math.max(0, Math.floor(Math.log2(Math.abs(offsetMs) / CLOCK_STEP_MS)) + 1);
 
 /** The result of reading a node, without the node's identity and the time. */
-export type NodeSight =
+export type NodeViewContent =
   | Omit<Extract<NodeView, { readonly quorum: unknown }>, 'id' | 'address' | 'at' | 'source'>
   | Omit<Extract<NodeView, { readonly unreachable: unknown }>, 'id' | 'address' | 'at' | 'source'>;
 
@@ -74,7 +74,7 @@ export const digestOf = (raw: RawReading): string => {
 };
 
 /** @param subject the node's address, for findings */
-export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
+export const parseNodeReading = (raw: RawReading, subject: string): NodeViewContent => {
   if ('unreachable' in raw) return { unreachable: raw.unreachable };
   const sections = new Map(Object.entries(raw.tools));
   const addresses = answer(sections, 'ownAddresses')?.split(/\s+/) ?? [];
@@ -104,7 +104,7 @@ export const nodeSight = (raw: RawReading, subject: string): NodeSight => {
 
 const ARBITER = 'arbiter';
 
-export const instanceSight = (raw: RawReading): InstanceSight => {
+export const parseArbiterReading = (raw: RawReading): ArbiterViewContent => {
   if ('unreachable' in raw)
     return { reading: { kind: 'unknown', finding: raw.unreachable }, unreachable: raw.unreachable };
   const sections = new Map(Object.entries(raw.tools));

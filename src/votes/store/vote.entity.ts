@@ -35,7 +35,7 @@ export const Reading = table('readings', {
   .index(['nodeId', 'at']);
 export type Reading = Row<typeof Reading>;
 
-/** The last judged vote state of each cluster. */
+/** The last evaluated vote state of each cluster. */
 export const VoteStateRow = table('vote_states', {
   clusterId: id().primary(),
   customerId: id().indexed(),
@@ -45,16 +45,16 @@ export const VoteStateRow = table('vote_states', {
   presence: word<Presence>().default('unknown'),
   /** Why it is in this state, most important first. */
   findings: json<readonly Finding[]>().default('[]'),
-  /** The last vote sent by qnetd, as the API names it; null until a judgement has set it. */
+  /** The last vote sent by qnetd, as the API names it; null until an evaluation has set it. */
   arbiterVote: word<ArbiterVote>().nullable(),
   /** How many more nodes the cluster can lose, with the arbiter's vote as it is and without it; null if unknown. */
   lossesWithArbiter: count().nullable(),
   lossesWithoutArbiter: count().nullable(),
-  /** null until a judgement has set them. */
+  /** null until an evaluation has set them. */
   votes: json<VoteState['votes']>().nullable().optional(),
   /** When anything above last changed. */
   judgedAt: instant().default(0).indexed({ name: 'vote_states_judged_at' }),
-  /** When the first of the views behind it expires and it must be judged again. Null if no view is fresh. */
+  /** When the first of the views behind it expires and it must be evaluated again. Null if no view is fresh. */
   freshUntil: computedInstant(freshUntilOf),
   /** `freshUntil` is the later of this and the shared time: queries use `freshUntilOf`. */
   ownFreshUntil: instant().named('fresh_until').nullable().optional().indexed(),
@@ -68,7 +68,7 @@ export type VoteStateRow = Row<typeof VoteStateRow>;
 
 export type { InstanceCondition };
 
-/** The last judged state of each prepared qnetd instance. */
+/** The last evaluated state of each prepared qnetd instance. */
 export const InstanceStateRow = table('instance_states', {
   instanceId: id().primary(),
   arbiterId: id().indexed(),

@@ -95,7 +95,7 @@ export class VotesStore {
 
   /**
    * Loads states in order to change them. If several processes write, the rows are locked until the end of the transaction, so that two
-   * judgements of one cluster follow each other.
+   * evaluations of one cluster follow each other.
    */
   async statesForChange(tx: Transaction, clusterIds: readonly string[]): Promise<Map<string, VoteStateRow>> {
     const tail = `ORDER BY cluster_id ${forUpdateIfShared(tx)}`;

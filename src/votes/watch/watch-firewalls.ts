@@ -13,9 +13,9 @@ import { Database } from '../../platform/database/database.ts';
 import { LocalQueue } from '../../platform/queue/local-queue.ts';
 import type { WorkOutcome } from '../../platform/queue/queue.ts';
 import { ConnectionPool } from '../read/connection-pool.ts';
-import { JudgeVotes } from '../evaluate/evaluate-votes.ts';
-import { KeepReadings } from '../evaluate/process-readings.ts';
-import { weigh, type NodeEvidence } from '../rules/evidence.ts';
+import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
+import { ProcessReadings } from '../evaluate/process-readings.ts';
+import { evidenceIn, type NodeEvidence } from '../rules/evidence.ts';
 import { withoutPushes } from '../rules/pushes.ts';
 import { isCutOff } from '../rules/firewall/vote-rules.ts';
 import { TraceFirewall } from '../read/trace-firewall.ts';
@@ -40,8 +40,8 @@ export class WatchFirewalls implements OnModuleInit, OnApplicationShutdown {
     private readonly database: Database,
     private readonly arbiters: ArbitersStore,
     private readonly clusters: ClustersStore,
-    private readonly judge: JudgeVotes,
-    private readonly readings: KeepReadings,
+    private readonly evaluate: EvaluateVotes,
+    private readonly readings: ProcessReadings,
     private readonly tracer: TraceFirewall,
     private readonly queue: LocalQueue,
     reach: ReachHosts,
@@ -83,15 +83,15 @@ export class WatchFirewalls implements OnModuleInit, OnApplicationShutdown {
     });
     if (changed.length === 0 || signal.aborted) return 'done';
     await this.database.write((tx) => this.clusters.recordFirewallTraces(tx, changed));
-    await this.readings.rejudge([clusterId]);
+    await this.readings.reevaluate([clusterId]);
     return 'done';
   }
 
   private async findCutOff(cluster: ClusterWithNodes): Promise<CutOff | null> {
     const instance = await this.arbiters.findInstance(this.database.read, cluster.instanceId);
     if (!instance?.firewalled) return null;
-    const world = weigh(withoutPushes((await this.judge.judge(cluster)).evidence));
-    const nodes = world.nodes.filter((node) => isCutOff(world, node));
+    const evidence = evidenceIn(withoutPushes((await this.evaluate.run(cluster)).views));
+    const nodes = evidence.nodes.filter((node) => isCutOff(evidence, node));
     return nodes.length > 0 ? { instance, nodes } : null;
   }
 
@@ -107,7 +107,7 @@ export class WatchFirewalls implements OnModuleInit, OnApplicationShutdown {
     const target = { instance, address: voteAddressOf(arbiter), arbiter: sessionOf(arbiter) };
     const sessions = nodes.map(({ id, device }) => {
       const host = cluster.nodes.find((node) => node.id === id);
-      return host && device.kind === 'seen' ? sessionOf(host) : null;
+      return host && device.kind === 'known' ? sessionOf(host) : null;
     });
     const traces = await this.tracer.run(target, sessions);
     return new Map(nodes.map(({ id }, at) => [id, traces[at]]));

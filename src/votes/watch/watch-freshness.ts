@@ -6,9 +6,9 @@ import { Database } from '../../platform/database/database.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { ExtendStates, type ExtendedState } from '../store/extend-states.ts';
 import { FreshnessStore } from '../store/freshness.store.ts';
-import { JudgedClusters } from '../evaluate/evaluated-clusters.ts';
-import { JudgeVotes } from '../evaluate/evaluate-votes.ts';
-import { KeepReadings } from '../evaluate/process-readings.ts';
+import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
+import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
+import { ProcessReadings } from '../evaluate/process-readings.ts';
 import { ReportPace } from '../evaluate/report-pace.ts';
 import { SharedTimes } from '../store/shared-times/shared-times.ts';
 import { Watchers } from '../store/watchers/watchers.ts';
@@ -25,9 +25,9 @@ export class WatchFreshness {
   constructor(
     private readonly database: Database,
     private readonly freshness: FreshnessStore,
-    private readonly judged: JudgedClusters,
-    private readonly judge: JudgeVotes,
-    private readonly readings: KeepReadings,
+    private readonly evaluated: EvaluatedClusters,
+    private readonly evaluate: EvaluateVotes,
+    private readonly readings: ProcessReadings,
     private readonly pace: ReportPace,
     private readonly times: SharedTimes,
     private readonly extend: ExtendStates,
@@ -40,7 +40,7 @@ export class WatchFreshness {
 
   /** Handles every cluster that is due. */
   private async run(): Promise<void> {
-    await this.readings.rejudge(this.pace.due());
+    await this.readings.reevaluate(this.pace.due());
     for (let isMore = true; isMore;) {
       const expiring = this.times.expiringStates();
       while (expiring.length > 0) await this.handle(expiring.splice(0, BATCH));
@@ -56,10 +56,10 @@ export class WatchFreshness {
     }
   }
 
-  /** If other processes store readings too, only a new judgement shows that nothing has changed. */
+  /** If other processes store readings too, only a new evaluation shows that nothing has changed. */
   private async handle(clusterIds: readonly string[]): Promise<void> {
-    if (this.database.isShared || clusterIds.length === 0) return this.readings.rejudge(clusterIds);
-    await this.readings.rejudge(await this.times.exclusively(() => this.extendIfFresh(clusterIds)));
+    if (this.database.isShared || clusterIds.length === 0) return this.readings.reevaluate(clusterIds);
+    await this.readings.reevaluate(await this.times.exclusively(() => this.extendIfFresh(clusterIds)));
   }
 
   /** @returns the others */
@@ -69,8 +69,8 @@ export class WatchFreshness {
     const yielder = new EventLoopYielder();
     for (const clusterId of clusterIds) {
       await yielder.yieldIfDue();
-      const sources = this.judged.sourcesOf(clusterId);
-      const freshUntil = sources && (await this.judge.stillFreshUntil(sources));
+      const sources = this.evaluated.sourcesOf(clusterId);
+      const freshUntil = sources && (await this.evaluate.stillFreshUntil(sources));
       if (freshUntil === null) expired.push(clusterId);
       else stillFresh.push({ clusterId, freshUntil, isWatchedHere: true });
     }

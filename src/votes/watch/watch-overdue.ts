@@ -1,7 +1,7 @@
 import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { Loops } from '../../platform/clock/loops.ts';
 import type { Repeat } from '../../platform/clock/repeat.ts';
-import { JudgedClusters } from '../evaluate/evaluated-clusters.ts';
+import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
 import { WatchVotes } from './watch-votes.ts';
 
 /** Starts the extra checks of nodes that no reading of their arbiter has started. */
@@ -10,7 +10,7 @@ export class WatchOverdue implements OnApplicationBootstrap, BeforeApplicationSh
   private readonly repeat: Repeat;
 
   constructor(
-    private readonly judged: JudgedClusters,
+    private readonly evaluated: EvaluatedClusters,
     private readonly watch: WatchVotes,
     loops: Loops,
   ) {
@@ -26,6 +26,6 @@ export class WatchOverdue implements OnApplicationBootstrap, BeforeApplicationSh
   }
 
   private async run(): Promise<void> {
-    await Promise.all(this.judged.claimOverdueChecks().map((clusterId) => this.watch.nodesNow(clusterId)));
+    await Promise.all(this.evaluated.claimOverdueChecks().map((clusterId) => this.watch.nodesNow(clusterId)));
   }
 }

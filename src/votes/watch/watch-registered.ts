@@ -7,13 +7,13 @@ import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database } from '../../platform/database/database.ts';
 import { LocalQueue } from '../../platform/queue/local-queue.ts';
 import type { WorkOutcome } from '../../platform/queue/queue.ts';
-import { JudgeVotes } from '../evaluate/evaluate-votes.ts';
+import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
 import { ReadVotes } from '../read/read-votes.ts';
 import { ReadingSessions } from '../read/reading-sessions.ts';
 import { showsDevice } from '../rules/foreign-device.ts';
 import { voteState } from '../rules/evaluate-vote.ts';
 import { needsSecondReading } from '../rules/split-brain.ts';
-import { isFresh, type VoteEvidence } from '../rules/views.ts';
+import { isFresh, type ClusterViews } from '../rules/views.ts';
 import { Watchers } from '../store/watchers/watchers.ts';
 
 const LOOK_AT_REGISTERED = 'look-at-registered';
@@ -41,7 +41,7 @@ export class WatchRegistered implements OnModuleInit {
     private readonly clusters: ClustersStore,
     private readonly sessions: ReadingSessions,
     private readonly votes: ReadVotes,
-    private readonly judge: JudgeVotes,
+    private readonly evaluate: EvaluateVotes,
     private readonly queue: LocalQueue,
     private readonly watchers: Watchers,
     private readonly loops: Loops,
@@ -73,12 +73,12 @@ export class WatchRegistered implements OnModuleInit {
   }
 
   /** The views of a cluster as last read. If that was long ago, it is read in the background. */
-  async onRequest(cluster: ClusterWithNodes): Promise<VoteEvidence> {
-    const evidence = await this.judge.asFound(cluster);
-    const isRecent = evidence.nodes.some((view) => isFresh(view, evidence.at, this.config.cadence.nodesEveryMs));
+  async onRequest(cluster: ClusterWithNodes): Promise<ClusterViews> {
+    const views = await this.evaluate.asFound(cluster);
+    const isRecent = views.nodes.some((view) => isFresh(view, views.at, this.config.cadence.nodesEveryMs));
     const { id: subjectId, arbiterId } = cluster;
     if (!isRecent) void this.watchers.request({ arbiterId, name: LOOK_AT_REGISTERED, subjectId });
-    return evidence;
+    return views;
   }
 
   /** Reads some nodes of a cluster once, and waits for them. */
@@ -101,7 +101,7 @@ export class WatchRegistered implements OnModuleInit {
     const registered = await this.clusters.idsAt(this.database.read, EVERYTHING, arbiterId, 'registered');
     const ids: string[] = [];
     for (const cluster of await this.clusters.findAll(this.database.read, EVERYTHING, registered)) {
-      const { nodes } = await this.judge.asFound(cluster);
+      const { nodes } = await this.evaluate.asFound(cluster);
       if (nodes.some(showsDevice)) ids.push(cluster.id);
     }
     return ids;
@@ -129,9 +129,10 @@ export class WatchRegistered implements OnModuleInit {
     // A device that an onboarding is just setting up is not another tool's.
     if (jobId !== null && !isBeingAdopted) return this.watched.has(id);
     const answering = await this.votes.ofNodes(cluster, nodes);
-    if (needsSecondReading(voteState(await this.judge.asFound(cluster)))) await this.votes.ofNodes(cluster, answering);
+    if (needsSecondReading(voteState(await this.evaluate.asFound(cluster))))
+      await this.votes.ofNodes(cluster, answering);
     await this.sessions.release(nodes);
-    const { inventory, arbiter } = await this.judge.asFound(cluster);
+    const { inventory, arbiter } = await this.evaluate.asFound(cluster);
     const isWatched = this.watched.has(id);
     if (inventory.isForeign || isWatched) this.newlyRead.add(id);
     if (inventory.isForeign && !arbiter)

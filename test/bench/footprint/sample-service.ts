@@ -12,8 +12,9 @@ const { Loops } = await built<typeof import('../../../src/platform/clock/loops.t
 const { WatchRenewals } = await built<typeof import('../../../src/renewal/watch-renewals.ts')>(
   'src/renewal/watch-renewals.js',
 );
-const { PruneHistory } =
-  await built<typeof import('../../../src/votes/store/prune-history.ts')>('src/votes/store/prune-history.js');
+const { PruneHistory } = await built<typeof import('../../../src/votes/store/prune-history.ts')>(
+  'src/votes/store/prune-history.js',
+);
 
 subscribe('net.client.socket', (message) => {
   const { socket } = message as { readonly socket: Socket };

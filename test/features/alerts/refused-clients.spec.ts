@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Certificate, CertificateAuthority } from '../../../src/certificates/certificate.entity.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
-import { JudgeVotes } from '../../../src/votes/evaluate/evaluate-votes.ts';
+import { EvaluateVotes } from '../../../src/votes/evaluate/evaluate-votes.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { ARBITER_ADDRESS } from '../fake-cluster.ts';
 import { eventually, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
@@ -14,7 +14,7 @@ onEachDatabase('an alert about a connected node that qnetd will refuse', (start)
     app = await startJobsApp({ start });
     expect(await app.ended(await app.onboard())).toMatchObject({ state: 'done' });
     // The test clock runs faster than the hosts are polled.
-    vi.spyOn(get(JudgeVotes), 'isFresh').mockReturnValue(true);
+    vi.spyOn(get(EvaluateVotes), 'isFresh').mockReturnValue(true);
   });
   afterEach(() => app.close());
 

@@ -3,8 +3,8 @@ import { expect } from 'vitest';
 import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
-import { JudgedClusters } from '../../../src/votes/evaluate/evaluated-clusters.ts';
-import { KeepReadings } from '../../../src/votes/evaluate/process-readings.ts';
+import { EvaluatedClusters } from '../../../src/votes/evaluate/evaluated-clusters.ts';
+import { ProcessReadings } from '../../../src/votes/evaluate/process-readings.ts';
 import type { RawReading } from '../../../src/votes/store/raw-reading.ts';
 import { nodeSource, type NewReading, type Source } from '../../../src/votes/store/source.ts';
 import {
@@ -85,9 +85,9 @@ export class Replay {
     const arrived = [...this.#underWay].filter(([, { at }]) => at <= this.#app.clock.now());
     for (const [host, reading] of arrived.toSorted(([, a], [, b]) => a.at - b.at)) {
       this.#underWay.delete(host);
-      await app.get(KeepReadings, { strict: false }).run([reading]);
+      await app.get(ProcessReadings, { strict: false }).run([reading]);
       // As in `WatchVotes`, a reading of the arbiter has the nodes of an unhealthy cluster read too.
-      if (host === 'arbiter' && app.get(JudgedClusters, { strict: false }).claimCheck(this.#app.clusterId))
+      if (host === 'arbiter' && app.get(EvaluatedClusters, { strict: false }).claimCheck(this.#app.clusterId))
         for (const node of HOSTS.slice(1)) this.#ask(node);
     }
   }
@@ -95,7 +95,7 @@ export class Replay {
   #readAll(sinceMs: number): Promise<void> {
     const at = this.#app.clock.now();
     const readings = HOSTS.map((host) => ({ source: this.#sourceOf(host), at, raw: this.#shownBy(host, sinceMs) }));
-    return this.#app.umpire.app.get(KeepReadings, { strict: false }).run(readings);
+    return this.#app.umpire.app.get(ProcessReadings, { strict: false }).run(readings);
   }
 
   #evaluate(): Promise<void> {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { State } from '../../../src/votes/rules/vote-state.ts';
 import { DAY_MS, instant, iso, MINUTE_MS, monthOf, plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
-import { KeepStates } from '../../../src/votes/evaluate/store-states.ts';
+import { StoreStates } from '../../../src/votes/evaluate/store-states.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { putState, putTransition } from '../vote-rows.ts';
@@ -57,7 +57,7 @@ onEachDatabase('the history of a cluster’s vote', (start) => {
 
   it('ends at off-boarding: past presence is kept, and later months do not count as present', async () => {
     const forget = () =>
-      app.database.write((tx) => app.umpire.app.get(KeepStates, { strict: false }).forget(tx, [app.clusterId]));
+      app.database.write((tx) => app.umpire.app.get(StoreStates, { strict: false }).forget(tx, [app.clusterId]));
     await putTransition(app, app, instant(Date.UTC(2026, 8, 1)), 'ok');
     await putState(app, app, 'ok');
     const offboarded = app.clock.now();
@@ -84,7 +84,7 @@ onEachDatabase('the history of a cluster’s vote', (start) => {
   it('ends when the last views expired, if that was earlier', async () => {
     await putTransition(app, app, plus(app.clock.now(), -DAY_MS), 'ok');
     await putState(app, app, 'ok', { freshUntil: plus(app.clock.now(), -MINUTE_MS) });
-    await app.database.write((tx) => app.umpire.app.get(KeepStates, { strict: false }).forget(tx, [app.clusterId]));
+    await app.database.write((tx) => app.umpire.app.get(StoreStates, { strict: false }).forget(tx, [app.clusterId]));
     expect((await page('limit=1')).items).toMatchObject([{ at: iso(plus(app.clock.now(), -MINUTE_MS)) }]);
   });
 });

@@ -1,45 +1,45 @@
 import { describe, expect, it } from 'vitest';
-import type { InstanceSight } from '../../../src/votes/rules/instance-state.ts';
+import type { ArbiterViewContent } from '../../../src/votes/rules/instance-state.ts';
 import { instant } from '../../../src/kernel/time.ts';
 import { NewestView } from '../../../src/votes/store/newest-view.ts';
-import { instanceSight } from '../../../src/votes/store/raw-reading.ts';
+import { parseArbiterReading } from '../../../src/votes/store/raw-reading.ts';
 import { arbiterTools, type Condition } from '../../bench/readings/fleet.ts';
 import { anyError } from '../../unit/any-finding.ts';
 
 const ON_RECORD = { readingId: 'r1', digest: 'd1', firstAt: instant(1), lastAt: instant(1) };
 
 /** A reading of an arbiter with three clusters. */
-const said = (...conditions: readonly Condition[]): InstanceSight =>
-  instanceSight({ tools: arbiterTools(conditions.map((condition, cluster) => ({ cluster, condition }))) });
+const said = (...conditions: readonly Condition[]): ArbiterViewContent =>
+  parseArbiterReading({ tools: arbiterTools(conditions.map((condition, cluster) => ({ cluster, condition }))) });
 
-const clustersOf = ({ reading }: InstanceSight) => (reading.kind === 'known' ? reading.value : expect.fail());
+const clustersOf = ({ reading }: ArbiterViewContent) => (reading.kind === 'known' ? reading.value : expect.fail());
 
 describe('the newest view of an arbiter', () => {
   it('matches the reading', () => {
-    const sight = said('well', 'without-arbiter', 'well');
-    expect(NewestView.ofArbiter(ON_RECORD, sight).sight).toEqual(sight);
+    const content = said('well', 'without-arbiter', 'well');
+    expect(NewestView.ofArbiter(ON_RECORD, content).content).toEqual(content);
   });
 
   it('reuses unchanged clusters and replaces changed ones', () => {
-    const before = NewestView.ofArbiter(ON_RECORD, said('well', 'well', 'well')).sight;
+    const before = NewestView.ofArbiter(ON_RECORD, said('well', 'well', 'well')).content;
     const now = said('well', 'without-arbiter', 'well');
-    const { sight } = NewestView.ofArbiter(ON_RECORD, now, before);
-    expect(sight).toEqual(now);
-    const same = clustersOf(before).map((cluster) => clustersOf(sight).includes(cluster));
+    const { content } = NewestView.ofArbiter(ON_RECORD, now, before);
+    expect(content).toEqual(now);
+    const same = clustersOf(before).map((cluster) => clustersOf(content).includes(cluster));
     expect(same).toEqual([true, false, true]);
   });
 
   it('drops the clusters as soon as the output is unreadable', () => {
-    const before = NewestView.ofArbiter(ON_RECORD, said('well')).sight;
+    const before = NewestView.ofArbiter(ON_RECORD, said('well')).content;
     const finding = anyError('ssh_unreachable', 'north', 'No.');
-    const sight: InstanceSight = { reading: { kind: 'unknown', finding }, unreachable: finding };
-    expect(NewestView.ofArbiter(ON_RECORD, sight, before).sight).toEqual(sight);
+    const content: ArbiterViewContent = { reading: { kind: 'unknown', finding }, unreachable: finding };
+    expect(NewestView.ofArbiter(ON_RECORD, content, before).content).toEqual(content);
   });
 
   it('changes only its time when a later reading confirms it', () => {
     const view = NewestView.ofArbiter(ON_RECORD, said('well'));
     const again = view.confirmedAt(instant(2));
-    expect(again.sight).toBe(view.sight);
+    expect(again.content).toBe(view.content);
     expect(again).toMatchObject({ readingId: 'r1', digest: 'd1', lastAt: 2 });
   });
 });

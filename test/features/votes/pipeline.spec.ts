@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
-import { KeepReadings } from '../../../src/votes/evaluate/process-readings.ts';
-import { JudgeVotes } from '../../../src/votes/evaluate/evaluate-votes.ts';
+import { ProcessReadings } from '../../../src/votes/evaluate/process-readings.ts';
+import { EvaluateVotes } from '../../../src/votes/evaluate/evaluate-votes.ts';
 import { Reading, VoteTransition } from '../../../src/votes/store/vote.entity.ts';
 import { startApp } from '../app.ts';
 import { CLUSTER_NAME } from '../fake-cluster.ts';
@@ -174,7 +174,7 @@ describe('silence', () => {
     });
     const at = app.clock.now();
     await next.umpire.app
-      .get(KeepReadings, { strict: false })
+      .get(ProcessReadings, { strict: false })
       .run([again, ...nodes].map((reading) => ({ ...reading, at })));
     const transitions = (await next.database.read.manager.find(VoteTransition)).toSorted((a, b) => a.at - b.at);
     expect(transitions.slice(-2).map(({ at, to, presence }) => ({ at, to, presence }))).toEqual([
@@ -208,7 +208,7 @@ describe('a restart', () => {
     });
     const answer = await next.admin.get(`/v1/clusters/${app.clusterId}/vote`).expect(200);
     expect(answer.body).toMatchObject({ state: 'ok', sources: [{ fresh: true }, { fresh: true }, { fresh: true }] });
-    expect(next.umpire.app.get(JudgeVotes, { strict: false })).toBeDefined();
+    expect(next.umpire.app.get(EvaluateVotes, { strict: false })).toBeDefined();
     await next.stop();
   });
 });

@@ -1,7 +1,7 @@
 /** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, inject, it, vi } from 'vitest';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
-import { KeepReadings } from '../../../src/votes/evaluate/process-readings.ts';
+import { ProcessReadings } from '../../../src/votes/evaluate/process-readings.ts';
 import { PruneHistory } from '../../../src/votes/store/prune-history.ts';
 import { JUDGING_MS } from '../../../src/votes/rules/state-now.ts';
 import { SharedTimeRow } from '../../../src/votes/store/shared-times/shared-time.entity.ts';
@@ -49,7 +49,7 @@ const startQuietApp = async (start: Start): Promise<void> => {
   // A state is otherwise extended only when it is about to expire.
   app.clock.advance(ARBITER_EVERY_MS);
   await keep(await saying('arbiter'), await saying(1), await saying(2));
-  await app.umpire.app.get(KeepReadings, { strict: false }).rejudge([app.clusterId]);
+  await app.umpire.app.get(ProcessReadings, { strict: false }).reevaluate([app.clusterId]);
   await sweep();
   expect((await state())?.ownFreshUntil).toBeLessThan(app.clock.now());
 };
@@ -131,7 +131,7 @@ onEachDatabase('checks that find nothing new', (start) => {
     vi.spyOn(VotesStore.prototype, 'insertTransitions').mockRejectedValue(new Error('disk full'));
     app.clock.advance(MINUTE_MS);
     await keep(await saying('arbiter'));
-    await expect(app.umpire.app.get(KeepReadings, { strict: false }).rejudge([app.clusterId])).rejects.toThrow(
+    await expect(app.umpire.app.get(ProcessReadings, { strict: false }).reevaluate([app.clusterId])).rejects.toThrow(
       'disk full',
     );
     expect((await state())?.freshUntil).toBe(expiry);
@@ -188,7 +188,7 @@ describe('a second process on one PostgreSQL', () => {
       other = await startApp({ config: { databaseUrl, kekFile, cadence }, dataDirectory, clock: app.clock });
       expect(await shownBy(other)).toEqual(EVERYWHERE);
 
-      const readings = other.umpire.app.get(KeepReadings, { strict: false });
+      const readings = other.umpire.app.get(ProcessReadings, { strict: false });
       await readings.run([await saying('arbiter'), await saying(1)]);
       await check(6);
       expect(await shownBy(other)).toEqual(EVERYWHERE);

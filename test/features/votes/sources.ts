@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
-import { KeepReadings } from '../../../src/votes/evaluate/process-readings.ts';
+import { ProcessReadings } from '../../../src/votes/evaluate/process-readings.ts';
 import { rawOf } from '../../../src/votes/store/raw-reading.ts';
 import { SharedTimes } from '../../../src/votes/store/shared-times/shared-times.ts';
 import type { NewReading } from '../../../src/votes/store/source.ts';
@@ -74,7 +74,8 @@ export const sourcesOf = (app: () => JobsApp) => {
     saying,
     state: async (): Promise<VoteStateRow | null> => (await rows(VoteStateRow))[0] ?? null,
     instance: async (): Promise<InstanceStateRow | null> => (await rows(InstanceStateRow))[0] ?? null,
-    keep: (...readings: readonly NewReading[]) => app().umpire.app.get(KeepReadings, { strict: false }).run(readings),
+    keep: (...readings: readonly NewReading[]) =>
+      app().umpire.app.get(ProcessReadings, { strict: false }).run(readings),
     /** Stores the times and counts that are only in memory. */
     release: () => app().umpire.app.get(SharedTimes, { strict: false }).releaseAll(),
     sweep: () => app().tick('expire-views'),

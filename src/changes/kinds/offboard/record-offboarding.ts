@@ -12,7 +12,7 @@ import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database, type Transaction } from '../../../platform/database/database.ts';
-import { KeepStates } from '../../../votes/evaluate/store-states.ts';
+import { StoreStates } from '../../../votes/evaluate/store-states.ts';
 import type { Device } from '../../../votes/rules/arithmetic.ts';
 import { WatchRegistered } from '../../../votes/watch/watch-registered.ts';
 
@@ -35,7 +35,7 @@ const USES = {
   clusters: ClustersStore,
   certificates: CertificatesStore,
   audit: AuditStore,
-  votes: KeepStates,
+  votes: StoreStates,
   registered: WatchRegistered,
   clock: CLOCK,
 } as const;

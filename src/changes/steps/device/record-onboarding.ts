@@ -12,7 +12,7 @@ import { theJob } from '../../../kernel/actor.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { KeepReadings } from '../../../votes/evaluate/process-readings.ts';
+import { ProcessReadings } from '../../../votes/evaluate/process-readings.ts';
 import type { Device } from '../../../votes/rules/arithmetic.ts';
 
 interface Input {
@@ -33,7 +33,7 @@ export const recordOnboarding = jobStep({
     clusters: ClustersStore,
     certificates: CertificatesStore,
     audit: AuditStore,
-    readings: KeepReadings,
+    readings: ProcessReadings,
     clock: CLOCK,
   },
 
@@ -58,7 +58,7 @@ export const recordOnboarding = jobStep({
       });
     });
     // The readings that confirmed the vote become its first state. Otherwise it would be unknown until the next ones.
-    await readings.rejudge([clusterId]);
+    await readings.reevaluate([clusterId]);
   },
 
   async undo({ job, input }: StepWork<Input>, { database, clusters, audit, clock }): Promise<void> {

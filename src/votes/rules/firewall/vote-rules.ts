@@ -1,6 +1,6 @@
 import type { FirewallTrace } from '../../../inventory/clusters/rules/firewall-trace.ts';
 import { isWithin } from '../../../kernel/ip-range.ts';
-import { valueOf, type NodeEvidence, type World } from '../evidence.ts';
+import { valueOf, type NodeEvidence, type Evidence } from '../evidence.ts';
 import { isConnected, opinionOf } from '../opinion.ts';
 import { clientsOf, type ClusterRule } from '../rule.ts';
 import type { FirewalledNode } from '../views.ts';
@@ -8,18 +8,18 @@ import { voteError, voteInfo, voteWarning } from '../vote-finding.ts';
 import { findDrop, findTranslation, possibleDrop, translatedAddresses } from './port-firewall.ts';
 
 /** A quorate partition does not have the node, and nobody can read it. */
-const isOffline = ({ reference }: World, node: NodeEvidence): boolean =>
+const isOffline = ({ reference }: Evidence, node: NodeEvidence): boolean =>
   valueOf(node.quorum) === null &&
   reference !== null &&
   opinionOf(reference) === 'quorate' &&
   !reference.members.some(({ nodeId }) => nodeId === node.nodeId);
 
 /** Whether qnetd runs, and the node's device is not connected to it although it may be trying. */
-export const isCutOff = (world: World, node: NodeEvidence): boolean => {
-  if (valueOf(world.clusters) === null || node.nodeId === null || node.device.kind === 'down') return false;
+export const isCutOff = (evidence: Evidence, node: NodeEvidence): boolean => {
+  if (valueOf(evidence.clusters) === null || node.nodeId === null || node.device.kind === 'down') return false;
   const daemon = valueOf(node.device);
   if (daemon !== null && !isConnected(daemon)) return true;
-  return clientsOf(world, node).length === 0 && !isOffline(world, node);
+  return clientsOf(evidence, node).length === 0 && !isOffline(evidence, node);
 };
 
 /** Addresses that were admitted since the trace are no longer dropped. */
@@ -30,12 +30,12 @@ const currentTrace = ({ trace }: FirewalledNode, admit: readonly string[]): Fire
 };
 
 /** Umpire's own firewall keeps no node from the arbiter. */
-export const firewallDropsNoNode: ClusterRule = (world) => {
-  const { firewall, clusterName } = world.inventory;
+export const firewallDropsNoNode: ClusterRule = (evidence) => {
+  const { firewall, clusterName } = evidence.inventory;
   if (!firewall) return null;
-  const cutOff = world.nodes.flatMap((node) => {
+  const cutOff = evidence.nodes.flatMap((node) => {
     const known = firewall.nodes.find(({ id }) => id === node.id);
-    if (!known || !isCutOff(world, node)) return [];
+    if (!known || !isCutOff(evidence, node)) return [];
     return [{ ...known, name: node.name, trace: currentTrace(known, firewall.admit) }];
   });
   const drop = findDrop(firewall, cutOff);
@@ -47,10 +47,10 @@ export const firewallDropsNoNode: ClusterRule = (world) => {
 };
 
 /** The vote does not depend on an outside address that may change. It is present for now, so the conformance check raises the alert. */
-export const firewallAddressesAreFixed: ClusterRule = (world) => {
-  const { firewall, clusterName } = world.inventory;
+export const firewallAddressesAreFixed: ClusterRule = (evidence) => {
+  const { firewall, clusterName } = evidence.inventory;
   // The last outside address of a node that is cut off may be the wrong one to confirm.
-  if (!firewall || world.nodes.some((node) => isCutOff(world, node))) return null;
+  if (!firewall || evidence.nodes.some((node) => isCutOff(evidence, node))) return null;
   const translation = findTranslation(firewall, firewall.nodes);
   return translation && voteInfo('firewall_behind_nat', clusterName, translation);
 };

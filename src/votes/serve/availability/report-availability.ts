@@ -107,7 +107,7 @@ export class ReportAvailability {
   }
 }
 
-/** If the views have just expired, the cluster is about to be judged again, so the report ends at that moment. */
+/** If the views have just expired, the cluster is about to be evaluated again, so the report ends at that moment. */
 const endOf = ({ from, to }: Period, now: Instant, evidenceUntil: Instant | null): Instant => {
   const isJustStale = evidenceUntil !== null && evidenceUntil < now && now - evidenceUntil <= JUDGING_MS;
   return Math.max(from, Math.min(to, isJustStale ? evidenceUntil : now)) as Instant;

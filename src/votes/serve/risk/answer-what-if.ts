@@ -3,7 +3,7 @@ import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import { Database } from '../../../platform/database/database.ts';
 import type { Caller } from '../../../kernel/caller.ts';
 import { invalid, conflict, notFound } from '../../../kernel/refusal.ts';
-import { JudgeVotes } from '../../evaluate/evaluate-votes.ts';
+import { EvaluateVotes } from '../../evaluate/evaluate-votes.ts';
 import { answerWhatIf, type WhatIfAnswer } from '../../rules/what-if-answer.ts';
 import { WatchRegistered } from '../../watch/watch-registered.ts';
 import { failureIn, type WhatIfQuery } from './what-if.schema.ts';
@@ -13,7 +13,7 @@ export class AnswerWhatIf {
   constructor(
     private readonly database: Database,
     private readonly clusters: ClustersStore,
-    private readonly judge: JudgeVotes,
+    private readonly evaluate: EvaluateVotes,
     private readonly watch: WatchRegistered,
   ) {}
 
@@ -25,9 +25,9 @@ export class AnswerWhatIf {
     const cluster = await this.clusters.find(this.database.read, scope, clusterId);
     if (!cluster) throw notFound('cluster');
     if (cluster.nodes.some(({ nodeId }) => nodeId === null)) throw conflict('node_ids_unknown');
-    const evidence =
-      cluster.state === 'onboarded' ? (await this.judge.judge(cluster)).evidence : await this.watch.onRequest(cluster);
-    const result = answerWhatIf(evidence, query.from, failureIn(query));
+    const views =
+      cluster.state === 'onboarded' ? (await this.evaluate.run(cluster)).views : await this.watch.onRequest(cluster);
+    const result = answerWhatIf(views, query.from, failureIn(query));
     if (result.ok) return result.value;
     throw invalid(result.findings);
   }

@@ -11,7 +11,7 @@ import type { Clock, Instant } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { EventLoopYielder } from '../../../platform/clock/event-loop-yielder.ts';
 import { Database } from '../../../platform/database/database.ts';
-import { JudgeVotes } from '../../evaluate/evaluate-votes.ts';
+import { EvaluateVotes } from '../../evaluate/evaluate-votes.ts';
 import {
   isSafe,
   notKnown,
@@ -85,7 +85,7 @@ export class ArbiterRisk {
     private readonly clusters: ClustersStore,
     private readonly risk: RiskStore,
     private readonly views: InstanceViews,
-    private readonly judge: JudgeVotes,
+    private readonly evaluate: EvaluateVotes,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -139,12 +139,12 @@ export class ArbiterRisk {
     return { instance, clusters: impacts, findings, safe: isSafe(impacts) && findings.length === 0 };
   }
 
-  /** For a healthy cluster the stored state is enough; any other is judged from its newest views. */
+  /** For a healthy cluster the stored state is enough; any other is evaluated from its newest views. */
   private async impactOn({ id, name, vote }: ServedCluster): Promise<RestartImpact> {
     if (stateNow(vote, this.clock.now()) === 'ok') return whileOk(name);
     await this.yielder.yieldIfDue();
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, id);
-    return cluster ? restartImpactFrom((await this.judge.judge(cluster)).evidence) : unknownImpact(name);
+    return cluster ? restartImpactFrom((await this.evaluate.run(cluster)).views) : unknownImpact(name);
   }
 }
 

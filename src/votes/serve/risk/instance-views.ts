@@ -3,7 +3,7 @@ import type { QnetdInstance } from '../../../inventory/arbiters/arbiter.entity.t
 import type { ArbiterView } from '../../rules/views.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
-import { JudgeVotes } from '../../evaluate/evaluate-votes.ts';
+import { EvaluateVotes } from '../../evaluate/evaluate-votes.ts';
 import { NewestViews } from '../../store/newest-views.ts';
 
 export interface InstanceView {
@@ -18,14 +18,14 @@ export interface InstanceView {
 export class InstanceViews {
   constructor(
     private readonly newest: NewestViews,
-    private readonly judge: JudgeVotes,
+    private readonly evaluate: EvaluateVotes,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   async ofInstance(instance: QnetdInstance): Promise<InstanceView> {
     const source = { kind: 'arbiter', instanceId: instance.id, arbiterId: instance.arbiterId } as const;
     const newest = await this.newest.of(source);
-    const view = newest && { ...newest.sight, at: newest.lastAt };
-    return { instance, view, isFresh: view !== null && this.judge.isFresh(source, view.at, this.clock.now()) };
+    const view = newest && { ...newest.content, at: newest.lastAt };
+    return { instance, view, isFresh: view !== null && this.evaluate.isFresh(source, view.at, this.clock.now()) };
   }
 }

@@ -4,7 +4,7 @@ import type { Session } from '../../../platform/database/database.ts';
 import { ownedBy, type Scope } from '../../../kernel/scope.ts';
 import { VoteStateRow } from '../../store/vote.entity.ts';
 
-/** A cluster of an arbiter with its last judged vote state. */
+/** A cluster of an arbiter with its last evaluated vote state. */
 export interface ServedCluster extends Pick<Cluster, 'id' | 'name' | 'customerId' | 'instanceId' | 'state'> {
   readonly vote: Pick<VoteStateRow, 'state' | 'freshUntil'> | null;
 }

@@ -10,7 +10,7 @@ import { qnetdListTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import { listedCluster } from '../../../../src/inventory/clusters/rules/discovery.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 import { fingerprintOfKey } from '../../../../src/platform/crypto/ssh-keys.ts';
-import { nodeSight } from '../../../../src/votes/store/raw-reading.ts';
+import { parseNodeReading } from '../../../../src/votes/store/raw-reading.ts';
 import { addressOf } from '../../../features/fake-cluster.ts';
 import { DEGRADED, devicesRun, hasDatabase, OLD, ONBOARDED, type ReadingCase } from '../case.ts';
 import { HELD } from './hand-over.ts';
@@ -34,8 +34,8 @@ const ofArbiter = (sections: Sections) => {
 };
 
 /** A fake does not say whether the running configuration has a device. */
-const sightOf = (sections: Sections) => ({
-  ...nodeSight({ tools: Object.fromEntries(sections) }, 'node'),
+const parseReading = (sections: Sections) => ({
+  ...parseNodeReading({ tools: Object.fromEntries(sections) }, 'node'),
   deviceIsConfigured: null,
 });
 
@@ -65,7 +65,7 @@ export const READINGS: readonly ReadingCase[] = [
     },
   ),
   ...readingsOf(
-    { script: SCRIPTS.lookNode, on: 'node', reads: sightOf },
+    { script: SCRIPTS.lookNode, on: 'node', reads: parseReading },
     {
       'with a device': { given: ONBOARDED, facts: { quorum: KNOWN, device: KNOWN, addresses: [addressOf(1)] } },
       'without a device': { facts: { device: { kind: 'down' } } },

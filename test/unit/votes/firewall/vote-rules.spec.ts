@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FirewallTrace } from '../../../../src/inventory/clusters/rules/firewall-trace.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { faults, withClusters, withInventory, withStatus, world } from '../rules/worlds.ts';
 
 const OLD = '198.51.100.1';
@@ -14,7 +14,7 @@ const CUT_OFF = faults(
   withStatus({}),
 )(HEALTHY);
 
-const voteWith = (evidence: VoteEvidence, trace: FirewallTrace | null, admit: string[] = []) =>
+const voteWith = (evidence: ClusterViews, trace: FirewallTrace | null, admit: string[] = []) =>
   voteState(
     withInventory((inventory) => {
       const nodes = inventory.nodes.map(({ id, address }) => ({ id, own: [address], wayIn: OLD, trace }));
@@ -55,7 +55,7 @@ describe('the vote behind a firewall', () => {
     expect(aboutFirewall(CUT_OFF, { result: 'passed' })).toEqual([]);
   });
 
-  it.each<[string, VoteEvidence, string[]]>([
+  it.each<[string, ClusterViews, string[]]>([
     ['the address was admitted since', CUT_OFF, [NEW]],
     ['the nodes are connected again', HEALTHY, [OLD]],
     ['a node is merely off', world({ nodeCount: 2, down: [2] }), [OLD]],

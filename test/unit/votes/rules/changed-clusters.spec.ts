@@ -18,7 +18,7 @@ import {
 const named = (name: string) => (cluster: QnetdCluster) => ({ ...cluster, name });
 /** Three clusters on one qnetd: c1, neighbour and other. */
 const three = withClusters((clusters) => [...clusters, ...clusters.slice(0, 1).map(named('other'))]);
-const sightOf = (...list: readonly Fault[]) => {
+const parseReading = (...list: readonly Fault[]) => {
   const { arbiter } = faults(three, ...list)(world({ nodeCount: 2 }));
   if (!arbiter) throw new Error('no arbiter here');
   return arbiter;
@@ -27,36 +27,39 @@ const status = withStatus({});
 
 describe('the changed clusters of an arbiter', () => {
   it('are none if the reading is the same', () => {
-    expect(changedClusters(sightOf(status), sightOf(status))).toEqual(new Set());
+    expect(changedClusters(parseReading(status), parseReading(status))).toEqual(new Set());
   });
 
   it('are all for the first reading', () => {
-    expect(changedClusters(null, sightOf(status))).toBe('all');
+    expect(changedClusters(null, parseReading(status))).toBe('all');
   });
 
   it('include only the cluster whose client changed', () => {
     expect(
-      changedClusters(sightOf(status), sightOf(withClient(1, { vote: { sent: 'nack', stands: 'nack' } }), status)),
+      changedClusters(
+        parseReading(status),
+        parseReading(withClient(1, { vote: { sent: 'nack', stands: 'nack' } }), status),
+      ),
     ).toEqual(new Set(['c1']));
   });
 
   it('include only the cluster that appeared or disappeared', () => {
     const gone = withClusters((clusters) => clusters.filter(({ name }) => name !== 'other'));
-    expect(changedClusters(sightOf(status), sightOf(gone, status))).toEqual(new Set(['other']));
-    expect(changedClusters(sightOf(gone, status), sightOf(status))).toEqual(new Set(['other']));
+    expect(changedClusters(parseReading(status), parseReading(gone, status))).toEqual(new Set(['other']));
+    expect(changedClusters(parseReading(gone, status), parseReading(status))).toEqual(new Set(['other']));
   });
 
   it('include a name that differs only in case', () => {
     const twin = withClusters((clusters) => [...clusters, ...clusters.slice(0, 1).map(named('OTHER'))]);
-    expect(changedClusters(sightOf(status), sightOf(twin, status))).toEqual(new Set(['other']));
+    expect(changedClusters(parseReading(status), parseReading(twin, status))).toEqual(new Set(['other']));
   });
 
   it('are all if qnetd goes down, accepts plaintext or contradicts itself', () => {
     const finding = anyError('qnetd_down', 'arbiter', 'Down.');
-    const down = { ...sightOf(status), status: { kind: 'down', finding } as const };
-    expect(changedClusters(sightOf(status), down)).toBe('all');
-    expect(changedClusters(sightOf(status), sightOf(withStatus({ tls: 'supported' })))).toBe('all');
-    expect(changedClusters(sightOf(status), sightOf(withStatus({ connectedClusters: 9 })))).toBe('all');
+    const down = { ...parseReading(status), status: { kind: 'down', finding } as const };
+    expect(changedClusters(parseReading(status), down)).toBe('all');
+    expect(changedClusters(parseReading(status), parseReading(withStatus({ tls: 'supported' })))).toBe('all');
+    expect(changedClusters(parseReading(status), parseReading(withStatus({ connectedClusters: 9 })))).toBe('all');
   });
 });
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { instant } from '../../../../src/kernel/time.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
-import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
 import {
   withClients,
   withClusters,
@@ -86,7 +86,7 @@ describe('several views of one node', () => {
 
 describe('two nodes behind one address, reached by different ports', () => {
   const OUTSIDE = '198.51.100.7';
-  const behindOne = (evidence: VoteEvidence): VoteEvidence => ({
+  const behindOne = (evidence: ClusterViews): ClusterViews => ({
     ...evidence,
     inventory: {
       ...evidence.inventory,
@@ -113,7 +113,7 @@ describe('two nodes behind one address, reached by different ports', () => {
 
 describe('the list of the arbiter and its status', () => {
   const nobody = withClusters(() => [])(world({ nodeCount: 2 }));
-  const codesOf = (evidence: VoteEvidence): string[] => codes(voteState(evidence));
+  const codesOf = (evidence: ClusterViews): string[] => codes(voteState(evidence));
 
   it('an empty list is trusted if the status also counts no clusters', () => {
     expect(codesOf(withStatus({})(nobody))).toContain('cluster_absent_at_arbiter');
@@ -127,7 +127,7 @@ describe('the list of the arbiter and its status', () => {
   });
 
   it('a status that is down or unreadable overrides the list', () => {
-    const beside = (kind: 'down' | 'unknown'): VoteEvidence => {
+    const beside = (kind: 'down' | 'unknown'): ClusterViews => {
       const evidence = world({ nodeCount: 2 });
       const finding = {
         code: 'qnetd_down',

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { addressOf, faults, withClients, withNet, withOwnRow, withQuorum, world, type Fault } from './worlds.ts';
 import { repeats } from '../../../runner/selection.ts';
 
@@ -9,7 +9,7 @@ import { repeats } from '../../../runner/selection.ts';
 interface Trouble {
   readonly says: string;
   readonly nodeCount: number;
-  readonly truth: VoteEvidence;
+  readonly truth: ClusterViews;
 }
 
 /** A node's device daemon is stopped or refused; that node, the others and the arbiter all see it. */
@@ -93,7 +93,7 @@ describe('one source that lies', () => {
       fc.property(fc.constantFrom(2, 4, 6), fc.nat(), (nodeCount, which) => {
         const healthy = world({ nodeCount });
         const { forge } = lies(nodeCount)[which % (nodeCount + 1)] ?? expect.fail('no such liar');
-        const silent: VoteEvidence = { ...healthy, arbiter: null, nodes: [] };
+        const silent: ClusterViews = { ...healthy, arbiter: null, nodes: [] };
         expect(voteState(forge(silent)).state).not.toBe('ok');
       }),
     );

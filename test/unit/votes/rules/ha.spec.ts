@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { haSymptoms } from '../../../../src/alerts/rules/ha-symptoms.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { addressOf, NOW, withHaPause, withoutPveCluster, world } from './worlds.ts';
 
 const frozenOn = (node: string, isDisarmed = false) => ({ isDisarmed, frozenGuests: [{ id: 'vm:101', node }] });
@@ -10,8 +10,8 @@ const DISARMED = { isDisarmed: true, frozenGuests: [] };
 const SURVIVOR = world({ nodeCount: 2, down: [2] });
 const SPLIT = world({ nodeCount: 2, partitions: [[1], [2]] });
 
-const frozenIn = (evidence: VoteEvidence) => voteState(evidence).findings.find(({ code }) => code === 'guests_frozen');
-const verdictsOn = (evidence: VoteEvidence): string[] =>
+const frozenIn = (evidence: ClusterViews) => voteState(evidence).findings.find(({ code }) => code === 'guests_frozen');
+const verdictsOn = (evidence: ClusterViews): string[] =>
   haSymptoms({ ...voteState(evidence), clusterName: 'duo', judgedAt: NOW }).map(({ verdict }) => verdict);
 
 describe('guests that HA has frozen (invariant 37)', () => {

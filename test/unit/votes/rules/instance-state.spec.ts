@@ -3,7 +3,7 @@ import type { QnetdClient, QnetdCluster } from '../../../../src/corosync/tools/q
 import { unauthorisedClientsIn } from '../../../../src/diagnosis/rules/strangers.ts';
 import type { NodeId } from '../../../../src/kernel/names.ts';
 import { unauthorisedClients, type RegisteredCluster } from '../../../../src/votes/rules/imposters.ts';
-import { instanceState, type InstanceSight } from '../../../../src/votes/rules/instance-state.ts';
+import { instanceState, type ArbiterViewContent } from '../../../../src/votes/rules/instance-state.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import { anyError } from '../../any-finding.ts';
 import {
@@ -26,13 +26,13 @@ const registered: readonly RegisteredCluster[] = [
 
 /** The state of qnetd and of its cluster after these faults. */
 const after = (...list: readonly Fault[]) => faults(...list, withStatus({}))(world({ nodeCount: 2 }));
-const sightOf = (evidence: ReturnType<typeof after>): InstanceSight => {
+const parseReading = (evidence: ReturnType<typeof after>): ArbiterViewContent => {
   if (!evidence.arbiter) throw new Error('no arbiter here');
   const { reading, status } = evidence.arbiter;
   return status ? { reading, status } : { reading };
 };
 const codesAfter = (...list: readonly Fault[]) => {
-  const { state, findings } = instanceState(sightOf(after(...list)), registered);
+  const { state, findings } = instanceState(parseReading(after(...list)), registered);
   return { state, codes: findings.map(({ code }) => code) };
 };
 const ofCluster = (...list: readonly Fault[]) => {
@@ -58,18 +58,18 @@ const foreign = (name: string, clients: readonly QnetdClient[]): QnetdCluster =>
 
 describe('an instance', () => {
   it('is ok when every client is a registered node, from its address, with its certificate', () => {
-    expect(instanceState(sightOf(after()), registered)).toEqual({ state: 'ok', findings: [], clients: 2 });
+    expect(instanceState(parseReading(after()), registered)).toEqual({ state: 'ok', findings: [], clients: 2 });
   });
 
   it('is unreachable if it could not be read', () => {
     const finding = anyError('ssh_timeout', 'arbiter', 'No answer.');
-    const sight: InstanceSight = { reading: { kind: 'unknown', finding }, unreachable: finding };
+    const sight: ArbiterViewContent = { reading: { kind: 'unknown', finding }, unreachable: finding };
     expect(instanceState(sight, registered)).toEqual({ state: 'unreachable', findings: [finding], clients: null });
   });
 
   it('is degraded if qnetd is down, and its clients are unknown', () => {
     const finding = anyError('qnetd_down', 'arbiter', 'Down.');
-    const sight: InstanceSight = { reading: { kind: 'down', finding }, status: { kind: 'down', finding } };
+    const sight: ArbiterViewContent = { reading: { kind: 'down', finding }, status: { kind: 'down', finding } };
     expect(instanceState(sight, registered)).toEqual({ state: 'degraded', findings: [finding], clients: null });
   });
 
@@ -78,7 +78,7 @@ describe('an instance', () => {
       withStatus({}),
       withClusters(() => []),
     )(world({ nodeCount: 2 }));
-    const { state, findings, clients } = instanceState(sightOf(evidence), registered);
+    const { state, findings, clients } = instanceState(parseReading(evidence), registered);
     expect({ state, clients, codes: findings.map(({ code }) => code) }).toEqual({
       state: 'degraded',
       clients: null,
@@ -88,7 +88,7 @@ describe('an instance', () => {
 
   it('is degraded if it does not require TLS', () => {
     const evidence = faults(withStatus({ tls: 'supported' }))(world({ nodeCount: 2 }));
-    expect(instanceState(sightOf(evidence), registered).findings.map(({ code }) => code)).toEqual([
+    expect(instanceState(parseReading(evidence), registered).findings.map(({ code }) => code)).toEqual([
       'arbiter_accepts_plaintext',
     ]);
   });
@@ -172,7 +172,7 @@ describe('translated addresses', () => {
   it('are not suspect if one of two nodes is lost and the other reports that it is connected', () => {
     const evidence = faults(translated, withStatus({}))(world({ nodeCount: 2, down: [2] }));
     expect(unauthorisedClientsIn(voteState(evidence).findings)).toEqual([]);
-    expect(unauthorisedClientsIn(instanceState(sightOf(evidence), registered).findings)).toEqual([]);
+    expect(unauthorisedClientsIn(instanceState(parseReading(evidence), registered).findings)).toEqual([]);
     expect(voteState(evidence).findings.map(({ code }) => code)).toContain('client_from_elsewhere');
   });
 

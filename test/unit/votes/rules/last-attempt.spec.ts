@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { nodeSight } from '../../../../src/votes/store/raw-reading.ts';
+import { parseNodeReading } from '../../../../src/votes/store/raw-reading.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import { addressOf, readingOfNode, withNet, world, type Fault } from './worlds.ts';
 
 /** The reason in a finding about the second node, if the question about its device's log ended with this code. */
 const reasonIn = (code: string, fault: Fault, exitCode: number): unknown => {
-  const sight = nodeSight({ tools: { rejected: { exitCode, stdout: '', stderr: '' } } }, addressOf(2));
+  const sight = parseNodeReading({ tools: { rejected: { exitCode, stdout: '', stderr: '' } } }, addressOf(2));
   const evidence = fault(world({ nodeCount: 2 }));
   const nodes = evidence.nodes.map((view) => (view.address === addressOf(2) ? { ...sight, ...view } : view));
   const finding = voteState({ ...evidence, nodes }).findings.find((one) => one.code === code);

@@ -5,7 +5,7 @@ import { instant } from '../../../../src/kernel/time.ts';
 import { deviceFor, quorumNeeded } from '../../../../src/votes/rules/arithmetic.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { Failure } from '../../../../src/votes/rules/prediction.ts';
-import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { answerWhatIf, type StartingPoint, type WhatIfAnswer } from '../../../../src/votes/rules/what-if-answer.ts';
 import { repeats } from '../../../runner/selection.ts';
 import { walkQnetd } from './qnetd-walk.ts';
@@ -34,7 +34,7 @@ import {
 const ids = (...numbers: number[]): NodeId[] => numbers as NodeId[];
 const upTo = (count: number): NodeId[] => ids(...Array.from({ length: count }, (_, index) => index + 1));
 
-const ask = (evidence: VoteEvidence, failure: Failure, from: StartingPoint = 'now'): WhatIfAnswer => {
+const ask = (evidence: ClusterViews, failure: Failure, from: StartingPoint = 'now'): WhatIfAnswer => {
   const result = answerWhatIf(evidence, from, failure);
   return result.ok ? result.value : expect.fail(result.findings.map(({ message }) => message).join('\n'));
 };
@@ -302,7 +302,7 @@ describe('for any condition and any failure (invariant 35)', () => {
         const reported = { ...polled, nodes: [...polled.nodes, ...pushes] };
         if (ask(reported, failure).verdict === 'keeps-quorum')
           expect(ask(polled, failure).verdict).toBe('keeps-quorum');
-        const figure = (evidence: VoteEvidence): number => voteState(evidence).lossesSurvived.withArbiter ?? -1;
+        const figure = (evidence: ClusterViews): number => voteState(evidence).lossesSurvived.withArbiter ?? -1;
         expect(figure(reported)).toBeLessThanOrEqual(figure(polled));
       }),
       RUNS,

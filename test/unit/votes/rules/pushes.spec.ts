@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Presence } from '../../../../src/votes/rules/presence.ts';
-import type { NodeView, VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { NodeView, ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { isUnproven } from '../../../../src/votes/rules/verdict.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { State, VoteState } from '../../../../src/votes/rules/vote-state.ts';
@@ -39,7 +39,7 @@ const NODES = 4;
 const ids = [1, 2, 3, 4];
 
 /** The service's own views: any fault, and any node stale, unreachable or never read. */
-const looked: fc.Arbitrary<VoteEvidence> = fc
+const looked: fc.Arbitrary<ClusterViews> = fc
   .record({
     down: fc.subarray(ids, { maxLength: 3 }),
     arbiter: fc.constantFrom<('up' | 'down')[]>('up', 'up', 'down'),

@@ -8,7 +8,7 @@ import { quorumtool } from '../../../../src/corosync/tools/quorumtool.ts';
 import { deviceFor } from '../../../../src/votes/rules/arithmetic.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { State, VoteState } from '../../../../src/votes/rules/vote-state.ts';
-import type { NodeView, VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { NodeView, ClusterViews } from '../../../../src/votes/rules/views.ts';
 import type { RecordedOutput, Recording, ToolName } from '../../../fixtures/tools/recording.ts';
 
 /** What real daemons printed on Debian 12 (corosync 3.1.7, qnetd and qdevice 3.0.3), parsed and judged. */
@@ -58,7 +58,7 @@ const judge = (
   const count = NODES[cluster] ?? expect.fail(`no cluster ${cluster}`);
   const list = outputOf(recording, 'arbiter', 'qnetdList');
   const addresses = Array.from({ length: count }, (_, index) => `${cluster}-${index + 1}`);
-  const evidence: VoteEvidence = {
+  const evidence: ClusterViews = {
     inventory: {
       clusterName: cluster as ClusterName,
       nodes: addresses.map((address, index) => ({ id: address, nodeId: (index + 1) as NodeId, address })),

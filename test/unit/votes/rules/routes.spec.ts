@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { InventoryNode, VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { InventoryNode, ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { faults, unreachable, withClients, withInventory, world, type Fault } from './worlds.ts';
 
 const withNodes = (change: (node: InventoryNode) => Partial<InventoryNode>): Fault =>
@@ -9,7 +9,7 @@ const withNodes = (change: (node: InventoryNode) => Partial<InventoryNode>): Fau
     nodes: inventory.nodes.map((node) => ({ ...node, ...change(node) })),
   }));
 
-const subjectsOf = (wanted: string, evidence: VoteEvidence): string[] =>
+const subjectsOf = (wanted: string, evidence: ClusterViews): string[] =>
   voteState(evidence).findings.flatMap(({ code, subject }) => (code === wanted ? [subject] : []));
 
 describe('nodes behind a router', () => {

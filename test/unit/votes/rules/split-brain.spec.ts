@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { instant } from '../../../../src/kernel/time.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import { hasTwoVotes, needsSecondReading } from '../../../../src/votes/rules/split-brain.ts';
-import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
 import {
   addressOf,
   faults,
@@ -34,8 +34,8 @@ const elsewhere = (id: number): Fault => faults(withNet(id, { port: 5410 }), unl
 const quorate = (id: number): Fault =>
   withQuorum(id, (status) => ({ ...status, quorate: true, activityBlocked: false, flags: ['Quorate', 'Qdevice'] }));
 
-const firstOf = (evidence: VoteEvidence) => voteState(evidence).findings[0];
-const codesOf = (evidence: VoteEvidence): string[] => voteState(evidence).findings.map(({ code }) => code);
+const firstOf = (evidence: ClusterViews) => voteState(evidence).findings[0];
+const codesOf = (evidence: ClusterViews): string[] => voteState(evidence).findings.map(({ code }) => code);
 
 /** The service cannot reach the nodes, and knows them only from their agents. */
 const byAgentsOnly: Fault = (evidence) => ({
@@ -58,7 +58,7 @@ describe('two quorate partitions', () => {
   });
 
   const quad = faults(quorate(1), readTwice)(world({ nodeCount: 4, partitions: [[1], [2, 3, 4]] }));
-  it.each<[string, VoteEvidence, number[], string]>([
+  it.each<[string, ClusterViews, number[], string]>([
     ['the side that the recorded qnetd refuses', split, [2], 'recorded-qnetd'],
     ['the side with the vote, if the other runs alone', withForcedVotes(2, 'alone')(split), [1], 'runs-alone'],
     ['the side at another qnetd', elsewhere(1)(split), [1], 'recorded-qnetd'],
@@ -159,7 +159,7 @@ describe('a held device', () => {
     unlisted(2),
   )(DUO);
   const held = withHold(2, 'lasting')(stopped);
-  const adviceIn = (evidence: VoteEvidence): string =>
+  const adviceIn = (evidence: ClusterViews): string =>
     voteState(evidence)
       .findings.map(({ message }) => message)
       .join('\n');

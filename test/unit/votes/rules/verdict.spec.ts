@@ -111,11 +111,11 @@ describe('proof that quorum is lost', () => {
   });
 
   it('quorumtool cannot reach corosync while the device daemon may be running: the user may lack permission, so unknown', () => {
-    for (const kind of ['unreadable', 'seen'] as const) {
+    for (const kind of ['unreadable', 'known'] as const) {
       const asked = faults(
         ...[1, 2].flatMap((id) => [
           readingOfNode(id, 'quorum', 'down'),
-          ...(kind === 'seen' ? [] : [readingOfNode(id, 'device', kind)]),
+          ...(kind === 'known' ? [] : [readingOfNode(id, 'device', kind)]),
         ]),
         withCluster((cluster) => ({ ...cluster, clients: [] })),
       )(world({ nodeCount: 2 }));

@@ -6,7 +6,7 @@ import { isUnproven } from '../../../../src/votes/rules/verdict.ts';
 import { isMissingView } from '../../../../src/votes/rules/view-rules.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { State, VoteState } from '../../../../src/votes/rules/vote-state.ts';
-import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { whatIf } from '../../../../src/votes/rules/what-if.ts';
 import { singleFaults } from './faulty-worlds.ts';
 import {
@@ -30,7 +30,7 @@ const isUnseen = ({ state, findings }: VoteState): boolean =>
 
 /** `lost` and `unknown` share the lowest rank, and `at-risk` and unseen share the next. */
 const RANK: Record<State, number> = { ok: 2, 'at-risk': 1, lost: 0, unknown: 0 };
-const rank = (evidence: VoteEvidence): number => {
+const rank = (evidence: ClusterViews): number => {
   const vote = voteState(evidence);
   return isUnseen(vote) ? 1 : RANK[vote.state];
 };
@@ -236,7 +236,7 @@ describe('the order of the inputs changes nothing', () => {
     fc.shuffledSubarray([...list], { minLength: list.length });
 
   /** Reorders every list. */
-  const reordered = (evidence: VoteEvidence): fc.Arbitrary<VoteEvidence> => {
+  const reordered = (evidence: ClusterViews): fc.Arbitrary<ClusterViews> => {
     const clusters = evidence.arbiter?.reading.kind === 'known' ? evidence.arbiter.reading.value : [];
     return fc
       .record({

@@ -6,7 +6,7 @@ import { deviceFor } from '../../../../src/votes/rules/arithmetic.ts';
 import { VOTE_FINDING_CODES, type VoteFinding } from '../../../../src/votes/rules/vote-finding.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
-import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { singleFaults } from './faulty-worlds.ts';
 import {
   addressOf,
@@ -87,7 +87,7 @@ describe('a healthy cluster', () => {
   });
 
   it('is ok to the last millisecond of freshness, and not one later', () => {
-    const aged = (ms: number): VoteEvidence => ({ ...world({ nodeCount: 2 }), at: instant(NOW + ms) });
+    const aged = (ms: number): ClusterViews => ({ ...world({ nodeCount: 2 }), at: instant(NOW + ms) });
     expect(voteState(aged(LIMITS.arbiterFreshMs)).state).toBe('ok');
     const stale = voteState(aged(LIMITS.arbiterFreshMs + 1));
     expect(codes(stale)).toEqual(['arbiter_view_stale']);
@@ -369,7 +369,7 @@ describe('a cluster whose votes a person has overridden', () => {
 });
 
 describe('the findings', () => {
-  const worlds: VoteEvidence[] = [
+  const worlds: ClusterViews[] = [
     ...singleFaults.map(({ fault }) => fault(world({ nodeCount: 4 }))),
     world({ nodeCount: 2, down: [2], arbiter: 'down' }),
     world({ nodeCount: 5, device: null, down: [3, 4, 5] }),

@@ -3,7 +3,7 @@ import type { VoteFinding } from '../../../../src/votes/rules/vote-finding.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
 import type { VoteState } from '../../../../src/votes/rules/vote-state.ts';
 import { withForeignDevice } from '../../../../src/votes/rules/foreign-device.ts';
-import type { VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
 import {
   addressOf,
   faults,
@@ -99,7 +99,7 @@ describe('a registered cluster with a device from another tool', () => {
     device: null,
     nodes: inventory.nodes.map((node) => ({ ...node, nodeId: null })),
   }));
-  const asFound = (evidence: VoteEvidence): VoteState => voteState(withForeignDevice(registered(evidence)));
+  const asFound = (evidence: ClusterViews): VoteState => voteState(withForeignDevice(registered(evidence)));
 
   it.each([2, 3, 4, 5])('has the state and the figures of an onboarded one: %i nodes', (nodeCount) => {
     const state = asFound(world({ nodeCount }));

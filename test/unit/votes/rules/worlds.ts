@@ -16,7 +16,7 @@ import {
   type Device,
 } from '../../../../src/votes/rules/arithmetic.ts';
 import type { Partition } from '../../../../src/votes/rules/device-vote.ts';
-import type { NodeView, VoteEvidence } from '../../../../src/votes/rules/views.ts';
+import type { NodeView, ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { problemsIn, whatIf } from '../../../../src/votes/rules/what-if.ts';
 import { anyError } from '../../any-finding.ts';
 
@@ -211,7 +211,7 @@ const viewOf = (scene: Scene, id: NodeId): NodeView =>
     : { id: addressOf(id), address: addressOf(id), at: NOW, unreachable: told('ssh_timeout') };
 
 /** Every view of a cluster in this condition, all fresh. */
-export const world = (condition: Condition): VoteEvidence => {
+export const world = (condition: Condition): ClusterViews => {
   const scene = sceneOf(condition);
   const served =
     scene.device !== null && scene.up.some(scene.isConnected) ? [qnetdCluster(scene), NEIGHBOUR] : [NEIGHBOUR];
@@ -232,7 +232,7 @@ export const world = (condition: Condition): VoteEvidence => {
 };
 
 /** Adds one fault to a world. */
-export type Fault = (evidence: VoteEvidence) => VoteEvidence;
+export type Fault = (evidence: ClusterViews) => ClusterViews;
 
 export const faults =
   (...list: readonly Fault[]): Fault =>
@@ -371,5 +371,5 @@ export const withStatus =
   };
 
 export const withInventory =
-  (change: (inventory: VoteEvidence['inventory']) => VoteEvidence['inventory']): Fault =>
+  (change: (inventory: ClusterViews['inventory']) => ClusterViews['inventory']): Fault =>
   (evidence) => ({ ...evidence, inventory: change(evidence.inventory) });

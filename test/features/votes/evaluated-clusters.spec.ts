@@ -1,32 +1,32 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ClusterWithNodes } from '../../../src/inventory/clusters/clusters.store.ts';
-import type { VoteEvidence } from '../../../src/votes/rules/views.ts';
+import type { ClusterViews } from '../../../src/votes/rules/views.ts';
 import type { State, VoteState } from '../../../src/votes/rules/vote-state.ts';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
-import { JudgedClusters } from '../../../src/votes/evaluate/evaluated-clusters.ts';
+import { EvaluatedClusters } from '../../../src/votes/evaluate/evaluated-clusters.ts';
 import { TestClock } from '../app.ts';
 
 const clusterOf = (id: string, instanceId: string): ClusterWithNodes =>
   ({ id, instanceId, name: id, version: 1, device: null, nodes: [], dependencies: [] }) as unknown as ClusterWithNodes;
 
 let clock: TestClock;
-let judged: JudgedClusters;
+let judged: EvaluatedClusters;
 beforeEach(() => {
   clock = new TestClock();
-  judged = new JudgedClusters(clock);
+  judged = new EvaluatedClusters(clock);
 });
 
 const found = (state: State, id = 'a', instanceId = 'one', sinceMsAgo?: number, readMsAgo = 0): void => {
   const at = clock.now();
-  const judgement = {
+  const evaluation = {
     cluster: clusterOf(id, instanceId),
     vote: { state, presence: state === 'at-risk' ? 'absent' : 'unknown' } as VoteState,
     at,
     sources: [],
   };
   const since = sinceMsAgo === undefined ? undefined : ((at - sinceMsAgo) as typeof at);
-  const evidence = { nodes: [{ at: at - readMsAgo }] } as unknown as VoteEvidence;
-  judged.note({ ...judgement, evidence, freshUntil: null }, since);
+  const views = { nodes: [{ at: at - readMsAgo }] } as unknown as ClusterViews;
+  judged.note({ ...evaluation, views, freshUntil: null }, since);
 };
 
 /** The seconds at which a check is granted if one is requested every second. */
