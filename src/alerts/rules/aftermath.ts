@@ -1,9 +1,6 @@
 import type { AlertChange } from './judge.ts';
-import type { AlertRuleName } from './rule.ts';
+import { ruleIs, type AlertRuleName } from './rule.ts';
 import { withCodes, type Symptom } from './symptom.ts';
-
-/** These seem to apply while the vote returns, because the devices reconnect, and are read, one after another. */
-const AFTERMATH: readonly AlertRuleName[] = ['next_failure_fatal', 'vote_at_risk'];
 
 interface Decided {
   readonly rule: { readonly name: AlertRuleName };
@@ -28,5 +25,5 @@ export const withoutAftermath = <Decision extends Decided>(
   const wasOpen = open.some(({ rule }) => rule === 'vote_absent');
   const isResolved = decisions.some(({ rule, change }) => rule.name === 'vote_absent' && change.kind === 'resolve');
   if (!wasOpen || isResolved || !symptoms.some(isVoteReturning)) return decisions;
-  return decisions.filter(({ rule, change }) => change.kind !== 'open' || !AFTERMATH.includes(rule.name));
+  return decisions.filter(({ rule, change }) => change.kind !== 'open' || !ruleIs(rule.name, 'aftermath'));
 };

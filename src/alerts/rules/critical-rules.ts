@@ -12,6 +12,9 @@ export const CRITICAL_RULES = [
     why: 'Two parts of the cluster are quorate without seeing each other, so both may run the same guests and write to the same storage. A second reading has confirmed it.',
     remedy:
       'Power off the nodes that the finding names, now. Repair the network between the nodes before you start them again.',
+    cause: 'split_brain',
+    meaning: 'runs_twice',
+    traits: ['aboutQuorum'],
   },
   {
     name: 'two_qnetds',
@@ -25,6 +28,9 @@ export const CRITICAL_RULES = [
     why: 'Each qnetd would give its vote to its own nodes, so a cut between the nodes causes a split brain. A second reading has confirmed it.',
     remedy:
       'Run the umpire command in the finding. If that has to wait, stop the quorum device on the nodes that it names.',
+    cause: 'two_qnetds',
+    meaning: 'may_run_twice',
+    traits: ['aboutQuorum'],
   },
   {
     name: 'vote_lost',
@@ -38,6 +44,9 @@ export const CRITICAL_RULES = [
     why: 'No partition is quorate, so the cluster has stopped. Fresh reports from the nodes prove it, so this alert does not wait.',
     remedy:
       'Bring back whatever is quickest: a node or the arbiter. Only if all other nodes are switched off and stay off, run "umpire-alone" on the last one.',
+    cause: 'too_few_votes',
+    meaning: 'stopped',
+    traits: ['aboutQuorum'],
   },
   {
     name: 'vote_absent',
@@ -51,6 +60,9 @@ export const CRITICAL_RULES = [
     why: 'The cluster keeps running, but without the external vote the next failure may stop it.',
     remedy:
       'Check that qnetd is running and that the nodes can reach it. If a node is down too, restart nothing in the cluster.',
+    cause: 'reason_unknown',
+    meaning: 'vote_missing',
+    traits: ['afterRestart', 'excusable'],
   },
   {
     name: 'imposter',
@@ -63,6 +75,9 @@ export const CRITICAL_RULES = [
     quietInMaintenance: false,
     why: 'A client that is not a registered node, or has no certificate, can take the vote away from the cluster.',
     remedy: 'Find out first who uses the client’s address. Keep TLS required on the arbiter.',
+    cause: 'unknown_client',
+    meaning: 'no_effect_yet',
+    traits: [],
   },
   {
     name: 'certificate_expired',
@@ -76,5 +91,8 @@ export const CRITICAL_RULES = [
     why: 'qnetd checks certificates only when a client connects. The vote stays until the next reconnect and is lost then.',
     remedy:
       'Replace the certificate with "umpire rotate" while the client is still connected. Restart neither qnetd nor qdevice before that.',
+    cause: 'certificate_refused',
+    meaning: 'lost_at_reconnect',
+    traits: ['ownCause'],
   },
 ] as const;

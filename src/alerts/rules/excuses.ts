@@ -1,15 +1,12 @@
 import type { Finding } from '../../kernel/finding.ts';
 import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
-import type { AlertRuleName } from './rule.ts';
+import { ruleIs } from './rule.ts';
 import { withCodes, type Symptom } from './symptom.ts';
 
 interface Vote {
   readonly findings: readonly Finding[];
   readonly judgedAt: Instant;
 }
-
-/** Never a lost quorum, two votes or a held device: no job is told to cause those. */
-const EXCUSABLE: readonly AlertRuleName[] = ['vote_absent', 'next_failure_fatal', 'vote_at_risk', 'membership_differs'];
 
 /** A job stops devices and qnetds, but no node and no host. */
 const NOT_BY_JOBS = ['node_offline', 'corosync_down', 'arbiter_unreadable'];
@@ -37,4 +34,4 @@ export const isExcused = (vote: Vote, isJobRunning: boolean, now: Instant): bool
 
 /** An unclear verdict neither opens an alert nor resolves one. */
 export const excused = (symptom: Symptom): Symptom =>
-  symptom.verdict === 'bad' && EXCUSABLE.includes(symptom.rule) ? { ...symptom, verdict: 'unclear' } : symptom;
+  symptom.verdict === 'bad' && ruleIs(symptom.rule, 'excusable') ? { ...symptom, verdict: 'unclear' } : symptom;

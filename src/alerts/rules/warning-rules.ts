@@ -11,6 +11,9 @@ export const WARNING_RULES = [
     quietInMaintenance: true,
     why: 'The cluster is quorate, but not fully healthy. Five minutes allow for the reboot of a node.',
     remedy: 'Fix the findings in the order in which they are listed.',
+    cause: 'reason_unknown',
+    meaning: 'still_quorate',
+    traits: ['aftermath', 'excusable'],
   },
   {
     name: 'ha_disarmed',
@@ -23,6 +26,9 @@ export const WARNING_RULES = [
     quietInMaintenance: true,
     why: 'If a node fails now, its guests stay off. A quarter of an hour allows for a job that disarms HA, and for the timer that arms it if Umpire dies.',
     remedy: 'Run "ha-manager crm-command arm-ha" on a node, unless an administrator still needs it disarmed.',
+    cause: 'ha_disarmed',
+    meaning: 'guests_unprotected',
+    traits: ['ownCause'],
   },
   {
     name: 'membership_differs',
@@ -35,6 +41,9 @@ export const WARNING_RULES = [
     quietInMaintenance: true,
     why: 'A node was added or removed without Umpire, so the cluster may need a different number of votes.',
     remedy: 'Correct the registration or corosync.conf, so that both list the same nodes.',
+    cause: 'cluster_changed',
+    meaning: 'votes_may_not_fit',
+    traits: ['excusable'],
   },
   {
     name: 'arbiter_degraded',
@@ -47,6 +56,9 @@ export const WARNING_RULES = [
     quietInMaintenance: true,
     why: 'qnetd is running, but has a problem that affects all of its clusters.',
     remedy: 'Fix the findings. Before you restart qnetd, check which clusters would stop.',
+    cause: 'arbiter_misconfigured',
+    meaning: 'no_effect_yet',
+    traits: [],
   },
   {
     name: 'standby_not_ready',
@@ -59,6 +71,9 @@ export const WARNING_RULES = [
     quietInMaintenance: true,
     why: 'If the arbiter failed now, its standby might not bring the votes back. Five minutes allow for a reboot.',
     remedy: 'Fix the findings, then run "umpire test-standby".',
+    cause: 'standby_not_ready',
+    meaning: 'failover_may_fail',
+    traits: ['ownCause', 'failedWork'],
   },
   {
     name: 'bad_line',
@@ -71,6 +86,9 @@ export const WARNING_RULES = [
     quietInMaintenance: true,
     why: 'The line is slower or loses more than the vote is known to endure, or a device keeps reconnecting. Ten minutes show whether the line of a node, of its site or of the arbiter is at fault.',
     remedy: 'Check the router and the internet line of the site. The findings have the figures of each node.',
+    cause: 'bad_line',
+    meaning: 'no_effect_yet',
+    traits: ['ownCause'],
   },
   {
     name: 'certificate_ends_soon',
@@ -83,6 +101,9 @@ export const WARNING_RULES = [
     quietInMaintenance: false,
     why: 'At most thirty days, or a quarter of a shorter renewal window, are left. Automatic renewal should have replaced it long ago.',
     remedy: 'Look up in the list of renewals what blocks it, fix that, and run "umpire rotate".',
+    cause: 'certificate_ends_soon',
+    meaning: 'lost_after_expiry',
+    traits: ['ownCause'],
   },
   {
     name: 'tls_ends_soon',
@@ -95,6 +116,9 @@ export const WARNING_RULES = [
     quietInMaintenance: false,
     why: 'At most 14 days, or a fifth of a shorter lifetime, are left. After that, browsers, the command and the agents refuse to connect over HTTPS. The votes continue.',
     remedy: 'Renew it. Then run "umpire tls" with the new files, or replace the file in UMPIRE_TLS_CERT_FILE.',
+    cause: 'umpire_tls_ends_soon',
+    meaning: 'https_will_fail',
+    traits: ['ownCause'],
   },
   {
     name: 'not_conformant',
@@ -108,5 +132,8 @@ export const WARNING_RULES = [
     why: 'A setting that keeps customers apart or strangers out has changed or can no longer be checked. The vote may be fine, so nothing else would show it.',
     remedy:
       'The conformance result says how to fix each failed check, and why a check is unknown. Fix them, then check again.',
+    cause: 'not_conformant',
+    meaning: 'safeguard_missing',
+    traits: ['ownCause'],
   },
 ] as const;

@@ -3,7 +3,7 @@ import { hasProbablyStopped } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import { unseenHosts } from './access-causes.ts';
 import { BEHIND_WITH_CHECKS, CUT_OFF } from './access.ts';
-import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from './cause.ts';
+import { causeIs, KEYS, type Assessment, type Cause, type Meaning } from './cause.ts';
 import { has, ofCluster, pathOf, retry, type CauseRule, type ClusterFacts } from './cluster-facts.ts';
 import { blockedConnections, failedArbiter, unknownClients } from './connection-causes.ts';
 import { absentNodes, changedCluster, forcedVotes, frozenGuests, stoppedDevices, twoVotes } from './node-causes.ts';
@@ -23,22 +23,6 @@ const RULES: readonly CauseRule[] = [
   unseenHosts,
 ];
 
-/** Jobs stop devices and qnetds, and change the settings. They never take a node out of the cluster. */
-const CAUSED_BY_JOBS: readonly CauseCode[] = [
-  'device_held',
-  'device_removed',
-  'device_stopped',
-  'device_hung',
-  'qnetd_stopped',
-  'left_behind',
-  'certificate_refused',
-  'port_blocked',
-  'firewall_may_drop_nodes',
-  'cluster_changed',
-  'node_not_invited',
-  'votes_set_by_hand',
-];
-
 /** What is left to say if no rule explains why the vote is not ok. @returns null if only a check is overdue */
 const remainingCause = (facts: ClusterFacts): Cause | null => {
   const { job, vote } = facts;
@@ -54,7 +38,7 @@ const causesIn = (facts: ClusterFacts): readonly Cause[] => {
   const worst = twoVotes(facts);
   if (worst.length > 0) return worst;
   const isChanging = facts.job?.isFrozen === false && facts.vote.state !== 'lost';
-  return RULES.flatMap((rule) => rule(facts)).filter(({ code }) => !(isChanging && CAUSED_BY_JOBS.includes(code)));
+  return RULES.flatMap((rule) => rule(facts)).filter(({ code }) => !(isChanging && causeIs(code, 'causedByJobs')));
 };
 
 const meaningOfUnknown = ({ vote: { findings } }: ClusterFacts, first: Cause): Meaning => {

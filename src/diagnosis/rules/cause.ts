@@ -1,75 +1,95 @@
 import type { Action } from '../../kernel/action.ts';
 
+export type CauseTrait =
+  /** Jobs stop devices and qnetds, and change the settings. They never take a node out of the cluster. */
+  | 'causedByJobs'
+  /** It shows for some seconds while a node fails or a device reconnects, and does not explain a missing vote. */
+  | 'passing'
+  /** It shows while the arbiter, or Umpire's own network, comes back. */
+  | 'whileReconnecting'
+  /** It shows when a node that boots has rejoined its cluster, but has not been read again. */
+  | 'whileBooting'
+  /** The tunnel server does not explain it, so it must not disappear in that incident. */
+  | 'notTheTunnelServer'
+  /** It also freezes a job, and fails the test of an arbiter. */
+  | 'hostAway';
+
 /** Everything that a diagnosis can name as broken. Programs depend on these, so a code is never reused for another meaning. */
-export const CAUSE_CODES = [
+const CAUSES = {
   // two votes
-  'split_brain',
-  'two_qnetds',
+  split_brain: [],
+  two_qnetds: [],
   // the nodes
-  'runs_alone',
-  'votes_set_by_hand',
-  'node_not_invited',
-  'node_down',
-  'link_cut',
-  'corosync_stopped',
-  'corosync_hung',
-  'pve_cluster_stopped',
-  'node_missed_change',
-  'device_held',
-  'device_removed',
-  'device_stopped',
-  'device_hung',
+  runs_alone: ['hostAway'],
+  votes_set_by_hand: ['causedByJobs'],
+  node_not_invited: ['causedByJobs'],
+  node_down: ['hostAway'],
+  link_cut: ['hostAway'],
+  corosync_stopped: [],
+  corosync_hung: [],
+  pve_cluster_stopped: [],
+  node_missed_change: [],
+  device_held: ['causedByJobs', 'hostAway'],
+  device_removed: ['causedByJobs'],
+  device_stopped: ['causedByJobs'],
+  device_hung: ['causedByJobs'],
   // the arbiter
-  'arbiter_down',
-  'arbiter_replaced',
-  'qnetd_stopped',
-  'qnetd_hung',
-  'arbiter_unreadable',
-  'arbiter_jump_host_failed',
-  'arbiter_misconfigured',
-  'left_behind',
+  arbiter_down: ['hostAway'],
+  arbiter_replaced: ['hostAway'],
+  qnetd_stopped: ['causedByJobs'],
+  qnetd_hung: [],
+  arbiter_unreadable: [],
+  arbiter_jump_host_failed: ['hostAway'],
+  arbiter_misconfigured: [],
+  left_behind: ['causedByJobs'],
   // the way from the nodes to the arbiter
-  'firewall_drops_nodes',
-  'firewall_may_drop_nodes',
-  'certificate_refused',
-  'port_blocked',
-  'bad_line',
-  'arbiter_line_bad',
+  firewall_drops_nodes: [],
+  firewall_may_drop_nodes: ['causedByJobs', 'whileReconnecting'],
+  certificate_refused: ['causedByJobs'],
+  port_blocked: ['causedByJobs', 'whileReconnecting'],
+  bad_line: [],
+  arbiter_line_bad: [],
   // Umpire's own way to the hosts
-  'umpire_cut_off',
-  'site_dark',
-  'site_unreachable',
-  'jump_host_failed',
-  'tunnel_absent',
-  'only_tunnel_absent',
-  'tunnel_contested',
-  'tunnel_server_down',
-  'tunnel_port_blocked',
-  'host_key_changed',
-  'login_refused',
-  'pve_login_refused',
-  'ssh_refused',
-  'node_unreachable',
-  'node_unreadable',
-  'not_read_yet',
+  umpire_cut_off: ['hostAway'],
+  site_dark: ['notTheTunnelServer', 'hostAway'],
+  site_unreachable: ['whileReconnecting', 'hostAway'],
+  jump_host_failed: ['whileReconnecting', 'hostAway'],
+  tunnel_absent: ['whileBooting', 'notTheTunnelServer', 'hostAway'],
+  only_tunnel_absent: ['whileReconnecting', 'whileBooting', 'hostAway'],
+  tunnel_contested: ['notTheTunnelServer'],
+  tunnel_server_down: ['hostAway'],
+  tunnel_port_blocked: ['hostAway'],
+  host_key_changed: [],
+  login_refused: [],
+  pve_login_refused: ['whileBooting'],
+  ssh_refused: ['whileBooting'],
+  node_unreachable: ['passing', 'whileBooting'],
+  node_unreadable: ['passing', 'whileBooting'],
+  not_read_yet: ['whileReconnecting'],
   // the rest
-  'unknown_client',
-  'cluster_changed',
-  'job_running',
-  'job_frozen',
-  'too_few_votes',
-  'views_differ',
-  'certificate_ends_soon',
-  'sbd_resets_nodes',
-  'guests_frozen',
-  'ha_disarmed',
-  'arbiter_failed_test',
-  'standby_not_ready',
-  'not_conformant',
-  'umpire_disk_low',
-  'umpire_tls_ends_soon',
-] as const;
-export type CauseCode = (typeof CAUSE_CODES)[number];
+  unknown_client: [],
+  cluster_changed: ['causedByJobs'],
+  job_running: [],
+  job_frozen: [],
+  too_few_votes: [],
+  views_differ: ['passing', 'whileReconnecting'],
+  reason_unknown: [],
+  certificate_ends_soon: [],
+  sbd_resets_nodes: [],
+  guests_frozen: [],
+  ha_disarmed: [],
+  arbiter_failed_test: [],
+  standby_not_ready: [],
+  not_conformant: [],
+  umpire_disk_low: [],
+  umpire_tls_ends_soon: [],
+} satisfies Record<string, readonly CauseTrait[]>;
+
+export type CauseCode = keyof typeof CAUSES;
+export const CAUSE_CODES = Object.keys(CAUSES) as [CauseCode, ...CauseCode[]];
+
+export const causeIs = (code: CauseCode | undefined, trait: CauseTrait): boolean =>
+  code !== undefined && CAUSES[code].some((one) => one === trait);
 
 /** One thing that is broken by itself, and not because of another. */
 export interface Cause {
@@ -105,6 +125,18 @@ export type Meaning =
   | 'votes_unaffected'
   | 'guests_off'
   | 'guests_unprotected'
+  | 'device_stays_off'
+  | 'start_may_split'
+  | 'votes_may_not_fit'
+  | 'lost_at_reconnect'
+  | 'lost_after_expiry'
+  | 'reset_stops_services'
+  | 'vote_may_fail'
+  | 'failover_may_fail'
+  | 'safeguard_missing'
+  | 'jobs_blocked'
+  | 'alerts_may_stop'
+  | 'https_will_fail'
   | 'no_effect_yet';
 
 /** All that is wrong with a cluster or an arbiter. */

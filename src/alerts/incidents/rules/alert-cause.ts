@@ -1,6 +1,6 @@
 import { subjectOf } from '../../../inventory/clusters/rules/node-subject.ts';
 import { ofArbiter, unknownClientAt } from '../../../diagnosis/rules/arbiter-causes.ts';
-import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from '../../../diagnosis/rules/cause.ts';
+import { KEYS, type Assessment, type Cause } from '../../../diagnosis/rules/cause.ts';
 import { pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
 import { rotate } from '../../../diagnosis/rules/connection-causes.ts';
 import { sidesIn } from '../../../diagnosis/rules/node-causes.ts';
@@ -9,7 +9,7 @@ import type { Finding } from '../../../kernel/finding.ts';
 import type { Instant } from '../../../kernel/time.ts';
 import type { Extent } from '../../../votes/rules/lines/line.ts';
 import { HA_RULES } from '../../rules/ha-symptoms.ts';
-import type { AlertRuleName, AlertSeverity } from '../../rules/rule.ts';
+import { alertRule, ruleIs, type AlertRuleName, type AlertSeverity } from '../../rules/rule.ts';
 
 /** What incidents need to know about an open alert. */
 export interface Member {
@@ -47,43 +47,7 @@ export interface Subject {
 /** For alerts about the service itself. */
 export const UMPIRE: Subject = { id: '', name: 'Umpire', customer: null, nodes: [] };
 
-/** The rules that are not about the state of a vote or a qnetd. Each is a cause by itself. */
-const OWN_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
-  job_frozen: 'job_frozen',
-  certificate_expired: 'certificate_refused',
-  certificate_ends_soon: 'certificate_ends_soon',
-  sbd_resets_nodes: 'sbd_resets_nodes',
-  guests_frozen: 'guests_frozen',
-  ha_disarmed: 'ha_disarmed',
-  arbiter_unproven: 'arbiter_failed_test',
-  standby_not_ready: 'standby_not_ready',
-  not_conformant: 'not_conformant',
-  bad_line: 'bad_line',
-  disk_low: 'umpire_disk_low',
-  tls_ends_soon: 'umpire_tls_ends_soon',
-};
-
-/** What an alert says by itself, if the readings have changed before it got its incident. */
-const PLAINEST_CAUSES: Partial<Record<AlertRuleName, CauseCode>> = {
-  votes_overridden: 'votes_set_by_hand',
-  imposter: 'unknown_client',
-  vote_lost: 'too_few_votes',
-  split_brain: 'split_brain',
-  two_qnetds: 'two_qnetds',
-};
-const MEANINGS: Partial<Record<AlertRuleName, Meaning>> = {
-  vote_lost: 'stopped',
-  split_brain: 'runs_twice',
-  two_qnetds: 'may_run_twice',
-  vote_absent: 'vote_missing',
-  next_failure_fatal: 'next_failure_stops_it',
-  vote_unknown: 'unknown',
-  guests_frozen: 'guests_off',
-  ha_disarmed: 'guests_unprotected',
-};
-
-export const isQuorumRule = (rule: AlertRuleName): boolean =>
-  rule === 'vote_lost' || rule === 'split_brain' || rule === 'two_qnetds';
+export const isQuorumRule = (rule: AlertRuleName): boolean => ruleIs(rule, 'aboutQuorum');
 
 export const lineKeyOf = ({ dedupKey, customerId, arbiterId, details }: Member): string => {
   if (details?.line?.extent === 'arbiter') return KEYS.arbiterLine(arbiterId ?? '');
@@ -98,7 +62,7 @@ export const ownKeyOf = (alert: Member): string | null => {
   if (rule === 'certificate_expired') return KEYS.certificate(subjectId);
   if (rule === 'job_frozen') return KEYS.job(subjectId);
   if (rule === 'bad_line') return lineKeyOf(alert);
-  return rule in OWN_CAUSES ? dedupKey : null;
+  return ruleIs(rule, 'ownCause') ? dedupKey : null;
 };
 
 const adjustSbd = (path: string, clusterId: string): Action =>
@@ -123,7 +87,7 @@ const haRemedyIn = ({ params: { nodes = [], host, command } }: Finding): Pick<Ca
 });
 
 const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
-  const code = OWN_CAUSES[alert.rule] ?? PLAINEST_CAUSES[alert.rule] ?? 'views_differ';
+  const code = alertRule(alert.rule).cause;
   const disk = alert.details?.disk;
   if (disk)
     return {
@@ -143,9 +107,7 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
   const action = actionFor(alert, subject);
   if (subject.customer === null) {
     if (code === 'unknown_client') return unknownClientAt(subject);
-    if (code === 'bad_line') return ofArbiter(subject, 'arbiter_line_bad', { key, action });
-    const ownCode = alert.rule === 'arbiter_unreachable' ? 'arbiter_down' : 'arbiter_misconfigured';
-    return ofArbiter(subject, code === 'views_differ' ? ownCode : code, { key, action });
+    return ofArbiter(subject, code === 'bad_line' ? 'arbiter_line_bad' : code, { key, action });
   }
   const named = subject.nodes.filter((node) =>
     alert.findings.some((finding) => finding.subject === subjectOf(node, subject.nodes)),
@@ -169,5 +131,5 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
 export const assessAlert = (alert: Member, subject: Subject, key: string): Assessment => ({
   key,
   causes: [causeOf(alert, subject, key)],
-  meaning: MEANINGS[alert.rule] ?? 'no_effect_yet',
+  meaning: alertRule(alert.rule).meaning,
 });

@@ -1,5 +1,6 @@
-import { KEYS, type Assessment, type CauseCode } from '../../../diagnosis/rules/cause.ts';
+import { causeIs, KEYS, type Assessment, type CauseCode } from '../../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
+import { ruleIs } from '../../rules/rule.ts';
 import { isQuorumRule, lineKeyOf, ownKeyOf, type Member } from './alert-cause.ts';
 import { statusIn } from './cause-status.ts';
 
@@ -26,50 +27,6 @@ export interface Surroundings {
   readonly now: Instant;
 }
 
-/** What a cluster seems to suffer from while its arbiter, or Umpire's own network, comes back. */
-const WHILE_RECONNECTING: readonly CauseCode[] = [
-  'port_blocked',
-  'firewall_may_drop_nodes',
-  'views_differ',
-  'not_read_yet',
-  'site_unreachable',
-  'jump_host_failed',
-  'only_tunnel_absent',
-];
-
-/** A node that boots can rejoin its cluster before Umpire has read it again. */
-const WHILE_BOOTING: readonly (CauseCode | undefined)[] = [
-  'ssh_refused',
-  'pve_login_refused',
-  'node_unreachable',
-  'node_unreadable',
-  'tunnel_absent',
-  'only_tunnel_absent',
-];
-
-/** The tunnel server explains none of these, so they must not disappear in its incident. */
-const NOT_THE_TUNNEL_SERVER: readonly CauseCode[] = ['site_dark', 'tunnel_absent', 'tunnel_contested'];
-
-/** These also freeze a job, and fail the test of an arbiter. */
-const HOST_AWAY: readonly CauseCode[] = [
-  'node_down',
-  'runs_alone',
-  'link_cut',
-  'device_held',
-  'arbiter_down',
-  'arbiter_replaced',
-  'site_dark',
-  'site_unreachable',
-  'jump_host_failed',
-  'arbiter_jump_host_failed',
-  'tunnel_absent',
-  'only_tunnel_absent',
-  'tunnel_server_down',
-  'tunnel_port_blocked',
-  'umpire_cut_off',
-];
-const FAILED_WORK: readonly Member['rule'][] = ['job_frozen', 'arbiter_unproven', 'standby_not_ready'];
-
 export const keepsItsAlerts = ({ clearedAt }: Pick<OpenIncident, 'clearedAt'>, now: Instant): boolean =>
   clearedAt === null || now - clearedAt < RECOVERY_MS;
 
@@ -87,7 +44,7 @@ const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: 
       ? key
       : undefined;
   };
-  const isReconnecting = cause === undefined || WHILE_RECONNECTING.includes(cause);
+  const isReconnecting = cause === undefined || causeIs(cause, 'whileReconnecting');
   // In the rush of an outage, a reading may be late.
   const isUnexplained = cause === undefined || cause === 'not_read_yet';
   // The first three are cleared only at the end of the round in which the cluster begins to recover, or even later.
@@ -110,7 +67,7 @@ const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: 
 const rebootOf = ({ clusterId }: Member, { assessment, open, now }: Surroundings): string | undefined => {
   const key = KEYS.cluster(clusterId ?? '');
   const incident = open.get(key);
-  const isBooting = WHILE_BOOTING.includes(assessment?.causes[0]?.code) && statusIn(key, assessment) === 'over';
+  const isBooting = causeIs(assessment?.causes[0]?.code, 'whileBooting') && statusIn(key, assessment) === 'over';
   return isBooting && incident && keepsItsAlerts(incident, now) ? key : undefined;
 };
 
@@ -118,7 +75,7 @@ const firstKeyOf = (alert: Member, surroundings: Surroundings): string => {
   const [cause] = surroundings.assessment?.causes ?? [];
   const own = ownKeyOf(alert);
   if (own !== null)
-    return cause && FAILED_WORK.includes(alert.rule) && HOST_AWAY.includes(cause.code) ? cause.key : own;
+    return cause && ruleIs(alert.rule, 'failedWork') && causeIs(cause.code, 'hostAway') ? cause.key : own;
   const fallback = alert.clusterId === null ? KEYS.arbiter(alert.arbiterId ?? '') : KEYS.cluster(alert.clusterId);
   return recoveryOf(alert, cause?.code, surroundings) ?? rebootOf(alert, surroundings) ?? cause?.key ?? fallback;
 };
@@ -139,7 +96,7 @@ export const placeAlert = (alert: Member, surroundings: Surroundings): string =>
   if ((assessment?.key === KEYS.umpire || assessment?.key === KEYS.tunnels) && mayBeCutOff(alert, now))
     return assessment.key;
   const [cause] = assessment?.causes ?? [];
-  if (current.key === KEYS.tunnels && cause && NOT_THE_TUNNEL_SERVER.includes(cause.code)) return cause.key;
+  if (current.key === KEYS.tunnels && cause && causeIs(cause.code, 'notTheTunnelServer')) return cause.key;
   const isAboutToResolve = alert.clearedAt !== null || (assessment === null && ownKeyOf(alert) === null);
   return keepsItsAlerts(current, now) || isAboutToResolve ? current.key : firstKeyOf(alert, surroundings);
 };

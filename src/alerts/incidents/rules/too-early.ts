@@ -1,6 +1,7 @@
-import { KEYS, type Assessment, type CauseCode } from '../../../diagnosis/rules/cause.ts';
+import { causeIs, KEYS, type Assessment } from '../../../diagnosis/rules/cause.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../../kernel/time.ts';
+import { ruleIs } from '../../rules/rule.ts';
 import { ownKeyOf, type Member } from './alert-cause.ts';
 
 /** A device gives up a dead arbiter after 8 s at the earliest, but Umpire may need 10 s, and a few more to record it for a large fleet. */
@@ -10,9 +11,6 @@ const NODE_CHECKS_MS = MINUTE_MS;
 
 /** While a node fails or a device reconnects, their tools give no answer for up to the device's `sync_timeout`. */
 const SYNC_MS = 30 * SECOND_MS;
-
-/** What a cluster seems to suffer from meanwhile. None of these explains a missing vote. */
-const PASSING: readonly (CauseCode | undefined)[] = ['node_unreachable', 'node_unreadable', 'views_differ'];
 
 export interface Outlook {
   /** Of the alert's cluster or arbiter. */
@@ -51,10 +49,9 @@ export const isTooEarly = (alert: Member, outlook: Outlook): boolean => {
   if (cause === 'port_blocked' && contradictsArbiter(alert)) return ageMs < ARBITER_CHECK_MS;
   // The last reading of a node that has just died still says that it is connected. A device that has just started may yet be refused.
   const isUnconfirmed = cause === 'port_blocked' && !alert.findings.some(isFailedAttempt);
-  return (isUnconfirmed || PASSING.includes(cause)) && now - alert.since < SYNC_MS;
+  return (isUnconfirmed || causeIs(cause, 'passing')) && now - alert.since < SYNC_MS;
 };
 
-const FIRST_SIGNS: readonly Member['rule'][] = ['next_failure_fatal', 'arbiter_unreachable'];
 const WORSENING_MS = 5 * SECOND_MS;
 
 /**
@@ -63,7 +60,7 @@ const WORSENING_MS = 5 * SECOND_MS;
  */
 export const mayWorsen = ({ rule, severity, incidentId, openedAt, clearedAt }: Member, now: Instant): boolean =>
   incidentId === null &&
-  FIRST_SIGNS.includes(rule) &&
+  ruleIs(rule, 'firstSign') &&
   severity !== 'critical' &&
   (clearedAt ?? now) - openedAt < WORSENING_MS;
 
@@ -84,7 +81,6 @@ export const mayBeOutdated = (alert: Member, now: Instant): boolean =>
 /** The devices reconnect within 5 s of a restart of qnetd. Then the arbiter and the nodes have to be read again. */
 const RESTART_MS = 20 * SECOND_MS;
 
-const RULES_OF_RESTART: readonly Member['rule'][] = ['vote_absent', 'next_failure_fatal'];
 const RECONNECTING = [
   'qnetd_down',
   'cluster_absent_at_arbiter',
@@ -102,7 +98,7 @@ const fitsRestart = ({ code, severity, params }: Finding): boolean =>
 /** Whether a restart of qnetd would explain all of an alert so far. If it ends as soon as a restart would, it opens no incident. */
 export const mayBeRestart = ({ rule, findings, incidentId, since, clearedAt }: Member, now: Instant): boolean =>
   incidentId === null &&
-  RULES_OF_RESTART.includes(rule) &&
+  ruleIs(rule, 'afterRestart') &&
   findings.some(({ code }) => RECONNECTING.includes(code)) &&
   findings.every(fitsRestart) &&
   (clearedAt ?? now) - since < RESTART_MS;

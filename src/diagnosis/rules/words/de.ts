@@ -1,4 +1,5 @@
 import { DE_ACCESS } from './de-access.ts';
+import { DE_MEANINGS } from './de-meanings.ts';
 import type { Words } from './words.ts';
 
 export const DE: Words = {
@@ -146,6 +147,10 @@ export const DE: Words = {
       what: `${subject} und der Arbiter sind sich über die Stimme nicht einig.`,
       next: 'Warten Sie eine Minute, denn vielleicht ändern sich gerade die Mitglieder. Bleibt es so, prüfen Sie das Netz zwischen den Knoten.',
     }),
+    reason_unknown: ({ subject }) => ({
+      what: `${subject} hat ein Problem mit seiner Stimme, und Umpire kennt den Grund nicht.`,
+      next: 'Lesen Sie in den Befunden, was Umpire sieht. Starten Sie keinen Knoten neu, solange das anhält.',
+    }),
     certificate_ends_soon: ({ subject }) => ({
       what: `${subject} hat ein Zertifikat, das bald abläuft und nicht erneuert wurde.`,
       next: 'Ersetzen Sie es. Schlägt das fehl, nennt der Auftrag den Grund.',
@@ -164,7 +169,7 @@ export const DE: Words = {
     }),
     arbiter_failed_test: ({ subject }) => ({
       what: `${subject} hat einen qnetd, der den Test mit einem Ersatz-Cluster nicht bestanden hat.`,
-      next: 'Beheben Sie die Befunde, und testen Sie ihn dann erneut. Dasselbe kann einem echten Cluster passieren, wenn ein Knoten ausfällt.',
+      next: 'Beheben Sie die Befunde, und testen Sie ihn dann erneut.',
     }),
     standby_not_ready: ({ subject }) => ({
       what: `${subject} hat einen Standby, der nicht übernehmen könnte.`,
@@ -183,27 +188,6 @@ export const DE: Words = {
       next: 'Beheben Sie die fehlgeschlagenen Prüfungen nacheinander. Jeder Befund sagt, wie.',
     }),
   },
-  meanings: {
-    runs_twice: 'Beide Seiten können dieselben Gäste ausführen und auf denselben Speicher schreiben.',
-    may_run_twice: 'Eine unterbrochene Verbindung zwischen ihnen führt zu einem Split Brain.',
-    stopped: 'Der Cluster hat sein Quorum verloren und steht still.',
-    probably_stopped: 'Kein Knoten, der antwortet, hat ein Quorum. Der Cluster steht also wahrscheinlich still.',
-    next_failure_stops_it: 'Der Cluster läuft, aber ein weiterer Ausfall kann ihn anhalten.',
-    vote_missing: 'Der Cluster läuft ohne die Stimme des Arbiters.',
-    still_quorate: 'Der Cluster hat noch sein Quorum.',
-    vote_unconfirmed:
-      'Der Cluster hat sein Quorum, aber Umpire kann nicht bestätigen, dass er einen Ausfall überstehen würde.',
-    voted_but_unseen:
-      'Der Cluster bekommt noch die Stimme des Arbiters, aber Umpire kann ihn weder prüfen noch ändern.',
-    unknown: 'Es ist unbekannt, ob der Cluster läuft.',
-    votes_missing:
-      'Seine Cluster laufen ohne seine Stimme. Ein Cluster mit zwei Knoten hält an, wenn ein Knoten ausfällt.',
-    votes_unknown: 'Die Cluster haben ihre Stimmen vielleicht noch, aber Umpire kann das nicht bestätigen.',
-    votes_unaffected:
-      'Die Stimmen hängen nicht von den Tunneln ab, aber Umpire kann diese Cluster weder prüfen noch ändern.',
-    guests_off: 'Kein anderer Knoten startet sie neu.',
-    guests_unprotected: 'Fällt ein Knoten aus, bleiben seine Gäste aus.',
-    no_effect_yet: 'Das kann später eine Stimme kosten.',
-  },
+  meanings: DE_MEANINGS,
   leaveToProvider: 'Ihr Dienstleister muss das reparieren. Starten Sie bis dahin keinen Knoten neu.',
 };

@@ -1,4 +1,5 @@
 import { EN_ACCESS } from './en-access.ts';
+import { EN_MEANINGS } from './en-meanings.ts';
 import type { Words } from './words.ts';
 
 export const EN: Words = {
@@ -146,6 +147,10 @@ export const EN: Words = {
       what: `The nodes of ${subject} and the arbiter do not agree on its vote.`,
       next: 'Wait a minute, because the membership may just be changing. If this lasts, check the network between the nodes.',
     }),
+    reason_unknown: ({ subject }) => ({
+      what: `${subject} has a problem with its vote, and Umpire does not know why.`,
+      next: 'Read the findings, which say what Umpire sees. Until this is over, do not restart any node.',
+    }),
     certificate_ends_soon: ({ subject }) => ({
       what: `${subject} has a certificate that expires soon and was not renewed.`,
       next: 'Replace it. If that fails, the job says why.',
@@ -164,7 +169,7 @@ export const EN: Words = {
     }),
     arbiter_failed_test: ({ subject }) => ({
       what: `${subject} has a qnetd that failed its test with a stand-in cluster.`,
-      next: 'Fix the findings, then test it again. The same may happen to a real cluster when a node dies.',
+      next: 'Fix the findings, then test it again.',
     }),
     standby_not_ready: ({ subject }) => ({
       what: `${subject} has a standby that could not take over.`,
@@ -183,23 +188,6 @@ export const EN: Words = {
       next: 'Fix the failed checks, one after another. Each finding says how.',
     }),
   },
-  meanings: {
-    runs_twice: 'Both sides may run the same guests and write to the same storage.',
-    may_run_twice: 'One broken link between them causes a split brain.',
-    stopped: 'The cluster has lost its quorum, and has stopped.',
-    probably_stopped: 'No node that answers has a quorum, so the cluster has probably stopped.',
-    next_failure_stops_it: 'The cluster is running, but one more failure can stop it.',
-    vote_missing: 'The cluster is running without the arbiter’s vote.',
-    still_quorate: 'The cluster still has its quorum.',
-    vote_unconfirmed: 'The cluster has its quorum, but Umpire cannot confirm that it would survive a failure.',
-    voted_but_unseen: 'The cluster still gets the arbiter’s vote, but Umpire can neither check nor change it.',
-    unknown: 'It is unknown whether the cluster is running.',
-    votes_missing: 'Clusters are without its vote. One with two nodes stops if a node fails.',
-    votes_unknown: 'The clusters may still have their votes, but Umpire cannot confirm it.',
-    votes_unaffected: 'The votes do not depend on the tunnels, but Umpire can neither check nor change these clusters.',
-    guests_off: 'No other node restarts them.',
-    guests_unprotected: 'If a node fails, its guests stay off.',
-    no_effect_yet: 'This can cost a vote later.',
-  },
+  meanings: EN_MEANINGS,
   leaveToProvider: 'Your provider has to repair this. Until then, do not restart any node.',
 };

@@ -1,4 +1,5 @@
 import { FR_ACCESS } from './fr-access.ts';
+import { FR_MEANINGS } from './fr-meanings.ts';
 import type { Words } from './words.ts';
 
 export const FR: Words = {
@@ -146,6 +147,10 @@ export const FR: Words = {
       what: `${subject} et l’arbitre ne sont pas d’accord sur la voix.`,
       next: 'Attendez une minute, car les membres sont peut-être en train de changer. Si cela dure, vérifiez le réseau entre les nœuds.',
     }),
+    reason_unknown: ({ subject }) => ({
+      what: `${subject} a un problème avec sa voix, et Umpire n’en connaît pas la raison.`,
+      next: 'Lisez les constats, qui disent ce qu’Umpire voit. Tant que cela dure, ne redémarrez aucun nœud.',
+    }),
     certificate_ends_soon: ({ subject }) => ({
       what: `${subject} a un certificat qui expire bientôt et n’a pas été renouvelé.`,
       next: 'Remplacez-le. En cas d’échec, la tâche en indique la raison.',
@@ -164,7 +169,7 @@ export const FR: Words = {
     }),
     arbiter_failed_test: ({ subject }) => ({
       what: `${subject} a un qnetd qui a échoué au test avec un cluster fictif.`,
-      next: 'Corrigez les constats, puis testez-le de nouveau. La même chose peut arriver à un vrai cluster quand un nœud tombe.',
+      next: 'Corrigez les constats, puis testez-le de nouveau.',
     }),
     standby_not_ready: ({ subject }) => ({
       what: `${subject} a un hôte de secours qui ne pourrait pas prendre le relais.`,
@@ -183,25 +188,6 @@ export const FR: Words = {
       next: 'Corrigez les contrôles en échec, l’un après l’autre. Chaque constat indique comment.',
     }),
   },
-  meanings: {
-    runs_twice: 'Les deux côtés peuvent exécuter les mêmes invités et écrire sur le même stockage.',
-    may_run_twice: 'Une seule liaison coupée entre eux provoque un split-brain.',
-    stopped: 'Le cluster a perdu son quorum et s’est arrêté.',
-    probably_stopped: 'Aucun des nœuds qui répondent n’a le quorum : le cluster s’est donc sans doute arrêté.',
-    next_failure_stops_it: 'Le cluster fonctionne, mais une panne de plus peut l’arrêter.',
-    vote_missing: 'Le cluster fonctionne sans la voix de l’arbitre.',
-    still_quorate: 'Le cluster a toujours son quorum.',
-    vote_unconfirmed: 'Le cluster a son quorum, mais Umpire ne peut pas confirmer qu’il survivrait à une panne.',
-    voted_but_unseen:
-      'Le cluster reçoit encore la voix de l’arbitre, mais Umpire ne peut ni le contrôler ni le modifier.',
-    unknown: 'On ne sait pas si le cluster fonctionne.',
-    votes_missing: 'Des clusters sont privés de sa voix. Un cluster à deux nœuds s’arrête si un nœud tombe.',
-    votes_unknown: 'Les clusters ont peut-être encore leur voix, mais Umpire ne peut pas le confirmer.',
-    votes_unaffected:
-      'Les voix ne dépendent pas des tunnels, mais Umpire ne peut ni contrôler ni modifier ces clusters.',
-    guests_off: 'Aucun autre nœud ne les redémarre.',
-    guests_unprotected: 'Si un nœud tombe en panne, ses invités restent arrêtés.',
-    no_effect_yet: 'Cela peut coûter une voix plus tard.',
-  },
+  meanings: FR_MEANINGS,
   leaveToProvider: 'Votre prestataire doit réparer cela. D’ici là, ne redémarrez aucun nœud.',
 };

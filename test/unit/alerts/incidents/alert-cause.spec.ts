@@ -1,14 +1,32 @@
 import { expect, it } from 'vitest';
-import { assessAlert, type Member } from '../../../../src/alerts/incidents/rules/alert-cause.ts';
-import { diagnosisOf } from '../../../../src/diagnosis/rules/diagnosis.ts';
+import { assessAlert, UMPIRE, type Member, type Subject } from '../../../../src/alerts/incidents/rules/alert-cause.ts';
+import type { AlertRuleName } from '../../../../src/alerts/rules/rule.ts';
+import { diagnosisOf, type Diagnosis } from '../../../../src/diagnosis/rules/diagnosis.ts';
+
+const cluster = { id: 'c1', name: 'duo', customer: { id: 'k1', name: 'Acme' }, nodes: [] };
 
 it('the alert of a split brain says by itself which node to stop', () => {
   const params = { keep: ['duo-1'], stop: ['duo-2'], command: 'systemctl poweroff --force' };
   const alert = { rule: 'split_brain', findings: [{ code: 'two_quorate_partitions', params }] } as unknown as Member;
-  const cluster = { id: 'c1', name: 'duo', customer: { id: 'k1', name: 'Acme' }, nodes: [] };
   expect(diagnosisOf(assessAlert(alert, cluster, 'quorum:c1'), 'provider')).toMatchObject({
     what: 'Cluster duo has a split brain: stop duo-2 now.',
     next: expect.stringContaining('keep duo-1 running'),
     action: { hosts: ['duo-2'], command: params.command },
   });
 });
+
+const diagnosisByItself = (rule: AlertRuleName, subject: Subject): Diagnosis =>
+  diagnosisOf(assessAlert({ rule, findings: [] } as unknown as Member, subject, 'key'), 'provider');
+
+it.each(['disk_low', 'tls_ends_soon'] as const)('%s does not claim that a vote is in danger', (rule) => {
+  expect(diagnosisByItself(rule, UMPIRE).meaning).toMatch(/^The votes continue/);
+});
+
+it.each(['vote_absent', 'next_failure_fatal', 'vote_unknown', 'vote_at_risk'] as const)(
+  '%s names no cause by itself, because it has no evidence of one',
+  (rule) => {
+    expect(diagnosisByItself(rule, cluster).what).toBe(
+      'Cluster duo has a problem with its vote, and Umpire does not know why.',
+    );
+  },
+);

@@ -1,0 +1,37 @@
+import type { Words } from './words.ts';
+
+export const DE_MEANINGS: Words['meanings'] = {
+  runs_twice: 'Beide Seiten können dieselben Gäste ausführen und auf denselben Speicher schreiben.',
+  may_run_twice: 'Eine unterbrochene Verbindung zwischen ihnen führt zu einem Split Brain.',
+  stopped: 'Der Cluster hat sein Quorum verloren und steht still.',
+  probably_stopped: 'Kein Knoten, der antwortet, hat ein Quorum. Der Cluster steht also wahrscheinlich still.',
+  next_failure_stops_it: 'Der Cluster läuft, aber ein weiterer Ausfall kann ihn anhalten.',
+  vote_missing: 'Der Cluster läuft ohne die Stimme des Arbiters.',
+  still_quorate: 'Der Cluster hat noch sein Quorum.',
+  vote_unconfirmed:
+    'Der Cluster hat sein Quorum, aber Umpire kann nicht bestätigen, dass er einen Ausfall überstehen würde.',
+  voted_but_unseen: 'Der Cluster bekommt noch die Stimme des Arbiters, aber Umpire kann ihn weder prüfen noch ändern.',
+  unknown: 'Es ist unbekannt, ob der Cluster läuft.',
+  votes_missing:
+    'Seine Cluster laufen ohne seine Stimme. Ein Cluster mit zwei Knoten hält an, wenn ein Knoten ausfällt.',
+  votes_unknown: 'Die Cluster haben ihre Stimmen vielleicht noch, aber Umpire kann das nicht bestätigen.',
+  votes_unaffected:
+    'Die Stimmen hängen nicht von den Tunneln ab, aber Umpire kann diese Cluster weder prüfen noch ändern.',
+  guests_off: 'Kein anderer Knoten startet sie neu.',
+  guests_unprotected: 'Fällt ein Knoten aus, bleiben seine Gäste aus.',
+  device_stays_off: 'Es startet erst, wenn Umpire es freigibt, auch ein Neustart ändert das nicht.',
+  start_may_split: 'Ein Knoten, der startet, ohne die anderen zu erreichen, kann einen Split Brain auslösen.',
+  votes_may_not_fit: 'Der Cluster braucht jetzt vielleicht eine andere Anzahl von Stimmen.',
+  lost_at_reconnect: 'Ein Knoten, der die Stimme noch hat, verliert sie beim nächsten Verbindungsaufbau.',
+  lost_after_expiry: 'Nach dem Ablauf geht die Stimme beim nächsten Verbindungsaufbau verloren.',
+  reset_stops_services: 'Ein Reset beendet alles, was auf einem Knoten läuft, auch wenn die Stimme in Ordnung ist.',
+  vote_may_fail: 'Ein echter Cluster bekommt die Stimme vielleicht nicht, wenn einer seiner Knoten ausfällt.',
+  failover_may_fail: 'Wenn der Arbiter ausfällt, bringt sein Standby die Stimmen vielleicht nicht zurück.',
+  safeguard_missing:
+    'Die Stimme kann in Ordnung sein, aber eine Schutzmaßnahme fehlt oder lässt sich nicht mehr prüfen.',
+  jobs_blocked: 'Bis er endet, kann dort kein anderer Auftrag laufen, auch keine Erneuerung eines Zertifikats.',
+  alerts_may_stop: 'Die Stimmen bleiben, aber mit voller Festplatte kann Umpire den Verlust einer Stimme nicht melden.',
+  https_will_fail:
+    'Die Stimmen bleiben, aber nach diesem Tag verweigern Browser, der Befehl und die Agenten die Verbindung.',
+  no_effect_yet: 'Das kann später eine Stimme kosten.',
+};

@@ -1,0 +1,36 @@
+import type { Words } from './words.ts';
+
+export const FR_MEANINGS: Words['meanings'] = {
+  runs_twice: 'Les deux côtés peuvent exécuter les mêmes invités et écrire sur le même stockage.',
+  may_run_twice: 'Une seule liaison coupée entre eux provoque un split-brain.',
+  stopped: 'Le cluster a perdu son quorum et s’est arrêté.',
+  probably_stopped: 'Aucun des nœuds qui répondent n’a le quorum : le cluster s’est donc sans doute arrêté.',
+  next_failure_stops_it: 'Le cluster fonctionne, mais une panne de plus peut l’arrêter.',
+  vote_missing: 'Le cluster fonctionne sans la voix de l’arbitre.',
+  still_quorate: 'Le cluster a toujours son quorum.',
+  vote_unconfirmed: 'Le cluster a son quorum, mais Umpire ne peut pas confirmer qu’il survivrait à une panne.',
+  voted_but_unseen:
+    'Le cluster reçoit encore la voix de l’arbitre, mais Umpire ne peut ni le contrôler ni le modifier.',
+  unknown: 'On ne sait pas si le cluster fonctionne.',
+  votes_missing: 'Des clusters sont privés de sa voix. Un cluster à deux nœuds s’arrête si un nœud tombe.',
+  votes_unknown: 'Les clusters ont peut-être encore leur voix, mais Umpire ne peut pas le confirmer.',
+  votes_unaffected: 'Les voix ne dépendent pas des tunnels, mais Umpire ne peut ni contrôler ni modifier ces clusters.',
+  guests_off: 'Aucun autre nœud ne les redémarre.',
+  guests_unprotected: 'Si un nœud tombe en panne, ses invités restent arrêtés.',
+  device_stays_off: 'Il ne démarre pas tant qu’Umpire ne l’a pas libéré, même après un redémarrage.',
+  start_may_split: 'Un nœud qui démarre sans joindre les autres peut provoquer un split-brain.',
+  votes_may_not_fit: 'Le cluster a peut-être besoin d’un autre nombre de voix.',
+  lost_at_reconnect: 'Un nœud qui a encore la voix la perd à sa prochaine reconnexion.',
+  lost_after_expiry: 'Une fois ce certificat expiré, la voix est perdue à la prochaine reconnexion.',
+  reset_stops_services: 'Une réinitialisation arrête tout ce qui tourne sur un nœud, même si la voix est en ordre.',
+  vote_may_fail: 'Un vrai cluster risque de ne pas recevoir la voix quand un de ses nœuds tombe.',
+  failover_may_fail: 'Si l’arbitre tombe, son hôte de secours risque de ne pas rétablir les voix.',
+  safeguard_missing: 'La voix est peut-être en ordre, mais une protection manque ou ne peut plus être contrôlée.',
+  jobs_blocked:
+    'Tant qu’elle n’est pas terminée, aucune autre tâche ne peut s’y exécuter, pas même pour renouveler un certificat.',
+  alerts_may_stop:
+    'Les voix continuent, mais avec un disque plein Umpire ne peut pas signaler la perte de l’une d’elles.',
+  https_will_fail:
+    'Les voix continuent, mais après ce jour les navigateurs, la commande et les agents refusent de se connecter.',
+  no_effect_yet: 'Cela peut coûter une voix plus tard.',
+};
