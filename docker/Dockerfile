@@ -3,9 +3,10 @@ FROM node:24-bookworm-slim AS build
 WORKDIR /build
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts
-COPY LICENSE nest-cli.json tsconfig.json tsconfig.build.json rolldown.config.ts ./
+COPY LICENSE README.md CHANGELOG.md nest-cli.json tsconfig.json tsconfig.build.json rolldown.config.ts ./
 COPY client client
 COPY web web
+COPY docs docs
 COPY migrations migrations
 COPY scripts scripts
 COPY src src

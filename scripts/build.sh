@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the service, the client, the command and the dashboard into dist.
+# Builds the service, the client, the command, the dashboard and the manual into dist.
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -26,6 +26,7 @@ run node_modules/@nestjs/cli/bin/nest.js build
 run node_modules/@typescript/native/bin/tsc --project client
 sh scripts/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
 run node_modules/vite/bin/vite.js build web
+run scripts/manual/build.ts
 chmod +x dist/umpire.cjs
 # The installer of every version calls this file in the other installed version, to back up and to restore.
 echo "import './local-commands.js';" >dist/src/cli.js

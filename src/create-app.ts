@@ -73,6 +73,7 @@ export const createApp = async (config: Config, overrides: Overrides = {}): Prom
     role: config.role,
     logRequests: logger.requests,
     trustProxy: config.access.trustProxy,
+    publicUrl: config.publicUrl,
     interceptors: [app.get(IdempotencyInterceptor), app.get(NamesInterceptor), app.get(AdviceInterceptor)],
     filter: new ReplayFilter(),
     detailedSchemas: () => new Map([[newJob, newJobOfKinds(app.get(JobKinds).all())]]),

@@ -1,9 +1,9 @@
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { anchorOf } from '../scripts/manual/render.ts';
 import { commandsIn, PAGES_OF_SUITE, pathOfPage } from './e2e/manual/pages.ts';
 import { WORLDS } from './e2e/worlds/all.ts';
-import { anchorOf } from './reference/markdown.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 

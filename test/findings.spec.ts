@@ -98,7 +98,7 @@ describe('the catalogue of findings', () => {
 
   it('names the page that says more', () => {
     expect(remedyFor('membership_differs')).toMatch(
-      /^Bring all nodes online\..* See docs\/how-to\/nodes\.md#[\w-]+\.$/,
+      /^Bring all nodes online\..* See \/manual\/how-to\/nodes#[\w-]+\.$/,
     );
   });
 

@@ -29,7 +29,7 @@ export type AuditEvent = {
      */
     seq: number;
     /**
-     * The hash of its leaf in the log’s Merkle tree, in base64; see docs/formats.md#the-audit-log.
+     * The hash of its leaf in the log’s Merkle tree, in base64; see /manual/formats#the-audit-log.
      */
     leafHash: string;
     at: string;
@@ -2711,7 +2711,7 @@ export type Evidence = {
         failure: string | null;
     }>;
     /**
-     * Digest of all commands, computed as described in docs/formats.md#the-audit-log. The audit event job.ended holds the digest at the job’s end and the number of commands it covers.
+     * Digest of all commands, computed as described in /manual/formats#the-audit-log. The audit event job.ended holds the digest at the job’s end and the number of commands it covers.
      */
     sha256: string;
 };
@@ -5149,7 +5149,7 @@ export type Activity = {
      */
     seq: number;
     /**
-     * The hash of its leaf in the log’s Merkle tree, in base64; see docs/formats.md#the-audit-log.
+     * The hash of its leaf in the log’s Merkle tree, in base64; see /manual/formats#the-audit-log.
      */
     leafHash: string;
     at: string;

@@ -127,7 +127,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: 'Umpire at {{ $labels.instance }} cannot read its database'
-          description: 'See GET /readyz and docs/how-to/operate.md.'
+          description: 'See GET /readyz and /manual/how-to/operate.'
 
       - alert: UmpireQueueAway
         expr: umpire_queue_up == 0
@@ -145,11 +145,11 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Many operations of Umpire at {{ $labels.instance }} over SSH are failing'
-          description: 'umpire_ssh_failures_total has the codes; docs/reference/findings.md says what each means.'
+          description: 'umpire_ssh_failures_total has the codes; /manual/reference/findings says what each means.'
 
       - alert: UmpireBackupOverdue
         expr: umpire_backup_overdue_seconds > 3600
         labels: { severity: warning }
         annotations:
           summary: 'Umpire at {{ $labels.instance }} cannot make its regular backup'
-          description: 'Its log says why. See docs/how-to/backups.md.'
+          description: 'Its log says why. See /manual/how-to/backups.'

@@ -217,7 +217,7 @@ tests:
           - exp_labels: { severity: critical, instance: 'w1:8750', job: umpire }
             exp_annotations:
               summary: 'Umpire at w1:8750 cannot read its database'
-              description: 'See GET /readyz and docs/how-to/operate.md.'
+              description: 'See GET /readyz and /manual/how-to/operate.'
       - eval_time: 2m
         alertname: UmpireQueueAway
         exp_alerts:
@@ -231,11 +231,11 @@ tests:
           - exp_labels: { severity: warning, instance: 'w3:8750', job: umpire }
             exp_annotations:
               summary: 'Many operations of Umpire at w3:8750 over SSH are failing'
-              description: 'umpire_ssh_failures_total has the codes; docs/reference/findings.md says what each means.'
+              description: 'umpire_ssh_failures_total has the codes; /manual/reference/findings says what each means.'
       - eval_time: 25m
         alertname: UmpireBackupOverdue
         exp_alerts:
           - exp_labels: { severity: warning, instance: 'w4:8750', job: umpire }
             exp_annotations:
               summary: 'Umpire at w4:8750 cannot make its regular backup'
-              description: 'Its log says why. See docs/how-to/backups.md.'
+              description: 'Its log says why. See /manual/how-to/backups.'

@@ -45,7 +45,7 @@ export const auditEventSchema = resource('AuditEvent', {
   seq: z.int().describe('Its position in the log: 0, 1, 2 … without gaps.'),
   leafHash: z
     .string()
-    .describe('The hash of its leaf in the log’s Merkle tree, in base64; see docs/formats.md#the-audit-log.'),
+    .describe('The hash of its leaf in the log’s Merkle tree, in base64; see /manual/formats#the-audit-log.'),
   at: time,
   kind: kinds,
   customerId: uuid.nullable(),

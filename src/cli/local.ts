@@ -7,11 +7,13 @@ import { createInterface } from 'node:readline';
 import type { Command } from 'commander';
 import { wrongUsage } from './exit.ts';
 import { changeContexts } from './sign-in/contexts.ts';
+import { LOCAL_URL } from './sign-in/service-login.ts';
 
 /* The commands that work on this machine, without the API. They need the whole package, and run in a process of their own. */
 
 const SERVE_DESCRIPTION = `Runs the service until you press Ctrl-C. At its first start it signs you in.
-Its settings are environment variables, such as UMPIRE_DATA and UMPIRE_LISTEN: see docs/reference/settings.md.`;
+Its settings are environment variables, such as UMPIRE_DATA and UMPIRE_LISTEN.
+While it runs, it lists them at ${LOCAL_URL}/manual/reference/settings.`;
 const SERVE_USAGE = `umpire serve\n\n${SERVE_DESCRIPTION}`;
 
 interface LocalCommand {

@@ -23,7 +23,8 @@ export class Session {
     readonly flags: Flags,
     private readonly login = new ServiceLogin(flags.context),
   ) {
-    this.terminal = new Terminal(flags.json ? 'json' : flags.csv ? 'csv' : flags.quiet ? 'names' : 'text');
+    const format = flags.json ? 'json' : flags.csv ? 'csv' : flags.quiet ? 'names' : 'text';
+    this.terminal = new Terminal(format, (text) => login.withLinks(text));
   }
 
   get umpire(): Umpire {

@@ -9,7 +9,7 @@ const ASSETS = join(PROJECT, 'dist/web/assets');
 
 describe('the files of the dashboard', () => {
   let app: TestApp;
-  beforeAll(async () => void (app = await startApp()));
+  beforeAll(async () => void (app = await startApp({ config: { publicUrl: 'https://umpire.example' } })));
   afterAll(() => app.close());
 
   const browse = (path: string) => app.nobody.get(path).accept('text/html');
@@ -23,7 +23,7 @@ describe('the files of the dashboard', () => {
     },
   );
 
-  it.each(['/v1/nothing', '/session/nothing', '/session/login', '/assets/gone.js'])(
+  it.each(['/v1/nothing', '/session/nothing', '/session/login', '/assets/gone.js', '/manual/gone'])(
     'answers %s with a problem',
     async (path) => {
       await browse(path)
@@ -31,6 +31,25 @@ describe('the files of the dashboard', () => {
         .expect('Content-Type', /problem\+json/);
     },
   );
+
+  it.each([
+    ['/manual/', 'text/html'],
+    ['/manual/how-to/nodes', 'text/html'],
+    ['/manual/manual.css', 'text/css'],
+    ['/manual/images/cluster.png', 'image/png'],
+  ])('has %s of the manual without a token, under the same policy', async (path, type) => {
+    const { headers } = await browse(path).expect(200).expect('Cache-Control', 'no-cache');
+    expect(headers['content-type']).toContain(type);
+    expect(headers['content-security-policy']).toBe((await browse('/')).headers['content-security-policy']);
+  });
+
+  it('says in every answer where people can read the manual', async () => {
+    await app.nobody.get('/v1/me').expect(401).expect('Link', '<https://umpire.example/manual/>; rel="help"');
+  });
+
+  it('leads from /manual to its front page', async () => {
+    await browse('/manual').expect(301).expect('Location', '/manual/');
+  });
 
   it('lets browsers keep the files, of which the first page needs less than 100 kB in any language', async () => {
     const { text: page } = await browse('/').expect(200);

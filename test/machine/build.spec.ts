@@ -33,10 +33,10 @@ describe('A build is stale', () => {
     expect(isStale(project)).toBe(true);
   });
 
-  it.each(['src/main.ts', 'src/votes/vote.ts', 'migrations/first.ts', 'package.json'])(
+  it.each(['src/main.ts', 'src/votes/vote.ts', 'migrations/first.ts', 'package.json', 'README.md'])(
     'after a change of %s',
     (file) => {
-      changed(file, 300);
+      write(file, 300);
       expect(isStale(project)).toBe(true);
     },
   );
@@ -49,7 +49,7 @@ describe('A build is stale', () => {
   it('not after a change of what it is not built from', () => {
     mkdirSync(join(project, 'test'));
     write('test/new.spec.ts', 300);
-    write('README.md', 300);
+    write('vitest.config.ts', 300);
     expect(isStale(project)).toBe(false);
   });
 });

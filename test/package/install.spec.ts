@@ -49,6 +49,7 @@ describe('the package, on a machine without a compiler', () => {
       const url = /listening on (\S+)/.exec(service.out)?.[1] ?? '';
       const page = await (await fetch(url, { headers: { Accept: 'text/html' } })).text();
       expect((await fetch(`${url}${/\/assets\/[^"]+/.exec(page)?.[0]}`)).status).toBe(200);
+      expect((await fetch(`${url}/manual/how-to/nodes`)).status).toBe(200);
       expect((await user.run('add', 'customer', 'ACME')).exitCode).toBe(0);
       expect(await user.json('api', 'GET', 'customers/nothing')).toMatchObject({
         remedy: expect.stringContaining('Correct the request'),

@@ -1,6 +1,7 @@
 import type { Argument, Command, Option } from 'commander';
+import { anchorOf } from '../../scripts/manual/render.ts';
 import { makeProgram } from '../../src/cli/program.ts';
-import { anchorOf, code, page, table } from './markdown.ts';
+import { code, page, table } from './markdown.ts';
 
 const nameOf = (command: Command): string => (command.parent ? `${nameOf(command.parent)} ` : '') + command.name();
 

@@ -1,6 +1,7 @@
+import { anchorOf } from '../../scripts/manual/render.ts';
 import { SUBJECTS } from '../../src/kernel/findings/catalogue.ts';
 import type { Declaration, Declarations } from '../../src/kernel/findings/declaration.ts';
-import { anchorOf, code, page, table } from './markdown.ts';
+import { code, page, table } from './markdown.ts';
 
 const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string; readonly intro?: string }>> = {
   NODES: { title: 'The cluster is not whole', intro: 'Refusals that come from checking the nodes.' },

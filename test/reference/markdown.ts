@@ -1,10 +1,3 @@
-/** GitHub's anchor of a heading. */
-export const anchorOf = (heading: string): string =>
-  heading
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N} _-]/gu, '')
-    .replaceAll(' ', '-');
-
 export const code = (text: string): string => `\`${text}\``;
 
 const row = (cells: readonly string[]): string =>

@@ -25,7 +25,7 @@ export const go = (to: string, how: 'pushState' | 'replaceState' = 'pushState'):
 
 export const setQuery = (values: Query): void => go(linkHere(values), 'replaceState');
 
-const OF_THE_SERVICE = /^\/(v1|docs|session|cli)\b/;
+const OF_THE_SERVICE = /^\/(v1|docs|session|cli|manual)\b/;
 
 export const followLinks = (): void => {
   addEventListener('popstate', () => (address.value = new URL(location.href)));

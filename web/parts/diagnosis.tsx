@@ -2,7 +2,7 @@ import { may } from '../service/session.ts';
 import { umpire, type Diagnosis, type Finding } from '../service/umpire.ts';
 import { language, t } from '../words/translate.ts';
 import { Action } from './action.tsx';
-import { Findings } from './findings.tsx';
+import { Findings, Prose } from './findings.tsx';
 import { NextStep } from './next-step.tsx';
 
 /** The service's sentences in the reader's language. */
@@ -24,7 +24,9 @@ const Remedy = ({ action }: { action: NonNullable<Diagnosis['action']> }) => {
 /** The one thing to do next, with its button or its command. */
 export const Advice = ({ of: diagnosis }: { of: Diagnosis }) => (
   <div class="advice">
-    <p>{sentencesOf(diagnosis).next}</p>
+    <p>
+      <Prose text={sentencesOf(diagnosis).next} />
+    </p>
     {diagnosis.action && <Remedy action={diagnosis.action} />}
   </div>
 );

@@ -4,9 +4,13 @@ import { t } from '../words/translate.ts';
 import { NextStep } from './next-step.tsx';
 import { State } from './state.tsx';
 
-/** Shows what stands between backticks as code. */
-const Prose = ({ text }: { text: string }) => (
-  <>{text.split('`').map((part, at) => (at % 2 === 1 ? <code>{part}</code> : part))}</>
+/** The service refers to its manual by a path. */
+const withLinks = (text: string) =>
+  text.split(/(?<=[ (])(\/manual\/[\w/#-]*)/).map((part, at) => (at % 2 === 1 ? <a href={part}>{part}</a> : part));
+
+/** Shows what stands between backticks as code, and links to the manual. */
+export const Prose = ({ text }: { text: string }) => (
+  <>{text.split('`').map((part, at) => (at % 2 === 1 ? <code>{part}</code> : withLinks(part)))}</>
 );
 
 /** A text of the service, translated if possible. */

@@ -40,11 +40,11 @@ const plain = (text: string): string =>
     .replace(/([[(])(OK|WARNING|CRITICAL|UNKNOWN|UP|DOWN|!!?|[?.])([\])])/g, '$1 $2 $3')
     .trim();
 
-const report = (flags: Flags, { state, summary, figures, details = [], json }: Checked): void => {
+const report = (flags: Flags, login: ServiceLogin, { state, summary, figures, details = [], json }: Checked): void => {
   const [exitCode, word] = VERDICTS[state];
   const head = `UMPIRE ${word} - ${plain(summary)}${figures ? ` | ${figures.join(' ')}` : ''}`;
   if (flags.json) process.stdout.write(`${JSON.stringify(json, null, 2)}\n`);
-  else process.stdout.write(`${[head, ...details.slice(0, MOST_LINES).map(plain)].join('\n')}\n`);
+  else process.stdout.write(login.withLinks(`${[head, ...details.slice(0, MOST_LINES).map(plain)].join('\n')}\n`));
   process.exitCode = exitCode;
 };
 
@@ -68,5 +68,6 @@ export const runCheck = async (
   const late = new Promise<never>((_, reject) =>
     setTimeout(reject, timeoutMs, new Unreachable('The service did not answer in time.')).unref(),
   );
-  report(flags, await Promise.race([check(new ServiceLogin(flags.context, lightFetch)), late]).catch(failed));
+  const login = new ServiceLogin(flags.context, lightFetch);
+  report(flags, login, await Promise.race([check(login), late]).catch(failed));
 };

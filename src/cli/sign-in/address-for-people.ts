@@ -5,7 +5,7 @@ import { quoted } from '../../kernel/shell-word.ts';
 export const isLoopback = (url: string): boolean => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname);
 
 /** A loopback address is of no use on another machine, so the public one comes first. */
-export const addressForPeople = (url: string, { publicUrl }: Me): string =>
+export const addressForPeople = (url: string, { publicUrl }: Pick<Me, 'publicUrl'>): string =>
   isLoopback(url) ? (publicUrl ?? url) : url;
 
 /** The line that makes this loopback address work on another machine. It names this one as the present SSH session has reached it. */

@@ -1,8 +1,10 @@
 import type { Settings } from '../../../client/umpire.ts';
 import { HOLDER_HEADER, holderHeaderFor } from '../../kernel/holder.ts';
+import { MANUAL_PATH, withManualAt } from '../../kernel/manual.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { installedSettingsText, localUrlOf, valuesIn } from '../installed/settings.ts';
+import { addressForPeople } from './address-for-people.ts';
 import { changeContexts, readContexts, serviceUrl, type Context } from './contexts.ts';
 import { ownName } from './own-name.ts';
 
@@ -22,19 +24,33 @@ const installedService = (): Target | undefined => {
   return token ? { url: localUrlOf(values), token } : undefined;
 };
 
+const publicUrlIn = (answer: Response): string | undefined =>
+  new RegExp(`<(https?://[^>]+)${MANUAL_PATH}>; rel="help"`).exec(answer.headers.get('Link') ?? '')?.[1];
+
 /** The service that one run of the command talks to, and its token. Both are looked up when they are first needed. */
 export class ServiceLogin {
   #target?: Target;
   #token?: Promise<string>;
+  #publicUrl: string | null = null;
 
   /** @param context the value of `--context` */
   constructor(
     private readonly context: string | undefined,
-    private readonly send?: typeof fetch,
+    private readonly send: typeof fetch = (...request) => fetch(...request),
   ) {}
 
   get settings(): Settings {
-    return { url: this.target.url, token: () => this.token(), headers: ownHeaders(), retries: 3, fetch: this.send };
+    const send: typeof fetch = async (...request) => {
+      const answer = await this.send(...request);
+      this.#publicUrl = publicUrlIn(answer) ?? this.#publicUrl;
+      return answer;
+    };
+    return { url: this.target.url, token: () => this.token(), headers: ownHeaders(), retries: 3, fetch: send };
+  }
+
+  /** Gives the links to the manual an address that the reader can open. */
+  withLinks(text: string): string {
+    return withManualAt(addressForPeople(this.#target?.url ?? LOCAL_URL, { publicUrl: this.#publicUrl }), text);
   }
 
   /** undefined if the command has not needed a service. */

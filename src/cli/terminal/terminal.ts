@@ -39,18 +39,21 @@ const coloured = (text: string, { isTTY }: NodeJS.WriteStream): string =>
 
 /** Results go to standard output; messages and questions go to standard error. */
 export class Terminal {
-  constructor(readonly format: Format) {}
+  constructor(
+    readonly format: Format,
+    private readonly withLinks: (text: string) => string,
+  ) {}
 
   get canAsk(): boolean {
     return process.stdin.isTTY === true;
   }
 
   say(text: string): void {
-    process.stderr.write(`${coloured(printable(text), process.stderr)}\n`);
+    process.stderr.write(`${coloured(printable(this.withLinks(text)), process.stderr)}\n`);
   }
 
   print(text: string): void {
-    process.stdout.write(`${coloured(printable(text), process.stdout)}\n`);
+    process.stdout.write(`${coloured(printable(this.withLinks(text)), process.stdout)}\n`);
   }
 
   show<Row>({ json, rows, columns, nameOf, text, none }: Result<Row>): void {

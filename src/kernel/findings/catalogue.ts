@@ -1,4 +1,5 @@
 import type { Action } from '../action.ts';
+import { manualPathOf } from '../manual.ts';
 import type { Circumstances } from './actions.ts';
 import { AGENTS } from './agents.ts';
 import { API } from './api.ts';
@@ -123,7 +124,7 @@ export const scriptMessageFor = (code: FindingCode, host: string, said: string):
 export const remedyFor = (code: string): string | null => {
   const declaration = DECLARATIONS.get(code);
   if (!declaration) return null;
-  const pages = declaration.see?.map((page) => `docs/${page}`);
+  const pages = declaration.see?.map(manualPathOf);
   return pages ? `${declaration.remedy} See ${pages.join(' and ')}.` : declaration.remedy;
 };
 

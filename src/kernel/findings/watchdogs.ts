@@ -53,7 +53,7 @@ export const WATCHDOGS = {
   },
   sbd_not_adjustable: {
     message: (_subject: string, { seconds, detail }: Detail & { seconds: number }) =>
-      `The watchdog timeout of sbd cannot be raised to ${seconds} s: ${detail}. Fix this, or set the timeout by hand as docs/how-to/watchdogs.md describes.`,
+      `The watchdog timeout of sbd cannot be raised to ${seconds} s: ${detail}. Fix this, or set the timeout by hand.`,
     remedy: 'Remove the obstacle that the message names, or set the timeouts by hand.',
     see: ['how-to/watchdogs.md'],
   },

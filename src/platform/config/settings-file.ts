@@ -17,7 +17,9 @@ const problemOfName = (name: string, known: readonly string[]): string | null =>
   const meant =
     closestTo(upper, known, 2) ?? known.find((one) => one === `UMPIRE_${upper}` || `UMPIRE_${one}` === upper);
   if (meant !== undefined) return `is not a setting. Did you mean ${meant}?`;
-  return upper.startsWith('UMPIRE') ? 'is not a setting. docs/reference/settings.md lists the settings' : null;
+  return upper.startsWith('UMPIRE')
+    ? 'is not a setting. The manual lists the settings, at /manual/reference/settings'
+    : null;
 };
 
 const checked = (setting: Setting, known: readonly string[]): Setting | UnusableLine => {

@@ -32,4 +32,7 @@ export const slipsIn = (given: Readonly<Record<string, string>>, known: readonly
 export const strangersIn = (given: Readonly<Record<string, string>>, known: readonly string[]): string[] =>
   Object.keys(given)
     .filter((name) => name.startsWith('UMPIRE_') && !known.includes(name) && !OF_THE_COMMAND.includes(name))
-    .map((name) => `${name} is not a setting, and is ignored. docs/reference/settings.md lists the settings`);
+    .map(
+      (name) =>
+        `${name} is not a setting, and is ignored. The manual lists the settings, at /manual/reference/settings`,
+    );

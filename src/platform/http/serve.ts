@@ -12,6 +12,7 @@ import { compress } from './compress.ts';
 import { dashboard } from './dashboard.ts';
 import { trustProxies } from './remote-address.ts';
 import { limitHeads } from './oversized-heads.ts';
+import { linkToManual } from './manual-link.ts';
 import { onlyHealth } from './only-health.ts';
 import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
@@ -31,6 +32,7 @@ export interface Around {
   readonly logRequests: RequestHandler;
   /** The proxies in front, as ranges in CIDR. */
   readonly trustProxy: readonly string[];
+  readonly publicUrl: string | null;
   /** They run outside of the answer check, the first one outermost. */
   readonly interceptors: readonly NestInterceptor[];
   /** Runs before the problem filter. */
@@ -40,7 +42,7 @@ export interface Around {
 
 /** Sets up everything that a request passes through, in order. */
 export const serveHttp = (app: NestExpressApplication, around: Around): void => {
-  const { role, logRequests, trustProxy, interceptors, filter, detailedSchemas } = around;
+  const { role, logRequests, trustProxy, publicUrl, interceptors, filter, detailedSchemas } = around;
   app.disable('x-powered-by');
   // Our ETags are versions of single resources, not hashes of the answer.
   app.set('etag', false);
@@ -51,6 +53,7 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   app.use(logRequests);
   // There may be no TLS in front of us, so our pages must not demand it.
   app.use(helmet({ contentSecurityPolicy: { directives: { upgradeInsecureRequests: null } } }));
+  if (publicUrl !== null) app.use(linkToManual(publicUrl));
   app.use(compress());
   readJsonBodies(app);
   limitHeads(app.getHttpServer());

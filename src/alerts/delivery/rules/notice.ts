@@ -1,3 +1,4 @@
+import { withManualAt } from '../../../kernel/manual.ts';
 import type { Instant } from '../../../kernel/time.ts';
 
 /** The events that a target can subscribe to. */
@@ -51,9 +52,18 @@ export interface Notice {
 export const noticeFor = (notice: Notice, { customerId }: Pick<Listener, 'customerId'>): Notice =>
   customerId === null ? notice : { ...notice, ...notice.forCustomer };
 
-/** Adds the link to its page, if the service knows its own address. */
-export const withLink = (notice: Notice, publicUrl: string | null): Notice => {
-  if (publicUrl === null || notice.isForCustomerOnly) return notice;
+/** The data has the same sentences as the text, in every language. */
+const withAbsoluteManual = (notice: Notice, publicUrl: string): Notice => ({
+  ...notice,
+  data: JSON.parse(withManualAt(publicUrl, JSON.stringify(notice.data))) as Notice['data'],
+  text: withManualAt(publicUrl, notice.text),
+});
+
+/** Adds the link to its page, and completes those to the manual, if the service knows its own address. */
+export const withLink = (plain: Notice, publicUrl: string | null): Notice => {
+  if (publicUrl === null) return plain;
+  const notice = withAbsoluteManual(plain, publicUrl);
+  if (notice.isForCustomerOnly) return notice;
   const { data, text, page: path = '/' } = notice;
   const page = `${publicUrl}${path}`;
   return {

@@ -45,7 +45,7 @@ export const evidenceSchema = resource('Evidence', {
     }),
   ),
   sha256: digest.describe(
-    'Digest of all commands, computed as described in docs/formats.md#the-audit-log. The audit event job.ended holds the digest at the job’s end and the number of commands it covers.',
+    'Digest of all commands, computed as described in /manual/formats#the-audit-log. The audit event job.ended holds the digest at the job’s end and the number of commands it covers.',
   ),
 });
 

@@ -8,7 +8,7 @@ export const DE_ACCESS = {
   }),
   site_dark: ({ hosts }) => ({
     what: `${hosts} erreichen weder Umpire noch den Arbiter.`,
-    next: 'Prüfen Sie Strom und Internetleitung des Standorts. Läuft ein Knoten ohne Quorum, und sind und bleiben alle anderen ausgeschaltet, führen Sie an seiner Konsole "umpire-alone" aus (docs/how-to/run-alone.md).',
+    next: 'Prüfen Sie Strom und Internetleitung des Standorts. Läuft ein Knoten ohne Quorum, und sind und bleiben alle anderen ausgeschaltet, führen Sie an seiner Konsole "umpire-alone" aus (/manual/how-to/run-alone).',
   }),
   site_unreachable: ({ hosts }) => ({
     what: `Umpire erreicht ${hosts} nicht.`,

@@ -141,7 +141,7 @@ export const DE: Words = {
     }),
     too_few_votes: ({ subject }) => ({
       what: `${subject} hat zu wenige Stimmen.`,
-      next: 'Holen Sie zurück, was am schnellsten geht: einen Knoten oder den Arbiter. Nur wenn alle anderen Knoten ausgeschaltet sind und bleiben, führen Sie auf dem letzten "umpire-alone" aus. Fehlt dieser Befehl, siehe docs/how-to/run-alone.md.',
+      next: 'Holen Sie zurück, was am schnellsten geht: einen Knoten oder den Arbiter. Nur wenn alle anderen Knoten ausgeschaltet sind und bleiben, führen Sie auf dem letzten "umpire-alone" aus. Fehlt dieser Befehl, siehe /manual/how-to/run-alone.',
     }),
     views_differ: ({ subject }) => ({
       what: `${subject} und der Arbiter sind sich über die Stimme nicht einig.`,

@@ -8,7 +8,7 @@ export const EN_ACCESS = {
   }),
   site_dark: ({ hosts }) => ({
     what: `${hosts} reach neither Umpire nor the arbiter.`,
-    next: 'Check the power and the internet line of the site. If one node runs without quorum, and all others are switched off and stay off, run "umpire-alone" on its console (docs/how-to/run-alone.md).',
+    next: 'Check the power and the internet line of the site. If one node runs without quorum, and all others are switched off and stay off, run "umpire-alone" on its console (/manual/how-to/run-alone).',
   }),
   site_unreachable: ({ hosts }) => ({
     what: `Umpire cannot reach ${hosts}.`,

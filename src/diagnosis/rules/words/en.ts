@@ -141,7 +141,7 @@ export const EN: Words = {
     }),
     too_few_votes: ({ subject }) => ({
       what: `${subject} has too few votes.`,
-      next: 'Bring back whatever is quickest: a node or the arbiter. Only if all other nodes are switched off and stay off, run "umpire-alone" on the last one. If that command is missing, see docs/how-to/run-alone.md.',
+      next: 'Bring back whatever is quickest: a node or the arbiter. Only if all other nodes are switched off and stay off, run "umpire-alone" on the last one. If that command is missing, see /manual/how-to/run-alone.',
     }),
     views_differ: ({ subject }) => ({
       what: `The nodes of ${subject} and the arbiter do not agree on its vote.`,

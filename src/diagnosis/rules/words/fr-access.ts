@@ -8,7 +8,7 @@ export const FR_ACCESS = {
   }),
   site_dark: ({ hosts }) => ({
     what: `${hosts} ne joignent ni Umpire ni l’arbitre.`,
-    next: 'Vérifiez l’alimentation et la ligne Internet du site. Si un nœud tourne sans quorum, et que tous les autres sont éteints et le restent, lancez "umpire-alone" sur sa console (docs/how-to/run-alone.md).',
+    next: 'Vérifiez l’alimentation et la ligne Internet du site. Si un nœud tourne sans quorum, et que tous les autres sont éteints et le restent, lancez "umpire-alone" sur sa console (/manual/how-to/run-alone).',
   }),
   site_unreachable: ({ hosts }) => ({
     what: `Umpire ne peut pas joindre ${hosts}.`,

@@ -141,7 +141,7 @@ export const FR: Words = {
     }),
     too_few_votes: ({ subject }) => ({
       what: `${subject} a trop peu de voix.`,
-      next: 'Rétablissez ce qui est le plus rapide : un nœud ou l’arbitre. Seulement si tous les autres nœuds sont éteints et le restent, lancez "umpire-alone" sur le dernier. Si cette commande manque, voir docs/how-to/run-alone.md.',
+      next: 'Rétablissez ce qui est le plus rapide : un nœud ou l’arbitre. Seulement si tous les autres nœuds sont éteints et le restent, lancez "umpire-alone" sur le dernier. Si cette commande manque, voir /manual/how-to/run-alone.',
     }),
     views_differ: ({ subject }) => ({
       what: `${subject} et l’arbitre ne sont pas d’accord sur la voix.`,

@@ -20,6 +20,16 @@ describe('the link in a notice', () => {
     });
   });
 
+  it.each([false, true])('to the manual becomes absolute, in the text and in the data (customer only: %s)', (is) => {
+    const next = 'Run it alone (/manual/how-to/run-alone#end-it).';
+    const notice = { ...NOTICE, text: next, data: { diagnosis: { next } }, isForCustomerOnly: is };
+    const absolute = 'Run it alone (https://umpire.example/manual/how-to/run-alone#end-it).';
+    expect(withLink(notice, 'https://umpire.example')).toMatchObject({
+      text: expect.stringContaining(absolute),
+      data: { diagnosis: { next: absolute } },
+    });
+  });
+
   it('is left out without a public address, and from the signed text of a checkpoint', () => {
     expect(withLink(NOTICE, null)).toEqual(NOTICE);
     expect(withLink({ ...NOTICE, event: 'audit.checkpoint' }, 'https://umpire.example').text).toBe(NOTICE.text);

@@ -1,3 +1,4 @@
+import { MANUAL_PATH } from '../../../../kernel/manual.ts';
 import { SECOND_MS } from '../../../../kernel/time.ts';
 import { withQuery, type Format } from './format.ts';
 import { colorOf, factsOf, moodOf, OPEN_IN_UMPIRE, WHAT_TO_DO } from './message.ts';
@@ -67,6 +68,10 @@ export const teams: Format = {
 const literal = (text: string, bytes: number, ownLink?: string | null): string =>
   fitted(withoutLinks(text, ownLink), bytes, inMarkdown);
 
+/** Its links to Umpire's own manual keep working, with their anchors. */
+const literalRemedy = (remedy: string, bytes: number, ownLink: string | null): string =>
+  literal(remedy, bytes, ownLink && new URL(MANUAL_PATH, ownLink).href).replace(/(\/manual\/[\w/-]+)\\#/g, '$1#');
+
 export const mattermost: Format = {
   call: (message, { url }) => {
     const { text, remedy, link } = message;
@@ -74,9 +79,9 @@ export const mattermost: Format = {
     const fallback = withoutLinks(message.title).replace(/[@<]|\](?=\()/g, '$&\u200b');
     // A title is Markdown only if it has no link. With one, backslashes would be shown.
     const title = link ? fallback : literal(message.title, 1_000);
-    const field = (name: string, value: string, short = true) => ({ title: name, value: literal(value, 1_000), short });
+    const field = (name: string, value: string) => ({ title: name, value: literal(value, 1_000), short: true });
     const fields = [
-      ...(remedy ? [field(WHAT_TO_DO, remedy, false)] : []),
+      ...(remedy ? [{ title: WHAT_TO_DO, value: literalRemedy(remedy, 1_000, link), short: false }] : []),
       ...factsOf(message).map(([name, value]) => field(name, value)),
     ];
     const attachment = { fallback, title, color: colorOf(message), text: literal(text, 4_000, link) };
@@ -95,7 +100,7 @@ export const discord: Format = {
       color: Number.parseInt(colorOf(message).slice(1), 16),
       timestamp: at,
       fields: [
-        ...(remedy ? [{ name: WHAT_TO_DO, value: literal(remedy, 1_024) }] : []),
+        ...(remedy ? [{ name: WHAT_TO_DO, value: literalRemedy(remedy, 1_024, link) }] : []),
         ...factsOf(message).map(([name, value]) => ({ name, value: literal(value, 400), inline: true })),
       ],
     };

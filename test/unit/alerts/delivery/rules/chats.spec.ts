@@ -23,6 +23,13 @@ describe.each(Object.entries({ mattermost, discord }))('%s', (_, format) => {
     for (const text of naming) expect(text.replace(/\\./g, '_')).not.toMatch(/\]\(|:\/\/|www\.|<\w|@\w/);
   });
 
+  it('keeps a link to Umpire’s own manual in a remedy, and no other', () => {
+    const remedy = 'See https://umpire.example/manual/api#errors and https://pay.example/manual/api.';
+    expect(textsIn(format.call({ ...messageWith(LINK), remedy }, RECEIVER)?.body)).toContain(
+      'See https://umpire.example/manual/api#errors and https:\u200b//pay.example/manual/api.',
+    );
+  });
+
   it('keeps Umpire’s own link in a text', () => {
     const message = { ...messageWith(LINK), text: `A test.\n\n${LINK}\n` };
     expect(textsIn(format.call(message, RECEIVER)?.body)).toContain(message.text);
