@@ -56,7 +56,7 @@ const IN_SUITES = Object.entries({
   'regained-trust.spec.ts': 'trust_restorable',
   'run-alone.spec.ts': 'node_runs_alone votes_set_by_hand',
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
-  'site-upkeep.spec.ts': 'router_is_a_guest router_apart qnetd_outdated',
+  'site-upkeep.spec.ts': 'router_is_a_guest router_apart qnetd_outdated device_start_refused node_not_checked',
   'split-alerts.spec.ts': 'nodes_on_two_qnetds device_held',
   'stranded.spec.ts': 'previous_qnetd_away',
   'vote-address.spec.ts': 'vote_address_taken rebuild_needed vote_address_unclear vote_path_closed vote_path_unproven',

@@ -1963,7 +1963,7 @@ export type Rejection = {
     reason: string;
 };
 
-export type NewJob = PrepareArbiterJob | RetireInstanceJob | FirewallJob | RedirectJob | ProveArbiterJob | SyncStandbyJob | OnboardJob | ReconcileJob | OffboardJob | MoveJob | RotateJob | VerifyJob | InstallAgentJob | RemoveAgentJob | RevokeJob | TrustCaJob | DistrustCaJob;
+export type NewJob = PrepareArbiterJob | RetireInstanceJob | FirewallJob | RedirectJob | ProveArbiterJob | SyncStandbyJob | OnboardJob | ReconcileJob | OffboardJob | MoveJob | RotateJob | VerifyJob | StartDeviceJob | InstallAgentJob | RemoveAgentJob | RevokeJob | TrustCaJob | DistrustCaJob;
 
 export type PrepareArbiterJob = {
     kind: 'prepare-arbiter';
@@ -2321,6 +2321,22 @@ export type VerifyJob = {
     confirmed?: Array<string>;
 };
 
+export type StartDeviceJob = {
+    kind: 'start-device';
+    clusterId: string;
+    options?: {
+        [key: string]: never;
+    };
+    /**
+     * Answer with the plan (200), and change nothing.
+     */
+    dryRun?: boolean;
+    /**
+     * The `outline` of the plan that was shown. If the plan is now different, the answer is 409 `plan_changed`, and nothing starts.
+     */
+    confirmed?: Array<string>;
+};
+
 export type InstallAgentJob = {
     kind: 'install-agent';
     clusterId: string;
@@ -2495,7 +2511,7 @@ export type QuorumFigures = {
 
 export type Job = {
     id: string;
-    kind: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby' | 'redirect';
+    kind: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby' | 'redirect' | 'start-device';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -2590,7 +2606,7 @@ export type JobSummaryPage = {
 
 export type JobSummary = {
     id: string;
-    kind: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby' | 'redirect';
+    kind: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby' | 'redirect' | 'start-device';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -5730,7 +5746,7 @@ export type JobsListData = {
         cursor?: string;
         clusterId?: string;
         arbiterId?: string;
-        kind?: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby' | 'redirect';
+        kind?: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby' | 'redirect' | 'start-device';
         state?: 'queued' | 'running' | 'done' | 'undone' | 'frozen' | 'cancelled';
         /**
          * `hide` leaves out the scheduled proofs and tests of standbys that passed.

@@ -16,6 +16,7 @@ import { RemoveAgentKind } from './kinds/remove-agent/remove-agent.ts';
 import { RetireInstance } from './kinds/retire-instance/retire-instance.ts';
 import { Revoke } from './kinds/revoke/revoke.ts';
 import { Rotate } from './kinds/rotate/rotate.ts';
+import { StartDevice } from './kinds/start-device/start-device.ts';
 import { SyncStandby } from './kinds/sync-standby/sync-standby.ts';
 import { TrustCa } from './kinds/trust-ca/trust-ca.ts';
 import { Verify } from './kinds/verify/verify.ts';
@@ -40,6 +41,7 @@ export const KINDS: Readonly<Record<JobKindName, Type<JobKind>>> = {
   move: Move,
   rotate: Rotate,
   verify: Verify,
+  'start-device': StartDevice,
   'install-agent': InstallAgentKind,
   'remove-agent': RemoveAgentKind,
   revoke: Revoke,

@@ -149,6 +149,7 @@ export const SCRIPTS = {
   reload: changing('reload'),
   rejoinNode: changing('rejoin-node', 'version-exit'),
   startQdevice: composed('start-qdevice', 'change', 'start-qdevice', 'await-cast'),
+  startStoppedDevice: composed('start-stopped-device', 'change', 'check-device-start', 'start-qdevice', 'await-cast'),
   prepareDevice: changing('prepare-device', 'install-file'),
   installSupport: changing('install-support', 'install-file'),
   removeSupport: changing('remove-support'),

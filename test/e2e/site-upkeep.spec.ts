@@ -17,6 +17,7 @@ import { describeWorld, watched } from './world.ts';
 
 const PORT = 5410;
 const KEYS = '/etc/pve/priv/authorized_keys';
+const HOLD = '/etc/corosync/qdevice/umpire-hold';
 
 /** Each command that an output tells root to run on a host. */
 const hostCommandsIn = (text: string): string[] =>
@@ -154,6 +155,23 @@ describeWorld('A site that is patched and repaired', { env: TUNNELS_ON, isolatio
     await acme.first.run(actionFor('qdevice_hung', place)?.command ?? '', { allowFailure: true });
     expect(await pids()).toEqual(before);
     expect(await status()).toContain('old program');
+  });
+
+  it('starts the stopped device of the last node, but not a held one or one that would ask another qnetd', async () => {
+    const node = acme.first;
+    const setPort = (port: number) => node.run(`corosync-cmapctl -s quorum.device.net.port str ${port}`);
+    const expectRefusal = async (why: RegExp): Promise<void> => {
+      expect(await umpire(1, 'start-device', 'office', '--yes')).toMatch(why);
+      expect(await pidOf(node, 'corosync-qdevice')).toBe('0\n');
+    };
+    await node.run(`systemctl disable --now corosync-qdevice 2>&1 && touch ${HOLD}`);
+    await expectRefusal(/hand-over has not finished.*\[device_start_refused\]/);
+    await node.run(`rm ${HOLD}`);
+    await setPort(PORT + 1);
+    await expectRefusal(/would use the qnetd at \S+:5411 instead of \S+:5410/);
+    await setPort(PORT);
+    expect(await umpire(0, 'start-device', 'office', '--yes')).toMatch(/acme-2.*\[node_not_checked\]/i);
+    await node.run('systemctl -q is-enabled corosync-qdevice && corosync-quorumtool -s | grep "^Quorate: *Yes"');
   });
 
   it('leads to the invitation of a node that was replaced under its old name, and prints nothing that harms it (invariant 40)', async () => {

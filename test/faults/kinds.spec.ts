@@ -5,10 +5,13 @@ import { KINDS, wayBetween, type Stage } from './kinds.ts';
 const kindsBetween = (from: Stage, to: Stage) => wayBetween(from, to)?.map(({ kind }) => kind) ?? null;
 
 describe('The kinds of the matrix', () => {
-  // A lane has no second arbiter. The failover suite makes sync-standby fail.
-  it.each(JOB_KINDS.filter((kind) => kind !== 'sync-standby'))('have a row for the job kind %s', (kind) => {
-    expect(KINDS.filter((row) => row.kind === kind)).toHaveLength(1);
-  });
+  // A lane has no second arbiter. The failover suite makes sync-standby fail. start-device has one step for each node, and no undo.
+  it.each(JOB_KINDS.filter((kind) => kind !== 'sync-standby' && kind !== 'start-device'))(
+    'have a row for the job kind %s',
+    (kind) => {
+      expect(KINDS.filter((row) => row.kind === kind)).toHaveLength(1);
+    },
+  );
 
   it('are all known to the service', () => {
     expect(

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { STOCK_INSTANCE } from '../../src/corosync/qnetd/instance-place.ts';
 import { DatabaseDirectory } from '../../src/corosync/qnetd/nss.ts';
 import type { ToolOutput } from '../../src/kernel/tool-output.ts';
 import { DONE, instanceIn, linkOf, refusing, sha256, told, versionIn, type FakeNode } from './fake-cluster.ts';
@@ -127,6 +128,15 @@ const DEVICE: Record<string, NodeScript> = {
     node.startsAtBoot = true;
     startDevice(node);
     return args.length > 1 && !cluster.hasVotes(node, args[1]) ? VOTES_MISSING : awaitCast(run);
+  },
+  'start-stopped-device.sh': (run) => {
+    const { node, args } = run;
+    const { isHeld, side } = node.handOver;
+    const port = node.named === STOCK_INSTANCE.key ? '5403' : node.named;
+    if (isHeld || side !== null || port !== args[1]) return refusing('device_start_refused');
+    node.startsAtBoot = true;
+    startDevice(node);
+    return awaitCast(run);
   },
   'restart-qdevice.sh': (run) => {
     const { cluster, node } = run;

@@ -44,6 +44,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   VOTE_ARBITER: { title: 'Vote states: the arbiter and its clients' },
   VOTE_NODES: { title: 'Vote states: a node and its device' },
   FORCED_VOTES: { title: 'Vote states: votes that a person has overridden' },
+  DEVICE_START: { title: 'Starting a stopped device' },
   LINES: { title: 'Lines to the arbiter' },
   RESTARTS: { title: 'Stopping qnetd', intro: 'See [the manual](../how-to/arbiters.md#restart-it).' },
   TOOLS: {

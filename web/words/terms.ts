@@ -56,6 +56,7 @@ export type StateName = keyof typeof STATES;
 export const JOB_KINDS: Readonly<Record<JobSummary['kind'], string>> = {
   onboard: t('Onboard'),
   verify: t('Verify the vote'),
+  'start-device': t('Start the device'),
   reconcile: t('Follow changed nodes, or repair'),
   rotate: t('Replace the certificates'),
   move: t('Move to another qnetd'),

@@ -85,6 +85,9 @@ export const addClusterJobs = (program: Command): void => {
   jobCommand(program, 'verify <cluster>', 'check a vote on the nodes and on the arbiter').action(
     simpleJob('verify', 'cluster'),
   );
+  jobCommand(program, 'start-device <cluster>', 'start corosync-qdevice on the nodes where it has stopped').action(
+    simpleJob('start-device', 'cluster'),
+  );
   jobCommand(program, 'move <cluster>', 'let another qnetd cast the vote')
     .option('--to <where>', 'another arbiter, or "own" or "shared" on the same one', 'own')
     .action(action(move));

@@ -14,6 +14,7 @@ import { COROSYNC_CONF } from './corosync-conf.ts';
 import type { Declaration, Sentences } from './declaration.ts';
 import { DEPARTURE } from './departure.ts';
 import { FAILOVER } from './failover.ts';
+import { DEVICE_START } from './device-start.ts';
 import { FORCED_VOTES } from './forced-votes.ts';
 import { HOSTS } from './hosts.ts';
 import { ISSUING } from './issuing.ts';
@@ -63,6 +64,7 @@ export const SUBJECTS = {
   VOTE_ARBITER,
   VOTE_NODES,
   FORCED_VOTES,
+  DEVICE_START,
   LINES,
   RESTARTS,
   TOOLS,

@@ -94,6 +94,10 @@ const REQUESTS: Readonly<Record<Exclude<JobKindName, 'onboard'>, () => object | 
   move: async () => (await ownInstance(app.customerId), ofCluster('move', { to: 'own' })),
   rotate: () => ofCluster('rotate'),
   verify: () => ofCluster('verify'),
+  'start-device': () => {
+    app.hosts.cluster.node(addressOf(2)).runsDevice = false;
+    return ofCluster('start-device');
+  },
   'install-agent': () => ofCluster('install-agent', { reportTo: 'https://umpire.example' }),
   'remove-agent': () => ofCluster('remove-agent'),
   revoke: () => ofCluster('revoke', { nodeId: 1 }),

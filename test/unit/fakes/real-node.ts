@@ -74,7 +74,8 @@ const addCorosync = (host: Sandbox, { cluster }: FakeHosts, node: FakeNode): voi
   host.write(CONFIG, node.config);
   host.prints('hostname', '-I', `${node.address} `);
   const ofDevice = node.runsDevice ? ['quorum.device.model (str) = net', 'quorum.device.votes (u32) = 1'] : [];
-  host.write(`${STATE}/cmap`, [...own, ...members, ...ofDevice, ''].join('\n'));
+  const qnetd = node.hasCertificates ? [`quorum.device.net.host (str) = ${ARBITER_ADDRESS}`] : [];
+  host.write(`${STATE}/cmap`, [...own, ...members, ...ofDevice, ...qnetd, ''].join('\n'));
   host.write(`${STATE}/quorum`, quorum.stdout);
   host.start('corosync.service');
   host.on('systemctl', `start ${DEVICE}`, START_DEVICE);

@@ -77,6 +77,7 @@ export const JOB_OPTIONS: Readonly<Record<JobSummary['kind'], readonly Field[]>>
   'trust-ca': [CA],
   'distrust-ca': [CA],
   verify: [],
+  'start-device': [],
   'remove-agent': [],
   'prepare-arbiter': [],
   'prove-arbiter': [],

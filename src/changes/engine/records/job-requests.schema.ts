@@ -20,6 +20,7 @@ export const JOB_KINDS = [
   'prove-arbiter',
   'sync-standby',
   'redirect',
+  'start-device',
 ] as const;
 export type JobKindName = (typeof JOB_KINDS)[number];
 

@@ -46,6 +46,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   reconcile: 'reconcile',
   offboard: 'offboard',
   rotate: 'rotate',
+  'start-device': 'start-device',
   'prepare-arbiter': 'prepare',
 };
 

@@ -21,6 +21,7 @@ export const DE_VOCABULARY = {
     verify: 'Prüfen',
     'install-agent': 'Agent installieren',
     'remove-agent': 'Agent entfernen',
+    'start-device': 'Quorum-Device starten',
     revoke: 'Zertifikat widerrufen',
     'trust-ca': 'Neuer CA vertrauen',
     'distrust-ca': 'Alter CA das Vertrauen entziehen',

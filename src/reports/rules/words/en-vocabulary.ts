@@ -22,6 +22,7 @@ export const EN_VOCABULARY = {
     verify: 'Verify',
     'install-agent': 'Install agent',
     'remove-agent': 'Remove agent',
+    'start-device': 'Start the device',
     revoke: 'Revoke certificate',
     'trust-ca': 'Trust new CA',
     'distrust-ca': 'Distrust old CA',

@@ -22,6 +22,7 @@ export const FR_VOCABULARY = {
     verify: 'Vérifier',
     'install-agent': 'Installer l’agent',
     'remove-agent': 'Retirer l’agent',
+    'start-device': 'Démarrer le dispositif de quorum',
     revoke: 'Révoquer un certificat',
     'trust-ca': 'Approuver la nouvelle AC',
     'distrust-ca': 'Écarter l’ancienne AC',

@@ -1,4 +1,5 @@
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
+import { ARBITER_ADDRESS } from '../../../features/fake-cluster.ts';
 import { arbiterIsDown, call, DEGRADED, deviceIsStopped, ONBOARDED, onNode, STAGE, type NodeCase } from '../case.ts';
 import { HELD } from './hand-over.ts';
 
@@ -29,6 +30,15 @@ export const DEVICE: readonly NodeCase[] = [
       injected: (host) => host.fails('systemctl', 'start *'),
       refuses: 'qdevice_not_started',
       changes: { startsAtBoot: true },
+    },
+  }),
+  ...onNode(call(SCRIPTS.startStoppedDevice, [ARBITER_ADDRESS, 5403, 40]), {
+    'starts it, now and at boot': { given: STOPPED, changes: STARTED },
+    'refuses a held device': { given: ONBOARDED, earlier: HELD, refuses: 'device_start_refused' },
+    'refuses if it would ask another qnetd': {
+      given: STOPPED,
+      call: call(SCRIPTS.startStoppedDevice, [ARBITER_ADDRESS, 5410, 40]),
+      refuses: 'device_start_refused',
     },
   }),
   ...onNode(call(SCRIPTS.awaitCast, [40]), {

@@ -36,6 +36,8 @@ export const SPARED = [signal('STOP'), signal('CONT')];
 
 export const voting = all(corosync(), enabled(DEVICE), active(DEVICE));
 const away = corosync({ away: 1 });
+const asking = (host: string, ...keys: string[]) =>
+  corosync({ keys: [`quorum.device.net.host (str) = ${host}`, ...keys] });
 const noVote = prints('corosync-qdevice-tool', '*', 'Quorate:\t\tYes\nPoll timer running:\tNo');
 
 const [ALONE, SUPERVISOR] = ['/usr/local/sbin/umpire-alone', '/usr/local/sbin/umpire-supervisor'];
@@ -119,6 +121,20 @@ export const DEVICE_TABLES: readonly Table[] = [
       ['the device does not start', 'qdevice_not_started', fails('systemctl', 'start *'), { after: [AT_BOOT] }],
       ['too few nodes are there to wait for a vote', 'votes_missing', away, { after: [AT_BOOT, START] }],
       ['the device casts no vote', 'vote_not_cast', noVote, { after: [AT_BOOT, START] }],
+    ],
+  },
+  {
+    title: 'start-stopped-device.sh',
+    given: asking('arbiter'),
+    run: change(SCRIPTS.startStoppedDevice, ['arbiter', 5403, 20]),
+    does: [AT_BOOT, START],
+    cases: [
+      ['the device is held', 'device_start_refused', file('/etc/corosync/qdevice/umpire-hold', '1\n')],
+      ['a hand-over names its qnetd', 'device_start_refused', file('/etc/corosync/qdevice/umpire-side', 'b 1 on\n')],
+      ['the node runs alone', 'device_start_refused', file('/run/umpire-alone', '1\n')],
+      ['corosync is stopped', 'device_start_refused', stopped('corosync.service')],
+      ['corosync names another host', 'device_start_refused', asking('other')],
+      ['corosync names another port', 'device_start_refused', asking('arbiter', 'quorum.device.net.port (str) = 5410')],
     ],
   },
   {

@@ -1,0 +1,29 @@
+import { capitalised } from '../capitalised.ts';
+import type { Declarations } from './declaration.ts';
+import { messageByReason, quoteScript } from './sentences.ts';
+
+const SPLIT_BRAIN = 'Two qnetds could each give their vote to one half of the cluster.';
+const RECONCILE = 'Run "umpire reconcile" when all nodes are online.';
+
+export const DEVICE_START = {
+  device_start_refused: {
+    script: quoteScript,
+    message: messageByReason({
+      'hand-over': (subject) => `A hand-over has not finished on ${subject}, so no device is started. ${RECONCILE}`,
+      'other-qnetd': (subject, { used, expected }: { used: string; expected: string }) =>
+        `The device of ${subject} is set to the qnetd at ${used} instead of ${expected}, so no device is started. ${SPLIT_BRAIN} ${RECONCILE}`,
+      'other-arbiter': (subject, { arbiters }: { arbiters: readonly string[] }) =>
+        `The cluster has not finished changing its arbiter (${arbiters.join(', ')}), and it is not certain which one ${subject} uses. No device is started. ${SPLIT_BRAIN} ${RECONCILE}`,
+      'no-device': (subject) => `corosync.conf on ${subject} has no device, or cannot be read. ${RECONCILE}`,
+      'no-certificate': (subject) => `The device on ${subject} cannot start without a certificate. ${RECONCILE}`,
+    }),
+    remedy:
+      'Starting the device would not help, or could cause a split brain. Do not start it by hand. Run `umpire reconcile` when all nodes are online.',
+    see: ['how-to/nodes.md#start-a-stopped-device'],
+  },
+  node_not_checked: {
+    message: (subject: string) =>
+      `${capitalised(subject)} does not answer, so its device stays as it is. Do not continue if somebody has given it quorum with umpire-alone.`,
+    remedy: 'Continue unless that node runs alone. If it does, a vote for the other nodes would cause a split brain.',
+  },
+} satisfies Declarations;
