@@ -61,6 +61,7 @@ import { HistoryIndexes1764000073000 } from './1764000073000-history-indexes.ts'
 import { JobArchives1764000074000 } from './1764000074000-job-archives.ts';
 import { SweepIndexes1764000075000 } from './1764000075000-sweep-indexes.ts';
 import { SignInLinks1764000081000 } from './1764000081000-sign-in-links.ts';
+import { WaitingIncidents1764000082000 } from './1764000082000-waiting-incidents.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -127,4 +128,5 @@ export const MIGRATIONS = [
   JobArchives1764000074000,
   SweepIndexes1764000075000,
   SignInLinks1764000081000,
+  WaitingIncidents1764000082000,
 ];

@@ -4320,6 +4320,14 @@ export type Incident = {
      * As for alerts. merged: the problem is not over, and its alerts have moved to another incident.
      */
     resolution: 'healthy' | 'disabled' | 'gone' | 'merged' | null;
+    /**
+     * Whether its first message was sent. One that ends within its allowance sends none.
+     */
+    notified: boolean;
+    /**
+     * When the first message is due if the problem lasts. null if it was sent, or the problem is over.
+     */
+    notifyAt: string | null;
     ticket: {
         system: string;
         id: string;

@@ -6,6 +6,7 @@ import { optional } from '../../platform/database/index-choice.ts';
 import type { Ticket } from '../rules/notice.ts';
 import type { AlertSeverity } from '../rules/rule.ts';
 import type { IncidentResolution } from './rules/review.ts';
+import type { Waiting } from './rules/waiting.ts';
 
 /** The alerts that have one cause. People hear of incidents, and not of alerts. */
 export const Incident = table('incidents', {
@@ -30,7 +31,9 @@ export const Incident = table('incidents', {
   clearedAt: instant().nullable(),
   resolvedAt: instant().nullable().indexed(),
   resolution: word<IncidentResolution>().nullable(),
-  /** What the last notice said; null before the first. */
+  /** null once its first notice was sent, or it is resolved. */
+  waiting: json<Waiting>().nullable().optional(),
+  /** What the last notice said; null before the first, and for good if it ends within its allowance. */
   notified: json<{ readonly severity: AlertSeverity; readonly assessment: Assessment }>().nullable(),
   /** When the last update was sent; null before the first. */
   updateSentAt: instant().nullable(),
@@ -48,3 +51,10 @@ export const Incident = table('incidents', {
   .index(['arbiterId', 'id'], { name: 'incidents_by_arbiter', where: optional('arbiter_id') })
   .index(['state', 'id']);
 export type Incident = Row<typeof Incident>;
+
+/** It was inserted in this transaction, and has not been reviewed yet. */
+export const isNew = ({ version }: Incident): boolean => version === 0;
+
+/** Whether those who listen to this customer, or with null to all, were sent its first notice. */
+export const wasSentTo = ({ notified, customerId, notifiedCustomerIds }: Incident, listensTo: string | null): boolean =>
+  notified !== null && (listensTo === null || listensTo === customerId || notifiedCustomerIds.includes(listensTo));

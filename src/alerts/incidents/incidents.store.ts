@@ -52,6 +52,12 @@ export class IncidentsStore {
     return latest && scope.kind !== 'all' ? this.find(session, scope, latest.id) : (latest ?? null);
   }
 
+  /** The last incident with this key that people were told about. */
+  async lastNotified(session: Session, key: string): Promise<Incident | null> {
+    const where = 'WHERE cause_key = ? AND notified IS NOT NULL ORDER BY id DESC LIMIT 1';
+    return (await entityRows(session, Incident, where, [key]))[0] ?? null;
+  }
+
   /** Not those resolved later, while the clock was ahead: to Alertmanager, they would still be firing. */
   resolvedIn(session: Session, { from, to }: Period): Promise<Incident[]> {
     return entityRows(session, Incident, 'WHERE resolved_at > ? AND resolved_at < ? ORDER BY id', [from, to]);

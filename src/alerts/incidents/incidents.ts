@@ -8,7 +8,7 @@ import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { forbidden, notFound } from '../../kernel/refusal.ts';
 import { covers, customerOf, type Scope } from '../../kernel/scope.ts';
-import type { Clock } from '../../kernel/time.ts';
+import { isoOrNull, type Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database, type Session } from '../../platform/database/database.ts';
@@ -19,6 +19,7 @@ import type { Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
+import { dueAt } from './rules/allowance.ts';
 
 /** What the provider has noted on its own incident is not for the customers that it affects. */
 const NO_NOTES = { ticket: null, takenBy: null, takenAt: null, note: null, mutedUntil: null };
@@ -56,6 +57,8 @@ export class Incidents implements OnModuleInit {
       ...withIsoTimes(shown, 'since', 'openedAt', 'clearedAt', 'resolvedAt', 'takenAt', 'mutedUntil'),
       diagnosis: diagnosisOf(incident.assessment, readerIn(scope)),
       affected: summarise(affected),
+      notified: incident.notified !== null,
+      notifyAt: isoOrNull(dueAt(incident.waiting?.timers ?? [])),
     };
   }
 

@@ -1,19 +1,21 @@
 import { Injectable } from '@nestjs/common';
 import { In } from 'typeorm';
-import type { Instant } from '../../kernel/time.ts';
+import { instant, type Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows, marks, rowsWhere } from '../../platform/database/entity-rows.ts';
 import { plainRows } from '../../platform/database/plain-rows.ts';
 import { countsSince } from '../../votes/rules/state-now.ts';
+import { ownerKey } from '../alert-rules.store.ts';
 import { Alert } from '../alert.entity.ts';
 import type { Notes } from '../rules/notes.ts';
 import { ALERT_RULE_NAMES, ALERT_SEVERITIES, type AlertSeverity } from '../rules/rule.ts';
 import type { Incident } from './incident.entity.ts';
 import type { AffectedCluster } from './rules/affected.ts';
+import type { Part } from './rules/waiting.ts';
 import { freshUntilOf } from '../../votes/store/shared-times/shared-time.entity.ts';
 
 /** The open alerts of an incident that have the same severity and customer. */
-export interface Tally {
+export interface Tally extends Part {
   readonly incidentId: string;
   readonly severity: AlertSeverity;
   readonly customerId: string | null;
@@ -37,9 +39,16 @@ export class MembersStore {
   }
 
   async tallies(session: Session): Promise<Tally[]> {
-    const sql = `SELECT DISTINCT incident_id AS "incidentId", severity, customer_id AS "customerId" FROM alerts
-      WHERE state = 'open' AND incident_id IS NOT NULL`;
-    return plainRows<{ [Field in keyof Tally]: Tally[Field] }>(session, sql, []);
+    const sql = `SELECT a.incident_id AS "incidentId", a.severity, a.customer_id AS "customerId", COUNT(r.rule) AS settings,
+        MIN(CASE WHEN a.cleared_at IS NULL THEN a.since END) AS since
+      FROM alerts a LEFT JOIN alert_rules r ON r.rule = a.rule AND r.whose IN (?, a.customer_id)
+      WHERE a.state = 'open' AND a.incident_id IS NOT NULL GROUP BY a.incident_id, a.severity, a.customer_id`;
+    type Row = Omit<Tally, keyof Part> & { settings: number | string; since: number | string | null };
+    return (await plainRows<Row>(session, sql, [ownerKey(null)])).map(({ settings, since, ...rest }) => ({
+      ...rest,
+      since: since === null ? null : instant(Number(since)),
+      hasSetRule: Number(settings) > 0,
+    }));
   }
 
   /** Its most urgent alert, preferring open ones. @param customerId only of this customer */

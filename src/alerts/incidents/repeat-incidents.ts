@@ -12,7 +12,7 @@ import { messageOf, type Message } from '../delivery/rules/receivers/message.ts'
 import { SendToWebhook } from '../delivery/send-to-webhook.ts';
 import type { Webhook } from '../delivery/webhook.entity.ts';
 import { WebhooksStore } from '../delivery/webhooks.store.ts';
-import type { Incident } from './incident.entity.ts';
+import { wasSentTo, type Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { SendIncidentNotice } from './send-incident-notice.ts';
 
@@ -45,7 +45,7 @@ export class RepeatIncidents {
   private async repeatTo(webhook: Webhook, signal: AbortSignal): Promise<void> {
     if (!isFor({ event: 'incident.opened', customerId: webhook.customerId }, webhook)) return;
     if (this.clock.now() < (await this.paces.find(this.database.read, webhook.id)).pausedUntil) return;
-    const incidents = (await this.recent()).filter((incident) => concerns(incident, webhook));
+    const incidents = await this.recentFor(webhook);
     for (let first = 0; first < incidents.length && !signal.aborted; first += BATCH) {
       const messages = await this.messagesOf(incidents.slice(first, first + BATCH), webhook);
       const outcome = await this.send.repeat(webhook, messages, signal);
@@ -56,12 +56,13 @@ export class RepeatIncidents {
   }
 
   /** Leaves out a resolved incident whose cause has returned, because Alertmanager would take the two for one. */
-  private async recent(): Promise<Incident[]> {
+  private async recentFor({ customerId }: Webhook): Promise<Incident[]> {
     const now = this.clock.now();
     const period = { from: plus(now, -RESOLVED_FOR_MS), to: plus(now, MINUTE_MS) };
     const open = await this.incidents.open(this.database.read);
     const resolved = await this.incidents.resolvedIn(this.database.read, period);
-    return [...new Map([...resolved, ...open].map((incident) => [incident.key, incident])).values()];
+    const sent = [...resolved, ...open].filter((incident) => wasSentTo(incident, customerId));
+    return [...new Map(sent.map((incident) => [incident.key, incident])).values()];
   }
 
   private async messagesOf(incidents: readonly Incident[], webhook: Webhook): Promise<Message[]> {
@@ -83,6 +84,3 @@ export class RepeatIncidents {
     return messages;
   }
 }
-
-const concerns = ({ customerId, notifiedCustomerIds }: Incident, webhook: Webhook): boolean =>
-  webhook.customerId === null || webhook.customerId === customerId || notifiedCustomerIds.includes(webhook.customerId);

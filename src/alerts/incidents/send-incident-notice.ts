@@ -9,7 +9,7 @@ import { EnqueueNotice } from '../delivery/enqueue-notice.ts';
 import { noticeFor, type Listener, type Notice } from '../delivery/rules/notice.ts';
 import { noticeData, urgencyOf, type AlertAction } from '../rules/notice.ts';
 import { SendAlertNotice } from '../send-alert-notice.ts';
-import type { Incident } from './incident.entity.ts';
+import { isNew, type Incident } from './incident.entity.ts';
 import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
 import { incidentText, type IncidentNews } from './rules/notice-text.ts';
@@ -26,7 +26,7 @@ export class SendIncidentNotice {
     private readonly outbox: EnqueueNotice,
   ) {}
 
-  /** @param action null if the change is not worth a notice. Customers that have joined get their first one even then */
+  /** @param action null if the change is not worth a notice, or that still waits. Customers that have joined get their first one even then */
   async run(
     tx: Transaction,
     action: AlertAction | null,
@@ -35,10 +35,17 @@ export class SendIncidentNotice {
     now: Instant,
   ): Promise<void> {
     const { id: incidentId, customerId, key, severity, resolution, assessment } = after;
-    const data = { incidentId, dedupKey: key, severity, resolution, cause: assessment.causes[0]?.code ?? '' };
+    const cause = assessment.causes[0]?.code ?? '';
+    const data = { incidentId, dedupKey: key, severity, resolution, cause, notified: after.notified !== null };
+    const happened = isNew(before) ? 'open' : after.state === 'resolved' ? 'resolve' : 'update';
     // Open pages follow the audit log, and need every change of the diagnosis.
-    if (action !== null || after.changedAt !== before.changedAt || after.clearedAt !== before.clearedAt)
-      await this.audit.record(tx, THE_SERVICE, customerId, { kind: EVENTS[action ?? 'update'], data });
+    if (
+      happened !== 'update' ||
+      action !== null ||
+      after.changedAt !== before.changedAt ||
+      after.clearedAt !== before.clearedAt
+    )
+      await this.audit.record(tx, THE_SERVICE, customerId, { kind: EVENTS[happened], data });
     if (action !== null) await this.outbox.run(tx, await this.noticeOf(tx, action, after, null, now));
     for (const affectedId of after.notifiedCustomerIds) {
       const own = before.notifiedCustomerIds.includes(affectedId) ? action : 'open';

@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { isAboutUmpire } from '../../diagnosis/rules/access.ts';
 import { KEYS } from '../../diagnosis/rules/cause.ts';
-import { EVERYTHING } from '../../kernel/scope.ts';
-import type { Instant } from '../../kernel/time.ts';
+import { hasElapsed } from '../../kernel/clock-change.ts';
+import type { Clock, Instant } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
@@ -12,11 +13,12 @@ import { Overtaken } from '../keep-alerts.ts';
 import { earliestOf } from '../rules/judge.ts';
 import type { AlertAction } from '../rules/notice.ts';
 import { mayReopen } from '../tickets/rules/ticket.ts';
-import type { Incident } from './incident.entity.ts';
+import { isNew, type Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore, type Tally } from './members.store.ts';
 import { PlanRound, type Move, type Round } from './plan-round.ts';
-import { reviewIncident, worstOf, type IncidentResolution } from './rules/review.ts';
+import { finalAssessment, reviewIncident, worstOf, type IncidentResolution } from './rules/review.ts';
+import { beginWaiting, hasLasted, STARTING_MS, type Urgency } from './rules/waiting.ts';
 import { SendIncidentNotice } from './send-incident-notice.ts';
 
 interface Change {
@@ -28,13 +30,18 @@ interface Change {
 /** Puts alerts into incidents, and saves each change of an incident with its audit event and its notices in one transaction. */
 @Injectable()
 export class UpdateIncidents {
+  private readonly startedAt: Instant;
+
   constructor(
     private readonly database: Database,
     private readonly incidents: IncidentsStore,
     private readonly members: MembersStore,
     private readonly plan: PlanRound,
     private readonly notices: SendIncidentNotice,
-  ) {}
+    @Inject(CLOCK) clock: Clock,
+  ) {
+    this.startedAt = clock.now();
+  }
 
   /** Safe beside other workers: the slower one saves nothing. */
   async run(): Promise<void> {
@@ -72,7 +79,7 @@ export class UpdateIncidents {
   }
 
   private async openFor(tx: Transaction, { key, alerts, assessment }: Move, now: Instant): Promise<Incident> {
-    const last = await this.incidents.latest(tx, EVERYTHING, key);
+    const last = await this.incidents.lastNotified(tx, key);
     const incident: Incident = {
       id: randomUUIDv7(),
       key,
@@ -87,6 +94,7 @@ export class UpdateIncidents {
       clearedAt: null,
       resolvedAt: null,
       resolution: null,
+      waiting: beginWaiting(assessment, alerts, now),
       notified: null,
       updateSentAt: null,
       notifiedCustomerIds: [],
@@ -103,28 +111,32 @@ export class UpdateIncidents {
 
   private async changesIn(session: Session, round: Round): Promise<Change[]> {
     const tallies = Map.groupBy(await this.members.tallies(session), ({ incidentId }) => incidentId);
+    const successors = successorsIn(round, tallies);
+    const isStarting = !hasElapsed(this.startedAt, STARTING_MS, round.now);
     const changes: Change[] = [];
     for (const before of round.open) {
+      const own = tallies.get(before.id) ?? [];
+      const skipsAllowance = successors.has(before.key) || own.some(({ hasSetRule }) => hasSetRule);
       const change =
-        reviewed(before, tallies.get(before.id) ?? [], round) ?? (await this.resolved(session, before, round));
-      if (!isDeepStrictEqual(asStored(change.after), asStored(before))) changes.push(change);
+        reviewed(before, own, round, { skipsAllowance, isStarting }) ?? (await this.resolved(session, before, round));
+      if (isNew(before) || !isDeepStrictEqual(asStored(change.after), asStored(before))) changes.push(change);
     }
     return changes;
   }
 
   private async resolved(session: Session, before: Incident, round: Round): Promise<Change> {
     const resolution = await this.resolutionOf(session, before, round);
-    // Its alerts may have ended before any round saw that its cause is over.
-    const assessment = before.notified?.assessment ?? before.assessment;
     const after: Incident = {
       ...before,
-      assessment,
+      // Its alerts may have ended before any round saw that its cause is over.
+      assessment: finalAssessment(before, round.now),
+      waiting: null,
       state: 'resolved',
       openKey: null,
       resolvedAt: round.now,
       resolution,
     };
-    return { before, after, notice: 'resolve' };
+    return { before, after, notice: before.notified === null ? null : 'resolve' };
   }
 
   private async resolutionOf(
@@ -154,14 +166,34 @@ const ownerOf = (
   return { customerId, clusterId, arbiterId };
 };
 
+/** The keys of the incidents that take over from one that is merged, and that people know of. They were told that it continues. */
+const successorsIn = ({ open, moves }: Round, tallies: ReadonlyMap<string, unknown>): ReadonlySet<string> => {
+  const merged = open.filter(({ id, notified, clearedAt }) => notified && clearedAt === null && !tallies.has(id));
+  const ids = new Set<string | null>(merged.map(({ id }) => id));
+  return new Set(
+    moves.filter(({ alerts }) => alerts.some(({ incidentId }) => ids.has(incidentId))).map(({ key }) => key),
+  );
+};
+
 /** @returns null if it has no open alert left */
-const reviewed = (before: Incident, tallies: readonly Tally[], { statuses, now }: Round): Change | null => {
+const reviewed = (
+  before: Incident,
+  tallies: readonly Tally[],
+  { statuses, now }: Round,
+  urgency: Urgency,
+): Change | null => {
   const severity = worstOf(tallies.map((tally) => tally.severity));
   if (severity === undefined) return null;
-  const { incident, notice } = reviewIncident(before, statuses.get(before.key) ?? 'unknown', severity, now);
+  const { incident, notice } = reviewIncident(
+    before,
+    { status: statuses.get(before.key) ?? 'unknown', severity, ...urgency },
+    now,
+  );
   // Their votes are fine without the tunnel server, and there is nothing that they could do.
   const concernsCustomers = before.customerId === null && before.key !== KEYS.tunnels;
-  const joined = concernsCustomers ? tallies.flatMap(({ customerId }) => customerId ?? []) : [];
+  const isOngoing = incident.notified !== null && incident.clearedAt === null;
+  const lasting = concernsCustomers && isOngoing ? tallies.filter((part) => hasLasted(part, now)) : [];
+  const joined = lasting.flatMap(({ customerId }) => customerId ?? []);
   const notifiedCustomerIds = [...new Set([...before.notifiedCustomerIds, ...joined])];
   return { before, after: { ...incident, notifiedCustomerIds }, notice };
 };

@@ -62,7 +62,7 @@ export const CRITICAL_RULES = [
       'Check that qnetd is running and that the nodes can reach it. If a node is down too, restart nothing in the cluster.',
     cause: 'reason_unknown',
     meaning: 'vote_missing',
-    traits: ['afterRestart', 'excusable'],
+    traits: ['excusable'],
   },
   {
     name: 'imposter',

@@ -44,7 +44,7 @@ export const ERROR_RULES = [
       'Bring back the node or the quorum device that the findings name. Until then, do no maintenance on the cluster or its arbiter.',
     cause: 'reason_unknown',
     meaning: 'next_failure_stops_it',
-    traits: ['firstSign', 'afterRestart', 'aftermath', 'excusable'],
+    traits: ['firstSign', 'aftermath', 'excusable'],
   },
   {
     name: 'vote_unknown',

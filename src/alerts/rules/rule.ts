@@ -28,8 +28,6 @@ export type RuleTrait =
   | 'failedWork'
   /** A critical alert often follows within seconds. */
   | 'firstSign'
-  /** It applies for some seconds after a restart of qnetd. */
-  | 'afterRestart'
   /** It seems to apply while the vote returns, because the devices reconnect, and are read, one after another. */
   | 'aftermath'
   /** A running job may cause it. No job is told to cause a lost quorum, two votes or a held device. */

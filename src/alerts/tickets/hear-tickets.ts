@@ -11,7 +11,7 @@ import { isFor, noticeFor, type Notice } from '../delivery/rules/notice.ts';
 import { WebhookSecrets } from '../delivery/webhook-secrets.ts';
 import { WebhooksStore } from '../delivery/webhooks.store.ts';
 import type { Webhook } from '../delivery/webhook.entity.ts';
-import type { Incident } from '../incidents/incident.entity.ts';
+import { wasSentTo, type Incident } from '../incidents/incident.entity.ts';
 import { SendIncidentNotice } from '../incidents/send-incident-notice.ts';
 import { SendAlertNotice } from '../send-alert-notice.ts';
 import { KeepTickets, type Problem } from './keep-tickets.ts';
@@ -62,7 +62,9 @@ export class HearTickets {
   ): Promise<Notice | null> {
     const getsIncidents = isFor({ event: 'incident.opened', customerId: webhook.customerId }, webhook);
     if (incident && getsIncidents)
-      return lasts(incident, now) ? this.incidentNotices.noticeFor(tx, 'update', incident, webhook, now) : null;
+      return wasSentTo(incident, webhook.customerId) && lasts(incident, now)
+        ? this.incidentNotices.noticeFor(tx, 'update', incident, webhook, now)
+        : null;
     return alert && lasts(alert, now)
       ? noticeFor(await this.notices.noticeOf(tx, 'update', alert, now), webhook)
       : null;

@@ -169,6 +169,8 @@ const EVENTS = [
     cause: string;
     severity: string;
     resolution: string | null;
+    /** Whether its first notice has been sent. */
+    notified: boolean;
   }>(),
   events('incident.ticket-changed').with<{ incidentId: string; ticket: string | null }>(),
   events('incident.taken', 'incident.given-back', 'incident.note-changed').with<{ incidentId: string }>(),

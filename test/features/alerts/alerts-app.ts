@@ -7,6 +7,8 @@ import type { Finding } from '../../../src/kernel/finding.ts';
 import { DAY_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
 import type { Notice } from '../../../src/alerts/delivery/rules/notice.ts';
 import { EnqueueNotice } from '../../../src/alerts/delivery/enqueue-notice.ts';
+import { alertRule } from '../../../src/alerts/rules/rule.ts';
+import { settingsOf } from '../../../src/alerts/rules/settings.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { InstanceStateRow, VoteStateRow } from '../../../src/votes/store/vote.entity.ts';
@@ -76,6 +78,8 @@ export interface AlertsApp extends TestApp {
   alerts(query?: string): Promise<ShownAlert[]>;
   /** One more onboarded cluster of the same customer. */
   cluster(name: string): Promise<string>;
+  /** Stores the rules about votes with their default values, as an operator may. Their messages then do not wait. */
+  withoutAllowances(): Promise<void>;
   /** Replaces the maintenance windows that cover the cluster. */
   announce(...windows: MaintenanceWindow[]): Promise<void>;
 }
@@ -109,6 +113,7 @@ export const startAlertsApp = async (
     instanceId,
     clusterId,
     cluster,
+    withoutAllowances: () => withoutAllowances(app),
     ...handsOn(app, { customerId, arbiterId, instanceId, clusterId }),
   };
 };
@@ -168,6 +173,14 @@ export const handsOn = (
         if (rows.length > 0) await tx.manager.insert(MaintenanceWindowRow, rows);
       }),
   };
+};
+
+const withoutAllowances = async ({ admin }: TestApp): Promise<void> => {
+  for (const rule of ['vote_absent', 'next_failure_fatal', 'vote_unknown', 'arbiter_unreachable'] as const)
+    await admin
+      .put(`/v1/alert-rules/${rule}`)
+      .send(settingsOf(alertRule(rule)))
+      .expect(200);
 };
 
 const prepared = async (app: TestApp, arbiterId: string): Promise<string> => {

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Incident } from '../../../client/umpire.ts';
-import { Alert } from '../../../src/alerts/alert.entity.ts';
 import { WatchedStore } from '../../../src/alerts/watched.store.ts';
 import { Cluster, Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { Arbiter } from '../../../src/inventory/arbiters/arbiter.entity.ts';
@@ -112,6 +111,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
   });
 
   it('a customer gets only their part, in their language, without the arbiter or the notes of the provider', async () => {
+    await app.withoutAllowances();
     const recipient = { address: 'it@mill.example', customerId: millId, language: 'de' };
     await app.admin.post('/v1/mail-recipients').send(recipient).expect(201);
     await arbiterAway();
@@ -132,6 +132,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
   });
 
   it('a cluster that loses its quorum pages by itself, even if its incident is muted', async () => {
+    await app.withoutAllowances();
     await vote('pair', nodeDown('pair'));
     await settle();
     const [{ id } = { id: '' }] = await open();
@@ -175,6 +176,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
   });
 
   it('a mute does not hide the failure of another node, and what is over keeps the cause that people know', async () => {
+    await app.withoutAllowances();
     await vote('duo', { ...nodeDown('duo'), findings: [...failure('duo'), found('qdevice_down', 'duo-1.example')] });
     await settle();
     const [incident] = await open();
@@ -336,6 +338,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
   });
 
   it('another cause is told once it has lasted, and muting an alert mutes its incident', async () => {
+    await app.withoutAllowances();
     await vote('duo', nodeDown('duo'));
     await settle();
     const cutOff = nodeDown('duo');
@@ -380,19 +383,5 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     expect(await app.alerts()).toEqual([]);
     await minutes(2);
     expect((await app.alerts()).map(({ rule }) => rule)).toEqual(['vote_absent']);
-  });
-
-  it('people hear when an alert is resolved that they were told of before the upgrade', async () => {
-    await vote('duo', nodeDown('duo'));
-    await app.pass();
-    await app.database.write((tx) => tx.manager.update(Alert, { state: 'open' }, { predatesIncidents: true }));
-    await app.admin
-      .post('/v1/mail-recipients')
-      .send({ address: 'noc@msp.example', events: ['alert.resolved'] })
-      .expect(201);
-    await vote('duo', {});
-    await minutes(3);
-    await expect.poll(() => mail.seen.length).toBe(2);
-    expect(mail.seen.map(({ source }) => source).join()).toMatch(/Resolved: Next failure stops the cluster/);
   });
 });

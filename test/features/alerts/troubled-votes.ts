@@ -67,3 +67,12 @@ export const uncalled = (name: string, reason = 'tunnel_absent', ...more: Findin
   ...silent(name),
   findings: [found('no_fresh_node_view', name), ...onBoth(name, 'node_unreachable', { reason }), ...more],
 });
+
+/** One node lacks its votes for this reason, and the other keeps the cluster running. */
+export const degraded = (name: string, ...findings: Finding[]): Vote => ({
+  ...nodeDown(name),
+  findings: [...failure(name), ...findings],
+});
+export const dark = (name: string): Vote => silent(name, found('cluster_absent_at_arbiter', name));
+export const withoutQnetd = (name: string): Vote =>
+  absent(found('qnetd_down', 'arbiter'), ...onBoth(name, 'device_not_connected'));

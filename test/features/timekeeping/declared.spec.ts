@@ -19,6 +19,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'alerts/delivery/deliver-notices.ts': STORED,
   'alerts/delivery/prune-notices.ts': COMPARED,
   'alerts/incidents/repeat-incidents.ts': INTERVAL,
+  'alerts/incidents/update-incidents.ts': COMPARED,
   'alerts/send-heartbeat.ts': INTERVAL,
   'alerts/watch-alerts.ts': COMPARED,
   'audit/keep-checkpoints.ts': COMPARED,

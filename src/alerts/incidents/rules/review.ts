@@ -3,6 +3,8 @@ import { MINUTE_MS, SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import type { Resolution } from '../../rules/judge.ts';
 import type { AlertAction } from '../../rules/notice.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../rules/rule.ts';
+import { notAfter, timersFor } from './allowance.ts';
+import { isFirstNoticeDue, longestOf, type Urgency, type Waiting } from './waiting.ts';
 
 /** `merged`: its alerts have moved to another incident, although its cause has not ended. */
 export type IncidentResolution = Resolution | 'merged';
@@ -16,8 +18,16 @@ export interface Reviewed {
   readonly changedAt: Instant;
   readonly clearedAt: Instant | null;
   readonly notified: { readonly severity: AlertSeverity; readonly assessment: Assessment } | null;
+  readonly waiting?: Waiting | null | undefined;
   readonly updateSentAt: Instant | null;
   readonly mutedUntil: Instant | null;
+}
+
+/** What one round has found out about an incident. */
+export interface Observation extends Urgency {
+  readonly status: CauseStatus;
+  /** The worst of its open alerts. */
+  readonly severity: AlertSeverity;
 }
 
 /** A node that boots seems to have several faults in a row, and none of them is worth a message. */
@@ -55,12 +65,13 @@ const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
   return isNews && isStable && isPaced && !isMuted;
 };
 
+/** An incident ends with the words that people know, not with what a booting node seemed to suffer from last. */
+export const finalAssessment = (incident: Reviewed, now: Instant): Assessment =>
+  (incident.notified ?? longestOf(incident, now) ?? incident).assessment;
+
 const withStatus = <T extends Reviewed>(incident: T, status: CauseStatus, severity: AlertSeverity, now: Instant): T => {
-  if (status === 'over') {
-    // It ends with the words that people know, not with what a booting node seemed to suffer from last.
-    const assessment = incident.notified?.assessment ?? incident.assessment;
-    return { ...incident, assessment, clearedAt: incident.clearedAt ?? now };
-  }
+  if (status === 'over')
+    return { ...incident, assessment: finalAssessment(incident, now), clearedAt: incident.clearedAt ?? now };
   if (status === 'unknown')
     return isWorse(severity, incident.severity) ? { ...incident, severity, changedAt: now } : incident;
   const hasChanged = severity !== incident.severity || causesIn(status) !== causesIn(incident.assessment);
@@ -73,20 +84,33 @@ const withStatus = <T extends Reviewed>(incident: T, status: CauseStatus, severi
   };
 };
 
+/** The timers keep running while the cause cannot be seen, because nothing shows that it is over. */
+const waitingOf = (before: Reviewed, after: Reviewed, now: Instant): Waiting => {
+  const timers = notAfter(before.waiting?.timers ?? [], now);
+  const hasChanged = after.changedAt !== before.changedAt || after.clearedAt !== null;
+  return {
+    timers: after.clearedAt === null ? timersFor(after.assessment, timers, now) : [],
+    longest: hasChanged ? longestOf(before, now) : (before.waiting?.longest ?? null),
+  };
+};
+
 /**
  * Brings an incident that still has open alerts up to date. Idempotent: applied to its own result, it changes nothing.
- * @param severity the worst of those alerts
  * @returns with the notice that is due, if any
  */
 export const reviewIncident = <T extends Reviewed>(
   before: T,
-  status: CauseStatus,
-  severity: AlertSeverity,
+  { status, severity, ...urgency }: Observation,
   now: Instant,
 ): { readonly incident: T; readonly notice: Exclude<AlertAction, 'resolve'> | null } => {
   const incident = withStatus(before, status, severity, now);
   const notified = { severity: incident.severity, assessment: incident.assessment };
-  if (incident.notified === null) return { incident: { ...incident, notified }, notice: 'open' };
+  if (incident.notified === null) {
+    const waiting = waitingOf(before, incident, now);
+    return incident.clearedAt === null && isFirstNoticeDue(waiting.timers, urgency, now)
+      ? { incident: { ...incident, notified, waiting: null }, notice: 'open' }
+      : { incident: { ...incident, waiting }, notice: null };
+  }
   if (incident.clearedAt !== null || !isUpdateDue(incident, now)) return { incident, notice: null };
   return { incident: { ...incident, notified, updateSentAt: now }, notice: 'update' };
 };

@@ -78,31 +78,6 @@ export const mayBeOutdated = (alert: Member, now: Instant): boolean =>
   alert.findings.every(saysOnlyArbiterLacksIt) &&
   (alert.clearedAt ?? now) - alert.since < SYNC_MS;
 
-/** The devices reconnect within 5 s of a restart of qnetd. Then the arbiter and the nodes have to be read again. */
-const RESTART_MS = 20 * SECOND_MS;
-
-const RECONNECTING = [
-  'qnetd_down',
-  'cluster_absent_at_arbiter',
-  'client_absent',
-  'device_not_connected',
-  'client_undecided',
-];
-const CONSEQUENCES = ['one_failure_from_loss', 'vote_not_cast', 'views_disagree'];
-
-const fitsRestart = ({ code, severity, params }: Finding): boolean =>
-  severity === 'info' ||
-  CONSEQUENCES.includes(code) ||
-  (RECONNECTING.includes(code) && params['reason'] !== 'handshake_failed');
-
-/** Whether a restart of qnetd would explain all of an alert so far. If it ends as soon as a restart would, it opens no incident. */
-export const mayBeRestart = ({ rule, findings, incidentId, since, clearedAt }: Member, now: Instant): boolean =>
-  incidentId === null &&
-  ruleIs(rule, 'afterRestart') &&
-  findings.some(({ code }) => RECONNECTING.includes(code)) &&
-  findings.every(fitsRestart) &&
-  (clearedAt ?? now) - since < RESTART_MS;
-
 /** Whether an alert waits for what follows, unless the incident that it belongs to is already open. */
 export const opensNoIncident = (alert: Member, now: Instant): boolean =>
-  mayWorsen(alert, now) || mayBeOutdated(alert, now) || mayBeRestart(alert, now);
+  mayWorsen(alert, now) || mayBeOutdated(alert, now);

@@ -177,6 +177,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
     'retiringAt',
     'distrustedAt',
     'clearedAt',
+    'notifyAt',
     'resolvedAt',
     'resolution',
     'mutedUntil',

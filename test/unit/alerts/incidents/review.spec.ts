@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { statusOfAll } from '../../../../src/alerts/incidents/rules/cause-status.ts';
 import { reviewIncident, type CauseStatus, type Reviewed } from '../../../../src/alerts/incidents/rules/review.ts';
-import { ALERT_SEVERITIES } from '../../../../src/alerts/rules/rule.ts';
+import { ALERT_SEVERITIES, type AlertSeverity } from '../../../../src/alerts/rules/rule.ts';
 import { CAUSE_CODES, type Assessment, type CauseCode } from '../../../../src/diagnosis/rules/cause.ts';
 import { diagnosisOf } from '../../../../src/diagnosis/rules/diagnosis.ts';
-import { instant, MINUTE_MS, plus } from '../../../../src/kernel/time.ts';
+import { instant, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
 
 const assessed = (code: CauseCode, culprits = ['pve-2'], isAboutArbiter = false): Assessment => ({
   key: 'key',
@@ -24,6 +24,10 @@ const NEW: Reviewed = {
   mutedUntil: null,
 };
 
+/** As with rules that an operator has set. */
+const review = (incident: Reviewed, status: CauseStatus, severity: AlertSeverity, now: Instant) =>
+  reviewIncident(incident, { status, severity, skipsAllowance: true, isStarting: false }, now);
+
 const events = fc.array(
   fc.record({
     status: fc.constantFrom<CauseStatus>('over', 'unknown', assessed('node_down'), assessed('link_cut')),
@@ -41,12 +45,16 @@ describe('the review of an incident', () => {
         let now = START;
         const notices = all.map(({ status, severity, seconds }) => {
           now = plus(now, seconds * 1000);
-          const first = reviewIncident(incident, status, severity, now);
-          expect(reviewIncident(first.incident, status, severity, now)).toEqual({ ...first, notice: null });
+          const first = review(incident, status, severity, now);
+          expect(review(first.incident, status, severity, now)).toEqual({ ...first, notice: null });
           incident = first.incident;
           return first.notice;
         });
-        expect(notices.lastIndexOf('open')).toBe(0);
+        const firstSeen = all.findIndex(({ status }, at) =>
+          at === 0 ? status !== 'over' : typeof status !== 'string',
+        );
+        expect(notices.lastIndexOf('open')).toBe(firstSeen);
+        expect(notices.findIndex((notice) => notice !== null)).toBe(firstSeen);
       }),
     );
   });
@@ -59,7 +67,7 @@ describe('the review of an incident', () => {
         let lastAt = -Infinity;
         for (const { status, seconds } of all) {
           now = plus(now, seconds * 1000);
-          const reviewed = reviewIncident(incident, status, 'error', now);
+          const reviewed = review(incident, status, 'error', now);
           incident = reviewed.incident;
           if (reviewed.notice !== 'update') continue;
           expect(now - lastAt).toBeGreaterThanOrEqual(5 * MINUTE_MS);
@@ -70,28 +78,28 @@ describe('the review of an incident', () => {
   });
 
   it('tells a rise in severity at once, even while it is muted and its cause cannot be seen', () => {
-    const { incident } = reviewIncident({ ...NEW, mutedUntil: plus(START, MINUTE_MS) }, NEW.assessment, 'error', START);
+    const { incident } = review({ ...NEW, mutedUntil: plus(START, MINUTE_MS) }, NEW.assessment, 'error', START);
     for (const status of [NEW.assessment, 'unknown'] as const)
-      expect(reviewIncident(incident, status, 'critical', START).notice).toBe('update');
+      expect(review(incident, status, 'critical', START).notice).toBe('update');
   });
 
   it('tells a split brain at once, even in a muted incident that is critical already', () => {
     const muted = { ...NEW, mutedUntil: plus(START, MINUTE_MS) };
-    const { incident } = reviewIncident(muted, assessed('two_qnetds'), 'critical', START);
+    const { incident } = review(muted, assessed('two_qnetds'), 'critical', START);
     const split: Assessment = { ...assessed('split_brain'), meaning: 'runs_twice' };
-    expect(reviewIncident(incident, split, 'critical', START).notice).toBe('update');
+    expect(review(incident, split, 'critical', START).notice).toBe('update');
   });
 
   it('says nothing about what a dark site seems to lack while it comes back, unless that lasts', () => {
-    const { incident } = reviewIncident(
+    const { incident } = review(
       { ...NEW, mutedUntil: plus(START, 60 * MINUTE_MS) },
       assessed('site_dark'),
       'error',
       START,
     );
-    const returning = reviewIncident(incident, assessed('port_blocked'), 'critical', START);
+    const returning = review(incident, assessed('port_blocked'), 'critical', START);
     expect(returning.notice).toBeNull();
-    const later = reviewIncident(returning.incident, assessed('port_blocked'), 'critical', plus(START, MINUTE_MS));
+    const later = review(returning.incident, assessed('port_blocked'), 'critical', plus(START, MINUTE_MS));
     expect(later.notice).toBe('update');
   });
 });

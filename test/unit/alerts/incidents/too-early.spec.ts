@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../../../../src/alerts/incidents/rules/alert-cause.ts';
-import {
-  isTooEarly,
-  mayBeOutdated,
-  mayBeRestart,
-  mayWorsen,
-} from '../../../../src/alerts/incidents/rules/too-early.ts';
+import { isTooEarly, mayBeOutdated, mayWorsen } from '../../../../src/alerts/incidents/rules/too-early.ts';
 import type { Assessment, CauseCode } from '../../../../src/diagnosis/rules/cause.ts';
 import { instant, SECOND_MS } from '../../../../src/kernel/time.ts';
 
@@ -126,29 +121,4 @@ describe('an alert about a vote that the nodes count, but the arbiter does not l
     [[ABSENT, saying('cast'), saying('not-cast')]],
     [[ABSENT, saying('cast'), { code: 'device_not_connected', params: {} }]],
   ])('does not wait with the findings %j', (findings) => expect(after(0, { findings })).toBe(false));
-});
-
-describe('an alert that a restart of qnetd would explain', () => {
-  const DOWN = alertOf('vote_absent', ['one_failure_from_loss', 'qnetd_down', 'device_not_connected']);
-  const after = (seconds: number, alert: Partial<Member> = {}): boolean =>
-    mayBeRestart({ ...DOWN, clearedAt: null, ...alert }, instant(seconds * SECOND_MS));
-
-  it('opens an incident after 20 s, and none if it has ended by then', () => {
-    expect([after(19), after(20)]).toEqual([true, false]);
-    expect([19, 20].map((seconds) => after(70, { clearedAt: instant(seconds * SECOND_MS) }))).toEqual([true, false]);
-  });
-
-  it('still waits while the devices have connected, and qnetd has not answered them yet', () => {
-    expect(after(10, alertOf('vote_absent', ['client_undecided']))).toBe(true);
-  });
-
-  it.each(['node_offline', 'arbiter_unreadable', 'qdevice_down'])('does not wait with the finding %s', (code) =>
-    expect(after(0, alertOf('vote_absent', ['qnetd_down', code]))).toBe(false),
-  );
-
-  it('does not wait if the quorum is lost, or qnetd refuses a certificate', () => {
-    const refused = { code: 'device_not_connected', params: { reason: 'handshake_failed' } };
-    expect(after(0, { rule: 'vote_lost' })).toBe(false);
-    expect(after(0, { findings: [refused] } as unknown as Member)).toBe(false);
-  });
 });

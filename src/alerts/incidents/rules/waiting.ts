@@ -1,0 +1,71 @@
+import type { Assessment } from '../../../diagnosis/rules/cause.ts';
+import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
+import { earliestOf } from '../../rules/judge.ts';
+import { ALLOWANCES, dueAt, hasNoAllowance, timersFor, type Timer } from './allowance.ts';
+
+/** What an incident needs until its first message. */
+export interface Waiting {
+  /** None while its cause is over. */
+  readonly timers: readonly Timer[];
+  /** Of its earlier assessments, the one that lasted longest. It says what happened better than the last one, of a host that boots. */
+  readonly longest: { readonly assessment: Assessment; readonly ms: number } | null;
+}
+
+/** What decides about the first message, besides the causes. */
+export interface Urgency {
+  /** An operator has set the rule of one of its alerts, or it continues an incident that people were told about. */
+  readonly skipsAllowance: boolean;
+  /** Umpire has only just started, so what it knows may be from before its downtime. */
+  readonly isStarting: boolean;
+}
+
+/** By then, the tunnels have returned and the hosts were read. */
+export const STARTING_MS = MINUTE_MS;
+
+interface FirstAlert {
+  readonly incidentId: string | null;
+  readonly since: Instant;
+  readonly openedAt: Instant;
+  readonly updatedAt: Instant;
+}
+
+/** The delay of an alert's rule is part of the allowance. An alert from another incident may have begun with another cause. */
+const startOf = ({ incidentId, since, openedAt, updatedAt }: FirstAlert): Instant =>
+  incidentId === null || updatedAt === openedAt ? since : updatedAt;
+
+export const beginWaiting = (assessment: Assessment, alerts: readonly FirstAlert[], now: Instant): Waiting => ({
+  timers: timersFor(assessment, [], earliestOf(alerts.map(startOf)) ?? now),
+  longest: null,
+});
+
+export const isFirstNoticeDue = (timers: readonly Timer[], urgency: Urgency, now: Instant): boolean =>
+  urgency.skipsAllowance || hasNoAllowance(timers) || (!urgency.isStarting && now >= (dueAt(timers) ?? now));
+
+interface Assessed {
+  readonly assessment: Assessment;
+  readonly changedAt: Instant;
+  readonly clearedAt: Instant | null;
+  readonly waiting?: Waiting | null | undefined;
+}
+
+/** Counts the current assessment too. */
+export const longestOf = (
+  { assessment, changedAt, clearedAt, waiting }: Assessed,
+  now: Instant,
+): Waiting['longest'] => {
+  const earlier = waiting?.longest ?? null;
+  const ms = now - changedAt;
+  return clearedAt === null && ms >= (earlier?.ms ?? 0) ? { assessment, ms } : earlier;
+};
+
+/** The alerts that one customer has in an incident of the provider. */
+export interface Part {
+  /** Of the oldest that is not cleared; null if all are. */
+  readonly since: Instant | null;
+  /** An operator has set the rule of one of them. */
+  readonly hasSetRule: boolean;
+}
+
+/** A customer is not told of a short break because it coincides with a fault that the provider has elsewhere. */
+export const hasLasted = ({ since, hasSetRule }: Part, now: Instant): boolean =>
+  since !== null && (hasSetRule || now - since >= ALLOWANCES.interruption.ms);
