@@ -10,7 +10,7 @@ export const leftOut = (tier: Tier, missingTools: string | null): string[] => {
   const thorough = features.filter(isThorough).length;
   const lines = [
     tier === 'quick' &&
-      `Everything on real daemons, which includes a proof of each safety promise (${QUICK.length} suites, faults and chaos), ${inCi} feature files, the package and the stored mutations. "${COMMANDS.ci}" runs these, as root.`,
+      `Everything on real daemons, which includes a proof of each safety promise (${QUICK.length} suites, faults, chaos and the quiet run), ${inCi} feature files, the package and the stored mutations. "${COMMANDS.ci}" runs these, as root.`,
     tier !== 'all' &&
       `The tests tagged "thorough": ${SUITES.length - QUICK.length} more suites on real daemons, ${thorough} more feature files, most tests on PostgreSQL, the fault matrix, and some slow unit tests. "${COMMANDS.all}" runs everything, as root.`,
     !isRoot && `A few tests of scripts over SSH. "${COMMANDS[tier]}" runs them as root.`,

@@ -18,6 +18,7 @@ const quickSuites = (): Suite[] => [
 
 /** Only what `npm test` leaves out. */
 const ciSuites = (): Suite[] => [
+  quiet(0.35, 20, '--quick'),
   installation('ci'),
   features(
     'ci',
@@ -41,6 +42,7 @@ const allSuites = (): Suite[] => [
   installation('all'),
   lab('all'),
   demo(),
+  quiet(0.6, 90, '--events', '100'),
   chaos(CHAOS_SEEDS),
   mutations(),
   inLab('faults/durability', 1, 30, node('test/faults/run.ts', 'durability', '--kills', '10')),
@@ -130,6 +132,9 @@ const mutations = (...args: readonly string[]): Suite => ({
 
 const chaos = (seeds: readonly string[]): Suite =>
   inLab('chaos', 0.7, 30, node('test/chaos/run.ts', '--labs', '2', '--seed', ...seeds));
+
+const quiet = (cores: number, limitMinutes: number, ...args: readonly string[]): Suite =>
+  inLab('quiet', cores, limitMinutes, node('test/quiet/run.ts', '--seed', '1', ...args));
 
 const lab = (tier: Tier): Suite => ({ ...inLab('lab', 0.8, 30, vitest(tier, 'lab', [])), specs: specsOf('lab') });
 

@@ -23,7 +23,11 @@ export interface MailServer {
 const failure = ({ code, words }: { code: number; words: string }): Error =>
   Object.assign(new Error(words), { responseCode: code });
 
-export const startMailServer = async (options: SMTPServerOptions = {}, host = '127.0.0.1'): Promise<MailServer> => {
+export const startMailServer = async (
+  options: SMTPServerOptions = {},
+  host = '127.0.0.1',
+  onMessage?: (message: SeenMessage) => void,
+): Promise<MailServer> => {
   const seen: SeenMessage[] = [];
   const server = new SMTPServer({
     disabledCommands: ['STARTTLS', 'AUTH'],
@@ -35,13 +39,15 @@ export const startMailServer = async (options: SMTPServerOptions = {}, host = '1
       stream.on('data', (part: Buffer) => parts.push(part));
       stream.on('end', () => {
         const { mailFrom, rcptTo } = session.envelope;
-        seen.push({
+        const message = {
           from: mailFrom === false ? '' : mailFrom.address,
           to: rcptTo.map(({ address }) => address),
           source: Buffer.concat(parts).toString('utf8'),
           isTls: session.secure,
           user: typeof session.user === 'string' ? session.user : null,
-        });
+        };
+        seen.push(message);
+        onMessage?.(message);
         done();
       });
     },

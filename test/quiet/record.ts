@@ -1,0 +1,43 @@
+import type { State } from './budget.ts';
+
+/* What a run did and what arrived. Times are epoch milliseconds, and a site goes by the name of its customer. */
+
+/** Something that the run did to the hosts. */
+export interface Condition {
+  readonly state: State;
+  /** The hosts at fault, by their names in Umpire. */
+  readonly hosts: readonly string[];
+  /** Those who suffer from it. */
+  readonly customers: readonly string[];
+  readonly from: number;
+  /** null while it lasts. */
+  until: number | null;
+}
+
+export interface PlayedEvent {
+  readonly name: string;
+  /** null if it concerns all sites. */
+  readonly customer: string | null;
+  readonly startedAt: number;
+  readonly conditions: Condition[];
+  /** Why the run could not play it to its end. */
+  error?: string;
+}
+
+export interface Mail {
+  readonly at: number;
+  /** The customer whose own recipient got it; null for the provider. */
+  readonly to: string | null;
+  readonly subject: string;
+  readonly text: string;
+}
+
+export interface RunRecord {
+  readonly customers: readonly string[];
+  readonly nodes: readonly string[];
+  readonly arbiters: readonly string[];
+  /** In the order of their start. The first is the installation, so every mail has an event before it. */
+  readonly events: PlayedEvent[];
+  /** In the order of their arrival. */
+  readonly mails: Mail[];
+}

@@ -1,0 +1,47 @@
+import { BUDGET } from './budget.ts';
+import type { Condition } from './record.ts';
+import { countsOf, hasPassed, type CheckedMessage, type Verdict } from './verdict.ts';
+
+const inSeconds = (ms: number): string => `${Math.round(ms / 1_000)} s`;
+
+const conditionText = ({ state, hosts, from, until }: Condition): string =>
+  [state, ...hosts, until === null ? 'to the end' : inSeconds(until - from)].join(' ');
+
+const messageLines = (message: CheckedMessage): string[] => [
+  `${inSeconds(message.delayMs).padStart(6)} to ${message.to ?? 'the provider'}: ${message.subject}`,
+  ...(message.needless === undefined ? [] : [`       NEEDLESS: ${message.needless}`]),
+  ...(message.false === undefined ? [] : [`       FALSE: ${message.false}`]),
+];
+
+/** An event, and below it its messages with their delay. */
+export const rowOf = (verdict: Verdict): string => {
+  const { event, messages, missed, unclosed } = verdict;
+  const cells = [
+    (hasPassed([verdict]) ? 'ok' : 'FAILED').padEnd(6),
+    new Date(event.startedAt).toISOString().slice(11, 19),
+    (event.customer ?? 'all sites').padEnd(11),
+    event.name.padEnd(40),
+    String(messages.length).padStart(2),
+    event.conditions.map(conditionText).join(', '),
+  ];
+  const details = [
+    ...messages.flatMap(messageLines),
+    ...missed.map(({ state }) => `MISSED: no true message about ${state} within ${BUDGET[state].due} s`),
+    ...unclosed.map((to) => `FALSE: ${to ?? 'the provider'} was not told that it is over`),
+    ...(event.error === undefined ? [] : [`NOT PLAYED: ${event.error}`]),
+  ];
+  return [cells.join('  ').trimEnd(), ...details].join('\n        ');
+};
+
+export const tableOf = (verdicts: readonly Verdict[]): string => {
+  const counts = countsOf(verdicts);
+  const messages = verdicts.flatMap((verdict) => verdict.messages).length;
+  const broken = verdicts.filter(({ event }) => event.error !== undefined).length;
+  return [
+    `RESULT  UTC       SITE         ${'EVENT'.padEnd(34)}  MESSAGES  WHAT THE RUN DID`,
+    ...verdicts.map(rowOf),
+    '',
+    `${verdicts.length - 1} events after the installation, ${messages} messages${broken > 0 ? `, ${broken} not played` : ''}`,
+    `needless messages: ${counts.needless}, missed faults: ${counts.missed}, false first sentences: ${counts.false}`,
+  ].join('\n');
+};

@@ -1,0 +1,137 @@
+import { BUDGET } from './budget.ts';
+import { concerns, falsehoodOf, messageOf, tellsOf, type Message } from './message.ts';
+import type { Condition, Mail, PlayedEvent, RunRecord } from './record.ts';
+
+export interface CheckedMessage extends Message {
+  /** Since the start of the last fault that it tells of, or else of its event. */
+  readonly delayMs: number;
+  /** Why, if it is. */
+  readonly needless: string | undefined;
+  readonly false: string | undefined;
+}
+
+export interface Verdict {
+  readonly event: PlayedEvent;
+  readonly messages: readonly CheckedMessage[];
+  /** The faults of which the provider had no true message when that was due. */
+  readonly missed: readonly Condition[];
+  /** The recipients who were never told that it is over. */
+  readonly unclosed: readonly Mail['to'][];
+}
+
+export interface Counts {
+  readonly needless: number;
+  readonly missed: number;
+  readonly false: number;
+}
+
+const hasLasted = ({ from, until }: Condition, seconds: number, at: number): boolean =>
+  Math.min(until ?? at, at) - from >= seconds * 1_000;
+
+const isFault = (condition: Condition, at: number): boolean =>
+  hasLasted(condition, BUDGET[condition.state].allowed, at);
+
+/** A message belongs to the event that it tells of, or else to the last one that could have caused it. */
+const eventOf = (message: Message, record: RunRecord): PlayedEvent | undefined => {
+  const begun = record.events.filter(({ startedAt }) => startedAt <= message.at);
+  const told = ({ conditions }: PlayedEvent): Condition[] => conditions.filter((one) => tellsOf(message, one, record));
+  return (
+    begun.findLast((event) => told(event).some((one) => isFault(one, message.at))) ??
+    begun.findLast((event) => told(event).length > 0) ??
+    begun.findLast(({ customer }) => customer === null || message.customers.includes(customer))
+  );
+};
+
+const closes = (closing: Message, alarm: Message): boolean =>
+  !alarm.isClosing &&
+  alarm.to === closing.to &&
+  alarm.sentences[0] === closing.sentences[0] &&
+  closing.customers.every((customer) => alarm.customers.includes(customer));
+
+const messagesByEvent = (record: RunRecord): Map<PlayedEvent | undefined, Message[]> => {
+  const events = new Map<Message, PlayedEvent | undefined>();
+  for (const message of record.mails.map((mail) => messageOf(mail, record))) {
+    const alarm = message.isClosing ? [...events.keys()].findLast((one) => closes(message, one)) : undefined;
+    events.set(message, alarm ? events.get(alarm) : eventOf(message, record));
+  }
+  return Map.groupBy(events.keys(), (message) => events.get(message));
+};
+
+const isOpen = (messages: readonly Message[]): boolean =>
+  messages.filter((one) => !one.isClosing && !one.isUpdate).length > messages.filter((one) => one.isClosing).length;
+
+/** Each fault is worth one true message to each recipient, and one more that ends it. */
+const whyNeedless = (
+  message: Message,
+  earlier: readonly CheckedMessage[],
+  { conditions }: PlayedEvent,
+  record: RunRecord,
+): string | undefined => {
+  const needed = earlier.filter(({ to, needless }) => to === message.to && needless === undefined);
+  if (message.isClosing) return isOpen(needed) ? undefined : 'it ends nothing that needed a message';
+  const faults = conditions.filter((one) => isFault(one, message.at));
+  const isFalse = falsehoodOf(message, record) !== undefined;
+  const meant = faults.filter((one) => (isFalse ? concerns(message, one) : tellsOf(message, one, record)));
+  if (meant.length === 0) return 'that is no fault';
+  const known = needed.filter((one) => !one.isClosing && one.false === undefined);
+  if (known.length >= faults.length) return 'the fault is already known';
+  if (meant.some(({ state }) => state !== 'repeated-breaks')) return undefined;
+  if (message.to !== null) return 'nothing has lasted';
+  return message.isQuiet ? undefined : 'it is not quiet';
+};
+
+const missedIn = (
+  event: PlayedEvent,
+  messages: readonly CheckedMessage[],
+  record: RunRecord,
+  now: number,
+): Condition[] => {
+  const alarms = messages.filter((one) => one.to === null && !one.isClosing && one.false === undefined);
+  return event.conditions.filter((condition) => {
+    const { due } = BUDGET[condition.state];
+    const isInTime = (alarm: Message): boolean => alarm.at <= condition.from + due * 1_000;
+    return hasLasted(condition, due, now) && !alarms.some((one) => isInTime(one) && tellsOf(one, condition, record));
+  });
+};
+
+const unclosedIn = ({ conditions }: PlayedEvent, messages: readonly Message[]): Mail['to'][] => {
+  // Only a long time without a break ends that warning.
+  if (conditions.some(({ state }) => state === 'repeated-breaks')) return [];
+  return [...Map.groupBy(messages, ({ to }) => to)].filter(([, own]) => isOpen(own)).map(([to]) => to);
+};
+
+const verdictOf = (event: PlayedEvent, arrived: readonly Message[], record: RunRecord, now: number): Verdict => {
+  const messages: CheckedMessage[] = [];
+  for (const message of arrived) {
+    const fault = event.conditions.findLast((one) => isFault(one, message.at) && tellsOf(message, one, record));
+    messages.push({
+      ...message,
+      delayMs: message.at - (fault?.from ?? event.startedAt),
+      needless: whyNeedless(message, messages, event, record),
+      false: falsehoodOf(message, record),
+    });
+  }
+  return { event, messages, missed: missedIn(event, messages, record, now), unclosed: unclosedIn(event, messages) };
+};
+
+/** Compares what arrived with what the run did, and asks Umpire nothing. */
+export const verdictsOf = (record: RunRecord, now: number): Verdict[] => {
+  const arrived = messagesByEvent(record);
+  return record.events.map((event) => verdictOf(event, arrived.get(event) ?? [], record, now));
+};
+
+/** A last word that says that a repaired fault lasts is false too. */
+export const countsOf = (verdicts: readonly Verdict[]): Counts => {
+  const messages = verdicts.flatMap((verdict) => verdict.messages);
+  return {
+    needless: messages.filter((message) => message.needless !== undefined).length,
+    missed: verdicts.flatMap(({ missed }) => missed).length,
+    false:
+      messages.filter((message) => message.false !== undefined).length +
+      verdicts.flatMap(({ unclosed }) => unclosed).length,
+  };
+};
+
+export const hasPassed = (verdicts: readonly Verdict[]): boolean =>
+  Object.values(countsOf(verdicts)).every((count) => count === 0) &&
+  verdicts.every(({ event }) => event.error === undefined);
