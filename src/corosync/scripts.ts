@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { LIST_OUTPUT_LIMIT } from './tools/qnetd-tool.ts';
 import { CONNECTIONS_LIMIT } from './tools/ss.ts';
 import { OUTPUT_LIMIT } from './tools/strict-tool.ts';
+import { quoted } from '../platform/ssh/quoting.ts';
 import { loadScript, type Script } from '../platform/ssh/script.ts';
 
 const load = (name: string): Script => loadScript(new URL(`./scripts/${name}.sh`, import.meta.url));
@@ -15,14 +16,24 @@ const NEEDS: Readonly<Record<string, string>> = {
   'remove-support': 'support-files',
 };
 
+const scriptOf = (name: string, text: string): Script => ({
+  name,
+  text,
+  sha256: createHash('sha256').update(text).digest('hex'),
+});
+
 /** Joins several files to one script: first the shared functions, then its own work. */
 const composed = (name: string, ...files: readonly string[]): Script => {
   const text = files
     .flatMap((file) => [NEEDS[file] ?? [], file].flat())
     .map((file) => load(file).text)
     .join('\n');
-  return { name: `${name}.sh`, text, sha256: createHash('sha256').update(text).digest('hex') };
+  return scriptOf(`${name}.sh`, text);
 };
+
+/** Gives a script the text of another in a variable of that name, so that it can run it with a timeout. */
+const carrying = (other: string, { name, text }: Script): Script =>
+  scriptOf(name, `${other.replaceAll('-', '_')}=${quoted(load(other).text)}\n${text}`);
 
 const reading = (name: string, ...helpers: readonly string[]): Script => composed(name, 'report', ...helpers, name);
 /** For scripts that list the clients of a qnetd, which may be a long list. */
@@ -86,16 +97,20 @@ export const SCRIPTS = {
     'version-exit',
   ),
   gatherArbiter: listing(gathering('gather-arbiter', 'qnetd-instance')),
-  lookNode: reading(
-    'look-node',
-    'vote-settings',
-    'device-hold',
-    'device-rejected',
-    'version-exit',
-    'proxmox',
-    'guests',
-    'router-guests',
-    'sshd-stamp',
+  lookNode: carrying(
+    'try-certificate',
+    reading(
+      'look-node',
+      'vote-settings',
+      'membership-log',
+      'device-hold',
+      'device-attempt',
+      'version-exit',
+      'proxmox',
+      'guests',
+      'router-guests',
+      'sshd-stamp',
+    ),
   ),
   lookArbiter: readingQnetd('look-arbiter', 'sshd-stamp'),
   lookClients: readingQnetd('look-clients'),

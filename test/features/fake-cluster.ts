@@ -95,6 +95,8 @@ export class FakeCluster {
   readonly nodes: readonly FakeNode[];
   /** Nodes that are switched off. */
   readonly down = new Set<number>();
+  /** Those of them that were shut down, and did not crash. */
+  readonly shutDown = new Set<number>();
   arbiterIsDown = false;
   /** Nicknames of the certificates that qnetd refuses. */
   readonly distrusted = new Set<string>();
@@ -159,6 +161,19 @@ export class FakeCluster {
       quorum: told(printQuorumStatus(quorum, FORMAT)),
       device: device.kind === 'known' ? told(printQdeviceStatus(device.value)) : NO_DEVICE,
     };
+  }
+
+  /** What corosync has logged on a node when the others left, as in test/fixtures/outages. */
+  membershipLogOf(node: FakeNode): ToolOutput {
+    const { representative, sequence } = this.statusOf(node).quorum.ringId;
+    const { clean = [], failed = [] } = Object.groupBy(this.down, (id) => (this.shutDown.has(id) ? 'clean' : 'failed'));
+    const lines = [
+      ...clean.map((id) => `[CFG   ] Node ${id} was shut down by sysadmin`),
+      `[TOTEM ] A new membership (${representative}.${sequence}) was formed. Members left: ${[...this.down].join(' ')}`,
+      ...(failed.length > 0 ? [`[TOTEM ] Failed to receive the leave message. failed: ${failed.join(' ')}`] : []),
+      '[MAIN  ] Completed service synchronization, ready to provide service.',
+    ];
+    return told(lines.map((line) => `  ${line}\n`).join(''));
   }
 
   /** Whether a node would be quorate without the device. Takes the arguments of `has_votes` (count-votes.sh). */

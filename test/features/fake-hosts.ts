@@ -246,6 +246,7 @@ export class FakeHosts {
       hash: told(`${sha256(bytes)}  -\n`),
       running: told(version),
       ...this.cluster.viewOf(node),
+      ...(this.cluster.down.size > 0 && { membershipLog: this.cluster.membershipLogOf(node) }),
       ring: this.ringOf(node),
       peerKeys: told([...this.ringKeys].map(([id, key]) => `${id} ssh-ed25519 ${key}\n`).join('')),
       // Even if it is registered under another address, as behind the SSH servers of `ssh-hosts.ts`.

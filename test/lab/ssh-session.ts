@@ -23,6 +23,7 @@ export class SshSession {
   async open(hosts: readonly string[]): Promise<void> {
     await Promise.all(
       hosts.map(async (host) => {
+        if (this.isInSite(host)) return;
         // -f returns when the connection is established; its own output streams would keep ours open.
         await command(this.ssh(['-o', 'ControlMaster=yes', '-o', 'LogLevel=QUIET', '-f', '-N', host]));
         this.opened.push(host);
@@ -58,9 +59,16 @@ export class SshSession {
     input?: string | Uint8Array,
   ): Promise<{ call: Omit<RecordedCall, 'stdout'>; stdout: string }> {
     const begin = performance.now();
-    const argv = this.ssh(['-o', 'ControlMaster=no', host, line]);
+    const argv = this.isInSite(host)
+      ? await this.lab.host(host).enter(line)
+      : this.ssh(['-o', 'ControlMaster=no', host, line]);
     const { stdout, ...output } = await command(argv, input === undefined ? {} : { input });
     return { call: { host, line, ...output, ms: Math.round(performance.now() - begin) }, stdout };
+  }
+
+  /** Its router lets no SSH in, so commands are run on its console. */
+  private isInSite(host: string): boolean {
+    return this.lab.host(host).site !== undefined;
   }
 
   private ssh(args: readonly string[]): string[] {

@@ -1,6 +1,6 @@
 import { withDevice, withoutDevice } from './corosync-conf.ts';
 import type { Lab, LabCluster } from './lab.ts';
-import { ARBITER_ADDRESS } from './plan.ts';
+import { ARBITER_ADDRESS, SITE_CLUSTER_NAME } from './plan.ts';
 import type { RecordedCall } from './ssh-session.ts';
 import { SshSession } from './ssh-session.ts';
 
@@ -69,16 +69,17 @@ export async function removeByStockFlow(lab: Lab, clusterName: string): Promise<
 async function distributeCertificates(session: SshSession, cluster: LabCluster): Promise<void> {
   const names = cluster.nodes.map(({ name }) => name);
   const [first = '', ...others] = names;
+  const corosyncName = cluster.nodes[0]?.site === undefined ? cluster.name : SITE_CLUSTER_NAME;
   await session.carry('arbiter', `${ARBITER_DATABASE}/qnetd-cacert.crt`, names, `${CARRIED}-cacert.crt`);
   await onEach(names, session, `corosync-qdevice-net-certutil -i -c ${CARRIED}-cacert.crt`);
-  await session.run(first, `corosync-qdevice-net-certutil -r -n ${cluster.name}`);
-  await session.carry(first, `${NODE_DATABASE}/qdevice-net-node.crq`, ['arbiter'], `${CARRIED}-${cluster.name}.crq`);
+  await session.run(first, `corosync-qdevice-net-certutil -r -n ${corosyncName}`);
+  await session.carry(first, `${NODE_DATABASE}/qdevice-net-node.crq`, ['arbiter'], `${CARRIED}-${corosyncName}.crq`);
   // The tool counts serials in a file without a lock: two at once may give out the same one.
   await session.run(
     'arbiter',
-    `flock /run/qnetd-certutil.lock corosync-qnetd-certutil -s -c ${CARRIED}-${cluster.name}.crq -n ${cluster.name}`,
+    `flock /run/qnetd-certutil.lock corosync-qnetd-certutil -s -c ${CARRIED}-${corosyncName}.crq -n ${corosyncName}`,
   );
-  await session.carry('arbiter', `${ARBITER_DATABASE}/cluster-${cluster.name}.crt`, [first], `${CARRIED}-cluster.crt`);
+  await session.carry('arbiter', `${ARBITER_DATABASE}/cluster-${corosyncName}.crt`, [first], `${CARRIED}-cluster.crt`);
   await session.run(first, `corosync-qdevice-net-certutil -M -c ${CARRIED}-cluster.crt`);
   await session.carry(first, `${NODE_DATABASE}/qdevice-net-node.p12`, others, `${CARRIED}-node.p12`);
   await onEach(others, session, `corosync-qdevice-net-certutil -m -c ${CARRIED}-node.p12`);

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { Assess } from '../../diagnosis/assess.ts';
 import { CUT_OFF } from '../../diagnosis/rules/access.ts';
-import { KEYS, narrowTo, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { causeIs, KEYS, narrowTo, type Assessment } from '../../diagnosis/rules/cause.ts';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -130,7 +130,7 @@ export class PlanRound {
 }
 
 const isStillBlocked = ({ clearedAt, assessment }: Incident): boolean =>
-  clearedAt === null && assessment.causes[0]?.code === 'port_blocked';
+  clearedAt === null && causeIs(assessment.causes[0]?.code, 'unconnected');
 
 const placeAll = (
   alerts: readonly Alert[],

@@ -3,6 +3,7 @@
 section quorum timeout -s KILL 3 corosync-quorumtool -s
 # shellcheck disable=SC2154
 case $code in 0 | 2) section voteSettings vote_settings ;; esac
+if a_node_is_absent; then section membershipLog membership_log; fi
 corosync_has_lasted || section versionExit version_exit
 section device timeout -s KILL 3 corosync-qdevice-tool -sv
 # A device that does not run (3) may have been removed from the configuration. One that does not answer (137) may be pausing after a
@@ -10,8 +11,8 @@ section device timeout -s KILL 3 corosync-qdevice-tool -sv
 # shellcheck disable=SC2154
 case $code in
 3) section deviceModel timeout -s KILL 1 corosync-cmapctl -g quorum.device.model ;;
-0) grep -q '^State:.*Connected$' "$out" || section rejected device_is_rejected ;;
-137) section rejected device_is_rejected --since=-10s ;;
+0) grep -q '^State:.*Connected$' "$out" || explain_disconnection ;;
+137) explain_disconnection ;;
 esac
 section hold device_hold
 section ownAddresses hostname -I

@@ -1,10 +1,21 @@
 import type { ToolOutput } from '../../kernel/tool-output.ts';
+import { readTrial } from '../qnetd/trial.ts';
 
-/** `handshake_failed`: the device reaches qnetd, but is refused. `attempt_pending`: its log shows no attempt to connect that has ended. */
-export type LastAttempt = 'handshake_failed' | 'attempt_pending';
+/**
+ * `handshake_failed`: a test has just failed because of a certificate. `connect_failed`: the device got no connection to qnetd.
+ * `connection_lost`: it had one, which has ended. `attempt_pending`: its log shows no attempt that has ended lately.
+ */
+export type LastAttempt = 'handshake_failed' | 'connect_failed' | 'connection_lost' | 'attempt_pending';
 
-/** From `device-rejected.sh`. null if the attempt failed for another reason, or if the log was not read. */
-export const lastAttemptIn = ({ exitCode }: ToolOutput): LastAttempt | null => {
-  if (exitCode === 0) return 'handshake_failed';
-  return exitCode === 2 ? 'attempt_pending' : null;
-};
+/** By the exit code of `last_attempt`. */
+const LOGGED: readonly LastAttempt[] = ['connection_lost', 'connect_failed', 'attempt_pending', 'connection_lost'];
+
+/** The node does not accept the certificate of qnetd, or has none of its own to show. */
+const FAILED_ON_NODE =
+  /^closed\n.*\b(?:SEC_ERROR_\w+|SSL_ERROR_(?:NO_CERTIFICATE|BAD_CERT_DOMAIN|RX_CERTIFICATE_REQUIRED_ALERT))\b/s;
+
+/** From the two sections of `device-attempt.sh`; null if the log was not read. */
+export const lastAttemptIn = (log: ToolOutput, { stdout }: ToolOutput): LastAttempt | null =>
+  readTrial(stdout).verdict === 'refused' || FAILED_ON_NODE.test(stdout)
+    ? 'handshake_failed'
+    : (LOGGED[log.exitCode] ?? null);

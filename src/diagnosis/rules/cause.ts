@@ -7,6 +7,8 @@ export type CauseTrait =
   | 'passing'
   /** It shows while the arbiter, or Umpire's own network, comes back. */
   | 'whileReconnecting'
+  /** Running devices have no connection to a qnetd that runs, and their certificates are not known to be at fault. */
+  | 'unconnected'
   /** It shows when a node that boots has rejoined its cluster, but has not been read again. */
   | 'whileBooting'
   /** The tunnel server does not explain it, so it must not disappear in that incident. */
@@ -24,6 +26,7 @@ const CAUSES = {
   votes_set_by_hand: ['causedByJobs'],
   node_not_invited: ['causedByJobs'],
   node_down: ['hostAway'],
+  node_shut_down: ['hostAway'],
   link_cut: ['hostAway'],
   corosync_stopped: [],
   corosync_hung: [],
@@ -46,7 +49,9 @@ const CAUSES = {
   firewall_drops_nodes: [],
   firewall_may_drop_nodes: ['causedByJobs', 'whileReconnecting'],
   certificate_refused: ['causedByJobs'],
-  port_blocked: ['causedByJobs', 'whileReconnecting'],
+  port_blocked: ['causedByJobs', 'whileReconnecting', 'unconnected'],
+  address_changed: ['causedByJobs', 'whileReconnecting', 'unconnected'],
+  device_disconnected: ['causedByJobs', 'passing', 'whileReconnecting', 'unconnected'],
   bad_line: [],
   arbiter_line_bad: [],
   // Umpire's own way to the hosts

@@ -55,14 +55,26 @@ const pasted = (command: unknown): Action | null =>
 const firewallCause = (facts: ClusterFacts): Cause | null => {
   const [drop] = findingsOf(facts, 'firewall_drops_node', 'firewall_may_drop_node');
   if (!drop) return null;
-  const { command, offCommand, addresses = [] } = drop.params;
-  if (drop.code === 'firewall_drops_node' && command !== undefined)
+  const { command, offCommand, confirmed, addresses = [] } = drop.params;
+  // Unless the node was identified, the dropped packets may be anybody's.
+  if (confirmed === true)
     return ofCluster(facts, 'firewall_drops_nodes', { action: pasted(command), detail: [addresses].flat().join(', ') });
   return ofCluster(facts, 'firewall_may_drop_nodes', { action: pasted(offCommand) });
 };
 
 export const rotate = (cluster: Pick<ClusterFacts, 'id' | 'name' | 'customer'>): Action =>
   umpireCommand(['rotate', pathOf(cluster)], jobRequest('rotate', { clusterId: cluster.id }));
+
+/** That a device is not connected does not say why. A reason is named only if a node or the arbiter has shown it. */
+const reasonForDisconnection = (facts: ClusterFacts, nodes: readonly KnownNode[]): Pick<Cause, 'code' | 'detail'> => {
+  const change = facts.vote.findings.find(({ code }) => code === 'site_address_changed');
+  if (change) return { code: 'address_changed', detail: String(change.params['address']) };
+  const failures = findingsOf(facts, 'device_not_connected').filter(
+    (finding) => reasonOf(finding) === 'connect_failed' || finding.params['state'] === 'connect-failed',
+  );
+  const isBlocked = nodesIn(facts, failures).some((node) => nodes.includes(node));
+  return isBlocked ? { code: 'port_blocked', detail: String(facts.qnetd.port) } : { code: 'device_disconnected' };
+};
 
 /** Only while qnetd answers Umpire: otherwise the missing connections are its consequence. */
 export const blockedConnections: CauseRule = (facts) => {
@@ -80,9 +92,10 @@ export const blockedConnections: CauseRule = (facts) => {
   // What blocks every node is not on a node, so it blocks the customer's other clusters too.
   const isGeneral = blocked.length === facts.nodes.length || has(facts, 'cluster_absent_at_arbiter');
   const key = isGeneral ? KEYS.site(facts.customer.id) : KEYS.cluster(facts.id);
+  const { code, ...rest } = reasonForDisconnection(facts, blocked);
   return [
     ...ofNodes(facts, 'certificate_refused', refused, { key: KEYS.certificate(facts.id), action }),
-    ...ofNodes(facts, 'port_blocked', blocked, { key, detail: String(facts.qnetd.port) }),
+    ...ofNodes(facts, code, blocked, { key, ...rest }),
   ];
 };
 

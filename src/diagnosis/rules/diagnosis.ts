@@ -54,9 +54,10 @@ const valuesOf = (cause: Cause, reader: Reader, language: Language): Values => {
 const asSentence = (text: string, { culprits }: Cause): string =>
   culprits.some((name) => text.startsWith(name)) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 
-/** The advice for a dead node is to touch nothing else, which is wrong once the cluster has stopped. */
+/** The advice for an absent node is to touch nothing else, which is wrong once the cluster has stopped. */
 const mostHelpful = (cause: Cause, meaning: Meaning): Cause =>
-  cause.code === 'node_down' && (meaning === 'stopped' || meaning === 'probably_stopped')
+  (cause.code === 'node_down' || cause.code === 'node_shut_down') &&
+  (meaning === 'stopped' || meaning === 'probably_stopped')
     ? { ...cause, code: 'too_few_votes' }
     : cause;
 

@@ -40,15 +40,46 @@ const withCommand = (facts: ClusterFacts, code: CauseCode, nodes: readonly Known
 export const unseenNodes = (facts: ClusterFacts): KnownNode[] =>
   nodesWith(facts, 'node_unreachable', 'node_view_stale', 'node_not_read', 'node_unreadable');
 
+const offlineBecause = (facts: ClusterFacts, isMeant: (finding: Finding) => boolean): KnownNode[] =>
+  nodesIn(facts, findingsOf(facts, 'node_offline').filter(isMeant));
+
+const shutDownNodes = (facts: ClusterFacts): KnownNode[] =>
+  offlineBecause(facts, (finding) => reasonOf(finding) === 'shut_down');
+
+/** An agent reports as soon as its node boots, and does not say since when corosync runs. */
+const startingNodes = (facts: ClusterFacts): KnownNode[] => [
+  ...offlineBecause(facts, ({ params }) => params['isStarting'] === true),
+  ...shutDownNodes(facts).filter((node) => unseenNodes(facts).includes(node)),
+];
+
 /**
  * The nodes that are missing from the cluster although they run. A node that has just died still has a recent view, in which it is quorate.
- * One that is only cut off says that it is not.
+ * One that is only cut off says that it is not, or has told the arbiter.
  */
 const cutOffNodes = (facts: ClusterFacts): KnownNode[] => {
-  const offline = without(nodesWith(facts, 'node_offline'), nodesWith(facts, 'corosync_down'));
-  if (facts.vote.state === 'lost') return without(offline, unseenNodes(facts));
-  return offline.filter((node) => nodesWith(facts, 'node_inquorate').includes(node));
+  const running = [
+    ...(facts.vote.state === 'lost' ? without(facts.nodes, unseenNodes(facts)) : nodesWith(facts, 'node_inquorate')),
+    ...offlineBecause(facts, (finding) => reasonOf(finding) === 'cut_off'),
+  ];
+  const offline = without(nodesWith(facts, 'node_offline'), [
+    ...nodesWith(facts, 'corosync_down'),
+    ...startingNodes(facts),
+  ]);
+  return offline.filter((node) => running.includes(node));
 };
+
+/** Only their last views list them as members, and the arbiter has not lost them. They may be down or cut off. */
+const notReadSinceLeaving = (facts: ClusterFacts): readonly KnownNode[] =>
+  has(facts, 'memberships_differ') && !has(facts, 'cluster_absent_at_arbiter')
+    ? without(facts.nodes, [...unseenNodes(facts), ...nodesWith(facts, 'client_absent')])
+    : [];
+
+const lostNodes = (facts: ClusterFacts): KnownNode[] =>
+  without(nodesWith(facts, 'node_offline'), [
+    ...shutDownNodes(facts),
+    ...startingNodes(facts),
+    ...notReadSinceLeaving(facts),
+  ]);
 
 /** Comes before the absent nodes, because it is no longer safe to just switch them on. */
 export const forcedVotes: CauseRule = (facts) => {
@@ -72,8 +103,9 @@ export const absentNodes: CauseRule = (facts) => {
   const hangs = findingsOf(facts, 'node_unreadable').filter((finding) => reasonOf(finding) === 'corosync_hung');
   // One slow answer is no reason to kill corosync. The other nodes must have lost it too.
   const hung = nodesIn(facts, hangs).filter((node) => nodesWith(facts, 'node_offline').includes(node));
+  const running = [...withoutCorosync, ...cutOff, ...hung];
   return [
-    ...ofNodes(facts, 'node_down', without(nodesWith(facts, 'node_offline'), [...withoutCorosync, ...cutOff, ...hung])),
+    ...ofNodes(facts, 'node_down', without(lostNodes(facts), running)),
     ...withCommand(
       facts,
       'corosync_hung',
@@ -94,6 +126,7 @@ export const absentNodes: CauseRule = (facts) => {
       nodesWith(facts, 'pve_cluster_stopped'),
       'systemctl start pve-cluster',
     ),
+    ...ofNodes(facts, 'node_shut_down', without(shutDownNodes(facts), running)),
   ];
 };
 
@@ -106,8 +139,10 @@ export const frozenGuests: CauseRule = (facts) => {
 
 /** The device of a node that is out of the cluster is a consequence, unless the node itself reports that it has stopped. */
 export const stoppedDevices: CauseRule = (facts) => {
-  // A device that has just started answers, but is not alive until its first attempt to connect has ended.
-  const hung = without(nodesWith(facts, 'device_not_alive'), nodesWith(facts, 'qdevice_down', 'device_not_connected'));
+  // A device that has just started answers, but is not alive until it has a vote, or its first attempt to connect has failed.
+  const hung = nodesWith(facts, 'device_not_alive').filter((node) =>
+    nodesWith(facts, 'qdevice_unreadable').includes(node),
+  );
   return [
     ...ofNodes(facts, 'device_held', nodesWith(facts, 'device_held'), { action: repair(facts) }),
     ...ofNodes(facts, 'device_removed', nodesWith(facts, 'device_not_configured'), { action: repair(facts) }),

@@ -18,7 +18,7 @@ export type ClusterWithNodes = Cluster & { readonly nodes: readonly Node[] };
 export interface ClusterAtInstance {
   readonly id: string;
   readonly name: string;
-  readonly nodes: readonly Pick<Node, 'id' | 'clusterId' | 'customerId' | 'nodeId' | 'address'>[];
+  readonly nodes: readonly Pick<Node, 'id' | 'clusterId' | 'customerId' | 'nodeId' | 'address' | 'wayIn'>[];
 }
 
 interface AtInstanceRow extends PlainRow {
@@ -29,11 +29,12 @@ interface AtInstanceRow extends PlainRow {
   /** PostgreSQL gives a 64-bit number as text. */
   readonly node_id: number | string | null;
   readonly address: string;
+  readonly way_in: string | null;
 }
 
 const IN_SCOPE = 'c.instance_id = ? AND (CAST(? AS varchar) IS NULL OR c.customer_id = ?)';
 const NAMES_AT_INSTANCE = `SELECT c.id, c.name FROM clusters c WHERE ${IN_SCOPE} ORDER BY c.id`;
-const AT_INSTANCE = `SELECT c.id, c.name, c.customer_id, n.id AS host_id, n.node_id, n.address
+const AT_INSTANCE = `SELECT c.id, c.name, c.customer_id, n.id AS host_id, n.node_id, n.address, n.way_in
   FROM clusters c JOIN nodes n ON n.cluster_id = c.id WHERE ${IN_SCOPE} ORDER BY c.id, n.position`;
 
 /** A query of this many rows blocks the event loop for a few milliseconds. */
@@ -70,11 +71,12 @@ export class ClustersStore {
     return [...Map.groupBy(rows, (row) => row.id)].map(([id, ofOne]) => ({
       id,
       name: ofOne[0]?.name ?? '',
-      nodes: ofOne.map(({ host_id, customer_id, node_id, address }) => ({
+      nodes: ofOne.map(({ host_id, customer_id, node_id, address, way_in }) => ({
         id: host_id,
         clusterId: id,
         customerId: customer_id,
         address,
+        wayIn: way_in,
         nodeId: node_id === null ? null : Number(node_id),
       })),
     }));

@@ -132,6 +132,18 @@ export const VOTE_ARBITER = {
     remedy:
       "A client connects from an address that its node does not have. If packets are translated on the way (VPN, NAT), all clients of the cluster come from one address, and this is only an info. Otherwise somebody has the node's certificate: find out who is at that address. Bring all nodes back first, because a cluster with one node left needs this vote. Then rotate the cluster, and revoke the old certificate. Until a node was checked over SSH, only its registered address is known.",
   },
+  client_unconfirmed: {
+    message: (subject: string, { address }: { address: string }) =>
+      `The arbiter lists a client at ${address} as ${subject}, and the node has not confirmed that this is its connection. That is normal for some seconds after the site's line was interrupted or its address has changed.`,
+    remedy:
+      "Wait half a minute: the site's address may have changed. If it lasts, check that the service can reach the node.",
+  },
+  site_address_changed: {
+    message: (subject: string, { address, before }: { address: string; before: string }) =>
+      `The site's address changed: ${subject} now connects from ${address} instead of ${before}.`,
+    remedy:
+      'The router of the site has a new outside address. You need to do nothing: the nodes reconnect by themselves.',
+  },
   client_of_unknown_cluster: {
     message: clientOfUnknownCluster,
     remedy:
@@ -169,7 +181,7 @@ export const VOTE_ARBITER = {
       subject: string,
       { nodeSays, arbiterSays }: { nodeSays: 'cast' | 'not-cast'; arbiterSays: keyof typeof ARBITER_SAYS },
     ) =>
-      `${capitalised(subject)} reports that the vote of the quorum device is ${nodeSays === 'cast' ? 'cast' : 'not cast'}, while the arbiter ${ARBITER_SAYS[arbiterSays]}. If this lasts, check whether the node uses another arbiter, or whether one of the two reports is forged.`,
+      `${capitalised(subject)} reports that the vote of the quorum device is ${nodeSays === 'cast' ? 'cast' : 'not cast'}, while the arbiter ${ARBITER_SAYS[arbiterSays]}. One of the two reports may be out of date. If this lasts, check whether the node uses another arbiter.`,
     remedy:
       'Node and arbiter contradict each other. If it lasts, the node is connected to another arbiter. `corosync-qdevice-tool -sv` on the node shows which.',
     action: onNode('corosync-qdevice-tool -sv'),

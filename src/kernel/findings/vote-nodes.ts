@@ -25,6 +25,18 @@ interface NotRead extends Detail {
   readonly reason: string;
 }
 
+/** Why a node is absent, if that is proven. */
+export type AbsenceReason = 'shut_down' | 'cut_off';
+
+interface Absence {
+  readonly seenBy: number;
+  readonly members: readonly number[];
+  readonly address: string;
+  readonly reason?: AbsenceReason;
+  /** Its corosync has only just started. */
+  readonly isStarting?: boolean;
+}
+
 export const VOTE_NODES = {
   node_not_read: {
     message: (subject: string) =>
@@ -73,7 +85,7 @@ export const VOTE_NODES = {
     remedy: 'The node contradicts itself, as nodes do while the membership changes. Check again in some seconds.',
   },
   node_offline: {
-    message: (subject: string, { address }: { seenBy: number; members: readonly number[]; address: string }) =>
+    message: (subject: string, { address }: Absence) =>
       `${capitalised(subject)} is offline: another node does not list it as a member of the cluster. Check whether the node and its corosync run, and its network. If it is gone for good, run "umpire reconcile" with "--dead ${address}".`,
     remedy:
       'Bring the node, its corosync or its network back. If it is gone for good, run `umpire reconcile` with its address in `--dead`.',

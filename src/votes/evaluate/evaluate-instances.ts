@@ -105,7 +105,7 @@ export class EvaluateInstances {
         const clients = listed.get(name)?.filter(({ nodeId }) => nodeId === node.nodeId) ?? [];
         const isElsewhere = clients.some((client) => !comesFrom(client, [node.address]));
         const heard = isElsewhere ? await this.views.addressesOf(node) : [];
-        known.push({ nodeId: node.nodeId, addresses: [node.address, ...heard] });
+        known.push({ nodeId: node.nodeId, wayIn: node.wayIn, addresses: [node.address, ...heard] });
       }
       registered.push({ name, nodes: known });
     }

@@ -157,6 +157,7 @@ export const inventoryOf = (cluster: ClusterWithNodes): Inventory => ({
     nodeId: node.nodeId === null ? null : nodeId(node.nodeId),
     address: node.address,
     isRouted: node.via !== null,
+    ...(node.wayIn === null || node.wayIn === node.address ? {} : { wayIn: node.wayIn }),
     ...(node.name === null ? {} : { name: node.name }),
   })),
   device: cluster.device,

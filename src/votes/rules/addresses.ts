@@ -27,3 +27,9 @@ export const comesFrom = ({ address }: QnetdClient, addresses: readonly string[]
   const known = numericAddresses(addresses);
   return known.length === 0 ? null : known.includes(plainAddress(address));
 };
+
+/** The address of the router through which a node last connected; null if it is not known to be behind one. */
+export const outsideAddressOf = (node: {
+  readonly wayIn?: string | null;
+  readonly addresses: readonly string[];
+}): string | null => (node.wayIn && !numericAddresses(node.addresses).includes(node.wayIn) ? node.wayIn : null);

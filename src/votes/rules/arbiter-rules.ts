@@ -1,9 +1,10 @@
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
-import { comesFrom, isVerified, shareOneAddress } from './addresses.ts';
-import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
-import { countsDeviceVotes, effectiveVote, isConnected } from './opinion.ts';
+import { isVerified } from './addresses.ts';
+import { valueOf } from './evidence.ts';
+import { countsDeviceVotes, effectiveVote } from './opinion.ts';
+import { isSupersededBy } from './rings.ts';
 import { about, allIdsAreKnown, clientsOf, inventoryIds, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
-import { voteError, voteInfo, voteWarning } from './vote-finding.ts';
+import { voteError, voteWarning } from './vote-finding.ts';
 
 /** The arbiter lists this cluster, and lists it once. */
 export const isListedOnce: ClusterRule = ({ clusters, inventory, nodes }) => {
@@ -78,29 +79,6 @@ export const strangersAreVerified: ClusterRule = (evidence) => {
   });
 };
 
-/**
- * Whether the clients of the cluster seem to connect through an address translation. If only one client is left, its node must itself report
- * that it is connected: qnetd refuses a second client for a node (`qnetd_client_msg_received_init_check_new_client`), so the listed client
- * is then the node's own.
- */
-const isTranslated = (evidence: Evidence, node: NodeEvidence): boolean => {
-  const clients = ownCluster(evidence)?.clients ?? [];
-  const daemon = valueOf(node.device);
-  return shareOneAddress(clients) && (clients.length > 1 || (daemon !== null && isConnected(daemon)));
-};
-
-/** The node's client comes from an address of the node. If an address translation explains the difference, it is only information. */
-export const clientComesFromItsNode: NodeRule = (evidence, node) => {
-  const elsewhere = clientsOf(evidence, node).filter((client) => comesFrom(client, node.addresses) === false);
-  if (evidence.inventory.device === null || elsewhere.length === 0) return null;
-  const isExplained = isTranslated(evidence, node);
-  // A node that needs a route is expected to be behind a router.
-  if (isExplained && node.isRouted) return null;
-  const finding = isExplained ? voteInfo : voteWarning;
-  const addresses = elsewhere.map((client) => client.address).toSorted();
-  return finding('client_from_elsewhere', about(node), { addresses });
-};
-
 /** The arbiter's current vote for the node is ACK. */
 export const clientHasAck: NodeRule = (evidence, node) => {
   if (evidence.inventory.device === null) return null;
@@ -116,6 +94,8 @@ export const viewsAgreeOnTheVote: NodeRule = (evidence, node) => {
   const { device } = evidence.inventory;
   const status = valueOf(node.quorum);
   if (device === null || status === null || valueOf(evidence.clusters) === null) return null;
+  // The last view of a node that has just died still counts the vote.
+  if (ownCluster(evidence)?.clients.some((client) => isSupersededBy(status, client))) return null;
   const isCounted = countsDeviceVotes(status, device);
   const votes = clientsOf(evidence, node).map(effectiveVote);
   const granted = votes.includes('ack');

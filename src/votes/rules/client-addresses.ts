@@ -1,12 +1,15 @@
+import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { isWithin } from '../../kernel/ip-range.ts';
 import { isVerified, plainAddress } from './addresses.ts';
 import type { ClusterViews } from './views.ts';
 import type { VoteState } from './vote-state.ts';
 
-/** The nodes whose clients connect from an unexpected address, with no address translation to explain it. */
+/** The nodes whose clients connect from an unexpected address, unless they are known to be their own. */
 const suspectsIn = ({ findings }: Pick<VoteState, 'findings'>): readonly string[] =>
   findings
-    .filter(({ code, severity }) => code === 'client_from_elsewhere' && severity !== 'info')
+    .filter(
+      ({ code, severity }) => ['client_from_elsewhere', 'client_unconfirmed'].includes(code) && severity !== 'info',
+    )
     .map(({ subject }) => subject);
 
 export const hasSuspects = (vote: Pick<VoteState, 'findings'>): boolean => suspectsIn(vote).length > 0;
@@ -23,11 +26,12 @@ export const clientAddresses = (
   const isSeen = vote.arbiter.vote !== 'unknown' && arbiter?.reading.kind === 'known';
   const listed = isSeen ? arbiter.reading.value.find(({ name }) => name === inventory.clusterName) : undefined;
   const suspects = suspectsIn(vote);
-  const found = inventory.nodes.flatMap(({ id, nodeId, address }) => {
-    const [client, ...others] = listed?.clients.filter((one) => one.nodeId === nodeId) ?? [];
+  const found = inventory.nodes.flatMap((node) => {
+    const [client, ...others] = listed?.clients.filter((one) => one.nodeId === node.nodeId) ?? [];
     if (!client || others.length > 0 || !isVerified(client)) return [];
     const from = plainAddress(client.address);
-    return suspects.includes(address) && !isWithin(from, permitted) ? [] : [[id, from] as const];
+    const isSuspect = suspects.includes(subjectOf(node, inventory.nodes)) && !isWithin(from, permitted);
+    return isSuspect ? [] : [[node.id, from] as const];
   });
   return new Map(found);
 };

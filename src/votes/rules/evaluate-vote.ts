@@ -1,4 +1,6 @@
+import type { NodeId } from '../../kernel/names.ts';
 import type { Instant } from '../../kernel/time.ts';
+import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { valueOf, evidenceIn, type NodeEvidence, type Evidence } from './evidence.ts';
 import { findingsIn } from './healthy-cluster.ts';
 import { lossesSurvived } from './losses.ts';
@@ -6,6 +8,7 @@ import { effectiveVote, opinionOf } from './opinion.ts';
 import type { Presence } from './presence.ts';
 import { quorateSituation } from './present-situation.ts';
 import { loweredByPushes } from './pushes.ts';
+import { isSupersededBy } from './rings.ts';
 import { deviceVoteOf } from './risk-rules.ts';
 import { ownCluster } from './rule.ts';
 import { isMissingView } from './view-rules.ts';
@@ -45,11 +48,19 @@ const votesIn = ({ reference }: Evidence): Votes => ({
   qdevice: reference && (reference.device?.votes ?? 0),
 });
 
+/** Whether qnetd has heard of a later membership that lacks the node. It is read more often than the nodes are. */
+const hasLeftSince = (evidence: Evidence, reference: QuorumStatus, nodeId: NodeId): boolean =>
+  (ownCluster(evidence)?.clients ?? []).some(
+    (client) => isSupersededBy(reference, client) && client.membership?.includes(nodeId) === false,
+  );
+
 /** If a partition is quorate, all nodes outside it are offline. Otherwise only nodes that are seen running are known to be online. */
-const isOnlineNow = ({ reference }: Evidence, node: NodeEvidence): boolean | null => {
+const isOnlineNow = (evidence: Evidence, node: NodeEvidence): boolean | null => {
+  const { reference } = evidence;
   if (node.quorum.kind === 'down') return false;
   if (reference === null || node.nodeId === null) return null;
-  if (reference.members.some((member) => member.nodeId === node.nodeId)) return true;
+  if (reference.members.some((member) => member.nodeId === node.nodeId))
+    return hasLeftSince(evidence, reference, node.nodeId) ? null : true;
   if (opinionOf(reference) === 'quorate') return false;
   return valueOf(node.quorum) ? true : null;
 };

@@ -4,6 +4,7 @@ import type { NodeId } from '../../kernel/names.ts';
 import type { Period } from '../../kernel/time.ts';
 import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../corosync/facts/ha-pause.ts';
+import type { CleanDepartures } from '../../corosync/tools/departures.ts';
 import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
 import type { Hold } from '../../corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
@@ -12,7 +13,7 @@ import type { QnetdCluster, QnetdStatus } from '../../corosync/tools/qnetd-tool.
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import type { VersionExit } from '../../corosync/tools/version-exit.ts';
 import type { ToolReading } from '../../corosync/tools/tool.ts';
-import { opinionOf } from './opinion.ts';
+import { chooseReference } from './rings.ts';
 import {
   ageMs,
   isFresh,
@@ -58,6 +59,9 @@ export interface NodeEvidence {
   readonly forcedVotes?: ForcedVotes;
   readonly haPause?: HaPause;
   readonly lastAttempt?: LastAttempt;
+  readonly departures?: CleanDepartures;
+  readonly isCorosyncNew?: boolean;
+  readonly wayIn?: string;
   /** Its registered address, and those that it last reported. */
   readonly addresses: readonly string[];
 }
@@ -127,6 +131,8 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: Clust
       // The reports of an agent contain none of these, so the last reading still counts.
       versionExit: ownReading?.versionExit,
       lastAttempt: ownReading?.lastAttempt,
+      departures: ownReading?.departures,
+      isCorosyncNew: ownReading?.isCorosyncNew,
       isPveClusterStopped: ownReading?.isPveClusterStopped,
       forcedVotes: ownReading?.forcedVotes,
       haPause: ownReading?.haPause,
@@ -174,6 +180,7 @@ const nodeEvidence = (node: InventoryNode, views: ClusterViews): NodeEvidence =>
     name: node.name ?? node.address,
     nodeId: node.nodeId ?? (found === null ? (valueOf(condition.quorum)?.nodeId ?? null) : null),
     ...(found === null ? condition : both({ kind: 'foreign', found })),
+    wayIn: node.wayIn,
     addresses: [node.address, ...own.flatMap(addressesIn)],
   };
 };
@@ -207,13 +214,6 @@ const settleArbiter = ({ arbiter, at, limits }: ClusterViews): ToolEvidence<read
   return fresh ? arbiterEvidence(arbiter) : { kind: 'stale', ageMs: ageMs(arbiter, at) };
 };
 
-const worth = (status: QuorumStatus): number => (opinionOf(status) === 'quorate' ? 1e9 : 0) + status.totalVotes;
-
-const chooseReference = (nodes: readonly NodeEvidence[]): QuorumStatus | null =>
-  nodes
-    .map((node) => valueOf(node.quorum))
-    .reduce((best, status) => (status && (!best || worth(status) > worth(best)) ? status : best), null);
-
 const formerQnetdOf = ({ formerQnetds }: Inventory, nodes: readonly NodeEvidence[]): FormerQnetd | null => {
   if (!formerQnetds) return null;
   const [host, ...others] = new Set(nodes.flatMap((node) => valueOf(node.device)?.net.host ?? []));
@@ -233,6 +233,6 @@ export const evidenceIn = (views: ClusterViews): Evidence => {
     clustersUnchanged: views.arbiter?.unchanged ?? null,
     acceptsPlaintext: clusters.kind === 'known' && status?.kind === 'known' && status.value.tls !== 'required',
     nodes,
-    reference: chooseReference(nodes),
+    reference: chooseReference(nodes.flatMap(({ quorum }) => valueOf(quorum) ?? [])),
   };
 };

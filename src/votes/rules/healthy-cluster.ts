@@ -1,4 +1,5 @@
 import * as firewall from './firewall/vote-rules.ts';
+import { isOnline } from './absence-rules.ts';
 import * as agreement from './agreement-rules.ts';
 import * as atArbiter from './arbiter-rules.ts';
 import { type NodeEvidence, type Evidence } from './evidence.ts';
@@ -7,6 +8,7 @@ import { usesPresentHost } from './former-host.ts';
 import { haIsArmed, hasNoFrozenGuests } from './ha-rules.ts';
 import { deviceIsNotHeld } from './hold-rules.ts';
 import * as onNode from './node-rules.ts';
+import { clientComesFromItsNode } from './origin-rules.ts';
 import * as risk from './risk-rules.ts';
 import { type ClusterRule, type NodeRule } from './rule.ts';
 import * as view from './view-rules.ts';
@@ -47,7 +49,7 @@ const nodeRules: readonly NodeRule[] = [
   view.nodeAnswers,
   votesAreAsConfigured,
   onNode.isSettled,
-  onNode.isOnline,
+  isOnline,
   onNode.sharesTheQuorum,
   onNode.hasTheQuorumOfItsShape,
   onNode.hasNoIncompatibleOption,
@@ -61,7 +63,7 @@ const nodeRules: readonly NodeRule[] = [
   onNode.deviceIsAsExpected,
   atArbiter.hasOneClient,
   atArbiter.clientIsVerified,
-  atArbiter.clientComesFromItsNode,
+  clientComesFromItsNode,
   atArbiter.clientHasAck,
   atArbiter.viewsAgreeOnTheVote,
 ];

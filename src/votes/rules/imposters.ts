@@ -1,7 +1,7 @@
 import type { QnetdClient, QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
 import { isStandIn } from '../../corosync/qnetd/voting.ts';
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
-import { comesFrom, isVerified, plainAddress, shareOneAddress } from './addresses.ts';
+import { comesFrom, isVerified, outsideAddressOf, plainAddress, shareOneAddress } from './addresses.ts';
 
 /** A registered cluster that may connect to an instance. */
 export interface RegisteredCluster {
@@ -10,6 +10,8 @@ export interface RegisteredCluster {
     /** null until the node has first been read. Until then no client of this cluster can be called unexpected. */
     readonly nodeId: number | null;
     readonly addresses: readonly string[];
+    /** The address from which its device last connected. */
+    readonly wayIn?: string | null;
     /** Whether it is reached through a jump host or a tunnel. */
     readonly isRouted?: boolean;
   }[];
@@ -22,7 +24,7 @@ interface Claim {
   readonly registered: RegisteredCluster | undefined;
   /** Whether it comes from an address of the node that it claims to be; null if that cannot be compared. */
   readonly isAtHome: boolean | null;
-  /** Its cluster seems to connect through an address translation. */
+  /** It seems to connect through an address translation, whose outside address may have changed. */
   readonly isTranslated: boolean;
   /** How many clients of its cluster claim to be this node, including itself. */
   readonly sameNode: number;
@@ -38,7 +40,7 @@ const findingsOf = (claim: Claim, owner: Claim | undefined): Finding[] => {
   if (!registered) findings.push(error('client_of_unknown_cluster', name, params));
   else if (!registered.nodes.some(({ nodeId }) => nodeId === null || nodeId === client.nodeId))
     findings.push(error('unexpected_client', name, params));
-  // See `clientComesFromItsNode` for the exception for address translation.
+  // Behind a router, only the node can tell whether the client is its own, which `clientComesFromItsNode` asks it.
   if (isAtHome === false) findings.push((isTranslated ? info : warning)('client_from_elsewhere', name, params));
   if (owner && !isAtHome) {
     const other = { otherCluster: owner.listed.name, otherNodeId: owner.client.nodeId };
@@ -51,11 +53,13 @@ const findingsOf = (claim: Claim, owner: Claim | undefined): Finding[] => {
 
 /** Compares each client with its node only once, because thousands of clients may come from one address. */
 const claimsIn = (listed: QnetdCluster, registered: RegisteredCluster | undefined): Claim[] => {
-  const isTranslated = shareOneAddress(listed.clients);
+  const haveOneAddress = shareOneAddress(listed.clients);
+  const areVerified = listed.clients.every(isVerified);
   const byNode = Map.groupBy(listed.clients, ({ nodeId }) => nodeId);
   return listed.clients.map((client) => {
     const node = registered?.nodes.find(({ nodeId }) => nodeId === client.nodeId);
     const isAtHome = node ? comesFrom(client, node.addresses) : null;
+    const isTranslated = haveOneAddress || (areVerified && node !== undefined && outsideAddressOf(node) !== null);
     return { client, listed, registered, isAtHome, isTranslated, sameNode: byNode.get(client.nodeId)?.length ?? 0 };
   });
 };

@@ -16,16 +16,6 @@ export const isSettled: NodeRule = (_evidence, node) => {
     : null;
 };
 
-/** The node is a member of the partition from which the figures are taken. */
-export const isOnline: NodeRule = ({ reference }, node) =>
-  reference === null || node.nodeId === null || reference.members.some((member) => member.nodeId === node.nodeId)
-    ? null
-    : voteError('node_offline', about(node), {
-        seenBy: reference.nodeId,
-        members: reference.members.map((member) => member.nodeId).toSorted((a, b) => a - b),
-        address: node.address,
-      });
-
 /** The node is not inquorate while another one is quorate. */
 export const sharesTheQuorum: NodeRule = ({ reference }, node) => {
   const status = valueOf(node.quorum);

@@ -51,14 +51,22 @@ export const loweredByPushes = (evaluate: (views: ClusterViews) => VoteState, vi
   const presence = isMoreAbsent(polled.presence, worse.presence) ? polled.presence : worse.presence;
   const others = reported.findings
     .filter(({ code }) => reported.state === worse.state || NEVER_DROPPED.includes(code))
-    .filter((finding) => !includes(worse, finding));
-  const findings = [...worse.findings, ...others, ...agentFindings(pushes, views)];
+    .filter((finding) => !sameIn(worse, finding));
+  // An agent may have seen a node come back and crash since the service last read how it had left.
+  const current = worse.findings.map((one) => {
+    const newer = sameIn(reported, one);
+    return newer && isCleanAbsence(one) && !isCleanAbsence(newer) ? newer : one;
+  });
+  const findings = [...current, ...others, ...agentFindings(pushes, views)];
   const lossesSurvived = fewerLosses(polled.lossesSurvived, reported.lossesSurvived);
   return { ...worse, presence, findings, lossesSurvived, sources: reported.sources };
 };
 
-const includes = ({ findings }: VoteState, { code, subject }: VoteFinding): boolean =>
-  findings.some((finding) => finding.code === code && finding.subject === subject);
+const isCleanAbsence = ({ code, params }: VoteFinding): boolean =>
+  code === 'node_offline' && params['reason'] === 'shut_down';
+
+const sameIn = ({ findings }: VoteState, { code, subject }: VoteFinding): VoteFinding | undefined =>
+  findings.find((finding) => finding.code === code && finding.subject === subject);
 
 /** Checks the agents themselves, by the newest report of each registered node. */
 const agentFindings = (pushes: readonly NodeView[], { inventory, at, limits }: ClusterViews): VoteFinding[] =>

@@ -18,7 +18,7 @@ const mayUseAnotherHost = (vote: Found): boolean =>
   has(vote, 'views_disagree') && has(vote, 'client_absent') && !has(vote, 'cluster_absent_at_arbiter');
 
 export const needsSecondReading = (vote: Found): boolean =>
-  isSplitSuspected(vote) || (mayUseAnotherHost(vote) && !hasTwoVotes(vote));
+  isSplitSuspected(vote) || has(vote, 'client_unconfirmed') || (mayUseAnotherHost(vote) && !hasTwoVotes(vote));
 
 /**
  * No node that answers is quorate, and both another node and the arbiter are silent. Those two could still have a quorum together, so the

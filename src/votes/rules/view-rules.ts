@@ -13,6 +13,7 @@ const MISSING_VIEW_CODES: readonly VoteFindingCode[] = [
   'node_unreachable',
   'node_unreadable',
   'qdevice_unreadable',
+  'client_unconfirmed',
 ];
 
 /** Whether a finding only concerns a missing view. If the node or daemon has really failed, the views of the others lead to further findings. */

@@ -4,6 +4,7 @@ import type { Instant, Period } from '../../kernel/time.ts';
 import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../corosync/facts/ha-pause.ts';
 import type { Guest } from '../../corosync/facts/guests.ts';
+import type { CleanDepartures } from '../../corosync/tools/departures.ts';
 import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
 import type { Hold } from '../../corosync/tools/device-hold.ts';
 import type { QdeviceStatus } from '../../corosync/tools/qdevice-tool.ts';
@@ -23,6 +24,8 @@ export interface InventoryNode {
   readonly address: string;
   /** Whether it is reached through a jump host or a tunnel. */
   readonly isRouted?: boolean;
+  /** The address from which its device last connected; missing if that is the registered one, or unknown. */
+  readonly wayIn?: string;
   /** `nodelist.node.name`; if missing, the address is used. */
   readonly name?: string;
 }
@@ -101,6 +104,10 @@ export type NodeView = Timed & {
         readonly haPause?: HaPause;
         /** Only read if the device is not connected, or does not answer. */
         readonly lastAttempt?: LastAttempt;
+        /** Only read while a node is absent. */
+        readonly departures?: CleanDepartures;
+        /** Its corosync has not run for 20 seconds. */
+        readonly isCorosyncNew?: boolean;
         /** The guests of the cluster through which the node reaches the arbiter; missing if none is known. */
         readonly routers?: readonly Guest[];
       }

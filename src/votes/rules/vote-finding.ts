@@ -80,6 +80,8 @@ export const VOTE_FINDING_CODES = [
   'client_duplicated',
   'client_not_verified',
   'client_from_elsewhere',
+  'client_unconfirmed',
+  'site_address_changed',
   'client_undecided',
   'client_vote_refused',
   'views_disagree',

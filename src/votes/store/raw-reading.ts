@@ -1,4 +1,5 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { cleanDeparturesIn } from '../../corosync/tools/departures.ts';
 import { lastAttemptIn } from '../../corosync/tools/device-attempt.ts';
 import { holdIn } from '../../corosync/tools/device-hold.ts';
 import { hasDeviceModel } from '../../corosync/tools/device-model.ts';
@@ -82,7 +83,8 @@ export const parseNodeReading = (raw: RawReading, subject: string): NodeViewCont
   const hold = holdIn(section(sections, 'hold'));
   const haPause = haPauseIn(sections);
   const versionExit = versionExitIn(section(sections, 'versionExit'));
-  const lastAttempt = lastAttemptIn(section(sections, 'rejected'));
+  const lastAttempt = lastAttemptIn(section(sections, 'rejected'), section(sections, 'handshake'));
+  const departures = cleanDeparturesIn(section(sections, 'membershipLog'));
   const quorum = quorumtool.parse(section(sections, 'quorum'), subject);
   const forcedVotes = forcedVotesOf(sections, quorum);
   const routers = routerGuestsOf(sections) ?? [];
@@ -96,6 +98,9 @@ export const parseNodeReading = (raw: RawReading, subject: string): NodeViewCont
     ...(isPveClusterStopped(sections) ? { isPveClusterStopped: true } : {}),
     ...(haPause ? { haPause } : {}),
     ...(lastAttempt ? { lastAttempt } : {}),
+    ...(departures ? { departures } : {}),
+    // The script asks this only of a corosync that has not lasted.
+    ...(sections.has('versionExit') ? { isCorosyncNew: true } : {}),
     ...(routers.length > 0 ? { routers } : {}),
     ...(addresses.length > 0 ? { addresses } : {}),
     ...(raw.report ? { clockOffsetMs: raw.report.clockOffsetMs } : {}),

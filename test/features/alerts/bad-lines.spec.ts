@@ -63,7 +63,7 @@ describe('a bad line', () => {
 
     await both({ ...ABSENT, findings: found('cluster_absent_at_arbiter') }, 60);
     expect((await open()).map((one) => [one.key, one.diagnosis.cause]).toSorted()).toEqual([
-      [`site:${app.customerId}`, 'port_blocked'],
+      [`site:${app.customerId}`, 'device_disconnected'],
       [key, 'bad_line'],
     ]);
   });

@@ -41,10 +41,10 @@ onEachDatabasePreferringPostgres('a device without a connection', (start) => {
       expect(await causes()).toEqual(['certificate_refused']);
     });
 
-    it('is said not to get through if that lasts', async () => {
+    it('is said to be disconnected for an unknown reason if that lasts', async () => {
       await seconds(270, REFUSED);
       await seconds(210, PENDING);
-      expect(await causes('?state=open')).toEqual(['port_blocked']);
+      expect(await causes('?state=open')).toEqual(['device_disconnected']);
     });
   });
 

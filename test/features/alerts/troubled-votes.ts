@@ -6,6 +6,7 @@ import type { VoteStateRow } from '../../../src/votes/store/vote.entity.ts';
 export const found = (code: string, subject: string, params: Params = {}): Finding =>
   ({ code, severity: 'error', subject, message: 'A message.', params }) as Finding;
 const TIMEOUT = { reason: 'ssh_connect_timeout' };
+const BLOCKED = { reason: 'connect_failed' };
 export const ARBITER_AWAY = found('arbiter_unreadable', 'arbiter', TIMEOUT);
 export const onBoth = (name: string, code: string, params?: Params) =>
   [1, 2].map((id) => found(code, `${name}-${id}.example`, params));
@@ -20,7 +21,7 @@ export const absent = (...findings: Finding[]): Vote => ({
 });
 export const withoutArbiter = (name: string): Vote => absent(ARBITER_AWAY, ...onBoth(name, 'device_not_connected'));
 export const reconnecting = (name: string): Vote =>
-  absent(found('cluster_absent_at_arbiter', name), ...onBoth(name, 'device_not_connected'));
+  absent(found('cluster_absent_at_arbiter', name), ...onBoth(name, 'device_not_connected', BLOCKED));
 export const failure = (name: string): Finding[] => [found('one_failure_from_loss', name)];
 export const nodeDown = (name: string): Vote => ({
   state: 'at-risk',
@@ -29,7 +30,7 @@ export const nodeDown = (name: string): Vote => ({
   findings: [...failure(name), found('node_offline', `${name}-2.example`)],
 });
 /** The device of the second node runs, but has no connection. */
-export const disconnected = (name: string, params?: Params): Vote => ({
+export const disconnected = (name: string, params: Params = BLOCKED): Vote => ({
   state: 'at-risk',
   presence: 'degraded',
   lossesWithArbiter: 0,

@@ -105,6 +105,15 @@ describe('the diagnosis of findings from real daemons', () => {
     expect(diagnose(disconnected(TWO), found('client_absent', TWO))).toMatchObject({ key: 'cluster:c1' });
   });
 
+  it('says that the firewall drops a node only if the dropped packets are proven to be its own', () => {
+    const drop = { command: 'umpire firewall --admit', offCommand: 'umpire firewall --off', addresses: ['192.0.2.7'] };
+    const [proven, suspected] = [true, false].map((confirmed) =>
+      diagnose(found('firewall_drops_node', 'duo', { ...drop, confirmed })),
+    );
+    expect(proven).toMatchObject({ cause: 'firewall_drops_nodes', action: { command: drop.command } });
+    expect(suspected).toMatchObject({ cause: 'firewall_may_drop_nodes', action: { command: drop.offCommand } });
+  });
+
   it('blames the site while its nodes time out one after another', () => {
     const silent = found('node_unreachable', TWO, { reason: 'ssh_command_timeout' });
     expect(diagnose(found('cluster_absent_at_arbiter', 'duo'), silent)).toMatchObject({ key: 'site:k1' });
@@ -119,7 +128,10 @@ describe('the diagnosis of findings from real daemons', () => {
 
   it('does not say that a device hangs if it answers, although it is not alive before its first attempt has ended', () => {
     const starting = [found('device_not_alive', TWO), disconnected(TWO), found('client_absent', TWO)];
-    expect(diagnose(...starting)).toMatchObject({ what: 'duo-2 cannot connect to qnetd, which is running.' });
+    expect(diagnose(...starting)?.what).toBe('duo-2 is not connected to qnetd, and Umpire does not know why.');
+    expect(diagnose(found('device_not_alive', TWO))).toMatchObject({ cause: 'views_differ', action: null });
+    const silent = found('qdevice_unreadable', TWO, { reason: 'qdevice_hung' });
+    expect(diagnose(found('device_not_alive', TWO), silent)).toMatchObject({ cause: 'device_hung' });
   });
 
   it.each([

@@ -78,6 +78,7 @@ const addCorosync = (host: Sandbox, { cluster }: FakeHosts, node: FakeNode): voi
   host.write(`${STATE}/cmap`, [...own, ...members, ...ofDevice, ...qnetd, ''].join('\n'));
   host.write(`${STATE}/quorum`, quorum.stdout);
   host.start('corosync.service');
+  if (cluster.down.size > 0) host.prints('journalctl', '* -u corosync.service', cluster.membershipLogOf(node).stdout);
   host.on('systemctl', `start ${DEVICE}`, START_DEVICE);
   host.on(
     'corosync-qdevice-tool',

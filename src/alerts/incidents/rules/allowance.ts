@@ -16,6 +16,8 @@ export const ALLOWANCES = {
       'site_dark',
       'tunnel_absent',
       'port_blocked',
+      'address_changed',
+      'device_disconnected',
       'firewall_may_drop_nodes',
       // A daemon is restarted or upgraded.
       'corosync_stopped',
@@ -51,7 +53,7 @@ export const ALLOWANCES = {
       'tunnel_port_blocked',
     ],
   },
-  shutdown: { ms: 10 * MINUTE_MS + RETURN_MS, causes: [] },
+  shutdown: { ms: 10 * MINUTE_MS + RETURN_MS, causes: ['node_shut_down'] },
   /** Proxmox VE may freeze the guests of a node that reboots. */
   planned: { ms: 10 * MINUTE_MS + RETURN_MS, causes: ['guests_frozen', 'job_running'] },
 } as const satisfies Record<string, { ms: number; causes: readonly CauseCode[] }>;

@@ -54,7 +54,7 @@ const recoveryOf = (alert: Member, cause: CauseCode | undefined, { open, now }: 
     holds(KEYS.site(customerId ?? ''), isUnexplained || cause === 'views_differ') ??
     (cause === 'job_running' ? holds(KEYS.certificate(clusterId), true) : undefined) ??
     // Only its log tells a refused device from a blocked one, and a busy node may not show that in time.
-    (cause === 'port_blocked' ? holds(KEYS.certificate(clusterId), false) : undefined) ??
+    (causeIs(cause, 'unconnected') ? holds(KEYS.certificate(clusterId), false) : undefined) ??
     (isReconnecting
       ? (holds(KEYS.arbiter(arbiterId ?? ''), isUnexplained) ??
         holds(KEYS.umpire, isUnexplained) ??

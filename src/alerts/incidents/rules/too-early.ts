@@ -24,9 +24,6 @@ export interface Outlook {
 
 const hasFinding = ({ findings }: Member, wanted: string): boolean => findings.some(({ code }) => code === wanted);
 
-const isFailedAttempt = ({ code, params }: Finding): boolean =>
-  code === 'device_not_connected' && params['reason'] !== 'attempt_pending';
-
 /** A device says that it has lost the arbiter, whose last reading still lists it. */
 const contradictsArbiter = (alert: Member): boolean =>
   hasFinding(alert, 'device_not_connected') && hasFinding(alert, 'views_disagree');
@@ -35,7 +32,7 @@ const contradictsArbiter = (alert: Member): boolean =>
 const mayBeLastToReconnect = ({ customerId }: Member, { assessment, blocked }: Outlook): boolean => {
   const site = KEYS.site(customerId ?? '');
   const cause = assessment?.causes[0];
-  return blocked.has(site) && cause?.code === 'port_blocked' && cause.key !== site;
+  return blocked.has(site) && causeIs(cause?.code, 'unconnected') && cause?.key !== site;
 };
 
 /** Whether a new alert waits for its incident, because the checks that are under way may show another cause. */
@@ -47,9 +44,7 @@ export const isTooEarly = (alert: Member, outlook: Outlook): boolean => {
   if (mayBeLastToReconnect(alert, outlook)) return ageMs < SYNC_MS;
   const cause = assessment?.causes[0]?.code;
   if (cause === 'port_blocked' && contradictsArbiter(alert)) return ageMs < ARBITER_CHECK_MS;
-  // The last reading of a node that has just died still says that it is connected. A device that has just started may yet be refused.
-  const isUnconfirmed = cause === 'port_blocked' && !alert.findings.some(isFailedAttempt);
-  return (isUnconfirmed || causeIs(cause, 'passing')) && now - alert.since < SYNC_MS;
+  return causeIs(cause, 'passing') && now - alert.since < SYNC_MS;
 };
 
 const WORSENING_MS = 5 * SECOND_MS;

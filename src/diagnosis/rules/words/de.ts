@@ -30,6 +30,10 @@ export const DE: Words = {
       what: `${hosts} ${isPlural ? 'sind' : 'ist'} ausgefallen.`,
       next: `Prüfen Sie Strom und Netz von ${hosts}. Starten Sie weder einen anderen Knoten noch den Arbiter neu, solange der Ausfall dauert.`,
     }),
+    node_shut_down: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'wurden' : 'wurde'} heruntergefahren und ${isPlural ? 'sind' : 'ist'} noch nicht wieder im Cluster.`,
+      next: `Ist das kein Neustart, oder dauert er zu lange, prüfen Sie die Konsole von ${hosts}. Starten Sie bis dahin weder einen anderen Knoten noch den Arbiter neu.`,
+    }),
     link_cut: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'laufen, sind' : 'läuft, ist'} aber vom Rest des Clusters getrennt.`,
       next: 'Reparieren Sie das Netz zwischen den Knoten.',
@@ -113,6 +117,14 @@ export const DE: Words = {
     port_blocked: ({ hosts, isPlural, detail }) => ({
       what: `${hosts} ${isPlural ? 'erreichen' : 'erreicht'} qnetd nicht, obwohl er läuft.`,
       next: `Prüfen Sie die Leitung des Standorts, und ob jede Firewall auf dem Weg TCP-Port ${detail} durchlässt. Ist beides in Ordnung, gleichen Sie den Cluster ab.`,
+    }),
+    address_changed: ({ subject, detail }) => ({
+      what: `Die Adresse des Standorts hat sich geändert, und ${subject} verbindet sich von ${detail} aus neu.`,
+      next: 'Warten Sie eine halbe Minute. Die Knoten verbinden sich von selbst wieder.',
+    }),
+    device_disconnected: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'sind' : 'ist'} nicht mit qnetd verbunden, und Umpire kennt den Grund nicht.`,
+      next: 'Bleibt es dabei, lesen Sie dort das Protokoll von corosync-qdevice. Starten Sie bis dahin keinen Knoten neu.',
     }),
     bad_line: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'haben' : 'hat'} eine schlechte Leitung zum Arbiter.`,

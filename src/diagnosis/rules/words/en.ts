@@ -30,6 +30,10 @@ export const EN: Words = {
       what: `${hosts} ${isPlural ? 'are' : 'is'} down.`,
       next: `Check the power and the network of ${hosts}. Until ${isPlural ? 'they are' : 'it is'} back, restart neither another node nor the arbiter.`,
     }),
+    node_shut_down: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'were' : 'was'} shut down, and ${isPlural ? 'have' : 'has'} not rejoined the cluster yet.`,
+      next: `If this is not a reboot, or it takes too long, check the console of ${hosts}. Until then, restart neither another node nor the arbiter.`,
+    }),
     link_cut: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'are' : 'is'} running, but cut off from the rest of the cluster.`,
       next: 'Repair the network between the nodes.',
@@ -113,6 +117,14 @@ export const EN: Words = {
     port_blocked: ({ hosts, detail }) => ({
       what: `${hosts} cannot connect to qnetd, which is running.`,
       next: `Check the site’s line, and that every firewall on the way lets TCP port ${detail} pass. If both are fine, reconcile the cluster.`,
+    }),
+    address_changed: ({ subject, detail }) => ({
+      what: `The site’s address changed, and the nodes of ${subject} are reconnecting from ${detail}.`,
+      next: 'Wait half a minute. They reconnect by themselves.',
+    }),
+    device_disconnected: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'are' : 'is'} not connected to qnetd, and Umpire does not know why.`,
+      next: 'If this lasts, read the log of corosync-qdevice there. Until then, do not restart any node.',
     }),
     bad_line: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'have' : 'has'} a bad line to the arbiter.`,

@@ -30,6 +30,10 @@ export const FR: Words = {
       what: `${hosts} ${isPlural ? 'sont' : 'est'} en panne.`,
       next: `Vérifiez l’alimentation et le réseau de ${hosts}. D’ici là, ne redémarrez ni un autre nœud ni l’arbitre.`,
     }),
+    node_shut_down: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'ont été arrêtés et n’ont' : 'a été arrêté et n’a'} pas encore rejoint le cluster.`,
+      next: `S’il ne s’agit pas d’un redémarrage, ou s’il dure trop, vérifiez la console de ${hosts}. D’ici là, ne redémarrez ni un autre nœud ni l’arbitre.`,
+    }),
     link_cut: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'fonctionnent, mais sont coupés' : 'fonctionne, mais est coupé'} du reste du cluster.`,
       next: 'Réparez le réseau entre les nœuds.',
@@ -113,6 +117,14 @@ export const FR: Words = {
     port_blocked: ({ hosts, isPlural, detail }) => ({
       what: `${hosts} ne ${isPlural ? 'peuvent' : 'peut'} pas se connecter à qnetd, bien qu’il tourne.`,
       next: `Vérifiez la ligne du site, et que chaque pare-feu laisse passer le port TCP ${detail}. Si tout est en ordre, réconciliez le cluster.`,
+    }),
+    address_changed: ({ subject, detail }) => ({
+      what: `L’adresse du site a changé, et ${subject} se reconnecte depuis ${detail}.`,
+      next: 'Attendez une demi-minute. Les nœuds se reconnectent d’eux-mêmes.',
+    }),
+    device_disconnected: ({ hosts, isPlural }) => ({
+      what: `${hosts} ${isPlural ? 'ne sont pas connectés' : 'n’est pas connecté'} à qnetd, et Umpire ne sait pas pourquoi.`,
+      next: 'Si cela dure, lisez-y le journal de corosync-qdevice. D’ici là, ne redémarrez aucun nœud.',
     }),
     bad_line: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'ont' : 'a'} une mauvaise ligne vers l’arbitre.`,

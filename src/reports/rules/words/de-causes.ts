@@ -63,6 +63,8 @@ export const DE_CAUSES = {
   client_duplicated: 'ein Knoten doppelt verbunden',
   client_not_verified: 'Zertifikat nicht geprüft',
   client_from_elsewhere: 'Verbindung von einer unerwarteten Adresse',
+  client_unconfirmed: 'Verbindung vom Knoten nicht bestätigt',
+  site_address_changed: 'neue Adresse des Standorts',
   client_undecided: 'Arbiter unentschieden',
   client_vote_refused: 'Arbiter hat die Stimme verweigert',
   views_disagree: 'Knoten und Arbiter widersprechen sich',

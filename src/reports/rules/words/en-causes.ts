@@ -64,6 +64,8 @@ export const EN_CAUSES = {
   client_duplicated: 'a node connected twice',
   client_not_verified: 'certificate not verified',
   client_from_elsewhere: 'connection from an unexpected address',
+  client_unconfirmed: 'connection not confirmed by the node',
+  site_address_changed: 'new address of the site',
   client_undecided: 'arbiter undecided',
   client_vote_refused: 'arbiter refused the vote',
   views_disagree: 'node and arbiter disagree',

@@ -63,6 +63,8 @@ export const FR_CAUSES = {
   client_duplicated: 'un nœud connecté deux fois',
   client_not_verified: 'certificat non vérifié',
   client_from_elsewhere: 'connexion depuis une adresse inattendue',
+  client_unconfirmed: 'connexion non confirmée par le nœud',
+  site_address_changed: 'nouvelle adresse du site',
   client_undecided: 'arbitre indécis',
   client_vote_refused: 'vote refusé par l’arbitre',
   views_disagree: 'désaccord entre nœud et arbitre',

@@ -38,18 +38,13 @@ describe('an alert about a device that the arbiter still lists', () => {
   });
 });
 
-describe('an alert about a device whose first attempt to connect has not ended', () => {
-  const PENDING = { code: 'device_not_connected', params: { reason: 'attempt_pending' } };
-  const alertWith = (...findings: object[]) => ({ ...alertOf('next_failure_fatal'), findings }) as unknown as Member;
-
-  it('waits up to 30 s before it blames the port', () => {
-    expect([29, 30].map((seconds) => waits(alertWith(PENDING), 'port_blocked', seconds))).toEqual([true, false]);
-  });
-
-  it('does not wait if an attempt of another device has failed, or the cause is another', () => {
-    expect(waits(alertWith(PENDING, { code: 'device_not_connected', params: {} }), 'port_blocked', 0)).toBe(false);
-    expect(waits(alertWith(PENDING), 'qnetd_stopped', 0)).toBe(false);
-  });
+describe('an alert about a device that is not connected', () => {
+  it.each(['port_blocked', 'address_changed', 'qnetd_stopped'] as const)(
+    'does not wait once %s explains it',
+    (cause) => {
+      expect(waits(alertOf('next_failure_fatal', ['device_not_connected']), cause, 0)).toBe(false);
+    },
+  );
 });
 
 describe('an alert while a port of its site is blocked', () => {
@@ -72,7 +67,7 @@ describe('an alert while a port of its site is blocked', () => {
 });
 
 describe('an alert about a vote', () => {
-  it.each(['node_unreachable', 'node_unreadable', 'views_differ', 'port_blocked'] as const)(
+  it.each(['node_unreachable', 'node_unreadable', 'views_differ', 'device_disconnected'] as const)(
     'waits up to 30 s for a better cause than %s',
     (cause) => {
       expect([29, 30].map((seconds) => waits(alertOf('next_failure_fatal'), cause, seconds))).toEqual([true, false]);

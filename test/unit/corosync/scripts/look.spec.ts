@@ -42,23 +42,43 @@ describe('a reading', () => {
     });
   });
 
-  const REJECTED = 'Unhandled error when reading from server. Disconnecting from server';
+  const READ_ERROR = 'Unhandled error when reading from server. Disconnecting from server';
+  const DUPLICATE = 'Received init reply message with error code 17. Disconnecting from server';
   it.each([
-    ['Connecting', ['Connect timeout', REJECTED], 0],
-    ['Connect failed', [REJECTED, 'Connect timeout'], 1],
-    ['Connecting', [REJECTED, 'Starting corosync-qdevice.service - Corosync Qdevice daemon...'], 2],
+    ['Connecting', ['Connect timeout', READ_ERROR], 0],
+    ['Connect failed', [READ_ERROR, 'Connect timeout'], 1],
+    ['Connecting', [READ_ERROR, 'Starting corosync-qdevice.service - Corosync Qdevice daemon...'], 2],
+    ['Connecting', ['Unhandled error when reading from heuristics worker cmd fd'], 2],
     ['Connecting', [], 2],
-    ['Connected', [REJECTED], undefined],
-  ])('of a node whose device is "%s" after %j tells whether qnetd rejects it', async (state, log, rejected) => {
+    ['Connecting', [READ_ERROR, DUPLICATE], 3],
+    ['Connecting', ["Server didn't send echo reply message on time"], 3],
+    ['Connected', [READ_ERROR], undefined],
+  ])('of a node whose device is "%s" after %j tests a handshake only after a read error', async (state, log, code) => {
     await host.program('corosync-qdevice-tool', `printf 'State:\\t\\t\\t${state}\\n'`);
-    await host.program('journalctl', `printf '%s\\n' '${log.join("' '")}'`);
-    expect((await look(SCRIPTS.lookNode)).codes['rejected']).toBe(rejected);
+    await host.program('corosync-cmapctl', 'exit 1');
+    await host.program('journalctl', `printf '%s\\n' "${log.join('" "')}"`);
+    const { codes } = await look(SCRIPTS.lookNode);
+    expect([codes['rejected'], 'handshake' in codes]).toEqual([code, code === 0]);
   });
 
-  it('of a node whose device does not answer asks only the latest lines of its log', async () => {
-    await host.program('corosync-qdevice-tool', HANGS);
-    await host.program('journalctl', `case "$*" in *--since=-10s*) echo '${REJECTED}' ;; esac`);
-    expect((await look(SCRIPTS.lookNode)).codes).toMatchObject({ device: 137, rejected: 0 });
+  it.each([
+    ['does not answer', HANGS],
+    ['is connecting', 'echo State: Connecting'],
+  ])('of a node whose device %s ignores the old lines of its log', async (_what, tool) => {
+    await host.program('corosync-qdevice-tool', tool);
+    await host.program('journalctl', `case "$*" in *--since=-20s*) ;; *) echo '${READ_ERROR}' ;; esac`);
+    expect((await look(SCRIPTS.lookNode)).codes).toMatchObject({ rejected: 2 });
+  });
+
+  it.each([
+    [2, false],
+    [1, true],
+  ])('of a node with %i of 2 members asks how the others have left: %s', async (members, isAsked) => {
+    await host.program('corosync-quorumtool', `echo 'Nodes:            ${members}'`);
+    await host.program('corosync-cmapctl', "printf 'nodelist.node.%s.nodeid (u32) = %s\\n' 0 1 1 2");
+    await host.program('corosync-qdevice-tool', 'echo State: Connected');
+    await host.program('journalctl', 'exit 0');
+    expect('membershipLog' in (await look(SCRIPTS.lookNode)).codes).toBe(isAsked);
   });
 
   it('before a change waits for a device that pauses between attempts to connect', async () => {

@@ -33,10 +33,11 @@ const ofArbiter = (sections: Sections) => {
   return { isRoot, database, status, clusters, lacking, certifiedByStockTools };
 };
 
-/** A fake does not say whether the running configuration has a device. */
+/** A fake does not say whether the running configuration has a device, nor when corosync has started. */
 const parseReading = (sections: Sections) => ({
   ...parseNodeReading({ tools: Object.fromEntries(sections) }, 'node'),
   deviceIsConfigured: null,
+  isCorosyncNew: null,
 });
 
 const answers =
@@ -70,6 +71,11 @@ export const READINGS: readonly ReadingCase[] = [
       'with a device': { given: ONBOARDED, facts: { quorum: KNOWN, device: KNOWN, addresses: [addressOf(1)] } },
       'without a device': { facts: { device: { kind: 'down' } } },
       'with a held device': { given: [hasDatabase], earlier: HELD, facts: { hold: 'brief' } },
+      'after its peer has crashed': { given: DEGRADED, facts: { quorum: { value: { nodeCount: 1 } } } },
+      'after its peer was shut down': {
+        given: [...DEGRADED, ({ cluster }) => cluster.shutDown.add(2)],
+        facts: { departures: { nodeIds: [2] } },
+      },
     },
   ),
   ...readingsOf(

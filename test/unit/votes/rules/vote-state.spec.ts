@@ -384,7 +384,7 @@ describe('the findings', () => {
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
 
-  it('cover every code except the infos above, those about agents (pushes.spec.ts), two votes and holds (split-brain.spec.ts), HA (ha.spec.ts) and the firewall (../firewall)', () => {
+  it('cover every code except the infos above, those about agents (pushes.spec.ts), two votes and holds (split-brain.spec.ts), HA (ha.spec.ts), routers (origins.spec.ts) and the firewall (../firewall)', () => {
     const reached = new Set<string>(all.map((finding) => finding.code));
     expect(VOTE_FINDING_CODES.filter((code) => !reached.has(code))).toEqual([
       'two_quorate_partitions',
@@ -400,6 +400,8 @@ describe('the findings', () => {
       'node_clock_differs',
       'device_held',
       'device_in_hand_over',
+      'client_unconfirmed',
+      'site_address_changed',
     ]);
     expect(new Set(VOTE_FINDING_CODES).size).toBe(VOTE_FINDING_CODES.length);
   });

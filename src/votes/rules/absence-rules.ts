@@ -1,0 +1,43 @@
+import type { AbsenceReason } from '../../kernel/findings/vote-nodes.ts';
+import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
+import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
+import { effectiveVote } from './opinion.ts';
+import { isSameRing } from './rings.ts';
+import { about, clientsOf, type NodeRule } from './rule.ts';
+import { voteError } from './vote-finding.ts';
+
+/** qnetd gives it the vote for a membership without the other side, so it has outlived the split. */
+const runsApart = (evidence: Evidence, node: NodeEvidence, reference: QuorumStatus): boolean =>
+  clientsOf(evidence, node).some(
+    (client) => effectiveVote(client) === 'ack' && client.membership?.includes(reference.nodeId) === false,
+  );
+
+const wasShutDown = ({ nodes }: Evidence, node: NodeEvidence, reference: QuorumStatus): boolean =>
+  nodes.some(
+    ({ departures }) =>
+      departures &&
+      isSameRing(departures.ringId, reference.ringId) &&
+      departures.nodeIds.some((id) => id === node.nodeId),
+  );
+
+const reasonOf = (evidence: Evidence, node: NodeEvidence, reference: QuorumStatus): AbsenceReason | null => {
+  if (runsApart(evidence, node, reference)) return 'cut_off';
+  return wasShutDown(evidence, node, reference) ? 'shut_down' : null;
+};
+
+/** The node is a member of the partition from which the figures are taken. */
+export const isOnline: NodeRule = (evidence, node) => {
+  const { reference } = evidence;
+  if (reference === null || node.nodeId === null) return null;
+  if (reference.members.some((member) => member.nodeId === node.nodeId)) return null;
+  const reason = reasonOf(evidence, node, reference);
+  // corosync begins in a ring of its own, and needs some seconds to find the others.
+  const isStarting = valueOf(node.quorum) !== null && node.isCorosyncNew;
+  return voteError('node_offline', about(node), {
+    seenBy: reference.nodeId,
+    members: reference.members.map((member) => member.nodeId).toSorted((a, b) => a - b),
+    address: node.address,
+    ...(reason && { reason }),
+    ...(isStarting && { isStarting }),
+  });
+};

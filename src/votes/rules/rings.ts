@@ -1,0 +1,29 @@
+import type { NodeId } from '../../kernel/names.ts';
+import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
+import type { RingId } from '../../corosync/tools/tool.ts';
+import { opinionOf } from './opinion.ts';
+
+/** The ring that a node is in, according to itself or to its client at qnetd. */
+interface RingOfNode {
+  readonly nodeId: NodeId;
+  readonly ringId: RingId;
+}
+
+export const isSameRing = (a: RingId, b: RingId): boolean =>
+  a.representative === b.representative && a.sequence === b.sequence;
+
+const sequenceOf = ({ sequence }: RingId): bigint => BigInt(`0x${sequence}`);
+
+/** Whether a member has moved on to a later ring. The status then describes a membership that has ended, however fresh it is. */
+export const isSupersededBy = (status: QuorumStatus, { nodeId, ringId }: RingOfNode): boolean =>
+  status.members.some((member) => member.nodeId === nodeId) && sequenceOf(ringId) > sequenceOf(status.ringId);
+
+/**
+ * The status from which the figures of a cluster are taken: a quorate one if possible, and then the one with the most votes. The last
+ * status of a node that has just died has more votes than that of the survivors, but describes the past.
+ */
+export const chooseReference = (statuses: readonly QuorumStatus[]): QuorumStatus | null => {
+  const quorate = statuses.filter((status) => opinionOf(status) === 'quorate');
+  const current = quorate.filter((status) => !quorate.some((other) => isSupersededBy(status, other)));
+  return (current.length > 0 ? current : statuses).toSorted((a, b) => b.totalVotes - a.totalVotes)[0] ?? null;
+};

@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import { assessCluster } from '../../../src/diagnosis/rules/assess-cluster.ts';
+import { voteState } from '../../../src/votes/rules/evaluate-vote.ts';
+import type { ClusterViews, NodeView } from '../../../src/votes/rules/views.ts';
+import {
+  addressOf,
+  faults,
+  readingOfNode,
+  unreachable,
+  withClients,
+  withQuorum,
+  world,
+  type Fault,
+} from '../votes/rules/worlds.ts';
+
+const causesOf = (views: ClusterViews): string[] => {
+  const vote = voteState(views);
+  const assessment = assessCluster({
+    id: 'c1',
+    name: 'duo',
+    kind: 'corosync',
+    customer: { id: 'k1', name: 'Acme' },
+    nodes: [1, 2].map((id) => ({ subject: addressOf(id), name: `duo-${id}`, isRefused: false, login: null })),
+    arbiter: { id: 'a1', name: 'fra-1' },
+    qnetd: { port: 5410, unit: 'umpire-qnetd@5410.service' },
+    vote: { ...vote, arbiterVote: vote.arbiter.vote },
+    job: null,
+    isUmpireCutOff: false,
+  });
+  return (assessment?.causes ?? []).map(({ code, culprits }) => [code, ...culprits].join(' '));
+};
+
+const withNode =
+  (id: number, change: Partial<NodeView>): Fault =>
+  (views) => ({
+    ...views,
+    nodes: views.nodes.map((view) => (view.id === addressOf(id) ? ({ ...view, ...change } as NodeView) : view)),
+  });
+
+const HEALTHY = world({ nodeCount: 2 });
+const SPLIT = world({ nodeCount: 2, partitions: [[1], [2]] });
+/** The ring of the first node after the second has left. */
+const LATER = { representative: 1, sequence: '1f' };
+const inLaterRing = faults(
+  withQuorum(1, (status) => ({ ...status, ringId: LATER })),
+  withClients((clients) => clients.map((client) => (client.nodeId === 1 ? { ...client, ringId: LATER } : client))),
+);
+const sawShutdown = faults(inLaterRing, withNode(1, { departures: { ringId: LATER, nodeIds: [2] } }));
+
+/** These nodes have not been read since the cluster was healthy. */
+const notReadAgain =
+  (...ids: readonly number[]): Fault =>
+  (views) => ({ ...views, nodes: views.nodes.map((view, at) => (ids.includes(at + 1) && HEALTHY.nodes[at]) || view) });
+
+describe('the last view of a node that has just died', () => {
+  const died = inLaterRing(world({ nodeCount: 2, down: [2] }));
+
+  it.each([
+    ['its peer', [2], false],
+    ['only the arbiter', [1, 2], null],
+  ])('neither counts it as online nor contradicts qnetd, if %s was read since', (_who, ids, online) => {
+    const { nodes, findings } = voteState(notReadAgain(...ids)(died));
+    expect(nodes.map((node) => node.online)).toEqual([true, online]);
+    expect(findings.map(({ code }) => code)).not.toContain('views_disagree');
+  });
+
+  it('does not hide that it is down once its peer and qnetd have lost it', () => {
+    expect(causesOf(notReadAgain(2)(died))).toEqual(['node_down duo-2']);
+  });
+});
+
+describe('a node that runs', () => {
+  it('is not called down because its peer was read first', () => {
+    expect(causesOf(faults(inLaterRing, notReadAgain(2))(SPLIT))).toEqual(['views_differ']);
+  });
+
+  it('is not called down if only the arbiter sees it, and gives it the vote', () => {
+    expect(causesOf(unreachable(1)(SPLIT))).toEqual(['link_cut duo-1']);
+  });
+
+  it('is not called cut off while its corosync is starting', () => {
+    const starting = withNode(2, { isCorosyncNew: true });
+    expect(causesOf(starting(SPLIT))).toEqual(['views_differ']);
+    expect(causesOf(faults(sawShutdown, starting)(SPLIT))).toEqual(['node_shut_down duo-2']);
+  });
+
+  it('is not called cut off after a shutdown on the word of its agent, which reports as soon as it boots', () => {
+    const views = faults(sawShutdown, unreachable(2))(SPLIT);
+    const report = { ...SPLIT.nodes[1], source: 'push' } as NodeView;
+    expect(causesOf({ ...views, nodes: [...views.nodes, report] })).toEqual(['node_shut_down duo-2']);
+  });
+
+  it('is called cut off if it stays alone after its reboot', () => {
+    expect(causesOf(sawShutdown(SPLIT))).toEqual(['link_cut duo-2']);
+  });
+
+  it('is said to lack corosync if that was stopped cleanly, because a command helps', () => {
+    const stopped = faults(sawShutdown, readingOfNode(2, 'quorum', 'down'), readingOfNode(2, 'device', 'down'));
+    expect(causesOf(stopped(SPLIT))).toEqual(['corosync_stopped duo-2']);
+  });
+});
