@@ -1,8 +1,10 @@
 import { beforeAll, beforeEach, expect, it } from 'vitest';
+import type { Vote } from '../../client/umpire.ts';
 import { untilFormed } from '../lab/formation.ts';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
 import type { JobView } from './client.ts';
+import { eventually } from './eventually.ts';
 import { holdDatabaseSwap, holdEndOfHold, type HeldCommand } from './held-command.ts';
 import { beginWith, PAUSABLE } from './job-moments.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
@@ -29,7 +31,7 @@ const killedDuring =
     return id;
   };
 
-/* Each case ends with the move undone, so the next one can try it again. */
+/* Each case but the last ends with the move undone, so the next one can try it again. */
 describeWorld('A move that is interrupted on both sides at once', PAUSABLE, (world) => {
   const move = { kind: 'move', clusterId: '' };
 
@@ -37,6 +39,18 @@ describeWorld('A move that is interrupted on both sides at once', PAUSABLE, (wor
     const job = await world().client.jobEnd(id, { timeoutMs: 300_000 });
     expect(job.state, stepsOf(job)).toBe(state);
     return job;
+  };
+
+  /** @returns the codes of the findings */
+  const expectVoteOfSurvivor = async (): Promise<string[]> => {
+    const vote = () => world().client.get<Vote>(`/v1/clusters/${move.clusterId}/vote`);
+    const summary = () => world().client.get('/v1/fleet/summary');
+    const patiently = { timeout: 120_000, interval: 500 };
+    await expect.poll(vote, patiently).toMatchObject({ votes: { total: 2, expected: 3, qdevice: 1 } });
+    await expect.poll(summary, patiently).toMatchObject({ worst: [{ presence: 'degraded' }] });
+    const codes = (await vote()).findings.map(({ code }) => code);
+    expect(codes).not.toContain('views_disagree');
+    return codes;
   };
 
   beforeAll(async () => {
@@ -78,6 +92,7 @@ describeWorld('A move that is interrupted on both sides at once', PAUSABLE, (wor
       await expect
         .poll(() => client.get('/v1/fleet/summary'), { timeout: 30_000 })
         .toMatchObject({ arbiters: { notOk: [] } });
+      await expectVoteOfSurvivor();
       await second.powerOn();
       await untilFormed([first, second]);
       await client.post(`/v1/jobs/${id}/retry`);
@@ -98,5 +113,30 @@ describeWorld('A move that is interrupted on both sides at once', PAUSABLE, (wor
     await client.post(`/v1/jobs/${id}/retry`);
     await expectEnd(id, 'cancelled');
     expect(await clientsOf(lab.arbiter, SHARED)).toHaveLength(2);
+  });
+
+  it('is given up, revokes the dead node at the qnetd that is used, and is finished by a reconciliation', async () => {
+    const { lab, client, service } = world();
+    const [first, second] = lab.cluster('duo').nodes as [LabHost, LabHost];
+    const { clusterId } = move;
+    const id = await killedDuring(holdEndOfHold)(world(), move);
+    await second.powerOff();
+    await service.restart();
+    await expectEnd(id, 'frozen');
+    await client.post(`/v1/jobs/${id}/abandon`);
+    expect(await expectVoteOfSurvivor()).toContain('move_unfinished');
+
+    const dead = { kind: 'reconcile', clusterId, options: { deadNodes: [second.address] } };
+    await expectEnd((await eventually(() => client.run(dead))).id, 'done');
+    const { stdout } = await lab.arbiter.run('certutil -L -d sql:/etc/corosync/qnetd/nssdb');
+    expect(stdout.match(/ p,, *$/gm)?.length).toBeGreaterThanOrEqual(2);
+    expect(await clientsOf(lab.arbiter, SHARED)).toEqual([first.address]);
+    expect(await expectVoteOfSurvivor()).toContain('move_unfinished');
+    expect(await client.get('/v1/alerts?rule=imposter')).toMatchObject({ items: [] });
+
+    await second.powerOn();
+    await untilFormed([first, second]);
+    await expectEnd((await eventually(() => client.run({ kind: 'reconcile', clusterId }))).id, 'done');
+    expect(await clientsOf(lab.arbiter, OWN)).toHaveLength(2);
   });
 });

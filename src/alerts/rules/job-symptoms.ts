@@ -5,6 +5,8 @@ import { bad, type Symptom } from './symptom.ts';
 
 export interface JobAtRest {
   readonly jobKind: string;
+  /** A move to another arbiter is a reconciliation, but people know it as a move. */
+  readonly isMove?: boolean;
   /** For people, such as "cluster duo". */
   readonly subject: string;
   readonly state: JobState;
@@ -12,12 +14,12 @@ export interface JobAtRest {
   readonly since: Instant;
 }
 
-export const jobSymptoms = ({ jobKind, subject, state, finding, since }: JobAtRest): readonly Symptom[] => [
+export const jobSymptoms = ({ jobKind, isMove, subject, state, finding, since }: JobAtRest): readonly Symptom[] => [
   {
     rule: 'job_frozen',
     verdict: bad(state === 'frozen'),
     since,
-    summary: `The ${jobKind} job of ${subject} is frozen until someone decides how to continue.`,
+    summary: `The ${isMove ? 'move' : jobKind} job of ${subject} is frozen until someone decides how to continue.`,
     findings: finding === null ? [] : [finding],
     details: { job: { kind: jobKind, state } },
   },

@@ -37,7 +37,8 @@ export class JobsSource implements AlertSource {
     if (!job) return null;
     const { customerId, clusterId, arbiterId, state, finding, kind: jobKind } = job;
     const since = job.endedAt ?? job.createdAt;
-    const symptoms = jobSymptoms({ jobKind, subject: await this.nameOf(session, job), state, finding, since });
+    const isMove = job.plan.toInstanceId !== undefined;
+    const symptoms = jobSymptoms({ jobKind, isMove, subject: await this.nameOf(session, job), state, finding, since });
     return { customerId, clusterId, arbiterId, jobId: id, symptoms };
   }
 

@@ -45,6 +45,7 @@ const CAUSES = {
   arbiter_jump_host_failed: ['hostAway'],
   arbiter_misconfigured: [],
   left_behind: ['causedByJobs'],
+  move_unfinished: ['causedByJobs'],
   // the way from the nodes to the arbiter
   firewall_drops_nodes: [],
   firewall_may_drop_nodes: ['causedByJobs', 'whileReconnecting'],

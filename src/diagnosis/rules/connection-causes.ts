@@ -21,6 +21,10 @@ import { unauthorisedClientsIn } from './strangers.ts';
 
 export const failedArbiter: CauseRule = (facts) => {
   if (has(facts, 'uses_former_host')) return [ofCluster(facts, 'left_behind', { action: repair(facts) })];
+  if (has(facts, 'move_unfinished')) {
+    const key = facts.job?.isOnCluster ? KEYS.job(facts.job.id) : KEYS.cluster(facts.id);
+    return [ofCluster(facts, 'move_unfinished', { key, action: repair(facts) })];
+  }
   const { unit } = facts.qnetd;
   const failures = [
     ...findingsOf(facts, 'qnetd_down').map(({ code }) => ({ reason: code, unit })),

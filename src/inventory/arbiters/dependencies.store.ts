@@ -7,7 +7,7 @@ import { plainRows } from '../../platform/database/plain-rows.ts';
 import { lockIfShared, updateRow } from '../../platform/database/rows.ts';
 import { Cluster } from '../clusters/cluster.entity.ts';
 import { HostKey } from '../hosts/host-key.entity.ts';
-import { QnetdInstance, type Arbiter } from './arbiter.entity.ts';
+import { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import { isNeeded, type Dependency } from './rules/dependency.ts';
 import { isSameMachine, type FormerHost, type Machine } from './rules/former-host.ts';
 import { voteAddressOf } from './rules/vote-address.ts';
@@ -17,6 +17,14 @@ const HAS_DEVICE = `(state = 'onboarded' OR job_id IS NOT NULL)`;
 
 const MOVING = `SELECT c.id FROM jobs j JOIN clusters c ON c.id = j.cluster_id AND c.job_id = j.id
   WHERE j.state IN ('queued', 'running', 'frozen') AND c.instance_id <> ? AND (j.instance_id = ? OR j.plan LIKE ?)`;
+
+const MOVE = `SELECT instance_id, plan FROM jobs WHERE id = ? AND plan LIKE '%"toInstanceId":"%'`;
+
+/** A qnetd with its arbiter. */
+export interface HostedQnetd {
+  readonly arbiter: Arbiter;
+  readonly instance: QnetdInstance;
+}
 
 /** A cluster, and a qnetd that it needs. */
 export interface Need {
@@ -73,6 +81,23 @@ export class DependenciesStore {
       ({ cluster, dependency }) => dependency.instanceId === instanceId && cluster.instanceId !== instanceId,
     );
     return [...new Set([...moving.map(({ id }) => id), ...stranded.map(({ cluster }) => cluster.id)])];
+  }
+
+  /** The reverse: the qnetds that the nodes of this cluster may use although another is on record. */
+  async otherQnetdsOf(session: Session, { jobId, instanceId, dependencies }: Cluster): Promise<HostedQnetd[]> {
+    const open = jobId === null ? [] : await plainRows<{ instance_id: string; plan: string }>(session, MOVE, [jobId]);
+    const ids = new Set([
+      ...dependencies.filter(({ kind }) => kind === 'unfinished-move').map((dependency) => dependency.instanceId),
+      ...open.flatMap((job) => [job.instance_id, (JSON.parse(job.plan) as { toInstanceId: string }).toInstanceId]),
+    ]);
+    ids.delete(instanceId);
+    const qnetds: HostedQnetd[] = [];
+    for (const id of ids) {
+      const instance = await session.manager.findOneBy(QnetdInstance, { id });
+      const arbiter = instance && (await session.manager.findOneBy(Arbiter, { id: instance.arbiterId }));
+      if (instance && arbiter) qnetds.push({ arbiter, instance });
+    }
+    return qnetds;
   }
 
   /** Jobs and promotions may do this at once in different processes, so the row is locked before it is read. */

@@ -14,6 +14,7 @@ import {
   type Translation,
 } from './closed-ports.ts';
 import { type Declarations } from './declaration.ts';
+import type { Repair } from './votes.ts';
 import { describeGuestRouter } from './qnetd-obstacles.ts';
 import { describeDaemonDown, type ToolExit } from './tool-failures.ts';
 
@@ -26,6 +27,20 @@ const NOT_REGISTERED =
 const ARBITER_SAYS = { absent: 'has no such client', ack: 'says ACK', nack: 'says NACK' };
 
 export const VOTE_ARBITER = {
+  move_unfinished: {
+    message: (
+      _subject: string,
+      params: Repair & { address: string; port: number; unit: string; isConnected: boolean },
+    ) => {
+      const { address, port, unit, repairCommand } = params;
+      const vote = params.isConnected
+        ? `still gets its vote from the qnetd at ${address}:${port}. Keep that qnetd running, and revoke nothing there.`
+        : `still asks the qnetd at ${address}:${port}, and gets no answer. If it has stopped, run "systemctl enable --now ${unit}" there.`;
+      return `A move has not finished, and the cluster ${vote} Unless the job is still running, run "${repairCommand}" when all nodes are online.`;
+    },
+    remedy:
+      'The cluster uses the other qnetd of a move that has not finished. Keep that qnetd running. When all nodes are online, run `umpire retry` if a job is frozen, otherwise `umpire reconcile`.',
+  },
   uses_former_host: {
     message: (
       subject: string,

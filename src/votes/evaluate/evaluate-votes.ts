@@ -1,5 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { CustomersStore } from '../../customers/customers.store.ts';
+import { placeOf } from '../../corosync/qnetd/instance-place.ts';
+import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
+import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
+import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { nodeId, type ClusterName } from '../../kernel/names.ts';
 import { freshUntil, limitsOf } from '../rules/cadence.ts';
@@ -39,6 +43,7 @@ export class EvaluateVotes {
   constructor(
     private readonly database: Database,
     private readonly clusters: ClustersStore,
+    private readonly dependencies: DependenciesStore,
     private readonly stopped: StoppedUnits,
     private readonly customers: CustomersStore,
     private readonly views: NewestViews,
@@ -57,9 +62,10 @@ export class EvaluateVotes {
     }
     const firewall = await this.firewalls.ofCluster(cluster);
     const unit = await this.stopped.unitOf(cluster.instanceId, ofArbiter?.content);
+    const otherQnetds = await this.otherQnetdsOf(cluster);
     const at = this.clock.now();
     const views: ClusterViews = {
-      inventory: { ...inventoryOf(cluster), firewall, unit },
+      inventory: { ...inventoryOf(cluster), firewall, unit, otherQnetds },
       arbiter: ofArbiter && { ...ofArbiter.content, at: ofArbiter.lastAt, unchanged: ofArbiter.unchanged },
       nodes: ofNodes.map(({ source, view }) => ({
         ...view.content,
@@ -83,6 +89,14 @@ export class EvaluateVotes {
       sources,
       freshUntil: freshUntil(views),
     };
+  }
+
+  private async otherQnetdsOf(cluster: ClusterWithNodes): Promise<Inventory['otherQnetds']> {
+    return (await this.dependencies.otherQnetdsOf(this.database.read, cluster)).map(({ arbiter, instance }) => ({
+      address: voteAddressOf(arbiter),
+      port: votePortOf(instance),
+      unit: placeOf(instance).unit,
+    }));
   }
 
   /** Votes are evaluated often, so the customer is loaded only if a finding has a command that names the cluster. */

@@ -2,6 +2,7 @@ import type { NodeId } from '../../kernel/names.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import { valueOf, evidenceIn, type NodeEvidence, type Evidence } from './evidence.ts';
+import { hasForcedVotes } from './forced-vote-rules.ts';
 import { findingsIn } from './healthy-cluster.ts';
 import { lossesSurvived } from './losses.ts';
 import { effectiveVote, opinionOf } from './opinion.ts';
@@ -10,7 +11,7 @@ import { quorateSituation } from './present-situation.ts';
 import { loweredByPushes } from './pushes.ts';
 import { isSupersededBy } from './rings.ts';
 import { deviceVoteOf } from './risk-rules.ts';
-import { ownCluster } from './rule.ts';
+import { expectedQuorum, ownCluster } from './rule.ts';
 import { isMissingView } from './view-rules.ts';
 import { hasTwoVotes } from './split-brain.ts';
 import { verdictOf } from './verdict.ts';
@@ -41,12 +42,29 @@ const stateOf = (evidence: Evidence, findings: readonly VoteFinding[]): State =>
   return problems.every(isMissingView) ? 'unknown' : 'at-risk';
 };
 
-const votesIn = ({ reference }: Evidence): Votes => ({
-  expected: reference?.expectedVotes ?? null,
-  total: reference?.totalVotes ?? null,
-  quorum: reference?.quorum ?? null,
-  qdevice: reference && (reference.device?.votes ?? 0),
-});
+/**
+ * Whenever corosync rereads its settings, in a reload or a hand-over, it expects only the votes of the nodelist. It adds the device's
+ * once all votes have been there together, so half of a cluster of three votes prints "2 of 2". The quorum is the same.
+ */
+const expectedVotesIn = (evidence: Evidence, { expectedVotes, quorum }: QuorumStatus): number => {
+  const { inventory, nodes } = evidence;
+  const isAsRecorded =
+    expectedVotes === nodes.length &&
+    quorum === expectedQuorum(evidence) &&
+    !hasForcedVotes(evidence) &&
+    !nodes.some((node) => node.lacksItsDevice);
+  return expectedVotes + (isAsRecorded ? (inventory.device?.votes ?? 0) : 0);
+};
+
+const votesIn = (evidence: Evidence): Votes => {
+  const { reference } = evidence;
+  return {
+    expected: reference && expectedVotesIn(evidence, reference),
+    total: reference?.totalVotes ?? null,
+    quorum: reference?.quorum ?? null,
+    qdevice: reference && (reference.device?.votes ?? 0),
+  };
+};
 
 /** Whether qnetd has heard of a later membership that lacks the node. It is read more often than the nodes are. */
 const hasLeftSince = (evidence: Evidence, reference: QuorumStatus, nodeId: NodeId): boolean =>

@@ -14,11 +14,11 @@ import type { QuorumStatus } from '../../corosync/tools/quorumtool.ts';
 import type { VersionExit } from '../../corosync/tools/version-exit.ts';
 import type { ToolReading } from '../../corosync/tools/tool.ts';
 import { chooseReference } from './rings.ts';
+import { unrecordedQnetdOf, type UnrecordedQnetd } from './unrecorded-qnetd.ts';
 import {
   ageMs,
   isFresh,
   type ArbiterView,
-  type FormerQnetd,
   type Inventory,
   type InventoryNode,
   type NodeView,
@@ -70,8 +70,8 @@ export interface NodeEvidence {
 export interface Evidence {
   readonly inventory: Inventory;
   readonly clusters: ToolEvidence<readonly QnetdCluster[]>;
-  /** The one that all devices ask. The present host knows nothing about the cluster then, so `clusters` has no value. */
-  readonly formerQnetd: FormerQnetd | null;
+  /** The one that all devices ask. The recorded one knows nothing about the cluster then, so `clusters` has no value. */
+  readonly unrecordedQnetd: UnrecordedQnetd | null;
   /** The same as `NodeEvidence.unchanged`, for `clusters`. */
   readonly clustersUnchanged: Period | null;
   readonly acceptsPlaintext: boolean;
@@ -214,22 +214,18 @@ const settleArbiter = ({ arbiter, at, limits }: ClusterViews): ToolEvidence<read
   return fresh ? arbiterEvidence(arbiter) : { kind: 'stale', ageMs: ageMs(arbiter, at) };
 };
 
-const formerQnetdOf = ({ formerQnetds }: Inventory, nodes: readonly NodeEvidence[]): FormerQnetd | null => {
-  if (!formerQnetds) return null;
-  const [host, ...others] = new Set(nodes.flatMap((node) => valueOf(node.device)?.net.host ?? []));
-  return others.length === 0 ? (formerQnetds.find(({ address }) => address === host) ?? null) : null;
-};
-
 /** Keeps only views that are fresh and belong to this cluster. All rules use the result. */
 export const evidenceIn = (views: ClusterViews): Evidence => {
   const nodes = views.inventory.nodes.map((node) => nodeEvidence(node, views)).toSorted(byIdThenAddress);
-  const formerQnetd = formerQnetdOf(views.inventory, nodes);
-  const clusters = settleArbiter(formerQnetd ? { ...views, arbiter: null } : views);
+  const recorded = settleArbiter(views);
+  const devices = nodes.flatMap((node) => valueOf(node.device)?.net ?? []);
+  const unrecordedQnetd = unrecordedQnetdOf(views.inventory, devices, valueOf(recorded) ?? []);
+  const clusters: Evidence['clusters'] = unrecordedQnetd ? { kind: 'never' } : recorded;
   const status = views.arbiter?.status;
   return {
     inventory: views.inventory,
     clusters,
-    formerQnetd,
+    unrecordedQnetd,
     clustersUnchanged: views.arbiter?.unchanged ?? null,
     acceptsPlaintext: clusters.kind === 'known' && status?.kind === 'known' && status.value.tls !== 'required',
     nodes,

@@ -4,7 +4,7 @@ import * as agreement from './agreement-rules.ts';
 import * as atArbiter from './arbiter-rules.ts';
 import { type NodeEvidence, type Evidence } from './evidence.ts';
 import { hasForcedVotes, votesAreAsConfigured } from './forced-vote-rules.ts';
-import { usesPresentHost } from './former-host.ts';
+import { usesRecordedQnetd } from './former-host.ts';
 import { haIsArmed, hasNoFrozenGuests } from './ha-rules.ts';
 import { deviceIsNotHeld } from './hold-rules.ts';
 import * as onNode from './node-rules.ts';
@@ -27,7 +27,7 @@ const clusterRules: readonly ClusterRule[] = [
   risk.hasNoUnexpectedDevice,
   hasNoFrozenGuests,
   haIsArmed,
-  usesPresentHost,
+  usesRecordedQnetd,
   view.arbiterAnswers,
   view.arbiterRequiresTls,
   atArbiter.isListedOnce,

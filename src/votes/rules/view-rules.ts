@@ -37,8 +37,8 @@ export const withStartAdvice = <Found extends Finding>(finding: Found, unit: str
 const because = ({ code, message }: Finding) => ({ reason: code, detail: message });
 
 /** There is a fresh, readable view of the arbiter. Only for clusters with a device. */
-export const arbiterAnswers: ClusterRule = ({ clusters, inventory, formerQnetd }) => {
-  if (inventory.device === null || formerQnetd) return null;
+export const arbiterAnswers: ClusterRule = ({ clusters, inventory, unrecordedQnetd }) => {
+  if (inventory.device === null || unrecordedQnetd) return null;
   switch (clusters.kind) {
     case 'known':
       return null;

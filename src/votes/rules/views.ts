@@ -46,6 +46,8 @@ export interface Inventory {
   readonly isForeign?: boolean;
   /** The qnetds on former hosts of its arbiter at which the cluster was left behind. */
   readonly formerQnetds?: readonly FormerQnetd[];
+  /** The qnetds besides the recorded one between which a move is open, or was given up. */
+  readonly otherQnetds?: readonly OtherQnetd[];
   /** The systemd unit of its qnetd; missing while that runs. */
   readonly unit?: string;
   /** What to call the cluster in a command; by default its name, which another customer's cluster may have too. */
@@ -59,6 +61,10 @@ export interface Inventory {
 export interface FormerQnetd {
   readonly address: string;
   readonly unit: string;
+}
+
+export interface OtherQnetd extends FormerQnetd {
+  readonly port: number;
 }
 
 interface Timed {

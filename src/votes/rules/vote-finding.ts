@@ -25,6 +25,7 @@ export const VOTE_FINDING_CODES = [
   'ha_disarmed',
   // whether the arbiter was seen
   'uses_former_host',
+  'move_unfinished',
   'arbiter_not_read',
   'arbiter_view_stale',
   'arbiter_unreadable',

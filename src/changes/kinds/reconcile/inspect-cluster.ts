@@ -5,10 +5,12 @@ import { seenCertificates } from '../../../certificates/seen-certificates.ts';
 import type { Sections } from '../../../corosync/facts/sections.ts';
 import { DatabaseDirectory, Nickname } from '../../../corosync/qnetd/nss.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
+import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
+import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { FoundCluster } from '../../../inventory/clusters/rules/found-cluster.ts';
-import { fail, succeed, type Result } from '../../../kernel/finding.ts';
+import { fail, succeed, type Finding, type Result } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
@@ -17,21 +19,24 @@ import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
 import { clusterOf, type Destination, type PlanRequest } from '../../engine/job-kind.ts';
 import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
 import { databaseObstacle } from '../../rules/gates/database-gates.ts';
-import { seenArbiter, type ArbiterFound } from '../../rules/gates/situation.ts';
+import { seenArbiter, whyUnreachable, type ArbiterFound } from '../../rules/gates/situation.ts';
 import { FindNodes } from './find-nodes.ts';
 import type { Member } from './node-records.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
 import { nameOf } from './rules/membership.ts';
+import { isClientOf } from './rules/rules.ts';
 import type { ReconcilingSituation } from './rules/situation.ts';
 import type { ReadConfig } from '../../rules/gates/node-config.ts';
-import { portsOf } from '../../../inventory/arbiters/rules/redirect.ts';
+import { portsOf, votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
 
 export interface Inspection {
   readonly situation: ReconcilingSituation;
   readonly found: FoundCluster;
   readonly members: readonly Member[];
-  /** The certificates that are on record as installed, with the inventory id of the node that can still use each. */
+  /** The certificates that nodes may have, with the inventory id of the node that can still use each. */
   readonly certificates: readonly { readonly certificate: Certificate; readonly holder: string | null }[];
+  /** The other qnetd of a move that was given up, which accepts the same certificates as before. null if it cannot be reached. */
+  readonly otherQnetd: ArbiterFound | null;
   /** Whether the cluster gets its vote from a qnetd on the arbiter that the stock tools have set up. */
   readonly usesStockQnetd: boolean;
 }
@@ -42,6 +47,7 @@ export class InspectCluster {
   constructor(
     private readonly database: Database,
     private readonly clusters: ClustersStore,
+    private readonly dependencies: DependenciesStore,
     private readonly certificates: CertificatesStore,
     private readonly nodes: FindNodes,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -58,14 +64,20 @@ export class InspectCluster {
     const kind = members[0]?.facts.pve ? 'pve' : 'corosync';
     const onboarded = cluster.state === 'onboarded';
     const isNewThere = !onboarded || instance.id !== cluster.instanceId;
-    const [arbiter, before, certificates, there] = await Promise.all([
+    const [arbiter, before, other, certificates, unrecorded, there] = await Promise.all([
       probeArbiter(to.arbiter, instance, () => openOther(to.arbiter), this.clock),
       this.probeFormer(request, to, config),
+      this.probeOther(request, to, members),
       this.certificatesOf(cluster, isNewThere ? [] : members, name),
+      this.unrecordedOfOthers(cluster, members),
       this.clusters.namesAtInstance(this.database.read, EVERYTHING, instance.id),
     ]);
     // It has to refuse the old certificates.
     if (onboarded && before && 'unreachable' in before.found) return fail(before.found.unreachable);
+    const unseen = other ? whyUnreachable(other) : [];
+    // Only the qnetd that votes can tell whether the dead nodes are dead.
+    const isNeeded = other !== null && dead.length > 0 && members.some((member) => isClientOf(member, other));
+    if (isNeeded && unseen.length > 0) return fail(...unseen);
     const connected = clientsOf(before ?? arbiter, name);
     const situation: ReconcilingSituation = {
       ...options,
@@ -83,12 +95,38 @@ export class InspectCluster {
       certified: certificates.flatMap(({ holder }) => holder ?? []),
       isNewThere,
       namesThere: there.filter(({ id }) => id !== cluster.id).map((other) => other.name),
-      connected,
+      connected: [...connected, ...(other ? clientsOf(other, name) : [])],
       hasOwnDraft: target.hasOwnDraft,
     };
     const usesStockQnetd = before !== null && seenArbiter(before)?.database === 'database' && connected.length > 0;
     const found: FoundCluster = { name, kind, nodes: members.map(({ record }) => record) };
-    return succeed({ situation, found, members, certificates, usesStockQnetd }, census.findings);
+    const otherQnetd = unseen.length === 0 ? other : null;
+    return succeed(
+      { situation, found, members, certificates: [...certificates, ...unrecorded], otherQnetd, usesStockQnetd },
+      [...census.findings, ...unseen.map((finding): Finding => ({ ...finding, severity: 'warning' }))],
+    );
+  }
+
+  /** After several moves that were given up, the one that the nodes use comes first. A job works on two arbiters at most. */
+  private async probeOther(
+    { target, openOther }: PlanRequest<unknown>,
+    to: Destination,
+    members: readonly Member[],
+  ): Promise<ArbiterFound | null> {
+    const all = await this.dependencies.otherQnetdsOf(this.database.read, clusterOf(target));
+    const inReach = all.filter(({ arbiter }) => new Set([arbiter.id, target.arbiter.id, to.arbiter.id]).size <= 2);
+    const isUsed = ({ arbiter, instance }: Destination): boolean =>
+      members.some((member) => isClientOf(member, { address: voteAddressOf(arbiter), port: votePortOf(instance) }));
+    const other = inReach.find(isUsed) ?? inReach[0];
+    return other ? probeArbiter(other.arbiter, other.instance, () => openOther(other.arbiter), this.clock) : null;
+  }
+
+  /** A job that was given up may have left these on nodes that are gone. */
+  private async unrecordedOfOthers({ id }: Cluster, members: readonly Member[]): Promise<Inspection['certificates']> {
+    const unrecorded = await this.certificates.unrecordedOf(this.database.read, EVERYTHING, id);
+    return unrecorded
+      .filter(({ nodeId }) => !members.some((member) => member.id === nodeId))
+      .map((certificate) => ({ certificate, holder: null }));
   }
 
   /** The qnetd on the recorded arbiter that the cluster is leaving; null if it stays where it is. Any unknown port may be the stock one. */

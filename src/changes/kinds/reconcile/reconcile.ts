@@ -1,13 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
-import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { clusterOf, type Destination, type JobKind, type JobTarget, type PlanRequest } from '../../engine/job-kind.ts';
 import { CheckDeparture } from './check-departure.ts';
 import { InspectCluster, type Inspection } from './inspect-cluster.ts';
 import { reconcileOptions, type ReconcileOptions } from './reconcile-options.ts';
-import { recordReconciliation } from './record-reconciliation.ts';
 import { planRejoin } from './rejoin-step.ts';
 import { retireStockQnetd } from './retire-stock-qnetd.ts';
+import { revocationStages, type Revocation } from './revocation-stages.ts';
 import { nodesToEnable } from './rules/boot.ts';
 import { decideReconciliation } from './rules/decide.ts';
 import { formerNodes, nodeLeft } from './rules/former-nodes.ts';
@@ -18,7 +17,6 @@ import { noInstance } from '../../rules/gates/instance-rules.ts';
 import { seenNodes } from '../../rules/gates/situation.ts';
 import { inStages, refusal, type Plan, type Stage } from '../../rules/jobs/plan.ts';
 import { Departure } from '../../steps/access/departure.ts';
-import { distrustCertificates } from '../../steps/certificates/distrust-certificates.ts';
 import { recordRotation } from '../../steps/certificates/record-rotation.ts';
 import { deviceStages } from '../../steps/device/device-stages.ts';
 import { lacksSupport, supportStage } from '../../steps/device/install-support.ts';
@@ -32,7 +30,7 @@ import { LeaveFirewall } from '../../steps/port/leave-firewall.ts';
 import { watchdogsWithDevice } from '../../steps/watchdogs/watchdogs.ts';
 import { noteDevices } from '../../steps/note-unit.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
-import type { Cluster, Node } from '../../../inventory/clusters/cluster.entity.ts';
+import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import { recordChanges, type FoundCluster } from '../../../inventory/clusters/rules/found-cluster.ts';
 import { fail, hasError, succeed, type Finding, type Result } from '../../../kernel/finding.ts';
 import { notFound } from '../../../kernel/refusal.ts';
@@ -128,7 +126,7 @@ const planAgainst = async (
 const planWork = (
   request: PlanRequest<ReconcileOptions>,
   to: Destination,
-  { situation, found, certificates, usesStockQnetd }: Inspection,
+  { situation, found, certificates, otherQnetd, usesStockQnetd }: Inspection,
   work: DeviceWork,
 ): Omit<Plan, 'quorum'> => {
   const { target, options } = request;
@@ -165,21 +163,24 @@ const planWork = (
       records.length > 0 ? [recordNodes(found.name, found)] : [],
       noteDevices(nodes, work.sides !== null),
       enabling,
-      ...deviceStages(scene, work, ...recordStages(target, found, work, unused)),
+      ...deviceStages(scene, work, ...recordStages(target, found, work, { certificates: unused, otherQnetd })),
       usesStockQnetd && !options.keepStockQnetd ? [retireStockQnetd(target.arbiter.name, target.arbiter.id)] : [],
     ),
     findings: [...summaryOf(situation, work, records), ...installing, ...watchdogs.findings],
     toInstanceId: to.instance.id === cluster.instanceId ? undefined : to.instance.id,
-    toArbiterId: to.arbiter.id === cluster.arbiterId ? undefined : to.arbiter.id,
+    toArbiterId: secondArbiterId(target, to.arbiter.id, otherQnetd?.id),
     nodes: records.length > 0 ? found.nodes : undefined,
   };
 };
+
+const secondArbiterId = ({ arbiter }: JobTarget, ...ids: readonly (string | undefined)[]): string | undefined =>
+  ids.find((id) => id !== arbiter.id);
 
 const recordStages = (
   target: JobTarget,
   found: FoundCluster,
   { device, edit, certify }: DeviceWork,
-  unused: readonly Certificate[],
+  revocation: Revocation,
 ): Stage[] => {
   const { id: clusterId, state, setAside: kept } = clusterOf(target);
   // An adopted cluster gets no two_node when it is off-boarded: only its administrator knows whether it has fencing.
@@ -187,26 +188,13 @@ const recordStages = (
   if (state !== 'onboarded')
     return [[recordOnboarding(found.name, { clusterId, device, setAside, nodes: found.nodes })]];
   return [
-    ...revoking(target, unused, { device, setAside }),
+    ...revocationStages(target, revocation, { device, setAside }),
     certify.length > 0 ? [recordRotation(found.name, { replacedIds: [], instanceId: null })] : [],
   ];
 };
 
-const revoking = (
-  target: JobTarget,
-  certificates: readonly Certificate[],
-  after?: Pick<Cluster, 'device' | 'setAside'>,
-): Stage[] => {
-  const { name, device, setAside } = clusterOf(target);
-  const before = { device, setAside };
-  return [
-    certificates.length > 0 ? [distrustCertificates(target.arbiter.name, target.arbiter.id, certificates)] : [],
-    [recordReconciliation(name, { before, after: after ?? before, revokedIds: certificates.map(({ id }) => id) })],
-  ];
-};
-
 /** The last node is quorate by the device alone, so only the certificates of the others are revoked (invariant 4). */
-const planForSurvivor = (target: JobTarget, { situation, certificates }: Inspection): Plan => {
+const planForSurvivor = (target: JobTarget, { situation, certificates, otherQnetd }: Inspection): Plan => {
   const [survivor] = seenNodes(situation.nodes);
   if (!survivor || !situation.cluster.onboarded) return refusal(adviceFor({ nodeCount: 1, acceptOddNodeRisk: false }));
   // A node that runs alone is safer once the others can no longer get the arbiter's vote.
@@ -218,6 +206,7 @@ const planForSurvivor = (target: JobTarget, { situation, certificates }: Inspect
   const lost = certificates
     .map(({ certificate }) => certificate)
     .filter(({ nodeId }) => isKnown && nodeId !== survivor.id);
-  const steps = lost.length > 0 ? inStages(...revoking(target, lost)) : [];
-  return { steps, findings: [awaitsReplacement(survivor.address)], quorum: null };
+  const steps = lost.length > 0 ? inStages(...revocationStages(target, { certificates: lost, otherQnetd })) : [];
+  const toArbiterId = secondArbiterId(target, otherQnetd?.id);
+  return { steps, findings: [awaitsReplacement(survivor.address)], quorum: null, toArbiterId };
 };

@@ -21,6 +21,8 @@ interface Input {
   readonly after: DeviceRecord;
   /** The certificates that no node uses any more. Their keys may be anywhere, for example on a replaced disk. */
   readonly revokedIds: readonly string[];
+  /** Those of them that a job which was given up has never recorded as installed. */
+  readonly unrecordedIds?: readonly string[];
 }
 
 const USES = {
@@ -60,8 +62,9 @@ const store = (
     for (const id of input.revokedIds) {
       const certificate = await certificates.find(tx, EVERYTHING, id);
       if (!certificate || certificate.state === state) continue;
-      await certificates.change(tx, id, { state, revokedAt: state === 'revoked' ? now : null });
-      await record(lifeEvent(state, certificate));
+      const next = state === 'installed' && input.unrecordedIds?.includes(id) ? 'issued' : state;
+      await certificates.change(tx, id, { state: next, revokedAt: next === 'revoked' ? now : null });
+      if (next !== 'issued') await record(lifeEvent(next, certificate));
     }
     const cluster = await clusters.find(tx, EVERYTHING, clusterIdOf(job));
     if (!cluster) return;

@@ -52,7 +52,7 @@ export interface Plan {
   readonly quorum: QuorumForecast | null;
   /** The instance that a move leads to. Until the job ends, no other job may change this one or the current one. */
   readonly toInstanceId?: string;
-  /** Another arbiter that the job works on: that of this instance, or a standby. */
+  /** Another arbiter that the job works on: that of this instance, that of a move which was given up, or a standby. */
   readonly toArbiterId?: string;
   /** A standby, or an arbiter's old host. The job stays with this machine, even if a promotion gives its entry to another. */
   readonly otherHost?: PinnedHost;

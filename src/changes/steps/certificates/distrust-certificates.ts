@@ -1,15 +1,26 @@
 import { IssueCertificate } from '../../../certificates/issue-certificate.ts';
 import { hostStep } from '../../engine/declare-step.ts';
 import type { HostStepWork } from '../../engine/step.ts';
+import type { InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
 import { revokedNickname } from '../../../corosync/qnetd/nss.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 
 interface Input {
   readonly certificates: readonly { readonly id: string; readonly serial: string }[];
+  /** By default the job's own. */
+  readonly qnetd?: Pick<InstancePlace, 'key' | 'database'>;
 }
 
-export const distrustCertificates = (subject: string, hostId: string, certificates: Input['certificates']) => {
-  const input: Input = { certificates: certificates.map(({ id, serial }) => ({ id, serial })) };
+export const distrustCertificates = (
+  subject: string,
+  hostId: string,
+  certificates: Input['certificates'],
+  place?: InstancePlace,
+) => {
+  const input: Input = {
+    certificates: certificates.map(({ id, serial }) => ({ id, serial })),
+    ...(place && { qnetd: { key: place.key, database: place.database } }),
+  };
   return distrustCertificatesStep(subject, hostId, input);
 };
 
@@ -20,7 +31,8 @@ const distrustCertificatesStep = hostStep({
   undoTitle: 'Make it accept them again',
   uses: { certificates: IssueCertificate },
 
-  async do({ host, input, qnetd }: HostStepWork<Input>, { certificates }): Promise<void> {
+  async do({ host, input, qnetd: own }: HostStepWork<Input>, { certificates }): Promise<void> {
+    const { qnetd = own } = input;
     for (const certificate of input.certificates) {
       const { pem } = await certificates.issued(certificate.id);
       await host().change(SCRIPTS.distrustCertificate, {
@@ -30,7 +42,8 @@ const distrustCertificatesStep = hostStep({
     }
   },
 
-  async undo({ host, input, qnetd }: HostStepWork<Input>): Promise<void> {
+  async undo({ host, input, qnetd: own }: HostStepWork<Input>): Promise<void> {
+    const { qnetd = own } = input;
     for (const certificate of input.certificates)
       await host().change(SCRIPTS.trustCertificate, { args: [qnetd.database, revokedNickname(certificate.serial)] });
   },

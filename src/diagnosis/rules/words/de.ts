@@ -98,6 +98,10 @@ export const DE: Words = {
       what: `${hosts} hat einen qnetd, der nicht so arbeitet, wie Umpire ihn eingerichtet hat.`,
       next: 'Folgen Sie den Befunden des Arbiters. Prüfen Sie vor einem Neustart von qnetd, welche Cluster anhalten würden.',
     }),
+    move_unfinished: ({ subject }) => ({
+      what: `Der Umzug von ${subject} ist nicht abgeschlossen, daher nutzt der Cluster noch seinen anderen qnetd.`,
+      next: 'Lassen Sie beide qnetds laufen, und beenden Sie den Umzug, wenn alle Knoten online sind.',
+    }),
     left_behind: ({ subject }) => ({
       what: `${subject} nutzt noch den früheren Host seines Arbiters.`,
       next: 'Lassen Sie diesen Host laufen, und ziehen Sie den Cluster um, wenn alle Knoten online sind.',
@@ -148,7 +152,7 @@ export const DE: Words = {
       next: 'Warten Sie, bis er endet.',
     }),
     job_frozen: ({ subject }) => ({
-      what: `${subject} hat einen Auftrag, der weder enden noch zurückgenommen werden konnte und andere Aufträge blockiert.`,
+      what: `${subject} hat einen Auftrag, der auf halbem Weg stehen geblieben ist und andere Aufträge blockiert.`,
       next: 'Beheben Sie, was der Auftrag meldet, und setzen Sie ihn dann fort.',
     }),
     too_few_votes: ({ subject }) => ({

@@ -98,6 +98,10 @@ export const EN: Words = {
       what: `${hosts} has a qnetd that does not work as Umpire set it up.`,
       next: 'Follow the findings of the arbiter. Before you restart qnetd, check which clusters would stop.',
     }),
+    move_unfinished: ({ subject }) => ({
+      what: `The move of ${subject} has not finished, so it still uses its other qnetd.`,
+      next: 'Keep both qnetds running, and end the move when all nodes are online.',
+    }),
     left_behind: ({ subject }) => ({
       what: `${subject} still uses the former host of its arbiter.`,
       next: 'Keep that host running, and move the cluster when all its nodes are online.',
@@ -148,7 +152,7 @@ export const EN: Words = {
       next: 'Wait for it to end.',
     }),
     job_frozen: ({ subject }) => ({
-      what: `A job on ${subject} could neither finish nor be undone, and blocks other jobs.`,
+      what: `A job on ${subject} has stopped halfway, and blocks other jobs.`,
       next: 'Fix what the job reports, then continue it.',
     }),
     too_few_votes: ({ subject }) => ({

@@ -98,6 +98,10 @@ export const FR: Words = {
       what: `${hosts} a un qnetd qui ne fonctionne pas comme Umpire l’a configuré.`,
       next: 'Suivez les constats de l’arbitre. Avant de redémarrer qnetd, vérifiez quels clusters s’arrêteraient.',
     }),
+    move_unfinished: ({ subject }) => ({
+      what: `Le déplacement de ${subject} n’est pas terminé, et le cluster utilise encore son autre qnetd.`,
+      next: 'Laissez les deux qnetd en marche, et terminez le déplacement quand tous les nœuds sont en ligne.',
+    }),
     left_behind: ({ subject }) => ({
       what: `${subject} utilise encore l’ancien hôte de son arbitre.`,
       next: 'Laissez cet hôte en marche, et déplacez le cluster quand tous ses nœuds sont en ligne.',
@@ -148,7 +152,7 @@ export const FR: Words = {
       next: 'Attendez qu’elle se termine.',
     }),
     job_frozen: ({ subject }) => ({
-      what: `Une tâche sur ${subject} n’a pu ni se terminer ni être annulée, et bloque les autres tâches.`,
+      what: `Une tâche sur ${subject} s’est arrêtée à mi-chemin, et bloque les autres tâches.`,
       next: 'Corrigez ce que signale la tâche, puis reprenez-la.',
     }),
     too_few_votes: ({ subject }) => ({

@@ -16,6 +16,7 @@ export const DE_CAUSES = {
   arbiter_view_stale: 'kein aktueller Bericht vom Arbiter',
   arbiter_unreadable: 'Antwort des Arbiters unlesbar',
   uses_former_host: 'der Cluster nutzt noch den früheren Host seines Arbiters',
+  move_unfinished: 'ein Umzug zu einem anderen qnetd ist nicht abgeschlossen',
   qnetd_down: 'qnetd läuft nicht',
   arbiter_accepts_plaintext: 'Arbiter nimmt unverschlüsselte Verbindungen an',
   cluster_absent_at_arbiter: 'nicht mit dem Arbiter verbunden',

@@ -17,6 +17,7 @@ export const EN_CAUSES = {
   arbiter_view_stale: 'no recent report from the arbiter',
   arbiter_unreadable: 'arbiter’s answer unreadable',
   uses_former_host: 'the cluster still uses the former host of its arbiter',
+  move_unfinished: 'a move to another qnetd has not finished',
   qnetd_down: 'qnetd down',
   arbiter_accepts_plaintext: 'arbiter accepts unencrypted connections',
   cluster_absent_at_arbiter: 'not connected to the arbiter',

@@ -16,6 +16,7 @@ export const FR_CAUSES = {
   arbiter_view_stale: 'aucune observation récente de l’arbitre',
   arbiter_unreadable: 'réponse de l’arbitre illisible',
   uses_former_host: 'le cluster utilise encore l’ancien hôte de son arbitre',
+  move_unfinished: 'un déplacement vers un autre qnetd n’est pas terminé',
   qnetd_down: 'qnetd arrêté',
   arbiter_accepts_plaintext: 'l’arbitre accepte des connexions en clair',
   cluster_absent_at_arbiter: 'non connecté à l’arbitre',

@@ -28,7 +28,10 @@ export const RECONCILE_RULES: readonly Gate<[situation: ReconcilingSituation]>[]
   { because: 'qnetd must never vote for one cluster under two names', check: renameFindings },
 ];
 
-const isClientOf = ({ facts: { device } }: SeenNode, { address, port }: ArbiterFound): boolean =>
+export const isClientOf = (
+  { facts: { device } }: SeenNode,
+  { address, port }: Pick<ArbiterFound, 'address' | 'port'>,
+): boolean =>
   device.kind === 'known' &&
   device.value.net.state === 'connected' &&
   device.value.net.host === address &&
