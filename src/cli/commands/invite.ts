@@ -16,7 +16,6 @@ interface InviteFlags extends LineFlags {
   readonly customer?: string;
   readonly cluster?: string;
   readonly arbiter?: string;
-  readonly new?: boolean;
   readonly cancel?: boolean;
 }
 
@@ -99,14 +98,13 @@ export const addInvite = (program: Command): void => {
     .addOption(
       new Option('--cluster <name>', 'invite a node that has joined this cluster, and reconcile it').conflicts([
         'arbiter',
-        'new',
         'firewall',
       ]),
     )
     .option('--arbiter <name>', "by default that of the customer's other clusters, or the only one")
     .option('--nodes <count>', 'how many lines to print at first; by default 2, or 1 with --cluster', aCount)
     .option('--proxy <url>', 'the HTTP proxy that the nodes have to call through')
-    .option('--new', 'invite another cluster, instead of continuing with an unfinished one')
+    .option('--new', 'invite another cluster or node, instead of continuing with the last one')
     .addOption(
       new Option('--cancel', "give up the customer's unfinished invitation").conflicts(['cluster', 'new', 'plan']),
     )

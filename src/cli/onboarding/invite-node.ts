@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Invitation, Tunnel } from '../../../client/umpire.ts';
+import type { Cluster, Invitation, NewJob, Tunnel } from '../../../client/umpire.ts';
+import { collect } from '../command.ts';
 import { EXIT, Stop, type ExitCode } from '../exit.ts';
 import { findCluster, pathOf, quoted } from '../find.ts';
 import { runJob } from '../jobs/run-job.ts';
@@ -13,6 +14,7 @@ const EVERY_MS = 1_000;
 export interface LineFlags extends OnboardFlags {
   readonly nodes?: number;
   readonly proxy?: string;
+  readonly new?: boolean;
   /** false with `--no-wait`. */
   readonly wait: boolean;
 }
@@ -27,28 +29,64 @@ const awaitTunnels = async ({ umpire }: Session, { id, nodes, expiresAt }: Invit
   }
 };
 
-/** Lets the nodes that have joined a registered cluster call in, and reconciles it. */
-export const inviteNode = async (session: Session, name: string, flags: LineFlags): Promise<ExitCode> => {
-  const { umpire, terminal } = session;
-  const { nodes = 1, proxy, acceptOddNodeRisk, adjustSbd } = flags;
-  const cluster = await findCluster(session, name);
-  const invitation = await umpire.invitations.create({ customerId: cluster.customerId, nodes, proxy });
-  showLines(session, invitation);
-  const next = `umpire reconcile ${quoted(pathOf(cluster))}`;
-  if (!flags.wait) {
-    terminal.say(`When the nodes have run their lines and have joined the cluster: ${next}`);
-    if (terminal.format === 'json') terminal.json(invitation);
-    return EXIT.yes;
-  }
-  terminal.say(`Waiting for ${counted(nodes, 'node')} to call in…`);
-  const tunnels = await awaitTunnels(session, invitation);
-  for (const { hostname } of tunnels) terminal.say(oneLine(`${hostname} has called in.`));
-  terminal.say(`If you stop here, continue later with: ${next}`);
-  const options = {
+const reconciliation = (
+  { id }: Cluster,
+  tunnels: readonly Tunnel[],
+  { acceptOddNodeRisk, adjustSbd }: LineFlags,
+): NewJob => ({
+  kind: 'reconcile',
+  clusterId: id,
+  options: {
     otherNodes: tunnels.map(({ address, sshPort, id: via }) => ({ address, sshPort, via })),
     hostKeys: tunnels.map(({ fingerprint }) => fingerprint),
     acceptOddNodeRisk,
     adjustSbd,
-  };
-  return runJob(session, fullName(cluster), { kind: 'reconcile', clusterId: cluster.id, options }, flags);
+  },
+});
+
+/** The customer's nodes that have called in, and belong neither to a cluster nor to an onboarding yet. */
+const calledInBefore = async ({ umpire }: Session, { customerId, nodes }: Cluster): Promise<Tunnel[]> => {
+  const tunnels = await collect(umpire.tunnels.all({ customerId }));
+  const onboardings = await collect(umpire.onboardings.all({ customerId }));
+  const taken = [...nodes, ...onboardings.flatMap((onboarding) => onboarding.nodes)].map(({ via }) => via);
+  return tunnels.filter(({ id, state, wasUsed }) => state === 'connected' && !wasUsed && !taken.includes(id));
+};
+
+/** How many nodes still have to call in. Those that have may be meant for another cluster of the customer. */
+const countMissing = async (
+  { umpire }: Session,
+  cluster: Cluster,
+  present: readonly Tunnel[],
+  flags: LineFlags,
+): Promise<number> => {
+  const { nodes = 1 } = flags;
+  if (present.length === 0) return nodes;
+  const { findings } = await umpire.jobs.plan(reconciliation(cluster, present, flags));
+  return Math.max(nodes - present.length, findings.filter(({ code }) => code === 'node_not_called_in').length);
+};
+
+/** Lets the nodes that have joined a registered cluster call in, and reconciles it. If it is repeated, it continues with those that have. */
+export const inviteNode = async (session: Session, name: string, flags: LineFlags): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const cluster = await findCluster(session, name);
+  const tunnels = flags.new || !flags.wait ? [] : await calledInBefore(session, cluster);
+  const names = tunnels.map(({ hostname }) => hostname).join(', ');
+  if (names) terminal.say(oneLine(`Continuing with ${names}. For another node, add --new.`));
+  const nodes = await countMissing(session, cluster, tunnels, flags);
+  if (nodes > 0 || tunnels.length === 0) {
+    const invitation = await umpire.invitations.create({ customerId: cluster.customerId, nodes, proxy: flags.proxy });
+    showLines(session, invitation);
+    const next = `umpire reconcile ${quoted(pathOf(cluster))}`;
+    if (!flags.wait) {
+      terminal.say(`When the nodes have run their lines and have joined the cluster: ${next}`);
+      if (terminal.format === 'json') terminal.json(invitation);
+      return EXIT.yes;
+    }
+    terminal.say(`Waiting for ${counted(nodes, 'node')} to call in…`);
+    const arrived = await awaitTunnels(session, invitation);
+    for (const { hostname } of arrived) terminal.say(oneLine(`${hostname} has called in.`));
+    terminal.say(`If you stop here, continue later with: ${next}`);
+    tunnels.push(...arrived);
+  }
+  return runJob(session, fullName(cluster), reconciliation(cluster, tunnels, flags), flags);
 };

@@ -39,6 +39,7 @@ export const tunnelSchema = resource('Tunnel', {
   state: z
     .enum(['connected', 'absent', 'contested'])
     .describe('`contested`: two hosts with the same key keep replacing each other, so neither is used.'),
+  wasUsed: z.boolean().describe('Whether a registered node has had it as its route. This is set with a short delay.'),
   version: z.int(),
   enrolledAt: time,
 });
@@ -57,7 +58,7 @@ export const issuedInvitationSchema = resource('IssuedInvitation', {
   lines: z.array(z.string()).describe('One for each node, to be run there as root. Each works for one node.'),
 });
 
-export const presentTunnel = ({ wasUsed: _, ...tunnel }: TunnelWithState) => withIsoTimes(tunnel, 'enrolledAt');
+export const presentTunnel = (tunnel: TunnelWithState) => withIsoTimes(tunnel, 'enrolledAt');
 
 export const presentInvitation = ({ tunnels, ...rest }: Invitation) => ({
   ...withIsoTimes(rest, 'expiresAt'),

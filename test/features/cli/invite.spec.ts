@@ -1,6 +1,7 @@
 /** @module-tag thorough */
 import { afterEach, describe, expect, it } from 'vitest';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
+import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { User, type Running } from '../../cli/user.ts';
 import { ADMIN_TOKEN } from '../app.ts';
 import { startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
@@ -75,6 +76,33 @@ describe('umpire invite', () => {
     expect(await running.ended()).toMatchObject({ exitCode: 1, err: expect.stringContaining('lines have expired') });
     const other = await user.json(...INVITE, '--new', '--no-wait');
     expect(other).toMatchObject({ name: null, lines: [expect.any(String), expect.any(String)] });
+  });
+
+  it('continues with a node of a registered cluster that has called in, unless another is asked for', async () => {
+    app = await startUnregistered();
+    using user = aUser();
+    const { lines } = await user.json<{ lines: string[] }>(...INVITE, '--no-wait');
+    for (const [at, line] of lines.entries()) await runLine(app, line, at + 1);
+    expect(await user.run(...INVITE, '--yes')).toMatchObject({ exitCode: 0 });
+    const again = ['invite', '--cluster', CLUSTER_NAME, '--yes'];
+
+    const first = user.start(...again);
+    const [line = ''] = await linesOf(first, 1);
+    await first.stop('SIGINT');
+    await runLine(app, line, 3);
+    app.hosts.before(
+      'gather-node.sh',
+      ({ address }) => Promise.reject(new SshFailure('ssh_connect_timeout', address as never)),
+      addressOf(3),
+    );
+    const second = user.start(...again);
+    await second.says(/Waiting for|Continuing with/);
+    expect(second.out).not.toContain('User ');
+    expect(await second.ended()).toMatchObject({ exitCode: 0, err: expect.stringContaining('Continuing with node-3') });
+
+    const third = user.start(...again, '--new');
+    await linesOf(third, 1);
+    await third.stop('SIGINT');
   });
 
   it('says that the tunnel server is off, and adds no customer', async () => {
