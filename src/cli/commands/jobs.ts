@@ -68,10 +68,18 @@ const log = async (session: Session, name: string, { follow }: { follow?: boolea
   }
 };
 
+/** A job keeps the finding of the freeze that stopped it, also when that is over. */
+const showJob = async ({ umpire, terminal }: Session, job: JobSummary): Promise<void> => {
+  const isOver = job.finding?.code === 'service_frozen' && !(await umpire.freeze.get()).frozen;
+  terminal.say(
+    isOver ? `${outcomeOf({ ...job, finding: null })} A freeze that is over has stopped it.` : outcomeOf(job),
+  );
+};
+
 const steer = (verb: 'cancel' | 'retry' | 'undo') =>
   action(async (session, name: string, flags: JobFlags) => {
     const job = await jobOf(session, name, verb === 'cancel' ? 'running' : 'frozen');
-    session.terminal.say(outcomeOf(job));
+    await showJob(session, job);
     await session.confirm(
       `${{ cancel: 'Stop it, and undo what it did', retry: 'Continue it', undo: 'Undo it' }[verb]}?`,
     );
@@ -83,7 +91,7 @@ const steer = (verb: 'cancel' | 'retry' | 'undo') =>
 
 const abandon = async (session: Session, name: string): Promise<void> => {
   const job = await jobOf(session, name, 'frozen');
-  session.terminal.say(outcomeOf(job));
+  await showJob(session, job);
   await session.confirm('Give it up, and leave its hosts as they are?');
   const ended = await session.umpire.jobs.abandon(job);
   session.terminal.done(outcomeOf(ended), ended);

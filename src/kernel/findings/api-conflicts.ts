@@ -225,7 +225,7 @@ export const API_CONFLICTS = {
       const when = steps.length === 0 ? 'between two steps' : `during ${steps.join(', ')}`;
       return `All work on hosts was frozen (${reason}) ${when}. The job stays frozen after "umpire unfreeze".`;
     },
-    remedy: 'Somebody has frozen all work on hosts. Find out why, and run `umpire unfreeze` when the reason is gone.',
+    remedy: 'Somebody froze all work on hosts. If that still lasts, find out why before you run `umpire unfreeze`.',
     see: ['how-to/jobs.md#stop-everything-now'],
   },
   kek_not_everywhere: {

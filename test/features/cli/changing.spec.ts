@@ -37,6 +37,11 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
     });
     expect((await user.run('retry', DUO, '--yes')).exitCode).toBe(4);
     await user.run('unfreeze');
+    for (const verb of ['retry', 'abandon']) {
+      const { err } = await user.run(verb, DUO);
+      expect(err).toContain('--yes');
+      expect(err).not.toMatch(/error:|unfreeze/);
+    }
   };
 
   it('shows a plan with its diff, and changes nothing without a yes', async () => {
