@@ -1,6 +1,7 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
+import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
@@ -30,6 +31,7 @@ export class WatchConformance implements OnModuleInit {
     private readonly results: ConformanceStore,
     private readonly checks: ConformanceChecks,
     private readonly ends: JobEnds,
+    private readonly jobs: JobsStore,
     private readonly tests: TestResults,
     private readonly refusals: RefuseOldHosts,
     private readonly clusters: ClustersStore,
@@ -60,10 +62,18 @@ export class WatchConformance implements OnModuleInit {
   }
 
   private async due(): Promise<ConformanceSubject[]> {
-    const soon = [...this.soon.values()].slice(0, BATCH);
+    const busy = await this.busyIds();
+    const isIdle = ({ id }: ConformanceSubject): boolean => !busy.has(id);
+    const soon = [...this.soon.values()].filter(isIdle).slice(0, BATCH);
     for (const { id } of soon) this.soon.delete(id);
     const due = await this.watchedAmong(await this.results.due(this.database.read, this.clock.now(), BATCH));
-    return [...new Map([...soon, ...due].map((subject) => [subject.id, subject])).values()];
+    return [...new Map([...soon, ...due.filter(isIdle)].map((subject) => [subject.id, subject])).values()];
+  }
+
+  /** In the middle of a job, hosts and records differ, and a check would alert at once. A firewall may still admit a former node, for example. */
+  private async busyIds(): Promise<ReadonlySet<string | null | undefined>> {
+    const running = (await this.jobs.open(this.database.read)).filter(({ state }) => state === 'running');
+    return new Set(running.flatMap(({ clusterId, arbiterId, plan }) => [clusterId, arbiterId, plan.toArbiterId]));
   }
 
   private async watchedAmong(subjects: readonly ConformanceSubject[]): Promise<ConformanceSubject[]> {

@@ -110,7 +110,7 @@ export const STEPS = {
   firewall_not_moved: {
     message: messageByReason({
       'one-cluster': (_subject, { port, command }: { port: number; command: string }) =>
-        `The cluster leaves a port with a firewall for port ${port}, which has none. To close that one too, for all its clusters, run this after the move: ${command}`,
+        `The cluster leaves a port with a firewall for port ${port}, which has none. The move does not close that port: a firewall applies to all its clusters, and it is not known yet from which addresses the nodes will arrive there. To close it, run this after the move: ${command}`,
       'port-shared': 'The cluster loses its firewall, because it will share its new port with clusters that have none.',
     }),
     remedy: 'After the move, close the new port with `umpire firewall`, if all sites there have fixed addresses.',
