@@ -58,9 +58,10 @@ const IN_SUITES = Object.entries({
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
   'site-upkeep.spec.ts': 'router_is_a_guest router_apart qnetd_outdated device_start_refused node_not_checked',
   'split-alerts.spec.ts': 'nodes_on_two_qnetds device_held',
-  'stranded.spec.ts': 'previous_qnetd_away',
+  'stranded.spec.ts': 'previous_qnetd_away move_unfinished',
   'vote-address.spec.ts': 'vote_address_taken rebuild_needed vote_address_unclear vote_path_closed vote_path_unproven',
-  'support-files.spec.ts': 'device_restarts vote_without_dns can_run_alone',
+  'support-files.spec.ts': 'device_restarts vote_without_dns can_run_alone support_files_current',
+  '../features/conformance/without-alert.spec.ts': 'support_files_due',
   'strangers.spec.ts': 'not_one_cluster membership_not_tested stranger_at_address node_not_vouched not_a_member',
 });
 

@@ -1007,6 +1007,10 @@ export type Tunnel = {
      * `contested`: two hosts with the same key keep replacing each other, so neither is used.
      */
     state: 'connected' | 'absent' | 'contested';
+    /**
+     * Whether a registered node has had it as its route. This is set with a short delay.
+     */
+    wasUsed: boolean;
     version: number;
     enrolledAt: string;
 };
@@ -3741,6 +3745,10 @@ export type Check = {
      */
     result: 'met' | 'failed' | 'unknown';
     /**
+     * It has failed only because a newer Umpire has files to install. That opens no alert.
+     */
+    due: boolean;
+    /**
      * The host, or the qnetd as host:port.
      */
     subject: string;
@@ -3846,7 +3854,7 @@ export type Diagnosis = {
     /**
      * Stable, but later versions may add more.
      */
-    cause: 'split_brain' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'node_missed_change' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_misconfigured' | 'left_behind' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'port_blocked' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'unknown_client' | 'cluster_changed' | 'job_running' | 'job_frozen' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'umpire_disk_low' | 'umpire_tls_ends_soon';
+    cause: 'split_brain' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'node_missed_change' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_misconfigured' | 'left_behind' | 'move_unfinished' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'port_blocked' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'unknown_client' | 'cluster_changed' | 'job_running' | 'job_frozen' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'umpire_disk_low' | 'umpire_tls_ends_soon';
     /**
      * The names of the hosts at fault; empty if no single host is.
      */
@@ -4574,6 +4582,13 @@ export type FleetSummary = {
         queued: number;
         running: number;
         frozen: number;
+    };
+    /**
+     * For how many clusters this version of Umpire has files to install. That opens no alert.
+     */
+    supportFiles: {
+        due: number;
+        finding: Finding | null;
     };
     /**
      * Open alerts by severity.

@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';
+import { SUPPORT_DIGEST } from '../corosync/node-support.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
@@ -81,6 +82,7 @@ export class CheckCluster {
         now: this.clock.now(),
         database: await this.installed.read(session, database),
         instance: { host: voteAddressOf(entry), port: votePortOf(instance) },
+        supportDigest: SUPPORT_DIGEST,
         rotation: clusterJob('rotate', cluster.id),
         repair: clusterJob('reconcile', cluster.id),
       },

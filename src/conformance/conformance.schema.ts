@@ -13,6 +13,7 @@ const checkSchema = resource('Check', {
   code: z.string().describe('Stable. Describes what is true if the check is met.'),
   title: z.string(),
   result: z.enum(CHECK_RESULTS).describe('unknown: it could not be checked.'),
+  due: z.boolean().describe('It has failed only because a newer Umpire has files to install. That opens no alert.'),
   subject: z.string().describe('The host, or the qnetd as host:port.'),
   evidence: z.record(z.string(), z.unknown()).describe('The values that were found. Never contains secrets.'),
   mend: z
@@ -67,6 +68,11 @@ export const presentConformance = ({ subject, row, qnetd }: ShownConformance) =>
       shared: qnetd.isShared,
       checkedAt: qnetd.checkedAt && iso(qnetd.checkedAt),
     },
-    checks: results.flat().map((check) => ({ ...check, mend: remedyOf(check), since: iso(check.since) })),
+    checks: results.flat().map((check) => ({
+      ...check,
+      due: check.result === 'failed' && check.isDue === true,
+      mend: remedyOf(check),
+      since: iso(check.since),
+    })),
   };
 };

@@ -12,7 +12,7 @@ import { refusedBy } from './wrong-host.ts';
 const CLUSTERS = ['old', 'new'];
 const NAME = 'votes.msp.example';
 const DEVICE = 'corosync-qdevice';
-const CHECKS = ['device_restarts', 'vote_without_dns', 'can_run_alone'];
+const CHECKS = ['device_restarts', 'vote_without_dns', 'can_run_alone', 'support_files_current'];
 const PATIENTLY = { timeout: 180_000, interval: 500 };
 
 /** What version 1.0 left on a node: a running device, and none of the files. */

@@ -37,9 +37,9 @@ export const ConformanceSection = ({ read, check }: Record<'read' | 'check', () 
         <details>
           <summary>{t('Details')}</summary>
           <ul class="findings">
-            {open.map(({ code, result, title, subject, mend: fix, action }) => (
+            {open.map(({ code, result, due, title, subject, mend: fix, action }) => (
               <li>
-                <State is={result} />
+                <State is={due ? 'due' : result} />
                 <p>
                   {subject}: <Said text={title} code={`check:${code}`} />
                   <small>

@@ -15,6 +15,7 @@ export const STATES = {
   unreachable: ['lost', t('unreachable')],
   queued: ['busy', t('queued')],
   pending: ['busy', t('queued')],
+  due: ['unknown', t('due')],
   waiting: ['unknown', t('waiting')],
   running: ['busy', t('running')],
   'under-way': ['busy', t('running')],

@@ -66,7 +66,8 @@ const hadFailed = ({ result, known }: KeptCheck): boolean => result === 'unknown
  */
 export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedConformance): readonly Symptom[] => {
   const checks = all.filter(
-    ({ code }) => code !== WITHOUT_ALERT && Object.values(OWN_RULES).every(({ check }) => check !== code),
+    ({ code, isDue }) =>
+      !isDue && code !== WITHOUT_ALERT && Object.values(OWN_RULES).every(({ check }) => check !== code),
   );
   const failed = checks.filter(({ result }) => result === 'failed');
   const hidden = checks.filter((check) => isNoLongerCheckable(check) && !isUnreached(check));

@@ -22,7 +22,7 @@ const COLUMNS = {
 const checkText = (check: Check): string => {
   const { code, title, result, subject } = check;
   const advice = check.action ? `Run: ${check.action.command}` : check.mend;
-  const heading = `${result === 'failed' ? 'not met' : 'not known'}: ${subject}: ${title} [${code}]`;
+  const heading = `${check.due ? 'due' : result === 'failed' ? 'not met' : 'not known'}: ${subject}: ${title} [${code}]`;
   return advice ? `${heading}\n${indented(advice)}` : heading;
 };
 

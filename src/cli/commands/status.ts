@@ -87,7 +87,9 @@ const status = async (session: Session): Promise<ExitCode> => {
   };
   const blocks = [...unready, headline(clusters.length, summary), ...incidents.map(incidentText), ...withoutIncident];
   const invitations = unfinishedInvitations(onboardings.items);
-  const outdated = (summary.arbiters?.outdated ?? []).map(({ finding }) => findingsText([finding]));
+  const outdated = [...(summary.arbiters?.outdated ?? []), summary.supportFiles].flatMap((one) =>
+    one?.finding ? findingsText([one.finding]) : [],
+  );
   const text = [
     blocks.join('\n\n'),
     ...others,

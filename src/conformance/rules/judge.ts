@@ -1,8 +1,9 @@
 import { HOUR_MS, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import { isUnreached, type CheckedNow, type CheckResult } from './check.ts';
+import { dueAfter, type Due } from './due.ts';
 
 /** A check result with its history. */
-export interface KeptCheck extends CheckedNow {
+export interface KeptCheck extends CheckedNow, Due {
   /** Since when the check has had this result. */
   readonly since: Instant;
   /** The last result that was not unknown; null if there was none. */
@@ -40,12 +41,13 @@ export const keepChecks = (
   const kept = checks.map((check): KeptCheck => {
     const last = past.get(keyOf(check));
     const since = last?.result === check.result ? last.since : now;
+    const current = { ...check, ...dueAfter(check, last), since };
     if (check.result === 'unknown') {
       const unjudged = (last?.unjudged ?? 0) + (isUnreached(check) ? 0 : 1);
-      return { ...check, since, known: last?.known ?? null, unjudged };
+      return { ...current, known: last?.known ?? null, unjudged };
     }
     const isSame = last?.known?.result === check.result;
-    return { ...check, since, known: { result: check.result, since: isSame ? last.known.since : now }, unjudged: 0 };
+    return { ...current, known: { result: check.result, since: isSame ? last.known.since : now }, unjudged: 0 };
   });
   const changes = kept.flatMap(({ code, subject, result: to }): CheckChange[] => {
     const from = past.get(keyOf({ code, subject }))?.result ?? null;

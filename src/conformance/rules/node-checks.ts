@@ -29,6 +29,8 @@ export interface NodeSeen {
   readonly instance: { readonly host: string; readonly port: number };
   /** The identity of the arbiter's host, or why it could not be read. */
   readonly arbiter: Pick<InstanceProbe, 'addresses' | 'machineId' | 'hardwareIds'> | { readonly unreachable: Finding };
+  /** The digest of the support files that this version installs. */
+  readonly supportDigest: string;
   /** Gives the cluster new certificates. */
   readonly rotation: Action;
   /** Reconciles the cluster. */

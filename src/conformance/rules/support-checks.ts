@@ -1,23 +1,31 @@
-import { needsNameServer } from '../../corosync/facts/support-state.ts';
+import { needsNameServer, type SupportState } from '../../corosync/facts/support-state.ts';
 import type { Action } from '../../kernel/action.ts';
 import { isDnsName } from '../../kernel/names.ts';
-import { met, metIf, unknown, type Check, type Verdict } from './check.ts';
+import { met, metIf, unknown, type Check, type Evidence, type Verdict } from './check.ts';
 import { byRunning } from './fixes.ts';
 import type { NodeProbe } from './node-probe.ts';
 
 interface Seen {
   readonly probe: Pick<NodeProbe, 'support' | 'running'>;
+  /** The digest of the support files that this version installs. */
+  readonly supportDigest: string;
   /** Reconciles the cluster, which installs the support files. */
   readonly repair: Action;
 }
 
 const UNREAD = { why: 'the state of the support files could not be read' };
 
+/** What `isDue` needs. @param mayBeOlder whether an earlier version of Umpire may have left the node like this */
+const filesOf = ({ digest }: SupportState, mayBeOlder = digest === null): Evidence => ({
+  files: digest ?? 'none',
+  mayBeOlder,
+});
+
 const deviceRestarts = ({ probe: { support }, repair }: Seen): Verdict => {
   if (support === null) return unknown(UNREAD);
   const { isSupervised } = support;
   const problem = 'umpire-supervisor does not run, so an upgrade of corosync-qdevice would leave the device stopped.';
-  return metIf(isSupervised, byRunning(repair, problem), { isSupervised });
+  return metIf(isSupervised, byRunning(repair, problem), { isSupervised, ...filesOf(support) });
 };
 
 const voteWithoutDns = ({ probe: { support, running }, repair }: Seen): Verdict => {
@@ -26,18 +34,30 @@ const voteWithoutDns = ({ probe: { support, running }, repair }: Seen): Verdict 
   if (!isDnsName(host)) return met({ host });
   if (support === null) return unknown(UNREAD);
   const problem = `The node has not stored the address of ${host}, so it gets no vote while its name server is down.`;
-  return metIf(!needsNameServer(support, host), byRunning(repair, problem), { host, stored: support.storedNames });
+  const evidence = { host, stored: support.storedNames, ...filesOf(support) };
+  return metIf(!needsNameServer(support, host), byRunning(repair, problem), evidence);
 };
 
 const canRunAlone = ({ probe: { support }, repair }: Seen): Verdict => {
   if (support === null) return unknown(UNREAD);
   const problem = 'umpire-alone is missing, and "pvecm expected 1" gives no quorum to a node with a device.';
-  return metIf(support.canRunAlone, byRunning(repair, problem), { canRunAlone: support.canRunAlone });
+  return metIf(support.canRunAlone, byRunning(repair, problem), {
+    canRunAlone: support.canRunAlone,
+    ...filesOf(support),
+  });
 };
 
-/** The checks of what the support files give a node. An older version of the files passes them too. */
+const filesAreCurrent = ({ probe: { support }, supportDigest, repair }: Seen): Verdict => {
+  if (support === null) return unknown(UNREAD);
+  const isCurrent = support.digest === supportDigest;
+  const problem = 'The support files are missing, were changed, or are those of another version of Umpire.';
+  return metIf(isCurrent, byRunning(repair, problem), filesOf(support, !isCurrent));
+};
+
+/** The checks of the support files. An older version of the files passes all but the last. */
 export const SUPPORT_CHECKS: readonly Check<Seen>[] = [
   { code: 'device_restarts', check: deviceRestarts },
   { code: 'vote_without_dns', check: voteWithoutDns },
   { code: 'can_run_alone', check: canRunAlone },
+  { code: 'support_files_current', check: filesAreCurrent },
 ];

@@ -2,6 +2,13 @@ import { command } from './actions.ts';
 import { type Declarations } from './declaration.ts';
 
 export const CAMPAIGNS = {
+  support_files_due: {
+    message: (_subject: string, { clusters }: { clusters: number }) =>
+      `This version of Umpire has new support files for ${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}.`,
+    remedy: 'Install them when it suits you. No device is restarted.',
+    action: command('campaign', 'reconcile', '--all', '--reason', 'support files'),
+    see: ['explanation/last-node.md#support-files'],
+  },
   campaign_member_failed: {
     message: (_subject: string, failed: { jobId: string; state: string } | { arbiterId: string; clusterId?: string }) =>
       'state' in failed

@@ -137,13 +137,14 @@ export const CONFORMANCE = {
   ...sharing(
     {
       remedy:
-        'The node lacks a support file, for example because version 1.0 onboarded it. Run `umpire reconcile`, or `umpire campaign reconcile --all` for every cluster. The device keeps running.',
+        'The node lacks the current support files, for example because an earlier version onboarded it. Run `umpire reconcile`, or `umpire campaign reconcile --all` for every cluster. The device keeps running.',
       see: ['explanation/last-node.md#support-files'],
     },
     {
       device_restarts: { title: 'The device would start again after an upgrade or a restart of corosync' },
       vote_without_dns: { title: 'The node would get its vote without a name server' },
       can_run_alone: { title: 'The node has the command to run alone' },
+      support_files_current: { title: 'The support files are those of this version of Umpire' },
     },
   ),
   device_as_counted: {

@@ -56,6 +56,9 @@ export const fleetSummarySchema = resource('FleetSummary', {
     .nullable()
     .describe('All active qnetds; null for a customer’s token.'),
   jobs: z.object({ queued: count, running: count, frozen: count }),
+  supportFiles: z
+    .object({ due: count, finding: findingSchema.nullable() })
+    .describe('For how many clusters this version of Umpire has files to install. That opens no alert.'),
   alerts: z.object({ critical: count, error: count, warning: count, info: count }).describe('Open alerts by severity.'),
   notifications: notificationsStateSchema,
 });
@@ -102,7 +105,16 @@ const presentArbiters = (instances: readonly InstanceHealth[]) => ({
   outdated: outdatedAmong(instances),
 });
 
-export const presentFleet = ({ at, counts, worst, instances, jobs, openAlerts, notifications }: FleetSummary) => ({
+export const presentFleet = ({
+  at,
+  counts,
+  worst,
+  instances,
+  jobs,
+  supportDue,
+  openAlerts,
+  notifications,
+}: FleetSummary) => ({
   at: iso(at),
   clusters: {
     onboarded: counts.reduce((sum, { clusters }) => sum + clusters, 0),
@@ -112,6 +124,10 @@ export const presentFleet = ({ at, counts, worst, instances, jobs, openAlerts, n
   worst: worst.map(presentBad),
   arbiters: instances && presentArbiters(instances),
   jobs: totals(['queued', 'running', 'frozen'], jobs, (open) => [open.state, open.jobs]),
+  supportFiles: {
+    due: supportDue,
+    finding: supportDue > 0 ? warning('support_files_due', 'Umpire', { clusters: supportDue }) : null,
+  },
   alerts: totals(ALERT_SEVERITIES, openAlerts, (open) => open),
   notifications,
 });

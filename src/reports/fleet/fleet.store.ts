@@ -96,6 +96,10 @@ const LAST_READINGS = `SELECT i.id, (SELECT ${lastAtOf('r')} FROM readings r
     WHERE r.instance_id = i.id ORDER BY r.at DESC, r.id DESC LIMIT 1) AS at
   FROM qnetd_instances i WHERE i.state = 'prepared'`;
 
+/** Few clusters are not conformant, and an index lists them. */
+const SUPPORT_DUE = `SELECT COUNT(*) AS clusters FROM conformance_results c
+  WHERE state <> 'conformant' AND ${OF_SCOPE} AND checks LIKE '%"isDue":true%'`;
+
 @Injectable()
 export class FleetStore {
   constructor(@Inject(CONFIG) private readonly config: Config) {}
@@ -145,6 +149,12 @@ export class FleetStore {
       const row = counts ? (states.get(instanceId) ?? null) : null;
       return { instanceId, instance, arbiterId, arbiter: arbiters.get(arbiterId) ?? '', readAt, row };
     });
+  }
+
+  /** The number of clusters whose support files are due, as of their last conformance check. */
+  async supportDue(session: Session, scope: Scope): Promise<number> {
+    const [row] = await plainRows(session, SUPPORT_DUE, [customerOf(scope), customerOf(scope)]);
+    return Number(row?.['clusters']);
   }
 
   /** Includes frozen jobs. */

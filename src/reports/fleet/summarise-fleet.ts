@@ -15,6 +15,8 @@ export interface FleetSummary extends FleetVotes {
   /** null for a customer, because arbiters belong to the MSP. */
   readonly instances: readonly InstanceHealth[] | null;
   readonly jobs: readonly JobCount[];
+  /** The number of clusters whose support files are due. */
+  readonly supportDue: number;
   readonly openAlerts: readonly (readonly [AlertSeverity, number])[];
   readonly notifications: NotificationsState;
 }
@@ -32,13 +34,14 @@ export class SummariseFleet {
   async run({ scope }: Caller): Promise<FleetSummary> {
     const session = this.database.read;
     const at = this.clock.now();
-    const [votes, instances, jobs, openAlerts, notifications] = await Promise.all([
+    const [votes, instances, jobs, supportDue, openAlerts, notifications] = await Promise.all([
       this.fleet.votes(session, scope, at, WORST),
       scope.kind === 'all' ? this.fleet.instances(session, at) : null,
       this.fleet.openJobs(session, scope),
+      this.fleet.supportDue(session, scope),
       this.alerts.countOpen(session, scope),
       this.silence.run(session, scope),
     ]);
-    return { at, ...votes, instances, jobs, openAlerts, notifications };
+    return { at, ...votes, instances, jobs, supportDue, openAlerts, notifications };
   }
 }

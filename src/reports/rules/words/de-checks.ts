@@ -30,6 +30,7 @@ export const DE_CHECKS = {
   device_restarts: 'Das Device würde nach einem Upgrade oder einem Neustart von corosync wieder starten',
   vote_without_dns: 'Der Knoten bekäme seine Stimme auch ohne Nameserver',
   can_run_alone: 'Der Knoten hat den Befehl, um allein zu laufen',
+  support_files_current: 'Die Hilfsdateien sind die dieser Version von Umpire',
   device_as_counted: 'Algorithmus und Stimmen des Device passen zur Zahl der Knoten',
   qdevice_version: 'corosync-qdevice hat Version 3.0.1 oder neuer',
   arbiter_apart: 'Der Arbiter ist weder Knoten noch Gast des Clusters',

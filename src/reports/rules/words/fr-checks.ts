@@ -31,6 +31,7 @@ export const FR_CHECKS = {
   device_restarts: 'Le device se relancerait après une mise à niveau ou un redémarrage de corosync',
   vote_without_dns: 'Le nœud obtiendrait son vote sans serveur de noms',
   can_run_alone: 'Le nœud dispose de la commande pour fonctionner seul',
+  support_files_current: 'Les fichiers d’assistance sont ceux de cette version d’Umpire',
   device_as_counted: 'L’algorithme et les votes du device sont ceux de ce nombre de nœuds',
   qdevice_version: 'corosync-qdevice est en version 3.0.1 ou plus récente',
   arbiter_apart: 'L’arbitre n’est ni un nœud ni un invité du cluster',

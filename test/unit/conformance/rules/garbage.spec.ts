@@ -25,7 +25,7 @@ const REST_ON: Readonly<Record<string, readonly string[]>> = {
   'instance environment': ['trust_restorable'],
   'instance restarts': ['runs_steadily'],
   'instance boot': ['qnetd_starts_at_boot'],
-  'node support': ['device_restarts', 'can_run_alone'],
+  'node support': ['device_restarts', 'can_run_alone', 'support_files_current'],
   'node boot': ['device_starts_at_boot'],
   'instance status': ['client_certificates_demanded'],
   'node config': ['tls_in_config', 'device_points_at_instance', 'device_as_counted'],

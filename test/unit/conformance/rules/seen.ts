@@ -193,6 +193,7 @@ export const nodeSeen = (change: SectionsOf = {}, more: Partial<NodeSeen> = {}):
   address: '10.77.1.1',
   now: NOW,
   rotation: clusterJob('rotate', 'c1'),
+  supportDigest: 'c'.repeat(64),
   repair: clusterJob('reconcile', 'c1'),
   instance: { host: '10.77.0.2', port: 5403 },
   probe: nodeProbe(sections(NODE_SECTIONS, change), NOW),
