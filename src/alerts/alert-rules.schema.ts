@@ -22,7 +22,9 @@ export const newRuleSettings = z
   .strictObject({
     enabled: z.boolean(),
     severity,
-    afterSeconds: seconds.describe('How long the problem must last before an alert is opened; 0 opens it at once.'),
+    afterSeconds: seconds.describe(
+      'How long the problem must last before an alert is opened; 0 opens it at once. With a stored rule, the message waits no longer than that.',
+    ),
     resolveAfterSeconds: seconds.describe(
       'How long everything must be healthy before the alert is resolved; 0 resolves it at once.',
     ),

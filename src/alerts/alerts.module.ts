@@ -20,6 +20,7 @@ import { AlertsStore } from './alerts.store.ts';
 import { Alerts } from './alerts.ts';
 import { EvaluateSubject } from './evaluate-subject.ts';
 import { KeepAlerts } from './keep-alerts.ts';
+import { BreaksSource } from './sources/breaks.ts';
 import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
 import { DisksSource } from './sources/disks.ts';
@@ -80,6 +81,7 @@ import { TicketsController } from './tickets/tickets.controller.ts';
     ConformanceSource,
     DisksSource,
     OwnTlsSource,
+    BreaksSource,
     UnwatchedSource,
     KeepAlerts,
     SendAlertNotice,

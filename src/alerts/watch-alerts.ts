@@ -9,6 +9,7 @@ import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { AlertSource } from './alert-source.ts';
 import { EvaluateSubject } from './evaluate-subject.ts';
 import { UpdateIncidents } from './incidents/update-incidents.ts';
+import { BreaksSource } from './sources/breaks.ts';
 import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
 import { DisksSource } from './sources/disks.ts';
@@ -37,6 +38,7 @@ export class WatchAlerts {
     conformance: ConformanceSource,
     disks: DisksSource,
     ownTls: OwnTlsSource,
+    breaks: BreaksSource,
     unwatched: UnwatchedSource,
     private readonly database: Database,
     private readonly evaluate: EvaluateSubject,
@@ -44,7 +46,7 @@ export class WatchAlerts {
     @Inject(CLOCK) private readonly clock: Clock,
     private readonly loops: Loops,
   ) {
-    const sources = [votes, registered, instances, jobs, certificates, conformance, disks, ownTls, unwatched];
+    const sources = [votes, registered, instances, jobs, certificates, conformance, disks, ownTls, breaks, unwatched];
     // One loop for each source, so that a slow source does not hold up the others.
     for (const source of sources) this.loopOver(source);
     loops.add('update-incidents', () => incidents.run());

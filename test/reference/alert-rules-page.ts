@@ -14,6 +14,6 @@ const rowOf = (rule: AlertRule): string[] => [
 
 export const alertRulesPage = (): string =>
   page('Alert rules', 'src/alerts/rules', [
-    'The rules behind [incidents](../explanation/votes.md#alerts-and-incidents), with their defaults. [How to change one](../how-to/alerts.md#change-a-rule).',
+    'The rules behind [incidents](../explanation/votes.md#alerts-and-incidents), with their defaults. The message to a person [may wait longer](../how-to/alerts.md#when-you-get-a-message). [How to change one](../how-to/alerts.md#change-a-rule).',
     table(['rule', 'severity', 'opens after', 'ends after', 'quiet in maintenance', 'why'], ALERT_RULES.map(rowOf)),
   ]);

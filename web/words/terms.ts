@@ -108,6 +108,7 @@ export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   arbiter_degraded: t('Problem on the arbiter'),
   standby_not_ready: t('Standby not ready'),
   bad_line: t('Bad line to the arbiter'),
+  frequent_breaks: t('Frequent short outages'),
   certificate_ends_soon: t('Certificate expires soon'),
   tls_ends_soon: t('TLS certificate expires soon'),
   not_conformant: t('Configuration not conformant'),

@@ -5,7 +5,7 @@ import { table, type Row } from '../../platform/database/table.ts';
 import { optional } from '../../platform/database/index-choice.ts';
 import type { Ticket } from '../rules/notice.ts';
 import type { AlertSeverity } from '../rules/rule.ts';
-import type { IncidentResolution } from './rules/review.ts';
+import type { IncidentResolution, Notified } from './rules/review.ts';
 import type { Waiting } from './rules/waiting.ts';
 
 /** The alerts that have one cause. People hear of incidents, and not of alerts. */
@@ -31,10 +31,10 @@ export const Incident = table('incidents', {
   clearedAt: instant().nullable(),
   resolvedAt: instant().nullable().indexed(),
   resolution: word<IncidentResolution>().nullable(),
-  /** null once its first notice was sent, or it is resolved. */
+  /** null once its first notice was sent. */
   waiting: json<Waiting>().nullable().optional(),
-  /** What the last notice said; null before the first, and for good if it ends within its allowance. */
-  notified: json<{ readonly severity: AlertSeverity; readonly assessment: Assessment }>().nullable(),
+  /** null before the first notice, and for good if it ends within its allowance. */
+  notified: json<Notified>().nullable(),
   /** When the last update was sent; null before the first. */
   updateSentAt: instant().nullable(),
   /** The customers that were told of their part in an incident of the provider. */
@@ -56,5 +56,11 @@ export type Incident = Row<typeof Incident>;
 export const isNew = ({ version }: Incident): boolean => version === 0;
 
 /** Whether those who listen to this customer, or with null to all, were sent its first notice. */
-export const wasSentTo = ({ notified, customerId, notifiedCustomerIds }: Incident, listensTo: string | null): boolean =>
-  notified !== null && (listensTo === null || listensTo === customerId || notifiedCustomerIds.includes(listensTo));
+export const wasSentTo = (
+  { notified, customerId, notifiedCustomerIds }: Incident,
+  listensTo: string | null,
+): boolean => {
+  if (notified === null) return false;
+  if (listensTo === null) return true;
+  return !notified.isForProviderOnly && (listensTo === customerId || notifiedCustomerIds.includes(listensTo));
+};

@@ -58,6 +58,16 @@ export class IncidentsStore {
     return (await entityRows(session, Incident, where, [key]))[0] ?? null;
   }
 
+  /** Those that have sent no message, and are open or were resolved since then. @param key null for all */
+  async silentSince(session: Session, since: Instant, key: string | null): Promise<Incident[]> {
+    const silent = `WHERE notified IS NULL ${key === null ? '' : 'AND cause_key = ?'}`;
+    const keys = key === null ? [] : [key];
+    return [
+      ...(await entityRows(session, Incident, `${silent} AND resolved_at > ?`, [...keys, since])),
+      ...(await entityRows(session, Incident, `${silent} AND state = 'open'`, keys)),
+    ];
+  }
+
   /** Not those resolved later, while the clock was ahead: to Alertmanager, they would still be firing. */
   resolvedIn(session: Session, { from, to }: Period): Promise<Incident[]> {
     return entityRows(session, Incident, 'WHERE resolved_at > ? AND resolved_at < ? ORDER BY id', [from, to]);

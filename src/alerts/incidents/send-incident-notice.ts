@@ -120,6 +120,7 @@ export class SendIncidentNotice {
       urgency: urgencyOf({ severity, rule: lead?.rule ?? 'vote_at_risk' }),
       page: `/incidents/${id}`,
       thread: key,
+      isForProviderOnly: incident.notified?.isForProviderOnly ?? false,
       ...(partOf === null
         ? { ...(await contentFor('provider')), forCustomer: await contentFor('customer') }
         : { ...(await contentFor('customer')), isForCustomerOnly: true }),

@@ -17,6 +17,7 @@ import { isNew, type Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore, type Tally } from './members.store.ts';
 import { PlanRound, type Move, type Round } from './plan-round.ts';
+import { warnsOfShortBreaks } from './rules/frequent-breaks.ts';
 import { finalAssessment, reviewIncident, worstOf, type IncidentResolution } from './rules/review.ts';
 import { beginWaiting, hasLasted, STARTING_MS, type Urgency } from './rules/waiting.ts';
 import { SendIncidentNotice } from './send-incident-notice.ts';
@@ -130,7 +131,7 @@ export class UpdateIncidents {
       ...before,
       // Its alerts may have ended before any round saw that its cause is over.
       assessment: finalAssessment(before, round.now),
-      waiting: null,
+      waiting: before.waiting && { ...before.waiting, timers: [], longest: null },
       state: 'resolved',
       openKey: null,
       resolvedAt: round.now,
@@ -176,24 +177,20 @@ const successorsIn = ({ open, moves }: Round, tallies: ReadonlyMap<string, unkno
 };
 
 /** @returns null if it has no open alert left */
-const reviewed = (
-  before: Incident,
-  tallies: readonly Tally[],
-  { statuses, now }: Round,
-  urgency: Urgency,
-): Change | null => {
+const reviewed = (before: Incident, tallies: readonly Tally[], round: Round, urgency: Urgency): Change | null => {
+  const { statuses, moves, now } = round;
   const severity = worstOf(tallies.map((tally) => tally.severity));
   if (severity === undefined) return null;
-  const { incident, notice } = reviewIncident(
-    before,
-    { status: statuses.get(before.key) ?? 'unknown', severity, ...urgency },
-    now,
-  );
-  // Their votes are fine without the tunnel server, and there is nothing that they could do.
-  const concernsCustomers = before.customerId === null && before.key !== KEYS.tunnels;
-  const isOngoing = incident.notified !== null && incident.clearedAt === null;
-  const lasting = concernsCustomers && isOngoing ? tallies.filter((part) => hasLasted(part, now)) : [];
+  const status = statuses.get(before.key) ?? 'unknown';
+  const isAboutShortBreaks =
+    isNew(before) && moves.some(({ key, alerts }) => key === before.key && alerts.every(warnsOfShortBreaks));
+  const { incident, notice } = reviewIncident(before, { status, severity, isAboutShortBreaks, ...urgency }, now);
+  const lasting = isForCustomers(incident) ? tallies.filter((part) => hasLasted(part, now)) : [];
   const joined = lasting.flatMap(({ customerId }) => customerId ?? []);
   const notifiedCustomerIds = [...new Set([...before.notifiedCustomerIds, ...joined])];
   return { before, after: { ...incident, notifiedCustomerIds }, notice };
 };
+
+/** Whether customers may now be told of their part in it. Without the tunnel server their votes are fine, and they can do nothing. */
+const isForCustomers = ({ key, customerId, notified, clearedAt }: Incident): boolean =>
+  customerId === null && key !== KEYS.tunnels && clearedAt === null && notified !== null && !notified.isForProviderOnly;

@@ -1,4 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Argument, Option, type Command } from 'commander';
+import type { AlertRule, AlertRuleSettings } from '../../../client/umpire.ts';
 import { LANGUAGES } from '../../kernel/language.ts';
 import { action } from '../command.ts';
 import type { ExitCode } from '../exit.ts';
@@ -55,6 +57,13 @@ const remove = async (session: Session, name: string): Promise<void> => {
   await warnOfSilence(session);
 };
 
+const settingsIn = ({ enabled, severity, afterSeconds, resolveAfterSeconds }: AlertRule): AlertRuleSettings => ({
+  enabled,
+  severity,
+  afterSeconds,
+  resolveAfterSeconds,
+});
+
 const switchRule = async (
   session: Session,
   name: string,
@@ -63,12 +72,15 @@ const switchRule = async (
 ): Promise<void> => {
   const { alertRules } = session.umpire;
   const owner = { customerId: await idOf(session, flags.customer, 'customer') };
-  const { severity, afterSeconds, resolveAfterSeconds } = await alertRules.get(name, owner);
-  const rule = await alertRules.set(
-    name,
-    { enabled: state === 'on', severity, afterSeconds, resolveAfterSeconds },
-    owner,
-  );
+  const current = await alertRules.get(name, owner);
+  const wanted = { ...settingsIn(current), enabled: state === 'on' };
+  if (wanted.enabled !== current.enabled) {
+    const inherited = owner.customerId ? settingsIn(await alertRules.get(name)) : current.default;
+    // A stored rule has no allowance, so one that is only switched on again must not stay stored.
+    if (isDeepStrictEqual(wanted, inherited)) await alertRules.reset(name, owner, { ifMatch: '*' });
+    else await alertRules.set(name, wanted, owner);
+  }
+  const rule = await alertRules.get(name, owner);
   session.terminal.done(`The alert rule ${name} is ${state}.`, rule);
   await warnOfSilence(session);
 };

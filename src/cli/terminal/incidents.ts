@@ -2,7 +2,7 @@ import type { Alert, ClusterWithVote, Incident } from '../../../client/umpire.ts
 import { pathOf } from '../find.ts';
 import { diagnosisText } from './diagnosis.ts';
 import { stateLabel } from './tally.ts';
-import { age, counted, indented } from './text.ts';
+import { age, counted, duration, indented } from './text.ts';
 
 const MOST_NAMES = 5;
 
@@ -31,12 +31,20 @@ const affectedText = ({ clusterId, affected: { customers, clusters, first } }: I
 export const subjectText = ({ clusterName, customerName, arbiterName }: Incident): string =>
   clusterName ? pathOf({ customerName, name: clusterName }) : (arbiterName ?? customerName ?? 'Umpire');
 
+const waitingText = ({ notifyAt }: Incident): string[] =>
+  notifyAt ? [`No message yet. One follows in ${duration(Date.parse(notifyAt) - Date.now())} if this lasts.`] : [];
+
 export const incidentText = (incident: Incident): string => {
   const { severity, diagnosis, takenBy, since, clearedAt, note } = incident;
   const subject = subjectText(incident);
   if (clearedAt !== null) return `over  ${subject}  ended ${age(clearedAt)} ago. It was: ${diagnosis.what}`;
   const handling = `${takenBy?.kind === 'token' ? 'taken by ' : ''}${handlingOf(incident)}`;
-  const body = [diagnosisText(diagnosis), ...affectedText(incident), ...(note ? [`Note: ${note}`] : [])];
+  const body = [
+    diagnosisText(diagnosis),
+    ...affectedText(incident),
+    ...waitingText(incident),
+    ...(note ? [`Note: ${note}`] : []),
+  ];
   return `${severity}  ${subject}  for ${age(since)}${handling && `  (${handling})`}\n${indented(body.join('\n'))}`;
 };
 

@@ -80,6 +80,7 @@ const CAUSES = {
   too_few_votes: [],
   views_differ: ['passing', 'whileReconnecting'],
   reason_unknown: [],
+  frequent_breaks: [],
   certificate_ends_soon: [],
   sbd_resets_nodes: [],
   guests_frozen: [],

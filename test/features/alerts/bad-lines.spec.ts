@@ -3,6 +3,7 @@ import type { Incident } from '../../../client/umpire.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import type { ClusterLines, Extent } from '../../../src/votes/rules/lines/line.ts';
 import { ABSENT, found, startAlertsApp, type AlertsApp } from './alerts-app.ts';
+import { deliveriesOf } from './delivery/receiver.ts';
 
 const lines = (extent: Extent, ...roundTrips: (number | null)[]): { lines: ClusterLines } => {
   const rest = { retransmittedPercent: 0, reconnections: 0 };
@@ -53,6 +54,21 @@ describe('a bad line', () => {
     expect(await open()).toHaveLength(1);
     await both(lines('node', 20, 20), 900);
     expect(await open()).toEqual([]);
+  });
+
+  it.each([
+    ['is slow', { roundTripMs: 900, reconnections: 6 }, 2],
+    ['only keeps breaking', { roundTripMs: 20, reconnections: 6 }, 0],
+  ])('is told to the customer only if it lasts: it %s', async (_, figures, count) => {
+    const recipient = async (body: object) =>
+      `/v1/mail-recipients/${(await app.admin.post('/v1/mail-recipients').send(body).expect(201)).body.id}`;
+    const provider = await recipient({ address: 'noc@msp.example' });
+    const customer = await recipient({ address: 'it@bakery.example', customerId: app.customerId });
+    const nodes = [1, 2].map((nodeId) => ({ nodeId, retransmittedPercent: 0, ...figures }));
+    await both({ lines: { extent: 'site', nodes } }, 600);
+    await both(lines('node', 20, 20), 900);
+    expect(await deliveriesOf(app, provider)).toHaveLength(2);
+    expect(await deliveriesOf(app, customer)).toHaveLength(count);
   });
 
   it('of a site is one incident, in which an outage of that site does not hide', async () => {

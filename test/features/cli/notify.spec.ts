@@ -75,6 +75,7 @@ describe('umpire notify', () => {
       expect([words[0], (await user.run(...words)).exitCode]).toEqual([command, 0]);
     }
     expect(await offered()).toEqual([]);
+    expect(await user.json('rule', 'vote_lost', 'on', '--customer', 'Bakery')).toMatchObject({ source: 'default' });
   });
 
   it('takes an e-mail address', async () => {

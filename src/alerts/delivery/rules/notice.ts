@@ -38,6 +38,8 @@ export interface Notice {
   readonly page?: string;
   /** Skips those who listen to all customers, and has no link: its readers need not have an account. */
   readonly isForCustomerOnly?: boolean;
+  /** Skips those who listen to one customer. */
+  readonly isForProviderOnly?: boolean;
   /** A notice about an alert that also goes to those who get incidents instead. */
   readonly isForPeopleToo?: boolean;
   /** Default: all channels. */
@@ -87,7 +89,7 @@ export interface Listener {
 /** Interests every customer, but goes only to those who have subscribed to it explicitly. */
 export const concernsAll = (event: NoticeEvent): boolean => event === 'audit.checkpoint';
 
-type Addressed = Pick<Notice, 'event' | 'customerId' | 'isForCustomerOnly' | 'isForPeopleToo'>;
+type Addressed = Pick<Notice, 'event' | 'customerId' | 'isForCustomerOnly' | 'isForProviderOnly' | 'isForPeopleToo'>;
 
 const includes = (events: readonly ChosenEvent[] | null, ...wanted: readonly string[]): boolean | undefined =>
   events?.some((event) => wanted.includes(event));
@@ -103,6 +105,9 @@ const isSubscribed = ({ event, isForPeopleToo = false }: Addressed, { events, fo
 
 /** A notice about no customer is for those who listen to all customers. */
 export const isFor = (notice: Addressed, listener: Listener): boolean => {
-  const isOwn = listener.customerId === null ? !notice.isForCustomerOnly : listener.customerId === notice.customerId;
+  const isOwn =
+    listener.customerId === null
+      ? !notice.isForCustomerOnly
+      : listener.customerId === notice.customerId && !notice.isForProviderOnly;
   return (isOwn || concernsAll(notice.event)) && isSubscribed(notice, listener);
 };

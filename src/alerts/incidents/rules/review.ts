@@ -4,6 +4,7 @@ import type { Resolution } from '../../rules/judge.ts';
 import type { AlertAction } from '../../rules/notice.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../rules/rule.ts';
 import { notAfter, timersFor } from './allowance.ts';
+import { withBreaks } from './frequent-breaks.ts';
 import { isFirstNoticeDue, longestOf, type Urgency, type Waiting } from './waiting.ts';
 
 /** `merged`: its alerts have moved to another incident, although its cause has not ended. */
@@ -12,12 +13,20 @@ export type IncidentResolution = Resolution | 'merged';
 /** What is known now about the cause of an incident. */
 export type CauseStatus = Assessment | 'over' | 'unknown';
 
+/** What the last notice of an incident said. */
+export interface Notified {
+  readonly severity: AlertSeverity;
+  readonly assessment: Assessment;
+  /** Decided with the first notice, so that nobody gets only the later ones. */
+  readonly isForProviderOnly?: true;
+}
+
 export interface Reviewed {
   readonly severity: AlertSeverity;
   readonly assessment: Assessment;
   readonly changedAt: Instant;
   readonly clearedAt: Instant | null;
-  readonly notified: { readonly severity: AlertSeverity; readonly assessment: Assessment } | null;
+  readonly notified: Notified | null;
   readonly waiting?: Waiting | null | undefined;
   readonly updateSentAt: Instant | null;
   readonly mutedUntil: Instant | null;
@@ -28,6 +37,8 @@ export interface Observation extends Urgency {
   readonly status: CauseStatus;
   /** The worst of its open alerts. */
   readonly severity: AlertSeverity;
+  /** Customers hear only of what lasts. */
+  readonly isAboutShortBreaks: boolean;
 }
 
 /** A node that boots seems to have several faults in a row, and none of them is worth a message. */
@@ -91,6 +102,7 @@ const waitingOf = (before: Reviewed, after: Reviewed, now: Instant): Waiting => 
   return {
     timers: after.clearedAt === null ? timersFor(after.assessment, timers, now) : [],
     longest: hasChanged ? longestOf(before, now) : (before.waiting?.longest ?? null),
+    breaks: withBreaks(before.waiting?.breaks ?? [], after.clearedAt === null ? [] : timers, now),
   };
 };
 
@@ -100,15 +112,16 @@ const waitingOf = (before: Reviewed, after: Reviewed, now: Instant): Waiting => 
  */
 export const reviewIncident = <T extends Reviewed>(
   before: T,
-  { status, severity, ...urgency }: Observation,
+  { status, severity, isAboutShortBreaks, ...urgency }: Observation,
   now: Instant,
 ): { readonly incident: T; readonly notice: Exclude<AlertAction, 'resolve'> | null } => {
   const incident = withStatus(before, status, severity, now);
-  const notified = { severity: incident.severity, assessment: incident.assessment };
+  const notified = { ...incident.notified, severity: incident.severity, assessment: incident.assessment };
   if (incident.notified === null) {
     const waiting = waitingOf(before, incident, now);
+    const first: Notified = isAboutShortBreaks ? { ...notified, isForProviderOnly: true } : notified;
     return incident.clearedAt === null && isFirstNoticeDue(waiting.timers, urgency, now)
-      ? { incident: { ...incident, notified, waiting: null }, notice: 'open' }
+      ? { incident: { ...incident, notified: first, waiting: null }, notice: 'open' }
       : { incident: { ...incident, waiting }, notice: null };
   }
   if (incident.clearedAt !== null || !isUpdateDue(incident, now)) return { incident, notice: null };

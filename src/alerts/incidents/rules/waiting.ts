@@ -1,14 +1,17 @@
 import type { Assessment } from '../../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
 import { earliestOf } from '../../rules/judge.ts';
+import type { Break } from './frequent-breaks.ts';
 import { ALLOWANCES, dueAt, hasNoAllowance, timersFor, type Timer } from './allowance.ts';
 
-/** What an incident needs until its first message. */
+/** What is stored about an incident that has sent no message. */
 export interface Waiting {
   /** None while its cause is over. */
   readonly timers: readonly Timer[];
   /** Of its earlier assessments, the one that lasted longest. It says what happened better than the last one, of a host that boots. */
   readonly longest: { readonly assessment: Assessment; readonly ms: number } | null;
+  /** Those that have ended within their allowance in the last hour. */
+  readonly breaks: readonly Break[];
 }
 
 /** What decides about the first message, besides the causes. */
@@ -36,6 +39,7 @@ const startOf = ({ incidentId, since, openedAt, updatedAt }: FirstAlert): Instan
 export const beginWaiting = (assessment: Assessment, alerts: readonly FirstAlert[], now: Instant): Waiting => ({
   timers: timersFor(assessment, [], earliestOf(alerts.map(startOf)) ?? now),
   longest: null,
+  breaks: [],
 });
 
 export const isFirstNoticeDue = (timers: readonly Timer[], urgency: Urgency, now: Instant): boolean =>

@@ -167,6 +167,10 @@ export const DE: Words = {
       what: `${subject} hat ein Problem mit seiner Stimme, und Umpire kennt den Grund nicht.`,
       next: 'Lesen Sie in den Befunden, was Umpire sieht. Starten Sie keinen Knoten neu, solange das anhält.',
     }),
+    frequent_breaks: ({ subject }) => ({
+      what: `${subject} hat immer wieder kurze Ausfälle.`,
+      next: 'Die letzten Vorfälle nennen den Host. Suchen Sie in dessen Journal, was ihn oder seine Dienste neu startet.',
+    }),
     certificate_ends_soon: ({ subject }) => ({
       what: `${subject} hat ein Zertifikat, das bald abläuft und nicht erneuert wurde.`,
       next: 'Ersetzen Sie es. Schlägt das fehl, nennt der Auftrag den Grund.',

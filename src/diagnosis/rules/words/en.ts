@@ -167,6 +167,10 @@ export const EN: Words = {
       what: `${subject} has a problem with its vote, and Umpire does not know why.`,
       next: 'Read the findings, which say what Umpire sees. Until this is over, do not restart any node.',
     }),
+    frequent_breaks: ({ subject }) => ({
+      what: `${subject} keeps having short outages.`,
+      next: 'Its recent incidents name the host. Look in the journal there for what restarts it or its daemons.',
+    }),
     certificate_ends_soon: ({ subject }) => ({
       what: `${subject} has a certificate that expires soon and was not renewed.`,
       next: 'Replace it. If that fails, the job says why.',

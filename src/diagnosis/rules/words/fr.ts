@@ -167,6 +167,10 @@ export const FR: Words = {
       what: `${subject} a un problème avec sa voix, et Umpire n’en connaît pas la raison.`,
       next: 'Lisez les constats, qui disent ce qu’Umpire voit. Tant que cela dure, ne redémarrez aucun nœud.',
     }),
+    frequent_breaks: ({ subject }) => ({
+      what: `${subject} subit de brèves pannes à répétition.`,
+      next: 'Ses derniers incidents nomment l’hôte. Cherchez dans son journal ce qui redémarre cet hôte ou ses services.',
+    }),
     certificate_ends_soon: ({ subject }) => ({
       what: `${subject} a un certificat qui expire bientôt et n’a pas été renouvelé.`,
       next: 'Remplacez-le. En cas d’échec, la tâche en indique la raison.',

@@ -16,7 +16,7 @@ interface Period {
 /** What one process has measured of one node's line. */
 export interface LineHistory {
   readonly begunAt: Instant;
-  /** null if the node was not connected at the last measurement. */
+  /** The last one in which the node was connected; null if something other than the line may have disturbed it since. */
   readonly last: Sample | null;
   /** Those that began in the last hour, oldest first. */
   readonly periods: readonly Period[];
@@ -38,7 +38,7 @@ const add = (one: Sums, other: Sums): Sums => ({
   reconnections: one.reconnections + other.reconnections,
 });
 
-/** A longer absence is an outage, with alerts of its own, and so is a change of the membership, as after a reboot. */
+/** The line is not to blame for a restart of qnetd, or a change of the membership, as after a reboot. */
 const differenceOf = (last: Sample | null, sample: Sample): Partial<Sums> => {
   if (last === null || last.circumstances !== sample.circumstances) return {};
   const sent = sample.sent - last.sent;
@@ -60,7 +60,7 @@ export const withSample = (
 ): LineHistory => {
   const { begunAt = now, last = null, periods: all = [] } = history ?? {};
   const periods = all.filter(({ from }) => !hasElapsed(from, HOUR_MS, now));
-  if (sample === null) return { begunAt, last: null, periods };
+  if (sample === null) return { begunAt, last: isExcused ? null : last, periods };
   const sums = { ...NOTHING, samples: 1, roundTripsMs: sample.roundTripMs };
   const news = { ...sums, ...differenceOf(isExcused ? null : last, sample) };
   const open = periods.find(({ from }) => !hasElapsed(from, PERIOD_MS, now));

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { breakSymptom } from '../../../../src/alerts/rules/break-symptoms.ts';
 import { certificateSymptoms } from '../../../../src/alerts/rules/certificate-symptoms.ts';
 import { conformanceSymptoms, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
 import { forcedVoteSymptom } from '../../../../src/alerts/rules/forced-vote-symptoms.ts';
@@ -62,18 +63,21 @@ describe('the rules', () => {
     const judged = { owner: 'x', checks: [], checkedAt: now };
     const rules = conformanceSymptoms(judged);
     const line = lineSymptom({ clusterName: 'duo', extent: 'node', lines: [] }, now);
+    const breaks = breakSymptom('x', false, now);
     const answered = {
       cluster: [
         ...vote,
         ...haSymptoms({ clusterName: 'duo', findings: [], judgedAt: now }),
         forcedVoteSymptom({ clusterName: 'duo', state: 'ok', findings: [], judgedAt: now }),
         line,
+        breaks,
         ...certificates,
         ...rules,
         ownRuleSymptom(judged, 'sbd_resets_nodes'),
       ],
       instance,
       arbiter: [
+        breaks,
         ...certificates,
         ...rules,
         ownRuleSymptom(judged, 'arbiter_unproven'),

@@ -58,8 +58,12 @@ describe('the figures of a line', () => {
     expect(after(10, (minute) => ({ sent: 8 * (minute % 5) })).reconnections).toBe(1);
   });
 
+  it('count a break during which the node was missed, because a short one sends no message', () => {
+    expect(after(40, (minute) => (minute % 2 === 0 ? { peer: `a ${minute}` } : null)).reconnections).toBe(19);
+  });
+
   it.each<[string, (minute: number) => Minute]>([
-    ['outages', (minute) => (minute % 2 === 0 ? { peer: `a ${minute}` } : null)],
+    ['reboots', (minute) => (minute % 2 === 0 ? { peer: `a ${minute}`, circumstances: `${minute}` } : null)],
     ['restarts of qnetd or of nodes', (minute) => ({ peer: `a ${minute}`, circumstances: `${minute}` })],
     ['jobs', (minute) => ({ peer: `a ${minute}`, isExcused: true })],
     ['what is retransmitted while the arbiter is away', (minute) => ({ retransmitted: 8 * minute, isExcused: true })],
