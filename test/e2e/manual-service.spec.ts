@@ -58,7 +58,7 @@ describeManual('manual-service', 'server', (manual) => {
     expect(receivers.ntfy.seen).toHaveLength(1);
     expect(receivers.mail.seen.map(({ to }) => to)).toEqual([['noc@msp.example'], ['it@acme.example']]);
     expect(await reader.follows('alerts', 'umpire rule')).toContain('off');
-    expect(await reader.follows('alerts', 'umpire api PUT')).toContain('"afterSeconds": 60');
+    expect(await reader.follows('alerts', 'umpire api PUT')).toContain('"afterSeconds": 10');
   });
 
   it('checks a cluster, and how its hosts are set up', async () => {

@@ -46,6 +46,8 @@ describeManual('tutorial', 'arbiter', (manual) => {
   it('says what is broken and what to run, and the incident ends after that', async () => {
     const node = manual.lab.host('pve-2');
     await node.run('systemctl stop corosync-qdevice');
+    await expect.poll(() => manual.reader.sees('umpire status'), PATIENTLY).toContain('No message yet');
+    expect(messages()).toHaveLength(1);
     await expect.poll(() => messages().join(), PATIENTLY).toContain('The quorum device is not running on pve-2');
     const status = await follow('umpire status', 1);
     await node.run(/Run as root on pve-2:\s+(.+)/.exec(status)?.[1] ?? 'false');
