@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Inject, Injectable } from '@nestjs/common';
 import { isAboutUmpire } from '../../diagnosis/rules/access.ts';
 import { KEYS } from '../../diagnosis/rules/cause.ts';
-import { hasElapsed } from '../../kernel/clock-change.ts';
+import { isInFuture } from '../../kernel/clock-change.ts';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
@@ -19,7 +19,7 @@ import { MembersStore, type Tally } from './members.store.ts';
 import { PlanRound, type Move, type Round } from './plan-round.ts';
 import { warnsOfShortBreaks } from './rules/frequent-breaks.ts';
 import { finalAssessment, reviewIncident, worstOf, type IncidentResolution } from './rules/review.ts';
-import { beginWaiting, hasLasted, STARTING_MS, type Urgency } from './rules/waiting.ts';
+import { beginWaiting, hasLasted, type Urgency } from './rules/waiting.ts';
 import { SendIncidentNotice } from './send-incident-notice.ts';
 
 interface Change {
@@ -113,13 +113,13 @@ export class UpdateIncidents {
   private async changesIn(session: Session, round: Round): Promise<Change[]> {
     const tallies = Map.groupBy(await this.members.tallies(session), ({ incidentId }) => incidentId);
     const successors = successorsIn(round, tallies);
-    const isStarting = !hasElapsed(this.startedAt, STARTING_MS, round.now);
+    const uptimeMs = isInFuture(this.startedAt, round.now) ? Infinity : Math.max(0, round.now - this.startedAt);
     const changes: Change[] = [];
     for (const before of round.open) {
       const own = tallies.get(before.id) ?? [];
       const skipsAllowance = successors.has(before.key) || own.some(({ hasSetRule }) => hasSetRule);
       const change =
-        reviewed(before, own, round, { skipsAllowance, isStarting }) ?? (await this.resolved(session, before, round));
+        reviewed(before, own, round, { skipsAllowance, uptimeMs }) ?? (await this.resolved(session, before, round));
       if (isNew(before) || !isDeepStrictEqual(asStored(change.after), asStored(before))) changes.push(change);
     }
     return changes;

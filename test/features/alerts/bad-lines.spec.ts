@@ -1,9 +1,11 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Incident } from '../../../client/umpire.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import type { ClusterLines, Extent } from '../../../src/votes/rules/lines/line.ts';
+import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
+import { startApp } from '../app.ts';
 import { ABSENT, found, startAlertsApp, type AlertsApp } from './alerts-app.ts';
-import { deliveriesOf } from './delivery/receiver.ts';
+import { ALLOWED, registerAt, settled } from './delivery/receiver.ts';
 
 const lines = (extent: Extent, ...roundTrips: (number | null)[]): { lines: ClusterLines } => {
   const rest = { retransmittedPercent: 0, reconnections: 0 };
@@ -15,7 +17,7 @@ describe('a bad line', () => {
   let pairId: string;
 
   beforeEach(async () => {
-    app = await startAlertsApp();
+    app = await startAlertsApp(startApp, { config: ALLOWED });
     pairId = await app.cluster('pair');
     await app.database.write(async (tx) => {
       for (const { id, position } of await tx.manager.find(Node))
@@ -60,15 +62,15 @@ describe('a bad line', () => {
     ['is slow', { roundTripMs: 900, reconnections: 6 }, 2],
     ['only keeps breaking', { roundTripMs: 20, reconnections: 6 }, 0],
   ])('is told to the customer only if it lasts: it %s', async (_, figures, count) => {
-    const recipient = async (body: object) =>
-      `/v1/mail-recipients/${(await app.admin.post('/v1/mail-recipients').send(body).expect(201)).body.id}`;
-    const provider = await recipient({ address: 'noc@msp.example' });
-    const customer = await recipient({ address: 'it@bakery.example', customerId: app.customerId });
+    const web = await startWebServer();
+    onTestFinished(() => web.close());
+    const provider = await registerAt(app, web, { format: 'slack' });
+    const customer = await registerAt(app, web, { format: 'slack', customerId: app.customerId });
     const nodes = [1, 2].map((nodeId) => ({ nodeId, retransmittedPercent: 0, ...figures }));
     await both({ lines: { extent: 'site', nodes } }, 600);
     await both(lines('node', 20, 20), 900);
-    expect(await deliveriesOf(app, provider)).toHaveLength(2);
-    expect(await deliveriesOf(app, customer)).toHaveLength(count);
+    expect(await settled(app, provider.id)).toHaveLength(2);
+    expect(await settled(app, customer.id)).toHaveLength(count);
   });
 
   it('of a site is one incident, in which an outage of that site does not hide', async () => {

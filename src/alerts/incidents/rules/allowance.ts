@@ -121,5 +121,3 @@ export const dueAt = (timers: readonly Timer[]): Instant | null =>
       .filter(({ isDormant }) => !isDormant)
       .map(({ kind, since }) => plus(since, kind === 'none' ? 0 : ALLOWANCES[kind].ms)),
   );
-
-export const hasNoAllowance = (timers: readonly Timer[]): boolean => timers.some(({ kind }) => kind === 'none');

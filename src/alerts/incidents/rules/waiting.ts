@@ -2,7 +2,7 @@ import type { Assessment } from '../../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
 import { earliestOf } from '../../rules/judge.ts';
 import type { Break } from './frequent-breaks.ts';
-import { ALLOWANCES, dueAt, hasNoAllowance, timersFor, type Timer } from './allowance.ts';
+import { ALLOWANCES, dueAt, timersFor, type Timer } from './allowance.ts';
 
 /** What is stored about an incident that has sent no message. */
 export interface Waiting {
@@ -18,12 +18,12 @@ export interface Waiting {
 export interface Urgency {
   /** An operator has set the rule of one of its alerts, or it continues an incident that people were told about. */
   readonly skipsAllowance: boolean;
-  /** Umpire has only just started, so what it knows may be from before its downtime. */
-  readonly isStarting: boolean;
+  /** How long Umpire has been running. At first, what it knows may be from before its downtime. */
+  readonly uptimeMs: number;
 }
 
-/** By then, the tunnels have returned and the hosts were read. */
-export const STARTING_MS = MINUTE_MS;
+/** By then, the hosts that answer have been read. */
+const STARTING_MS = MINUTE_MS;
 
 interface FirstAlert {
   readonly incidentId: string | null;
@@ -42,8 +42,16 @@ export const beginWaiting = (assessment: Assessment, alerts: readonly FirstAlert
   breaks: [],
 });
 
-export const isFirstNoticeDue = (timers: readonly Timer[], urgency: Urgency, now: Instant): boolean =>
-  urgency.skipsAllowance || hasNoAllowance(timers) || (!urgency.isStarting && now >= (dueAt(timers) ?? now));
+/** Umpire's own downtime also ends the tunnels, so hosts that it cannot see get their whole allowance again. */
+const uptimeFor = ({ kind }: Timer): number => {
+  if (kind === 'none') return 0;
+  return kind === 'unseen' ? ALLOWANCES.unseen.ms : STARTING_MS;
+};
+
+export const isFirstNoticeDue = (timers: readonly Timer[], urgency: Urgency, now: Instant): boolean => {
+  const due = dueAt(timers.filter((timer) => urgency.uptimeMs >= uptimeFor(timer)));
+  return urgency.skipsAllowance || (due !== null && now >= due);
+};
 
 interface Assessed {
   readonly assessment: Assessment;

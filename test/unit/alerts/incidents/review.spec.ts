@@ -26,11 +26,7 @@ const NEW: Reviewed = {
 
 /** As with rules that an operator has set. */
 const review = (incident: Reviewed, status: CauseStatus, severity: AlertSeverity, now: Instant) =>
-  reviewIncident(
-    incident,
-    { status, severity, skipsAllowance: true, isStarting: false, isAboutShortBreaks: false },
-    now,
-  );
+  reviewIncident(incident, { status, severity, skipsAllowance: true, uptimeMs: 0, isAboutShortBreaks: false }, now);
 
 const events = fc.array(
   fc.record({
