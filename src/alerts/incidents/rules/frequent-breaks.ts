@@ -17,6 +17,7 @@ const MOST_BREAKS = 5;
 /** The rule `bad_line` counts the breaks of lines and devices, also those that are too short to be seen. */
 const COUNTED: readonly CauseCode[] = [
   'node_down',
+  'node_shut_down',
   'link_cut',
   'corosync_stopped',
   'corosync_hung',
