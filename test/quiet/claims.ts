@@ -23,6 +23,7 @@ const CLAIMS: readonly Claim[] = [
   { words: /shut down/, states: ['shut-down'] },
   { words: /\b(is|are) down\b/, states: ['crashed', 'shut-down'] },
   { words: /reach neither Umpire nor the arbiter/, states: ['line-away'] },
+  { words: /not connected to qnetd|cannot connect to qnetd/, states: ['line-away'] },
   { words: /Umpire cannot reach [^,]*(\.$|, because .* tunnels? (is|are) not connected)/, states: AWAY },
   { words: /Corosync is not running/, states: ['corosync-stopped'] },
   { words: /quorum device is not running/, states: ['device-stopped'] },

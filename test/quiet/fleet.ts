@@ -10,6 +10,7 @@ import type { Plan, PlannedSite } from './plan.ts';
 
 const SERVER_NAME = 'votes.msp.example';
 const SITES_AT_ONCE = 5;
+const TRUSTING = ['--host-keys', '/root/keys', '--yes'];
 
 export interface Arbiter {
   /** In Umpire. */
@@ -107,5 +108,3 @@ export class Fleet {
     await this.umpire('notify', addressOf(customer), '--customer', customer);
   }
 }
-
-const TRUSTING = ['--host-keys', '/root/keys', '--yes'];
