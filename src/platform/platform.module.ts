@@ -38,7 +38,7 @@ export class PlatformModule {
         { provide: Keyring, useValue: keyring },
         { provide: WebhookTargets, useValue: new WebhookTargets(config.webhookAllow) },
         { provide: WebhookSender, useValue: new WebhookSender() },
-        { provide: Mailer, useValue: new Mailer(config.smtp) },
+        { provide: Mailer, useValue: new Mailer(config.smtp, config.publicUrl) },
         { provide: SSH, useFactory: (metrics: Metrics) => new MeasuredSsh(ssh, metrics), inject: [Metrics] },
         Metrics,
         EventStreams,

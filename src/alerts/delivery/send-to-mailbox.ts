@@ -44,7 +44,10 @@ export class SendToMailbox {
     const attachments = await this.attachments.of(notice.event, notice.data);
     const answer = await this.mailer.send({ to, ...wordsOf(notice, recipient.language), id, attachments }, signal);
     if (answer === null) return unanswered(error('mail_not_configured', to));
-    if (answer.kind === 'unreached') return unanswered(error('mail_unreached', to, { cause: answer.code }));
+    if (answer.kind === 'unreached') {
+      const { reason, server, cause, reply } = answer;
+      return { ...unanswered(error('mail_unreached', to, { reason, server, cause })), answer: reply };
+    }
     if (answer.kind === 'taken') {
       return { status: 250, answer: answer.reply, finding: null, retryAfterMs: null, retry: 'later' };
     }

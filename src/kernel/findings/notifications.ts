@@ -1,4 +1,5 @@
 import { type Declarations } from './declaration.ts';
+import { mailRefused, mailUnreached, type MailUnreached } from './mail-failures.ts';
 import { detailAsMessage, detailAsRefusal, type Detail } from './sentences.ts';
 
 interface DailyLimit {
@@ -106,14 +107,15 @@ export const NOTIFICATIONS = {
     remedy: 'Set `UMPIRE_SMTP_URL` and `UMPIRE_MAIL_FROM`, on every process.',
   },
   mail_unreached: {
-    message: (_subject: string, { cause }: { cause: string }) => `The connection to the mail server failed: ${cause}.`,
+    message: (_subject: string, failure: MailUnreached) => mailUnreached(failure),
     remedy:
-      "With `ESOCKET`, `ETIMEDOUT` or `EDNS`, check the connection to the mail server. With `ETLS`, it offers no STARTTLS, or its certificate is not trusted (`NODE_EXTRA_CA_CERTS`). With an `AADSTS` code, check the application's id and secret.",
+      'Check the host and the port in `UMPIRE_SMTP_URL`, and that the mail server has a trusted certificate for that name. Restart Umpire after a change, and try again with `umpire notify test`.',
+    see: ['how-to/alerts.md#send-mail'],
   },
   mail_refused: {
-    message: (_subject: string, { status }: { status: number }) => `The mail server answered ${status}.`,
+    message: (_subject: string, { status }: { status: number }) => mailRefused(status),
     remedy:
-      "The log has the mail server's answer. With 5xx to the address, correct the address. With 535, correct the password, or the application's permissions.",
+      "Read the mail server's answer in the log of the delivery. If it rejects the recipient or the sender, correct that address, or let the server relay for Umpire. If it rejects the login, correct the password or the application's permissions.",
     see: ['how-to/alerts.md#send-mail'],
   },
 } satisfies Declarations;

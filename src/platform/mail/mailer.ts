@@ -1,14 +1,15 @@
+import { isIP } from 'node:net';
+import { hostname } from 'node:os';
 import { createTransport } from 'nodemailer';
 import { subjectLine } from '../../kernel/mail-text.ts';
 import type { SmtpConfig } from '../config/smtp-config.ts';
 import type { Secret } from '../crypto/secret.ts';
 import { AppToken } from '../oidc/app-token.ts';
 import { IssuerUnavailable } from '../oidc/issuer-keys.ts';
+import { answerOf, OF_THE_LOGIN, REPLY_CHARACTERS, type MailAnswer, type SmtpError } from './mail-answer.ts';
 
 /** For one whole message. RFC 5321, 4.5.3.2 allows minutes per command. */
 const TIMEOUT_MS = 30_000;
-/** How much of a server's answer is kept. */
-const REPLY_CHARACTERS = 500;
 
 const EXCHANGE_ONLINE = 'https://outlook.office365.com/.default';
 
@@ -25,27 +26,14 @@ export interface MailMessage {
   }[];
 }
 
-export type MailAnswer =
-  | { readonly kind: 'taken'; readonly reply: string }
-  /** `forGood`: the server refused this message permanently (RFC 5321, 4.2.1: 5yz). */
-  | { readonly kind: 'refused'; readonly status: number; readonly reply: string; readonly forGood: boolean }
-  /** nodemailer's code, such as `ESOCKET`, `ETLS`, `EAUTH`. */
-  | { readonly kind: 'unreached'; readonly code: string };
-
-/** What nodemailer adds to its errors. Their messages may quote what was sent, so they are not kept. */
-interface SmtpFailure {
-  readonly code?: string;
-  readonly response?: string;
-  readonly responseCode?: number;
-  readonly permanent?: boolean;
-}
-
 /** Sends messages through the configured mail server, if there is one. */
 export class Mailer {
   readonly #smtp: SmtpConfig | null;
   readonly #token: AppToken | null;
+  readonly #publicUrl: string | null;
 
-  constructor(smtp: SmtpConfig | null) {
+  constructor(smtp: SmtpConfig | null, publicUrl: string | null = null) {
+    this.#publicUrl = publicUrl;
     this.#smtp = smtp;
     this.#token = smtp?.oauth ? new AppToken(smtp.oauth, EXCHANGE_ONLINE) : null;
   }
@@ -57,10 +45,12 @@ export class Mailer {
   /** @returns null if no mail server is configured; never rejects */
   async send(message: MailMessage, signal: AbortSignal): Promise<MailAnswer | null> {
     if (this.#smtp === null) return null;
-    const { from } = this.#smtp;
+    const { from, host, port } = this.#smtp;
+    const server = `${host.includes(':') ? `[${host}]` : host}:${port}`;
+    const name = greetingName(hostname(), this.#publicUrl, from);
     const { to, subject, text, id, attachments = [] } = message;
     try {
-      const { response } = await transportTo(this.#smtp, await this.#token?.get()).sendMail({
+      const { response } = await transportTo(this.#smtp, name, await this.#token?.get()).sendMail({
         from: { name: 'Umpire', address: from },
         to: { name: '', address: to },
         envelope: { from, to: [to] },
@@ -71,7 +61,7 @@ export class Mailer {
           contentType: mediaType,
           content: Buffer.from(bytes),
         })),
-        messageId: `<${id}@${from.split('@')[1] ?? 'umpire'}>`,
+        messageId: `<${id}@${domainOf(from)}>`,
         // RFC 3834: prevents automatic replies.
         headers: { 'Auto-Submitted': 'auto-generated' },
         disableFileAccess: true,
@@ -81,35 +71,45 @@ export class Mailer {
       return { kind: 'taken', reply: response.slice(0, REPLY_CHARACTERS) };
     } catch (thrown) {
       if (thrown instanceof IssuerUnavailable)
-        return { kind: 'unreached', code: `no token for the login, because ${thrown.message}` };
-      if ((thrown as SmtpFailure).code === OF_THE_LOGIN) this.#token?.forget();
-      return answerOf(thrown as SmtpFailure);
+        return { kind: 'unreached', reason: 'token', server, cause: thrown.message, reply: '' };
+      if ((thrown as SmtpError).code === OF_THE_LOGIN) this.#token?.forget();
+      return answerOf(thrown as SmtpError, server);
     }
   }
 }
 
-/** The server's answer to the message or to the login; neither if there was no conversation. */
-const OF_THE_MESSAGE = ['EENVELOPE', 'EMESSAGE'];
-const OF_THE_LOGIN = 'EAUTH';
-/** A server may answer this at any time, even in place of its greeting (RFC 5321, 4.2.3). */
-const NOT_AVAILABLE = 421;
-
-const answerOf = ({ code = 'UNKNOWN', response, responseCode, permanent }: SmtpFailure): MailAnswer => {
-  const isOfTheMessage = OF_THE_MESSAGE.includes(code);
-  const isRefusal = isOfTheMessage || code === OF_THE_LOGIN || responseCode === NOT_AVAILABLE;
-  if (responseCode === undefined || !isRefusal) return { kind: 'unreached', code };
-  const reply = (response ?? '').slice(0, REPLY_CHARACTERS);
-  // A refused login is a configuration error. Once it is fixed, the same message will be accepted.
-  return { kind: 'refused', status: responseCode, reply, forGood: permanent === true && isOfTheMessage };
+/**
+ * A server may refuse or delay a client that does not greet with a whole name (RFC 5321, 4.1.4).
+ * A container, and Debian by default, has only a short one.
+ */
+export const greetingName = (machine: string, publicUrl: string | null, sender: string): string => {
+  const names = [machine, URL.parse(publicUrl ?? '')?.hostname ?? ''];
+  return names.find((name) => name.includes('.') && !isIP(name)) ?? domainOf(sender);
 };
 
-const transportTo = ({ host, port, isTls, login, oauth }: SmtpConfig, token?: Secret) =>
+const domainOf = (address: string): string => address.slice(address.indexOf('@') + 1);
+
+const isLoopback = (host: string): boolean =>
+  host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/.test(host);
+
+/**
+ * What stays on this machine needs no protection, and Debian's Postfix offers STARTTLS with a self-signed certificate.
+ * nodemailer would ask the name server for `localhost`, which could then lead elsewhere.
+ */
+const onThisMachine = (host: string) => ({
+  host: host === 'localhost' ? '127.0.0.1' : host,
+  tls: { rejectUnauthorized: false },
+});
+
+const transportTo = ({ host, port, isTls, login, oauth }: SmtpConfig, name: string, token?: Secret) =>
   createTransport({
-    host,
+    name,
     port,
     secure: isTls,
-    // A password or token is never sent unencrypted. Without one, TLS is used if the server offers it.
-    requireTLS: !isTls && (login !== null || oauth !== undefined) && !isLoopback(host),
+    // A password or token never leaves this machine unencrypted. Without one, TLS is used if the server offers it.
+    ...(!isTls && isLoopback(host)
+      ? onThisMachine(host)
+      : { host, requireTLS: !isTls && (login !== null || oauth !== undefined) }),
     ...(login === null ? {} : { auth: { user: login.user, pass: login.password.reveal() } }),
     ...(oauth && { auth: { type: 'OAuth2' as const, user: oauth.user, accessToken: token?.reveal() } }),
     connectionTimeout: 10_000,
@@ -119,6 +119,3 @@ const transportTo = ({ host, port, isTls, login, oauth }: SmtpConfig, token?: Se
     allowInternalNetworkInterfaces: true,
     logger: false,
   });
-
-const isLoopback = (host: string): boolean =>
-  host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/.test(host);

@@ -4,7 +4,8 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { SmtpConfig } from '../../../../src/platform/config/smtp-config.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
-import { Mailer } from '../../../../src/platform/mail/mailer.ts';
+import { answerOf } from '../../../../src/platform/mail/mail-answer.ts';
+import { greetingName, Mailer } from '../../../../src/platform/mail/mailer.ts';
 import { selfSigned } from '../webhook/web-server.ts';
 import { startMailServer, type MailServer } from './mail-server.ts';
 import { unhinderedMs } from '../../../runner/cpu-time.ts';
@@ -12,6 +13,8 @@ import { repeats } from '../../../runner/selection.ts';
 
 const MESSAGE = { to: 'noc@msp.example', subject: 'The vote is lost', text: 'Line one.\nLine two.', id: 'delivery-1' };
 const NEVER = new AbortController().signal;
+/** Another name for this machine, which looks like a remote host. */
+const ELSEWHERE = '0.0.0.0';
 
 /** The unfolded headers of a message, and its body. */
 const parts = (source: string): { headers: string[]; body: string } => {
@@ -112,7 +115,50 @@ describe('an outgoing e-mail', () => {
 
   it('is not sent if no server is configured or reachable', async () => {
     expect(await new Mailer(null).send(MESSAGE, NEVER)).toBeNull();
-    expect(await new Mailer(config({ port: 1 })).send(MESSAGE, NEVER)).toEqual({ kind: 'unreached', code: 'ESOCKET' });
+    const closed = await startMailServer();
+    await closed.close();
+    expect(await new Mailer(config({ port: closed.port })).send(MESSAGE, NEVER)).toEqual({
+      kind: 'unreached',
+      reason: 'refused',
+      server: `127.0.0.1:${closed.port}`,
+      cause: 'ECONNREFUSED',
+      reply: '',
+    });
+  });
+
+  it('names smtps:// at a port without TLS', async () => {
+    expect(await new Mailer(config({ isTls: true })).send(MESSAGE, NEVER)).toMatchObject({ reason: 'not-tls' });
+  });
+
+  it('passes on why a server turns the client away', async () => {
+    const refusal = Object.assign(new Error('Client host rejected'), { responseCode: 554 });
+    const strict = await startMailServer({ onConnect: (_session, done) => done(refusal) });
+    const answer = await new Mailer(config({ port: strict.port })).send(MESSAGE, NEVER);
+    await strict.close();
+    expect(answer).toMatchObject({ kind: 'unreached', reason: 'turned-away', reply: '554 Client host rejected' });
+  });
+
+  it.each([
+    [{ code: 'EDNS', originalCode: 'EAI_AGAIN' }, 'name'],
+    [{ code: 'ETIMEDOUT', timeoutType: 'CONNECT_TIMEOUT' }, 'unreachable'],
+    [{ code: 'ETIMEDOUT', timeoutType: 'GREETING_TIMEOUT' }, 'no-greeting'],
+    [{ code: 'ETIMEDOUT', timeoutType: 'SOCKET_TIMEOUT' }, 'timeout'],
+    [{ code: 'ESOCKET', originalCode: 'ERR_TLS_CERT_ALTNAME_INVALID' }, 'certificate-name'],
+    [{ code: 'ESOCKET', originalCode: 'CERT_HAS_EXPIRED' }, 'certificate-dates'],
+    [{ code: 'ESOCKET', originalCode: 'UNABLE_TO_VERIFY_LEAF_SIGNATURE' }, 'certificate-untrusted'],
+    [{ code: 'ESOCKET', originalCode: 'ERR_SSL_TLSV1_ALERT_PROTOCOL_VERSION' }, 'handshake'],
+    [{ code: 'ESOCKET', originalCode: 'ECONNRESET' }, 'broken'],
+  ])('that fails with %j has the reason %s', (error, reason) => {
+    expect(answerOf(error, 'mail.msp.example:25')).toMatchObject({ kind: 'unreached', reason });
+  });
+
+  it.each([
+    ['votes.msp.example', 'https://umpire.msp.example:8443', 'votes.msp.example'],
+    ['7f7b68ef53ec', 'https://umpire.msp.example:8443', 'umpire.msp.example'],
+    ['votes', 'https://192.0.2.1', 'msp.example'],
+    ['votes', null, 'msp.example'],
+  ])('from the machine %s with the public URL %s greets as %s', (machine, publicUrl, name) => {
+    expect(greetingName(machine, publicUrl, 'umpire@msp.example')).toBe(name);
   });
 
   it('stops at once when aborted (invariant 28)', async () => {
@@ -127,9 +173,43 @@ describe('an outgoing e-mail', () => {
   });
 });
 
+/* Measured: Debian 12's Postfix 3.7.11 offers STARTTLS with a self-signed certificate, which is not for the name that is dialled. */
+describe('a mail server that is set up like Debian’s Postfix', () => {
+  const greetings: string[] = [];
+  let server: MailServer;
+  const sendTo = (host: string) =>
+    new Mailer({ host, port: server.port, isTls: false, login: null, from: 'umpire@msp.example' }).send(MESSAGE, NEVER);
+  beforeAll(async () => {
+    server = await startMailServer({
+      ...selfSigned('votes', '192.0.2.1'),
+      disabledCommands: ['AUTH'],
+      onMailFrom: (_address, { hostNameAppearsAs }, done) => {
+        greetings.push(hostNameAppearsAs);
+        done();
+      },
+    });
+  });
+  afterAll(() => server.close());
+
+  it.each(['localhost', '127.0.0.1'])('takes a mail at %s, from a client with a whole name', async (host) => {
+    expect(await sendTo(host)).toMatchObject({ kind: 'taken' });
+    expect(server.seen.at(-1)?.isTls).toBe(true);
+    expect(greetings.at(-1)).toMatch(/^[\w-]+(\.[\w-]+)+$/);
+  });
+
+  it('gets none on another machine, because of its certificate', async () => {
+    expect(await sendTo(ELSEWHERE)).toMatchObject({
+      kind: 'unreached',
+      reason: 'certificate-untrusted',
+      cause: 'DEPTH_ZERO_SELF_SIGNED_CERT',
+    });
+  });
+});
+
 describe('a login at the mail server', () => {
   const certificate = selfSigned('localhost', '127.0.0.1');
   const password = 'secret-of-the-mail-server';
+  const logins: string[] = [];
   let server: MailServer;
   beforeAll(async () => {
     server = await startMailServer({
@@ -137,8 +217,10 @@ describe('a login at the mail server', () => {
       disabledCommands: [],
       authMethods: ['PLAIN'],
       allowInsecureAuth: true,
-      onAuth: (auth, _session, done) =>
-        auth.password === password ? done(null, { user: auth.username }) : done(new Error('wrong')),
+      onAuth: ({ username = '' }, _session, done) => {
+        logins.push(username);
+        done(null, { user: username });
+      },
     });
   });
   afterAll(() => server.close());
@@ -146,7 +228,7 @@ describe('a login at the mail server', () => {
   it('sends no password to a server with an untrusted certificate', async () => {
     const login = { user: 'umpire', password: new Secret(password) };
     const mailer = new Mailer({
-      host: '127.0.0.1',
+      host: ELSEWHERE,
       port: server.port,
       isTls: false,
       login,
@@ -154,8 +236,9 @@ describe('a login at the mail server', () => {
     });
     expect(await mailer.send(MESSAGE, NEVER)).toMatchObject({
       kind: 'unreached',
-      code: expect.stringMatching(/ETLS|ESOCKET/) as string,
+      reason: 'certificate-untrusted',
     });
+    expect(logins).toEqual([]);
     expect(server.seen).toEqual([]);
   });
 
@@ -171,8 +254,7 @@ describe('a login at the mail server', () => {
     const at = (host: string) => new Mailer({ host, port: bare.port, isTls: false, login, from: 'umpire@msp.example' });
     expect(await at('127.0.0.1').send(MESSAGE, NEVER)).toMatchObject({ kind: 'taken' });
     expect(bare.seen).toMatchObject([{ user: 'umpire' }]);
-    // Another name for this machine, which looks like a remote host.
-    expect(await at('0.0.0.0').send(MESSAGE, NEVER)).toMatchObject({ kind: 'unreached', code: 'ETLS' });
+    expect(await at(ELSEWHERE).send(MESSAGE, NEVER)).toMatchObject({ kind: 'unreached', reason: 'no-starttls' });
     expect(bare.seen).toHaveLength(1);
     const wrong = { user: 'umpire', password: new Secret('another') };
     const refused = new Mailer({
