@@ -47,13 +47,13 @@ const noticeOf = (report: Report, customer: string | null, brief?: Brief) => {
   const { title } = words.kinds[kind];
   const owner = customer ?? words.everything;
   const days = writtenDays({ from, to }, language);
-  const subject = `${title}: ${owner}, ${days}`;
+  const subjectOf = (topic: string): string => `${owner}: ${topic}, ${days}`;
   const text = (...lines: readonly string[]) => [`${title} – ${owner}`, `${days} (UTC)`, '', ...lines, ''].join('\n');
   if (state === 'failed')
     return {
       event: 'report.failed' as const,
       data: { finding },
-      subject: words.mail.failed(subject),
+      subject: subjectOf(words.mail.failed(title)),
       text: text(words.mail.notMade, finding?.message ?? ''),
     };
   const { fileName, byteCount: bytes, sha256, signature } = report;
@@ -61,7 +61,7 @@ const noticeOf = (report: Report, customer: string | null, brief?: Brief) => {
   return {
     event: 'report.ready' as const,
     data,
-    subject,
+    subject: subjectOf(title),
     text: text(...(brief ? linesOf(brief) : []), whereToFind(report, words), `SHA-256: ${sha256}`),
   };
 };

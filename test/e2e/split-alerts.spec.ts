@@ -47,7 +47,7 @@ describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `
       );
       await vi.waitFor(
         async () =>
-          expect((await type('umpire status')).out).toMatch(/critical .*\/duo .*\n.*split brain: stop duo-1 now/),
+          expect((await type('umpire status')).out).toMatch(/\/duo +critical .*\n.*split brain: stop duo-1 now/),
         PATIENCE,
       );
       await lab.host('duo-1').run(hostCommandIn(finding) ?? '', { allowFailure: true });

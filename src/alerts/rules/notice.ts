@@ -110,10 +110,28 @@ const PREFIXES: Readonly<Record<AlertAction, string>> = { open: '', update: 'Upd
 
 const line = (name: string, value: string | null | undefined): string[] => (value ? [`${name}: ${value}`] : []);
 
-export const headlineOf = (rule: AlertRuleName, { cluster, arbiter, customer }: Names): string => {
-  const about = [cluster?.name ?? arbiter?.name, customer?.name].filter((name) => name !== undefined);
-  return `${alertRule(rule).title}: ${about.join(', ') || 'Umpire'}`;
+/** Some pagers show only 130 bytes, which must leave room for the problem. */
+const LONGEST_CUSTOMER = 40;
+
+/**
+ * Every customer has a "pve-2", and a phone shows only the beginning of a title. So that is where the customer goes.
+ * @returns the text as it is if it is about no customer
+ */
+export const withCustomerFirst = (text: string, { customer, cluster }: Names, colon = ':'): string => {
+  if (customer === null) return text;
+  const letters = Array.from(customer.name);
+  const name =
+    letters.length > LONGEST_CUSTOMER ? `${letters.slice(0, LONGEST_CUSTOMER - 1).join('')}…` : customer.name;
+  return `${name}${cluster ? `/${cluster.name}` : ''}${colon} ${text}`;
 };
+
+const topicOf = (rule: AlertRuleName, { cluster, arbiter, customer }: Names): string => {
+  const { title } = alertRule(rule);
+  if (customer && (cluster || !arbiter)) return title;
+  return `${title}: ${cluster?.name ?? arbiter?.name ?? 'Umpire'}`;
+};
+
+export const headlineOf = (rule: AlertRuleName, names: Names): string => withCustomerFirst(topicOf(rule, names), names);
 
 export const noticeWords = (
   action: AlertAction,
@@ -132,7 +150,7 @@ export const noticeWords = (
     ...line('Alert', `/v1/alerts/${alert.id}`),
   ].join('\n');
   return {
-    subject: `[${alert.severity}] ${PREFIXES[action]}${headlineOf(alert.rule, names)}`,
+    subject: withCustomerFirst(`[${alert.severity}] ${PREFIXES[action]}${topicOf(alert.rule, names)}`, names),
     text,
   };
 };

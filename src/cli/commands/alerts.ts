@@ -26,6 +26,7 @@ const list = async (session: Session, name: string | undefined) => {
       taken: handlingOf,
       what: ({ summary, clearedAt }) => (clearedAt === null ? summary : `Over: ${summary}`),
     },
+    isCustomerFirst: true,
     none: 'No alert is open.',
   });
   return yesIf(items.length === 0);

@@ -160,6 +160,7 @@ export const addStatus = (program: Command): void => {
             rows: items,
             columns,
             nameOf: pathOf,
+            isCustomerFirst: true,
             none: 'No cluster matches.',
           });
         },

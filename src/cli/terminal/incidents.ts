@@ -37,7 +37,7 @@ const waitingText = ({ notifyAt }: Incident): string[] =>
 export const incidentText = (incident: Incident): string => {
   const { severity, diagnosis, takenBy, since, clearedAt, note } = incident;
   const subject = subjectText(incident);
-  if (clearedAt !== null) return `over  ${subject}  ended ${age(clearedAt)} ago. It was: ${diagnosis.what}`;
+  if (clearedAt !== null) return `${subject}  over, ended ${age(clearedAt)} ago. It was: ${diagnosis.what}`;
   const handling = `${takenBy?.kind === 'token' ? 'taken by ' : ''}${handlingOf(incident)}`;
   const body = [
     diagnosisText(diagnosis),
@@ -45,7 +45,7 @@ export const incidentText = (incident: Incident): string => {
     ...waitingText(incident),
     ...(note ? [`Note: ${note}`] : []),
   ];
-  return `${severity}  ${subject}  for ${age(since)}${handling && `  (${handling})`}\n${indented(body.join('\n'))}`;
+  return `${subject}  ${severity}  for ${age(since)}${handling && `  (${handling})`}\n${indented(body.join('\n'))}`;
 };
 
 /** Clusters with one diagnosis that has no incident: its alert still waits, or maintenance was announced. */
@@ -56,5 +56,5 @@ export const troubleText = (clusters: readonly ClusterWithVote[], inMaintenance:
     `${pathOf(cluster)}${inMaintenance.has(cluster.id) ? ' (in maintenance)' : ''}`;
   const names = listed(clusters.map(nameOf), clusters.length);
   const lasting = vote.since ? `  for ${age(vote.since)}` : '';
-  return `${stateLabel(vote.state)}  ${names}${lasting}\n${indented(diagnosisText(vote.diagnosis))}`;
+  return `${names}  ${stateLabel(vote.state)}${lasting}\n${indented(diagnosisText(vote.diagnosis))}`;
 };

@@ -17,6 +17,8 @@ export interface Result<Row> {
   readonly columns: Columns<Row>;
   /** For `--quiet`. By default the column `name`. */
   readonly nameOf?: (row: Row) => string;
+  /** For people, the column `customer` comes first. CSV keeps its released order. */
+  readonly isCustomerFirst?: boolean;
   /** Replaces the table for people. */
   readonly text?: string;
   /** Said instead of an empty table. */
@@ -27,9 +29,9 @@ export interface Result<Row> {
 const COLOUR_CODES = { red: 31, green: 32, yellow: 33 };
 
 const COLOURS: readonly (readonly [RegExp, keyof typeof COLOUR_CODES])[] = [
-  [/^[●*] ok\b/gm, 'green'],
-  [/^[▲!] at risk\b/gm, 'yellow'],
-  [/^[✖x] lost\b/gm, 'red'],
+  [/(?<=^| {2})[●*] ok\b/gm, 'green'],
+  [/(?<=^| {2})[▲!] at risk\b/gm, 'yellow'],
+  [/(?<=^| {2})[✖x] lost\b/gm, 'red'],
 ];
 
 const coloured = (text: string, { isTTY }: NodeJS.WriteStream): string =>
@@ -56,7 +58,7 @@ export class Terminal {
     process.stdout.write(`${coloured(printable(this.withLinks(text)), process.stdout)}\n`);
   }
 
-  show<Row>({ json, rows, columns, nameOf, text, none }: Result<Row>): void {
+  show<Row>({ json, rows, columns, nameOf, isCustomerFirst, text, none }: Result<Row>): void {
     if (this.format === 'json') return this.json(json);
     if (this.format === 'csv') {
       const cells = rows.map((row) => Object.values(columns).map((cell) => cell(row)));
@@ -66,7 +68,9 @@ export class Terminal {
     const name = nameOf ?? columns['name'] ?? Object.values(columns)[0];
     if (this.format === 'names') return rows.forEach((row) => this.print(oneLine(String(name?.(row) ?? ''))));
     if (text === undefined && rows.length === 0) return this.say(none ?? 'There are none.');
-    this.print(text ?? table(rows, columns, process.stdout.columns));
+    const { customer, ...others } = columns;
+    const ordered = isCustomerFirst && customer ? { customer, ...others } : columns;
+    this.print(text ?? table(rows, ordered, process.stdout.columns));
   }
 
   /** The outcome of a change: a sentence for people, or the answer of the API. */

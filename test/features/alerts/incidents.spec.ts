@@ -146,10 +146,10 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
       `quorum:${ids['pair']}`,
     ]);
     expect(toProvider().toSorted()).toEqual([
-      'Continued in another incident: pair-2.example is down. (Bakery/pair)',
+      'Bakery/pair: Continued in another incident: pair-2.example is down.',
       '[critical] The arbiter north does not answer.',
-      '[critical] pair-2.example is down. The arbiter north does not answer. The cluster has lost its quorum, and has stopped. (Bakery/pair)',
-      '[error] pair-2.example is down. (Bakery/pair)',
+      'Bakery/pair: [critical] pair-2.example is down. The arbiter north does not answer. The cluster has lost its quorum, and has stopped.',
+      'Bakery/pair: [error] pair-2.example is down.',
     ]);
     const { body } = await app.admin.get(`/v1/incidents?state=resolved&clusterId=${ids['pair']}`).expect(200);
     expect(body.items).toMatchObject([{ id, resolution: 'merged', affected: { first: [{ clusterName: 'pair' }] } }]);
@@ -307,9 +307,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
       const findings = [found('node_unreachable', 'duo-2.example', { reason: 'tunnel_contested' })];
       await vote('duo', { state: 'unknown', presence: 'unknown', findings });
       await minutes(3);
-      expect(toProvider()).toEqual([
-        '[error] Two hosts call in as duo-2.example, so Umpire uses neither. (Bakery/duo)',
-      ]);
+      expect(toProvider()).toEqual(['Bakery/duo: [error] Two hosts call in as duo-2.example, so Umpire uses neither.']);
     });
 
     it('if no host answers, the incident is about Umpire, also for the arbiter that timed out first', async () => {

@@ -37,8 +37,8 @@ onEachDatabasePreferringPostgres('a node that rejoins its cluster before Umpire 
       await app.vote({});
       await minutes(3);
       expect(app.incidentNotices.filter((one) => !one.isForCustomerOnly).map(({ subject }) => subject)).toEqual([
-        '[error] duo-2.example is down. (Bakery/duo)',
-        'Resolved: duo-2.example is down. (Bakery/duo)',
+        'Bakery/duo: [error] duo-2.example is down.',
+        'Bakery/duo: Resolved: duo-2.example is down.',
       ]);
     },
   );

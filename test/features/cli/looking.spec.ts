@@ -28,7 +28,7 @@ describe('the umpire command on a small fleet', () => {
     const { exitCode, out } = await user.run('status');
     expect(exitCode).toBe(1);
     expect(out).toMatch(
-      /^2 of 4 clusters need attention\n\n.* Spedition Krüger\/pve .*\n {2}Cluster pve has too few votes/,
+      /^2 of 4 clusters need attention\n\nSpedition Krüger\/pve .*\n {2}Cluster pve has too few votes/,
     );
     expect(out).toMatch(/Bäckerei Hansen\/hansen-pve .*\n.*\n {2}What to do: /);
   });
@@ -55,6 +55,9 @@ describe('the umpire command on a small fleet', () => {
   it('clusters filters, and prints names, CSV or JSON', async () => {
     expect((await user.run('clusters', '--customer', 'sped', '--state', 'ok', '-q')).out).toBe(
       'Spedition Krüger/lager-nord\n',
+    );
+    expect((await user.run('clusters', '--customer', 'sped')).out).toMatch(
+      /^CUSTOMER +STATE +NAME .*\nSpedition Krüger /,
     );
     expect((await user.run('clusters', 'lab', '--csv')).out).toBe(
       'state,name,customer,vote,since,arbiter\nregistered,hansen-lab,Bäckerei Hansen,,,arb-fra-1\n',

@@ -30,7 +30,7 @@ it('the umpire command takes an alert, links its ticket and mutes it', async () 
     expect(await user.run(...args)).toMatchObject({ exitCode: 0 });
   expect(await user.run('alerts', 'duo')).toMatchObject({
     exitCode: 1,
-    out: expect.stringMatching(/^critical +duo +Bakery .* of a test, T-2042, muted /m),
+    out: expect.stringMatching(/^Bakery +critical +duo .* of a test, T-2042, muted /m),
   });
   expect((await user.run('status')).out).toMatch(
     /\(taken by .*of a test, T-2042, muted\)[^]*Note: on my way \(muted: parts ordered\)\n/,

@@ -151,7 +151,7 @@ onEachDatabase('a report schedule', (start) => {
     await expect.poll(() => [mail.seen.length, web.seen.length]).toEqual(before.map((n) => n + 1));
     back();
     const notice = await app.database.read.manager.findOneByOrFail(NoticeRow, { event: 'report.failed' });
-    expect(notice.subject).toMatch(/^Échec du rapport – Changements: Hôpital Saint-Éloi, 1er\sdéc\.\s2026 – /);
+    expect(notice.subject).toMatch(/^Hôpital Saint-Éloi: Échec du rapport – Changements, 1er\sdéc\.\s2026 – /);
     expect(notice.text).toContain('The report would have more than 50,000 rows');
     expect(notice.text).not.toContain('/v1/');
     expect(JSON.parse(web.seen.at(-1)?.body ?? '')).toMatchObject({

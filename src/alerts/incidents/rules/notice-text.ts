@@ -2,7 +2,7 @@ import { KEYS } from '../../../diagnosis/rules/cause.ts';
 import type { Diagnosis, Sentences } from '../../../diagnosis/rules/diagnosis.ts';
 import type { Language } from '../../../kernel/language.ts';
 import { writtenSpan } from '../../../kernel/written-span.ts';
-import type { AlertAction, Names, Ticket } from '../../rules/notice.ts';
+import { withCustomerFirst, type AlertAction, type Names, type Ticket } from '../../rules/notice.ts';
 import type { AlertSeverity } from '../../rules/rule.ts';
 import type { Affected } from './affected.ts';
 import { NOTICE_WORDS, type NoticeWords } from './notice-words.ts';
@@ -74,13 +74,7 @@ export const incidentText = (news: IncidentNews, language: Language): IncidentTe
     value ? [`${words.labels[label]}${words.colon} ${value}`] : [];
   // A pager may show nothing but the headline.
   const hasStopped = diagnosis.key === KEYS.quorum(cluster?.id ?? '');
-  const headline = [
-    sentences.what,
-    hasStopped && sentences.meaning,
-    customer && `(${[customer.name, cluster?.name].filter(Boolean).join('/')})`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+  const topic = hasStopped ? `${sentences.what} ${sentences.meaning}` : sentences.what;
   const problem =
     resolution === null
       ? [`${sentences.what} ${sentences.meaning}`, ...(cluster ? [] : affectedLines(affected, words))].join('\n')
@@ -93,8 +87,8 @@ export const incidentText = (news: IncidentNews, language: Language): IncidentTe
     ...labelled('ticket', ticket && `${ticket.system} ${ticket.id}`),
   ];
   return {
-    headline,
-    title: `${prefixOf(news, words)}${headline}`,
+    headline: withCustomerFirst(topic, news, words.colon),
+    title: withCustomerFirst(`${prefixOf(news, words)}${topic}`, news, words.colon),
     problem,
     remedy,
     whole: [problem, ...labelled('whatToDo', remedy), facts.join('\n')].join('\n\n'),

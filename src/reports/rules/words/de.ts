@@ -28,7 +28,7 @@ export const DE = {
     attached: (name: string) => `Der Bericht ist mit seiner Signatur angehängt: ${name}`,
     tooLarge: (name: string) =>
       `Der Bericht ist für einen Anhang zu groß. Sie finden ihn im Dashboard unter Berichte: ${name}`,
-    failed: (subject: string) => `Bericht fehlgeschlagen – ${subject}`,
+    failed: (title: string) => `Bericht fehlgeschlagen – ${title}`,
     notMade: 'Der Bericht konnte nicht erstellt werden:',
   },
   frameworks: {

@@ -29,7 +29,7 @@ export const EN = {
     attached: (name: string) => `The report is attached, with its signature: ${name}`,
     tooLarge: (name: string) =>
       `The report is too large to attach. Download it from the dashboard, under Reports: ${name}`,
-    failed: (subject: string) => `Report failed – ${subject}`,
+    failed: (title: string) => `Report failed – ${title}`,
     notMade: 'The report could not be created:',
   },
   frameworks: {

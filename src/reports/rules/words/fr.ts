@@ -29,7 +29,7 @@ export const FR = {
     attached: (name: string) => `Le rapport est joint, avec sa signature : ${name}`,
     tooLarge: (name: string) =>
       `Le rapport est trop volumineux pour un courriel. Téléchargez-le depuis le tableau de bord, sous Rapports : ${name}`,
-    failed: (subject: string) => `Échec du rapport – ${subject}`,
+    failed: (title: string) => `Échec du rapport – ${title}`,
     notMade: 'Le rapport n’a pas pu être établi :',
   },
   frameworks: {

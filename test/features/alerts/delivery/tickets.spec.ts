@@ -58,7 +58,7 @@ onEachDatabase('tickets', (start) => {
     it('open, update, close and reopen with the alert, and are new after a week', async () => {
       const ticket = zammad.tickets.get(1)!;
       expect(ticket).toMatchObject({
-        title: 'Cluster duo has too few votes. The cluster has lost its quorum, and has stopped. (Bakery/duo)',
+        title: 'Bakery/duo: Cluster duo has too few votes. The cluster has lost its quorum, and has stopped.',
         customer: 'guess:noc@msp.example',
         state: 'new',
       });

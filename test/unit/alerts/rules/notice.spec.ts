@@ -126,15 +126,19 @@ describe('the order of waiting notices', () => {
 
 describe('mail about an alert', () => {
   it('has the severity, problem and owner in its subject', () => {
-    expect(noticeWords('open', alert, names).subject).toBe('[critical] Arbiter’s vote is missing: duo, Bakery');
+    expect(noticeWords('open', alert, names).subject).toBe('Bakery/duo: [critical] Arbiter’s vote is missing');
     expect(noticeWords('update', alert, names).subject).toBe(
-      '[critical] Update: Arbiter’s vote is missing: duo, Bakery',
+      'Bakery/duo: [critical] Update: Arbiter’s vote is missing',
     );
     expect(noticeWords('resolve', resolved, names).subject).toBe(
-      '[critical] Resolved: Arbiter’s vote is missing: duo, Bakery',
+      'Bakery/duo: [critical] Resolved: Arbiter’s vote is missing',
     );
     const withoutCustomer = { customer: null, cluster: null, arbiter: names.arbiter };
     expect(noticeWords('open', alert, withoutCustomer).subject).toBe('[critical] Arbiter’s vote is missing: north');
+    const customer = { id: 'id', name: 'B'.repeat(200), externalRefs: [] };
+    expect(noticeWords('open', alert, { ...withoutCustomer, customer }).subject).toBe(
+      `${'B'.repeat(39)}…: [critical] Arbiter’s vote is missing: north`,
+    );
   });
 
   it('says what was found, what to do and where to look', () => {
