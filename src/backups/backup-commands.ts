@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import type { Verdict } from '../audit/verify-command.ts';
 import { SystemClock } from '../platform/clock/clock.ts';
 import { readConfig, type Config } from '../platform/config/config.ts';
-import { LOG_DAMAGED, type BackupToCheck } from './check-backup.ts';
+import { IS_EMPTY, LOG_DAMAGED, type BackupToCheck } from './check-backup.ts';
 import { listLosses, resetLostKey } from './lost-key/reset-lost-key.ts';
 import { hasKeyOf, makeBackup } from './make-backup.ts';
 import { drill, restoreBackup } from './restore-backup.ts';
@@ -32,7 +32,8 @@ export const runRestore = (args: readonly string[], env: Environment, entities: 
     if (flags.has('drill')) {
       const lines = await drill(backup);
       const isSound = !lines.some((line) => line.startsWith(LOG_DAMAGED));
-      return { exitCode: isSound ? 0 : 1, lines: [...lines, 'This backup can be restored. Nothing was changed.'] };
+      const verdict = lines.includes(IS_EMPTY) ? '"umpire backup" makes a new one.' : 'This backup can be restored.';
+      return { exitCode: isSound ? 0 : 1, lines: [...lines, `${verdict} Nothing was changed.`] };
     }
     const lines = await restoreBackup(backup, new SystemClock().now());
     const next = isKeyLost

@@ -60,6 +60,7 @@ export const checkBackup = async (
     lines.push(`last event: ${last ? iso(instant(Number(last))) : 'none'}`);
     lines.push(isKeyLost ? 'secrets: not checked' : await openSecrets(database.read, kekFile));
     lines.push(await verifyLog(database.read, copy));
+    if (Number(arbiters) + Number(clusters) === 0) lines.push(IS_EMPTY);
   } finally {
     await database.close();
   }
@@ -117,5 +118,7 @@ const verifyLog = async (session: Session, file: string): Promise<string> => {
     ? `audit log: ${verdict.size} entries, intact`
     : `${LOG_DAMAGED} at entry ${verdict.bad.from}: ${verdict.bad.why}`;
 };
+
+export const IS_EMPTY = 'WARNING: this backup has no arbiter and no cluster. If Umpire had any, use another backup.';
 
 export const LOG_DAMAGED = 'audit log: DAMAGED';

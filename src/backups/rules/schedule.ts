@@ -9,8 +9,9 @@ export interface StoredBackup {
   readonly isExtra: boolean;
 }
 
-/** What a restore cannot read back from the hosts: a key, or where a host is and how to log in there. */
+/** What a restore cannot read back from the hosts: a customer, a key, or where a host is and how to log in there. */
 export const CHANGES_TO_BACK_UP: readonly AuditEvent['kind'][] = [
+  'customer.created',
   'ca.created',
   'ssh-credential.created',
   'ssh-credential.rotation-begun',

@@ -62,6 +62,8 @@ onEachDatabase('A backup', (start) => {
     expect(bytes.includes(readFileSync(app.config.kekFile, 'utf8').trim())).toBe(false);
     const { exitCode, lines } = await restore('--drill', file);
     expect([exitCode, lines[0]]).toEqual([0, 'customers: 1, arbiters: 0, clusters: 0']);
+    expect(lines.join('\n')).toContain('WARNING: this backup has no arbiter and no cluster');
+    expect(lines.join('\n')).not.toContain('can be restored');
     expect(readFileSync(file).equals(bytes)).toBe(true);
     expect(await customers()).toHaveLength(2);
     expect((await app.admin.get('/v1/freeze')).body).toMatchObject({ frozen: false });
@@ -111,7 +113,7 @@ onEachDatabase('A backup', (start) => {
     await app.admin.get('/v1/backups').expect(200, { everyHours: 24, lastAt });
   });
 
-  describe('of a new key', () => {
+  describe('of a new key or customer', () => {
     const config = () => ({ backups: { directory, everyHours: 24, days: 14 } });
     const addKey = (name: string) => created(app.admin, '/v1/ssh-credentials', { name, user: 'root', generate: true });
     const filesAfter = async (ms: number): Promise<string[]> => {
@@ -123,9 +125,9 @@ onEachDatabase('A backup', (start) => {
     it('follows within minutes, once, and not after other changes', async () => {
       app = await start({ config: config() });
       const first = await filesAfter(0);
-      await app.customer('ACME');
+      await created(app.admin, '/v1/tokens', { name: 'monitoring', scopes: ['read'] });
       expect(await filesAfter(HOUR_MS)).toEqual(first);
-      await addKey('new');
+      await app.customer('ACME');
       const files = await filesAfter(MINUTE_MS);
       expect(files).toEqual([...first, expect.stringMatching(/Z-extra\.sqlite$/)]);
       expect((await restore('--drill', join(directory, files[1] ?? ''))).lines[0]).toMatch(/^customers: 1,/);
