@@ -55,7 +55,7 @@ export class DependenciesStore {
     );
   }
 
-  /** The needs for any qnetd on the machine that an entry stands for now. */
+  /** Which clusters still need a qnetd on the present host of this arbiter. */
   async needsAt(session: Session, host: Arbiter): Promise<Need[]> {
     const machine = await this.machineOf(session, host);
     return (await this.needs(session)).filter(({ dependency }) => isSameMachine(dependency, machine));

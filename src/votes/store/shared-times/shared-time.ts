@@ -4,7 +4,7 @@ import type { Extension, SharedTimesStore, SharingTable } from './shared-times.s
 
 /**
  * One stored time that stands for the times of many rows, which are only in memory. It is the earliest of them, so it never claims too much
- * for any row. For that, a row is in memory from before it refers to the shared time until after it has stopped to.
+ * for any row. So a row must be in memory for the whole time that it refers to the shared time.
  */
 export class SharedTime {
   private readonly rows = new Map<string, Extension>();
