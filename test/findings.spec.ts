@@ -88,6 +88,11 @@ describe('the catalogue of findings', () => {
     expect(typed.filter((line) => !isCommand(line.split(' ')))).toEqual([]);
   });
 
+  it('has no remedy that only points at a text which its reader may not have', () => {
+    const pointing = /\bas (described|for `)|\b[Tt]he (fix|detail) (says|gives|names|restores|reverts)/;
+    expect(CODES.filter((code) => pointing.test(remedyFor(code) ?? ''))).toEqual([]);
+  });
+
   it('is not bypassed by messages that spell out a request', () => {
     const messages = sourceText('.ts', /^(platform\/http|cli)\/|\.(schema|controller)\.ts$/)
       .split('\n')

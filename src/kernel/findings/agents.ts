@@ -5,8 +5,7 @@ export const AGENTS = {
   invalid_report_target: {
     message: () =>
       'reportTo must be the URL at which the nodes reach this service: https://HOST, optionally with :PORT and a path, but without user, query or fragment.',
-    remedy:
-      'The address to which agents report is an https URL, perhaps with a port and a path; no user, query or fragment.',
+    remedy: 'Give the agents an https URL, perhaps with a port and a path, but without a user, a query or a fragment.',
   },
   report_target_in_the_open: {
     message: () =>
@@ -17,7 +16,7 @@ export const AGENTS = {
     message: (_subject: string, { address }: { address: string }) =>
       `Over http to ${address}, anyone on that network can read an agent's token and use it to report false problems. Use TLS unless the network is entirely your own.`,
     remedy:
-      'A warning: http to a private address. That is fine in a network that only you use; otherwise put TLS in front of the service.',
+      'The agents will report by http to a private address. That is fine in a network that only you use; otherwise put TLS in front of the service.',
   },
   agent_installed: {
     message: (subject: string, { agents }: { agents: number }) =>
@@ -35,7 +34,7 @@ export const AGENTS = {
   },
   agent_not_started: {
     script: quoteScript,
-    remedy: '`systemctl status umpire-agent` while it is tried, or `journalctl -u umpire-agent` after.',
+    remedy: 'Read `journalctl -u umpire-agent` on that node, fix the cause, and install the agents again.',
   },
   agent_not_heard: {
     script: quoteScript,
@@ -50,7 +49,8 @@ export const AGENTS = {
   },
   ...each(['agent_not_stopped', 'agent_not_removed'], {
     script: quoteScript,
-    remedy: '`systemctl status umpire-agent`, `mount` on that node; then remove the agents again.',
+    remedy:
+      'Check `systemctl status umpire-agent` on that node, and whether its file systems are read-only. Then remove the agents again.',
   }),
   agent_left_behind: {
     message: (subject: string, { detail }: { cause: string; detail: string }) =>

@@ -65,7 +65,7 @@ export const API_ACCESS = {
       'Programs send a token, not the cookie. If the dashboard itself is refused, a proxy changes `Host`: set `UMPIRE_PUBLIC_URL`.',
   },
   ...sharing(
-    { status: 403, remedy: 'Your token may not do this.' },
+    { status: 403, remedy: 'Use a token with more rights, or ask an administrator to do it.' },
     {
       forbidden: { refusal: detailAsRefusal },
       missing_scope: {
@@ -76,7 +76,7 @@ export const API_ACCESS = {
   ...sharing(
     {
       status: 403,
-      remedy: 'Only agents on nodes send reports, each with its own token, and such a token can do nothing else.',
+      remedy: "Send a node's reports only with the token of its agent, and everything else with an ordinary token.",
       see: ['how-to/monitoring.md#let-nodes-report-within-seconds'],
     },
     {
@@ -90,7 +90,8 @@ export const API_ACCESS = {
         ? `Your token cannot grant scopes that it lacks: ${attempt.missing.join(', ')}.`
         : 'Your token cannot rotate a token that has more scopes.',
     status: 403,
-    remedy: 'You cannot give a token rights that your own lacks, or take over the secret of one with more rights.',
+    remedy:
+      'Ask an administrator: you cannot give a token rights that your own lacks, or take over the secret of one with more rights.',
   },
   oidc_too_many_groups: {
     refusal: () =>
@@ -102,7 +103,7 @@ export const API_ACCESS = {
   ...sharing(
     {
       status: 403,
-      remedy: 'Your groups are not mapped to anything, or belong to more than one customer.',
+      remedy: 'Ask an administrator to map one of your groups to rights in Umpire, and to no more than one customer.',
       see: ['how-to/people.md#single-sign-on'],
     },
     {

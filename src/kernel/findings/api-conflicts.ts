@@ -16,11 +16,12 @@ const planLines = (lead: string, lines: readonly string[]): string[] => {
 export const API_CONFLICTS = {
   refused: {
     refusal: ({ cause }: { cause: string | undefined }) => cause ?? 'This is not possible at the moment.',
-    remedy: 'The plan was refused. The findings have every reason.',
+    remedy: 'Fix each error among the findings, then try again.',
   },
   audit_log_damaged: {
     refusal: detailAsRefusal,
-    remedy: 'The hashes or checkpoints of the audit log do not match its content, so nothing is signed.',
+    remedy:
+      'The audit log does not match its hashes or checkpoints, so nothing is signed. Keep a copy of the database, and run `umpire audit verify` to find the first entry that was changed.',
     see: ['how-to/reports.md#verify-the-audit-log'],
   },
   audit_key_closed: {
@@ -32,7 +33,7 @@ export const API_CONFLICTS = {
     message: (_subject: string, { id, system }: { id: string; system: string }) =>
       `Another customer already has the id "${id}" in ${system}.`,
     refusal: () => 'Another customer has just been given one of these references.',
-    remedy: 'Another customer has this reference.',
+    remedy: 'Correct the reference, or first remove it from the customer that has it.',
   },
   customer_in_use: {
     refusal: refusalByReason({
@@ -43,7 +44,7 @@ export const API_CONFLICTS = {
         'New resources were created for this customer after its erasure began, and part of its history is already erased. Remove them, then repeat the request.',
     }),
     remedy:
-      'The customer still has clusters, a qnetd of its own, SSH credentials, tokens, webhooks, mail recipients or report schedules.',
+      "First remove the customer's clusters, qnetds, jump hosts, SSH credentials, tokens, webhooks, mail recipients and report schedules.",
   },
   plan_changed: {
     message: (_subject: string, { added, removed }: { added: readonly string[]; removed: readonly string[] }) => {
@@ -131,36 +132,19 @@ export const API_CONFLICTS = {
     refusal: () => 'This delivery is still pending. nextAttemptAt says when it is retried.',
     remedy: 'It is being delivered. Wait for the next attempt.',
   },
-  report_not_ready: {
-    refusal: ({ state }: { state: string }) => `The report is ${state}. Try again when it is done.`,
-    remedy: 'The report is still being made. Ask again until its state is `done`.',
-  },
-  report_failed: {
-    refusal: () => 'The report has failed.',
-    remedy: 'The report could not be made. Its finding says why: reports.',
-    see: ['reference/findings.md#reports'],
-  },
   too_many_recipients: {
     refusal: ({ max }: { max: number }) =>
       `A customer can have at most ${max} mail recipients. Delete one, or use a mailing list.`,
     remedy: "A customer's token can add mail recipients until the customer has ten. Delete one, or use a mailing list.",
-  },
-  too_many_report_schedules: {
-    refusal: ({ max }: { max: number }) => `A customer can have at most ${max} report schedules. Delete one first.`,
-    remedy: "A customer's token can add report schedules until the customer has 20. Delete one.",
   },
   too_many_webhooks: {
     refusal: ({ max }: { max: number }) =>
       `A customer can have at most ${max} webhooks, including those that the provider has added for it. Delete one first.`,
     remedy: 'A customer can have ten webhooks. Delete one, or have one receiver forward its notices.',
   },
-  too_many_reports: {
-    refusal: ({ max }: { max: number }) => `${max} reports are not finished yet. Wait for some of them.`,
-    remedy: 'Fifty reports are already waiting for this customer, or for the MSP. Wait until some are done.',
-  },
   nothing_selected: {
     refusal: () => 'No onboarded cluster matches the selector, so there is nothing to change.',
-    remedy: 'No onboarded cluster matches what the campaign selects.',
+    remedy: 'Widen the selection. `umpire clusters --state onboarded` lists the clusters that a campaign can change.',
   },
   rollover_under_way: {
     refusal: ({ name }: { name: string }) =>
@@ -169,7 +153,8 @@ export const API_CONFLICTS = {
   },
   ...sharing(
     {
-      remedy: 'An arbiter has at most one standby, which needs a host of its own and takes no clusters or jobs.',
+      remedy:
+        'Give an arbiter at most one standby, on a host of its own. Send clusters and jobs to the arbiter, not to its standby.',
       see: ['how-to/lost-arbiter.md#keep-a-standby'],
     },
     {
@@ -190,7 +175,11 @@ export const API_CONFLICTS = {
     remedy: 'Run `umpire unfreeze`, which waits until all hosts have been compared with the restored database.',
   },
   ...sharing(
-    { remedy: "This is not possible in the campaign's present state.", see: ['how-to/certificates.md#campaigns'] },
+    {
+      remedy:
+        'Check the state of the campaign. One that is over cannot be changed: start another for the remaining clusters.',
+      see: ['how-to/certificates.md#campaigns'],
+    },
     {
       campaign_over: { refusal: () => 'This campaign is over. Start another one for the remaining targets.' },
       campaign_not_running: {
@@ -201,7 +190,7 @@ export const API_CONFLICTS = {
   ),
   window_over: {
     refusal: () => 'This maintenance window is over. Past windows cannot be changed.',
-    remedy: 'A maintenance window that is over cannot be changed.',
+    remedy: 'A maintenance window that is over cannot be changed. Announce a new one with `umpire maintenance`.',
   },
   node_ids_unknown: {
     refusal: () =>
@@ -211,7 +200,8 @@ export const API_CONFLICTS = {
   },
   job_not_cancellable: {
     refusal: detailAsRefusal,
-    remedy: 'The job has ended, is already undoing, or only goes forward.',
+    remedy:
+      'The job has ended, is already undoing, or only goes forward. Let it end, and reverse it with another job if you need to.',
   },
   job_not_frozen: {
     refusal: detailAsRefusal,
@@ -239,12 +229,12 @@ export const API_CONFLICTS = {
     message: (_subject: string, { detail }: Detail) =>
       `The file with the key-encryption keys cannot be used: ${detail}.`,
     refusal: ({ cause }: { cause: string | undefined }) => cause ?? 'The key file cannot be used.',
-    remedy:
-      'The key file cannot be read; the detail says why. Nothing was changed, and the previous keys are still used. Correct the file.',
+    remedy: 'The key file cannot be read. Nothing was changed, and the previous keys are still used. Correct the file.',
     see: ['how-to/certificates.md#replace-the-key-file'],
   },
   request_in_progress: {
     refusal: () => 'The first request with this Idempotency-Key is still running. Try again later.',
-    remedy: 'The first request with this Idempotency-Key is still running.',
+    remedy:
+      'Wait a moment, and send the request again with the same `Idempotency-Key`. You then get the answer to the first one.',
   },
 } satisfies Declarations;

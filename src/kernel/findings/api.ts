@@ -31,24 +31,20 @@ export const API = {
         : `A job of kind ${kind} has no option ${options.join(', ')}.`,
     refusal: detailAsRefusal,
     status: 400,
-    remedy: 'A typo: there is no such field, or no such option for this kind of job.',
+    remedy:
+      'Correct the name of the field or the option, or leave it out. `/docs` lists those of each request and each kind of job.',
   },
   invalid_size: {
     refusal: ({ most, least }: { most: number; least: number }) =>
       `The log has ${most} events. Use a size from ${least} to ${most}.`,
     status: 400,
     remedy:
-      'The audit log never had this many events, or the event is not among them. The message says which sizes are possible.',
+      'Ask for a size within the limits that the message names. The audit log never had this many events, or the event is not among them.',
   },
   body_too_deep: {
     refusal: ({ max }: { max: number }) => `The body is nested more than ${max} levels deep.`,
     status: 400,
     remedy: 'Send JSON with at most 64 levels of objects and lists.',
-  },
-  report_schedule_too_frequent: {
-    refusal: () => 'A customer’s schedule can run at most once a day. Give one minute and one hour, as in "0 6 * * *".',
-    status: 400,
-    remedy: "A customer's token can schedule a report at most once a day. Give one minute and one hour in `cron`.",
   },
   invalid_character: {
     refusal: () => 'The request contains the character U+0000, or half of a surrogate pair. Remove it.',
@@ -63,10 +59,10 @@ export const API = {
   invalid_idempotency_key: {
     refusal: () => 'An Idempotency-Key must consist of 1 to 255 printable ASCII characters.',
     status: 400,
-    remedy: '1 to 255 printable ASCII characters.',
+    remedy: 'Send an `Idempotency-Key` of 1 to 255 printable ASCII characters.',
   },
   ...sharing(
-    { status: 400, remedy: 'The message says what is allowed.' },
+    { status: 400, remedy: 'Correct that value. The message says what is allowed.' },
     {
       invalid_address: {
         message: () => 'An address is a DNS name, an IPv4 address or an IPv6 address without brackets.',
@@ -98,7 +94,7 @@ export const API = {
     {
       status: 400,
       remedy:
-        'The customer, arbiter or credential does not exist, or your token may not see it. An arbiter needs a credential of no customer; a node needs one of its own customer, or of none.',
+        'Name a customer, an arbiter or a credential that exists, and that your token may see. An arbiter needs a credential of no customer; a node needs one of its own customer, or of none.',
     },
     {
       reference_not_found: {
@@ -112,14 +108,14 @@ export const API = {
   invalid_ssh_key: {
     refusal: ({ cause }: { cause: string | undefined }) => cause ?? 'The private key cannot be used.',
     status: 400,
-    remedy: 'The finding says what is wrong with the key.',
+    remedy: 'Send a whole private key without a passphrase, or let Umpire generate one.',
   },
   not_found: {
     refusal: (missing: { what: string } | { reason: keyof typeof NOT_SERVED }) =>
       'what' in missing ? `There is no such ${missing.what}.` : NOT_SERVED[missing.reason],
     status: 404,
     remedy:
-      'It does not exist, or your token may not see it. A process with the role `worker` only serves health checks.',
+      'Check the name or the id, and that your token may see it. A process with the role `worker` only serves health checks.',
   },
   method_not_allowed: {
     refusal: detailAsRefusal,
@@ -127,7 +123,11 @@ export const API = {
     remedy: 'See `/docs` for the methods of this path.',
   },
   ...sharing(
-    { status: 400, remedy: 'A maintenance window must end after it begins, in the future, and after at most 30 days.' },
+    {
+      status: 400,
+      remedy:
+        'Give the maintenance window an end that is after its beginning, in the future, and at most 30 days after the beginning.',
+    },
     {
       window_backwards: { refusal: () => 'A maintenance window must end after it begins.' },
       window_in_the_past: { refusal: () => 'A maintenance window must end in the future.' },
@@ -157,11 +157,6 @@ export const API = {
       },
     },
   ),
-  period_in_future: {
-    message: (_subject: string, { now }: { now: string }) => `\`to\` must not be later than now (${now}).`,
-    status: 400,
-    remedy: 'A report covers the past. Choose an end that is now or earlier.',
-  },
   precondition_failed: {
     refusal: () => 'The resource has changed since you read it. Read it again before you change it.',
     status: 412,
@@ -170,7 +165,7 @@ export const API = {
   body_too_large: {
     refusal: () => 'The body is larger than 256 KiB.',
     status: 413,
-    remedy: '256 KiB at most.',
+    remedy: 'Send a body of at most 256 KiB.',
   },
   ...sharing(
     { status: 415, remedy: 'Send `application/json` in UTF-8.' },
@@ -194,7 +189,7 @@ export const API = {
   idempotency_key_reused: {
     refusal: () => 'This Idempotency-Key was already used for a different request. Use a new key.',
     status: 422,
-    remedy: 'This key was used for a different request.',
+    remedy: 'Send a new `Idempotency-Key` with each different request.',
   },
   precondition_required: {
     refusal: () =>
@@ -204,7 +199,7 @@ export const API = {
   },
   http_error: {
     refusal: detailAsRefusal,
-    remedy: 'The detail says what.',
+    remedy: 'Compare the request with its description at `/docs`, and correct it.',
   },
   head_too_large: {
     refusal: ({ maxKiB }: { maxKiB: number }) => `The URL and the headers are larger than ${maxKiB} KiB.`,
@@ -221,13 +216,13 @@ export const API = {
       `UMPIRE_AUDIT_CHECKPOINT_DIR cannot be read, so the service signs no checkpoints: ${why}.`,
     status: 503,
     remedy:
-      '`UMPIRE_AUDIT_CHECKPOINT_DIR` cannot be read; the detail says why. Until it can, no checkpoint, export, proof or report is signed. Mount it again, or correct its permissions.',
+      '`UMPIRE_AUDIT_CHECKPOINT_DIR` cannot be read. Until it can, no checkpoint, export, proof or report is signed. Mount it again, or correct its permissions.',
   },
   oidc_unavailable: {
     refusal: () => 'The identity provider does not answer, so its tokens cannot be checked. Try again later.',
     status: 503,
     remedy:
-      "The identity provider does not answer, or not correctly. The log says more. Umpire's own tokens still work.",
+      "Check that the identity provider is up, and that Umpire's server reaches it. The log says more. Umpire's own tokens still work.",
     see: ['how-to/people.md#single-sign-on'],
   },
   database_full: {
@@ -239,6 +234,7 @@ export const API = {
   not_ready: {
     refusal: () => 'The service is not ready.',
     status: 503,
-    remedy: 'The findings (`unusable`) say what does not work: `database` or `queue`.',
+    remedy:
+      'Check the database and the queue: the findings say which does not work. The service recovers by itself when it is back.',
   },
 } satisfies Declarations;

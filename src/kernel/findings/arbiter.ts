@@ -13,7 +13,8 @@ const REQUIRE_TLS = {
 };
 
 const REMOVE_BEFORE_ERASURE = {
-  remedy: 'Erasure: first remove what the finding names.',
+  remedy:
+    "Remove the customer's clusters with `umpire remove` and its qnetds with `umpire retire`, and let its jobs end. Then erase or delete the customer.",
   see: ['how-to/remove.md#erase-a-customer'],
 };
 
@@ -57,7 +58,7 @@ export const ARBITER = {
     message: (subject: string, { connectedClients, most }: { connectedClients: number; most: number }) =>
       `qnetd on "${subject}" already has ${connectedClients} clients and can accept new clusters only up to ${most}. Use another arbiter, or raise the limit on open files of its unit.`,
     remedy:
-      "Its qnetd can hardly open more connections, and a full one does not let clients reconnect. Use another arbiter. Debian's own unit allows 1024 files: a drop-in with `LimitNOFILE=4096` makes room after its next restart (which clusters can afford that). The limit is 4,000 clients for each qnetd.",
+      "Its qnetd can hardly open more connections, and a full one does not let clients reconnect. Use another arbiter. Debian's own unit allows 1024 files: a drop-in with `LimitNOFILE=4096` makes room after its next restart, so check first with `umpire restart-safe`. The limit is 4,000 clients for each qnetd.",
     see: ['how-to/arbiters.md#restart-it'],
   },
   arbiter_tls_not_required: {
@@ -118,7 +119,8 @@ export const ARBITER = {
   },
   qnetd_not_started: {
     script: quoteScript,
-    remedy: 'See `journalctl -t corosync-qnetd` on the arbiter. The reason is only in syslog.',
+    remedy:
+      'Run `journalctl -t corosync-qnetd` on the arbiter: qnetd writes the reason only to syslog. Fix that, then try again.',
   },
   qnetd_privileged: {
     script: quoteScript,
@@ -133,12 +135,13 @@ export const ARBITER = {
   qnetd_refused: {
     message: (_subject: string, { port }: { port: number }) =>
       `Nothing listens on port ${port}, or a firewall rejects it. Check that corosync-qnetd is running.`,
-    remedy: 'Nothing listens on the port. `systemctl status corosync-qnetd`.',
+    remedy:
+      "Nothing listens on qnetd's port. Find the stopped qnetd with `systemctl list-units --all '*qnetd*'` on the arbiter, and start it.",
   },
   qnetd_unreachable: {
     message: (_subject: string, { port }: { port: number; cause: string }) =>
       `qnetd cannot be reached on port ${port}. Check the address of the arbiter and the network.`,
-    remedy: "The arbiter's name does not resolve, or there is no route to it.",
+    remedy: "Check that the arbiter's name resolves on Umpire's server, and that there is a route to it.",
   },
   qnetd_closed: {
     message: (_subject: string, { port }: { port: number }) =>
@@ -161,7 +164,8 @@ export const ARBITER = {
   not_qnetd: {
     message: (_subject: string, { detail }: Detail) =>
       `The program on this port is not qnetd: ${detail}. Check the address and the port.`,
-    remedy: "Something else listens on qnetd's port.",
+    remedy:
+      "Find the program that listens on qnetd's port with `ss -ltnp` on the arbiter. Stop it, or correct the arbiter's address.",
   },
   arbiter_port_closed: {
     message: portClosed,
@@ -235,7 +239,7 @@ export const ARBITER = {
   },
   unit_not_written: {
     script: quoteScript,
-    remedy: "Check the arbiter's disk: `df /etc /var`.",
+    remedy: 'Run `df /etc /var` on the arbiter, free some space, and try again.',
   },
   qnetd_not_stopped: {
     script: quoteScript,

@@ -23,7 +23,8 @@ export const CERTIFICATES = {
   issuer_not_valid: {
     message: (_subject: string, _params: { notBefore: string; notAfter: string }) =>
       'The CA is not valid now. If the clock is right, move its clusters to another qnetd with "umpire move", then replace it with "umpire campaign ca-rollover".',
-    remedy: 'Check the clock of the service. If the CA has really expired.',
+    remedy:
+      'Check the clock of the service. If the CA has really expired, move its clusters to another qnetd with `umpire move`, then replace it with `umpire campaign ca-rollover`.',
     see: ['how-to/certificates.md#replace-a-ca'],
   },
   shortened_to_issuer: {
@@ -49,7 +50,7 @@ export const CERTIFICATES = {
   ca_issues: {
     message: (_subject: string, { ca }: { ca: string }) =>
       `${ca} is the CA that issues certificates now. Replace it first, with a campaign of kind "ca-rollover".`,
-    remedy: 'This CA is in use. A rollover replaces it first.',
+    remedy: 'This CA still issues certificates. Replace it first, with `umpire campaign ca-rollover`.',
     see: ['how-to/certificates.md#replace-a-ca'],
   },
   ca_in_use: {
@@ -61,7 +62,7 @@ export const CERTIFICATES = {
   ...each(['ca_not_trusted', 'ca_still_trusted', 'ca_still_there'], {
     script: quoteScript,
     remedy:
-      "`certutil` failed on that host's live database. The transcript has its output. Is the file system full or read-only?",
+      "`certutil` failed on that host's live database, and `umpire log` has its output. Check whether that file system is full or read-only, then try again.",
   }),
   ca_nickname_taken: {
     script: quoteScript,
@@ -82,7 +83,8 @@ export const CERTIFICATES = {
   pem_unreadable: {
     message: (_subject: string, { label }: { blocks: number; label: string }) =>
       `Provide exactly one PEM block "${label}".`,
-    remedy: 'A stored certificate or key is not valid PEM.',
+    remedy:
+      'A certificate or key is not valid PEM. If you sent it, send exactly one whole PEM block. A stored one is damaged: restore a backup.',
   },
   certificate_expired: {
     message: (
@@ -130,7 +132,7 @@ export const CERTIFICATES = {
   },
   rotation_not_planned: {
     message: () => 'The rotation could not be planned. See the log of the service for the cause.',
-    remedy: 'The service could not plan the rotation. Its log says why.',
+    remedy: 'The service could not plan the rotation. Fix the cause that its log names, and run `umpire rotate`.',
   },
   invalid_validity: {
     message: (subject: string, { min, max }: { validityMinutes: number; min: number; max: number }) =>
@@ -159,7 +161,7 @@ export const CERTIFICATES = {
   },
   ...sharing(
     {
-      remedy: 'The schedule was refused. The message says what the field may contain.',
+      remedy: 'Correct that field of the schedule. The message says what it may contain.',
       see: ['how-to/certificates.md#choose-lifetimes-and-hours'],
     },
     {

@@ -13,7 +13,7 @@ export interface Versions {
 export const describeVersionExit = (node: string, { own, members }: Versions): string =>
   `corosync on ${node} has exited because it has version ${own} of corosync.conf, and the cluster runs version ${members}.`;
 
-const ONLY_THE_PLAN = 'Nothing. They describe the plan.';
+const ONLY_THE_PLAN = 'Nothing to do: this only says what the job will do, or why it has nothing to change.';
 
 const LOGIN_FAILED =
   'The findings before this one say why a login failed. If a node has a new SSH address, give it with `--address`.';
@@ -118,7 +118,8 @@ export const CHANGED_CLUSTER = {
   rename_pending: {
     message: (subject: string, { addresses, name, runningName, next }: Rename) =>
       `corosync.conf names the cluster "${name}", but corosync on ${addresses.join(', ')} still runs as "${runningName}". ${RENAME_STEPS[next](subject)}, then run "umpire reconcile" again.`,
-    remedy: 'Do the next step, which the message names.',
+    remedy:
+      'Finish the renaming until corosync runs under the new name on every node. Then run `umpire reconcile` again.',
     see: ['how-to/nodes.md#rename-a-cluster'],
   },
   hand_over_too_slow: {

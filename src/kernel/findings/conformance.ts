@@ -4,20 +4,22 @@ export const CONFORMANCE = {
   tls_demanded: {
     title: 'The running qnetd refuses clients without TLS',
     remedy:
-      'The fix restores options and unit, and restarts qnetd. Clients without TLS had the vote: see `clients_verified`.',
+      'qnetd gives its vote to clients without TLS. `umpire conformance` prints the commands that restore its options and restart it. Check first with `umpire restart-safe`.',
   },
   client_certificates_demanded: {
     title: 'qnetd requires a certificate from each client',
-    remedy: 'Somebody started qnetd with `-c off`. The fix reverts that.',
+    remedy:
+      'Somebody started qnetd with `-c off`. `umpire conformance` prints the commands that restore its options and restart it. Check first with `umpire restart-safe`.',
   },
   process_unprivileged: {
     title: 'qnetd runs without privileges',
-    remedy: 'Somebody changed `User=` or started qnetd by hand. The fix restores the unit.',
+    remedy:
+      'Somebody changed `User=` or started qnetd by hand. `umpire conformance` prints the commands that restore its unit and restart it. Check first with `umpire restart-safe`.',
   },
   trust_restorable: {
     title: 'qnetd accepts a certificate again after its trust is restored',
     remedy:
-      'Run `umpire rotate` as the fix gives it. Until then, undoing an off-boarding or a revocation can leave nodes without their vote (`certificate_still_refused`).',
+      'Run `umpire rotate` for that qnetd, which restarts it. Until then, undoing an off-boarding or a revocation can leave nodes without their vote.',
   },
   room_left: {
     title: 'qnetd has room for more nodes',
@@ -27,23 +29,23 @@ export const CONFORMANCE = {
   qnetd_starts_at_boot: {
     title: 'qnetd would start after a reboot',
     remedy:
-      'The vote would be gone after a reboot of the arbiter. Run `umpire prepare` as the fix gives it. Its step `enable-qnetd` unmasks and enables the unit, and restarts nothing. Remove a failed condition by hand.',
+      'The vote would be gone after a reboot of the arbiter. Run `umpire prepare` for that qnetd. It unmasks and enables the unit, and restarts nothing. Remove a failed condition by hand.',
   },
   runs_steadily: {
     title: 'qnetd does not keep crashing',
     remedy:
-      'The qnetd keeps crashing. Find the cause in its journal, then run the `systemctl reset-failed` that is given as the fix.',
+      'The qnetd keeps crashing. Find the cause in its journal and fix it. Then run `systemctl reset-failed` with its unit on the arbiter.',
   },
   old_hosts_harmless: {
     title: 'No former host with the same address could vote again',
     remedy:
-      'Keep the host whose address was taken over off. Make the named clusters reachable over SSH, or run the CA rollover that the fix names.',
+      'Keep the former host switched off. Make the clusters that still trust it reachable over SSH, or replace the CA with `umpire campaign ca-rollover`.',
     see: ['how-to/lost-arbiter.md#if-the-new-host-takes-the-old-address'],
   },
   ...sharing(
     {
       remedy:
-        'The latest test failed, and the fix says why. Correct that, then run `umpire test-arbiter`, or `umpire test-standby` for the standby.',
+        'The latest test failed, and `umpire conformance` says why. Correct that, then run `umpire test-arbiter`, or `umpire test-standby` for the standby.',
     },
     {
       split_decided: { title: 'qnetd has voted for exactly one half of a split stand-in cluster' },
@@ -57,22 +59,23 @@ export const CONFORMANCE = {
   },
   clients_known: {
     title: 'Each connected client is a registered node and uses its own address',
-    remedy: 'The evidence lists each client with the code of a vote finding. Look that code up.',
+    remedy:
+      'Find out who runs each client that `umpire conformance` lists. If it is a new node, run `umpire reconcile`. Otherwise revoke its certificate.',
     see: ['reference/findings.md#vote-states'],
   },
   database_ours: {
     title: 'qnetd’s NSS database contains no foreign certificates',
     remedy:
-      'This CA admits anybody to whom it has issued a certificate. Find out who added it, then delete it as described.',
+      'qnetd admits anybody who has a certificate from this CA. Find out who added it, then delete it on the arbiter: `umpire conformance` prints the `certutil -D` command.',
   },
   no_stock_certificate: {
     title: 'qnetd’s NSS database contains no certificates from the vendor’s tools',
     remedy:
-      "Somebody ran `corosync-qnetd-certutil` or `pvecm qdevice setup` there. Delete the certificate as described; Umpire's clusters do not need it.",
+      "Somebody ran `corosync-qnetd-certutil` or `pvecm qdevice setup` on the arbiter. Umpire's clusters do not need that certificate, so delete it: `umpire conformance` prints the `certutil -D` command.",
   },
   server_certificate_valid: {
     title: 'qnetd’s own certificate was issued by Umpire and is valid',
-    remedy: 'Run `umpire rotate` as the fix gives it.',
+    remedy: 'Give that qnetd a new certificate with `umpire rotate`.',
   },
   firewall_addresses_fixed: {
     title: 'The firewall depends on no outside address that may change',
@@ -89,21 +92,23 @@ export const CONFORMANCE = {
   no_customer_key: {
     title: 'No customer’s key can log in to the arbiter',
     remedy:
-      'Delete the key as described. Anyone who had that node had access to the arbiter, so check what else was left behind. If the result is unknown: keys that no file names.',
+      "Delete the node's key from `authorized_keys` on the arbiter. Anyone who had that node had access to the arbiter, so check what else was left behind. If the result is unknown, check by hand the keys that sshd gets from elsewhere.",
     see: ['how-to/monitoring.md#check-how-hosts-are-set-up'],
   },
   no_other_qnetd: {
     title: 'No other qnetd runs on the arbiter',
-    remedy: 'Check whom it serves before you stop it: clusters that Umpire does not manage may have their vote there.',
+    remedy:
+      'Another qnetd runs on the arbiter. Check whom it serves before you stop it: clusters that Umpire does not manage may have their vote there.',
   },
   qnetd_version: {
     title: 'corosync-qnetd is 3.0.1 or newer',
-    remedy: 'Upgrade it. The restart takes the vote for seconds.',
+    remedy:
+      'Upgrade corosync-qnetd on the arbiter. Its restart takes the vote for seconds, so check first with `umpire restart-safe`.',
   },
   clock_right: {
     title: 'The clock is right',
     remedy:
-      'Use NTP. After a jump of hours, certificates may not be valid yet: restart nothing until the clock is right.',
+      'Switch on NTP on that host. After a jump of hours, certificates may not be valid yet: restart nothing until the clock is right.',
   },
   tls_in_config: {
     title: 'corosync.conf requires TLS for the device',
@@ -111,7 +116,8 @@ export const CONFORMANCE = {
   },
   tls_in_corosync: {
     title: 'The running corosync requires TLS for the device',
-    remedy: 'The file was changed but not reloaded, or somebody set a value with `corosync-cmapctl`.',
+    remedy:
+      'The file was changed but not reloaded, or somebody set a value with `corosync-cmapctl`. Run `umpire reconcile`.',
   },
   device_points_at_instance: {
     title: 'The device uses the cluster’s own qnetd',
@@ -119,7 +125,7 @@ export const CONFORMANCE = {
   },
   client_certificate_valid: {
     title: 'The node’s certificate was issued by Umpire and is valid',
-    remedy: 'Run `umpire rotate` as the fix gives it, while the node is connected.',
+    remedy: 'Run `umpire rotate` for the cluster, while the node is connected.',
   },
   key_file_private: {
     title: 'Only owner and group can read the private key',
@@ -127,7 +133,8 @@ export const CONFORMANCE = {
   },
   no_foreign_ca: {
     title: 'The node’s NSS database contains no other CA',
-    remedy: "Anyone who has this CA's key can pretend to be the arbiter. Delete it as described.",
+    remedy:
+      "Anyone who has this CA's key can pretend to be the arbiter. Find out who added it, then delete it on the node: `umpire conformance` prints the `certutil -D` command.",
   },
   device_starts_at_boot: {
     title: 'The device would start after a reboot',
@@ -153,7 +160,8 @@ export const CONFORMANCE = {
   },
   qdevice_version: {
     title: 'corosync-qdevice is 3.0.1 or newer',
-    remedy: 'Upgrade it as for `qdevice_versions_alike`.',
+    remedy:
+      'Upgrade corosync-qdevice on one node after another, and check with `umpire vote` after each that its device runs again.',
   },
   qdevice_versions_alike: {
     title: 'All nodes have the same version of corosync-qdevice',
@@ -172,7 +180,7 @@ export const CONFORMANCE = {
   sbd_outlasts_device: {
     title: 'sbd’s watchdog timeout is not shorter than the device’s sync_timeout',
     remedy:
-      'Correct the timeout as for `sbd_timeout_too_short`. If sbd has already reset the nodes and Pacemaker does not start: off-board the cluster, then on each node `systemctl reset-failed; systemctl start pacemaker`.',
+      'Run `umpire reconcile --adjust-sbd`. If sbd has already reset the nodes and Pacemaker does not start, off-board the cluster, then run `systemctl reset-failed; systemctl start pacemaker` on each node.',
   },
 } satisfies Declarations;
 

@@ -15,7 +15,7 @@ export const COROSYNC_CONF = {
   },
   cluster_name_missing: {
     message: () => 'The file has no cluster name, which corosync-qdevice requires. Add totem.cluster_name.',
-    remedy: 'Add `totem.cluster_name`.',
+    remedy: 'Add `cluster_name` to the `totem` section of `corosync.conf` on every node.',
   },
   cluster_name_not_allowed: {
     message: inFile(
@@ -59,7 +59,7 @@ export const COROSYNC_CONF = {
   },
   node_id_not_allowed: {
     message: inFile('Give this node a nodeid from 1 to 4294967295.'),
-    remedy: 'A `nodeid` is 1 to 4294967295.',
+    remedy: 'Give the node a `nodeid` from 1 to 4294967295.',
   },
   node_id_repeated: {
     message: (_subject: string, { id }: { id: number }) => `The nodeid ${id} is used twice. Give each node its own.`,
@@ -83,11 +83,11 @@ export const COROSYNC_CONF = {
             params,
             'Corosync ignores a config_version outside the totem section. Move it into that section.',
           ),
-    remedy: 'A file needs no `config_version`, but if it has one, it must be inside the `totem` section.',
+    remedy: 'Move `config_version` into the `totem` section, and add that section if the file has none.',
   },
   config_version_not_higher: {
     message: (_subject: string, _params: { version: number }) => 'The new config_version must be higher than the old.',
-    remedy: 'The new version must be above the old one. Ask again.',
+    remedy: 'Request the job again, so that it starts from the present `config_version`.',
   },
   config_version_too_high: {
     message: inFile(
@@ -147,7 +147,7 @@ export const COROSYNC_CONF = {
     message: inFile(
       'With an odd number of nodes, ffsplit makes the number of votes even. This has no benefit, and while the arbiter is unavailable the cluster survives one node loss less. Choose lms, or leave the cluster without a device.',
     ),
-    remedy: 'ffsplit has no benefit with an odd number of nodes.',
+    remedy: 'Use `ffsplit` only with an even number of nodes. Add or remove a node, or remove the device.',
   },
   device_model_missing: {
     message: () => 'The device section has no model. Remove the section.',
@@ -160,11 +160,11 @@ export const COROSYNC_CONF = {
   device_value_not_allowed: {
     message: (_subject: string, params: InFile & { allowed?: string }) =>
       describeInFile(params, `corosync-qdevice does not accept this value. Allowed: ${params.allowed}.`),
-    remedy: 'corosync-qdevice does not accept a value in the device section.',
+    remedy: 'Correct that value in the `quorum.device` section. corosync-qdevice(8) lists the allowed ones.',
   },
   device_port_not_allowed: {
     message: (_subject: string, _params: { port: number }) => 'The port must be a whole number from 1 to 65535.',
-    remedy: 'A port is 1 to 65535.',
+    remedy: 'Set `quorum.device.net.port` to a number from 1 to 65535.',
   },
   device_not_there: {
     message: (_subject: string, { wasExpected }: { wasExpected: boolean }) =>
@@ -181,7 +181,8 @@ export const COROSYNC_CONF = {
   two_node_left_out: {
     message: (_subject: string, { before, now, key }: { before: number; now: number; key: string }) =>
       `${key} was not restored, because the cluster had ${before} nodes then and has ${now} now.`,
-    remedy: 'The number of nodes has changed, so `two_node` or `expected_votes` was not put back.',
+    remedy:
+      'The number of nodes has changed, so `two_node` or `expected_votes` was not put back. Nothing to do, unless you want it for the present nodes: then add it by hand.',
   },
   set_aside_not_usable: {
     message: () => 'The saved two_node lines no longer fit this file. Add two_node by hand if the cluster needs it.',

@@ -1,11 +1,12 @@
 import { type Declarations } from './declaration.ts';
 import { inFile } from './in-file.ts';
 
-const NOT_A_CONF = 'This is not a `corosync.conf`. Look at the file.';
+const NOT_A_CONF =
+  'Open `/etc/corosync/corosync.conf` on that node. If it was overwritten or damaged, copy it from another node.';
 const CORRECT_BRACES = 'Correct the braces; `{` ends a line, `}` stands alone.';
 const SHORTEN = 'Shorten the line, or the key with its sections.';
 const NOT_UNDERSTOOD =
-  'The line is neither a section, nor `key: value`, nor a comment, or it contains a no-break space.';
+  'Write the line as a section, as `key: value`, or as a comment, and replace any no-break space in it by an ordinary one.';
 const NOT_ALLOWED_HERE = 'corosync does not allow this key or section here. Remove it.';
 const ADD_NAME = 'Add the missing `subsys` or `name`.';
 
@@ -35,7 +36,7 @@ export const COROSYNC_SYNTAX = {
   },
   not_a_byte_string: {
     message: inFile('The text contains characters above U+00FF, so it was decoded. Read the file as bytes.'),
-    remedy: 'The file was decoded before it was parsed.',
+    remedy: 'A bug in the service: the file was decoded before it was parsed. Report it.',
   },
   closing_brace_missing: {
     message: inFile('A section is not closed before the end of the file. Add the missing "}".'),
@@ -95,7 +96,7 @@ export const COROSYNC_SYNTAX = {
   },
   value_not_allowed: {
     message: inFile('Corosync does not allow this value for this key. See corosync.conf(5) for the range.'),
-    remedy: 'corosync refuses the value. See corosync.conf(5).',
+    remedy: 'corosync refuses that value. Replace it by one that corosync.conf(5) allows.',
   },
   logger_subsys_missing: {
     message: inFile('A logger_subsys section has no subsys. Add "subsys: <name>" to it.'),

@@ -33,7 +33,7 @@ export const DEPARTURE = {
     message: (subject: string) =>
       `Umpire's SSH key stays on the nodes of "${subject}", so Umpire can still log in there as root.`,
     remedy:
-      'For information: the cluster can be onboarded again. If it leaves for good, run `umpire offboard --remove-key`, or afterwards `umpire remove`.',
+      'Leave the key if the cluster may be onboarded again. If it leaves for good, run `umpire offboard --remove-key`, or afterwards `umpire remove`.',
     action: ({ clusterId }) =>
       clusterId === null
         ? null

@@ -13,7 +13,8 @@ export const HOSTS = {
   clock_skew: {
     message: (subject: string, { seconds }: { seconds: number }) =>
       `The clock of ${subject} is ${Math.abs(seconds)} s ${seconds > 0 ? 'ahead of' : 'behind'} the clock of this service. Synchronise both with NTP.`,
-    remedy: 'Use NTP. With clocks more than 30 s apart, no certificate is issued.',
+    remedy:
+      "Switch on NTP on that host and on Umpire's server. With clocks more than 30 s apart, no certificate is issued.",
   },
   clock_unknown: {
     message: (subject: string) => `${subject} did not report its time. Run "date" there to see why.`,
@@ -26,7 +27,7 @@ export const HOSTS = {
   },
   machine_id_missing: {
     message: (subject: string) => `${subject} has no machine id. Run systemd-machine-id-setup there.`,
-    remedy: 'Run `systemd-machine-id-setup`.',
+    remedy: 'Run `systemd-machine-id-setup` on that host.',
     action: onNode('systemd-machine-id-setup'),
   },
   read_only: {
@@ -50,12 +51,13 @@ export const HOSTS = {
     message: (subject: string, { ageS }: { ageS: number; about: string }) =>
       `Another installation of this service changed ${subject} ${ageS} s ago. Wait until its job has ended, or for two minutes, then try again.`,
     remedy:
-      'Another installation of Umpire is changing that host, or did less than two minutes ago. Only one should manage a cluster: decide which. `cat /run/umpire/change` there.',
+      'Another installation of Umpire is changing that host, or did less than two minutes ago: see `cat /run/umpire/change` there. Decide which one manages the cluster, and stop using the other for it.',
   },
   host_going_down: {
     message: (subject: string, { path }: { path: string }) =>
       `${subject} is shutting down or still starting, according to ${path}. Cancel the shutdown (shutdown -c), or wait.`,
-    remedy: 'The host is shutting down, is about to, or is still starting. `shutdown -c`, or wait.',
+    remedy:
+      'The host is shutting down, is about to, or is still starting. Wait until it is back, or cancel a planned shutdown with `shutdown -c`.',
   },
   host_in_maintenance: {
     message: (subject: string, { path }: { path: string }) =>
@@ -66,7 +68,7 @@ export const HOSTS = {
   reboot_required: {
     message: (subject: string) =>
       `${subject} needs a reboot after an upgrade. Reboot it once the device’s vote is confirmed, and never while another node is offline.`,
-    remedy: 'A warning. Reboot the host at some time while all others are online.',
+    remedy: 'Reboot the host when it suits you, while all others are online.',
   },
   signs_unknown: {
     message: (subject: string) =>

@@ -18,7 +18,8 @@ interface TokenAnswer {
 export const KEYS = {
   ...sharing(
     {
-      remedy: "The PKCS#11 token with the CA's key does not answer or failed. Test it by hand. Then retry the job.",
+      remedy:
+        "The PKCS#11 token with the CA's key does not answer or failed. Test it with `pkcs11-tool --list-slots` and its module, then retry the job.",
       see: ['how-to/certificates.md#keep-ca-keys-in-a-hardware-token'],
     },
     {
@@ -75,7 +76,7 @@ export const KEYS = {
   token_tool_missing: {
     message: (_subject: string, _params: TokenAnswer) =>
       'The program pkcs11-tool is missing. Install the package opensc.',
-    remedy: '`apt install opensc`.',
+    remedy: "Run `apt install opensc` on Umpire's server.",
   },
   token_key_extractable: {
     message: () =>
@@ -119,7 +120,7 @@ export const KEYS = {
       flaw.reason === 'length'
         ? 'The key-encryption key must be 32 bytes in base64, 44 characters.'
         : `There must be 1 to ${flaw.max} key-encryption keys, one per line.`,
-    remedy: 'Each line of the key file must hold 32 bytes in base64 (44 characters); there are 1 to 8 of them.',
+    remedy: 'Correct the key file: it must have 1 to 8 lines, each with 32 bytes in base64 (44 characters).',
   },
   kek_still_needed: {
     message: (_subject: string, { keyId, sealed }: KeyUse) =>

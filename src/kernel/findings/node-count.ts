@@ -53,23 +53,24 @@ export const NODE_COUNT = {
       { nodeCount, qdeviceVotes, expectedVotes, quorum, lossesWithoutDevice }: SinglePointOfFailure,
     ) =>
       `The device would hold ${qdeviceVotes} of ${expectedVotes} votes. While the arbiter is unavailable, all ${nodeCount} nodes together have exactly the ${quorum} votes needed for quorum, and the loss of a single node stops the whole cluster. Without a device the same cluster survives the loss of ${nodes(lossesWithoutDevice)}. The arbiter becomes a single point of failure.`,
-    remedy: 'While the arbiter is away, the loss of one node stops the whole cluster.',
+    remedy:
+      'Stay without a device, or add a node, unless you accept that the loss of one node stops the whole cluster while the arbiter is away.',
   },
   last_node_overload: {
     message: (_subject: string, { nodeCount, lossesWithArbiter }: { nodeCount: number; lossesWithArbiter: number }) =>
       `With the device the cluster stays quorate after the loss of ${nodes(lossesWithArbiter)} of ${nodeCount}. High availability then moves all services to the one remaining node, which may be overloaded.`,
-    remedy: 'High availability may put everything on the last node.',
+    remedy: 'Check that one node can run all guests, or limit the nodes to which high availability may move them.',
   },
   ceph_stops_without_majority: {
     message: (_subject: string, { nodeCount, cephStopsAtNodes }: { nodeCount: number; cephStopsAtNodes: number }) =>
       `If this cluster runs Ceph: Ceph stops serving when only ${nodes(cephStopsAtNodes)} or fewer of ${nodeCount} remain, even if the device keeps the cluster quorate. The remaining nodes may then be quorate but have no storage.`,
-    remedy: 'Ceph counts its own majority, without the device.',
+    remedy: 'If the cluster runs Ceph, keep a majority of its monitors running: the device does not count for Ceph.',
   },
   too_few_nodes: {
     message: (_subject: string, params: { nodeCount: number } | InFile) =>
       'nodeCount' in params
         ? `A quorum device needs at least 2 nodes; this cluster has ${params.nodeCount}. Join a second node first.`
         : describeInFile(params, 'A cluster with one node does not need a quorum device. Add the second node first.'),
-    remedy: 'A device needs at least two nodes.',
+    remedy: 'Add a second node to the cluster, then try again.',
   },
 } satisfies Declarations;

@@ -29,7 +29,7 @@ export const NODES = {
   corosync_down: {
     message: corosyncDown,
     remedy:
-      'Start corosync on that node and wait until all nodes are back. If the cluster has a device, start `corosync-qdevice` afterwards: starting corosync does not start it.',
+      'Start corosync on that node and wait until all nodes are back. If the cluster has a device, start `corosync-qdevice` afterwards, unless it has started by itself.',
   },
   corosync_hung: {
     script: quoteScript,
@@ -43,7 +43,8 @@ export const NODES = {
   },
   not_quorate: {
     message: (subject: string) => `${subject} is not quorate. Bring the other nodes back first.`,
-    remedy: 'Bring the other nodes back first.',
+    remedy:
+      'Start the nodes that are off, or repair the network between the nodes, until `corosync-quorumtool -s` shows quorum. Then try again.',
   },
   wait_for_all_pending: {
     message: (subject: string) =>
@@ -91,7 +92,7 @@ export const NODES = {
       duringJob
         ? 'corosync.conf is no longer the same on all nodes, or cannot be read on one. Check who changed it, and make it the same everywhere.'
         : 'corosync.conf differs between the nodes. Make the files identical first, byte for byte.',
-    remedy: 'Make `corosync.conf` the same on all nodes, byte for byte, then `corosync-cfgtool -R`.',
+    remedy: 'Make `corosync.conf` the same on all nodes, byte for byte. Then run `corosync-cfgtool -R` on one of them.',
   },
   versions_differ: {
     message: (_subject: string, { versions }: { versions: readonly string[] }) =>
@@ -132,7 +133,7 @@ export const NODES = {
   config_restored: {
     script: quoteScript,
     remedy:
-      "The node took the change back by itself, because it was not confirmed in time (the nodes' own way back). The job undoes the rest. Find out why it was so slow, then try again.",
+      'The node took the change back by itself, because it was not confirmed in time. The job undoes the rest. Find out why it was so slow, then try again.',
     see: ['explanation/safety.md#if-umpire-dies'],
   },
   restore_due: {

@@ -26,7 +26,7 @@ export const NOTIFICATIONS = {
   invalid_webhook_url: {
     message: detailAsMessage,
     refusal: () => 'The stored URL cannot be decrypted. Send it again.',
-    remedy: 'The message says which part of the URL is not allowed.',
+    remedy: 'Correct the part of the URL that the message names.',
   },
   webhook_host_unknown: {
     message: () => 'The host name of the URL cannot be resolved. Check its spelling.',
@@ -60,7 +60,7 @@ export const NOTIFICATIONS = {
   },
   invalid_webhook_format: {
     refusal: detailAsRefusal,
-    remedy: 'The message says which credential or option this format needs.',
+    remedy: 'Give the receiver the credential or the option that its format needs. The message names it.',
     see: ['how-to/alerts.md#add-a-receiver'],
   },
   webhook_secret_wrong: {

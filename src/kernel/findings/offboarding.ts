@@ -69,7 +69,7 @@ export const OFFBOARDING = {
   corosync_to_be_started: {
     message: (subject: string) =>
       `corosync is stopped on ${subject}. Start it there when this job is done: systemctl start corosync.`,
-    remedy: 'When the job is done: `systemctl start corosync` on that node.',
+    remedy: 'When the job is done, run `systemctl start corosync` on that node.',
     action: onNode('systemctl start corosync'),
   },
   certificate_still_accepted: {
@@ -88,7 +88,7 @@ export const OFFBOARDING = {
   ...each(['certificate_not_distrusted', 'certificate_still_distrusted'], {
     script: quoteScript,
     remedy:
-      "`certutil` failed on the arbiter's database. The transcript has its output. Is `/etc/corosync/qnetd` full or read-only?",
+      "`certutil` failed on the arbiter's database, and `umpire log` has its output. Check whether the file system of `/etc/corosync/qnetd` is full or read-only, then try again.",
   }),
   certificate_not_accepted: {
     message: (subject: string, { alert, database }: { alert: string; database: string }) =>
@@ -112,7 +112,7 @@ export const OFFBOARDING = {
     message: (subject: string) =>
       `${subject} lacks tstclnt (libnss3-tools) or perl, so its device is restarted to prove its certificate.`,
     remedy:
-      'For information: this node lacks the tools for the handshake, so its device will be restarted. To avoid that, install `libnss3-tools` with `tstclnt`.',
+      'This node lacks the tools for the handshake, so its device will be restarted. To avoid that, install `libnss3-tools` with `tstclnt`.',
   },
   proof_not_possible: {
     message: (subject: string, { target }: { target: 'arbiter' | 'node' }) =>
@@ -135,13 +135,13 @@ export const OFFBOARDING = {
   database_not_swapped: {
     script: quoteScript,
     remedy:
-      'A link beside the NSS database could not be created, or the saved copy could not be written back. Is the file system full or read-only? Then retry.',
+      'A link beside the NSS database could not be created, or the saved copy could not be written back. Check whether that file system is full or read-only, then retry.',
   },
   old_database_kept: {
     message: (subject: string, { detail }: Caused) =>
       `The old NSS database on ${subject} and its key could not be deleted. The next rotation will try again. ${detail}`,
     remedy:
-      'A warning: the host did not let the old NSS database be deleted. The next rotation deletes it. Or `rm -r` the directories that the live link does not point to.',
+      'The old NSS database could not be deleted. Leave it to the next rotation, or delete the directories that the live link does not point to.',
   },
   clients_changed: {
     script: quoteScript,
@@ -159,13 +159,13 @@ export const OFFBOARDING = {
       return `The certificate of ${address} of "${subject}" ${why}. After a restart qnetd would refuse it, and the node would lose its vote. Rotate the certificates of "${subject}" first.`;
     },
     remedy:
-      "For a rotation of the arbiter: a connected node's certificate has expired, or its CA is no longer trusted, so qnetd would refuse it after the restart. Rotate that cluster first. Its new certificates need no restart.",
+      "A connected node's certificate has expired, or its CA is no longer trusted, so qnetd would refuse it after a restart. Rotate that cluster first. Its new certificates need no restart.",
   },
   revoked_client_connected: {
     message: (subject: string, { address }: { address: string }) =>
       `${address} of "${subject}" is still connected although its certificate was revoked. The restart of qnetd will end this connection.`,
     remedy:
-      'A warning for a rotation of the arbiter: this node is still connected with a revoked certificate, and the restart ends its connection. If it should keep its vote, rotate its cluster first.',
+      'This node is still connected with a revoked certificate, and the restart of qnetd ends its connection. If it should keep its vote, rotate its cluster first.',
   },
   clients_not_back: {
     message: (subject: string, { clients, more }: { clients: readonly string[]; more: number }) => {

@@ -64,7 +64,7 @@ export const RECORDS = {
       return `The service cannot tell which host is ${subject}, because ${why}. Name the SSH address of that node yourself: ${HOW_TO_NAME[request]}.`;
     },
     remedy:
-      "Name the node's SSH address yourself: give `umpire onboard` the addresses of all nodes, or use `--address` with `umpire reconcile`. See which hosts count as nodes.",
+      "Name the node's SSH address yourself: give `umpire onboard` the addresses of all nodes, or use `--address` with `umpire reconcile`.",
     see: ['explanation/safety.md#the-right-hosts'],
   },
   node_not_called_in: {
@@ -116,7 +116,7 @@ export const RECORDS = {
     },
   ),
   ...sharing(
-    { remedy: 'A cluster has 1 to 32 nodes on record, and no two with the same address, port and route.' },
+    { remedy: 'Give the cluster 1 to 32 nodes, each with its own address, port or route.' },
     {
       address_taken: {
         refusal: ({ address, sshPort }: { address: string; sshPort: number }) =>
@@ -142,7 +142,7 @@ export const RECORDS = {
   },
   jump_host_name_taken: {
     refusal: ({ name }: { name: string }) => `A jump host of the same owner is already named "${name}".`,
-    remedy: 'Choose another name.',
+    remedy: 'Choose another name for the jump host.',
   },
   credential_in_use: {
     refusal: () => 'Nodes, arbiters or jump hosts still use this credential. Give them another one first.',

@@ -14,6 +14,36 @@ export const REPORTS = {
   },
   report_customer_gone: {
     message: () => 'The customer was deleted before the report was created.',
-    remedy: 'The customer was deleted before the report was made.',
+    remedy: 'Nothing to do: the customer was deleted before the report was made.',
+  },
+  report_schedule_too_frequent: {
+    refusal: () => 'A customer’s schedule can run at most once a day. Give one minute and one hour, as in "0 6 * * *".',
+    status: 400,
+    remedy: "A customer's token can schedule a report at most once a day. Give one minute and one hour in `cron`.",
+  },
+  period_in_future: {
+    message: (_subject: string, { now }: { now: string }) => `\`to\` must not be later than now (${now}).`,
+    status: 400,
+    remedy: 'A report covers the past. Choose an end that is now or earlier.',
+  },
+  report_not_ready: {
+    refusal: ({ state }: { state: string }) => `The report is ${state}. Try again when it is done.`,
+    status: 409,
+    remedy: 'The report is still being made. Ask again until its state is `done`.',
+  },
+  report_failed: {
+    refusal: () => 'The report has failed.',
+    status: 409,
+    remedy: 'Read the finding of the report, fix its cause, and request the report again.',
+  },
+  too_many_report_schedules: {
+    refusal: ({ max }: { max: number }) => `A customer can have at most ${max} report schedules. Delete one first.`,
+    status: 409,
+    remedy: "A customer's token can add report schedules until the customer has 20. Delete one.",
+  },
+  too_many_reports: {
+    refusal: ({ max }: { max: number }) => `${max} reports are not finished yet. Wait for some of them.`,
+    status: 409,
+    remedy: 'Fifty reports are already waiting for this customer, or for the MSP. Wait until some are done.',
   },
 } satisfies Declarations;

@@ -31,7 +31,8 @@ export const RESTARTS = {
   connected_clusters_unknown: {
     message: () =>
       'qnetd has not been read recently, so clusters that are not registered here may depend on it. Check the findings of the arbiter.',
-    remedy: 'qnetd could not be read just now, so unknown clusters may depend on it.',
+    remedy:
+      'Do not stop qnetd yet, because unknown clusters may depend on it. Check that Umpire reaches the arbiter, and run `umpire restart-safe` again.',
   },
   restart_keeps_quorum: {
     message: (_subject: string, params: OwnVotes | { allOnline: true }) =>

@@ -35,7 +35,8 @@ export const REVOCATION = {
           return `This certificate expired at ${obstacle.notAfter}.`;
       }
     },
-    remedy: "It is qnetd's own certificate, was never given out, or has expired.",
+    remedy:
+      "Only a node's valid certificate can be revoked. Replace a qnetd's own with `umpire rotate`. One that has expired, or was never given out, needs nothing.",
   },
   no_connection_to_end: {
     message: (subject: string) =>
@@ -53,14 +54,14 @@ export const REVOCATION = {
     message: (subject: string, { before, after }: { before: string; after: string }) =>
       `The certificate of ${subject} is on the arbiter’s revocation list, but a test could not confirm that it is refused. Result before: ${before}; after: ${after}.`,
     remedy:
-      'The certificate is on the list, but the test proved nothing: the node went away, or was refused before. Check by hand.',
+      'The certificate is on the list, but the test proved nothing: the node went away, or was refused before. Check on the arbiter that `crlutil -L` lists its serial number, and that `journalctl -t corosync-qnetd` shows a refusal when it next connects.',
     see: ['how-to/certificates.md#revoke-one'],
   },
   revocation_not_effective: {
     message: (subject: string, { seconds }: { seconds: number }) =>
       `qnetd still accepts the revoked certificate of ${subject}, ${seconds} s after the revocation list was published. Check whether it uses the NSS database of this service.`,
     remedy:
-      'qnetd still accepted the certificate 2 minutes after the list was published, and the job was undone. Does qnetd read another database (`-S nss_db_dir`)?',
+      'qnetd still accepted the certificate 2 minutes after the list was published, and the job was undone. Check whether qnetd was started with another database (`-S nss_db_dir`).',
   },
   connection_not_ended: {
     message: (_subject: string, { detail }: { cause: string; detail: string }) =>
@@ -79,7 +80,7 @@ export const REVOCATION = {
     script: quoteScript,
     message: (subject: string) => `The revocation list on ${subject} cannot be read.`,
     remedy:
-      "`crlutil` could not read the arbiter's list of revoked certificates. The transcript has its output. Nothing was changed. Is `libnss3-tools` installed? Can `certutil -L` read the database?",
+      "`crlutil` could not read the arbiter's list of revoked certificates, and `umpire log` has its output. Nothing was changed. Check that `libnss3-tools` is installed there, and that `certutil -L` can read the database.",
   },
   crl_not_ours: {
     message: (subject: string, { number }: { number: number }) =>
@@ -95,7 +96,7 @@ export const REVOCATION = {
   ...each(['crl_not_published', 'crl_not_withdrawn'], {
     script: quoteScript,
     remedy:
-      "`crlutil` failed on the arbiter's database. The transcript has its output. Is `libnss3-tools` installed? Is the file system full or read-only?",
+      "`crlutil` failed on the arbiter's database, and `umpire log` has its output. Check that `libnss3-tools` is installed there, and whether the file system is full or read-only.",
   }),
   ...sharing(
     { remedy: 'A list of revoked certificates could not be created, and nothing was published. Report it.' },

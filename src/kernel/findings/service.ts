@@ -7,7 +7,8 @@ export const SERVICE = {
       isDiskFull
         ? 'The disk of the database is full, so nothing can be stored and no alert is sent. Make room.'
         : `The ${subject} is unavailable.`,
-    remedy: 'The database or the queue does not answer within 3 s, or the disk of the database is full.',
+    remedy:
+      'Check that the servers of the database and of the queue answer within 3 s, and that the disk of the database has room.',
   },
   ...sharing(
     {
@@ -41,7 +42,9 @@ export const SERVICE = {
     remedy: 'Some work failed. It starts again within a minute. The log has the reason.',
   },
   ...sharing(
-    { remedy: 'The service stopped while work was running. The work continues after the next start.' },
+    {
+      remedy: 'Nothing to do: the service stopped while work was running, and the work continues after the next start.',
+    },
     {
       work_abandoned: {
         message: (_subject: string, _params: { ids: readonly string[] }) =>
@@ -51,7 +54,7 @@ export const SERVICE = {
     },
   ),
   ...sharing(
-    { remedy: 'The question names nodes that the cluster does not have, or partitions that are not possible.' },
+    { remedy: 'Name only nodes that `umpire vote` lists for the cluster, and each of them on one side only.' },
     {
       what_if_unknown_node: {
         message: (
@@ -71,7 +74,7 @@ export const SERVICE = {
   ),
   ...sharing(
     {
-      remedy: 'Nothing: the records were corrected after a restore. At most 2,000 findings are listed.',
+      remedy: 'Nothing to do: the records were corrected after a restore. At most 2,000 findings are listed.',
       see: ['how-to/backups.md#restore'],
     },
     {
@@ -94,7 +97,8 @@ export const SERVICE = {
   ),
   restore_host_lost: {
     message: detailAsMessage,
-    remedy: 'Release the freeze, and then rebuild the arbiter with the command in the message.',
+    remedy:
+      'Release the freeze with `umpire unfreeze`. Make sure that the old host is off for good, then run `umpire rebuild --old-host-is-off` for the arbiter.',
     see: ['how-to/backups.md#on-a-new-server'],
   },
   restore_cannot_know: {

@@ -56,18 +56,19 @@ export const SSH = {
     message: () =>
       'The host refused the login. If the user name is right, add the public key to the user’s authorized_keys, and check that sshd allows this user to log in. On Proxmox VE, first check that pve-cluster runs: without it, /etc/pve is empty and none of root’s keys work. To start it, run "systemctl start pve-cluster" on the console.',
     remedy:
-      "The public key is not in that user's `authorized_keys`, or sshd does not allow the login. On Proxmox VE, root's keys also fail while `pve-cluster` is stopped: run `systemctl start pve-cluster` on the console.",
+      "Add Umpire's public key to that user's `authorized_keys`, and check that sshd allows the login. On Proxmox VE, root's keys also fail while `pve-cluster` is stopped: run `systemctl start pve-cluster` on the console.",
   },
   ssh_connect_timeout: {
     message: (_subject: string, burst: Burst = {}) =>
       `The host did not complete the SSH connection in time. Check the address, the port and firewalls.${afterBurst(burst)}`,
-    remedy: 'The host is off, its address or port is wrong, or a firewall drops the connection.',
+    remedy:
+      'Check that the host is on, that its address and port are right, and that no firewall drops the connection.',
   },
   ssh_connection_refused: {
     message: (_subject: string, burst: Burst = {}) =>
       `Connection refused. Check that sshd is running and that the port is correct.${afterBurst(burst)}`,
     remedy:
-      "sshd is not running there or uses another port, or a firewall rejects the service's address, as fail2ban does after failed logins.",
+      "Check that sshd runs there on that port, and that no firewall rejects the service's address, as fail2ban does after failed logins.",
   },
   ssh_unreachable: {
     message: (subject: string, { port, reason }: { port?: number; reason?: 'no-answer' | 'first-contact' } = {}) => {
@@ -76,7 +77,7 @@ export const SSH = {
       const noAnswer = `No SSH server answers at ${subject}, port ${port}.`;
       return reason === 'first-contact' ? `${noAnswer} Check the address, the port and firewalls.` : noAnswer;
     },
-    remedy: 'The name does not resolve, or there is no route.',
+    remedy: "Check that the host's name resolves on Umpire's server, and that there is a route to it.",
   },
   tunnel_absent: {
     message: () => 'The node’s tunnel is not connected. That does not tell whether the node is running.',
@@ -87,7 +88,7 @@ export const SSH = {
   tunnel_contested: {
     message: () => 'Two hosts with this node’s SSH host key keep replacing each other’s tunnel, so neither is used.',
     remedy:
-      'One of them is a clone. Run `sh /etc/umpire-tunnel/remove` on it, and give it SSH host keys of its own. The tunnel is used again within two minutes.',
+      'Two hosts call in with the same key, so one is a clone. Run `sh /etc/umpire-tunnel/remove` on the clone, and give it SSH host keys of its own. The tunnel is used again within two minutes.',
   },
   tunnel_server_unreachable: {
     message: () => 'The node is reached through a tunnel, but the tunnel server is off or does not answer.',
@@ -101,7 +102,7 @@ export const SSH = {
         ? 'The SSH handshake failed: there is no common algorithm, or the service on this port is not SSH.'
         : `The SSH handshake with ${subject} failed: there is no common algorithm for the ${NEGOTIATED[setting] ?? setting}. Add one that Umpire speaks to ${setting} in sshd_config: ${supported.join(', ')}.`,
     remedy:
-      'Whatever answers is not sshd, or allows none of the algorithms that the message lists. Host keys must be Ed25519, ECDSA or RSA with SHA-2.',
+      'Check that sshd answers on that port, and let it allow one of the algorithms that the message lists. Host keys must be Ed25519, ECDSA or RSA with SHA-2.',
   },
   ssh_connection_lost: {
     message: () => 'The connection was lost. It is unknown whether the command finished.',
@@ -118,7 +119,8 @@ export const SSH = {
   },
   ssh_command_timeout: {
     message: () => 'The command timed out and was stopped. It is unknown how far it got.',
-    remedy: 'The command did not finish in time, and was stopped on the host too. See the transcript.',
+    remedy:
+      'The command did not finish in time, and was stopped on the host too. Check whether the host is overloaded. For a job, `umpire log` shows which command it was.',
   },
   ssh_output_too_large: {
     message: () => 'The command printed too much and was stopped. It is unknown how far it got.',

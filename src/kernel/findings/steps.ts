@@ -20,7 +20,8 @@ export const STEPS = {
   },
   run_not_written: {
     script: quoteScript,
-    remedy: '`df /run` on that host: it is full or read-only. Nothing was changed.',
+    remedy:
+      '`/run` on that host is full or read-only, and nothing was changed. Check with `df /run`, free some space, and try again.',
   },
   fenced: {
     script: quoteScript,
@@ -40,7 +41,7 @@ export const STEPS = {
   },
   stage_not_writable: {
     script: quoteScript,
-    remedy: '`/etc/corosync` cannot be written. Is the file system read-only?',
+    remedy: '`/etc/corosync` cannot be written. Check whether its file system is full or read-only, then try again.',
   },
   stage_missing: {
     script: quoteScript,
@@ -48,7 +49,7 @@ export const STEPS = {
   },
   key_not_made: {
     script: quoteScript,
-    remedy: '`certutil` failed. The transcript has its output.',
+    remedy: '`certutil` failed on that host. Read its output with `umpire log`, fix the cause, and try again.',
   },
   ...each(['certificate_not_installed', 'certificate_not_valid'], {
     script: quoteScript,
@@ -144,7 +145,8 @@ export const STEPS = {
   },
   ...each(['nft_missing', 'firewall_not_put', 'firewall_not_dropped'], {
     script: quoteScript,
-    remedy: 'The message has the output of nft or systemd. The port is unchanged: `nft list ruleset` on the arbiter.',
+    remedy:
+      'The port is unchanged. Install `nftables` on the arbiter if it is missing, or fix what the message quotes from nft or systemd. `nft list ruleset` there shows the present rules.',
   }),
   qnetd_silent: {
     script: quoteScript,
@@ -156,7 +158,8 @@ export const STEPS = {
         `${script} ended with exit code ${exitCode}: ${detail}`,
       'no-status': (subject) => `umpire-device on ${subject} printed no status.`,
     }),
-    remedy: 'A script ended with an unexpected exit code. The transcript has all of its output.',
+    remedy:
+      'A script ended with an unexpected exit code. Read its output with `umpire log`, fix the cause, and try again.',
   },
   step_crashed: {
     message: (_subject: string, { step }: { step: string }) =>

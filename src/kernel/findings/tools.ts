@@ -12,11 +12,14 @@ export const TOOLS = {
     { quorumtool_unreadable: UNREADABLE, quorumtool_down: DOWN },
   ),
   qnetd_unreadable: { ...UNREADABLE, remedy: 'Run `corosync-qnetd-tool -s -v` and `-l -v` on the arbiter.' },
-  ...sharing({ remedy: 'Run `pvecm status` there.' }, { pvecm_unreadable: UNREADABLE, pvecm_down: DOWN }),
+  ...sharing(
+    { remedy: 'Run `pvecm status` on the node, and fix what it reports.' },
+    { pvecm_unreadable: UNREADABLE, pvecm_down: DOWN },
+  ),
   corosync_out_of_reach: {
     message: () =>
       'corosync-quorumtool cannot reach corosync. Check that corosync runs, and that the SSH user has permission to query it.',
-    remedy: '`corosync-quorumtool` cannot reach corosync: it is not running, or the SSH user may not ask it.',
+    remedy: 'Start corosync on the node. If it runs, let the SSH user run `corosync-quorumtool` as root.',
   },
   qnetd_list_contradicts_status: {
     message: (_subject: string, { connectedClusters, connectedClients, listedClusters, listedClients }: Counts) =>

@@ -19,7 +19,7 @@ import { describeGuestRouter } from './qnetd-obstacles.ts';
 import { describeDaemonDown, type ToolExit } from './tool-failures.ts';
 
 const NO_SSH_TO_ARBITER =
-  'The service cannot reach the arbiter over SSH. The votes themselves may be fine: if nothing else is wrong, the state is `unknown` and not `at-risk`.';
+  'Check that the service can log in to the arbiter over SSH. The votes themselves may be fine: if nothing else is wrong, the state is `unknown` and not `at-risk`.';
 
 const NOT_REGISTERED =
   'This node is not registered. If it has joined the cluster, run `umpire reconcile`. Disconnect any other client.';

@@ -10,7 +10,8 @@ import { repairAdvice, type Repair } from './votes.ts';
 const START_DEVICE =
   'Run "systemctl start corosync-qdevice" there. If it stops again, run "umpire reconcile": a new or reinstalled node has no certificate, and an edited device may have wrong settings.';
 
-const NO_FRESH_VIEW = 'The service has no fresh view of the node.';
+const NO_FRESH_VIEW =
+  'Wait a minute for the next reading. If none comes, check that the service can log in to the node over SSH.';
 
 const DEVICE_STOPPED = {
   remedy:
@@ -65,7 +66,8 @@ export const VOTE_NODES = {
   agent_silent: {
     message: (subject: string, { ageMs }: { ageMs: number }) =>
       `The agent on ${subject} has not reported for ${Math.round(ageMs / SECOND_MS)} s, so changes there are only noticed at the next regular check. Run "journalctl -u umpire-agent" on the node to see why.`,
-    remedy: 'The agent on that node has not reported for 150 s. The service still checks the node itself.',
+    remedy:
+      'Run `journalctl -u umpire-agent` on that node to see why its agent does not report. The service still checks the node itself.',
     see: ['how-to/monitoring.md#let-nodes-report-within-seconds'],
   },
   node_clock_differs: {

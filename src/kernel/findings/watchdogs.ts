@@ -9,10 +9,11 @@ const RESTARTS =
   'sbd and Pacemaker restart on one node at a time, in maintenance mode: resources keep running, but are not recovered meanwhile.';
 
 const ABOUT_TIMEOUTS =
-  'What the job does with the timeouts of sbd and Pacemaker. Long timeouts are safe, but delay recovery.';
+  'Nothing to do: Umpire sets the timeouts of sbd and Pacemaker to fit the device. Long timeouts are safe, but delay the recovery from a failed node.';
 
 const ABOUT_HA = {
-  remedy: 'What the job does with HA on Proxmox VE.',
+  remedy:
+    'Check with `ha-manager status` that HA is as you want it during the job. Only an armed HA restarts the guests of a node that fails meanwhile.',
   see: ['how-to/watchdogs.md#ha-on-proxmox-ve'],
 };
 
@@ -49,7 +50,8 @@ export const WATCHDOGS = {
   sbd_settings_not_applied: {
     message: (subject: string, { syncSeconds }: Timeouts) =>
       `/etc/default/sbd on ${subject} was changed after sbd started, so sbd may still use a watchdog timeout that is shorter than the device's sync_timeout of ${syncSeconds} s. ${ADJUST_SBD}: it restarts sbd while resources keep running.`,
-    remedy: 'sbd started before its settings were last changed. `--adjust-sbd` restarts it safely.',
+    remedy:
+      'sbd started before its settings were last changed. Repeat this with `--adjust-sbd`, which restarts it safely.',
   },
   sbd_not_adjustable: {
     message: (_subject: string, { seconds, detail }: Detail & { seconds: number }) =>

@@ -81,7 +81,11 @@ export const AGENTS: readonly Chapter[] = [
           agent_left_behind: /remove the agents again/,
         },
       },
-      { name: '/usr/local is read-only', ...onNode(readOnly('/usr/local')), advice: { agent_not_removed: '`mount`' } },
+      {
+        name: '/usr/local is read-only',
+        ...onNode(readOnly('/usr/local')),
+        advice: { agent_not_removed: 'read-only' },
+      },
     ],
   },
 ];

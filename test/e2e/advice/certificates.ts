@@ -104,7 +104,7 @@ export const CERTIFICATES: readonly Chapter[] = [
       {
         name: 'crlutil is missing',
         ...onArbiter(missing('/usr/bin/crlutil')),
-        advice: { crl_not_read: 'Is `libnss3-tools` installed?' },
+        advice: { crl_not_read: '`libnss3-tools` is installed' },
       },
       {
         name: 'the arbiter has a foreign list',
@@ -141,7 +141,7 @@ export const CERTIFICATES: readonly Chapter[] = [
           closedPort.follow,
           rotate,
         ),
-        advice: { revocation_not_proven: 'Check by hand' },
+        advice: { revocation_not_proven: '`crlutil -L`' },
       },
       {
         name: 'the device cannot be restarted',

@@ -29,7 +29,7 @@ export const ERASURE: Chapter = {
     name_not_confirmed: 'give its name exactly',
     cluster_still_there: /Remove the cluster "life" with "umpire remove"/,
     instance_still_there: /with "umpire retire"/,
-    job_still_there: 'first remove what the finding names',
+    job_still_there: 'let its jobs end',
   },
   follow: inTurn(goOn, untilHealthy, removeCluster, ofItsQnetd('retire-instance'), call(...erasure('Leaver'))),
 };

@@ -65,7 +65,7 @@ export const INSTANCES: readonly Chapter[] = [
       {
         name: 'its unit cannot start',
         ...onArbiter(unstartable('umpire-firewall@')),
-        advice: { firewall_not_put: 'the output of nft or systemd' },
+        advice: { firewall_not_put: 'from nft or systemd' },
       },
       {
         name: 'qnetd hangs for a moment',
@@ -83,7 +83,7 @@ export const INSTANCES: readonly Chapter[] = [
       {
         name: 'its unit cannot be stopped',
         ...onArbiter(unstoppable('umpire-firewall@')),
-        advice: { firewall_not_dropped: 'the output of nft or systemd' },
+        advice: { firewall_not_dropped: 'from nft or systemd' },
       },
     ],
   },
@@ -95,7 +95,7 @@ export const INSTANCES: readonly Chapter[] = [
         name: '/etc/systemd turns read-only',
         at: 'start-qnetd',
         ...onArbiter(readOnly('/etc/systemd/system')),
-        advice: { unit_not_written: "Check the arbiter's disk" },
+        advice: { unit_not_written: 'Run `df /etc /var` on the arbiter' },
       },
     ],
   },

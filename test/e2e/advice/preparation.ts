@@ -93,8 +93,8 @@ export const PREPARATION: Course = {
       ...atLogin('exec > >(grep -e --umpire-script)'),
       advice: { signs_unknown: 'see the transcript' },
     },
-    { name: 'commands fail', ...atLogin("trap 'exit 3' EXIT"), advice: { command_failed: 'The transcript has' } },
-    { name: 'commands hang', ...atLogin('sleep 30'), advice: { ssh_command_timeout: 'See the transcript' } },
+    { name: 'commands fail', ...atLogin("trap 'exit 3' EXIT"), advice: { command_failed: '`umpire log`' } },
+    { name: 'commands hang', ...atLogin('sleep 30'), advice: { ssh_command_timeout: '`umpire log`' } },
     {
       name: 'a login prints too much',
       ...atLogin('yes | head -c 9M'),
@@ -181,7 +181,7 @@ export const PREPARATION: Course = {
     },
     { name: 'someone stops qnetd', at: 'probe-qnetd', cause: stopQnetd, advice: { qnetd_refused: /is running/ } },
     { name: 'a proxy hangs up', ...squatter(''), advice: { qnetd_closed: 'proxy in between' } },
-    { name: 'a web server has the port', ...squatter(HTTP), advice: { not_qnetd: 'Something else listens' } },
+    { name: 'a web server has the port', ...squatter(HTTP), advice: { not_qnetd: 'Stop it' } },
     { name: 'an imitation of qnetd refuses', ...squatter(SERVER_ERROR), advice: { qnetd_error: 'its version' } },
     {
       name: 'an imitation of qnetd has no TLS',

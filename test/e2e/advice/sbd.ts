@@ -51,7 +51,7 @@ export const SBD: readonly Chapter[] = [
     name: 'the timeout is lowered',
     cause: nodeRuns(`sed -i 's/^SBD_WATCHDOG_TIMEOUT=.*/SBD_WATCHDOG_TIMEOUT=5/' ${SETTINGS}`),
     ask: failedChecks('clusters/{cluster}'),
-    advice: { sbd_outlasts_device: 'as for `sbd_timeout_too_short`' },
+    advice: { sbd_outlasts_device: '`umpire reconcile --adjust-sbd`' },
     follow: succeeds(adjusting('reconcile')),
   },
   {

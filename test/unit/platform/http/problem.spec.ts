@@ -14,7 +14,7 @@ describe('problems', () => {
       title: 'External ref taken',
       status: 409,
       detail: 'Taken.',
-      remedy: 'Another customer has this reference.',
+      remedy: 'Correct the reference, or first remove it from the customer that has it.',
       code: 'external_ref_taken',
       requestId: 'r-1',
     });
