@@ -179,15 +179,15 @@ onEachDatabase('with default settings', (start) => {
     };
 
     it.each<[string, Phase, number, string]>([
-      ['of corosync, in one incident', [10, withoutCorosync(TWO)], 30, 'Cluster duo'],
-      ['of a qnetd, in an incident each', [10, withoutQnetd('duo'), QNETD_DOWN], 130, 'The arbiter north'],
+      ['of corosync, in one incident', [10, withoutCorosync(TWO)], 30, 'Bakery/duo: .warning.*Cluster duo'],
+      ['of a qnetd, in an incident each', [10, withoutQnetd('duo'), QNETD_DOWN], 130, '.warning.*The arbiter north'],
     ])('%s give one warning from the sixth on, which ends after a quiet time', async (_, phase, pause, subject) => {
       await repeat(5, phase, [pause, {}]);
       await timeline.heal();
       expect(timeline.messages).toEqual([]);
       await repeat(4, phase, [pause, {}]);
       expect(timeline.messages).toHaveLength(1);
-      expect(timeline.messages[0]?.subject).toMatch(new RegExp(`^.warning.*${subject} keeps having short outages`));
+      expect(timeline.messages[0]?.subject).toMatch(new RegExp(`^${subject} keeps having short outages`));
       await timeline.heal();
       for (const seconds of [3_600, 3_600]) await app.pass(seconds);
       expect(timeline.messages.map(({ event }) => event)).toEqual(['incident.opened', 'incident.resolved']);

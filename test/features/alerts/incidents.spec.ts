@@ -119,7 +119,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     await app.pass();
     await expect.poll(() => mail.seen.length).toBe(1);
     const source = mail.seen[0]?.source.replaceAll('=\r\n', '');
-    expect(source).toMatch(/Subject: \[kritisch\] Der Arbiter antwortet nicht\..*Mill\/mill/s);
+    expect(source).toMatch(/Subject: Mill: \[kritisch\] Der Arbiter antwortet nicht\..*Mill\/mill/s);
     expect(JSON.stringify(app.incidentNotices.filter((one) => one.isForCustomerOnly))).not.toMatch(/north|Bakery|duo/);
 
     const [{ id } = { id: '' }] = await open();
@@ -147,9 +147,9 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
     ]);
     expect(toProvider().toSorted()).toEqual([
       'Bakery/pair: Continued in another incident: pair-2.example is down.',
-      '[critical] The arbiter north does not answer.',
       'Bakery/pair: [critical] pair-2.example is down. The arbiter north does not answer. The cluster has lost its quorum, and has stopped.',
       'Bakery/pair: [error] pair-2.example is down.',
+      '[critical] The arbiter north does not answer.',
     ]);
     const { body } = await app.admin.get(`/v1/incidents?state=resolved&clusterId=${ids['pair']}`).expect(200);
     expect(body.items).toMatchObject([{ id, resolution: 'merged', affected: { first: [{ clusterName: 'pair' }] } }]);
