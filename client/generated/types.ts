@@ -3854,7 +3854,7 @@ export type Diagnosis = {
     /**
      * Stable, but later versions may add more.
      */
-    cause: 'split_brain' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'node_missed_change' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_misconfigured' | 'left_behind' | 'move_unfinished' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'port_blocked' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'unknown_client' | 'cluster_changed' | 'job_running' | 'job_frozen' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'frequent_breaks' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'umpire_disk_low' | 'umpire_tls_ends_soon';
+    cause: 'split_brain' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'node_missed_change' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_misconfigured' | 'left_behind' | 'move_unfinished' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'port_blocked' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'unknown_client' | 'cluster_changed' | 'job_running' | 'job_frozen' | 'job_stopped_by_freeze' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'frequent_breaks' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'umpire_disk_low' | 'umpire_tls_ends_soon';
     /**
      * The names of the hosts at fault; empty if no single host is.
      */
@@ -4536,6 +4536,10 @@ export type Restore = {
 
 export type FleetSummary = {
     at: string;
+    /**
+     * Whether an incident lasts, a vote or a qnetd is not ok, or a job or the service is frozen.
+     */
+    needsAttention: boolean;
     clusters: {
         /**
          * Clusters whose vote is monitored.

@@ -1,4 +1,4 @@
-import { UmpireError, type Incident } from '../../client/umpire.ts';
+import { UmpireError } from '../../client/umpire.ts';
 import type { Session } from './session.ts';
 
 /** A service that cannot store anything opens no incident about that. A proxy may not pass this request on. */
@@ -11,6 +11,3 @@ export const readinessTrouble = async ({ umpire }: Session): Promise<string[]> =
     return findings.map(({ message }) => `Umpire is not ready. ${message}`);
   }
 };
-
-export const isAboutLowDisk = ({ diagnosis, clearedAt }: Incident): boolean =>
-  clearedAt === null && diagnosis.cause === 'umpire_disk_low';

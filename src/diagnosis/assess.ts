@@ -156,6 +156,7 @@ export class Assess {
   private async jobOn(cluster: ClusterWithNodes, instance: QnetdInstance | undefined): Promise<ClusterFacts['job']> {
     const id = cluster.jobId ?? instance?.jobId ?? null;
     if (id === null) return null;
-    return { id, isFrozen: await this.store.isFrozen(this.database.read, id), isOnCluster: cluster.jobId !== null };
+    const frozen = await this.store.frozenJob(this.database.read, id);
+    return { id, isFrozen: frozen !== null, isOnCluster: cluster.jobId !== null, finding: frozen?.finding };
   }
 }

@@ -46,8 +46,9 @@ export class DiagnosisStore {
     return rowsWhere(session, InstanceStateRow, { arbiterId, state: ['degraded', 'unreachable'] });
   }
 
-  async isFrozen(session: Session, jobId: string): Promise<boolean> {
-    return session.manager.existsBy(Job, { id: jobId, state: 'frozen' });
+  /** @returns null if the job is not frozen */
+  frozenJob(session: Session, id: string): Promise<Pick<Job, 'finding'> | null> {
+    return session.manager.findOne(Job, { select: { id: true, finding: true }, where: { id, state: 'frozen' } });
   }
 
   async login(session: Session, credentialId: string): Promise<Login | null> {

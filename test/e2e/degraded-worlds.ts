@@ -183,7 +183,7 @@ export const DEGRADED_DEVICES: readonly BadWorld[] = [
   {
     reason: 'the device of a node is down',
     codes: ['qdevice_down'],
-    says: /Run "umpire reconcile"/,
+    says: /Run "umpire start-device"/,
     on: 'duo-2',
     spoil: ({ lab }) => lab.host('duo-2').run('systemctl stop corosync-qdevice'),
     mend: ({ lab }) => lab.host('duo-2').run('systemctl start corosync-qdevice'),

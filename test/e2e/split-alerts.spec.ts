@@ -68,7 +68,7 @@ describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `
 
       await hold(node);
       const held = await opened('duo', 'device_held');
-      expect(JSON.stringify(await vote('duo'))).not.toContain('systemctl start corosync-qdevice');
+      expect(JSON.stringify(await vote('duo'))).not.toMatch(/start-device|systemctl (start|enable)/);
       await repair(held.finding);
       await untilWell('duo');
     });

@@ -50,7 +50,7 @@ describeManual('tutorial', 'arbiter', (manual) => {
     expect(messages()).toHaveLength(1);
     await expect.poll(() => messages().join(), PATIENTLY).toContain('The quorum device is not running on pve-2');
     const status = await follow('umpire status', 1);
-    await node.run(/Run as root on pve-2:\s+(.+)/.exec(status)?.[1] ?? 'false');
+    await manual.reader.types(/umpire start-device .+/.exec(status)?.[0] ?? 'false');
     await manual.reader.types('umpire wait acme-pve --for ok');
   });
 

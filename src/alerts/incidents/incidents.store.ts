@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { In, LessThan, Raw, type FindOptionsWhere } from 'typeorm';
+import { In, IsNull, LessThan, Raw, type FindOptionsWhere } from 'typeorm';
 import { narrowed, type Scope } from '../../kernel/scope.ts';
 import type { Instant, Period } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
@@ -44,6 +44,11 @@ export class IncidentsStore {
 
   open(session: Session): Promise<Incident[]> {
     return rowsWhere(session, Incident, { state: 'open' }, 'ORDER BY id');
+  }
+
+  /** Whether the cause of some incident is still there. */
+  hasLasting(session: Session, scope: Scope): Promise<boolean> {
+    return session.manager.existsBy(Incident, { state: 'open', clearedAt: IsNull(), ...visibleIn(scope) });
   }
 
   /** The open incident with this key, or else the last one. */

@@ -86,7 +86,7 @@ export const ERROR_RULES = [
     afterSeconds: 0,
     resolveAfterSeconds: 0,
     quietInMaintenance: false,
-    why: 'The job could neither continue nor undo its changes. It blocks other jobs on its cluster or arbiter until someone decides what to do.',
+    why: 'The job could neither continue nor undo its changes, or a freeze has stopped it. It blocks other jobs on its cluster or arbiter until someone decides what to do.',
     remedy: 'Follow the instructions in the finding, then retry or undo the job.',
     cause: 'job_frozen',
     meaning: 'jobs_blocked',

@@ -1,7 +1,7 @@
-import type { VoteState } from '../../../client/umpire.ts';
+import type { ClusterWithVote, VoteState } from '../../../client/umpire.ts';
 import { collect } from '../command.ts';
 import { idOf } from '../find.ts';
-import { isAboutLowDisk, readinessTrouble } from '../service-trouble.ts';
+import { readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
 import type { ServiceLogin } from '../sign-in/service-login.ts';
 import { counted, fullName } from '../terminal/text.ts';
@@ -11,18 +11,35 @@ import { sessionOfCheck } from './search.ts';
 /** A known problem must not hide behind an unknown one. */
 const WORST_FIRST: readonly VoteState[] = ['lost', 'at-risk', 'unknown'];
 
+/** Monitoring systems show the summary in one line. */
+const NAMED_INCIDENTS = 3;
+
+type Filter = Readonly<Record<'arbiterId' | 'customerId', string | undefined>>;
+
 export interface Selection {
   readonly arbiter?: string;
   readonly customer?: string;
 }
 
-/** Without room on its disk, Umpire stores no readings, and its word about the votes gets old. */
-const troubleOfService = async (session: Session): Promise<string[]> => {
+/** What no vote shows, such as an expired certificate, or a full disk on which Umpire stores no readings. */
+const otherTrouble = async (
+  session: Session,
+  filter: Filter,
+  unwell: readonly ClusterWithVote[],
+): Promise<string[]> => {
+  const isSelection = filter.arbiterId !== undefined || filter.customerId !== undefined;
   const [unready, incidents] = await Promise.all([
-    readinessTrouble(session),
-    collect(session.umpire.incidents.all({ state: 'open', limit: 500 })),
+    isSelection ? [] : readinessTrouble(session),
+    collect(session.umpire.incidents.all({ ...filter, state: 'open', limit: 500 })),
   ]);
-  return unready.length > 0 ? unready : incidents.filter(isAboutLowDisk).map(({ diagnosis }) => diagnosis.what);
+  if (unready.length > 0) return unready;
+  const shown = new Set(unwell.map(({ vote }) => vote?.diagnosis?.key));
+  const others = incidents.filter(({ key, clearedAt }) => clearedAt === null && !shown.has(key));
+  const unnamed = others.length - NAMED_INCIDENTS;
+  return [
+    ...others.slice(0, NAMED_INCIDENTS).map(({ diagnosis }) => diagnosis.what),
+    ...(unnamed > 0 ? [`${counted(unnamed, 'more incident')}.`] : []),
+  ];
 };
 
 export const checkFleet = async (login: ServiceLogin, { arbiter, customer }: Selection): Promise<Checked> => {
@@ -35,7 +52,7 @@ export const checkFleet = async (login: ServiceLogin, { arbiter, customer }: Sel
   const items = await collect(session.umpire.clusters.all({ ...filter, state: 'not-ok', sort: 'trouble', limit: 500 }));
   const count = (state: VoteState): number => items.filter(({ vote }) => vote?.state === state).length;
   const found = WORST_FIRST.filter((state) => count(state) > 0);
-  const trouble = arbiter === undefined && customer === undefined ? await troubleOfService(session) : [];
+  const trouble = await otherTrouble(session, filter, items);
   const urgencies = items.flatMap(({ vote }) => (vote ? urgencyOf(vote) : []));
   if (trouble.length > 0) urgencies.push('at-risk');
   const votes =

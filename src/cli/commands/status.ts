@@ -12,7 +12,7 @@ import { idOf, pathOf } from '../find.ts';
 import { clustersInMaintenance } from '../in-maintenance.ts';
 import { silenceLines } from '../receivers/receivers.ts';
 import { invitationText, unfinishedInvitations } from '../onboarding/invitations.ts';
-import { isAboutLowDisk, readinessTrouble } from '../service-trouble.ts';
+import { readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
 import { handlingOf, incidentText, troubleText } from '../terminal/incidents.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
@@ -104,9 +104,9 @@ const status = async (session: Session): Promise<ExitCode> => {
     nameOf: pathOf,
     text,
   });
-  const hasArbiterTrouble = (summary.arbiters?.notOk.length ?? 0) > 0;
-  const isDiskLow = open.some(isAboutLowDisk);
-  return yesIf(clusters.length + others.length + unready.length === 0 && !hasArbiterTrouble && !isDiskLow);
+  // A service of version 1.0 or older does not say it.
+  const { needsAttention = clusters.length + lasting.size + others.length > 0 }: Partial<FleetSummary> = summary;
+  return yesIf(!needsAttention && unready.length === 0);
 };
 
 export const addStatus = (program: Command): void => {

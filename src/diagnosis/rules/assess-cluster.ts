@@ -4,7 +4,7 @@ import { isUnproven } from '../../votes/rules/verdict.ts';
 import { unseenHosts } from './access-causes.ts';
 import { BEHIND_WITH_CHECKS, CUT_OFF } from './access.ts';
 import { causeIs, KEYS, type Assessment, type Cause, type Meaning } from './cause.ts';
-import { has, ofCluster, pathOf, retry, type CauseRule, type ClusterFacts } from './cluster-facts.ts';
+import { causeOfFrozenJob, has, ofCluster, pathOf, retry, type CauseRule, type ClusterFacts } from './cluster-facts.ts';
 import { blockedConnections, failedArbiter, unknownClients } from './connection-causes.ts';
 import { absentNodes, changedCluster, forcedVotes, frozenGuests, stoppedDevices, twoVotes } from './node-causes.ts';
 import { uninvitedNodes } from './tunnel-causes.ts';
@@ -28,7 +28,10 @@ const remainingCause = (facts: ClusterFacts): Cause | null => {
   const { job, vote } = facts;
   if (vote.state === 'lost') return ofCluster(facts, 'too_few_votes');
   if (job?.isFrozen && job.isOnCluster)
-    return ofCluster(facts, 'job_frozen', { key: KEYS.job(job.id), action: retry(pathOf(facts), job.id) });
+    return ofCluster(facts, causeOfFrozenJob(job.finding), {
+      key: KEYS.job(job.id),
+      action: retry(pathOf(facts), job.id),
+    });
   if (job && !job.isFrozen) return ofCluster(facts, 'job_running');
   return vote.state === 'unknown' ? null : ofCluster(facts, 'views_differ');
 };

@@ -77,6 +77,7 @@ const CAUSES = {
   cluster_changed: ['causedByJobs'],
   job_running: [],
   job_frozen: [],
+  job_stopped_by_freeze: [],
   too_few_votes: [],
   views_differ: ['passing', 'whileReconnecting'],
   reason_unknown: [],

@@ -41,7 +41,13 @@ export interface ClusterFacts {
   readonly qnetd: { readonly port: number; readonly unit: string };
   readonly vote: Vote;
   /** The job that has locked the cluster or its qnetd. */
-  readonly job: { readonly id: string; readonly isFrozen: boolean; readonly isOnCluster: boolean } | null;
+  readonly job: {
+    readonly id: string;
+    readonly isFrozen: boolean;
+    readonly isOnCluster: boolean;
+    /** Why it is frozen. */
+    readonly finding?: Finding | null;
+  } | null;
   readonly isUmpireCutOff: boolean;
   /** Whether its nodes are reached through tunnels; only known while it has a member that is not on record. */
   readonly callsIn?: boolean;
@@ -83,6 +89,10 @@ export const pathOf = ({ customer, name }: Pick<ClusterFacts, 'customer' | 'name
 
 export const retry = (name: string, jobId: string): Action =>
   umpireCommand(['retry', name], { method: 'POST', path: `/v1/jobs/${jobId}/retry`, body: {} });
+
+/** Nothing has failed in a job that a person has stopped. @param finding that of the frozen job */
+export const causeOfFrozenJob = (finding: Finding | null | undefined): CauseCode =>
+  finding?.code === 'service_frozen' ? 'job_stopped_by_freeze' : 'job_frozen';
 
 /** A frozen job blocks every other job on its cluster, so it has to end first. */
 export const repair = (facts: ClusterFacts): Action =>

@@ -1,5 +1,6 @@
-import { onHosts } from '../../kernel/action.ts';
+import { jobRequest, onHosts, umpireCommand, type Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
+import { START_DEVICE_AS_ROOT } from '../../kernel/findings/device-start.ts';
 import type { Cause, CauseCode } from './cause.ts';
 import {
   findingsOf,
@@ -9,6 +10,7 @@ import {
   nodesWith,
   ofCluster,
   ofNodes,
+  pathOf,
   reasonOf,
   repair,
   without,
@@ -137,8 +139,17 @@ export const frozenGuests: CauseRule = (facts) => {
   return ofNodes(facts, 'guests_frozen', away);
 };
 
+/** The agent of a node may report a stopped device where SSH does not get through. A frozen job blocks every other. */
+const startDevice = (facts: ClusterFacts, nodes: readonly KnownNode[]): Action => {
+  const isOutOfReach = nodesWith(facts, 'node_unreachable').some((node) => nodes.includes(node));
+  return isOutOfReach || (facts.job?.isFrozen && facts.job.isOnCluster)
+    ? onHosts(namesOf(nodes), START_DEVICE_AS_ROOT)
+    : umpireCommand(['start-device', pathOf(facts)], jobRequest('start-device', { clusterId: facts.id }));
+};
+
 /** The device of a node that is out of the cluster is a consequence, unless the node itself reports that it has stopped. */
 export const stoppedDevices: CauseRule = (facts) => {
+  const stopped = nodesWith(facts, 'qdevice_down');
   // A device that has just started answers, but is not alive until it has a vote, or its first attempt to connect has failed.
   const hung = nodesWith(facts, 'device_not_alive').filter((node) =>
     nodesWith(facts, 'qdevice_unreadable').includes(node),
@@ -146,13 +157,7 @@ export const stoppedDevices: CauseRule = (facts) => {
   return [
     ...ofNodes(facts, 'device_held', nodesWith(facts, 'device_held'), { action: repair(facts) }),
     ...ofNodes(facts, 'device_removed', nodesWith(facts, 'device_not_configured'), { action: repair(facts) }),
-    // It may have been disabled too.
-    ...withCommand(
-      facts,
-      'device_stopped',
-      nodesWith(facts, 'qdevice_down'),
-      'systemctl enable --now corosync-qdevice',
-    ),
+    ...ofNodes(facts, 'device_stopped', stopped, { action: startDevice(facts, stopped) }),
     ...withCommand(
       facts,
       'device_hung',

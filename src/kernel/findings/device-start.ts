@@ -1,9 +1,30 @@
 import { capitalised } from '../capitalised.ts';
+import { onCluster, onNode, type Circumstances } from './actions.ts';
 import type { Declarations } from './declaration.ts';
 import { messageByReason, quoteScript } from './sentences.ts';
 
 const SPLIT_BRAIN = 'Two qnetds could each give their vote to one half of the cluster.';
 const RECONCILE = 'Run "umpire reconcile" when all nodes are online.';
+
+/** For a node that no job can reach. The device may have been disabled too. */
+export const START_DEVICE_AS_ROOT = 'systemctl enable --now corosync-qdevice';
+
+export interface StoppedDevice {
+  readonly reason?: string;
+  /** Another tool has set the device up, so no job starts it. */
+  readonly isForeign?: boolean;
+}
+
+export const startAdvice = ({ isForeign }: StoppedDevice): string =>
+  isForeign
+    ? `Run "${START_DEVICE_AS_ROOT}" there.`
+    : `Run "umpire start-device". If Umpire cannot reach the node, run "${START_DEVICE_AS_ROOT}" there. If it stops again, run "umpire reconcile": a new or reinstalled node has no certificate, and an edited device may have wrong settings.`;
+
+export const DEVICE_STOPPED = {
+  remedy: `Run \`umpire start-device\`, or \`${START_DEVICE_AS_ROOT}\` on the node if Umpire cannot reach it. If it stops again, as it does on a new or reinstalled node, run \`umpire reconcile\`.`,
+  action: (circumstances: Circumstances) =>
+    (circumstances.params?.['isForeign'] ? onNode(START_DEVICE_AS_ROOT) : onCluster('start-device'))(circumstances),
+};
 
 export const DEVICE_START = {
   device_start_refused: {

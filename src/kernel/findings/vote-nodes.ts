@@ -3,21 +3,13 @@ import { SECOND_MS } from '../time.ts';
 import { onNode, reconcile } from './actions.ts';
 import { clientNotVerified } from './clients.ts';
 import { type Declarations } from './declaration.ts';
+import { DEVICE_STOPPED, startAdvice, type StoppedDevice } from './device-start.ts';
 import type { Detail } from './sentences.ts';
 import { describeDaemonDown, describeUnparsed, type ToolExit, type UnparsedOutput } from './tool-failures.ts';
 import { repairAdvice, type Repair } from './votes.ts';
 
-const START_DEVICE =
-  'Run "systemctl start corosync-qdevice" there. If it stops again, run "umpire reconcile": a new or reinstalled node has no certificate, and an edited device may have wrong settings.';
-
 const NO_FRESH_VIEW =
   'Wait a minute for the next reading. If none comes, check that the service can log in to the node over SSH.';
-
-const DEVICE_STOPPED = {
-  remedy:
-    'Run `systemctl start corosync-qdevice` on that node. If it stops again, as it does on a new or reinstalled node, run `umpire reconcile`.',
-  action: onNode('systemctl start corosync-qdevice'),
-};
 
 const REQUIRE_TLS = 'qnetd must run with `-s req`. Then `umpire reconcile` sets `quorum.device.net.tls: required`.';
 
@@ -136,15 +128,14 @@ export const VOTE_NODES = {
       'Another tool removed the device from `corosync.conf`, for example `pvecm qdevice remove`. `umpire reconcile` restores it; `umpire offboard` accepts that it is gone. Leave `two_node` as it is: without the device, two nodes need it.',
   },
   device_not_registered: {
-    message: (subject: string) => `No quorum device is registered on ${subject} (NR). ${START_DEVICE}`,
+    message: (subject: string, params: StoppedDevice = {}) =>
+      `No quorum device is registered on ${subject} (NR). ${startAdvice(params)}`,
     ...DEVICE_STOPPED,
   },
   qdevice_down: {
-    message: (subject: string, params: ToolExit | { reason?: string } = {}) => {
+    message: (subject: string, params: ToolExit | StoppedDevice = {}) => {
       if ('exitCode' in params) return describeDaemonDown(params.detail);
-      return params.reason
-        ? `corosync-qdevice is not running on ${subject}, so the node gets no vote from the arbiter. ${START_DEVICE}`
-        : `corosync-qdevice does not run on ${subject}. Run "umpire reconcile", which starts it and gives it a certificate if it has none.`;
+      return `corosync-qdevice is not running on ${subject}, so the node gets no vote from the arbiter. ${startAdvice(params)}`;
     },
     ...DEVICE_STOPPED,
   },

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../../alerts/alerts.module.ts';
+import { FreezeModule } from '../../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../../changes/jobs.module.ts';
 import { FleetController } from './fleet.controller.ts';
 import { FleetMetrics } from './fleet-metrics.ts';
@@ -9,7 +10,7 @@ import { SummariseFleet } from './summarise-fleet.ts';
 import { WorkMetrics } from './work-metrics.ts';
 
 @Module({
-  imports: [JobsModule, AlertsModule],
+  imports: [JobsModule, FreezeModule, AlertsModule],
   controllers: [FleetController],
   providers: [FleetStore, SeriesStore, SummariseFleet, FleetMetrics, WorkMetrics],
 })

@@ -39,6 +39,9 @@ const instanceSchema = resource('InstanceHealth', {
 
 export const fleetSummarySchema = resource('FleetSummary', {
   at: time,
+  needsAttention: z
+    .boolean()
+    .describe('Whether an incident lasts, a vote or a qnetd is not ok, or a job or the service is frozen.'),
   clusters: z.object({
     onboarded: count.describe('Clusters whose vote is monitored.'),
     byState: z.object({ ok: count, 'at-risk': count, lost: count, unknown: count }),
@@ -107,6 +110,7 @@ const presentArbiters = (instances: readonly InstanceHealth[]) => ({
 
 export const presentFleet = ({
   at,
+  needsAttention,
   counts,
   worst,
   instances,
@@ -116,6 +120,7 @@ export const presentFleet = ({
   notifications,
 }: FleetSummary) => ({
   at: iso(at),
+  needsAttention,
   clusters: {
     onboarded: counts.reduce((sum, { clusters }) => sum + clusters, 0),
     byState: totals(state.options, counts, (vote) => [vote.state, vote.clusters]),

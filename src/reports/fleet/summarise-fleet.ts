@@ -2,6 +2,8 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import { AlertsStore } from '../../alerts/alerts.store.ts';
+import { IncidentsStore } from '../../alerts/incidents/incidents.store.ts';
+import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
 import { FindSilence, type NotificationsState } from '../../alerts/silence/find-silence.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
@@ -19,6 +21,7 @@ export interface FleetSummary extends FleetVotes {
   readonly supportDue: number;
   readonly openAlerts: readonly (readonly [AlertSeverity, number])[];
   readonly notifications: NotificationsState;
+  readonly needsAttention: boolean;
 }
 
 @Injectable()
@@ -27,6 +30,8 @@ export class SummariseFleet {
     private readonly database: Database,
     private readonly fleet: FleetStore,
     private readonly alerts: AlertsStore,
+    private readonly incidents: IncidentsStore,
+    private readonly freeze: FreezeStore,
     private readonly silence: FindSilence,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -34,14 +39,23 @@ export class SummariseFleet {
   async run({ scope }: Caller): Promise<FleetSummary> {
     const session = this.database.read;
     const at = this.clock.now();
-    const [votes, instances, jobs, supportDue, openAlerts, notifications] = await Promise.all([
+    const [votes, instances, jobs, supportDue, openAlerts, notifications, hasIncident, freeze] = await Promise.all([
       this.fleet.votes(session, scope, at, WORST),
       scope.kind === 'all' ? this.fleet.instances(session, at) : null,
       this.fleet.openJobs(session, scope),
       this.fleet.supportDue(session, scope),
       this.alerts.countOpen(session, scope),
       this.silence.run(session, scope),
+      this.incidents.hasLasting(session, scope),
+      this.freeze.find(session),
     ]);
-    return { at, ...votes, instances, jobs, supportDue, openAlerts, notifications };
+    // Votes, qnetds and jobs count before they have an incident, and also if their alert rule is switched off.
+    const needsAttention =
+      hasIncident ||
+      freeze.frozen ||
+      votes.counts.some(({ state, clusters }) => state !== 'ok' && clusters > 0) ||
+      (instances ?? []).some(({ row }) => row?.state !== 'ok') ||
+      jobs.some(({ state }) => state === 'frozen');
+    return { at, ...votes, instances, jobs, supportDue, openAlerts, notifications, needsAttention };
   }
 }

@@ -1,7 +1,7 @@
 import type { QuorumFlag } from '../../corosync/tools/quorumtool.ts';
 import { valueOf } from './evidence.ts';
 import { countsDeviceVotes, isConnected, opinionOf, ownRow, rowVote } from './opinion.ts';
-import { about, expectedQuorum, type NodeRule } from './rule.ts';
+import { about, expectedQuorum, ifForeign, type NodeRule } from './rule.ts';
 import { voteError, voteWarning } from './vote-finding.ts';
 
 /** The three quorum values that a node prints agree. */
@@ -59,12 +59,13 @@ export const deviceIsConfigured: NodeRule = (_evidence, node) =>
   node.lacksItsDevice ? voteError('device_not_configured', about(node)) : null;
 
 /** The node's own row shows a device that is registered, alive and voting, and its votes are really counted. */
-export const castsTheVote: NodeRule = ({ inventory: { device } }, node) => {
+export const castsTheVote: NodeRule = ({ inventory }, node) => {
+  const { device } = inventory;
   const status = valueOf(node.quorum);
   const row = status && ownRow(status);
   if (device === null || !status) return null;
   if (!row || rowVote(row) === 'not-registered') {
-    return voteError('device_not_registered', about(node));
+    return voteError('device_not_registered', about(node), ifForeign(inventory));
   }
   if (row.device !== null && row.device !== 'not-registered' && !row.device.alive) {
     return voteError('device_not_alive', about(node));

@@ -16,6 +16,10 @@ export const called = ({ nodeId, address }: NodeEvidence): string =>
 
 export const about = (node: NodeEvidence): CalledSubject => ({ subject: node.subject, called: called(node) });
 
+/** For findings whose advice differs if another tool has set the device up. */
+export const ifForeign = ({ isForeign }: Evidence['inventory']): { readonly isForeign?: true } =>
+  isForeign ? { isForeign } : {};
+
 /** The known ids of the registered nodes, ascending. */
 export const inventoryIds = (evidence: Evidence): readonly NodeId[] =>
   evidence.nodes.flatMap((node) => (node.nodeId === null ? [] : [node.nodeId])).toSorted((a, b) => a - b);

@@ -1,6 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import { repairOf } from './repair.ts';
-import { about, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
+import { about, ifForeign, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
 
 /** These only mean that a view is missing, expired or unreadable. They prove nothing about the cluster. */
@@ -91,7 +91,7 @@ export const nodeAnswers: NodeRule = ({ inventory }, node) => {
 export const deviceDaemonAnswers: NodeRule = ({ inventory }, node) => {
   if (inventory.device === null || node.quorum.kind !== 'known') return null;
   if (node.device.kind === 'down') {
-    return voteError('qdevice_down', about(node), { reason: node.device.finding.code });
+    return voteError('qdevice_down', about(node), { reason: node.device.finding.code, ...ifForeign(inventory) });
   }
   if (node.device.kind !== 'unreadable') return null;
   // A device that qnetd has refused does not answer while it waits for its next attempt.

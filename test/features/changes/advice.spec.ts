@@ -39,7 +39,7 @@ onEachDatabasePreferringPostgres('the advice in an answer', (start) => {
     expect((await refusalOfVerify()).action?.command).toBe(`umpire onboard ${app.clusterId}`);
   });
 
-  it('names the node on which to run a command', async () => {
+  it('names the node of a stopped device, and offers the job that starts it', async () => {
     await app.ended(await app.onboard());
     await app.database.write((tx) => tx.manager.update(Node, { address: addressOf(2) }, { name: 'pve-2' }));
     app.hosts.cluster.node(addressOf(2)).runsDevice = false;
@@ -49,7 +49,11 @@ onEachDatabasePreferringPostgres('the advice in an answer', (start) => {
         subject: addressOf(2),
         subjectName: 'pve-2',
         message: expect.stringContaining(`pve-2 (${addressOf(2)})`) as string,
-        action: { command: 'systemctl start corosync-qdevice', hosts: ['pve-2'], request: null },
+        action: {
+          command: expect.stringMatching(/^umpire start-device /) as string,
+          hosts: [],
+          request: { method: 'POST', path: '/v1/jobs', body: { kind: 'start-device', clusterId: app.clusterId } },
+        },
       }),
     );
   });

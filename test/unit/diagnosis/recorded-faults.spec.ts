@@ -59,6 +59,18 @@ describe('the diagnosis of findings from real daemons', () => {
     expect(diagnose(byHand, found('node_offline', TWO))).toMatchObject({ cause: 'votes_set_by_hand', action: null });
   });
 
+  it('offers a job for a stopped device, and the command for root only where Umpire does not get through', () => {
+    const stopped = found('qdevice_down', TWO);
+    const unreachable = (node: string) => found('node_unreachable', node, { reason: 'ssh_connect_timeout' });
+    const job = { command: 'umpire start-device Acme/duo', hosts: [] };
+    expect(diagnose(stopped)?.action).toMatchObject(job);
+    expect(diagnose(stopped, unreachable(ONE))?.action).toMatchObject(job);
+    expect(diagnose(stopped, unreachable(TWO))?.action).toMatchObject({
+      command: 'systemctl enable --now corosync-qdevice',
+      hosts: ['duo-2'],
+    });
+  });
+
   it('kills no corosync that the other nodes still hear', () => {
     expect(diagnose(hangs)).toMatchObject({ cause: 'node_unreadable', action: null });
   });

@@ -1,7 +1,7 @@
 import { subjectOf } from '../../../inventory/clusters/rules/node-subject.ts';
 import { ofArbiter, unknownClientAt } from '../../../diagnosis/rules/arbiter-causes.ts';
 import { KEYS, type Assessment, type Cause } from '../../../diagnosis/rules/cause.ts';
-import { pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
+import { causeOfFrozenJob, pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
 import { rotate } from '../../../diagnosis/rules/connection-causes.ts';
 import { sidesIn } from '../../../diagnosis/rules/node-causes.ts';
 import { jobRequest, onHosts, umpireCommand, type Action } from '../../../kernel/action.ts';
@@ -87,7 +87,7 @@ const haRemedyIn = ({ params: { nodes = [], host, command } }: Finding): Pick<Ca
 });
 
 const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
-  const code = alertRule(alert.rule).cause;
+  const code = alert.rule === 'job_frozen' ? causeOfFrozenJob(alert.findings[0]) : alertRule(alert.rule).cause;
   const disk = alert.details?.disk;
   if (disk)
     return {

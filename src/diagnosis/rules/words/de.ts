@@ -155,6 +155,10 @@ export const DE: Words = {
       what: `${subject} hat einen Auftrag, der auf halbem Weg stehen geblieben ist und andere Aufträge blockiert.`,
       next: 'Beheben Sie, was der Auftrag meldet, und setzen Sie ihn dann fort.',
     }),
+    job_stopped_by_freeze: ({ subject }) => ({
+      what: `${subject} hat einen Auftrag, den „umpire freeze“ angehalten hat und der nun wartet.`,
+      next: 'Setzen Sie den Auftrag fort, wenn die Sperre aufgehoben ist. Von selbst läuft er nicht weiter.',
+    }),
     too_few_votes: ({ subject }) => ({
       what: `${subject} hat zu wenige Stimmen.`,
       next: 'Holen Sie zurück, was am schnellsten geht: einen Knoten oder den Arbiter. Nur wenn alle anderen Knoten ausgeschaltet sind und bleiben, führen Sie auf dem letzten "umpire-alone" aus. Fehlt dieser Befehl, siehe /manual/how-to/run-alone.',

@@ -155,6 +155,10 @@ export const EN: Words = {
       what: `A job on ${subject} has stopped halfway, and blocks other jobs.`,
       next: 'Fix what the job reports, then continue it.',
     }),
+    job_stopped_by_freeze: ({ subject }) => ({
+      what: `A job on ${subject} was stopped by "umpire freeze", and waits.`,
+      next: 'When the freeze is over, continue the job. It does not continue by itself.',
+    }),
     too_few_votes: ({ subject }) => ({
       what: `${subject} has too few votes.`,
       next: 'Bring back whatever is quickest: a node or the arbiter. Only if all other nodes are switched off and stay off, run "umpire-alone" on the last one. If that command is missing, see /manual/how-to/run-alone.',

@@ -155,6 +155,10 @@ export const FR: Words = {
       what: `Une tâche sur ${subject} s’est arrêtée à mi-chemin, et bloque les autres tâches.`,
       next: 'Corrigez ce que signale la tâche, puis reprenez-la.',
     }),
+    job_stopped_by_freeze: ({ subject }) => ({
+      what: `Une tâche sur ${subject} a été arrêtée par « umpire freeze », et attend.`,
+      next: 'Reprenez la tâche quand le gel est levé. Elle ne reprend pas d’elle-même.',
+    }),
     too_few_votes: ({ subject }) => ({
       what: `${subject} a trop peu de voix.`,
       next: 'Rétablissez ce qui est le plus rapide : un nœud ou l’arbitre. Seulement si tous les autres nœuds sont éteints et le restent, lancez "umpire-alone" sur le dernier. Si cette commande manque, voir /manual/how-to/run-alone.',

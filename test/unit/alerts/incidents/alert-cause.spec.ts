@@ -30,3 +30,14 @@ it.each(['vote_absent', 'next_failure_fatal', 'vote_unknown', 'vote_at_risk'] as
     );
   },
 );
+
+it.each([
+  ['service_frozen', 'A job on cluster duo was stopped by "umpire freeze", and waits.'],
+  ['job_frozen', 'A job on cluster duo has stopped halfway, and blocks other jobs.'],
+])('a job that is frozen with %s says: %s', (code, what) => {
+  const alert = { rule: 'job_frozen', subjectId: 'j1', findings: [{ code }] } as unknown as Member;
+  expect(diagnosisOf(assessAlert(alert, cluster, 'job:j1'), 'provider')).toMatchObject({
+    what,
+    action: { command: 'umpire retry Acme/duo' },
+  });
+});

@@ -165,8 +165,8 @@ describe('a held device', () => {
       .join('\n');
 
   it('is to be repaired by a job, and not started', () => {
-    expect(adviceIn(stopped)).toContain('systemctl start corosync-qdevice');
-    expect(adviceIn(held)).not.toContain('systemctl start');
+    expect(adviceIn(stopped)).toContain('umpire start-device');
+    expect(adviceIn(held)).not.toMatch(/start-device|systemctl (start|enable)/);
     expect(adviceIn(held)).toContain('Run "umpire reconcile c1"');
     expect(adviceIn(withInventory((inventory) => ({ ...inventory, hasJob: true }))(held))).toContain(
       'run "umpire retry c1"',

@@ -1,0 +1,42 @@
+import { X509Certificate } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { expect, it, onTestFinished } from 'vitest';
+import { HOUR_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
+import { User } from '../../cli/user.ts';
+import { selfSignedFor } from '../../unit/platform/webhook/web-server.ts';
+import { freePort } from '../alerts/alertmanager.ts';
+import { ADMIN_TOKEN, startApp, TestClock } from '../app.ts';
+
+it('status and check exit with 1 during an incident that no vote shows, and status during a freeze', async () => {
+  using user = new User({ UMPIRE_TOKEN: ADMIN_TOKEN });
+  const install = (days: number): string => {
+    const { key, cert } = selfSignedFor(days, '127.0.0.1');
+    return user.file('tls.pem', cert + key);
+  };
+  const file = install(2);
+  const clock = new TestClock();
+  clock.advance(new X509Certificate(readFileSync(file)).validFromDate.getTime() - clock.now());
+  const tls = { certFile: file, keyFile: file, listen: { host: '127.0.0.1', port: await freePort() } };
+  const app = await startApp({ clock, config: { tls } });
+  onTestFinished(() => app.close());
+  Object.assign(user.env, { UMPIRE_URL: app.url });
+  const pass = async (ms: number): Promise<void> => {
+    for (const step of [ms, 5 * MINUTE_MS]) {
+      clock.advance(step);
+      await app.tick('evaluate-alerts', 'update-incidents');
+    }
+  };
+  const exitCodes = async () => [(await user.run('status')).exitCode, (await user.run('check')).exitCode];
+
+  await pass(40 * HOUR_MS);
+  const named = { exitCode: 1, out: expect.stringContaining('TLS certificate is valid only until') };
+  expect(await user.run('status')).toMatchObject(named);
+  expect(await user.run('check')).toMatchObject(named);
+
+  install(90);
+  await pass(HOUR_MS);
+  expect(await exitCodes()).toEqual([0, 0]);
+
+  expect(await user.run('freeze', 'testing', '--yes')).toMatchObject({ exitCode: 0 });
+  expect((await user.run('status')).exitCode).toBe(1);
+});
