@@ -105,6 +105,7 @@ export const SCRIPTS = {
       'membership-log',
       'device-hold',
       'device-attempt',
+      'obstacles',
       'version-exit',
       'proxmox',
       'guests',

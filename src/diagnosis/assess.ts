@@ -9,6 +9,7 @@ import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';
 import { NamesStore } from '../inventory/names/names.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
+import { ArbiterClocks } from './arbiter-clocks.ts';
 import { DiagnosisStore } from './diagnosis.store.ts';
 import { isCutOff, isFallingSilent, isJumpHostFailure, isUnrecognised, type Login } from './rules/access.ts';
 import { assessArbiter } from './rules/arbiter-causes.ts';
@@ -23,6 +24,9 @@ export interface ClusterAndVote {
 
 const LOGIN_REFUSED = 'ssh_authentication_failed';
 
+const lacksConnection = ({ findings }: Vote): boolean =>
+  findings.some(({ code }) => ['cluster_absent_at_arbiter', 'client_absent', 'device_not_connected'].includes(code));
+
 /** Collects what is known about clusters and arbiters, and has the rules find the causes. No host is contacted. */
 @Injectable()
 export class Assess {
@@ -31,6 +35,7 @@ export class Assess {
     private readonly store: DiagnosisStore,
     private readonly names: NamesStore,
     private readonly refused: RefusedClients,
+    private readonly clocks: ArbiterClocks,
   ) {}
 
   /** @returns the assessments by the id of the cluster; none for those that are ok */
@@ -68,6 +73,7 @@ export class Assess {
           name: arbiters.get(arbiterId) ?? '',
           jumpHost: jumpHosts.get(arbiterId),
           givesNoVotes: withoutVotes.has(arbiterId),
+          hasWrongClock: lacksConnection(vote) && (await this.clocks.refusesCluster(cluster)),
         },
         qnetd: { port: instance?.port ?? QNETD_PORT, unit: (instance ? placeOf(instance) : STOCK_INSTANCE).unit },
         job: await this.jobOn(cluster, instance),
@@ -85,7 +91,8 @@ export class Assess {
   async arbiter({ id, name, via, credentialId }: Arbiter): Promise<Assessment | null> {
     const session = this.database.read;
     const states = await this.store.failingInstances(session, id);
-    if (states.length === 0) return null;
+    const hasWrongClock = await this.clocks.refusesAnyCluster(id);
+    if (states.length === 0 && !hasWrongClock) return null;
     const instances = await this.store.instances(
       session,
       states.map(({ instanceId }) => instanceId),
@@ -100,6 +107,7 @@ export class Assess {
       id,
       name,
       qnetds,
+      hasWrongClock,
       jumpHost: (await this.store.jumpHostsOf(session, via === null ? [] : [id])).get(id),
       login: isRefusing ? await this.store.login(session, credentialId) : null,
       givesNoVotes: isStranger && (await this.store.givesNoVotes(session, id)),

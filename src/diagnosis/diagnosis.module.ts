@@ -4,6 +4,7 @@ import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
+import { ArbiterClocks } from './arbiter-clocks.ts';
 import { Assess } from './assess.ts';
 import { DiagnoseVote } from './diagnose-vote.ts';
 import { DiagnosisController } from './diagnosis.controller.ts';
@@ -12,7 +13,7 @@ import { DiagnosisStore } from './diagnosis.store.ts';
 @Module({
   imports: [ArbitersModule, ClustersModule, NamesModule, CertificatesModule, VotesModule],
   controllers: [DiagnosisController],
-  providers: [DiagnosisStore, Assess, DiagnoseVote],
+  providers: [DiagnosisStore, ArbiterClocks, Assess, DiagnoseVote],
   exports: [DiagnosisStore, Assess, DiagnoseVote],
 })
 export class DiagnosisModule {}

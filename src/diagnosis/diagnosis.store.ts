@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Job } from '../changes/engine/records/job.entity.ts';
 import { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
+import type { Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
 import { marks, rowsWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
@@ -28,6 +29,12 @@ const inChunks = async <Row>(ids: readonly string[], read: (some: string[]) => P
     rows.push(...(await read(distinct.slice(first, first + AT_ONCE))));
   return rows;
 };
+
+/** A cluster, or all clusters of an arbiter. */
+export interface CertificateOwner {
+  readonly column: 'id' | 'arbiter_id';
+  readonly id: string;
+}
 
 /** The methods take no scope, because callers have found the cluster or the arbiter before. */
 @Injectable()
@@ -60,6 +67,18 @@ export class DiagnosisStore {
     const sql = `SELECT c.id FROM clusters c JOIN vote_states v ON v.cluster_id = c.id
       WHERE c.arbiter_id = ? AND v.presence = 'absent' LIMIT 1`;
     return (await plainRows(session, sql, [arbiterId])).length > 0;
+  }
+
+  /** Whether a node uses a certificate that has not expired `now`, but is not valid `at` that time. */
+  async hasCertificateInvalidAt(
+    session: Session,
+    { column, id }: CertificateOwner,
+    at: Instant,
+    now: Instant,
+  ): Promise<boolean> {
+    const sql = `SELECT x.id FROM clusters c CROSS JOIN certificates x WHERE c.${column} = ? AND x.cluster_id = c.id
+      AND x.state = 'installed' AND x.not_after >= ? AND (x.not_before > ? OR x.not_after < ?) LIMIT 1`;
+    return (await plainRows(session, sql, [id, now, at, at])).length > 0;
   }
 
   /** Whether the nodes of some cluster are known to count no vote of the arbiter, and none are known to count one. */

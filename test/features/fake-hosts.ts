@@ -169,7 +169,10 @@ export class FakeHosts {
     if (REMEMBERED.includes(script)) return DONE;
     if (script === 'authorize-key.sh') return authorizeKey(this.authorizedKeys.get(address), args[3], payload);
     const isArbiter = address === ARBITER_ADDRESS;
-    if (script === 'look-arbiter.sh') return told(report(this.cluster.instanceViews(args.slice(2)), args[0] ?? ''));
+    if (script === 'look-arbiter.sh')
+      return told(
+        report({ ...this.cluster.instanceViews(args.slice(2)), ...this.printed.get(address) }, args[0] ?? ''),
+      );
     if (script === 'look-lines.sh') return told(report(this.cluster.lineViews(args.slice(4)), args[0] ?? ''));
     if (script === 'prove-membership.sh' && !isArbiter)
       return told(report(this.ofProof(this.cluster.node(address), args.slice(4)), args[0] ?? ''));

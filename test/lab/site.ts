@@ -47,6 +47,14 @@ flush chain ip sites output
 add rule ip sites output ip daddr ${SITE_NETWORK} counter name direct reject
 `;
 
+const BLACK_HOLE_RULES = `
+add table ip mtu
+flush table ip mtu
+add chain ip mtu forward { type filter hook forward priority -1; }
+add chain ip mtu output { type filter hook output priority 0; }
+add rule ip mtu output icmp type destination-unreachable drop
+`;
+
 /** The router in front of a cluster that has its own private network. */
 export class Site {
   readonly name: string;
@@ -111,6 +119,20 @@ export class Site {
 
   async restoreManagement(): Promise<void> {
     await this.network.nft(this.router, 'flush chain ip site management');
+  }
+
+  /** Makes the router drop packets of more than 1,280 bytes to this address, without telling their sender. */
+  async loseLargePackets(to: string): Promise<void> {
+    await this.network.ip(this.router, [`route replace ${to}/32 dev eth0 mtu lock 1280`]);
+    await this.network.nft(this.router, BLACK_HOLE_RULES);
+  }
+
+  /** The usual cure for that: new connections through the router agree on smaller packets. */
+  async clampSegments(): Promise<void> {
+    await this.network.nft(
+      this.router,
+      'add rule ip mtu forward tcp flags & syn == syn tcp option maxseg size set 1200',
+    );
   }
 
   private addressNumber(number: number): string {

@@ -34,11 +34,10 @@ export const hostFacts = (
   askedAt: Instant,
   tools: Readonly<Record<string, string>> = {},
 ): HostFacts => {
-  const clock = answer(sections, 'clock');
   const machineId = answer(sections, 'machine');
   return {
     isRoot: answer(sections, 'user') === '0',
-    clockOffsetMs: clock !== null && /^\d{13}$/.test(clock) ? Number(clock) - askedAt : null,
+    clockOffsetMs: clockOffsetIn(sections, askedAt),
     machineId: machineId !== null && /^[0-9a-f]{32}$/.test(machineId) ? machineId : null,
     addresses: addressesOf(listing(sections, 'addresses')),
     packages: packagesOf(listing(sections, 'packages')),
@@ -46,6 +45,12 @@ export const hostFacts = (
     freeKiB: freeOf(listing(sections, 'space')),
     signs: signsOf(sections, tools),
   };
+};
+
+/** The host's clock minus this time; null if unknown. */
+export const clockOffsetIn = (sections: Sections, at: Instant): number | null => {
+  const clock = answer(sections, 'clock');
+  return clock !== null && /^\d{13}$/.test(clock) ? Number(clock) - at : null;
 };
 
 /** `2: eth0    inet 10.0.0.1/24 brd … scope global eth0` */

@@ -5,7 +5,7 @@
 # This runs every few seconds, even on an arbiter with fifty instances, and each new process costs milliseconds. So one process
 # queries all sockets with the protocol of corosync-qnetd-tool (store_command and read_ipc_reply in corosync-qnetd-tool.c) and
 # prints what the tool would print: `status.INSTANCE` and `clients.INSTANCE`. An empty `outdated.INSTANCE` follows if an upgrade has
-# replaced the program since that instance was started.
+# replaced the program since that instance was started. `clock` is the time in milliseconds, by which qnetd checks certificates.
 section sshd sshd_stamp
 shift
 for instance in "$@"; do
@@ -73,6 +73,7 @@ while ($open =~ /[^\0]/) {
     }
 }
 
+push @asked, { section => 'clock', said => sprintf('%010d000', time), exit => 0, why => '' };
 for (@asked) {
     my ($section, $said, $exit, $why) = @$_{qw(section said exit why)};
     print "--$nonce out $section\n$said\n--$nonce err $section $exit\n$why\n--$nonce end $section\n";

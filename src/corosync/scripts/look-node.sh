@@ -6,6 +6,7 @@ case $code in 0 | 2) section voteSettings vote_settings ;; esac
 if a_node_is_absent; then section membershipLog membership_log; fi
 corosync_has_lasted || section versionExit version_exit
 section device timeout -s KILL 3 corosync-qdevice-tool -sv
+device_code=$code
 # A device that does not run (3) may have been removed from the configuration. One that does not answer (137) may be pausing after a
 # failed attempt to connect, for up to 4.5 s. These questions are skipped on healthy nodes.
 # shellcheck disable=SC2154
@@ -14,6 +15,11 @@ case $code in
 0) grep -q '^State:.*Connected$' "$out" || explain_disconnection ;;
 137) explain_disconnection ;;
 esac
+if [ "$device_code" = 3 ]; then
+  section obstacle obstacle_to_daemons
+elif ! grep -q '^State:.*Connected$' "$out"; then
+  section obstacle obstacle_to_connection
+fi
 section hold device_hold
 section ownAddresses hostname -I
 if has_pve_cluster; then section pveStopped pve_cluster_is_stopped; fi

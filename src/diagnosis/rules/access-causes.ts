@@ -64,7 +64,9 @@ export const unseenHosts: CauseRule = (facts) => {
   const uncalled = without(unreachableBecause(facts, isTunnelMissing), nodesWith(facts, 'node_offline'));
   const routed = [...behind, ...uncalled];
   // At a dark site, the jump host and the tunnels are only more things that are off.
-  if (isSilent(facts) && (routed.length === 0 || has(facts, 'cluster_absent_at_arbiter'))) return [silentSite(facts)];
+  const isCalling = findingsOf(facts, 'node_unreachable').some(({ params }) => 'calls' in params);
+  if (isSilent(facts) && !isCalling && (routed.length === 0 || has(facts, 'cluster_absent_at_arbiter')))
+    return [silentSite(facts)];
   const key = KEYS.access(facts.id);
   const changed = unreachableBecause(facts, (code) => code === 'host_key_mismatch');
   const refusing = unreachableBecause(facts, (code) => code === 'ssh_authentication_failed');

@@ -9,7 +9,7 @@ import {
   isUnrecognised,
   type Login,
 } from './access.ts';
-import { KEYS, type Assessment, type Cause, type CauseCode } from './cause.ts';
+import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from './cause.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
 
 export interface KnownArbiter {
@@ -36,6 +36,8 @@ export interface ArbiterFacts extends KnownArbiter {
   /** Whether one of its clusters is known to be without the vote. */
   readonly isVoteMissing: boolean;
   readonly isUmpireCutOff: boolean;
+  /** Whether its clock makes it refuse certificates that have not expired. */
+  readonly hasWrongClock?: boolean;
 }
 
 export const ofArbiter = (
@@ -89,6 +91,12 @@ export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFai
 export const unknownClientAt = (arbiter: Pick<KnownArbiter, 'id' | 'name'>): Cause =>
   ofArbiter(arbiter, 'unknown_client', { key: KEYS.clients(arbiter.id), culprits: [] });
 
+const meaningOf = ({ isVoteMissing }: ArbiterFacts, { code }: Cause): Meaning => {
+  if (code === 'unknown_client' || code === 'arbiter_misconfigured') return 'no_effect_yet';
+  if (isVoteMissing || code === 'qnetd_stopped') return 'votes_missing';
+  return code === 'arbiter_clock_wrong' ? 'lost_at_reconnect' : 'votes_unknown';
+};
+
 /** @returns null if nothing is wrong */
 export const assessArbiter = (facts: ArbiterFacts): Assessment | null => {
   const strangers = facts.qnetds.flatMap(({ findings }) => unauthorisedClientsIn(findings));
@@ -98,14 +106,12 @@ export const assessArbiter = (facts: ArbiterFacts): Assessment | null => {
       .map(({ code }) => ({ reason: code, unit })),
   );
   if (facts.isUmpireCutOff && failures.some(({ reason }) => isUnanswered(reason))) return CUT_OFF;
-  const causes = [...arbiterCauses(facts, failures), ...(strangers.length > 0 ? [unknownClientAt(facts)] : [])];
+  const causes = [
+    ...(facts.hasWrongClock ? [ofArbiter(facts, 'arbiter_clock_wrong')] : []),
+    ...arbiterCauses(facts, failures),
+    ...(strangers.length > 0 ? [unknownClientAt(facts)] : []),
+  ];
   const [first] = causes;
   if (!first) return null;
-  const isServing = first.code === 'unknown_client' || first.code === 'arbiter_misconfigured';
-  const isVoteMissing = facts.isVoteMissing || first.code === 'qnetd_stopped';
-  return {
-    key: first.key,
-    causes,
-    meaning: isServing ? 'no_effect_yet' : isVoteMissing ? 'votes_missing' : 'votes_unknown',
-  };
+  return { key: first.key, causes, meaning: meaningOf(facts, first) };
 };

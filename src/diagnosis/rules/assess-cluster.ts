@@ -6,13 +6,22 @@ import { BEHIND_WITH_CHECKS, CUT_OFF } from './access.ts';
 import { causeIs, KEYS, type Assessment, type Cause, type Meaning } from './cause.ts';
 import { causeOfFrozenJob, has, ofCluster, pathOf, retry, type CauseRule, type ClusterFacts } from './cluster-facts.ts';
 import { blockedConnections, failedArbiter, unknownClients } from './connection-causes.ts';
-import { absentNodes, changedCluster, forcedVotes, frozenGuests, stoppedDevices, twoVotes } from './node-causes.ts';
+import {
+  absentNodes,
+  changedCluster,
+  forcedVotes,
+  frozenGuests,
+  fullDisks,
+  stoppedDevices,
+  twoVotes,
+} from './node-causes.ts';
 import { uninvitedNodes } from './tunnel-causes.ts';
 
 /** What costs votes comes before what only hides them. */
 const RULES: readonly CauseRule[] = [
   forcedVotes,
   uninvitedNodes,
+  fullDisks,
   absentNodes,
   frozenGuests,
   stoppedDevices,

@@ -1,3 +1,4 @@
+import type { Obstacle } from '../../corosync/facts/obstacle.ts';
 import { jobRequest, umpireCommand, type Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
@@ -37,6 +38,8 @@ export interface ClusterFacts {
     readonly name: string;
     readonly jumpHost?: string;
     readonly givesNoVotes?: boolean;
+    /** Whether its clock makes it refuse certificates of this cluster; only known while a node is not connected. */
+    readonly hasWrongClock?: boolean;
   };
   readonly qnetd: { readonly port: number; readonly unit: string };
   readonly vote: Vote;
@@ -69,6 +72,12 @@ export const nodesIn = ({ nodes }: ClusterFacts, findings: readonly Finding[]): 
 
 export const nodesWith = (facts: ClusterFacts, ...codes: readonly VoteFindingCode[]): KnownNode[] =>
   nodesIn(facts, findingsOf(facts, ...codes));
+
+export const nodesBehind = (facts: ClusterFacts, obstacle: Obstacle): KnownNode[] =>
+  nodesIn(
+    facts,
+    facts.vote.findings.filter(({ params }) => params['obstacle'] === obstacle),
+  );
 
 export const without = (nodes: readonly KnownNode[], others: readonly KnownNode[]): KnownNode[] =>
   nodes.filter((node) => !others.includes(node));

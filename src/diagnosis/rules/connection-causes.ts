@@ -1,9 +1,10 @@
 import { umpireCommand, jobRequest, type Action } from '../../kernel/action.ts';
-import { arbiterCauses } from './arbiter-causes.ts';
+import { arbiterCauses, ofArbiter } from './arbiter-causes.ts';
 import { KEYS, type Cause } from './cause.ts';
 import {
   findingsOf,
   has,
+  nodesBehind,
   nodesIn,
   nodesWith,
   ofCluster,
@@ -83,7 +84,12 @@ const reasonForDisconnection = (facts: ClusterFacts, nodes: readonly KnownNode[]
 /** Only while qnetd answers Umpire: otherwise the missing connections are its consequence. */
 export const blockedConnections: CauseRule = (facts) => {
   if (failedArbiter(facts).length > 0) return [];
-  const firewall = firewallCause(facts);
+  if (facts.arbiter.hasWrongClock && disconnectedNodes(facts).length > 0)
+    return [ofArbiter(facts.arbiter, 'arbiter_clock_wrong')];
+  const unresolved = nodesBehind(facts, 'name_not_resolved');
+  const stalling = nodesBehind(facts, 'handshake_stalls');
+  const obstructed = [...unresolved, ...stalling];
+  const firewall = obstructed.length === 0 && firewallCause(facts);
   if (firewall) return [firewall];
   const disconnected = disconnectedNodes(facts);
   const handshakes = findingsOf(facts, 'device_not_connected', 'qdevice_unreadable').filter(
@@ -92,13 +98,16 @@ export const blockedConnections: CauseRule = (facts) => {
   const refused = disconnected.filter((node) => node.isRefused || nodesIn(facts, handshakes).includes(node));
   // A rotation expects the certificate that is on record.
   const action = refused.every(({ isRefused }) => isRefused) ? rotate(facts) : repair(facts);
-  const blocked = without(disconnected, refused);
+  const blocked = without(disconnected, [...refused, ...obstructed]);
   // What blocks every node is not on a node, so it blocks the customer's other clusters too.
-  const isGeneral = blocked.length === facts.nodes.length || has(facts, 'cluster_absent_at_arbiter');
+  const isGeneral =
+    blocked.length + obstructed.length === facts.nodes.length || has(facts, 'cluster_absent_at_arbiter');
   const key = isGeneral ? KEYS.site(facts.customer.id) : KEYS.cluster(facts.id);
   const { code, ...rest } = reasonForDisconnection(facts, blocked);
   return [
     ...ofNodes(facts, 'certificate_refused', refused, { key: KEYS.certificate(facts.id), action }),
+    ...ofNodes(facts, 'name_not_resolved', unresolved, { key }),
+    ...ofNodes(facts, 'handshake_stalls', stalling, { key }),
     ...ofNodes(facts, code, blocked, { key, ...rest }),
   ];
 };

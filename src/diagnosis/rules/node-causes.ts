@@ -6,6 +6,7 @@ import {
   findingsOf,
   has,
   namesOf,
+  nodesBehind,
   nodesIn,
   nodesWith,
   ofCluster,
@@ -94,6 +95,12 @@ export const forcedVotes: CauseRule = (facts) => {
   ];
 };
 
+const LIST_LARGEST = 'du -xhd 3 "$(findmnt -no TARGET -T /var/lib/corosync)" | sort -h | tail -n 20';
+
+/** Comes before the daemons that have stopped, because they would stop again. */
+export const fullDisks: CauseRule = (facts) =>
+  withCommand(facts, 'node_disk_full', nodesBehind(facts, 'disk_full'), LIST_LARGEST);
+
 export const absentNodes: CauseRule = (facts) => {
   const stopped = findingsOf(facts, 'corosync_down');
   const outdated = nodesIn(
@@ -151,9 +158,9 @@ const startDevice = (facts: ClusterFacts, nodes: readonly KnownNode[]): Action =
 export const stoppedDevices: CauseRule = (facts) => {
   const stopped = nodesWith(facts, 'qdevice_down');
   // A device that has just started answers, but is not alive until it has a vote, or its first attempt to connect has failed.
-  const hung = nodesWith(facts, 'device_not_alive').filter((node) =>
-    nodesWith(facts, 'qdevice_unreadable').includes(node),
-  );
+  // One that waits for a name server does not answer, but killing it would not help.
+  const unanswered = without(nodesWith(facts, 'qdevice_unreadable'), nodesBehind(facts, 'name_not_resolved'));
+  const hung = nodesWith(facts, 'device_not_alive').filter((node) => unanswered.includes(node));
   return [
     ...ofNodes(facts, 'device_held', nodesWith(facts, 'device_held'), { action: repair(facts) }),
     ...ofNodes(facts, 'device_removed', nodesWith(facts, 'device_not_configured'), { action: repair(facts) }),

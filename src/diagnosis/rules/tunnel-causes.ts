@@ -3,8 +3,10 @@ import { quoted } from '../../kernel/shell-word.ts';
 import { isTunnelMissing } from './access.ts';
 import { KEYS, type Cause, type CauseCode } from './cause.ts';
 import {
+  findingsOf,
   has,
   namesOf,
+  nodesIn,
   nodesWith,
   ofCluster,
   ofNodes,
@@ -44,12 +46,8 @@ const faultOfServer = (facts: ClusterFacts): CauseCode | null => {
   return facts.isTunnelPortBlocked ? 'tunnel_port_blocked' : null;
 };
 
-/**
- * The vote does not pass through a tunnel, so the arbiter's list tells whether more than the tunnel is gone.
- * @param nodes those whose tunnel is missing
- * @param key for the causes that lie at the site
- */
-export const missingTunnels = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] => {
+/** The vote does not pass through a tunnel, so the arbiter's list tells whether more than the tunnel is gone. */
+const unexplainedTunnels = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] => {
   const atSite = (code: CauseCode, some: readonly KnownNode[]): Cause[] =>
     ofNodes(facts, code, some, { key, action: onHosts(namesOf(some), startTunnel(facts)) });
   const others = without(nodes, withoutVote(facts));
@@ -60,4 +58,24 @@ export const missingTunnels = (facts: ClusterFacts, nodes: readonly KnownNode[],
   }
   const voting = facts.vote.arbiterVote === 'ack' ? others : [];
   return [...atSite('tunnel_absent', without(nodes, voting)), ...atSite('only_tunnel_absent', voting)];
+};
+
+const nodesWhoseCalls = (facts: ClusterFacts, failure: 'unknown-key' | 'stalls'): KnownNode[] =>
+  nodesIn(
+    facts,
+    findingsOf(facts, 'node_unreachable').filter(({ params }) => params['calls'] === failure),
+  );
+
+/**
+ * @param nodes those whose tunnel is missing
+ * @param key for the causes that lie at the site
+ */
+export const missingTunnels = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] => {
+  const refused = nodesWhoseCalls(facts, 'unknown-key').filter((node) => nodes.includes(node));
+  const stalling = nodesWhoseCalls(facts, 'stalls').filter((node) => nodes.includes(node));
+  return [
+    ...ofNodes(facts, 'tunnel_key_unknown', refused, { key, action: invitation(facts) }),
+    ...ofNodes(facts, 'tunnel_stalls', stalling, { key }),
+    ...unexplainedTunnels(facts, without(nodes, [...refused, ...stalling]), key),
+  ];
 };

@@ -70,7 +70,8 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
   private async open(id: string, address: HostAddress, signal: AbortSignal): Promise<Duplex> {
     if (!this.hub) throw new SshFailure('tunnel_server_unreachable', address);
     return this.hub.open(id, signal).catch((thrown: unknown) => {
-      throw thrown instanceof TunnelFailure ? new SshFailure(thrown.code, address) : thrown;
+      if (!(thrown instanceof TunnelFailure)) throw thrown;
+      throw new SshFailure(thrown.code, address, thrown.calls ? { calls: thrown.calls } : {});
     });
   }
 

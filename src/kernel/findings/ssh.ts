@@ -35,6 +35,11 @@ const NEGOTIATED: Readonly<Record<string, string>> = {
   MACs: 'MAC',
 };
 
+const FAILED_CALLS = {
+  'unknown-key': 'A host at its site calls in with an unknown SSH host key.',
+  stalls: 'Calls from its site stall at their first large packet.',
+};
+
 export const SSH = {
   host_key_unconfirmed: {
     // Each way of reaching a host has its own way to confirm the key, and says so itself.
@@ -80,7 +85,8 @@ export const SSH = {
     remedy: "Check that the host's name resolves on Umpire's server, and that there is a route to it.",
   },
   tunnel_absent: {
-    message: () => 'The node’s tunnel is not connected. That does not tell whether the node is running.',
+    message: (_subject: string, { calls }: { calls?: keyof typeof FAILED_CALLS } = {}) =>
+      `The node’s tunnel is not connected. ${calls ? FAILED_CALLS[calls] : 'That does not tell whether the node is running.'}`,
     remedy:
       'The node is off, its site has no way out, or its tunnel was stopped. On the node, see `journalctl -u umpire-tunnel`.',
     see: ['how-to/routers.md#let-nodes-call-in'],

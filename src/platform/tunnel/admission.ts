@@ -7,6 +7,8 @@ export interface AdmissionLimits {
   /** For one IPv4 address or IPv6 /64. */
   readonly perSource: number;
   readonly deadlineMs: number;
+  /** A key exchange that has not ended by then counts as stalled, but may go on until the deadline. */
+  readonly stallMs: number;
   /** When all places are taken, a connection that is this old gives its place to a new one. */
   readonly yieldsAfterMs: number;
   readonly bytes: number;
@@ -16,6 +18,7 @@ export const ADMISSION_LIMITS: AdmissionLimits = {
   total: 256,
   perSource: 32,
   deadlineMs: 30_000,
+  stallMs: 10_000,
   yieldsAfterMs: 5_000,
   bytes: 32_768,
 };

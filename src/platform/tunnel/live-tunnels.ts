@@ -1,7 +1,8 @@
 import { EventEmitter, once } from 'node:events';
 import type { Duplex } from 'node:stream';
 import type { Opened } from '../ssh/channel-stream.ts';
-import { failureIn, type TunnelState } from './tunnel-hub.ts';
+import { FailedCalls } from './failed-calls.ts';
+import { failureIn, type CallFailure, type TunnelState } from './tunnel-hub.ts';
 
 /** On a bad line, a node replaces its own tunnel at most every 30 s. Two hosts do it every few seconds. */
 const CONTESTED = { replacements: 5, withinMs: 120_000 };
@@ -11,6 +12,8 @@ const OPEN_MS = 45_000;
 
 /** The connection of a node. */
 export interface LiveTunnel {
+  /** Where it comes from, as `sourceOf` names it. */
+  readonly source: string;
   open(signal: AbortSignal): Promise<Opened>;
   close(): void;
 }
@@ -18,10 +21,12 @@ export interface LiveTunnel {
 interface Entry {
   tunnel: LiveTunnel | null;
   replacedAt: readonly number[];
+  lost?: { readonly source: string; readonly at: number };
 }
 
 /** Which node is connected. It is known only in memory: nothing listens for a node, and nothing is stored. */
 export class LiveTunnels {
+  readonly failedCalls = new FailedCalls();
   private readonly entries = new Map<string, Entry>();
   private readonly arrivals = new EventEmitter().setMaxListeners(0);
 
@@ -36,7 +41,8 @@ export class LiveTunnels {
 
   lose(id: string, tunnel: LiveTunnel): void {
     const entry = this.entries.get(id);
-    if (entry?.tunnel === tunnel) this.entries.set(id, { ...entry, tunnel: null });
+    if (entry?.tunnel !== tunnel) return;
+    this.entries.set(id, { ...entry, tunnel: null, lost: { source: tunnel.source, at: performance.now() } });
   }
 
   /** Closes a tunnel that was deleted. */
@@ -56,6 +62,12 @@ export class LiveTunnels {
     return recent.length < CONTESTED.replacements ? 'connected' : 'contested';
   }
 
+  /** @returns null unless the tunnel was lost while this process ran, and its site has called in vain since */
+  callFailureOf(id: string): CallFailure | null {
+    const lost = this.entries.get(id)?.lost;
+    return lost ? this.failedCalls.since(lost.source, lost.at) : null;
+  }
+
   /** Waits until the node is connected, or the signal aborts. */
   async arrival(id: string, signal: AbortSignal): Promise<void> {
     if (this.stateOf(id) === 'absent') await once(this.arrivals, id, { signal }).catch(() => undefined);
@@ -67,7 +79,7 @@ export class LiveTunnels {
     while (!limited.aborted) {
       const state = this.stateOf(id);
       const tunnel = this.entries.get(id)?.tunnel;
-      if (state !== 'connected' || !tunnel) throw failureIn(state);
+      if (state !== 'connected' || !tunnel) throw failureIn(state, this.callFailureOf(id));
       const opened = await tunnel.open(limited);
       if (opened === 'refused') throw failureIn('connected');
       if (opened !== 'lost') return opened;

@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import type { Connection } from 'ssh2';
 import { channelStream, isUsable, openChannel } from '../ssh/channel-stream.ts';
 import type { LiveTunnel, LiveTunnels } from './live-tunnels.ts';
+import { CALLS_OF } from './tunnel-hub.ts';
 
 /* What each kind of caller may do. ssh2 refuses every request that has no listener here. */
 
@@ -9,6 +10,7 @@ import type { LiveTunnel, LiveTunnels } from './live-tunnels.ts';
 export interface Call {
   readonly client: Connection;
   readonly socket: Socket;
+  readonly source: string;
   /** Lifts the limits of admission. */
   readonly establish: () => void;
   readonly fail: (thrown: unknown) => void;
@@ -21,13 +23,14 @@ export interface Answer {
 }
 
 /** A node may ask for one reverse forward. Its key decides whose tunnel that is; the address and port only go back to it. */
-export const serveNode = ({ client, socket, establish }: Call, id: string, live: LiveTunnels): void => {
+export const serveNode = ({ client, socket, source, establish }: Call, id: string, live: LiveTunnels): void => {
   let hasAsked = false;
   client.on('request', (accept, reject, name, bound) => {
     if (name !== 'tcpip-forward' || hasAsked || socket.destroyed) return reject?.();
     hasAsked = true;
     const { bindAddr, bindPort } = bound;
     const tunnel: LiveTunnel = {
+      source,
       open: (signal) => openChannel((answer) => client.forwardOut(bindAddr, bindPort, '127.0.0.1', 1, answer), signal),
       close: () => void socket.destroy(),
     };
@@ -62,8 +65,9 @@ export const serveProcess = ({ client, establish }: Call, live: LiveTunnels): vo
   client.once('close', () => closed.abort());
   client.on('session', (accept) =>
     accept().once('exec', (start, _reject, { command }) => {
-      const states = command.split(' ').map((id) => live.stateOf(id));
-      start().end(states.join(' '));
+      const answer = (word: string): string =>
+        word.startsWith(CALLS_OF) ? (live.callFailureOf(word.slice(CALLS_OF.length)) ?? 'none') : live.stateOf(word);
+      start().end(command.split(' ').map(answer).join(' '));
     }),
   );
   client.on('tcpip', (accept, reject, { destIP: id }) => {

@@ -5,7 +5,15 @@ import type { HostAddress } from '../../kernel/names.ts';
 import type { SshKeyPair } from '../crypto/ssh-keys.ts';
 import { handshake } from '../ssh/handshake.ts';
 import { openChannel } from '../ssh/channel-stream.ts';
-import { failureIn, PROCESS_USER, TunnelFailure, type TunnelHub, type TunnelState } from './tunnel-hub.ts';
+import {
+  CALL_FAILURES,
+  CALLS_OF,
+  failureIn,
+  PROCESS_USER,
+  TunnelFailure,
+  type TunnelHub,
+  type TunnelState,
+} from './tunnel-hub.ts';
 
 const ANSWER_MS = 5_000;
 /** They must fit into one packet. */
@@ -37,7 +45,7 @@ export class TunnelClient implements TunnelHub {
     const limited = AbortSignal.any([signal, this.closing.signal]);
     const client = await this.connect();
     const opened = client && (await openChannel((answer) => client.forwardOut('', 0, id, 1, answer), limited));
-    if (opened === 'refused') throw failureIn((await this.states([id]))[0] ?? 'absent');
+    if (opened === 'refused') throw await this.failureOf(id);
     if (opened && opened !== 'lost') return opened;
     throw new TunnelFailure('tunnel_server_unreachable');
   }
@@ -45,6 +53,14 @@ export class TunnelClient implements TunnelHub {
   async close(): Promise<void> {
     this.closing.abort();
     (await this.login)?.destroy();
+  }
+
+  private async failureOf(id: string): Promise<TunnelFailure> {
+    const [state, calls] = await this.ask(`${id} ${CALLS_OF}${id}`);
+    return failureIn(
+      (state || 'absent') as TunnelState,
+      CALL_FAILURES.find((one) => one === calls),
+    );
   }
 
   private async ask(command: string): Promise<string[]> {

@@ -3,6 +3,13 @@ import type { Duplex } from 'node:stream';
 /** `contested`: two hosts with the same key keep replacing each other. */
 export type TunnelState = 'connected' | 'absent' | 'contested';
 
+/** Why the calls from the site of an absent tunnel fail. `stalls`: the greeting arrives, but not the first large packet. */
+export const CALL_FAILURES = ['unknown-key', 'stalls'] as const;
+export type CallFailure = (typeof CALL_FAILURES)[number];
+
+/** Asked for its state with this prefix, a tunnel's id is answered with its `CallFailure`. */
+export const CALLS_OF = 'calls:';
+
 /** The tunnels of all nodes, whether the tunnel server runs in this process or in another. */
 export interface TunnelHub {
   /** @returns in the order of the ids */
@@ -18,16 +25,18 @@ export interface TunnelHub {
 export class TunnelFailure extends Error {
   override readonly name = 'TunnelFailure';
   readonly code: 'tunnel_absent' | 'tunnel_contested' | 'tunnel_server_unreachable' | 'ssh_connection_refused';
+  readonly calls: CallFailure | null;
 
-  constructor(code: TunnelFailure['code']) {
+  constructor(code: TunnelFailure['code'], calls: CallFailure | null = null) {
     super(code);
+    this.calls = calls;
     this.code = code;
   }
 }
 
 /** Why a tunnel in this state gave no stream. */
-export const failureIn = (state: TunnelState): TunnelFailure =>
-  new TunnelFailure(state === 'connected' ? 'ssh_connection_refused' : `tunnel_${state}`);
+export const failureIn = (state: TunnelState, calls: CallFailure | null = null): TunnelFailure =>
+  new TunnelFailure(state === 'connected' ? 'ssh_connection_refused' : `tunnel_${state}`, calls);
 
 /** The user names of nodes and of Umpire's own processes. Any other name is the token of an invitation. */
 export const NODE_USER = 'node';

@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import ssh2, { type AuthContext, type Connection, type Server as Ssh2Server, type ServerConfig } from 'ssh2';
 import type { SshKeyPair } from '../crypto/ssh-keys.ts';
 import { algorithms } from '../ssh/algorithms.ts';
-import { Admission, ADMISSION_LIMITS, type AdmissionLimits } from './admission.ts';
+import { Admission, ADMISSION_LIMITS, sourceOf, type AdmissionLimits } from './admission.ts';
 import { claimOf, type Claim } from './authenticate.ts';
 import { LiveTunnels } from './live-tunnels.ts';
 import { serveInvited, serveNode, serveProcess, type Answer, type Call } from './serve-callers.ts';
@@ -102,7 +102,9 @@ export class TunnelServer implements TunnelHub {
       socket.destroy();
       this.options.onFault(thrown);
     };
-    const call = { client, socket, fail, establish: () => this.admission.release(socket) };
+    const source = sourceOf(socket.remoteAddress ?? '');
+    const call = { client, socket, source, fail, establish: () => this.admission.release(socket) };
+    this.watchForStall(call);
     let attempts = 0;
     client.on('error', () => socket.destroy());
     client.on('rekey', () => {
@@ -113,6 +115,14 @@ export class TunnelServer implements TunnelHub {
       if (attempts > MAX_ATTEMPTS) socket.destroy();
       else this.authenticate(call, context).catch(fail);
     });
+  }
+
+  /** OpenSSH's greeting is short, but its next message fills a whole packet. So this is where a call ends if large packets get lost. */
+  private watchForStall({ client, socket, source }: Call): void {
+    const { stallMs } = this.options.limits ?? ADMISSION_LIMITS;
+    const timer = setTimeout(() => this.live.failedCalls.record(source, 'stalls'), stallMs);
+    client.once('handshake', () => clearTimeout(timer));
+    socket.once('close', () => clearTimeout(timer));
   }
 
   private async authenticate(call: Call, context: AuthContext): Promise<void> {
@@ -130,6 +140,7 @@ export class TunnelServer implements TunnelHub {
     if (user === PROCESS_USER) return fingerprint === key.fingerprint ? () => serveProcess(call, this.live) : null;
     if (user === NODE_USER) {
       const id = await callers.tunnelOf(fingerprint);
+      if (id === null) this.live.failedCalls.record(call.source, 'unknown-key', fingerprint);
       return id === null ? null : () => serveNode(call, id, this.live);
     }
     if (!(await callers.isInvited(user))) return null;

@@ -3,6 +3,7 @@ import type { QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import type { ToolOutput } from '../../kernel/tool-output.ts';
+import { clockOffsetIn } from '../../corosync/facts/host-facts.ts';
 import { section, type Sections } from '../../corosync/facts/sections.ts';
 import {
   placeOf,
@@ -32,6 +33,8 @@ import { nodeSource, stockSource, type InstanceSource, type NewReading } from '.
 const INSTANCES_LOOK_MS = 5 * SECOND_MS;
 /** Two hanging daemons take six seconds (`look-node.sh`). The other nodes of the cluster are not read again before that. */
 const NODE_LOOK_MS = 8 * SECOND_MS;
+/** Certificates are backdated, so a smaller error of an arbiter's clock costs no vote, and is not worth a new reading. */
+const WRONG_CLOCK_MS = 300 * SECOND_MS;
 
 interface ReadContext {
   readonly hostOf: (hostId: string) => HostSession;
@@ -117,7 +120,9 @@ export class ReadVotes {
     const at = this.clock.now();
     if ('unreachable' in raw) return asked.map(({ source }) => ({ source, at, raw }));
     const sections = new Map(Object.entries(raw.tools));
-    return asked.map(({ source, key }) => ({ source, at, askedAt, raw: { tools: outputOf(key, sections) } }));
+    const clockOffsetMs = clockOffsetIn(sections, at) ?? 0;
+    const clock = Math.abs(clockOffsetMs) >= WRONG_CLOCK_MS && { clockOffsetMs };
+    return asked.map(({ source, key }) => ({ source, at, askedAt, raw: { tools: outputOf(key, sections), ...clock } }));
   }
 
   private async probeNode(node: Node, session: HostSession): Promise<NewReading> {

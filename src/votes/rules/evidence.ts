@@ -4,6 +4,7 @@ import type { NodeId } from '../../kernel/names.ts';
 import type { Period } from '../../kernel/time.ts';
 import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../corosync/facts/ha-pause.ts';
+import type { Obstacle } from '../../corosync/facts/obstacle.ts';
 import type { CleanDepartures } from '../../corosync/tools/departures.ts';
 import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
 import type { Hold } from '../../corosync/tools/device-hold.ts';
@@ -56,6 +57,7 @@ export interface NodeEvidence {
   /** Set if corosync has exited because the node missed a change of corosync.conf. */
   readonly versionExit?: VersionExit;
   readonly isPveClusterStopped?: boolean;
+  readonly obstacle?: Obstacle;
   readonly forcedVotes?: ForcedVotes;
   readonly haPause?: HaPause;
   readonly lastAttempt?: LastAttempt;
@@ -134,6 +136,7 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: Clust
       departures: ownReading?.departures,
       isCorosyncNew: ownReading?.isCorosyncNew,
       isPveClusterStopped: ownReading?.isPveClusterStopped,
+      obstacle: ownReading?.obstacle,
       forcedVotes: ownReading?.forcedVotes,
       haPause: ownReading?.haPause,
       lacksItsDevice:

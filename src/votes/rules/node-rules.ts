@@ -1,7 +1,7 @@
 import type { QuorumFlag } from '../../corosync/tools/quorumtool.ts';
 import { valueOf } from './evidence.ts';
 import { countsDeviceVotes, isConnected, opinionOf, ownRow, rowVote } from './opinion.ts';
-import { about, expectedQuorum, ifForeign, type NodeRule } from './rule.ts';
+import { about, expectedQuorum, ifForeign, withObstacle, type NodeRule } from './rule.ts';
 import { voteError, voteWarning } from './vote-finding.ts';
 
 /** The three quorum values that a node prints agree. */
@@ -87,6 +87,7 @@ export const deviceIsConnected: NodeRule = ({ inventory }, node) => {
         state: daemon.net.state,
         host: daemon.net.host,
         port: daemon.net.port,
+        ...withObstacle(node),
         ...(node.lastAttempt && { reason: node.lastAttempt }),
       })
     : null;

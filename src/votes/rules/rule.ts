@@ -20,6 +20,10 @@ export const about = (node: NodeEvidence): CalledSubject => ({ subject: node.sub
 export const ifForeign = ({ isForeign }: Evidence['inventory']): { readonly isForeign?: true } =>
   isForeign ? { isForeign } : {};
 
+/** For findings about a daemon that is stopped or not connected. */
+export const withObstacle = ({ obstacle }: NodeEvidence): Pick<NodeEvidence, 'obstacle'> =>
+  obstacle ? { obstacle } : {};
+
 /** The known ids of the registered nodes, ascending. */
 export const inventoryIds = (evidence: Evidence): readonly NodeId[] =>
   evidence.nodes.flatMap((node) => (node.nodeId === null ? [] : [node.nodeId])).toSorted((a, b) => a - b);

@@ -1,6 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import { repairOf } from './repair.ts';
-import { about, ifForeign, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
+import { about, ifForeign, withObstacle, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
 
 /** These only mean that a view is missing, expired or unreadable. They prove nothing about the cluster. */
@@ -35,6 +35,9 @@ export const withStartAdvice = <Found extends Finding>(finding: Found, unit: str
     : { ...finding, message: `${finding.message} Run "systemctl enable --now ${unit}" on the arbiter.` };
 
 const because = ({ code, message }: Finding) => ({ reason: code, detail: message });
+
+/** What the tunnel server has seen of a node whose tunnel is absent. */
+const failedCalls = ({ params: { calls } }: Finding) => (typeof calls === 'string' ? { calls } : {});
 
 /** There is a fresh, readable view of the arbiter. Only for clusters with a device. */
 export const arbiterAnswers: ClusterRule = ({ clusters, inventory, unrecordedQnetd }) => {
@@ -74,7 +77,10 @@ export const nodeAnswers: NodeRule = ({ inventory }, node) => {
     case 'stale':
       return voteWarning('node_view_stale', about(node), { ageMs: node.quorum.ageMs });
     case 'unreachable':
-      return voteWarning('node_unreachable', about(node), because(node.quorum.finding));
+      return voteWarning('node_unreachable', about(node), {
+        ...because(node.quorum.finding),
+        ...failedCalls(node.quorum.finding),
+      });
     case 'unreadable':
       return voteWarning('node_unreadable', about(node), because(node.quorum.finding));
     case 'foreign':
@@ -83,6 +89,7 @@ export const nodeAnswers: NodeRule = ({ inventory }, node) => {
       return voteError('corosync_down', about(node), {
         reason: node.quorum.finding.code,
         hasDevice: Boolean(inventory.device),
+        ...withObstacle(node),
       });
   }
 };
@@ -91,10 +98,18 @@ export const nodeAnswers: NodeRule = ({ inventory }, node) => {
 export const deviceDaemonAnswers: NodeRule = ({ inventory }, node) => {
   if (inventory.device === null || node.quorum.kind !== 'known') return null;
   if (node.device.kind === 'down') {
-    return voteError('qdevice_down', about(node), { reason: node.device.finding.code, ...ifForeign(inventory) });
+    return voteError('qdevice_down', about(node), {
+      reason: node.device.finding.code,
+      ...ifForeign(inventory),
+      ...withObstacle(node),
+    });
   }
   if (node.device.kind !== 'unreadable') return null;
   // A device that qnetd has refused does not answer while it waits for its next attempt.
   const refusal = node.lastAttempt === 'handshake_failed' && { reason: node.lastAttempt };
-  return voteWarning('qdevice_unreadable', about(node), { ...because(node.device.finding), ...refusal });
+  return voteWarning('qdevice_unreadable', about(node), {
+    ...because(node.device.finding),
+    ...refusal,
+    ...withObstacle(node),
+  });
 };

@@ -3,6 +3,7 @@ import type { ClusterName, NodeId } from '../../kernel/names.ts';
 import type { Instant, Period } from '../../kernel/time.ts';
 import type { ForcedVotes } from '../../corosync/facts/forced-votes.ts';
 import type { HaPause } from '../../corosync/facts/ha-pause.ts';
+import type { Obstacle } from '../../corosync/facts/obstacle.ts';
 import type { Guest } from '../../corosync/facts/guests.ts';
 import type { CleanDepartures } from '../../corosync/tools/departures.ts';
 import type { LastAttempt } from '../../corosync/tools/device-attempt.ts';
@@ -79,6 +80,8 @@ export interface ArbiterView extends Timed {
   readonly reading: ToolReading<readonly QnetdCluster[]>;
   /** `corosync-qnetd-tool -s -v` */
   readonly status?: ToolReading<QnetdStatus>;
+  /** Its clock minus the service's; missing if they nearly agree. */
+  readonly clockOffsetMs?: number;
 }
 
 /** The result of reading a node. */
@@ -104,6 +107,7 @@ export type NodeView = Timed & {
         readonly forcedVotes?: ForcedVotes;
         /** Set if corosync has exited because the node missed a change of corosync.conf. */
         readonly versionExit?: VersionExit;
+        readonly obstacle?: Obstacle;
         /** Missing if it runs, and on nodes without Proxmox VE. */
         readonly isPveClusterStopped?: boolean;
         /** Missing while HA would recover every guest, and on nodes without Proxmox VE. */

@@ -11,6 +11,7 @@ import { versionExitIn } from '../../corosync/tools/version-exit.ts';
 import type { ToolOutput } from '../../kernel/tool-output.ts';
 import { forcedVotesOf } from '../../corosync/facts/forced-votes.ts';
 import { haPauseIn } from '../../corosync/facts/ha-pause.ts';
+import { obstacleIn } from '../../corosync/facts/obstacle.ts';
 import { routerGuestsOf } from '../../corosync/facts/guests.ts';
 import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
 import { answer, section } from '../../corosync/facts/sections.ts';
@@ -22,7 +23,12 @@ import { sha256 } from '../../platform/crypto/digest.ts';
 
 /** The unparsed output of each tool by section, or why there is none. It is stored as JSON and can be parsed again by newer parsers. */
 export type RawReading =
-  | { readonly tools: Readonly<Record<string, ToolOutput>>; readonly report?: ReportMark }
+  | {
+      readonly tools: Readonly<Record<string, ToolOutput>>;
+      readonly report?: ReportMark;
+      /** An arbiter's clock minus the service's; missing if they nearly agree. */
+      readonly clockOffsetMs?: number;
+    }
   | { readonly unreachable: Finding };
 
 /** What an agent adds to its report. */
@@ -71,7 +77,7 @@ export const digestOf = (raw: RawReading): string => {
     const text = withoutTimestamps(stdout);
     return `${name} ${exitCode} ${text.length} ${stderr.length}\n${text}${stderr}`;
   });
-  return sha256([...parts, `clock ${clockSteps(raw.report?.clockOffsetMs ?? 0)}`].join(''));
+  return sha256([...parts, `clock ${clockSteps(raw.report?.clockOffsetMs ?? raw.clockOffsetMs ?? 0)}`].join(''));
 };
 
 /** @param subject the node's address, for findings */
@@ -81,6 +87,7 @@ export const parseNodeReading = (raw: RawReading, subject: string): NodeViewCont
   const addresses = answer(sections, 'ownAddresses')?.split(/\s+/) ?? [];
   const isConfigured = hasDeviceModel(section(sections, 'deviceModel'));
   const hold = holdIn(section(sections, 'hold'));
+  const obstacle = obstacleIn(sections);
   const haPause = haPauseIn(sections);
   const versionExit = versionExitIn(section(sections, 'versionExit'));
   const lastAttempt = lastAttemptIn(section(sections, 'rejected'), section(sections, 'handshake'));
@@ -96,6 +103,7 @@ export const parseNodeReading = (raw: RawReading, subject: string): NodeViewCont
     ...(forcedVotes ? { forcedVotes } : {}),
     ...(versionExit ? { versionExit } : {}),
     ...(isPveClusterStopped(sections) ? { isPveClusterStopped: true } : {}),
+    ...(obstacle ? { obstacle } : {}),
     ...(haPause ? { haPause } : {}),
     ...(lastAttempt ? { lastAttempt } : {}),
     ...(departures ? { departures } : {}),
@@ -117,5 +125,6 @@ export const parseArbiterReading = (raw: RawReading): ArbiterViewContent => {
     reading: qnetdListTool.parse(section(sections, 'clients'), ARBITER),
     status: qnetdStatusTool.parse(section(sections, 'status'), ARBITER),
     ...(sections.has('outdated') ? { isOutdated: true } : {}),
+    ...(raw.clockOffsetMs ? { clockOffsetMs: raw.clockOffsetMs } : {}),
   };
 };

@@ -105,6 +105,35 @@ describe('the diagnosis of findings from real daemons', () => {
     });
   });
 
+  it.each([
+    ['unknown-key', { cause: 'tunnel_key_unknown', action: { command: 'umpire invite --cluster Acme/duo' } }],
+    ['stalls', { cause: 'tunnel_stalls', next: expect.stringContaining('MSS clamping') }],
+  ])('says what the tunnel server has seen of calls that fail with %s, and that site is not dark', (calls, named) => {
+    const calling = (node: string) => found('node_unreachable', node, { reason: 'tunnel_absent', calls });
+    expect(diagnose(calling(TWO))).toMatchObject({ ...named, culprits: ['duo-2'] });
+    expect(diagnose(calling(ONE), calling(TWO), found('cluster_absent_at_arbiter', 'duo'))).toMatchObject(named);
+  });
+
+  it('names a full disk before the corosync that it has stopped', () => {
+    expect(diagnose(found('corosync_down', TWO, { obstacle: 'disk_full' }), found('node_offline', TWO))).toMatchObject({
+      what: 'The disk is full on duo-2. Corosync is not running on duo-2.',
+      next: expect.stringContaining('Make room'),
+    });
+  });
+
+  it.each(['name_not_resolved', 'handshake_stalls'])('names %s instead of a blocked port', (obstacle) => {
+    expect(assess(disconnected(TWO, { obstacle }), found('client_absent', TWO))?.causes).toMatchObject([
+      { code: obstacle, culprits: ['duo-2'] },
+    ]);
+  });
+
+  it('kills no device that only waits for a name server', () => {
+    const waiting = found('qdevice_unreadable', TWO, { reason: 'qdevice_hung', obstacle: 'name_not_resolved' });
+    expect(assess(waiting, found('device_not_alive', TWO), found('client_absent', TWO))?.causes).toMatchObject([
+      { code: 'name_not_resolved' },
+    ]);
+  });
+
   it('offers no invitation for a new member of a cluster that does not call in', () => {
     expect(diagnose(found('unexpected_member', 'duo'))).toMatchObject({
       action: { command: 'umpire reconcile Acme/duo' },

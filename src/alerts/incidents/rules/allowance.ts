@@ -18,6 +18,8 @@ export const ALLOWANCES = {
       'port_blocked',
       'address_changed',
       'device_disconnected',
+      'name_not_resolved',
+      'handshake_stalls',
       'firewall_may_drop_nodes',
       // A daemon is restarted or upgraded.
       'corosync_stopped',
@@ -29,6 +31,7 @@ export const ALLOWANCES = {
       // The arbiter reboots.
       'arbiter_down',
       'arbiter_unreadable',
+      'arbiter_clock_wrong',
       // Any of these, before all hosts have been read.
       'views_differ',
       'reason_unknown',
@@ -48,6 +51,7 @@ export const ALLOWANCES = {
       'jump_host_failed',
       'arbiter_jump_host_failed',
       'only_tunnel_absent',
+      'tunnel_stalls',
       'tunnel_contested',
       'tunnel_server_down',
       'tunnel_port_blocked',

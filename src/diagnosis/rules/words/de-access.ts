@@ -24,7 +24,15 @@ export const DE_ACCESS = {
   }),
   only_tunnel_absent: ({ hosts, isPlural }) => ({
     what: `${isPlural ? 'Die' : 'Der'} Tunnel von ${hosts} ${isPlural ? 'sind' : 'ist'} nicht verbunden, aber der Arbiter sieht ${isPlural ? 'die' : 'den'} Knoten noch.`,
-    next: 'Starten Sie den Tunnel an der Konsole, sofern der Kunde ihn nicht absichtlich gestoppt hat. Verbindet er sich nicht, prüfen Sie Firewall, Proxy und DNS des Standorts sowie Umpires eigenen Tunnel-Port.',
+    next: 'Umpire kann den Grund nicht sehen. Hat der Kunde den Tunnel nicht absichtlich gestoppt, starten Sie ihn an der Konsole. Kann er sich nicht verbinden, nennt sein Log den Grund, etwa einen Namen, der sich nicht auflösen lässt.',
+  }),
+  tunnel_key_unknown: ({ hosts, isPlural }) => ({
+    what: `Umpire hat ${isPlural ? 'die Tunnel' : 'den Tunnel'} von ${hosts} verloren, und seitdem meldet sich ein Host dieses Standorts mit einem unbekannten SSH-Hostschlüssel.`,
+    next: 'Wurde der Knoten neu installiert oder hat er neue Hostschlüssel, laden Sie ihn erneut ein, und führen Sie die ausgegebene Zeile dort aus.',
+  }),
+  tunnel_stalls: ({ hosts, isPlural }) => ({
+    what: `Umpire hat ${isPlural ? 'die Tunnel' : 'den Tunnel'} von ${hosts} verloren, und neue Verbindungen dieses Standorts bleiben beim ersten großen Paket stehen.`,
+    next: 'Die Leitung verliert wahrscheinlich große Pakete. Schalten Sie am Router des Standorts MSS-Clamping ein, oder senken Sie seine MTU (/manual/how-to/routers#large-packets-get-lost).',
   }),
   tunnel_contested: ({ hosts, isPlural }) => ({
     what: `${isPlural ? 'Je zwei' : 'Zwei'} Hosts melden sich als ${hosts}, daher nutzt Umpire keinen von beiden.`,

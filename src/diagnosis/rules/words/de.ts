@@ -1,5 +1,6 @@
 import { DE_ACCESS } from './de-access.ts';
 import { DE_MEANINGS } from './de-meanings.ts';
+import { DE_SURROUNDINGS } from './de-surroundings.ts';
 import type { Words } from './words.ts';
 
 export const DE: Words = {
@@ -138,6 +139,7 @@ export const DE: Words = {
       what: `${hosts} hat eine schlechte Leitung zu den meisten seiner Cluster.`,
       next: 'Prüfen Sie sein Netzwerk und seine Last. Bleiben sie schlecht, ziehen Sie die Cluster auf einen anderen Arbiter um.',
     }),
+    ...DE_SURROUNDINGS,
     ...DE_ACCESS,
     unknown_client: ({ subject }) => ({
       what: `${subject} hat an qnetd einen Client, der keiner der bekannten Knoten ist.`,

@@ -24,7 +24,15 @@ export const EN_ACCESS = {
   }),
   only_tunnel_absent: ({ hosts, isPlural }) => ({
     what: `${isPlural ? 'The tunnels' : 'The tunnel'} of ${hosts} ${isPlural ? 'are' : 'is'} not connected, but the arbiter still sees ${isPlural ? 'the nodes' : 'the node'}.`,
-    next: 'Unless the customer has stopped the tunnel on purpose, start it on the console. If it cannot connect, check the site’s firewall, proxy and DNS, and Umpire’s own tunnel port.',
+    next: 'Umpire cannot see why. Unless the customer has stopped the tunnel on purpose, start it on the console. If it cannot connect, its log says why, such as a name that does not resolve.',
+  }),
+  tunnel_key_unknown: ({ hosts, isPlural }) => ({
+    what: `Umpire has lost ${isPlural ? 'the tunnels' : 'the tunnel'} of ${hosts}, and since then a host at that site calls in with an unknown SSH host key.`,
+    next: 'If the node was reinstalled or has new host keys, invite it again, and run the printed line on it.',
+  }),
+  tunnel_stalls: ({ hosts, isPlural }) => ({
+    what: `Umpire has lost ${isPlural ? 'the tunnels' : 'the tunnel'} of ${hosts}, and new calls from that site stall at their first large packet.`,
+    next: 'The line probably loses large packets. Switch on MSS clamping on the site’s router, or lower its MTU (/manual/how-to/routers#large-packets-get-lost).',
   }),
   tunnel_contested: ({ hosts, isPlural }) => ({
     what: `Two hosts call in as ${isPlural ? 'each of ' : ''}${hosts}, so Umpire uses neither.`,

@@ -1,5 +1,6 @@
 import { EN_ACCESS } from './en-access.ts';
 import { EN_MEANINGS } from './en-meanings.ts';
+import { EN_SURROUNDINGS } from './en-surroundings.ts';
 import type { Words } from './words.ts';
 
 export const EN: Words = {
@@ -138,6 +139,7 @@ export const EN: Words = {
       what: `${hosts} has a bad line to most of its clusters.`,
       next: 'Check its network and its load. If they stay bad, move the clusters to another arbiter.',
     }),
+    ...EN_SURROUNDINGS,
     ...EN_ACCESS,
     unknown_client: ({ subject }) => ({
       what: `${subject} has a client at qnetd that is not one of the known nodes.`,

@@ -26,7 +26,15 @@ export const FR_ACCESS = {
     what: isPlural
       ? `Les tunnels de ${hosts} ne sont pas connectés, mais l’arbitre voit encore les nœuds.`
       : `Le tunnel de ${hosts} n’est pas connecté, mais l’arbitre voit encore le nœud.`,
-    next: 'Démarrez le tunnel depuis la console, sauf si le client l’a arrêté exprès. S’il ne se connecte pas, vérifiez le pare-feu, le proxy et le DNS du site, ainsi que le port de tunnel d’Umpire.',
+    next: 'Umpire ne peut pas en voir la raison. Sauf si le client a arrêté le tunnel exprès, démarrez-le sur la console. S’il ne peut pas se connecter, son journal dit pourquoi, par exemple un nom qui ne se résout pas.',
+  }),
+  tunnel_key_unknown: ({ hosts, isPlural }) => ({
+    what: `Umpire a perdu ${isPlural ? 'les tunnels' : 'le tunnel'} de ${hosts}, et depuis, un hôte de ce site appelle avec une clé d’hôte SSH inconnue.`,
+    next: 'Si le nœud a été réinstallé ou a de nouvelles clés d’hôte, invitez-le de nouveau, et exécutez-y la ligne affichée.',
+  }),
+  tunnel_stalls: ({ hosts, isPlural }) => ({
+    what: `Umpire a perdu ${isPlural ? 'les tunnels' : 'le tunnel'} de ${hosts}, et les nouveaux appels de ce site se bloquent au premier gros paquet.`,
+    next: 'La ligne perd sans doute les gros paquets. Activez le MSS clamping sur le routeur du site, ou réduisez son MTU (/manual/how-to/routers#large-packets-get-lost).',
   }),
   tunnel_contested: ({ hosts, isPlural }) => ({
     what: `Deux hôtes se présentent comme ${isPlural ? 'chacun de ' : ''}${hosts} : Umpire n’utilise donc aucun des deux.`,

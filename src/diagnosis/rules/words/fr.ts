@@ -1,5 +1,6 @@
 import { FR_ACCESS } from './fr-access.ts';
 import { FR_MEANINGS } from './fr-meanings.ts';
+import { FR_SURROUNDINGS } from './fr-surroundings.ts';
 import type { Words } from './words.ts';
 
 export const FR: Words = {
@@ -138,6 +139,7 @@ export const FR: Words = {
       what: `${hosts} a une mauvaise ligne vers la plupart de ses clusters.`,
       next: 'Vérifiez son réseau et sa charge. Sans amélioration, déplacez les clusters vers un autre arbitre.',
     }),
+    ...FR_SURROUNDINGS,
     ...FR_ACCESS,
     unknown_client: ({ subject }) => ({
       what: `${subject} a sur qnetd un client qui n’est aucun des nœuds connus.`,

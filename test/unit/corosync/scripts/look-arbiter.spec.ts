@@ -3,8 +3,10 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { qnetdListTool, qnetdStatusTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
+import { clockOffsetIn } from '../../../../src/corosync/facts/host-facts.ts';
 import { readSections, section } from '../../../../src/corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../../src/corosync/scripts.ts';
+import { instant } from '../../../../src/kernel/time.ts';
 import { ScriptHost } from './change-script.ts';
 import { inSomeAttempt } from '../../in-some-attempt.ts';
 
@@ -52,7 +54,8 @@ const look = async (...instances: readonly string[]) => {
   expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: '' });
   const all = readSections(stdout, NONCE);
   expect(all.has('sshd')).toBe(true);
-  const sections = new Map([...all].filter(([name]) => name !== 'sshd'));
+  expect(Math.abs(clockOffsetIn(all, instant(Date.now())) ?? Infinity)).toBeLessThan(60_000);
+  const sections = new Map([...all].filter(([name]) => name !== 'sshd' && name !== 'clock'));
   return { sections, seconds: (performance.now() - begun) / 1_000 };
 };
 
