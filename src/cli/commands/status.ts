@@ -105,7 +105,8 @@ const status = async (session: Session): Promise<ExitCode> => {
     text,
   });
   // A service of version 1.0 or older does not say it.
-  const { needsAttention = clusters.length + lasting.size + others.length > 0 }: Partial<FleetSummary> = summary;
+  const needsAttention =
+    (summary as Partial<FleetSummary>).needsAttention ?? clusters.length + lasting.size + others.length > 0;
   return yesIf(!needsAttention && unready.length === 0);
 };
 

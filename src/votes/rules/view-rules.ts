@@ -1,6 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import { repairOf } from './repair.ts';
-import { about, ifForeign, withObstacle, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
+import { about, ifForeign, ownCluster, withObstacle, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
 
 /** These only mean that a view is missing, expired or unreadable. They prove nothing about the cluster. */
