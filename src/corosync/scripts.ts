@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { LIST_OUTPUT_LIMIT } from './tools/qnetd-tool.ts';
 import { CONNECTIONS_LIMIT } from './tools/ss.ts';
 import { OUTPUT_LIMIT } from './tools/strict-tool.ts';
-import { quoted } from '../platform/ssh/quoting.ts';
 import { loadScript, type Script } from '../platform/ssh/script.ts';
 
 const load = (name: string): Script => loadScript(new URL(`./scripts/${name}.sh`, import.meta.url));
@@ -31,9 +30,9 @@ const composed = (name: string, ...files: readonly string[]): Script => {
   return scriptOf(`${name}.sh`, text);
 };
 
-/** Gives a script the text of another in a variable of that name, so that it can run it with a timeout. */
+/** Adds a function that prints another script, which can then be run with a timeout: `try_certificate_text`. */
 const carrying = (other: string, { name, text }: Script): Script =>
-  scriptOf(name, `${other.replaceAll('-', '_')}=${quoted(load(other).text)}\n${text}`);
+  scriptOf(name, `${other.replaceAll('-', '_')}_text() {\ncat <<'SCRIPT'\n${load(other).text}SCRIPT\n}\n${text}`);
 
 const reading = (name: string, ...helpers: readonly string[]): Script => composed(name, 'report', ...helpers, name);
 /** For scripts that list the clients of a qnetd, which may be a long list. */

@@ -5,15 +5,17 @@
 # attempt has ended lately. A successful attempt is not logged, so only the age of a line ties it to this outage. An attempt takes
 # at most 8 s, and the pause after it 4.5 s.
 last_attempt() {
-  last=$(timeout -s KILL 1 journalctl -q -b -o cat -n 50 --since=-20s -u corosync-qdevice.service |
-    grep -E "^(Unhandled error .* server|Connect timeout|Can't connect to qnetd|Server didn't send|Received init reply|POLL_ERR|Starting )" |
-    tail -n 1)
-  case $last in
+  log=$(timeout -s KILL 1 journalctl -q -b -o cat -n 50 --since=-20s -u corosync-qdevice.service |
+    grep -E "^(Unhandled error .* server|Connect timeout|Can't connect to qnetd|Server didn't send|Received init reply|POLL_ERR|Starting )")
+  case $(echo "$log" | tail -n 1) in
   'Unhandled error when reading'*) return 0 ;;
-  Connect* | Can*) return 1 ;;
   Starting* | '') return 2 ;;
+  Connect* | Can*) ;;
   *) return 3 ;;
   esac
+  # A restart of qnetd turns the device away once.
+  [ "$(echo "$log" | grep -c "^Can't connect")" -ne 1 ] || return 3
+  return 1
 }
 
 device_setting() {
@@ -21,11 +23,11 @@ device_setting() {
 }
 
 # The device logs the same error for a refused certificate as for a connection that was reset (qdevice_net_socket_read), so only a
-# handshake of our own tells them apart. The variable holds try-certificate.sh.
+# handshake of our own tells them apart.
 try_handshake() {
   host=$(device_setting quorum.device.net.host) && cluster=$(device_setting totem.cluster_name) || return
   port=$(device_setting quorum.device.net.port) || port=5403
-  timeout -s KILL 3 sh -c "$try_certificate" sh /etc/corosync/qdevice/net/nssdb "$host" "$port" "$cluster"
+  timeout -s KILL 3 sh -c "$(try_certificate_text)" sh /etc/corosync/qdevice/net/nssdb "$host" "$port" "$cluster"
 }
 
 explain_disconnection() {

@@ -2,8 +2,8 @@ import type { ToolOutput } from '../../kernel/tool-output.ts';
 import { readTrial } from '../qnetd/trial.ts';
 
 /**
- * `handshake_failed`: a test has just failed because of a certificate. `connect_failed`: the device got no connection to qnetd.
- * `connection_lost`: it had one, which has ended. `attempt_pending`: its log shows no attempt that has ended lately.
+ * `handshake_failed`: a test has just failed because of a certificate. `connect_failed`: the device gets no connection to qnetd.
+ * `connection_lost`: its connection or an attempt has ended, which proves nothing more. `attempt_pending`: its log shows no attempt that has ended lately.
  */
 export type LastAttempt = 'handshake_failed' | 'connect_failed' | 'connection_lost' | 'attempt_pending';
 

@@ -74,9 +74,7 @@ export const rotate = (cluster: Pick<ClusterFacts, 'id' | 'name' | 'customer'>):
 const reasonForDisconnection = (facts: ClusterFacts, nodes: readonly KnownNode[]): Pick<Cause, 'code' | 'detail'> => {
   const change = facts.vote.findings.find(({ code }) => code === 'site_address_changed');
   if (change) return { code: 'address_changed', detail: String(change.params['address']) };
-  const failures = findingsOf(facts, 'device_not_connected').filter(
-    (finding) => reasonOf(finding) === 'connect_failed' || finding.params['state'] === 'connect-failed',
-  );
+  const failures = findingsOf(facts, 'device_not_connected').filter((one) => reasonOf(one) === 'connect_failed');
   const isBlocked = nodesIn(facts, failures).some((node) => nodes.includes(node));
   return isBlocked ? { code: 'port_blocked', detail: String(facts.qnetd.port) } : { code: 'device_disconnected' };
 };

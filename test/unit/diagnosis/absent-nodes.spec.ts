@@ -34,7 +34,7 @@ const withNode =
   (id: number, change: Partial<NodeView>): Fault =>
   (views) => ({
     ...views,
-    nodes: views.nodes.map((view) => (view.id === addressOf(id) ? ({ ...view, ...change } as NodeView) : view)),
+    nodes: views.nodes.map((view) => (view.id === addressOf(id) ? { ...view, ...change } : view)),
   });
 
 const HEALTHY = world({ nodeCount: 2 });

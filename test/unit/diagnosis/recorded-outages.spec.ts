@@ -184,6 +184,11 @@ describe.each(RELEASES)('what real daemons show on Debian %s', (release) => {
     };
     const replays = () => [0, 1, 2, 3, 4].flatMap((phase) => [2, 7, 60, null].map((every) => replay(phase, every)));
 
+    it('qnetd lists the old and the new address at once', () => {
+      const lists = readingsOf(EVENT, 'arbiter').map(({ tools }) => tools['clients']?.stdout ?? '');
+      expect(lists.filter((list) => list.includes(`${OLD}:`) && list.includes(`${NEW}:`))).not.toEqual([]);
+    });
+
     it('no order of the readings shows an intruder, and the new address is recorded', () => {
       for (const steps of replays()) {
         expect(unauthorisedClientsIn(steps.flatMap(({ findings }) => findings))).toEqual([]);

@@ -44,9 +44,13 @@ describe('a reading', () => {
 
   const READ_ERROR = 'Unhandled error when reading from server. Disconnecting from server';
   const DUPLICATE = 'Received init reply message with error code 17. Disconnecting from server';
+  const TURNED_AWAY = "Can't connect to qnetd host. (-5986): Network address not available (in use?)";
   it.each([
     ['Connecting', ['Connect timeout', READ_ERROR], 0],
-    ['Connect failed', [READ_ERROR, 'Connect timeout'], 1],
+    ['Connecting', [READ_ERROR, 'Connect timeout'], 1],
+    ['Connect failed', [TURNED_AWAY, 'Connect timeout', TURNED_AWAY], 1],
+    ['Connect failed', [TURNED_AWAY], 3],
+    ['Connecting', [TURNED_AWAY, 'Connect timeout'], 3],
     ['Connecting', [READ_ERROR, 'Starting corosync-qdevice.service - Corosync Qdevice daemon...'], 2],
     ['Connecting', ['Unhandled error when reading from heuristics worker cmd fd'], 2],
     ['Connecting', [], 2],
@@ -59,6 +63,19 @@ describe('a reading', () => {
     await host.program('journalctl', `printf '%s\\n' "${log.join('" "')}"`);
     const { codes } = await look(SCRIPTS.lookNode);
     expect([codes['rejected'], 'handshake' in codes]).toEqual([code, code === 0]);
+  });
+
+  it('of a node whose device had a read error tests its certificate against the qnetd that it uses', async () => {
+    await host.program('corosync-qdevice-tool', 'echo State: Connecting');
+    await host.program('journalctl', `echo '${READ_ERROR}'`);
+    await host.program(
+      'corosync-cmapctl',
+      'case $2 in *.host | *_name) echo "$2 (str) = ${2##*.}" ;; *) exit 1 ;; esac',
+    );
+    await host.program('tstclnt', 'exit 1');
+    await host.program('perl', 'echo "$@"; grep -c tstclnt');
+    const { stdout } = (await look(SCRIPTS.lookNode)).sections.get('handshake') ?? {};
+    expect(stdout).toMatch(/^- \S*\/qdevice\/net\/nssdb host 5403 cluster_name\n[1-9]/);
   });
 
   it.each([
