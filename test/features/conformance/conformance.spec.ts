@@ -35,7 +35,7 @@ onEachDatabase('conformance', (start) => {
     expect(await app.shown('clusters')).toMatchObject({ checkedAt: null, state: 'unknown', checks: [] });
     const nodes = await app.checkNow('clusters');
     expect(unmetIn(nodes)).toEqual([]);
-    expect(nodes.checks).toHaveLength(33);
+    expect(nodes.checks).toHaveLength(35);
     // Its qnetd has not been checked yet, so its state is unknown.
     expect(nodes).toMatchObject({ state: 'unknown', qnetd: { name: 'north:5403', checkedAt: null } });
     const arbiter = await app.checkNow('arbiters');

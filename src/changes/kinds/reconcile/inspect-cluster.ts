@@ -94,7 +94,7 @@ export class InspectCluster {
       dead,
       certified: certificates.flatMap(({ holder }) => holder ?? []),
       isNewThere,
-      namesThere: there.filter(({ id }) => id !== cluster.id).map((other) => other.name),
+      namesThere: there.filter(({ id }) => id !== cluster.id).map((one) => one.name),
       connected: [...connected, ...(other ? clientsOf(other, name) : [])],
       hasOwnDraft: target.hasOwnDraft,
     };

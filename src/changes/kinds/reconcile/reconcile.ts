@@ -68,7 +68,7 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     const inspected = await this.inspect.run(request, to.value);
     if (!inspected.ok) return planAgainst(inspected.findings, request, to.value);
     const { situation } = inspected.value;
-    if (situation.nodes.length === 1) return planForSurvivor(request.target, inspected.value);
+    if (situation.nodes.length === 1) return planForSurvivor(request.target, inspected.value, inspected.findings);
     const { decision, findings, quorum } = decideReconciliation(situation);
     if (!decision) return refusal(findings, quorum);
     const leaving = await this.departure.run(clusterOf(request.target), to.value, request.options.oldHostIsOff);
@@ -194,7 +194,11 @@ const recordStages = (
 };
 
 /** The last node is quorate by the device alone, so only the certificates of the others are revoked (invariant 4). */
-const planForSurvivor = (target: JobTarget, { situation, certificates, otherQnetd }: Inspection): Plan => {
+const planForSurvivor = (
+  target: JobTarget,
+  { situation, certificates, otherQnetd }: Inspection,
+  warnings: readonly Finding[],
+): Plan => {
   const [survivor] = seenNodes(situation.nodes);
   if (!survivor || !situation.cluster.onboarded) return refusal(adviceFor({ nodeCount: 1, acceptOddNodeRisk: false }));
   // A node that runs alone is safer once the others can no longer get the arbiter's vote.
@@ -208,5 +212,5 @@ const planForSurvivor = (target: JobTarget, { situation, certificates, otherQnet
     .filter(({ nodeId }) => isKnown && nodeId !== survivor.id);
   const steps = lost.length > 0 ? inStages(...revocationStages(target, { certificates: lost, otherQnetd })) : [];
   const toArbiterId = secondArbiterId(target, otherQnetd?.id);
-  return { steps, findings: [awaitsReplacement(survivor.address)], quorum: null, toArbiterId };
+  return { steps, findings: [awaitsReplacement(survivor.address), ...warnings], quorum: null, toArbiterId };
 };
