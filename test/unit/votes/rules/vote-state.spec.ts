@@ -384,7 +384,7 @@ describe('the findings', () => {
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
 
-  it('cover every code except the infos above, those about agents (pushes.spec.ts), two votes and holds (split-brain.spec.ts), HA (ha.spec.ts), routers (origins.spec.ts) and the firewall (../firewall)', () => {
+  it('cover every code except the infos above, those about agents (pushes.spec.ts), two votes and holds (split-brain.spec.ts), HA (ha.spec.ts), moves (unfinished-move.spec.ts), routers (origins.spec.ts) and the firewall (../firewall)', () => {
     const reached = new Set<string>(all.map((finding) => finding.code));
     expect(VOTE_FINDING_CODES.filter((code) => !reached.has(code))).toEqual([
       'two_quorate_partitions',
@@ -393,6 +393,7 @@ describe('the findings', () => {
       'firewall_may_drop_node',
       'guests_frozen',
       'ha_disarmed',
+      'move_unfinished',
       'arbiter_accepts_plaintext',
       'config_versions_differ',
       'firewall_behind_nat',
