@@ -145,6 +145,9 @@ export const operationsOn = (connection: Connection) => ({
       connection.all<T.AuthorityPage['items'][number]>('/v1/authorities', { ...options, query }),
   },
   backups: {
+    /** Make a backup now. The process that answers writes it to its `UMPIRE_BACKUP_DIR`, where the newest three extra backups stay. Needs the scope `admin`. */
+    create: (options?: CallOptions) =>
+      connection.json<T.Backups>('POST', '/v1/backups', { ...options }),
     /** Get the time of the last backup. It says nothing about copies on other machines. Needs the scope `admin`. */
     get: (options?: CallOptions) =>
       connection.json<T.Backups>('GET', '/v1/backups', { ...options }),
@@ -320,6 +323,9 @@ export const operationsOn = (connection: Connection) => ({
       connection.events<T.Event>('/v1/events', { ...options, query }),
   },
   fleet: {
+    /** Get the past and the coming week. For what is wrong now, use `fleet.summary`. Needs the scope `read`. */
+    briefing: (options?: CallOptions) =>
+      connection.json<T.Briefing>('GET', '/v1/fleet/briefing', { ...options }),
     /** Count the clusters of several customers. A state in which a customer has no cluster is left out. Needs the scope `read`. */
     customers: (query: T.FleetCustomersData['query'], options?: CallOptions) =>
       connection.json<T.ClusterCounts>('GET', '/v1/fleet/customers', { ...options, query }),
@@ -332,7 +338,7 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `exposure`. */
     allExposure: (query?: T.FleetExposureData['query'], options?: CallOptions) =>
       connection.all<T.ExposedClusterPage['items'][number]>('/v1/fleet/exposure', { ...options, query }),
-    /** Get the fleet as a picture. Names only the clusters that are not ok, so it stays small. Needs the scope `read`. */
+    /** Get the fleet as a picture. Names only the clusters with a problem, so it stays small. Needs the scope `read`. */
     field: (options?: CallOptions) =>
       connection.json<T.Field>('GET', '/v1/fleet/field', { ...options }),
     /** Get an overview of the fleet. One request for a status page or a wall display. Needs the scope `read`. */

@@ -33,7 +33,7 @@ export type AuditEvent = {
      */
     leafHash: string;
     at: string;
-    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -4504,6 +4504,10 @@ export type ForgetArbiter = {
 
 export type Backups = {
     /**
+     * overdue: by more than an hour. missing: there is none yet. off: `UMPIRE_BACKUP_DIR` is not set.
+     */
+    state: 'ok' | 'overdue' | 'missing' | 'off';
+    /**
      * null if the service makes no regular backups.
      */
     everyHours: number | null;
@@ -5027,6 +5031,10 @@ export type VoteSummary = {
      * null if nothing is wrong.
      */
     diagnosis: Diagnosis | null;
+    /**
+     * Of its worst alert whose problem lasts; null if that is only a warning. Its vote may still be ok.
+     */
+    alertSeverity: 'critical' | 'error' | null;
 };
 
 export type Field = {
@@ -5040,15 +5048,30 @@ export type FieldBlock = {
      */
     arbiterName: string | null;
     total: number;
-    notOk: Array<{
-        /**
-         * Its place from 0. A customer's clusters are next to each other.
-         */
-        at: number;
-        id: string;
-        name: string;
-        state: VoteState;
-    }>;
+    notOk: Array<FieldMark>;
+    /**
+     * Their vote is ok, but they have an `alertSeverity`.
+     */
+    okWithAlert: Array<FieldMark>;
+};
+
+export type FieldMark = {
+    /**
+     * Its place from 0. A customer's clusters are next to each other.
+     */
+    at: number;
+    id: string;
+    name: string;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    state: VoteState;
+    /**
+     * Of its worst alert whose problem lasts; null if that is only a warning. Its vote may still be ok.
+     */
+    alertSeverity: 'critical' | 'error' | null;
 };
 
 export type Hits = {
@@ -5196,7 +5219,7 @@ export type Activity = {
      */
     leafHash: string;
     at: string;
-    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -5226,6 +5249,68 @@ export type Activity = {
      * The job that was requested or told something. `audit.list` has its steps.
      */
     jobId: string | null;
+};
+
+export type Briefing = {
+    /**
+     * How far it looks back, and how far ahead.
+     */
+    days: number;
+    /**
+     * The incidents that have ended, and of which people were told.
+     */
+    notified: EndedIncidents;
+    /**
+     * Those that ended before a message was due.
+     */
+    silent: EndedIncidents;
+    /**
+     * The windows that are open, or about to open.
+     */
+    maintenance: {
+        total: number;
+        /**
+         * The three that end first.
+         */
+        first: Array<MaintenanceWindow>;
+    };
+    renewals: {
+        /**
+         * Clusters and qnetds whose certificates are due, or about to be. Umpire renews them.
+         */
+        due: number;
+        /**
+         * Those whose last rotation was refused or undone.
+         */
+        failing: number;
+    };
+    /**
+     * null for a customer’s token.
+     */
+    backups: Backups | null;
+    /**
+     * What would notice that Umpire has stopped; null for a customer’s token.
+     */
+    watcher: Watcher | null;
+};
+
+export type EndedIncidents = {
+    total: number;
+    /**
+     * The three that ended last.
+     */
+    first: Array<Incident>;
+};
+
+export type Watcher = {
+    /**
+     * heartbeat: the watcher at `UMPIRE_HEARTBEAT_URL` took the last beat. failing: it did not get it. metrics: `/metrics` was fetched in the last five minutes. unknown: the process that answers has sent no beat, but another may.
+     */
+    state: 'heartbeat' | 'metrics' | 'failing' | 'unknown' | 'none';
+    /**
+     * Why the beat fails.
+     */
+    problem: string | null;
 };
 
 export type RenewalPolicyPage = {
@@ -5328,7 +5413,7 @@ export type AuditListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         customerId?: string;
         /**
          * Only what was done with this token, or by this user of the identity provider.
@@ -6246,7 +6331,7 @@ export type AuditActivityData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'tunnel.enrolled' | 'tunnel.deleted' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         customerId?: string;
         /**
          * Only what was done with this token, or by this user of the identity provider.

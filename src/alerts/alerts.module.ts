@@ -98,6 +98,6 @@ import { TicketsController } from './tickets/tickets.controller.ts';
     SendIncidentNotice,
     RepeatIncidents,
   ],
-  exports: [FindSilence, AlertsStore, IncidentsStore, Incidents, KeepAlerts],
+  exports: [FindSilence, AlertsStore, IncidentsStore, Incidents, KeepAlerts, SendHeartbeat],
 })
 export class AlertsModule {}

@@ -31,6 +31,7 @@ export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationS
   private readonly log = new Logger('heartbeat');
   private readonly loop: Repeat;
   private problem: string | null = null;
+  private hasTried = false;
 
   constructor(
     private readonly database: Database,
@@ -52,6 +53,11 @@ export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationS
 
   beforeApplicationShutdown(): Promise<void> {
     return this.loop.stop();
+  }
+
+  /** How the last beat of this process went; null if it has not tried any. */
+  get last(): { readonly problem: string | null } | null {
+    return this.hasTried ? { problem: this.problem } : null;
   }
 
   private async attempt(heartbeat: HeartbeatConfig, signal: AbortSignal): Promise<string | null> {
@@ -88,6 +94,7 @@ export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationS
 
   /** Logs changes only, as there is a beat every few seconds. */
   private note(problem: string | null, { aborted }: AbortSignal): void {
+    this.hasTried = true;
     if (problem === this.problem || aborted) return;
     this.problem = problem;
     if (problem === null) this.log.log('the heartbeat is back');

@@ -60,5 +60,6 @@ import { SurveyHosts } from './survey-hosts.ts';
     AdoptFirewall,
     AdoptDependencies,
   ],
+  exports: [RegularBackups],
 })
 export class BackupsModule {}

@@ -8,7 +8,9 @@ import {
   type OnApplicationBootstrap,
 } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
+import type { Caller } from '../kernel/caller.ts';
 import { isTrusted } from '../kernel/clock-change.ts';
+import { conflict } from '../kernel/refusal.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { HOUR_MS, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -17,13 +19,15 @@ import type { Repeat } from '../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { Metrics } from '../platform/metrics/metrics.ts';
-import { makeBackup, readBackupName } from './make-backup.ts';
+import { backupName, makeBackup, readBackupName } from './make-backup.ts';
 import {
   backupsToDelete,
   CHANGES_TO_BACK_UP,
   extraDueAt,
   newestOf,
   regularDueAt,
+  statusOf,
+  type BackupStatus,
   type StoredBackup,
 } from './rules/schedule.ts';
 
@@ -35,6 +39,7 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
   private dueAt = Infinity;
   /** Backups that were made while the clock was ahead. They are older than their names say, even once that time has come. */
   private readonly misdated = new Set<string>();
+  private requested: Promise<void> | null = null;
 
   constructor(
     private readonly database: Database,
@@ -66,14 +71,31 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     return this.repeat.stop();
   }
 
-  async status(): Promise<{ everyHours: number | null; lastAt: Instant | null }> {
-    if (this.config.backups === null) return { everyHours: null, lastAt: null };
+  async status(): Promise<BackupStatus> {
+    if (this.config.backups === null) return { state: 'off', everyHours: null, lastAt: null };
     const { directory, everyHours } = this.config.backups;
     const backups = await backupsIn(directory);
-    return {
-      everyHours,
-      lastAt: newestOf(backups.filter((one) => one.at <= this.clock.now() && !this.misdated.has(one.name))),
-    };
+    const now = this.clock.now();
+    return statusOf(newestOf(backups.filter(({ at, name }) => at <= now && !this.misdated.has(name))), everyHours, now);
+  }
+
+  /** Makes an extra backup. Simultaneous requests share one. @throws Refusal `backups_off`, `backup_failed` */
+  async request({ actor }: Caller): Promise<void> {
+    const { backups } = this.config;
+    if (backups === null) throw conflict('backups_off');
+    await this.database.write((tx) => this.audit.record(tx, actor, null, { kind: 'backup.requested', data: {} }));
+    this.requested ??= this.makeExtra(backups).finally(() => (this.requested = null));
+    await this.requested.catch((thrown: unknown) => {
+      throw conflict('backup_failed', { cause: thrown instanceof Error ? thrown.message : String(thrown) });
+    });
+  }
+
+  private async makeExtra({ directory, days }: { directory: string; days: number }): Promise<void> {
+    const now = this.clock.now();
+    // Names have whole seconds.
+    if ((await backupsIn(directory)).some(({ name }) => name === backupName(now, true))) return;
+    this.log.log(`made the backup ${await makeBackup(this.config, directory, now, true)}`);
+    await this.deleteOld(directory, days, now);
   }
 
   private async run(): Promise<void> {
@@ -89,6 +111,10 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
     const isExtra = now < regularAt;
     this.log.log(`made the backup ${await makeBackup(this.config, directory, now, isExtra)}`);
     this.dueAt = isExtra ? regularAt : now + everyHours * HOUR_MS;
+    await this.deleteOld(directory, days, now);
+  }
+
+  private async deleteOld(directory: string, days: number, now: Instant): Promise<void> {
     if (!isTrusted(this.clock)) return;
     for (const { name } of backupsToDelete(await backupsIn(directory), days, now))
       await rm(join(directory, name), { force: true });

@@ -2,8 +2,10 @@ import { readFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { Controller, Get, Header, Inject, Req, StreamableFile } from '@nestjs/common';
 import { z } from 'zod';
+import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { EVERYTHING, type Scope } from '../kernel/scope.ts';
+import type { Clock } from '../kernel/time.ts';
 import { Answers, AnswersWithFile, Operation } from '../platform/http/answers.ts';
 import type { Authenticated } from '../platform/http/caller.ts';
 import { refusalFor } from '../kernel/findings/catalogue.ts';
@@ -27,6 +29,7 @@ export class HealthController {
   constructor(
     private readonly readiness: Readiness,
     private readonly metrics: Metrics,
+    @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) { access }: Config,
   ) {
     this.scrapers = new AllowedRanges(access.metricsAllow);
@@ -72,7 +75,9 @@ export class HealthController {
     'text/plain',
   )
   async prometheus(@Req() request: Authenticated): Promise<StreamableFile> {
-    const parts = await this.metrics.parts(this.visibleTo(request));
+    const scope = this.visibleTo(request);
+    if (scope?.kind === 'all') this.metrics.scrapedAt = this.clock.now();
+    const parts = await this.metrics.parts(scope);
     return new StreamableFile(Readable.from(parts, { objectMode: false }), { type: this.metrics.contentType });
   }
 

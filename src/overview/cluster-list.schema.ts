@@ -54,10 +54,16 @@ export const clusterQuery = pageQuery.extend({
 export type ClusterQuery = z.output<typeof clusterQuery>;
 export type Sort = ClusterQuery['sort'];
 
+const alertSeverity = z
+  .enum(['critical', 'error'])
+  .nullable()
+  .describe('Of its worst alert whose problem lasts; null if that is only a warning. Its vote may still be ok.');
+
 const voteSummary = resource('VoteSummary', {
   ...voteSchema.pick({ state: true, since: true, findings: true, votes: true, lossesSurvived: true }).shape,
   presence: presence.describe('Whether the external vote is there.'),
   diagnosis: optionalDiagnosis,
+  alertSeverity,
 });
 
 export const listedClusterSchema = clusterSchema
@@ -68,19 +74,22 @@ export const clusterPageSchema = pageOf(listedClusterSchema, {
   total: z.int().describe('How many match, on all pages.'),
 });
 
+const markSchema = resource('FieldMark', {
+  at: z.int().describe("Its place from 0. A customer's clusters are next to each other."),
+  id: uuid,
+  name: z.string(),
+  customerId: uuid,
+  state,
+  alertSeverity,
+});
+
 export const fieldSchema = resource('Field', {
   arbiters: z.array(
     resource('FieldBlock', {
       arbiterId: uuid,
       total: z.int(),
-      notOk: z.array(
-        z.object({
-          at: z.int().describe("Its place from 0. A customer's clusters are next to each other."),
-          id: uuid,
-          name: z.string(),
-          state,
-        }),
-      ),
+      notOk: z.array(markSchema),
+      okWithAlert: z.array(markSchema).describe('Their vote is ok, but they have an `alertSeverity`.'),
     }),
   ),
 });

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Scope } from '../kernel/scope.ts';
+import { customerOf, type Scope } from '../kernel/scope.ts';
 import type { Instant } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
 import { entityRows, marks } from '../platform/database/entity-rows.ts';
@@ -31,7 +31,12 @@ const KEYS: Readonly<Record<Sort, string | null>> = {
   trouble: `${URGENCY} * 100000000000000 + since`,
 };
 
-export type Mark = Readonly<Record<'arbiter_id' | 'id' | 'name' | 'vote', string> & { place: number | string }>;
+/** An alert stays open for a while after its problem has ended. With `|| ''`, only the index of open alerts can be used. */
+const SERIOUS_ALERTS = `FROM alerts WHERE state = 'open' AND cleared_at IS NULL AND severity || '' IN ('critical', 'error')`;
+
+export type Mark = Readonly<
+  Record<'arbiter_id' | 'customer_id' | 'id' | 'name' | 'vote', string> & { place: number | string }
+>;
 
 const behind = (key: string | null, after: Place | null): Condition[] => {
   if (after === null) return [];
@@ -87,15 +92,15 @@ export class ClusterListStore {
     return plainRows(session, `SELECT ${columns} ${sql} ORDER BY ${order} LIMIT ?`, [...counted, ...values, limit]);
   }
 
-  /** The clusters that are not ok, and the last one of each arbiter, whose place gives their number. */
+  /** The clusters that are not ok or have a serious alert, and the last one of each arbiter, whose place gives their number. */
   field(session: Session, scope: Scope, now: Instant): Promise<Mark[]> {
     const { sql, values } = fromWhere(conditionsOf(scope, { state: 'onboarded' }, now), now);
-    const marks = `SELECT arbiter_id, id, name, vote, ROW_NUMBER() OVER block AS place, LEAD(id) OVER block AS following ${sql}
+    const marks = `SELECT arbiter_id, customer_id, id, name, vote, ROW_NUMBER() OVER block AS place, LEAD(id) OVER block AS following ${sql}
       WINDOW block AS (PARTITION BY arbiter_id ORDER BY customer_id, id)`;
-    const chosen = `vote <> 'ok' OR following IS NULL ORDER BY arbiter_id, place`;
+    const chosen = `vote <> 'ok' OR following IS NULL OR id IN (SELECT cluster_id ${SERIOUS_ALERTS}) ORDER BY arbiter_id, place`;
     return plainRows(
       session,
-      `SELECT arbiter_id, id, name, vote, place FROM (${marks}) AS marks WHERE ${chosen}`,
+      `SELECT arbiter_id, customer_id, id, name, vote, place FROM (${marks}) AS marks WHERE ${chosen}`,
       values,
     );
   }
@@ -117,6 +122,18 @@ export class ClusterListStore {
     const { sql, values } = fromWhere([...conditionsOf(scope, {}, now), chosen], now);
     const grouped = `GROUP BY customer_id, vote ORDER BY customer_id, MIN(${URGENCY})`;
     return plainRows(session, `SELECT customer_id, vote, COUNT(*) AS clusters ${sql} ${grouped}`, values);
+  }
+
+  /** The worst serious alert of each cluster in the scope that has one. @param ids only of these clusters */
+  async alertSeverities(session: Session, scope: Scope, ids?: readonly string[]): Promise<Map<string, string>> {
+    if (ids?.length === 0) return new Map();
+    const chosen = ids ? `AND cluster_id || '' IN (${marks(ids)})` : '';
+    // `critical` sorts before `error`.
+    const sql = `SELECT cluster_id || '' AS id, MIN(severity) AS severity ${SERIOUS_ALERTS}
+      AND customer_id = COALESCE(?, customer_id) ${chosen} GROUP BY 1`;
+    const values = [customerOf(scope), ...(ids ?? [])];
+    const rows = await plainRows<{ id: string; severity: string }>(session, sql, values);
+    return new Map(rows.map(({ id, severity }) => [id, severity]));
   }
 
   async votesOf(session: Session, ids: readonly string[]): Promise<Map<string, VoteStateRow>> {

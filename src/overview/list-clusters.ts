@@ -12,7 +12,7 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { cursorAt, placeIn, presentVoteSummary, type ClusterQuery } from './cluster-list.schema.ts';
-import { ClusterListStore } from './cluster-list.store.ts';
+import { ClusterListStore, type Mark } from './cluster-list.store.ts';
 
 /** Clusters together with their last judged vote. No host is contacted. */
 @Injectable()
@@ -51,12 +51,20 @@ export class ListClusters {
 
   async field(scope: Scope) {
     const marks = await this.list.field(this.database.read, scope, this.clock.now());
+    const severities = await this.list.alertSeverities(this.database.read, scope);
+    const present = ({ place, id, name, customer_id: customerId, vote: state }: Mark) => ({
+      at: Number(place) - 1,
+      id,
+      name,
+      customerId,
+      state,
+      alertSeverity: severities.get(id) ?? null,
+    });
     const arbiters = [...Map.groupBy(marks, (mark) => mark.arbiter_id)].map(([arbiterId, own]) => ({
       arbiterId,
       total: Number(own.at(-1)?.place),
-      notOk: own.flatMap(({ place, id, name, vote: state }) =>
-        state === 'ok' ? [] : [{ at: Number(place) - 1, id, name, state }],
-      ),
+      notOk: own.filter(({ vote }) => vote !== 'ok').map(present),
+      okWithAlert: own.filter(({ vote, id }) => vote === 'ok' && severities.has(id)).map(present),
     }));
     return { arbiters };
   }
@@ -78,6 +86,7 @@ export class ListClusters {
     const found = new Map((await this.clusters.findAll(session, scope, ids)).map((cluster) => [cluster.id, cluster]));
     const findingsOf = await this.duplicates.ofClusters(session, scope, ids);
     const votes = await this.list.votesOf(session, ids);
+    const severities = await this.list.alertSeverities(session, scope, ids);
     const now = this.clock.now();
     const onboarded = [...found.values()].filter(({ state }) => state === 'onboarded');
     const assessments = await this.assess.clusters(
@@ -86,6 +95,7 @@ export class ListClusters {
     const voteOf = (id: string) => ({
       ...presentVoteSummary(votes.get(id), now),
       diagnosis: presentDiagnosis(assessments.get(id), scope),
+      alertSeverity: severities.get(id) ?? null,
     });
     return ids
       .flatMap((id) => found.get(id) ?? [])

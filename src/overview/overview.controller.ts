@@ -41,7 +41,7 @@ export class OverviewController {
   }
 
   @Get('fleet/field')
-  @Operation('fleet.field', 'Get the fleet as a picture', 'Names only the clusters that are not ok, so it stays small.')
+  @Operation('fleet.field', 'Get the fleet as a picture', 'Names only the clusters with a problem, so it stays small.')
   @Answers(200, 'The onboarded clusters of each arbiter.', fieldSchema)
   field(@TheCaller() { scope }: Caller) {
     return this.clusters.field(scope);

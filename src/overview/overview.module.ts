@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ApprovalsModule } from '../access/approvals/approvals.module.ts';
 import { AlertsModule } from '../alerts/alerts.module.ts';
+import { BackupsModule } from '../backups/backups.module.ts';
 import { AdviceModule } from '../changes/advice/advice.module.ts';
 import { FreezeModule } from '../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
@@ -12,6 +13,9 @@ import { NamesModule } from '../inventory/names/names.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { ActivityController } from './activity/activity.controller.ts';
 import { ListActivity } from './activity/list-activity.ts';
+import { BriefingController } from './briefing/briefing.controller.ts';
+import { BriefingStore } from './briefing/briefing.store.ts';
+import { MakeBriefing } from './briefing/make-briefing.ts';
 import { ChangesStore } from './changes.store.ts';
 import { ClusterListStore } from './cluster-list.store.ts';
 import { CustomerCountsController } from './customer-counts.controller.ts';
@@ -38,6 +42,7 @@ import { StatusController } from './status/status.controller.ts';
     FreezeModule,
     JobsModule,
     AlertsModule,
+    BackupsModule,
     DiagnosisModule,
     VotesModule,
   ],
@@ -48,11 +53,14 @@ import { StatusController } from './status/status.controller.ts';
     StatusController,
     CustomerCountsController,
     ActivityController,
+    BriefingController,
   ],
   providers: [
     ClusterListStore,
     ListClusters,
     ListActivity,
+    BriefingStore,
+    MakeBriefing,
     SearchStore,
     DaysStore,
     ChangesStore,

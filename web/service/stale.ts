@@ -13,7 +13,7 @@ const UNKNOWN = {
 
 export const staleCluster = (cluster: ClusterWithVote): ClusterWithVote => ({
   ...cluster,
-  vote: cluster.vote && { ...UNKNOWN, presence: 'unknown' },
+  vote: cluster.vote && { ...UNKNOWN, presence: 'unknown', alertSeverity: null },
 });
 
 export const staleVote = ({ nodes }: Vote): Vote => ({

@@ -138,6 +138,7 @@ const EVENTS = [
   events('maintenance.planned').with<Maintenance & { from: string; to: string }>(),
   events('maintenance.ended', 'maintenance.cancelled').with<Maintenance>(),
   events('freeze.set', 'freeze.released').with<{ reason: string }>(),
+  events('backup.requested').with<Record<string, never>>(),
   events('restore.noticed').with<{ restoreId: string; cause: string }>(),
   events('restore.compared').with<{ restoreId: string; adopted: number; unresolved: number }>(),
   events(

@@ -5,7 +5,7 @@ import { DAY_MS, HOUR_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } fr
 export interface StoredBackup {
   readonly name: string;
   readonly at: Instant;
-  /** Made between the regular ones, because of a change. */
+  /** Made between the regular ones, because of a change or on request. */
   readonly isExtra: boolean;
 }
 
@@ -38,6 +38,22 @@ const MAX_EXTRA = 3;
 
 export const newestOf = (backups: readonly StoredBackup[]): Instant | null =>
   backups.length > 0 ? instant(Math.max(...backups.map(({ at }) => at))) : null;
+
+export const BACKUP_STATES = ['ok', 'overdue', 'missing', 'off'] as const;
+
+export interface BackupStatus {
+  readonly state: (typeof BACKUP_STATES)[number];
+  readonly everyHours: number | null;
+  readonly lastAt: Instant | null;
+}
+
+/** A backup that is due may take a while, or be tried again. */
+const GRACE_MS = HOUR_MS;
+
+export const statusOf = (lastAt: Instant | null, everyHours: number, now: Instant): BackupStatus => {
+  if (lastAt === null) return { state: 'missing', everyHours, lastAt };
+  return { state: now - lastAt > everyHours * HOUR_MS + GRACE_MS ? 'overdue' : 'ok', everyHours, lastAt };
+};
 
 /** Extra backups do not postpone it. @returns null if there is no regular one yet */
 export const regularDueAt = (backups: readonly StoredBackup[], everyHours: number): Instant | null => {

@@ -14,6 +14,7 @@ import { silenceLines } from '../receivers/receivers.ts';
 import { invitationText, unfinishedInvitations } from '../onboarding/invitations.ts';
 import { readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
+import { briefingText } from '../terminal/briefing.ts';
 import { handlingOf, incidentText, troubleText } from '../terminal/incidents.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
 import { findingsText, type Columns } from '../terminal/terminal.ts';
@@ -28,7 +29,7 @@ const columnsFor = ({ terminal }: Session): Columns<ClusterWithVote> => {
     state: ({ vote }) => (!vote ? 'registered' : isCsv ? vote.state : stateLabel(vote.state)),
     name: ({ name }) => name,
     customer: ({ customerName }) => customerName,
-    vote: ({ vote, device }) => vote && tally(vote.votes, device?.votes ?? 0),
+    vote: ({ vote, device }) => vote && tally(vote, device?.votes ?? 0),
     since: ({ vote }) => (isCsv ? vote?.since : age(vote?.since)),
   };
 };
@@ -61,7 +62,7 @@ const NOT_HANDLED = { takenBy: null, ticket: null, mutedUntil: null };
 
 const keyOf = ({ id, vote }: ClusterWithVote): string => vote?.diagnosis?.key ?? id;
 
-const status = async (session: Session): Promise<ExitCode> => {
+const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   const [summary, freeze, clusters, open, unready, onboardings, inMaintenance] = await Promise.all([
     umpire.fleet.summary(),
@@ -90,15 +91,17 @@ const status = async (session: Session): Promise<ExitCode> => {
   const outdated = [...(summary.arbiters?.outdated ?? []), summary.supportFiles].flatMap((one) =>
     one?.finding ? findingsText([one.finding]) : [],
   );
+  const briefing = hasBriefing ? await umpire.fleet.briefing() : undefined;
   const text = [
     blocks.join('\n\n'),
     ...others,
     ...outdated,
     ...invitations.map(invitationText),
     ...silenceLines(summary),
+    ...(briefing ? ['', briefingText(briefing)] : []),
   ].join('\n');
   terminal.show({
-    json: { summary, freeze, clusters, incidents, invitations },
+    json: { summary, freeze, clusters, incidents, invitations, briefing },
     rows: clusters,
     columns,
     nameOf: pathOf,
@@ -116,9 +119,10 @@ export const addStatus = (program: Command): void => {
     .summary('what needs attention')
     .description('Shows what needs attention. Exits with 1 if anything does.')
     .option('--watch', 'keep it up to date')
+    .option('--briefing', 'add the past and the coming week, the last backup, and what watches Umpire')
     .action(
-      action((session, { watch }: { watch?: boolean }) =>
-        watch ? keepShowing(session, () => status(session)) : status(session),
+      action((session, { watch, briefing = false }: { watch?: boolean; briefing?: boolean }) =>
+        watch ? keepShowing(session, () => status(session, briefing)) : status(session, briefing),
       ),
     );
 

@@ -43,7 +43,7 @@ const showVote = async (session: Session, cluster: Cluster, flags: VoteFlags): P
     clustersInMaintenance(session, cluster.customerId),
   ]);
   const text = [
-    `${stateLabel(vote.state)}  ${fullName(cluster)}  ${tally(vote.votes, cluster.device?.votes ?? 0)}  ${countOf(vote)}${vote.since ? `, for ${age(vote.since)}` : ''}`,
+    `${stateLabel(vote.state)}  ${fullName(cluster)}  ${tally(vote, cluster.device?.votes ?? 0)}  ${countOf(vote)}${vote.since ? `, for ${age(vote.since)}` : ''}`,
     inMaintenance.has(cluster.id) && 'It is in maintenance. "umpire maintenance" says why, and until when.',
     vote.diagnosis && diagnosisText(vote.diagnosis),
     table(vote.nodes, NODE_COLUMNS),

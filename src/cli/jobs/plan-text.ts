@@ -4,7 +4,7 @@ import { findingsText, table } from '../terminal/terminal.ts';
 import { counted } from '../terminal/text.ts';
 
 const tallyOf = ({ expectedVotes: expected, quorum, nodeVotes, qdeviceVotes: qdevice }: QuorumFigures): string =>
-  tally({ expected, quorum, qdevice, total: nodeVotes + qdevice }, qdevice);
+  tally({ votes: { expected, quorum, qdevice, total: nodeVotes + qdevice } }, qdevice);
 
 /** "■■│ → ■■│◆, survives 1 loss instead of 0." */
 export const effectOf = ({ quorum }: Pick<Plan, 'quorum'>): string => {

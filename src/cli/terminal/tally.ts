@@ -1,13 +1,12 @@
-import type { Vote, VoteCount, VoteState } from '../../../client/umpire.ts';
+import type { Vote, VoteState } from '../../../client/umpire.ts';
+import { marksOf, type Pictured } from '../../../client/vote-marks.ts';
 import { counted } from './text.ts';
 
 /** The shapes that need no colour to be understood. */
 const SHAPES = {
   unicode: {
-    node: '■',
-    noNode: '□',
-    arbiter: '◆',
-    noArbiter: '◇',
+    node: { there: '■', weak: '▣', missing: '□', unknown: '?' },
+    arbiter: { there: '◆', weak: '◈', missing: '◇', unknown: '?' },
     line: '│',
     ok: '●',
     'at-risk': '▲',
@@ -15,10 +14,8 @@ const SHAPES = {
     unknown: '◌',
   },
   ascii: {
-    node: '#',
-    noNode: '-',
-    arbiter: '@',
-    noArbiter: '.',
+    node: { there: '#', weak: '+', missing: '-', unknown: '?' },
+    arbiter: { there: '@', weak: '%', missing: '.', unknown: '?' },
     line: '|',
     ok: '*',
     'at-risk': '!',
@@ -39,18 +36,15 @@ const shapesOfLocale = (): (typeof SHAPES)[keyof typeof SHAPES] => {
  * A vote as a picture, `■■│◆`. The marks before the line are needed for quorum, and those behind it are to spare.
  * @param deviceVotes how many votes the arbiter has when all is well
  */
-export const tally = ({ expected, total, quorum, qdevice }: VoteCount, deviceVotes: number): string => {
+export const tally = (vote: Pictured, deviceVotes: number): string => {
+  const { expected, total, quorum, qdevice } = vote.votes;
   if (expected === null || total === null || quorum === null) return '?';
   const cast = qdevice ?? 0;
-  const nodes = total - (qdevice ?? 0);
-  if (expected > MOST_MARKS) return `${nodes}+${cast} of ${expected}`;
+  if (expected > MOST_MARKS) return `${total - cast}+${cast} of ${expected}`;
   const shapes = shapesOfLocale();
-  const times = (shape: string, count: number): string => shape.repeat(Math.max(0, count));
-  const marks =
-    times(shapes.node, nodes) +
-    times(shapes.arbiter, cast) +
-    times(shapes.noNode, expected - Math.max(deviceVotes, cast) - nodes) +
-    times(shapes.noArbiter, deviceVotes - cast);
+  const marks = marksOf(vote, deviceVotes)
+    .map(({ voter, look }) => shapes[voter][look])
+    .join('');
   return `${marks.slice(0, quorum)}${shapes.line}${marks.slice(quorum)}`;
 };
 

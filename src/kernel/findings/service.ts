@@ -95,6 +95,18 @@ export const SERVICE = {
       },
     },
   ),
+  backups_off: {
+    refusal: () => 'Umpire has no directory for backups. Set UMPIRE_BACKUP_DIR, and restart it.',
+    status: 409,
+    remedy: 'Set `UMPIRE_BACKUP_DIR`, and restart Umpire.',
+    see: ['how-to/backups.md#back-up'],
+  },
+  backup_failed: {
+    refusal: ({ cause }: { cause: string }) => `No backup was made: ${cause}.`,
+    status: 409,
+    remedy: 'Make sure that Umpire can write to `UMPIRE_BACKUP_DIR`, and that its disk has room.',
+    see: ['how-to/backups.md#back-up'],
+  },
   restore_host_lost: {
     message: detailAsMessage,
     remedy:

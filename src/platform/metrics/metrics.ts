@@ -10,6 +10,7 @@ import {
   type HistogramConfiguration,
 } from 'prom-client';
 import type { Scope } from '../../kernel/scope.ts';
+import type { Instant } from '../../kernel/time.ts';
 
 /** Reads metrics in Prometheus' text format. Must not reject. */
 export type Source = () => Promise<readonly Buffer[]>;
@@ -36,6 +37,9 @@ export class Metrics {
   private readonly sources: Source[] = [];
   private readonly ofFleet: FleetSource[] = [];
   private readonly readings = new Map<string, Promise<readonly Buffer[]>>();
+
+  /** When somebody who may see the whole fleet last fetched them from this process. */
+  scrapedAt: Instant | null = null;
 
   counter<Label extends string>(options: CounterConfiguration<Label>): Counter<Label> {
     return new Counter({ ...options, registers: [this.registry] });

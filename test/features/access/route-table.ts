@@ -157,6 +157,7 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   'get /v1/arbiters/{id}/proofs': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/proofs`, { own: 404, msp: 200 }),
   'get /v1/arbiters/{id}/tests': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/tests`, { own: 404, msp: 200 }),
   'get /v1/backups': admin('/v1/backups', { own: 403, msp: 200 }),
+  'post /v1/backups': admin('/v1/backups', { own: 403, msp: 409 }),
   'post /v1/restore': admin('/v1/restore', { own: 403, msp: 202 }),
   'get /v1/restore': read('/v1/restore', { own: 404 }),
   'post /v1/freeze': admin('/v1/freeze', { own: 403, msp: 200, body: () => ({ reason: 'a test' }) }),
@@ -306,6 +307,7 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   ),
 
   ...RECORD_ROUTES,
+  'get /v1/fleet/briefing': read('/v1/fleet/briefing'),
   'get /v1/fleet/field': read('/v1/fleet/field'),
   'get /v1/fleet/days': read(({ clusterId }) => `/v1/fleet/days?clusterIds=${clusterId}`),
   'get /v1/fleet/customers': read(({ customerId }) => `/v1/fleet/customers?customerIds=${customerId}`),

@@ -110,7 +110,7 @@ onEachDatabase('A backup', (start) => {
     expect(await daysAfter(DAY_MS)).toEqual(['notes', '23', '24']);
     const lastAt = iso(app.clock.now());
     app.clock.advance(HOUR_MS);
-    await app.admin.get('/v1/backups').expect(200, { everyHours: 24, lastAt });
+    await app.admin.get('/v1/backups').expect(200, { state: 'ok', everyHours: 24, lastAt });
   });
 
   describe('of a new key or customer', () => {
@@ -131,7 +131,7 @@ onEachDatabase('A backup', (start) => {
       const files = await filesAfter(MINUTE_MS);
       expect(files).toEqual([...first, expect.stringMatching(/Z-extra\.sqlite$/)]);
       expect((await restore('--drill', join(directory, files[1] ?? ''))).lines[0]).toMatch(/^customers: 1,/);
-      await app.admin.get('/v1/backups').expect(200, { everyHours: 24, lastAt: iso(app.clock.now()) });
+      await app.admin.get('/v1/backups').expect(200, { state: 'ok', everyHours: 24, lastAt: iso(app.clock.now()) });
       expect(await filesAfter(HOUR_MS)).toEqual(files);
     });
 

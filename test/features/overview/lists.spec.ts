@@ -26,16 +26,21 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
 
   it('GET /v1/fleet/field counts the onboarded clusters of each arbiter, and places those that are not ok', async () => {
     const notOk = [
-      { at: 0, id: app.id('Bäckerei Hansen/hansen-pve'), name: 'hansen-pve', state: 'at-risk' },
-      { at: 2, id: app.id('Spedition Krüger/pve'), name: 'pve', state: 'lost' },
-    ];
+      { at: 0, customerName: 'Bäckerei Hansen', name: 'hansen-pve', state: 'at-risk' },
+      { at: 2, customerName: 'Spedition Krüger', name: 'pve', state: 'lost' },
+    ].map((mark) => ({
+      ...mark,
+      id: app.id(`${mark.customerName}/${mark.name}`),
+      customerId: app.id(mark.customerName),
+      alertSeverity: null,
+    }));
     const { arbiterId } = app;
     await app.admin
       .get('/v1/fleet/field')
-      .expect(200, { arbiters: [{ arbiterId, arbiterName: 'arb-fra-1', total: 4, notOk }] });
-    await hansen
-      .get('/v1/fleet/field')
-      .expect(200, { arbiters: [{ arbiterId, arbiterName: null, total: 1, notOk: notOk.slice(0, 1) }] });
+      .expect(200, { arbiters: [{ arbiterId, arbiterName: 'arb-fra-1', total: 4, notOk, okWithAlert: [] }] });
+    await hansen.get('/v1/fleet/field').expect(200, {
+      arbiters: [{ arbiterId, arbiterName: null, total: 1, notOk: notOk.slice(0, 1), okWithAlert: [] }],
+    });
   });
 
   it('GET /v1/fleet/customers counts the clusters of each customer by state, the most urgent first', async () => {

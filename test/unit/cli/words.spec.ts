@@ -23,7 +23,7 @@ describe('the picture of a vote', () => {
     [null, null, null, null, 1, '?'],
   ])('of %s expected and %s present votes', (expected, total, quorum, qdevice, deviceVotes, picture) => {
     useLocale({ LANG: 'en_US.UTF-8' });
-    expect(tally({ expected, total, quorum, qdevice }, deviceVotes)).toBe(picture);
+    expect(tally({ votes: { expected, total, quorum, qdevice } }, deviceVotes)).toBe(picture);
   });
 
   it.each([
@@ -35,7 +35,12 @@ describe('the picture of a vote', () => {
     [{ LANG: 'C.UTF-8', LC_CTYPE: 'C.UTF-8', LC_ALL: 'C' }, '#@-|-.'],
   ])('in the locale %j is %s', (locale, picture) => {
     useLocale(locale);
-    expect(tally({ expected: 5, total: 2, quorum: 3, qdevice: 1 }, 2)).toBe(picture);
+    expect(tally({ votes: { expected: 5, total: 2, quorum: 3, qdevice: 1 } }, 2)).toBe(picture);
+  });
+
+  it('does not look ok while every vote is there, but the cluster is at risk', () => {
+    useLocale({ LANG: 'en_US.UTF-8' });
+    expect(tally({ state: 'at-risk', votes: { expected: 3, total: 3, quorum: 2, qdevice: 1 } }, 1)).toBe('■■│◈');
   });
 });
 

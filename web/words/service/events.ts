@@ -59,6 +59,7 @@ export const MINOR_EVENTS = {
   'job.taken-over': 'Job taken over by another process',
   'step.started': 'Step started',
   'step.undo-started': 'Undo of a step started',
+  'backup.requested': 'Backup requested',
   'restore.noticed': 'Restored database noticed',
   'restore.compared': 'Restored database compared with the hosts',
   'webhook.test-requested': 'Test of a webhook requested',
