@@ -8,10 +8,10 @@ export const filterClusters = async (admin: Visitor): Promise<void> => {
   await admin.open('/clusters');
   await admin.page.getByRole('img', { name: '1 day with trouble' }).waitFor();
   await admin.fill('Filter', '-customer:bäckerei arbiter:ARB');
-  await expect.poll(names, { timeout: 30_000 }).toEqual(['lager']);
+  await expect.poll(names, { timeout: 30_000 }).toEqual([expect.stringMatching(/ \/ lager$/)]);
   await admin.fill('Filter', 'hansne');
   await admin.click('Did you mean hansen-pve?');
-  await expect.poll(names, { timeout: 30_000 }).toEqual(['hansen-pve']);
+  await expect.poll(names, { timeout: 30_000 }).toEqual(['Bäckerei Hansen / hansen-pve']);
 };
 
 /** A row that arrives while the pointer is on the list waits for a click. */
@@ -32,7 +32,7 @@ export const pointAtList = async (admin: Visitor, client: Client): Promise<void>
 export const writeNotes = async (admin: Visitor, clusterPage: string, notes: string): Promise<void> => {
   await admin.open(clusterPage);
   await admin.click('Bäckerei Hansen');
-  await admin.heading('Bäckerei Hansen');
+  await admin.heading(/^Bäckerei Hansen$/);
   await admin.click('Edit');
   await admin.fill('References in other systems', 'psa:47/11');
   await admin.fill(/^Notes/, notes);

@@ -6,8 +6,10 @@ import type { Visitor } from './browser.ts';
 /** "Now" shows the dead node once, as an incident that takes a note and that the link of its alert leads to. */
 export const handleIncident = async (admin: Visitor, client: Client): Promise<void> => {
   await admin.open('/');
-  await admin.sees('Would not survive another failure: hansen-pve (Bäckerei Hansen)');
-  expect(await admin.page.getByText('hansen-pve-2 is down.').count()).toBe(1);
+  await admin.sees('Would not survive another failure: Bäckerei Hansen / hansen-pve');
+  expect(await admin.page.locator('.incident h2, .needs strong').allInnerTexts()).toEqual([
+    'Bäckerei Hansen / hansen-pve: hansen-pve-2 is down.',
+  ]);
   await admin.click('Note');
   await admin.fill(/^Note/, 'Jens is on his way');
   await admin.click('Save');
@@ -25,7 +27,9 @@ export const handleIncident = async (admin: Visitor, client: Client): Promise<vo
 export const seeIncidentEnd = async (admin: Visitor): Promise<void> => {
   await admin.open('/incidents');
   await admin.page
-    .getByRole('row', { name: /^(over|resolved) .*hansen-pve-2 is down\..*taken by night shift/ })
+    .getByRole('row', {
+      name: /^Bäckerei Hansen \/ hansen-pve: hansen-pve-2 is down\..*taken by night shift.* (over|resolved)$/,
+    })
     .waitFor();
   await admin.open('/');
   await admin.page.locator('.incident').waitFor({ state: 'detached' });

@@ -18,6 +18,7 @@ export const openMenus = async (
   await inspect('menu');
   await admin.click('Help');
   await admin.sees('A square is a node’s vote');
+  expect(await admin.page.getByRole('link', { name: 'Open the manual' }).getAttribute('href')).toBe('/manual/');
   await inspect('help');
   await admin.click('Close');
 };

@@ -5,6 +5,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { instant } from '../../src/kernel/time.ts';
 import { launchBrowser, LOOKS, SCREENSHOTS, Visitor } from '../browser/browser.ts';
+import { announceReboot, readBriefing, startDeviceByButton } from '../browser/daily-work.ts';
 import { changeSettings } from '../browser/change-settings.ts';
 import { everyPage } from '../browser/every-page.ts';
 import { filterClusters, pointAtList, writeNotes } from '../browser/find-clusters.ts';
@@ -57,6 +58,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
       UMPIRE_SMTP_URL: `smtp://127.0.0.1:${mail.port}`,
       UMPIRE_WEBHOOK_ALLOW: '127.0.0.0/8',
       UMPIRE_MAIL_FROM: 'umpire@msp.example',
+      UMPIRE_BACKUP_DIR: join(directory, 'backups'),
       UMPIRE_REQUIRE_APPROVAL: 'offboard',
     };
     [service, browser] = await Promise.all([
@@ -173,10 +175,10 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await held.reached();
     await admin.heading(/running: step \d+ of/);
     await held.fail();
-    await admin.heading(/^failed: “.+” did not work, and everything was restored/);
+    await admin.heading(/ failed: “.+” did not work, and everything was restored/);
     expect(await admin.page.locator('.steps tr:has(.step.failed)').count()).toBe(1);
     await inspect('job-undone');
-    await admin.click('lager');
+    await admin.page.locator('h1').getByRole('link', { name: 'lager' }).click();
     await admin.heading('This cluster has no vote yet');
     await admin.sees(MARKUP);
   });
@@ -242,12 +244,14 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await node.run('systemctl stop corosync-qdevice');
     await admin.sees('The cluster would stop. 1 of 3 votes, 2 needed');
     await admin.sees('lacks the arbiter’s vote');
-    await admin.sees('As root on hansen-pve-1:');
-    await inspect('cluster-command');
-    await admin.click('Back to now');
-    await admin.sees('3 of 3 votes, 2 needed. None to spare.');
-    await node.run(await admin.page.locator('.advice code').innerText());
-    await admin.heading('survives 1 loss');
+    expect(await admin.page.locator('.seat:is(.there, .weak)').count()).toBe(1);
+    await inspect('cluster-what-if');
+    await startDeviceByButton(admin, paths.cluster);
+  });
+
+  it('announces a reboot with one click, and says whether one may go to bed', async () => {
+    await announceReboot(admin, paths.cluster, inspect);
+    await readBriefing(admin, inspect);
   });
 
   it('shows a power cut in seven tabs, as what-if predicted', THOROUGH, async () => {
@@ -278,7 +282,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
 
   it('leads from a link in a mail through the identity provider to the incident', THOROUGH, async () => {
     const linkIn = (): string | undefined =>
-      /http:\S+\/incidents\/\S+/.exec(mail.seen.at(-1)?.source.replaceAll('=\r\n', '') ?? '')?.[0];
+      /hansen-pve-2 [^]*?(http:\S+\/incidents\/\S+)/.exec(mail.seen.at(-1)?.source.replaceAll('=\r\n', '') ?? '')?.[1];
     await expect.poll(linkIn, { timeout: 60_000 }).toBeDefined();
     issuer.user = { sub: 'night shift', groups: ['sales'] };
     await second.page.goto(linkIn() ?? '');
@@ -336,7 +340,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
     await admin.page.keyboard.type('gc');
     await admin.settled();
-    await admin.page.keyboard.type('jj\n');
+    await admin.page.keyboard.type('j\n');
     await admin.heading('This cluster has no vote yet');
     await readTranslations(admin, (options) => Visitor.of(browser, URL, options), inspect);
   });
@@ -369,7 +373,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
       await customer.open(path);
       expect(await customer.page.locator('.failure').allInnerTexts(), path).toEqual([]);
       expect(await customer.page.locator('body').innerText(), path).not.toMatch(
-        /lager|Ms Hansen|Arbiters|Plan a job|Onboard a|Take it|\bEdit\b/,
+        /lager|Ms Hansen|Arbiters|Plan a job|Announce a|Umpire itself|Onboard a|Take it|\bEdit\b/,
       );
     }
     await customer.page.context().close();
@@ -379,7 +383,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await lab.host('hansen-pve-2').powerOn();
     await admin.open('/clusters');
     await admin.page.locator('td .state.ok').waitFor();
-    await admin.page.getByLabel('Select hansen-pve').check();
+    await admin.page.getByLabel('Select Bäckerei Hansen / hansen-pve').check();
     await admin.click('Replace the certificates…');
     await admin.fill('Reason', 'a test');
     await admin.click('Show the plan');

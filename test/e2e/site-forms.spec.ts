@@ -215,6 +215,15 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
     await admin.page.locator('dialog[open]').waitFor({ state: 'detached' });
   });
 
+  it('the page shows the tunnels of a cluster that calls in, and none for a jump host', async () => {
+    expect(await admin.page.getByText('Tunnels').count()).toBe(0);
+    await openCluster('Cafe');
+    await expect
+      .poll(() => admin.page.locator('.section:has(h2:text-is("Tunnels")) dd').allInnerTexts())
+      .toEqual(['connected', 'connected']);
+    await inspect('tunnels');
+  });
+
   it('the page takes the vote away, and Umpire’s key with it', async () => {
     await openCluster('Bank');
     await admin.open(`${new URL(admin.page.url()).pathname}/plan/offboard`);
@@ -223,7 +232,7 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
     await admin.fill('This cannot be undone', 'office');
     await inspect('remove-key');
     await admin.click('Take the vote away: office');
-    await admin.heading(/^done/);
+    await admin.heading(/^Bank \/ office .* done/);
     for (const node of lab.cluster('bank').nodes) expect(await node.readFile(KEYS)).not.toMatch(/ umpire$/m);
   });
 });

@@ -24,22 +24,32 @@ export const showHelp = (): void =>
   show(
     t('Help'),
     <>
+      <p class="acts">
+        <a class="button primary" href="/manual/">
+          {t('Open the manual')}
+        </a>
+        <a href="/manual/how-to/incidents">{t('A vote is not ok')}</a>
+        <a href="/docs">{t('Reference of the API')}</a>
+      </p>
       <p>{t('A square is a node’s vote, and a diamond the arbiter’s. The marks before the line must be full.')}</p>
       <div class="why">
         <Tally votes={{ expected: 3, total: 3, quorum: 2, qdevice: 1 }} deviceVotes={1} />
         <State is="ok" />
         <span>{t('One vote is to spare.')}</span>
+        <Tally state="at-risk" votes={{ expected: 3, total: 3, quorum: 2, qdevice: 1 }} deviceVotes={1} />
+        <State is="at-risk" />
+        <span>{t('Something is wrong with a vote.')}</span>
         <Tally votes={{ expected: 3, total: 2, quorum: 2, qdevice: 1 }} deviceVotes={1} />
         <State is="at-risk" />
         <span>{t('One more failure stops the cluster.')}</span>
         <Tally votes={{ expected: 3, total: 1, quorum: 2, qdevice: 0 }} deviceVotes={1} />
         <State is="lost" />
         <span>{t('The cluster has no quorum.')}</span>
+        <Tally votes={{ expected: null, total: null, quorum: null, qdevice: null }} deviceVotes={1} />
+        <State is="unknown" />
+        <span>{t('The cluster may have stopped.')}</span>
       </div>
       <h3>{t('Keyboard shortcuts')}</h3>
       <Shortcuts />
-      <p>
-        {t('The manual is in the folder “docs” of Umpire’s package.')} <a href="/docs">{t('Reference of the API')}</a>
-      </p>
     </>,
   );

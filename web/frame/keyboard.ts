@@ -12,7 +12,9 @@ const inFocusedRow = (selector: string): HTMLElement | null | undefined =>
 const move = (by: number): void => {
   const rows = [...document.querySelectorAll(ROW)].filter((row) => row.querySelector('a'));
   const at = rows.findIndex((row) => row.contains(document.activeElement));
-  rows[Math.max(0, at + by)]?.querySelector('a')?.focus();
+  const row = rows[Math.max(0, at + by)];
+  // A row begins with its customer, which is not always what it is about.
+  (row?.querySelector<HTMLElement>('a.main') ?? row?.querySelector('a'))?.focus();
 };
 
 const KEYS: Readonly<Record<string, () => void>> = {

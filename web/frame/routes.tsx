@@ -14,7 +14,7 @@ import { address, go } from './address.ts';
 import type * as RarePages from './rare-pages.ts';
 import { GoPage } from './search.tsx';
 
-const rare = (name: keyof typeof RarePages) => (props: { id: string; kind: string }) => {
+const rare = (name: Extract<keyof typeof RarePages, `${string}Page`>) => (props: { id: string; kind: string }) => {
   // The file is gone after an upgrade, or the service is down.
   const { value: pages, error } = useLive(() => import('./rare-pages.ts'), []);
   if (error !== undefined) return <Heading title={t('This page could not be loaded. Reload it.')} />;

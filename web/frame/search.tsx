@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { show } from '../parts/dialog.tsx';
 import { Heading } from '../parts/heading.tsx';
+import { withCustomer } from '../parts/links.tsx';
 import { useLive } from '../service/live.ts';
 import { umpire, type Hit } from '../service/umpire.ts';
 import { t } from '../words/translate.ts';
@@ -16,8 +17,8 @@ const Hits = ({ hits, q }: { hits: Hit[] | undefined; q: string }) => (
   <div class="choices" role="status">
     {hits?.map((hit) => (
       <a href={pageOf(hit)}>
-        <strong>{hit.name}</strong>
-        <span class="soft">{hit.type === 'cluster' ? hit.customerName : TYPES[hit.type]}</span>
+        <strong>{hit.type === 'cluster' ? withCustomer(hit, hit.name) : hit.name}</strong>
+        <span class="soft">{TYPES[hit.type]}</span>
       </a>
     ))}
     {q !== '' && hits?.length === 0 && <p class="soft">{t('Nothing matches “{q}”.', { q })}</p>}

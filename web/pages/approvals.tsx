@@ -4,7 +4,7 @@ import { Terminal } from '../parts/command.tsx';
 import { Findings, Waiting } from '../parts/findings.tsx';
 import { ask, REASON } from '../parts/form.tsx';
 import { Heading } from '../parts/heading.tsx';
-import { CustomerLink } from '../parts/links.tsx';
+import { withCustomer } from '../parts/links.tsx';
 import { Chips, Facts, Section, When } from '../parts/section.tsx';
 import { State } from '../parts/state.tsx';
 import { List, Table } from '../parts/table.tsx';
@@ -27,8 +27,13 @@ export const ApprovalsPage = () => (
         empty={t('No job is waiting for a second person.')}
         on={['approval']}
         columns={[
+          [
+            t('Job'),
+            (one) => (
+              <a href={`/approvals/${one.id}`}>{`${withCustomer(one, one.subject)}: ${CHANGE_KINDS[one.kind]}`}</a>
+            ),
+          ],
           [t('State'), ({ state }) => <State is={state} />],
-          [t('Job'), ({ id, kind, subject }) => <a href={`/approvals/${id}`}>{`${CHANGE_KINDS[kind]}: ${subject}`}</a>],
           [t('Who'), ({ askedBy }) => fullNameOf(askedBy), 'wide'],
           [t('When'), ({ askedAt }) => <When at={askedAt} />, 'wide'],
         ]}
@@ -70,7 +75,7 @@ export const ApprovalPage = ({ id }: { id: string }) => {
   const result = resultId && (waves ? `/campaigns/${resultId}` : steps.length > 0 ? `/jobs/${resultId}` : null);
   return (
     <>
-      <Heading above={<CustomerLink of={approval} />} state={state} title={`${CHANGE_KINDS[kind]}, ${subject}`}>
+      <Heading customer={approval} state={state} title={`${CHANGE_KINDS[kind]}, ${subject}`}>
         {result && <Action to={result}>{t('Watch it run')}</Action>}
       </Heading>
       <div class="grid">

@@ -109,12 +109,9 @@ const ActivityDetails = ({ event }: { event: Activity }) => {
   );
 };
 
-/** An incident without a cluster or an arbiter is about a customer's site, or about Umpire itself. */
-const Where = ({ event }: { event: Activity }) => {
-  if (event.clusterId ?? event.arbiterId) return <SubjectLink of={event} />;
-  if (!event.kind.startsWith('incident.')) return null;
-  return event.customerId ? <CustomerLink of={event} /> : <>Umpire</>;
-};
+/** What belongs to no cluster, arbiter or customer is about Umpire itself. */
+const Where = ({ event }: { event: Activity }) =>
+  (event.clusterId ?? event.arbiterId ?? event.customerId) ? <SubjectLink of={event} /> : <>Umpire</>;
 
 const People = ({ filter }: { filter: AuditFilter }) => (
   <List
@@ -122,11 +119,10 @@ const People = ({ filter }: { filter: AuditFilter }) => (
     keys={[filter]}
     empty={t('No person has done anything that matches. Umpire’s own steps are under “Everything”.')}
     columns={[
-      [t('When'), ({ at }) => <When at={at} />],
-      [t('Who'), ({ actor }) => fullNameOf(actor)],
-      [t('Event'), (event) => <ActivityDetails event={event} />],
       [t('Where'), (event) => <Where event={event} />],
-      [t('Customer'), (event) => <CustomerLink of={event} />, 'wide'],
+      [t('Event'), (event) => <ActivityDetails event={event} />],
+      [t('Who'), ({ actor }) => fullNameOf(actor)],
+      [t('When'), ({ at }) => <When at={at} />],
     ]}
   />
 );
@@ -137,10 +133,10 @@ const Everything = ({ filter }: { filter: AuditFilter }) => (
     keys={[filter]}
     empty={t('No event matches.')}
     columns={[
-      [t('When'), ({ at }) => <When at={at} />],
-      [t('Who'), ({ actor }) => fullNameOf(actor)],
+      [t('Customer'), (event) => <CustomerLink of={event} />],
       [t('Event'), (event) => <EventDetails event={event} />],
-      [t('Customer'), (event) => <CustomerLink of={event} />, 'wide'],
+      [t('Who'), ({ actor }) => fullNameOf(actor)],
+      [t('When'), ({ at }) => <When at={at} />],
     ]}
   />
 );

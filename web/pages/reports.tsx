@@ -85,12 +85,12 @@ export const Reports = ({ customerId }: { customerId?: string }) => (
       step={10}
       everyMs={4_000}
       columns={[
+        !customerId && [t('Customer'), ({ customerName }) => customerName ?? t('all customers')],
         [t('State'), ({ state }) => <State is={state} />],
         [
           t('Report'),
           ({ kind, format, finding }) => `${REPORT_KINDS[kind]} (${format.toUpperCase()}) ${finding?.message ?? ''}`,
         ],
-        !customerId && [t('Customer'), ({ customerName }) => customerName ?? t('all customers'), 'wide'],
         [t('Period'), ({ from, to }) => `${utcDay(from)} – ${utcDay(Date.parse(to) - 1)}`, 'wide'],
         [
           t('Actions'),
@@ -137,11 +137,11 @@ export const ReportsPage = () =>
           read={umpire.reportSchedules.list}
           empty={t('Add one to have a report made and sent regularly.')}
           columns={[
-            [t('Report'), ({ kind, covers }) => `${REPORT_KINDS[kind]}, ${COVERS[covers]}`],
             [
               t('Customer'),
               (one) => one.customerName ?? (one.forEachCustomer ? t('each customer') : t('all customers')),
             ],
+            [t('Report'), ({ kind, covers }) => `${REPORT_KINDS[kind]}, ${COVERS[covers]}`],
             [t('Next'), ({ nextAt }) => <When at={nextAt} />, 'wide'],
             [
               t('Actions'),

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { STATES, type StateName, type Tone } from '../words/terms.ts';
+import { CustomerLink, type OfCustomer } from './links.tsx';
 import { State } from './state.tsx';
 
 const ICONS: Readonly<Record<Tone, string>> = {
@@ -19,6 +20,8 @@ interface HeadingProps {
   readonly state?: StateName;
   /** The icon of the tab, if there is no state. */
   readonly tone?: Tone;
+  /** Begins the headline, and the title of the tab. */
+  readonly customer?: OfCustomer;
   /** What the page is about, if the title does not say it. */
   readonly name?: string;
   readonly above?: ComponentChildren;
@@ -31,6 +34,7 @@ export const Heading = ({
   title,
   state,
   tone = state ? STATES[state][0] : 'busy',
+  customer,
   name,
   above,
   lead,
@@ -38,11 +42,15 @@ export const Heading = ({
 }: HeadingProps) => {
   const heading = useRef<HTMLHeadingElement>(null);
   const sentence = state ? `${STATES[state][1]}: ${title}` : title;
+  const customerName = customer?.customerName;
+  const place = [customer?.customerName && <CustomerLink of={customer} />, above, name && <strong>{name}</strong>]
+    .filter(Boolean)
+    .flatMap((part, at) => (at > 0 ? [' / ', part] : [part]));
   useEffect(() => {
-    document.title = [name, sentence, 'Umpire'].filter(Boolean).join(' · ');
+    document.title = [customerName, name, sentence, 'Umpire'].filter(Boolean).join(' · ');
     const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16">${ICONS[tone]}</svg>`;
     document.querySelector('link[rel=icon]')?.setAttribute('href', `data:image/svg+xml,${encodeURIComponent(icon)}`);
-  }, [sentence, name, tone]);
+  }, [sentence, customerName, name, tone]);
   // A screen reader learns of a new page only through the focus.
   useEffect(() => {
     if (!document.activeElement?.matches('input, textarea, dialog *')) heading.current?.focus({ preventScroll: true });
@@ -50,14 +58,9 @@ export const Heading = ({
   return (
     <header class="heading">
       <div>
-        {(above ?? name) && (
-          <p class="soft">
-            {above}
-            {above && name && ' / '}
-            {name && <strong>{name}</strong>}
-          </p>
-        )}
+        {!customerName && place.length > 0 && <p class="soft">{place}</p>}
         <h1 ref={heading} tabIndex={-1} aria-live={tone === 'lost' ? 'assertive' : 'polite'}>
+          {customerName && <span class="whose">{place} </span>}
           {state && <State is={state} />}
           {state && ': '}
           {title}

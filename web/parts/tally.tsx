@@ -1,34 +1,28 @@
-import type { QuorumFigures, Vote, VoteCount } from '../service/umpire.ts';
+import { marksOf, type Mark, type Pictured } from '../../client/vote-marks.ts';
+import type { QuorumFigures, Vote } from '../service/umpire.ts';
 import { t } from '../words/translate.ts';
 import { countOf } from '../words/vote-words.ts';
 
 const MOST_MARKS = 17;
 
-const times = (kind: string, count: number): string[] => Array<string>(Math.max(0, count)).fill(kind);
+const NOT_KNOWN = Array<Mark>(3).fill({ voter: 'node', look: 'unknown' });
 
 /**
  * A vote as a picture: squares for nodes, diamonds for the arbiter. The marks before the line are needed; those behind it are to spare.
  * @param deviceVotes how many votes the arbiter has when all is well
  */
-export const Tally = ({ votes, deviceVotes }: { votes: VoteCount; deviceVotes: number }) => {
-  const { expected, total, quorum } = votes;
-  const cast = votes.qdevice ?? 0;
-  const nodes = (total ?? 0) - cast;
-  if ((expected ?? 0) > MOST_MARKS) return <span>{`${nodes}+${cast} / ${expected}`}</span>;
-  const marks =
-    expected === null || total === null
-      ? times('maybe', 3)
-      : [
-          ...times('', nodes),
-          ...times('a', cast),
-          ...times('no', expected - Math.max(deviceVotes, cast) - nodes),
-          ...times('a no', deviceVotes - cast),
-        ];
+export const Tally = ({ deviceVotes, ...vote }: Pictured & { deviceVotes: number }) => {
+  const { expected, total, quorum, qdevice } = vote.votes;
+  const cast = qdevice ?? 0;
+  if ((expected ?? 0) > MOST_MARKS) return <span>{`${(total ?? 0) - cast}+${cast} / ${expected}`}</span>;
+  const marks = marksOf(vote, deviceVotes);
+  const doubt = marks.some(({ look }) => look === 'weak') ? `. ${t('Something is wrong with a vote.')}` : '';
+  const label = countOf(vote.votes) + doubt;
   return (
-    <span class="tally" role="img" aria-label={countOf(votes)} title={countOf(votes)}>
-      {marks.map((kind, at) => (
+    <span class="tally" role="img" aria-label={label} title={label}>
+      {(marks.length > 0 ? marks : NOT_KNOWN).map(({ voter, look }, at) => (
         <>
-          <i class={kind} />
+          <i class={`${voter} ${look}`} />
           {at + 1 === quorum && <b />}
         </>
       ))}

@@ -50,6 +50,9 @@ export const STATES = {
   matches: ['ok', t('matches')],
   differs: ['lost', t('differs')],
   missing: ['unknown', t('missing')],
+  connected: ['ok', t('connected')],
+  absent: ['lost', t('not connected')],
+  contested: ['risk', t('two hosts use its key')],
 } as const satisfies Record<string, readonly [Tone, string]>;
 
 export type StateName = keyof typeof STATES;

@@ -5,7 +5,8 @@ import { ConformanceSection } from '../../parts/conformance.tsx';
 import { FoldedFindings, sentencesOf } from '../../parts/diagnosis.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { ClusterLink, CustomerLink } from '../../parts/links.tsx';
+import { ClusterLink, CustomerLink, withCustomer } from '../../parts/links.tsx';
+import { announceReboot, OpenWindows, useOpenWindows } from '../../parts/maintenance.tsx';
 import { Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List, Table } from '../../parts/table.tsx';
@@ -16,12 +17,12 @@ import { umpire, type Diagnosis } from '../../service/umpire.ts';
 import { STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { DoNow } from '../incidents/do-now.tsx';
-import { JobList } from '../jobs/jobs.tsx';
+import { JobList } from '../jobs/job-list.tsx';
 import { chooseArbiterChange, chooseInstanceChange } from './arbiter-changes.tsx';
 import { useInstanceStates } from './arbiter-state.ts';
 import { Tests } from './arbiter-tests.tsx';
 
-const Restart = ({ id }: { id: string }) => {
+const Restart = ({ id, isAnnounced }: { id: string; isAnnounced: boolean }) => {
   const {
     value: impact,
     error,
@@ -42,7 +43,18 @@ const Restart = ({ id }: { id: string }) => {
           ] as const)
         : (['lost', t('No. This page changes as soon as it is safe.')] as const);
   return (
-    <Section title={t('Can it be restarted now?')} tone={STATES[state][0]}>
+    <Section
+      title={t('Can it be restarted now?')}
+      tone={STATES[state][0]}
+      actions={
+        state === 'ok' &&
+        !isAnnounced && (
+          <Action needs="operate" run={() => announceReboot({ arbiterId: id })}>
+            {t('Announce a reboot')}
+          </Action>
+        )
+      }
+    >
       <p class="verdict" role="status">
         <State is={state}>{answer}</State>
       </p>
@@ -51,8 +63,7 @@ const Restart = ({ id }: { id: string }) => {
         <Table
           items={obstacles}
           columns={[
-            [t('Cluster'), (one) => (one.clusterId ? <ClusterLink of={one} /> : one.name)],
-            [t('Customer'), ({ customerName }) => customerName, 'wide'],
+            [t('Cluster'), (one) => (one.clusterId ? <ClusterLink of={one} /> : withCustomer(one, one.name))],
             [t('Reason'), ({ reason }) => <span lang="en">{reason.message}</span>],
           ]}
         />
@@ -69,9 +80,11 @@ const Clients = ({ id }: { id: string }) => (
       step={10}
       on={['vote']}
       columns={[
-        [t('Cluster'), (client) => (client.clusterId ? <ClusterLink of={client} /> : client.clusterName)],
+        [
+          t('Cluster'),
+          (client) => (client.clusterId ? <ClusterLink of={client} /> : withCustomer(client, client.clusterName)),
+        ],
         [t('Address'), (client) => client.address],
-        [t('Customer'), ({ customerName }) => customerName, 'wide'],
         ['TLS', ({ tls }) => (tls.certificateVerified ? t('confirmed') : <State is="unconfirmed" />), 'wide'],
       ]}
     />
@@ -87,6 +100,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
     [],
     { on: ['arbiter', 'vote', 'incident'], whenStale: () => null },
   );
+  const windows = useOpenWindows(async () => (await umpire.maintenanceWindows.list({ arbiterId: id })).items, id);
   if (!arbiter) return <Waiting error={error} />;
   const { state, findings } = stateOf(arbiter.instances);
   const standby = arbiter.standbyForName && `${t('Standby for')} ${arbiter.standbyForName}`;
@@ -107,6 +121,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
           {t('Plan a job…')}
         </Action>
       </Heading>
+      <OpenWindows of={windows} subjectId={id} />
       <div class="grid">
         <div>
           <DoNow
@@ -116,17 +131,17 @@ export const ArbiterPage = ({ id }: { id: string }) => {
           />
           <FoldedFindings of={findings} />
           <Findings of={[outdated?.finding ?? null]} />
-          <Restart id={id} />
+          <Restart id={id} isAnnounced={windows.length > 0} />
           <Section title={t('qnetd')}>
             <Table
               items={arbiter.instances}
               empty={t('Umpire starts one when you onboard the first cluster.')}
               columns={[
-                [t('State'), (instance) => <State is={stateOf([instance]).state} />],
                 [
                   t('Customer'),
                   (instance) => (instance.customerId ? <CustomerLink of={instance} /> : t('all customers')),
                 ],
+                [t('State'), (instance) => <State is={stateOf([instance]).state} />],
                 [t('Port'), ({ port, votePort }) => (votePort === port ? port : `${votePort} → ${port}`)],
                 [t('Firewall'), ({ firewalled }) => (firewalled ? t('on') : t('off')), 'wide'],
                 may('operate') && [

@@ -112,7 +112,6 @@ const Inventory = ({ clusterId }: { clusterId: string | undefined }) => {
         columns={[
           [t('Where'), (certificate) => <SubjectLink of={certificate} />],
           [t('Used by'), ({ nodeName, purpose, subject }) => nodeName ?? (purpose === 'server' ? t('qnetd') : subject)],
-          isMsp() && [t('Customer'), ({ customerName }) => customerName, 'wide'],
           [t('Serial number'), ({ serial }) => <code title={serial}>…{serial.slice(-8)}</code>, 'wide'],
           [t('State'), (certificate) => USES[certificate.state], 'wide'],
           [t('Expires'), ({ notAfter }) => <When at={notAfter} as={day} />],
@@ -136,7 +135,7 @@ export const CertificatesPage = () => {
     () => umpire.renewals.list({ clusterId, failing: 'true', limit: MOST_STUCK }),
     [clusterId],
   );
-  const name = useLive(async () => clusterId && (await umpire.clusters.get(clusterId)).name, [clusterId]).value;
+  const cluster = useLive(async () => (clusterId ? umpire.clusters.get(clusterId) : undefined), [clusterId]).value;
   if (!stuck) return <Waiting error={error} />;
   const n = stuck.items.length;
   const title = stuck.nextCursor
@@ -146,7 +145,12 @@ export const CertificatesPage = () => {
       : t('No renewal needs you');
   return (
     <>
-      <Heading name={name} title={title} lead={t('Umpire renews the certificates of nodes and arbiters by itself.')} />
+      <Heading
+        customer={cluster}
+        name={cluster?.name}
+        title={title}
+        lead={t('Umpire renews the certificates of nodes and arbiters by itself.')}
+      />
       {n > 0 && <Stuck renewals={stuck.items} />}
       {isMsp() && !clusterId && <Authorities />}
       <Year clusterId={clusterId} />

@@ -101,9 +101,8 @@ export const Year = ({ clusterId }: { clusterId: string | undefined }) => {
             keys={[clusterId, chosen]}
             step={MOST_ROWS}
             columns={[
-              [t('Certificates renew'), ({ dueAt }) => <When at={dueAt} as={day} />],
               [t('Where'), (renewal) => <SubjectLink of={renewal} />],
-              [t('Customer'), ({ customerName }) => customerName, 'wide'],
+              [t('Certificates renew'), ({ dueAt }) => <When at={dueAt} as={day} />],
               [t('Expires'), ({ endsAt }) => <When at={endsAt} as={day} />, 'wide'],
             ]}
           />

@@ -5,6 +5,7 @@ import { show } from '../../parts/dialog.tsx';
 import { Findings } from '../../parts/findings.tsx';
 import { ask } from '../../parts/form.tsx';
 import { askToForget } from '../../parts/host-forms.tsx';
+import { withCustomer } from '../../parts/links.tsx';
 import {
   umpire,
   type Cluster,
@@ -61,7 +62,7 @@ const forget = (cluster: Cluster): void =>
   askToForget(cluster.name, [], (request: ForgetCluster) => umpire.clusters.forget(cluster, request), '/clusters');
 
 const remove = (cluster: Cluster): void =>
-  ask<RemoveCluster>(t('Delete {name}?', { name: cluster.name }), {
+  ask<RemoveCluster>(t('Delete {name}?', { name: withCustomer(cluster, cluster.name) }), {
     intro: t('Umpire removes its SSH key and any tunnel from the nodes that answer.'),
     fields: [{ name: 'keepKey', label: t('Leave the nodes as they are'), type: 'check' }],
     button: t('Delete'),
@@ -81,7 +82,7 @@ const remove = (cluster: Cluster): void =>
 
 export const chooseClusterChange = (cluster: Cluster, vote: Vote): void =>
   show(
-    cluster.name,
+    withCustomer(cluster, cluster.name),
     <>
       <p class="soft">{t('You see the plan before anything changes.')}</p>
       <Jobs cluster={cluster} vote={vote} />

@@ -1,4 +1,5 @@
 import { link } from '../../frame/address.ts';
+import { chooseClusterChange } from '../../frame/rare-dialogs.ts';
 import { AboutCustomer } from '../../parts/about-customer.tsx';
 import { Action } from '../../parts/action.tsx';
 import { pathOf, Terminal } from '../../parts/command.tsx';
@@ -6,25 +7,49 @@ import { ConformanceSection } from '../../parts/conformance.tsx';
 import { FoldedFindings, sentencesOf } from '../../parts/diagnosis.tsx';
 import { Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { ArbiterLink, CustomerLink } from '../../parts/links.tsx';
+import { ArbiterLink } from '../../parts/links.tsx';
+import { OpenWindows, useOpenWindows, windowsOf } from '../../parts/maintenance.tsx';
 import { Facts, Section } from '../../parts/section.tsx';
 import { Losses } from '../../parts/tally.tsx';
+import { useOpenIncidents } from '../../service/fleet.tsx';
 import { useLive } from '../../service/live.ts';
 import { isMsp } from '../../service/session.ts';
 import { staleVote } from '../../service/stale.ts';
-import { umpire, type Cluster, type Vote } from '../../service/umpire.ts';
+import { umpire, type Cluster, type Diagnosis, type Incident, type Vote } from '../../service/umpire.ts';
 import { age, day, dayAndTime } from '../../words/format.ts';
+import type { StateName } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { survives } from '../../words/vote-words.ts';
 import { DoNow } from '../incidents/do-now.tsx';
-import { JobList } from '../jobs/jobs.tsx';
-import { chooseClusterChange } from './cluster-changes.tsx';
+import { seriousAmong } from '../incidents/incident-state.ts';
+import { JobList } from '../jobs/job-list.tsx';
 import { History } from './history.tsx';
 import { Lines } from './lines.tsx';
 import { Nodes } from './nodes.tsx';
+import { AnnounceReboot } from './reboot.tsx';
 import { Seats } from './seats.tsx';
+import { Tunnels } from './tunnels.tsx';
 
-const headingOf = ({ state, since, diagnosis, lossesSurvived }: Vote): { title: string; lead: string } => {
+/** What the page leads with. */
+interface Condition {
+  readonly state: StateName;
+  readonly since: string | null;
+  readonly diagnosis: Diagnosis | null;
+}
+
+/** `ok` and `unknown` look calm, so a serious incident comes before them. */
+const useCondition = (id: string, vote: Vote | undefined): Condition | undefined => {
+  const { value, isStale } = useOpenIncidents();
+  if (isStale || (vote?.state !== 'ok' && vote?.state !== 'unknown')) return vote;
+  const explainsVote = ({ diagnosis }: Incident): boolean => diagnosis.key === vote.diagnosis?.key;
+  const incident = seriousAmong(value).find((one) => explainsVote(one) || one.clusterId === id);
+  return incident ? { ...(explainsVote(incident) ? vote : incident), state: incident.severity } : vote;
+};
+
+const headingOf = (
+  { state, since, diagnosis }: Condition,
+  { lossesSurvived }: Vote,
+): { title: string; lead: string } => {
   const when = since ? t('Since {time} ({age}).', { time: dayAndTime(since), age: age(since) }) : '';
   if (diagnosis) {
     const { what, meaning } = sentencesOf(diagnosis);
@@ -52,7 +77,7 @@ const ClusterFacts = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
             t('Nodes it can lose'),
             isKnown ? <Losses of={vote.lossesSurvived} /> : vote.state !== 'lost' && t('unknown'),
           ],
-          [t('Arbiter'), isMsp() && <ArbiterLink of={cluster} />],
+          [t('Arbiter'), isMsp() && <ArbiterLink of={{ ...cluster, customerName: null }} />],
           [t('Platform'), cluster.kind === 'pve' ? 'Proxmox VE' : 'Corosync'],
           [t('Algorithm'), cluster.device?.algorithm],
           [
@@ -74,24 +99,30 @@ export const ClusterPage = ({ id }: { id: string }) => {
     clusterId: id,
     whenStale: staleVote,
   });
-  if (!cluster || !vote) return <Waiting error={error} />;
+  const condition = useCondition(id, vote);
+  const windows = useOpenWindows(async () => (cluster ? windowsOf(cluster) : []), cluster?.arbiterId);
+  if (!cluster || !vote || !condition) return <Waiting error={error} />;
   const isOnboarded = cluster.state === 'onboarded';
   return (
     <>
       <Heading
-        above={<CustomerLink of={cluster} />}
+        customer={cluster}
         name={cluster.name}
-        {...(isOnboarded ? { state: vote.state, ...headingOf(vote) } : { title: t('This cluster has no vote yet') })}
+        {...(isOnboarded
+          ? { state: condition.state, ...headingOf(condition, vote) }
+          : { title: t('This cluster has no vote yet') })}
       >
         {!isOnboarded && (
           <Action needs="operate" class="primary" to={link('/onboard', { clusterId: id })}>
             {t('Plan the onboarding')}
           </Action>
         )}
-        <Action needs="operate" opens={() => chooseClusterChange(cluster, vote)}>
+        {isOnboarded && windows.length === 0 && <AnnounceReboot cluster={cluster} vote={vote} />}
+        <Action needs="operate" run={() => chooseClusterChange(cluster, vote)}>
           {t('Plan a job…')}
         </Action>
       </Heading>
+      <OpenWindows of={windows} subjectId={id} />
       <div class="grid">
         <div>
           {isOnboarded && <Seats cluster={cluster} vote={vote} />}
@@ -106,10 +137,11 @@ export const ClusterPage = ({ id }: { id: string }) => {
         <div>
           <DoNow
             isAbout={({ clusterId }) => clusterId === id}
-            diagnosis={isOnboarded ? vote.diagnosis : null}
+            diagnosis={isOnboarded ? condition.diagnosis : null}
             tone={vote.state === 'lost' ? 'lost' : 'risk'}
           />
           <ClusterFacts cluster={cluster} vote={vote} />
+          {cluster.nodes.some(({ via }) => via) && <Tunnels cluster={cluster} />}
           <AboutCustomer id={cluster.customerId} />
           {isOnboarded && (
             <ConformanceSection

@@ -1,14 +1,16 @@
 import { query } from '../../frame/address.ts';
 import { Waiting } from '../../parts/findings.tsx';
 import { Lanes, type Span } from '../../parts/lanes.tsx';
+import { windowsOf } from '../../parts/maintenance.tsx';
 import { Chips, Section } from '../../parts/section.tsx';
+import { List } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
-import { isMsp } from '../../service/session.ts';
 import { serviceNow } from '../../service/time.ts';
 import { umpire, type Cluster, type Node, type Vote, type VoteChange } from '../../service/umpire.ts';
 import { clock, DAY_MS, dayAndTime, duration, iso, percent, shortDay } from '../../words/format.ts';
 import { STATES, type StateName } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
+import { incidentColumns } from '../incidents/incident-columns.tsx';
 
 const PERIODS = { '': t('24 hours'), '30d': t('30 days') };
 
@@ -23,27 +25,23 @@ const spanOf = (from: string, to: string | null, kind: Span['kind'], what: strin
   return { from: start, to: end, kind, title: `${what}: ${dayAndTime(start)}, ${duration(end - start)}` };
 };
 
-const readPast = async ({ id, customerId, arbiterId }: Cluster, days: number) => {
+const readPast = async (cluster: Cluster, days: number) => {
+  const { id } = cluster;
   const to = serviceNow();
   const from = to - days * DAY_MS;
   const [recent, before, { items: outages }, windows] = await Promise.all([
     umpire.votes.history(id, { from: iso(from), limit: 500 }),
     umpire.votes.history(id, { to: iso(from), limit: 1 }),
     umpire.votes.outages(id, { from: iso(from), limit: 500 }),
-    Promise.all(
-      [{ clusterId: id }, { customerId }, ...(isMsp() ? [{ arbiterId }] : [])].map((about) =>
-        umpire.maintenanceWindows.list(about),
-      ),
-    ),
+    windowsOf(cluster),
   ]);
   const isCut = recent.nextCursor !== null;
   const changes = [...recent.items, ...(isCut ? [] : before.items)];
   // Time before the first record, or beyond the limit, must not look like time in which all was well.
   const knownFrom = Math.max(from, Date.parse(changes.at(-1)?.at ?? iso(to)));
-  const own = windows.flatMap(({ items }) => items).filter(({ clusterId }) => clusterId === null || clusterId === id);
   const availability =
     knownFrom < to - 2_000 ? await umpire.votes.availability(id, { from: iso(knownFrom), to: iso(to) }) : null;
-  return { from, to, knownFrom, changes, outages, windows: own, availability };
+  return { from, to, knownFrom, changes, outages, windows, availability };
 };
 
 export const History = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
@@ -89,6 +87,15 @@ export const History = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => 
           })}
         </p>
       )}
+      <div class="stack screen">
+        <List
+          read={(page) => umpire.incidents.list({ clusterId: cluster.id, ...page })}
+          step={3}
+          on={['incident']}
+          empty={t('There has been no incident.')}
+          columns={incidentColumns(true)}
+        />
+      </div>
     </Section>
   );
 };

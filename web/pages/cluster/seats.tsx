@@ -1,34 +1,27 @@
 import { query, setQuery } from '../../frame/address.ts';
+import { Waiting } from '../../parts/findings.tsx';
 import { useGliding } from '../../parts/gliding.ts';
 import { Section } from '../../parts/section.tsx';
 import type { Cluster, Vote } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { countOf } from '../../words/vote-words.ts';
-import { Answer, type Question } from './what-if.tsx';
-
-const ARBITER = 'arbiter';
-
-/** A node by its id, or the arbiter. */
-type Voter = number | typeof ARBITER;
-
-interface Seat {
-  readonly key: string;
-  readonly voter: Voter;
-  readonly name: string;
-  readonly detail: string;
-  readonly isAwayNow: boolean;
-  readonly isKnown: boolean;
-  /** How it is now. */
-  readonly note: string;
-}
-
-/** What the user has clicked. */
-interface Choice {
-  readonly from: 'now' | 'healthy';
-  readonly failing: readonly Voter[];
-}
+import { ARBITER, isAway, isAwayNow, isEmpty, seatsOf, type Choice, type Note, type Voter } from './seating.ts';
+import { Answer, useAnswer, type Question } from './what-if.tsx';
 
 const NOTHING: Choice = { from: 'now', failing: [] };
+
+const NOTES: Readonly<Record<Note, string>> = {
+  votes: t('votes'),
+  'lacks-vote': t('lacks the arbiter’s vote'),
+  'votes-for-some': t('does not reach every node'),
+  'cut-off': t('runs, but is cut off'),
+  down: t('down'),
+  'no-vote': t('does not vote'),
+  'would-not-count': t('its vote would not count'),
+  'if-fails': t('if it fails'),
+  'if-returns': t('if it comes back'),
+  unknown: t('unknown'),
+};
 
 const choiceInAddress = (): Choice => {
   const { from, down, arbiter } = query();
@@ -45,76 +38,51 @@ const questionOf = ({ from, failing }: Choice): Question => ({
   arbiter: failing.includes(ARBITER) ? 'down' : 'up',
 });
 
-const isEmpty = ({ from, failing }: Choice): boolean => from === 'now' && failing.length === 0;
-
 const choose = (choice: Choice): void =>
   setQuery(isEmpty(choice) ? { from: null, down: null, arbiter: null } : questionOf(choice));
 
-const noteOnNode = ({ online, qdevice }: Vote['nodes'][number]): string => {
-  if (online !== true) return online === null ? t('unknown') : t('down');
-  return qdevice === 'cast' || qdevice === 'unknown' ? t('votes') : t('lacks the arbiter’s vote');
-};
-
-const seatsOf = (cluster: Cluster, vote: Vote): Seat[] => {
-  const nodes = vote.nodes.map((state): Seat => {
-    const node = cluster.nodes.find(({ nodeId }) => nodeId === state.nodeId);
-    return {
-      key: `node-${state.nodeId ?? 0}`,
-      voter: state.nodeId ?? 0,
-      name: node?.name ?? state.name,
-      detail: node?.address ?? '',
-      isAwayNow: state.online === false,
-      isKnown: state.online !== null,
-      note: noteOnNode(state),
-    };
-  });
-  const { qdevice } = vote.votes;
-  const arbiter = Array.from({ length: cluster.device?.votes ?? 0 }, (_, at): Seat => ({
-    key: `arbiter-${at}`,
-    voter: ARBITER,
-    name: cluster.arbiterName ?? t('Arbiter'),
-    detail: t('the arbiter'),
-    isAwayNow: qdevice === 0,
-    isKnown: qdevice !== null,
-    note: qdevice === null ? t('unknown') : qdevice === 0 ? t('does not vote') : t('votes'),
-  }));
-  return [...nodes, ...arbiter];
-};
-
-const isAway = (seat: Seat, { from, failing }: Choice): boolean =>
-  failing.includes(seat.voter) || (from === 'now' && seat.isAwayNow);
-
 /** Nobody knows in what state a missing voter would return, so that question starts from a healthy cluster. */
-const afterClick = (seat: Seat, seats: readonly Seat[], choice: Choice): Choice => {
-  if (!isAway(seat, choice)) return { ...choice, failing: [...choice.failing, seat.voter] };
-  const isReturn = choice.from === 'now' && seat.isAwayNow;
-  const away = isReturn ? seats.filter((one) => isAway(one, choice)).map(({ voter }) => voter) : choice.failing;
-  return { from: isReturn ? 'healthy' : choice.from, failing: away.filter((voter) => voter !== seat.voter) };
+const afterClick = (vote: Vote, choice: Choice, voter: Voter): Choice => {
+  if (!isAway(vote, choice, voter)) return { ...choice, failing: [...choice.failing, voter] };
+  const isReturn = choice.from === 'now' && isAwayNow(vote, voter);
+  const all: Voter[] = [...vote.nodes.map(({ nodeId }) => nodeId ?? 0), ARBITER];
+  const away = isReturn ? all.filter((one) => isAway(vote, choice, one)) : choice.failing;
+  return { from: isReturn ? 'healthy' : choice.from, failing: away.filter((one) => one !== voter) };
 };
 
-const noteOn = (seat: Seat, choice: Choice): string => {
-  if (isAway(seat, choice) !== seat.isAwayNow) return seat.isAwayNow ? t('if it comes back') : t('if it fails');
-  return choice.from === 'healthy' && !seat.isAwayNow ? t('votes') : seat.note;
+/** @param nth among the seats of this voter, which all nodes with an unknown id share */
+const labelsOf = (
+  cluster: Cluster,
+  vote: Vote,
+  voter: Voter | null,
+  nth: number,
+): readonly [name: string, detail: string] => {
+  if (voter === ARBITER) return [cluster.arbiterName ?? t('Arbiter'), t('the arbiter')];
+  const node = cluster.nodes.find(({ nodeId }) => nodeId !== null && nodeId === voter);
+  const seen = vote.nodes.filter(({ nodeId }) => (nodeId ?? 0) === voter)[nth];
+  return [node?.name ?? seen?.name ?? t('Another node'), node?.address ?? ''];
 };
 
 /** The tally, large. Clicking a voter asks the service what would happen without it. */
 export const Seats = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
   const choice = choiceInAddress();
-  const all = seatsOf(cluster, vote);
-  const { quorum } = vote.votes;
-  // The votes that are there come first, and nodes before the arbiter.
-  const seats = all
-    .toSorted((a, b) => Number(isAway(a, choice)) - Number(isAway(b, choice)))
-    .map((seat) => (
+  const { answer, error } = useAnswer(cluster, isEmpty(choice) ? null : questionOf(choice));
+  const quorum = answer?.quorum ?? vote.votes.quorum;
+  const seats = seatsOf(vote, cluster.device?.votes ?? 0, choice, answer).map(({ voter, look, note }, at, all) => {
+    const nth = all.slice(0, at).filter((other) => other.voter === voter).length;
+    const [name, detail] = labelsOf(cluster, vote, voter, nth);
+    return (
       <button
-        key={seat.key}
-        class={`seat ${seat.voter === ARBITER ? 'a' : ''} ${seat.isKnown ? '' : 'maybe'}`}
-        aria-pressed={isAway(seat, choice)}
-        onClick={() => choose(afterClick(seat, all, choice))}
+        key={`${voter}-${nth}`}
+        class={`seat ${voter === ARBITER ? ARBITER : 'node'} ${look}`}
+        disabled={voter === null}
+        aria-pressed={voter !== null && isAway(vote, choice, voter)}
+        onClick={() => voter !== null && choose(afterClick(vote, choice, voter))}
       >
-        <strong>{seat.name}</strong> <small>{seat.detail}</small> <em>{noteOn(seat, choice)}</em>
+        <strong>{name}</strong> <small>{detail}</small> <em>{NOTES[note]}</em>
       </button>
-    ));
+    );
+  });
   const row = useGliding(seats.map(({ key }) => String(key)).join());
   const line = (
     <div key="quorum" class="quorum">
@@ -140,7 +108,7 @@ export const Seats = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
           </p>
         ) : (
           <>
-            <Answer key={JSON.stringify(choice)} cluster={cluster} question={questionOf(choice)} />
+            {answer ? <Answer cluster={cluster} answer={answer} /> : <Waiting error={error} />}
             <button class="end" onClick={() => choose(NOTHING)}>
               {t('Back to now')}
             </button>

@@ -1,4 +1,4 @@
-import { Findings, Waiting } from '../../parts/findings.tsx';
+import { Findings } from '../../parts/findings.tsx';
 import { State } from '../../parts/state.tsx';
 import { useLive } from '../../service/live.ts';
 import { staleWhatIf } from '../../service/stale.ts';
@@ -6,6 +6,7 @@ import { umpire, type Cluster, type WhatIf } from '../../service/umpire.ts';
 import { listed } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 import { countOf } from '../../words/vote-words.ts';
+import { bestOf } from './seating.ts';
 
 export type Question = {
   readonly from: WhatIf['from'];
@@ -14,9 +15,8 @@ export type Question = {
 };
 
 const Verdict = ({ cluster, answer }: { cluster: Cluster; answer: WhatIf }) => {
-  const { verdict, outcomes, expectedVotes: expected, quorum, lossesSurvived } = answer;
-  const total = Math.max(0, ...outcomes.map(({ votes }) => votes));
-  const count = countOf({ total, expected, quorum, qdevice: null });
+  const { verdict, outcomes, lossesSurvived } = answer;
+  const count = countOf(bestOf(answer).votes);
   const harm = t('Running VMs continue, new ones cannot start, and nodes with HA reset themselves.');
   const losers = outcomes
     .filter(({ quorate }) => !quorate)
@@ -49,27 +49,33 @@ const Verdict = ({ cluster, answer }: { cluster: Cluster; answer: WhatIf }) => {
   }
 };
 
-/** The service's answer to a question about a failure. It follows the cluster while it is shown. */
-export const Answer = ({ cluster, question }: { cluster: Cluster; question: Question }) => {
-  const { value: answer, error } = useLive((options) => umpire.votes.whatIf(cluster, question, options), [], {
-    on: ['vote', 'cluster'],
-    clusterId: cluster.id,
-    whenStale: staleWhatIf,
-  });
-  if (!answer) return <Waiting error={error} />;
-  return (
-    <div>
-      <p>
-        {answer.from === 'healthy' && <strong>{t('If everything else were healthy:')} </strong>}
-        <Verdict cluster={cluster} answer={answer} />
-      </p>
-      <Findings of={answer.findings} />
-      {answer.reasons.length > 0 && (
-        <details>
-          <summary>{t('Why?')}</summary>
-          <p lang="en">{answer.reasons.map(({ text }) => text).join(' ')}</p>
-        </details>
-      )}
-    </div>
+/** The service's answer to a question about a failure, never to an earlier question. It follows the cluster. */
+export const useAnswer = (cluster: Cluster, question: Question | null): { answer?: WhatIf; error: unknown } => {
+  const key = JSON.stringify(question);
+  const { value, error } = useLive(
+    async (options) => question && { key, answer: await umpire.votes.whatIf(cluster, question, options) },
+    [key],
+    {
+      on: question ? ['vote', 'cluster'] : [],
+      clusterId: cluster.id,
+      whenStale: (old) => old && { ...old, answer: staleWhatIf(old.answer) },
+    },
   );
+  return { answer: value?.key === key ? value.answer : undefined, error };
 };
+
+export const Answer = ({ cluster, answer }: { cluster: Cluster; answer: WhatIf }) => (
+  <div>
+    <p>
+      {answer.from === 'healthy' && <strong>{t('If everything else were healthy:')} </strong>}
+      <Verdict cluster={cluster} answer={answer} />
+    </p>
+    <Findings of={answer.findings} />
+    {answer.reasons.length > 0 && (
+      <details>
+        <summary>{t('Why?')}</summary>
+        <p lang="en">{answer.reasons.map(({ text }) => text).join(' ')}</p>
+      </details>
+    )}
+  </div>
+);

@@ -1,19 +1,20 @@
 import { useState } from 'preact/hooks';
 import { query, setQuery } from '../../frame/address.ts';
 import { FILTER_EXAMPLE } from '../../frame/help.tsx';
+import { planCampaign } from '../../frame/rare-dialogs.ts';
 import { Action } from '../../parts/action.tsx';
 import { Terminal } from '../../parts/command.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { Age, Chips } from '../../parts/section.tsx';
+import { withCustomer } from '../../parts/links.tsx';
+import { Age, Chips, Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List, type Column } from '../../parts/table.tsx';
 import { Losses, Tally } from '../../parts/tally.tsx';
 import { isMsp, may } from '../../service/session.ts';
 import { staleCluster } from '../../service/stale.ts';
 import { firstOf, umpire, type ClustersListData, type ClusterWithVote, type Page } from '../../service/umpire.ts';
-import { CHANGE_KINDS } from '../../words/terms.ts';
+import { CHANGE_KINDS, STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
-import { planCampaign } from '../jobs/campaign.tsx';
 import { Days } from './days.tsx';
 import { NoMatch } from './no-match.tsx';
 
@@ -26,27 +27,57 @@ const FILTERS = {
   registered: t('Not onboarded'),
 };
 const ORDERS = {
+  customer: t('by customer'),
   name: t('by name'),
   trouble: t('by urgency'),
-  customer: t('by customer'),
   since: t('by latest change'),
 };
 
 const filterInAddress = (): Filter => {
-  const { q, state, sort = 'name', customerId, arbiterId } = query();
+  const { q, state, sort = 'customer', customerId, arbiterId } = query();
   return { filter: q, state, sort, customerId, arbiterId } as Filter;
 };
 
-const columns = (only: Filter = {}): (Column<ClusterWithVote> | false)[] => [
-  [t('State'), ({ vote }) => <State is={vote?.state ?? 'registered'} />],
-  [t('Cluster'), ({ id, name }) => <a href={`/clusters/${id}`}>{name}</a>],
-  isMsp() && !only.customerId && [t('Customer'), ({ customerName }) => customerName, 'wide'],
-  [t('Votes'), ({ vote, device }) => vote && <Tally votes={vote.votes} deviceVotes={device?.votes ?? 0} />],
+/** `ok` and `unknown` look calm, so a serious alert comes before them. */
+const ClusterState = ({ of: vote }: { of: ClusterWithVote['vote'] }) =>
+  vote?.alertSeverity && (vote.state === 'ok' || vote.state === 'unknown') ? (
+    <>
+      <State is={vote.alertSeverity} />
+      <small>{t('vote: {state}', { state: STATES[vote.state][1] })}</small>
+    </>
+  ) : (
+    <State is={vote?.state ?? 'registered'} />
+  );
+
+const mainColumns = (only: Filter = {}): Column<ClusterWithVote>[] => [
+  [
+    t('Cluster'),
+    (one) => <a href={`/clusters/${one.id}`}>{only.customerId ? one.name : withCustomer(one, one.name)}</a>,
+  ],
+  [t('State'), ({ vote }) => <ClusterState of={vote} />],
+  [t('Votes'), ({ vote, device }) => vote && <Tally {...vote} deviceVotes={device?.votes ?? 0} />],
+  [t('Last 30 days'), ({ id, vote }) => vote && <Days id={id} state={vote.state} />, 'wide'],
+];
+
+const columns = (only?: Filter): (Column<ClusterWithVote> | false)[] => [
+  ...mainColumns(only),
   [t('Nodes it can lose'), ({ vote }) => vote && <Losses of={vote.lossesSurvived} />, 'wide'],
   [t('In this state for'), ({ vote }) => <Age of={vote?.since} />, 'wide'],
-  [t('Last 30 days'), ({ id, vote }) => vote && <Days id={id} state={vote.state} />, 'wide'],
   isMsp() && [t('Arbiter'), ({ arbiterName }) => arbiterName, 'wide'],
 ];
+
+/** For a fleet so small that each cluster can be named. */
+export const FewClusters = ({ most }: { most: number }) => (
+  <Section title={t('Clusters')} actions={<a href="/clusters">{t('All clusters')}</a>}>
+    <List
+      read={(page) => umpire.clusters.list({ state: 'onboarded', sort: 'customer', ...page })}
+      step={most}
+      on={['vote', 'cluster', 'incident']}
+      whenStale={staleCluster}
+      columns={mainColumns()}
+    />
+  </Section>
+);
 
 const idsOf = async (filter: Filter): Promise<string[]> =>
   (await firstOf(Infinity, (page) => umpire.clusters.list({ ...filter, ...page }))).items.flatMap(({ id, vote }) =>
@@ -60,11 +91,11 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
   const { q = '' } = query();
   const tick: Column<ClusterWithVote> = [
     t('Select the row'),
-    ({ id, name, vote }) =>
+    ({ id, name, customerName, vote }) =>
       vote && (
         <input
           type="checkbox"
-          aria-label={t('Select {name}', { name })}
+          aria-label={t('Select {name}', { name: withCustomer({ customerName }, name) })}
           checked={selected.includes(id)}
           onChange={() => select(selected.includes(id) ? selected.filter((one) => one !== id) : [...selected, id])}
         />
@@ -80,11 +111,11 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
           <Action run={async () => select(await idsOf(filter))}>
             {t('Select all {n} that match this filter', { n: total })}
           </Action>
-          <Action opens={() => planCampaign('rotation', { selector: { clusterIds: [...selected] } })}>
+          <Action run={() => planCampaign('rotation', { selector: { clusterIds: [...selected] } })}>
             {CHANGE_KINDS.rotation}…
           </Action>
           {isMsp() && (
-            <Action opens={() => planCampaign('move', { selector: { clusterIds: [...selected] } })}>
+            <Action run={() => planCampaign('move', { selector: { clusterIds: [...selected] } })}>
               {CHANGE_KINDS.move}…
             </Action>
           )}
@@ -122,7 +153,7 @@ export const ClusterList = ({ only, step = 100 }: { only?: Filter; step?: number
         read={(page) => umpire.clusters.list({ ...filter, ...page })}
         keys={[filter]}
         step={step}
-        on={['vote', 'cluster']}
+        on={['vote', 'cluster', 'incident']}
         whenStale={staleCluster}
         columns={[may('operate') && tick, ...columns(only)]}
         empty={

@@ -1,4 +1,4 @@
-import { useFleet } from '../../service/fleet.tsx';
+import { useFleet, useOpenIncidents } from '../../service/fleet.tsx';
 import { Action } from '../../parts/action.tsx';
 import { Terminal } from '../../parts/command.tsx';
 import { Waiting } from '../../parts/findings.tsx';
@@ -6,23 +6,33 @@ import { Heading } from '../../parts/heading.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Tally } from '../../parts/tally.tsx';
 import { useLive } from '../../service/live.ts';
-import { umpire, type FleetSummary } from '../../service/umpire.ts';
+import { umpire, type FleetSummary, type Incident } from '../../service/umpire.ts';
+import { STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
-import { ClusterList } from './clusters.tsx';
+import { seriousAmong } from '../incidents/incident-state.ts';
+import { WithBriefing } from './briefing.tsx';
+import { ClusterList, FewClusters } from './clusters.tsx';
 import { FleetField } from './fleet-field.tsx';
 import { OpenIncidents } from './open-incidents.tsx';
 
-const headlineOf = ({ clusters: { onboarded, byState } }: FleetSummary, isStale: boolean) => {
+/** Beyond this, a cluster is a mark instead of a row. */
+const MOST_ROWS = 12;
+
+const headlineOf = ({ needsAttention, clusters }: FleetSummary, worst: Incident | undefined, isStale: boolean) => {
+  const { onboarded, byState } = clusters;
   const n = onboarded - byState.ok;
   if (isStale) return { tone: 'unknown', title: t('The state of the clusters is unknown') } as const;
   if (n === 0)
     return {
-      tone: 'ok',
-      title: t('Every cluster would survive its next failure'),
+      tone: needsAttention ? STATES[worst?.severity ?? 'warning'][0] : 'ok',
+      title: needsAttention
+        ? t('The votes are ok, but something else needs attention')
+        : t('Every cluster would survive its next failure'),
       lead: t('{n} cluster has the arbiter’s vote.|{n} clusters have the arbiter’s vote.', { n: onboarded }),
     } as const;
+  const isCritical = byState.lost > 0 || worst?.severity === 'critical';
   return {
-    tone: byState.lost > 0 ? 'lost' : byState['at-risk'] > 0 ? 'risk' : 'unknown',
+    tone: isCritical ? 'lost' : byState['at-risk'] > 0 ? 'risk' : 'unknown',
     title:
       onboarded === 1
         ? t('The cluster needs attention')
@@ -64,6 +74,7 @@ const Welcome = () => (
 
 export const NowPage = () => {
   const { value: summary, error, isStale } = useFleet();
+  const [worst] = seriousAmong(useOpenIncidents().value);
   const isEmpty = summary?.clusters.onboarded === 0;
   const hasRegistered = useLive(
     async () => isEmpty && (await umpire.clusters.list({ limit: 1 })).total > 0,
@@ -76,16 +87,18 @@ export const NowPage = () => {
       {onboarded === 0 ? (
         <Welcome />
       ) : (
-        <Heading {...headlineOf(summary, isStale)}>
+        <Heading {...headlineOf(summary, worst, isStale)}>
           <Action needs="operate" class="wide" to="/onboard">
             {t('Onboard a cluster')}
           </Action>
         </Heading>
       )}
       <OpenIncidents hasTrouble={byState.ok < onboarded} />
-      {onboarded > 0 && <FleetField />}
+      {onboarded > 0 && (
+        <WithBriefing>{onboarded > MOST_ROWS ? <FleetField /> : <FewClusters most={MOST_ROWS} />}</WithBriefing>
+      )}
       {hasRegistered && <ClusterList step={20} />}
-      <Terminal args={['status']} />
+      <Terminal args={['status', '--briefing']} />
     </>
   );
 };

@@ -1,19 +1,13 @@
 import { useState } from 'preact/hooks';
 import { Waiting } from '../../parts/findings.tsx';
 import { useOpenIncidents } from '../../service/fleet.tsx';
-import type { Incident } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { ClearedLine, IncidentCard } from '../incidents/incident-card.tsx';
-import { isOpen } from '../incidents/incident-state.ts';
+import { byUrgency, isOpen } from '../incidents/incident-state.ts';
 import { Trouble } from './trouble.tsx';
 
 const MOST_CARDS = 10;
 const MOST_CLEARED = 3;
-const SEVERITIES = ['critical', 'error', 'warning', 'info'];
-
-/** Among equals the oldest comes first, so that a new one moves no button under the pointer. */
-const byUrgency = (a: Incident, b: Incident): number =>
-  SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) || a.id.localeCompare(b.id);
 
 export const OpenIncidents = ({ hasTrouble }: { hasTrouble: boolean }) => {
   const { value: incidents, error, isStale } = useOpenIncidents();
@@ -32,7 +26,7 @@ export const OpenIncidents = ({ hasTrouble }: { hasTrouble: boolean }) => {
           <button onClick={() => setMost(Infinity)}>{t('Show all {n}', { n: open.length })}</button>
         </div>
       )}
-      {hasTrouble && <Trouble except={open.map(({ key }) => key)} />}
+      {hasTrouble && <Trouble except={open.map(({ diagnosis }) => diagnosis.key)} />}
       {cleared.map((incident) => (
         <ClearedLine key={incident.id} of={incident} />
       ))}

@@ -1,5 +1,6 @@
 import { link } from '../../frame/address.ts';
 import { Advice, sentencesOf } from '../../parts/diagnosis.tsx';
+import { withCustomer } from '../../parts/links.tsx';
 import { Age, Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { useLive } from '../../service/live.ts';
@@ -17,12 +18,11 @@ const Line = ({ clusters: [first, ...others] }: { clusters: readonly ClusterWith
   const { what, meaning } = sentencesOf(diagnosis);
   return (
     <li data-row>
-      <State is={state} />
       <span>
-        <a href={`/clusters/${first.id}`}>{first.name}</a>{' '}
+        <a href={`/clusters/${first.id}`}>{withCustomer(first, first.name)}</a>{' '}
         {others.length > 0 && <a href={link('/clusters', NOT_OK)}>{t('and others')}</a>}
-        <small>{first.customerName}</small>
       </span>
+      <State is={state} />
       <div>
         <p>
           <strong>{what}</strong> {meaning}

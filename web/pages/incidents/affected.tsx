@@ -1,5 +1,5 @@
 import { link } from '../../frame/address.ts';
-import { ClusterLink, CustomerLink } from '../../parts/links.tsx';
+import { ClusterLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { Table } from '../../parts/table.tsx';
@@ -12,9 +12,9 @@ const MOST_NAMES = 4;
 type Affected = Incident['affected'];
 
 /** The next failure is no question for a cluster that has recovered, or has already lost its quorum. */
-const hasOutlook = (incident: Incident): boolean => isOpen(incident) && !incident.key.startsWith('quorum:');
+const hasOutlook = (incident: Incident): boolean => isOpen(incident) && !incident.diagnosis.key.startsWith('quorum:');
 
-export const extentOf = ({ customers, clusters }: Affected): string =>
+const extentOf = ({ customers, clusters }: Affected): string =>
   `${t('{n} cluster|{n} clusters', { n: clusters })} ${t('of {n} customer|of {n} customers', { n: customers })}`;
 
 /** The first few, on one line. The service lists first those that would not survive. */
@@ -37,7 +37,7 @@ export const AffectedLine = ({ of: incident }: { of: Incident }) => {
           {clusters.map((one, at) => (
             <>
               {at > 0 && ', '}
-              <ClusterLink of={one} /> ({one.customerName})
+              <ClusterLink of={one} />
             </>
           ))}
         </span>
@@ -62,7 +62,6 @@ export const AffectedClusters = ({ of: incident }: { of: Incident }) => {
       <Table
         items={affected.first}
         columns={[
-          [t('Customer'), (one) => <CustomerLink of={one} />],
           [t('Cluster'), (one) => <ClusterLink of={one} />],
           hasOutlook(incident) && [t('Another failure'), (one) => <Outlook survives={one.survivesAnotherFailure} />],
         ]}

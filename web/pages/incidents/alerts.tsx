@@ -34,9 +34,9 @@ export const FoldedAlerts = ({ incidentId }: { incidentId: string }) => {
           step={20}
           on={['alert']}
           columns={[
-            [t('State'), (alert) => <State is={stateOf(alert)} />],
+            [t('Where'), (alert) => <SubjectLink of={alert} />],
             [t('Alert'), (alert) => <AlertDetails of={alert} />],
-            [t('Where'), (alert) => <SubjectLink of={alert} />, 'wide'],
+            [t('State'), (alert) => <State is={stateOf(alert)} />],
           ]}
         />
       )}
@@ -59,7 +59,8 @@ export const AlertPage = ({ id }: { id: string }) => {
   return (
     <>
       <Heading
-        above={<SubjectLink of={alert} />}
+        customer={alert}
+        above={(alert.clusterName ?? alert.arbiterName) && <SubjectLink of={{ ...alert, customerName: null }} />}
         state={stateOf(alert)}
         title={ALERT_TITLES[rule]}
         lead={`${when} ${note ?? ''}`}

@@ -5,7 +5,7 @@ import type { Diagnosis, Incident } from '../../service/umpire.ts';
 import type { Tone } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { IncidentActions } from './incident-actions.tsx';
-import { isOpen, whoHas } from './incident-state.ts';
+import { isOpen, silenceOf, whoHas } from './incident-state.ts';
 
 interface DoNowProps {
   /** Chooses the incidents that belong on this page. */
@@ -17,16 +17,17 @@ interface DoNowProps {
 /** On the page of a cluster or an arbiter: what to do, who is doing it, and its other incidents. */
 export const DoNow = ({ isAbout, diagnosis, tone }: DoNowProps) => {
   const open = useOpenIncidents().value?.filter(isOpen) ?? [];
-  const own = open.find(({ key }) => key === diagnosis?.key);
+  const own = open.find((one) => one.diagnosis.key === diagnosis?.key);
   const others = open.filter((one) => one !== own && isAbout(one));
   if (!diagnosis && others.length === 0) return null;
   return (
-    <Section title={t('Do now')} tone={tone} class="first">
+    <Section title={t('Do now')} tone={own?.severity === 'critical' ? 'lost' : tone} class="first">
       {diagnosis && <Advice of={diagnosis} />}
       {own && (
         <>
           <p class="soft">
-            <a href={`/incidents/${own.id}`}>{t('Incident')}</a> · {whoHas(own) || t('unassigned')}
+            <a href={`/incidents/${own.id}`}>{t('Incident')}</a> ·{' '}
+            {[silenceOf(own), whoHas(own) || t('unassigned')].filter(Boolean).join(' · ')}
           </p>
           <IncidentActions of={own} />
         </>

@@ -6,18 +6,19 @@ import { age } from '../../words/format.ts';
 import { STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { AffectedLine } from './affected.tsx';
+import { headlineOf } from './headline.ts';
 import { IncidentActions } from './incident-actions.tsx';
-import { whoHas } from './incident-state.ts';
+import { silenceOf, whoHas } from './incident-state.ts';
 
 /** What is broken, what that means, what to do, and for whom. */
 export const IncidentCard = ({ of: incident }: { of: Incident }) => {
   const { id, severity, diagnosis, since, note } = incident;
-  const { what, meaning } = sentencesOf(diagnosis);
+  const { meaning } = sentencesOf(diagnosis);
   return (
     <article class={`sheet section incident ${STATES[severity][0]}`} data-row>
       <div>
         <h2>
-          <a href={`/incidents/${id}`}>{what}</a>
+          <a href={`/incidents/${id}`}>{headlineOf(incident)}</a>
         </h2>
         <p>{meaning}</p>
       </div>
@@ -26,7 +27,8 @@ export const IncidentCard = ({ of: incident }: { of: Incident }) => {
       <footer class="row">
         <State is={severity} />
         <span class="soft">
-          <Age of={since} /> · {whoHas(incident) || t('unassigned')} {note && `· ${note}`}
+          <Age of={since} /> ·{' '}
+          {[silenceOf(incident), whoHas(incident) || t('unassigned'), note].filter(Boolean).join(' · ')}
         </span>
         <IncidentActions of={incident} />
       </footer>
@@ -35,10 +37,13 @@ export const IncidentCard = ({ of: incident }: { of: Incident }) => {
 };
 
 /** Its sentence is no longer true, so it is only quoted. */
-export const ClearedLine = ({ of: { id, diagnosis, clearedAt } }: { of: Incident }) => (
+export const ClearedLine = ({ of: incident }: { of: Incident }) => (
   <p class="sheet bar soft" data-row>
-    <State is="cleared" />
-    <a href={`/incidents/${id}`}>{t('Was: {what}', { what: sentencesOf(diagnosis).what })}</a>
-    <span class="end">{clearedAt && t('{age} ago', { age: age(clearedAt) })}</span>
+    <a href={`/incidents/${incident.id}`}>
+      {headlineOf(incident, t('Was: {what}', { what: sentencesOf(incident.diagnosis).what }))}
+    </a>
+    <span class="end">
+      <State is="cleared" /> {incident.clearedAt && t('{age} ago', { age: age(incident.clearedAt) })}
+    </span>
   </p>
 );

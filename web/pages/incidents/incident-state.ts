@@ -1,6 +1,6 @@
 import { serviceNow } from '../../service/time.ts';
 import type { Incident } from '../../service/umpire.ts';
-import { dayAndTime, nameOf } from '../../words/format.ts';
+import { clock, dayAndTime, nameOf } from '../../words/format.ts';
 import type { StateName } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 
@@ -14,6 +14,26 @@ export const stateOf = (incident: Incident): StateName => {
 
 export const isMuted = ({ mutedUntil }: Incident): boolean =>
   mutedUntil !== null && Date.parse(mutedUntil) > serviceNow();
+
+const SEVERITIES = ['critical', 'error', 'warning', 'info'];
+
+/** Among equals the oldest comes first, so that a new one moves no button under the pointer. */
+export const byUrgency = (a: Incident, b: Incident): number =>
+  SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) || a.id.localeCompare(b.id);
+
+/** The open ones that are more than a warning, the most urgent first. */
+export const seriousAmong = (incidents: readonly Incident[] = []): Incident[] =>
+  incidents.filter((one) => isOpen(one) && SEVERITIES.indexOf(one.severity) < 2).toSorted(byUrgency);
+
+/** What may end by itself is shown at once, but its message waits. */
+export const silenceOf = (incident: Incident): string | null => {
+  if (incident.notified) return null;
+  if (!isOpen(incident)) return t('no message was sent');
+  const { notifyAt } = incident;
+  return notifyAt
+    ? t('no message yet; one follows at {time} if it lasts', { time: clock(notifyAt) })
+    : t('no message sent yet');
+};
 
 export const whoHas = (incident: Incident): string =>
   [

@@ -11,8 +11,9 @@ import { STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { AffectedClusters } from './affected.tsx';
 import { FoldedAlerts } from './alerts.tsx';
+import { placeOf } from './headline.ts';
 import { IncidentActions } from './incident-actions.tsx';
-import { isOpen, stateOf, whoHas } from './incident-state.ts';
+import { isOpen, silenceOf, stateOf, whoHas } from './incident-state.ts';
 
 const RESOLUTIONS = {
   healthy: (time: string) => t('Resolved on {time}.', { time }),
@@ -40,6 +41,7 @@ const IncidentFacts = ({ of: incident }: { of: Incident }) => {
           [t('Where'), (clusterId ?? arbiterName ?? customerId) && <SubjectLink of={incident} />],
           [t('Since'), <When at={since} />],
           [t('Until'), endedAt && <When at={endedAt} />],
+          [t('Messages'), silenceOf(incident)],
           [t('Who'), whoHas(incident) || t('unassigned')],
           [
             t('Ticket'),
@@ -67,7 +69,7 @@ export const IncidentPage = ({ id }: { id: string }) => {
   return (
     <>
       <Heading
-        above={<a href="/incidents">{t('Incidents')}</a>}
+        {...placeOf(incident)}
         state={isStale && incident.state === 'open' ? 'unknown' : stateOf(incident)}
         title={isOpen(incident) ? what : t('Was: {what}', { what })}
         lead={leadOf(incident)}

@@ -136,18 +136,18 @@ export const CampaignPage = ({ id }: { id: string }) => {
           keys={[state, progress.members]}
           on={['job']}
           columns={[
+            [t('Where'), (member) => <SubjectLink of={member} />],
             [
               t('State'),
               (member) =>
                 member.jobId ? (
-                  <a href={`/jobs/${member.jobId}`}>
+                  <a class="main" href={`/jobs/${member.jobId}`}>
                     <State is={member.state} />
                   </a>
                 ) : (
                   <State is={member.state} />
                 ),
             ],
-            [t('Where'), (member) => <SubjectLink of={member} />],
             [t('Wave'), ({ wave, phase }) => `${wave + 1} (${phase})`],
             [t('Details'), ({ finding }) => finding?.message, 'wide'],
           ]}

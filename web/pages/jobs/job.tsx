@@ -89,7 +89,8 @@ export const JobView = ({ id, children }: { id: string; children?: (job: Job) =>
   return (
     <>
       <Heading
-        above={<SubjectLink of={job} />}
+        customer={job}
+        above={(job.clusterName ?? job.arbiterName) && <SubjectLink of={{ ...job, customerName: null }} />}
         name={JOB_KINDS[job.kind]}
         state={job.state}
         title={titleOfJob(job)}

@@ -1,7 +1,6 @@
 import { go, query } from '../../frame/address.ts';
 import { Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { CustomerLink } from '../../parts/links.tsx';
 import { useLive } from '../../service/live.ts';
 import { may } from '../../service/session.ts';
 import { umpire, type Job, type NewJob } from '../../service/umpire.ts';
@@ -22,7 +21,7 @@ export const ClusterPlanPage = ({ id, kind }: { id: string; kind: string }) => {
       request={{ kind, clusterId: id } as NewJob}
       name={cluster.name}
       nodes={cluster.nodes}
-      above={<CustomerLink of={cluster} />}
+      customer={cluster}
       onStart={watch}
     />
   );
@@ -39,7 +38,7 @@ export const ArbiterPlanPage = ({ id, kind }: { id: string; kind: string }) => {
     <PlanView
       request={{ kind, arbiterId: id, options: { customerId } } as NewJob}
       name={arbiter.name}
-      above={owner && <CustomerLink of={owner} />}
+      customer={owner}
       onStart={watch}
     />
   );

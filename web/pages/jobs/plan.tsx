@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { Failure, Findings, Said } from '../../parts/findings.tsx';
 import { Form, typedConfirmation } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
+import type { OfCustomer } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { umpire, UmpireError, type Cluster, type Job, type NewJob, type Plan } from '../../service/umpire.ts';
 import { JOB_KINDS } from '../../words/terms.ts';
@@ -29,7 +30,7 @@ interface PlanProps {
   readonly name: string;
   readonly nodes?: Cluster['nodes'];
   readonly planner?: Planner;
-  readonly above: ComponentChildren;
+  readonly customer?: OfCustomer;
   readonly onStart: (job: Job) => void;
   /** Shown below the heading. */
   readonly children?: ComponentChildren;
@@ -69,7 +70,7 @@ const usePlan = (
 };
 
 /** What a job would do. The button starts exactly the plan that is shown. */
-export const PlanView = ({ request: bare, name, nodes, planner = JOBS, above, onStart, children }: PlanProps) => {
+export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer, onStart, children }: PlanProps) => {
   const fields = JOB_OPTIONS[bare.kind];
   const [options, setOptions] = useState<object>(
     Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : []))),
@@ -105,7 +106,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, above, on
       );
   return (
     <>
-      <Heading above={above} name={name} title={titleOf(plan, name, bare.kind)} lead={lead} />
+      <Heading customer={customer} name={name} title={titleOf(plan, name, bare.kind)} lead={lead} />
       {children}
       <div class="grid" aria-busy={!isCurrent}>
         <div>

@@ -105,6 +105,7 @@ export const HostsStep = ({ id, way }: { id: string; way: ComponentChildren }) =
   return (
     <>
       <Heading
+        customer={onboarding}
         name={name ?? undefined}
         title={allMatch ? t('These are the right hosts') : t('Are these the right hosts?')}
         lead={t('Umpire logs in only where the host key matches.')}

@@ -5,7 +5,6 @@ import { Copyable, Terminal } from '../../parts/command.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
 import { askToDelete, Form } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { CustomerLink } from '../../parts/links.tsx';
 import { Age, Section } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { readAgain } from '../../service/changes.ts';
@@ -150,7 +149,7 @@ const CallsStep = ({ id }: { id: string }) => {
   return (
     <>
       <Heading
-        above={<CustomerLink of={onboarding} />}
+        customer={onboarding}
         name={name ?? undefined}
         title={findings.length > 0 ? t('Umpire cannot continue yet') : t('Waiting for the nodes to call in')}
         lead={t('Umpire changes nothing until you have read the plan.')}

@@ -4,7 +4,6 @@ import { Action } from '../../parts/action.tsx';
 import { Blocked, Waiting } from '../../parts/findings.tsx';
 import { Form } from '../../parts/form.tsx';
 import { Heading } from '../../parts/heading.tsx';
-import { CustomerLink } from '../../parts/links.tsx';
 import { Section } from '../../parts/section.tsx';
 import { useLive } from '../../service/live.ts';
 import { isMsp, may } from '../../service/session.ts';
@@ -57,11 +56,7 @@ const StartQnetd = ({ cluster, instance }: { cluster: Cluster; instance: Instanc
   const names = { customer: cluster.customerName, arbiter: cluster.arbiterName, port: String(instance.port) };
   return (
     <>
-      <Heading
-        above={<CustomerLink of={cluster} />}
-        name={cluster.name}
-        title={t('First, the arbiter needs a qnetd for this customer')}
-      />
+      <Heading customer={cluster} name={cluster.name} title={t('First, the arbiter needs a qnetd for this customer')} />
       <Way at={2} />
       <div class="sheet section form">
         <Form
@@ -96,7 +91,7 @@ const PlanStep = ({ clusterId }: { clusterId: string }) => {
       name={cluster.name}
       nodes={cluster.nodes}
       planner={plannerFor(clusterId, setOnboarding, onboarding)}
-      above={<CustomerLink of={cluster} />}
+      customer={cluster}
       onStart={({ id }) => go(link('/onboard', { clusterId, jobId: id }), 'replaceState')}
     >
       <Way at={2} />

@@ -35,7 +35,13 @@ export const AlertRules = ({ customerId, isFolded }: OfCustomer & { isFolded?: b
       fields: [
         { name: 'enabled', label: t('Raise this alert'), type: 'check', value: rule.enabled },
         { name: 'severity', label: t('Severity'), options: SEVERITIES, value: rule.severity },
-        { name: 'afterSeconds', label: t('Seconds until it opens'), type: 'number', value: rule.afterSeconds },
+        {
+          name: 'afterSeconds',
+          label: t('Seconds until it opens'),
+          type: 'number',
+          value: rule.afterSeconds,
+          hint: t('Once you save this rule, its messages no longer wait for the problem to end by itself.'),
+        },
         {
           name: 'resolveAfterSeconds',
           label: t('Seconds until it resolves'),

@@ -1,4 +1,5 @@
 import { Action } from '../../parts/action.tsx';
+import { LastBackup } from '../../parts/backup.tsx';
 import { Findings, Waiting } from '../../parts/findings.tsx';
 import { ask, Form, REASON } from '../../parts/form.tsx';
 import { Section, When } from '../../parts/section.tsx';
@@ -6,32 +7,19 @@ import { State } from '../../parts/state.tsx';
 import { Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { umpire, type NewFreeze } from '../../service/umpire.ts';
-import { age, dayAndTime, duration, HOUR_MS, number } from '../../words/format.ts';
+import { duration, HOUR_MS, number } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
 export const Backups = () => {
   const { value: backups, error } = useLive(() => umpire.backups.get(), []);
   return (
-    <Section title={t('Backups')}>
-      {!backups ? (
-        <Waiting error={error} />
-      ) : backups.everyHours === null ? (
-        <p>
-          <State is="warning">{t('Umpire makes no regular backups. Set UMPIRE_BACKUP_DIR.')}</State>
-        </p>
-      ) : (
-        <p>
-          {backups.lastAt ? (
-            t('The last backup was made on {time} ({age} ago).', {
-              time: dayAndTime(backups.lastAt),
-              age: age(backups.lastAt),
-            })
-          ) : (
-            <State is="warning">{t('No backup has been made yet.')}</State>
-          )}{' '}
-          {t('Umpire makes one every {time}.', { time: duration(backups.everyHours * HOUR_MS) })}
-        </p>
-      )}
+    <Section
+      title={t('Backups')}
+      hint={
+        backups?.everyHours && t('Umpire makes one every {time}.', { time: duration(backups.everyHours * HOUR_MS) })
+      }
+    >
+      {backups ? <LastBackup of={backups} /> : <Waiting error={error} />}
     </Section>
   );
 };

@@ -1,0 +1,35 @@
+import { sentencesOf } from '../../parts/diagnosis.tsx';
+import { When } from '../../parts/section.tsx';
+import { State } from '../../parts/state.tsx';
+import type { Column } from '../../parts/table.tsx';
+import type { Incident } from '../../service/umpire.ts';
+import { duration } from '../../words/format.ts';
+import { t } from '../../words/translate.ts';
+import { headlineOf } from './headline.ts';
+import { isOpen, silenceOf, stateOf, whoHas } from './incident-state.ts';
+
+const durationOf = ({ since, clearedAt, resolvedAt }: Incident): string | null => {
+  const endedAt = clearedAt ?? resolvedAt;
+  return endedAt && duration(Date.parse(endedAt) - Date.parse(since));
+};
+
+const Summary = ({ of: incident, title }: { of: Incident; title: string }) => (
+  <>
+    <a class={isOpen(incident) ? '' : 'ended'} href={`/incidents/${incident.id}`}>
+      {title}
+    </a>
+    <small>
+      <When at={incident.since} />
+      {[durationOf(incident), silenceOf(incident), whoHas(incident)].map((part) => part && ` · ${part}`)}
+    </small>
+  </>
+);
+
+/** @param isOfOneCluster whether the page already says whose incidents they are */
+export const incidentColumns = (isOfOneCluster = false): Column<Incident>[] => [
+  [
+    t('Incident'),
+    (one) => <Summary of={one} title={isOfOneCluster ? sentencesOf(one.diagnosis).what : headlineOf(one)} />,
+  ],
+  [t('State'), (one) => <State is={stateOf(one)} />],
+];
