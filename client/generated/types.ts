@@ -4285,7 +4285,7 @@ export type Incident = {
      */
     severity: 'critical' | 'error' | 'warning' | 'info';
     /**
-     * The last one that showed its cause.
+     * The last one that showed its cause. If that has ended but another fault remains, that of this fault.
      */
     diagnosis: Diagnosis;
     /**
@@ -4320,7 +4320,7 @@ export type Incident = {
     since: string;
     openedAt: string;
     /**
-     * Since when its cause is gone. It is resolved with its last alert.
+     * Since when its cause is gone; null while another fault remains. It is resolved a little later.
      */
     clearedAt: string | null;
     resolvedAt: string | null;

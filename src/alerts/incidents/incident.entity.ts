@@ -5,6 +5,7 @@ import { table, type Row } from '../../platform/database/table.ts';
 import { optional } from '../../platform/database/index-choice.ts';
 import type { Ticket } from '../rules/notice.ts';
 import type { AlertSeverity } from '../rules/rule.ts';
+import type { Progress } from './rules/progress.ts';
 import type { IncidentResolution, Notified } from './rules/review.ts';
 import type { Waiting } from './rules/waiting.ts';
 
@@ -17,8 +18,8 @@ export const Incident = table('incidents', {
   openKey: word().nullable().indexed({ unique: true }),
   state: word<'open' | 'resolved'>(),
   severity: word<AlertSeverity>(),
-  /** The last one that showed its cause. */
-  assessment: json<Assessment>(),
+  /** The last one that showed its cause, with what has become of that. */
+  assessment: json<Assessment & Pick<Progress, 'remaining'>>(),
   /** null if the cause is the provider's. It can then affect many customers. */
   customerId: id().nullable().indexed(),
   clusterId: id().nullable(),

@@ -32,7 +32,9 @@ export const incidentSchema = resource('Incident', {
   key: z.string().describe('What its cause belongs to. At most one incident with the same key is open.'),
   state,
   severity: severity.describe('That of its worst alert.'),
-  diagnosis: diagnosisSchema.describe('The last one that showed its cause.'),
+  diagnosis: diagnosisSchema.describe(
+    'The last one that showed its cause. If that has ended but another fault remains, that of this fault.',
+  ),
   customerId: uuid.nullable().describe('null if the cause is the provider’s, such as an arbiter.'),
   clusterId: uuid.nullable(),
   arbiterId: uuid.nullable(),
@@ -45,7 +47,9 @@ export const incidentSchema = resource('Incident', {
   }),
   since: time.describe('When the problem began.'),
   openedAt: time,
-  clearedAt: time.nullable().describe('Since when its cause is gone. It is resolved with its last alert.'),
+  clearedAt: time
+    .nullable()
+    .describe('Since when its cause is gone; null while another fault remains. It is resolved a little later.'),
   resolvedAt: time.nullable(),
   resolution: z
     .enum(['healthy', 'disabled', 'gone', 'merged'])

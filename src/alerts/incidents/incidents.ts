@@ -52,10 +52,15 @@ export class Incidents implements OnModuleInit {
   /** A customer sees only their own part. */
   async present(scope: Scope, incident: Incident) {
     const affected = await this.members.affected(this.database.read, incident, customerOf(scope), this.clock.now());
-    const shown = { ...incident, ...(!covers(scope, incident.customerId) && NO_NOTES) };
+    const { remaining } = incident.assessment;
+    const shown = {
+      ...incident,
+      ...(remaining && { clearedAt: null }),
+      ...(!covers(scope, incident.customerId) && NO_NOTES),
+    };
     return {
       ...withIsoTimes(shown, 'since', 'openedAt', 'clearedAt', 'resolvedAt', 'takenAt', 'mutedUntil'),
-      diagnosis: diagnosisOf(incident.assessment, readerIn(scope)),
+      diagnosis: diagnosisOf(remaining ?? incident.assessment, readerIn(scope)),
       affected: summarise(affected),
       notified: incident.notified !== null,
       notifyAt: isoOrNull(dueAt(incident.waiting?.timers ?? [])),

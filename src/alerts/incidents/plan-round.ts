@@ -6,13 +6,16 @@ import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Alert } from '../alert.entity.ts';
+import { ruleIs } from '../rules/rule.ts';
 import { GatherEvidence, subjectIdOf, type Evidence } from './gather-evidence.ts';
 import type { Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
 import { assessAlert, isQuorumRule, ownKeyOf, UMPIRE, type Subject } from './rules/alert-cause.ts';
 import { statusIn, statusOfAll } from './rules/cause-status.ts';
-import { keepsItsAlerts, placeAlert } from './rules/placement.ts';
+import { placeAlert } from './rules/placement.ts';
+import { progressOf, type Progress } from './rules/progress.ts';
+import { phaseOf, type OpenIncident } from './rules/recovery.ts';
 import type { CauseStatus } from './rules/review.ts';
 import { isTooEarly, opensNoIncident } from './rules/too-early.ts';
 
@@ -30,6 +33,8 @@ export interface Round {
   readonly moves: readonly Move[];
   /** By the key of the incident. */
   readonly statuses: ReadonlyMap<string, CauseStatus>;
+  /** By the key of the incident; only for those of one customer. */
+  readonly progress: ReadonlyMap<string, Progress>;
 }
 
 /** Its cause is known without a look at its alerts, of which it may have thousands. */
@@ -58,37 +63,41 @@ export class PlanRound {
 
   /** @returns null if nothing is open */
   async run(): Promise<Round | null> {
-    const session = this.database.read;
     const now = this.clock.now();
-    const open = await this.incidents.open(session);
+    const open = await this.incidents.open(this.database.read);
     const isCutOff = open.some(isFleetWide) && (await this.assess.isUmpireCutOff());
     const settled = open.filter(
       (incident) =>
-        isFleetWide(incident) && keepsItsAlerts(incident, now) && (!isCutOff || incident.key === KEYS.umpire),
+        isFleetWide(incident) && keepsAllAlerts(incident, now) && (!isCutOff || incident.key === KEYS.umpire),
     );
-    const alerts = await this.members.openOutside(
-      session,
-      settled.map(({ id }) => id),
-    );
+    const alerts = await this.alertsToPlace(open, settled);
     if (open.length + alerts.length === 0) return null;
 
     const evidence = await this.evidenceFor(alerts, open);
-    const fleetWide = new Map(
-      open.filter(isFleetWide).map(({ key, arbiterId }) => {
-        const assessment =
-          key === KEYS.umpire ? (isCutOff ? CUT_OFF : null) : evidence.assessments.get(arbiterId ?? '');
-        return [key, statusIn(key, assessment ?? null)];
-      }),
-    );
-    // Clusters begin to reconnect in the very round in which such a cause ends.
-    const cleared = open.map((one) =>
-      fleetWide.get(one.key) === 'over' ? { ...one, clearedAt: one.clearedAt ?? now } : one,
-    );
-    const placed = placeAll(await this.withoutEarly(alerts, open, evidence, now), cleared, evidence, now);
-    const statuses = new Map(
-      [...placed].map(([key, own]) => [key, statusOfAll(own.map((one) => statusOf(key, one, evidence)))]),
-    );
-    for (const [key, status] of fleetWide) statuses.set(key, status);
+    const before = Map.groupBy(alerts, ({ incidentId }) => incidentId);
+    const statusWith = (incident: Incident, members: readonly Alert[] = []): CauseStatus =>
+      isFleetWide(incident)
+        ? fleetWideStatus(incident, isCutOff, evidence)
+        : statusOfMembers(incident.key, members, evidence);
+    // Clusters begin to recover in the very round in which a cause ends.
+    const current = new Map(open.map((one) => [one.id, asOfNow(one, statusWith(one, before.get(one.id)), now)]));
+    const placed = placeAll(await this.withoutEarly(alerts, open, evidence, now), current, evidence, now);
+    const statuses = new Map([...placed].map(([key, own]) => [key, statusOfMembers(key, own, evidence)]));
+    for (const incident of open.filter(isFleetWide)) statuses.set(incident.key, statusWith(incident));
+    const lastingKeys = new Set([...statuses].flatMap(([key, status]) => (typeof status === 'object' ? [key] : [])));
+    const progress = new Map<string, Progress>();
+    for (const incident of open.filter(({ customerId }) => customerId !== null)) {
+      const { id, key, assessment } = incident;
+      const members = placed.get(key) ?? [];
+      const leaving = (before.get(id) ?? []).filter((alert) => !members.includes(alert));
+      const own = statusWith(incident, [...members, ...leaving]);
+      const status = own === 'unknown' && current.get(id)?.clearedAt !== null ? 'over' : own;
+      const membership = { key, status, members, leaving, lastingKeys, remained: assessment.remaining };
+      progress.set(
+        key,
+        progressOf(membership, (alert) => faultOf(alert, evidence)),
+      );
+    }
     const idOf = new Map(open.map(({ key, id }) => [key, id]));
     const moves = [...placed].flatMap(([key, own]): Move[] => {
       if (!idOf.has(key) && own.every((alert) => opensNoIncident(alert, now))) return [];
@@ -96,7 +105,19 @@ export class PlanRound {
       const assessment = first && openingAssessment(key, first, statuses.get(key), evidence);
       return first && assessment ? [{ key, alerts: [first, ...others], assessment }] : [];
     });
-    return { now, open, moves, statuses };
+    return { now, open, moves, statuses, progress };
+  }
+
+  /** Without the cleared alerts of incidents that have not waited for them. */
+  private async alertsToPlace(open: readonly Incident[], settled: readonly Incident[]): Promise<Alert[]> {
+    const openIds = new Set(open.map(({ id }) => id));
+    const alerts = await this.members.openOutside(
+      this.database.read,
+      settled.map(({ id }) => id),
+    );
+    return alerts.filter(
+      ({ incidentId, clearedAt }) => incidentId === null || openIds.has(incidentId) || clearedAt === null,
+    );
   }
 
   private async withoutEarly(
@@ -132,31 +153,56 @@ export class PlanRound {
 const isStillBlocked = ({ clearedAt, assessment }: Incident): boolean =>
   clearedAt === null && causeIs(assessment.causes[0]?.code, 'unconnected');
 
+/** Its alerts are not even loaded meanwhile. Among thousands of clusters that reconnect, some always seem to have another fault. */
+const keepsAllAlerts = (incident: Incident, now: Instant): boolean =>
+  ['lasting', 'settling'].includes(phaseOf(incident, now));
+
+const fleetWideStatus = ({ key, arbiterId }: Incident, isCutOff: boolean, { assessments }: Evidence): CauseStatus =>
+  statusIn(key, key === KEYS.umpire ? (isCutOff ? CUT_OFF : null) : (assessments.get(arbiterId ?? '') ?? null));
+
+const asOfNow = ({ key, clearedAt, notified }: Incident, status: CauseStatus, now: Instant): OpenIncident => ({
+  key,
+  clearedAt: status === 'over' ? (clearedAt ?? now) : status === 'unknown' ? clearedAt : null,
+  isKnown: notified !== null,
+});
+
+/** @param incidents by their ids */
 const placeAll = (
   alerts: readonly Alert[],
-  incidents: readonly Incident[],
+  incidents: ReadonlyMap<string, OpenIncident>,
   { assessments }: Evidence,
   now: Instant,
 ): Map<string, Alert[]> => {
-  const byId = new Map(incidents.map((incident) => [incident.id, incident]));
-  const stopped = alerts.filter(({ rule }) => isQuorumRule(rule)).map(({ subjectId }) => KEYS.quorum(subjectId));
-  const open = new Map<string, Pick<Incident, 'clearedAt'>>([
-    ...stopped.map((key) => [key, { clearedAt: null }] as const),
-    ...incidents.map((incident) => [incident.key, incident] as const),
-  ]);
+  const opening = alerts
+    .filter(({ rule }) => isQuorumRule(rule))
+    .map(({ subjectId }): OpenIncident => ({ key: KEYS.quorum(subjectId), clearedAt: null, isKnown: true }));
+  const open = new Map([...opening, ...incidents.values()].map((incident) => [incident.key, incident]));
   return Map.groupBy(alerts, (alert) => {
     const assessment = assessments.get(subjectIdOf(alert)) ?? null;
-    return placeAlert(alert, { assessment, current: byId.get(alert.incidentId ?? '') ?? null, open, now });
+    return placeAlert(alert, { assessment, current: incidents.get(alert.incidentId ?? '') ?? null, open, now });
   });
 };
 
+/** A job stays frozen when its cluster is well again. */
+const faultOf = (alert: Alert, { subjects, assessments }: Evidence): Assessment | null => {
+  const subject = subjectOf(alert, subjects);
+  const own = subject && ruleIs(alert.rule, 'failedWork') ? assessAlert(alert, subject, ownKeyOf(alert) ?? '') : null;
+  return assessments.get(subjectIdOf(alert)) ?? own;
+};
+
+const statusOfMembers = (key: string, members: readonly Alert[], evidence: Evidence): CauseStatus =>
+  statusOfAll(members.map((alert) => statusOf(key, alert, evidence)));
+
 /** What one alert says about the cause of its incident. */
 const statusOf = (key: string, alert: Alert, { subjects, assessments }: Evidence): CauseStatus => {
-  const status = statusIn(key, assessments.get(subjectIdOf(alert)) ?? null);
+  const assessment = assessments.get(subjectIdOf(alert)) ?? null;
+  const status = statusIn(key, assessment);
   const subject = subjectOf(alert, subjects);
   if (typeof status !== 'string' || ownKeyOf(alert) !== key || alert.clearedAt !== null || !subject) return status;
-  // An alert about the quorum is cleared only by evidence, which the assessment lacks.
-  return isQuorumRule(alert.rule) ? 'unknown' : assessAlert(alert, subject, key);
+  if (!isQuorumRule(alert.rule)) return assessAlert(alert, subject, key);
+  // An alert about the quorum is not cleared while a report is missing, but one quorate node shows that the cluster runs again.
+  const isRunningAgain = alert.rule === 'vote_lost' && assessment?.meaning === 'vote_unconfirmed';
+  return isRunningAgain ? { ...assessment, key } : 'unknown';
 };
 
 /** @returns null if the subject of the alert was deleted, which resolves the alert */

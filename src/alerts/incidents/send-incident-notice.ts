@@ -16,6 +16,9 @@ import { incidentText, type IncidentNews } from './rules/notice-text.ts';
 
 const EVENTS = { open: 'incident.opened', update: 'incident.updated', resolve: 'incident.resolved' } as const;
 
+const looksOf = ({ changedAt, clearedAt, assessment: { remaining, isUnseen } }: Incident): string =>
+  JSON.stringify([changedAt, clearedAt, remaining?.causes[0]?.code, isUnseen]);
+
 /** Records the change of an incident in the audit log, and tells the provider and each affected customer. */
 @Injectable()
 export class SendIncidentNotice {
@@ -39,12 +42,7 @@ export class SendIncidentNotice {
     const data = { incidentId, dedupKey: key, severity, resolution, cause, notified: after.notified !== null };
     const happened = isNew(before) ? 'open' : after.state === 'resolved' ? 'resolve' : 'update';
     // Open pages follow the audit log, and need every change of the diagnosis.
-    if (
-      happened !== 'update' ||
-      action !== null ||
-      after.changedAt !== before.changedAt ||
-      after.clearedAt !== before.clearedAt
-    )
+    if (happened !== 'update' || action !== null || looksOf(after) !== looksOf(before))
       await this.audit.record(tx, THE_SERVICE, customerId, { kind: EVENTS[happened], data });
     if (action !== null) await this.outbox.run(tx, await this.noticeOf(tx, action, after, null, now));
     for (const affectedId of after.notifiedCustomerIds) {

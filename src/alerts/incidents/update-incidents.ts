@@ -118,15 +118,18 @@ export class UpdateIncidents {
     for (const before of round.open) {
       const own = tallies.get(before.id) ?? [];
       const skipsAllowance = successors.has(before.key) || own.some(({ hasSetRule }) => hasSetRule);
+      const { endsAs, remaining, isUnseen } = round.progress.get(before.key) ?? {};
       const change =
-        reviewed(before, own, round, { skipsAllowance, uptimeMs }) ?? (await this.resolved(session, before, round));
-      if (isNew(before) || !isDeepStrictEqual(asStored(change.after), asStored(before))) changes.push(change);
+        reviewed(before, endsAs ? [] : own, round, { skipsAllowance, uptimeMs }) ??
+        (await this.resolved(session, before, round));
+      const after = { ...change.after, assessment: { ...change.after.assessment, remaining, isUnseen } };
+      if (isNew(before) || !isDeepStrictEqual(asStored(after), asStored(before))) changes.push({ ...change, after });
     }
     return changes;
   }
 
   private async resolved(session: Session, before: Incident, round: Round): Promise<Change> {
-    const resolution = await this.resolutionOf(session, before, round);
+    const resolution = round.progress.get(before.key)?.endsAs ?? (await this.resolutionOf(session, before, round));
     const after: Incident = {
       ...before,
       // Its alerts may have ended before any round saw that its cause is over.
@@ -168,8 +171,10 @@ const ownerOf = (
 };
 
 /** The keys of the incidents that take over from one that is merged, and that people know of. They were told that it continues. */
-const successorsIn = ({ open, moves }: Round, tallies: ReadonlyMap<string, unknown>): ReadonlySet<string> => {
-  const merged = open.filter(({ id, notified, clearedAt }) => notified && clearedAt === null && !tallies.has(id));
+const successorsIn = ({ open, moves, progress }: Round, tallies: ReadonlyMap<string, unknown>): ReadonlySet<string> => {
+  const isMerged = ({ id, key, clearedAt }: Incident): boolean =>
+    progress.get(key)?.endsAs === 'merged' || (clearedAt === null && !tallies.has(id));
+  const merged = open.filter((incident) => incident.notified !== null && isMerged(incident));
   const ids = new Set<string | null>(merged.map(({ id }) => id));
   return new Set(
     moves.filter(({ alerts }) => alerts.some(({ incidentId }) => ids.has(incidentId))).map(({ key }) => key),

@@ -74,7 +74,9 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     clustersInMaintenance(session),
   ]);
   const incidents = open.toSorted((a, b) => urgencyOf(a) - urgencyOf(b));
-  const lasting = new Map(incidents.filter(({ clearedAt }) => clearedAt === null).map((one) => [one.key, one]));
+  const lasting = new Map(
+    incidents.filter(({ clearedAt }) => clearedAt === null).map((one) => [one.diagnosis.key, one]),
+  );
   const byKey = new Map<string, ClusterWithVote[]>();
   for (const cluster of clusters) byKey.set(keyOf(cluster), [...(byKey.get(keyOf(cluster)) ?? []), cluster]);
   const withoutIncident = [...byKey]

@@ -36,13 +36,14 @@ const RULES: readonly CauseRule[] = [
 const remainingCause = (facts: ClusterFacts): Cause | null => {
   const { job, vote } = facts;
   if (vote.state === 'lost') return ofCluster(facts, 'too_few_votes');
-  if (job?.isFrozen && job.isOnCluster)
-    return ofCluster(facts, causeOfFrozenJob(job.finding), {
-      key: KEYS.job(job.id),
-      action: retry(pathOf(facts), job.id),
-    });
   if (job && !job.isFrozen) return ofCluster(facts, 'job_running');
-  return vote.state === 'unknown' ? null : ofCluster(facts, 'views_differ');
+  // A frozen job holds up no check, as after a start of Umpire.
+  if (vote.state === 'unknown') return null;
+  if (!job?.isOnCluster) return ofCluster(facts, 'views_differ');
+  return ofCluster(facts, causeOfFrozenJob(job.finding), {
+    key: KEYS.job(job.id),
+    action: retry(pathOf(facts), job.id),
+  });
 };
 
 const causesIn = (facts: ClusterFacts): readonly Cause[] => {

@@ -14,7 +14,9 @@ export type CauseTrait =
   /** The tunnel server does not explain it, so it must not disappear in that incident. */
   | 'notTheTunnelServer'
   /** It also freezes a job, and fails the test of an arbiter. */
-  | 'hostAway';
+  | 'hostAway'
+  /** Somebody has done it on purpose, so it is never part of the recovery from another fault. */
+  | 'doneByHand';
 
 /** Everything that a diagnosis can name as broken. Programs depend on these, so a code is never reused for another meaning. */
 const CAUSES = {
@@ -22,8 +24,8 @@ const CAUSES = {
   split_brain: [],
   two_qnetds: [],
   // the nodes
-  runs_alone: ['hostAway'],
-  votes_set_by_hand: ['causedByJobs'],
+  runs_alone: ['hostAway', 'doneByHand'],
+  votes_set_by_hand: ['causedByJobs', 'doneByHand'],
   node_not_invited: ['causedByJobs'],
   node_down: ['hostAway'],
   node_shut_down: ['hostAway'],
@@ -160,6 +162,8 @@ export interface Assessment {
   /** Most urgent first; never empty. */
   readonly causes: readonly Cause[];
   readonly meaning: Meaning;
+  /** It is an earlier one, and its hosts do not answer now. */
+  readonly isUnseen?: boolean | undefined;
 }
 
 /** The keys of causes, by what they belong to. Ticket systems and pagers know incidents by them. */

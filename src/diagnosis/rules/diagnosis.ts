@@ -63,7 +63,7 @@ const mostHelpful = (cause: Cause, meaning: Meaning): Cause =>
 
 const sentencesOf = (
   [first, ...others]: readonly [Cause, ...Cause[]],
-  { meaning }: Assessment,
+  { meaning, isUnseen }: Assessment,
   reader: Reader,
   language: Language,
 ): Sentences => {
@@ -71,7 +71,7 @@ const sentencesOf = (
   const say = (cause: Cause) => words.causes[cause.code](valuesOf(cause, reader, language));
   return {
     what: [first, ...others].map((cause) => asSentence(say(cause).what, cause)).join(' '),
-    meaning: words.meanings[meaning],
+    meaning: isUnseen ? `${words.meanings[meaning]} ${words.unseen}` : words.meanings[meaning],
     next: isLeftToProvider(first, reader) ? words.leaveToProvider : say(mostHelpful(first, meaning)).next,
   };
 };

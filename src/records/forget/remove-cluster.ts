@@ -1,4 +1,5 @@
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
+import { KeepAlerts } from '../../alerts/keep-alerts.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { leaveHost } from '../../changes/engine/hosts/fence-hosts.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
@@ -13,6 +14,8 @@ import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { conflict } from '../../kernel/refusal.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import type { RemovalReport, RemoveOptions } from './forget.schema.ts';
 
@@ -27,6 +30,8 @@ export class RemoveCluster {
     private readonly work: HostWork,
     private readonly freezes: FreezeStore,
     private readonly audit: AuditStore,
+    private readonly alerts: KeepAlerts,
+    @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   /** @throws a refusal: 404, 412, 428; 409 while the cluster is onboarded, or a job or another removal is changing it */
@@ -42,7 +47,10 @@ export class RemoveCluster {
       : await this.leaveNodes(caller.actor, cluster, dryRun === true);
     if (!dryRun)
       await this.database.write(async (tx) => {
-        await this.clusters.remove(tx, caller.actor, await this.clusters.requireDeletable(tx, caller, id, '*'));
+        const deletable = await this.clusters.requireDeletable(tx, caller, id, '*');
+        // Without their cluster, they would seem to be about its arbiter.
+        await this.alerts.resolveAll(tx, id, this.clock.now());
+        await this.clusters.remove(tx, caller.actor, deletable);
         for (const node of cluster.nodes) await this.tunnels.deleteRecord(tx, caller.actor, node);
         await this.record(tx, caller.actor, cluster, findings);
       });

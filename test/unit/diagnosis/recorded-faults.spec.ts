@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { assessCluster } from '../../../src/diagnosis/rules/assess-cluster.ts';
+import type { ClusterFacts } from '../../../src/diagnosis/rules/cluster-facts.ts';
 import { diagnosisOf } from '../../../src/diagnosis/rules/diagnosis.ts';
 import type { Params } from '../../../src/kernel/finding.ts';
 import type { VoteFinding, VoteFindingCode } from '../../../src/votes/rules/vote-finding.ts';
@@ -15,19 +16,20 @@ const found = (code: VoteFindingCode, subject: string, params: Params = {}): Vot
   params,
 });
 
-const assess = (...findings: VoteFinding[]) =>
-  assessCluster({
-    id: 'c1',
-    name: 'duo',
-    kind: 'corosync',
-    customer: { id: 'k1', name: 'Acme' },
-    nodes: [ONE, TWO].map((subject, index) => ({ subject, name: `duo-${index + 1}`, isRefused: false, login: null })),
-    arbiter: { id: 'a1', name: 'fra-1' },
-    qnetd: { port: 5410, unit: 'umpire-qnetd@5410.service' },
-    vote: { state: 'at-risk', presence: 'degraded', arbiterVote: 'ack', findings },
-    job: null,
-    isUmpireCutOff: false,
-  });
+const factsWith = (findings: VoteFinding[]): ClusterFacts => ({
+  id: 'c1',
+  name: 'duo',
+  kind: 'corosync',
+  customer: { id: 'k1', name: 'Acme' },
+  nodes: [ONE, TWO].map((subject, index) => ({ subject, name: `duo-${index + 1}`, isRefused: false, login: null })),
+  arbiter: { id: 'a1', name: 'fra-1' },
+  qnetd: { port: 5410, unit: 'umpire-qnetd@5410.service' },
+  vote: { state: 'at-risk', presence: 'degraded', arbiterVote: 'ack', findings },
+  job: null,
+  isUmpireCutOff: false,
+});
+
+const assess = (...findings: VoteFinding[]) => assessCluster(factsWith(findings));
 
 const diagnose = (...findings: VoteFinding[]) => {
   const assessment = assess(...findings);
@@ -69,6 +71,13 @@ describe('the diagnosis of findings from real daemons', () => {
       command: 'systemctl enable --now corosync-qdevice',
       hosts: ['duo-2'],
     });
+  });
+
+  it('does not blame a frozen job for a cluster that has not been read since Umpire started', () => {
+    const frozen = { ...factsWith([]), job: { id: 'j1', isFrozen: true, isOnCluster: true, finding: null } };
+    expect(assessCluster(frozen)).toMatchObject({ key: 'job:j1', meaning: 'still_quorate' });
+    const unread = { ...frozen, vote: { ...frozen.vote, state: 'unknown', presence: 'unknown' } } as const;
+    expect(assessCluster(unread)).toMatchObject({ key: 'checks', causes: [{ code: 'not_read_yet' }] });
   });
 
   it('kills no corosync that the other nodes still hear', () => {

@@ -49,7 +49,7 @@ export const UMPIRE: Subject = { id: '', name: 'Umpire', customer: null, nodes: 
 
 export const isQuorumRule = (rule: AlertRuleName): boolean => ruleIs(rule, 'aboutQuorum');
 
-export const lineKeyOf = ({ dedupKey, customerId, arbiterId, details }: Member): string => {
+const lineKeyOf = ({ dedupKey, customerId, arbiterId, details }: Member): string => {
   if (details?.line?.extent === 'arbiter') return KEYS.arbiterLine(arbiterId ?? '');
   return details?.line?.extent === 'site' ? KEYS.siteLine(customerId ?? '') : dedupKey;
 };

@@ -66,15 +66,22 @@ const endOf = ({ resolution, since, clearedAt }: IncidentNews, language: Languag
   return [NOTICE_WORDS[language].ended(timeText(clearedAt), span)];
 };
 
+/** A pager may show nothing but the headline, so that says whether the cluster has its quorum. */
+const quorumIn = (news: IncidentNews, { meaning }: Sentences, words: NoticeWords): string | null => {
+  const { diagnosis, cluster, resolution } = news;
+  if (diagnosis.key !== KEYS.quorum(cluster?.id ?? '')) return null;
+  if (resolution === null) return meaning;
+  const hadStopped = diagnosis.cause !== 'split_brain' && diagnosis.cause !== 'two_qnetds';
+  return hadStopped && (resolution === 'healthy' || resolution === 'merged') ? words.hasQuorumAgain : null;
+};
+
 export const incidentText = (news: IncidentNews, language: Language): IncidentText => {
   const { diagnosis, affected, customer, cluster, since, resolution, ticket } = news;
   const words = NOTICE_WORDS[language];
   const sentences = language === 'en' ? diagnosis : diagnosis.translations[language];
   const labelled = (label: keyof NoticeWords['labels'], value: string | null | undefined): string[] =>
     value ? [`${words.labels[label]}${words.colon} ${value}`] : [];
-  // A pager may show nothing but the headline.
-  const hasStopped = diagnosis.key === KEYS.quorum(cluster?.id ?? '');
-  const topic = hasStopped ? `${sentences.what} ${sentences.meaning}` : sentences.what;
+  const topic = [sentences.what, quorumIn(news, sentences, words)].filter(Boolean).join(' ');
   const problem =
     resolution === null
       ? [`${sentences.what} ${sentences.meaning}`, ...(cluster ? [] : affectedLines(affected, words))].join('\n')

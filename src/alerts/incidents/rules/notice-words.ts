@@ -16,6 +16,7 @@ export interface NoticeWords {
   affected(clusters: number, customers: number): string;
   more(clusters: number): string;
   readonly wouldStop: string;
+  readonly hasQuorumAgain: string;
 }
 
 export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
@@ -46,6 +47,7 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
       `Affects ${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}${customers > 1 ? ` of ${customers} customers` : ''}`,
     more: (clusters) => `and ${clusters} more`,
     wouldStop: 'would not survive another failure',
+    hasQuorumAgain: 'The cluster has its quorum again.',
   },
   de: {
     severities: { critical: 'kritisch', error: 'Fehler', warning: 'Warnung', info: 'Info' },
@@ -73,6 +75,7 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
     affected: (clusters, customers) => `Betrifft ${clusters} Cluster${customers > 1 ? ` von ${customers} Kunden` : ''}`,
     more: (clusters) => `und ${clusters} weitere`,
     wouldStop: 'würde einen weiteren Ausfall nicht überstehen',
+    hasQuorumAgain: 'Der Cluster hat wieder Quorum.',
   },
   fr: {
     severities: { critical: 'critique', error: 'erreur', warning: 'avertissement', info: 'info' },
@@ -101,5 +104,6 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
       `Concerne ${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}${customers > 1 ? ` de ${customers} clients` : ''}`,
     more: (clusters) => `et ${clusters} de plus`,
     wouldStop: 'ne survivrait pas à une autre panne',
+    hasQuorumAgain: 'Le cluster a retrouvé son quorum.',
   },
 };

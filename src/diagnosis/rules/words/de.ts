@@ -215,5 +215,6 @@ export const DE: Words = {
     }),
   },
   meanings: DE_MEANINGS,
+  unseen: 'Das hat Umpire zuletzt gesehen und kann es derzeit nicht prüfen.',
   leaveToProvider: 'Ihr Dienstleister muss das reparieren. Starten Sie bis dahin keinen Knoten neu.',
 };

@@ -215,5 +215,6 @@ export const EN: Words = {
     }),
   },
   meanings: EN_MEANINGS,
+  unseen: 'That is what Umpire saw last, and it cannot check it now.',
   leaveToProvider: 'Your provider has to repair this. Until then, do not restart any node.',
 };

@@ -215,5 +215,6 @@ export const FR: Words = {
     }),
   },
   meanings: FR_MEANINGS,
+  unseen: 'C’est ce qu’Umpire a vu en dernier, et il ne peut pas le vérifier actuellement.',
   leaveToProvider: 'Votre prestataire doit réparer cela. D’ici là, ne redémarrez aucun nœud.',
 };

@@ -17,6 +17,8 @@ export interface Words {
   cluster(name: string): string;
   readonly causes: Readonly<Record<CauseCode, (values: Values) => { readonly what: string; readonly next: string }>>;
   readonly meanings: Readonly<Record<Meaning, string>>;
+  /** Follows a meaning that may be out of date. */
+  readonly unseen: string;
   /** What a customer can do about a fault of the arbiter. */
   readonly leaveToProvider: string;
 }

@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../../../../src/alerts/incidents/rules/alert-cause.ts';
-import { placeAlert, RECOVERY_MS } from '../../../../src/alerts/incidents/rules/placement.ts';
+import { placeAlert } from '../../../../src/alerts/incidents/rules/placement.ts';
+import { RECOVERY_MS, SETTLING_MS } from '../../../../src/alerts/incidents/rules/recovery.ts';
 import type { CauseCode, Meaning } from '../../../../src/diagnosis/rules/cause.ts';
 import { HOUR_MS, instant, plus, type Instant } from '../../../../src/kernel/time.ts';
 
 const NOW = instant(HOUR_MS);
 const LASTS = null;
 const JUST_ENDED = plus(NOW, -1_000);
+const ENDED_A_MINUTE_AGO = plus(NOW, -SETTLING_MS);
 const ENDED_LONG_AGO = plus(NOW, -RECOVERY_MS);
 
 interface Case {
@@ -16,17 +18,29 @@ interface Case {
   readonly open?: Readonly<Record<string, Instant | null>>;
   readonly current?: string;
   readonly meaning?: Meaning;
+  /** Nobody was told of the open incidents. */
+  readonly areSilent?: boolean;
 }
 
-const placed = ({ rule, cause: [code, key], open = {}, current, meaning = 'vote_missing' }: Case): string => {
+const placed = ({
+  rule,
+  cause: [code, key],
+  open = {},
+  current,
+  meaning = 'vote_missing',
+  areSilent,
+}: Case): string => {
   const ids = { subjectId: 'C', customerId: 'K', clusterId: 'C', arbiterId: 'A', incidentId: current ?? null };
   const times = { since: NOW, openedAt: NOW, clearedAt: null };
   const alert: Member = { id: '1', dedupKey: `${rule}:C`, rule, severity: 'error', findings: [], ...ids, ...times };
-  const causes = [{ code, key, culprits: [], subject: 'duo', isAboutArbiter: false, action: null }];
+  const causes = [{ code, key, culprits: [], subject: 'duo', isAboutArbiter: key === 'arbiter:A', action: null }];
+  const incidents = new Map(
+    Object.entries(open).map(([one, clearedAt]) => [one, { key: one, clearedAt, isKnown: !areSilent }]),
+  );
   return placeAlert(alert, {
     assessment: { key, causes, meaning },
-    current: current ? { id: current, key: current, clusterId: null, clearedAt: open[current] ?? null } : null,
-    open: new Map(Object.entries(open).map(([one, clearedAt]) => [one, { clearedAt }])),
+    current: incidents.get(current ?? '') ?? null,
+    open: incidents,
     now: NOW,
   });
 };
@@ -77,6 +91,42 @@ describe('an alert', () => {
       'site:K',
     ],
     [
+      'of a node that stays off leaves the site’s after a minute',
+      { rule: 'next_failure_fatal', cause: NODE_DOWN, open: { 'site:K': ENDED_A_MINUTE_AGO }, current: 'site:K' },
+      'cluster:C',
+    ],
+    [
+      'of a dead node leaves a silent one at once',
+      {
+        rule: 'next_failure_fatal',
+        cause: NODE_DOWN,
+        open: { 'site:K': JUST_ENDED },
+        current: 'site:K',
+        areSilent: true,
+      },
+      'cluster:C',
+    ],
+    [
+      'of a cluster that still reconnects stays in the arbiter’s',
+      { rule: 'vote_absent', cause: BLOCKED, open: { 'arbiter:A': ENDED_A_MINUTE_AGO }, current: 'arbiter:A' },
+      'arbiter:A',
+    ],
+    [
+      'of a cluster that still reconnects does not keep that of a lost quorum open',
+      { rule: 'vote_absent', cause: BLOCKED, open: { 'quorum:C': ENDED_A_MINUTE_AGO }, current: 'quorum:C' },
+      'site:K',
+    ],
+    [
+      'of a blocked port stays in its own while the arbiter reboots',
+      {
+        rule: 'vote_absent',
+        cause: ['arbiter_down', 'arbiter:A'],
+        open: { 'site:K': ENDED_A_MINUTE_AGO },
+        current: 'site:K',
+      },
+      'site:K',
+    ],
+    [
       'of a lost quorum never joins another',
       { rule: 'vote_lost', cause: ['arbiter_down', 'arbiter:A'], open: { 'arbiter:A': LASTS } },
       'quorum:C',
@@ -104,7 +154,7 @@ describe('an alert', () => {
     'tunnel_absent',
     'only_tunnel_absent',
   ])('of a booting node joins the cluster’s, until that has been over for too long: %s', (code) => {
-    const keys = [LASTS, JUST_ENDED, ENDED_LONG_AGO].map((clearedAt) =>
+    const keys = [JUST_ENDED, ENDED_A_MINUTE_AGO, ENDED_LONG_AGO].map((clearedAt) =>
       placed({ rule: 'vote_at_risk', cause: [code, 'access:C'], open: { 'cluster:C': clearedAt } }),
     );
     expect(keys).toEqual(['cluster:C', 'cluster:C', 'access:C']);
