@@ -11,10 +11,9 @@ const TITLE: Style = { face: 'bold', size: 20, color: INK };
 const PERIOD: Style = { face: 'regular', size: 11, color: QUIET_INK };
 const HEADLINE: Style = { face: 'bold', size: 17, color: INK };
 const SUBTITLE: Style = { face: 'bold', size: 12.5, color: INK };
-const BODY: Style = { face: 'regular', size: 11, color: INK };
-const GUTTER = 26;
-/** What fits between the headline and the figures. */
-const LINES_PER_COLUMN = 10;
+/** `lines` fit between the headline and the figures. Four narrow columns hold as much text as three wide ones. */
+const WIDE = { body: { face: 'regular', size: 11, color: INK }, gutter: 26, lines: 10 } as const;
+const NARROW = { body: { face: 'regular', size: 9, color: INK }, gutter: 20, lines: 12 } as const;
 
 /** The whole report on one page. */
 export const drawBrief = (sheet: Sheet, report: ReportDocument, brief: Brief, words: Words): void => {
@@ -35,14 +34,15 @@ export const drawBrief = (sheet: Sheet, report: ReportDocument, brief: Brief, wo
 };
 
 const drawColumns = ({ type, left, width }: Sheet, { paragraphs }: Brief, top: number): void => {
-  const own = (width + GUTTER) / paragraphs.length - GUTTER;
+  const { body, gutter, lines: most } = paragraphs.length > 3 ? NARROW : WIDE;
+  const own = (width + gutter) / paragraphs.length - gutter;
   for (const [index, { title, lines }] of paragraphs.entries()) {
-    const x = left + index * (own + GUTTER);
+    const x = left + index * (own + gutter);
     let y = type.draw(type.lines(title, SUBTITLE, own, 1), SUBTITLE, { x, y: top }) + 3;
-    let room = LINES_PER_COLUMN;
+    let room = most;
     for (const [at, text] of lines.entries()) {
-      const broken = type.lines(text, BODY, own, Math.max(1, room - (lines.length - 1 - at)));
-      y = type.draw(broken, BODY, { x, y }) + 3;
+      const broken = type.lines(text, body, own, Math.max(1, room - (lines.length - 1 - at)));
+      y = type.draw(broken, body, { x, y }) + 3;
       room -= broken.length;
     }
   }

@@ -3,6 +3,7 @@ import type { Fix } from '../../exposure/rules/exposure.ts';
 import type { Body, Brief, ReportFrame } from '../document.ts';
 import { writtenSpan } from '../../../kernel/written-span.ts';
 import { writtenCount, writtenDay, writtenShare } from '../formats.ts';
+import type { ShortBreaks } from '../short-breaks.ts';
 import { figuresOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import { availabilityBody, measuredSince, type AvailabilityData, type IncidentOfCluster } from './availability.ts';
@@ -20,20 +21,22 @@ const TASKS: Partial<Record<Fix, keyof Words['summary']['tasks']>> = {
   onboard: 'setUp',
 };
 
+export interface SummaryData {
+  readonly past: AvailabilityData;
+  readonly breaks: ShortBreaks;
+  readonly exposed: readonly ExposedInReport[];
+}
+
 type Frame = Pick<ReportFrame, 'customer' | 'language' | 'period'>;
 
 /** One page for the owner of a business, who wants to know whether everything is fine, and whether to do anything. */
-export const summaryBody = (
-  past: AvailabilityData,
-  exposed: readonly ExposedInReport[],
-  frame: Frame,
-  words: Words,
-): Body => {
+export const summaryBody = ({ past, breaks, exposed }: SummaryData, frame: Frame, words: Words): Body => {
   const { summary, chart } = availabilityBody(past, frame, words);
   const share = summary.find(({ key }) => key === 'presentShare')?.value;
   const says = words.summary;
   const paragraphs = [
     { title: says.past, lines: typeof share === 'number' ? pastOf(past, share, frame, words) : [says.notMeasured] },
+    ...(breaks.count > 0 ? [{ title: says.breaks, lines: breaks.lines(frame, words) }] : []),
     { title: says.next, lines: exposed.length === 0 ? [says.nothingToDo] : nextOf(exposed, frame, words) },
     { title: says.background, lines: [says.explanation] },
   ];
@@ -41,6 +44,7 @@ export const summaryBody = (
     summary: [
       ...summary.filter(({ key }) => FIGURES.includes(key)),
       figuresOf(words.availability.figures)('incidents', interruptionsIn(past).count),
+      figuresOf(says.figures)('shortBreaks', breaks.count),
       figuresOf(says.figures)('exposed', exposed.length),
     ],
     chart,

@@ -46,6 +46,17 @@ export const DE_OUTLOOK = {
         ? `Es gab eine Unterbrechung. Sie begann am ${day} und dauerte ${length}.`
         : `Es gab ${shown} Unterbrechungen. Die längste begann am ${day} und dauerte ${length}.`,
     hadStopped: 'Dabei kam ein Cluster zum Stillstand.',
+    breaks: 'Was von selbst endete',
+    breakKinds: {
+      connection: 'Verbindung weg',
+      server: 'Server weg',
+      service: 'Dienst neu gestartet',
+      arbiter: 'Arbiter weg',
+      unchecked: 'Keine Prüfung möglich',
+    },
+    breaksOfKind: (kind: string, count: number, shown: string, longest: string) =>
+      count === 1 ? `${kind}: einmal, für ${longest}.` : `${kind}: ${shown}-mal, bis zu ${longest}.`,
+    mostBreaks: (customers: string) => `Am häufigsten: ${customers}.`,
     next: 'Was zu tun ist',
     nothingToDo: 'Nichts.',
     tasks: {
@@ -59,6 +70,6 @@ export const DE_OUTLOOK = {
     background: 'Worum es geht',
     explanation:
       'Ihre Server arbeiten als Gruppe, als sogenannter Cluster. Fällt einer aus, dürfen die anderen nur mit einer Mehrheit weiterarbeiten. Ein Rechner außer Haus, der Arbiter, gibt ihnen die entscheidende Stimme. Wir stellen diese Stimme bereit und prüfen sie rund um die Uhr.',
-    figures: { exposed: 'Heute zu bearbeiten' },
+    figures: { shortBreaks: 'Ohne Alarm beendet', exposed: 'Heute zu bearbeiten' },
   },
 } as const;

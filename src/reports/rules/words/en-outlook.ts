@@ -47,6 +47,17 @@ export const EN_OUTLOOK = {
         ? `It was interrupted once, on ${day}, for ${length}.`
         : `It was interrupted ${shown} times. The longest interruption began on ${day} and lasted ${length}.`,
     hadStopped: 'A cluster stopped during that time.',
+    breaks: 'What ended by itself',
+    breakKinds: {
+      connection: 'Connection lost',
+      server: 'Server away',
+      service: 'Service restarted',
+      arbiter: 'Arbiter away',
+      unchecked: 'No check possible',
+    },
+    breaksOfKind: (kind: string, count: number, shown: string, longest: string) =>
+      count === 1 ? `${kind}: once, for ${longest}.` : `${kind}: ${shown} times, up to ${longest}.`,
+    mostBreaks: (customers: string) => `Most often: ${customers}.`,
     next: 'What needs doing',
     nothingToDo: 'Nothing.',
     tasks: {
@@ -60,6 +71,6 @@ export const EN_OUTLOOK = {
     background: 'What this is about',
     explanation:
       'Your servers work as a group, called a cluster. If one fails, the others may carry on only if they have a majority. A machine outside your premises, the arbiter, gives them the deciding vote. We provide this vote, and check it around the clock.',
-    figures: { exposed: 'Need attention today' },
+    figures: { shortBreaks: 'Ended without an alarm', exposed: 'Need attention today' },
   },
 } as const;

@@ -46,6 +46,17 @@ export const FR_OUTLOOK = {
         ? `Elle a été interrompue une fois, le ${day}, pendant ${length}.`
         : `Elle a été interrompue ${shown} fois. La plus longue interruption a commencé le ${day} et a duré ${length}.`,
     hadStopped: 'Un cluster s’est arrêté pendant ce temps.',
+    breaks: 'Ce qui s’est résolu seul',
+    breakKinds: {
+      connection: 'Liaison perdue',
+      server: 'Serveur absent',
+      service: 'Service redémarré',
+      arbiter: 'Arbitre absent',
+      unchecked: 'Contrôle impossible',
+    },
+    breaksOfKind: (kind: string, count: number, shown: string, longest: string) =>
+      count === 1 ? `${kind} : une fois, pendant ${longest}.` : `${kind} : ${shown} fois, jusqu’à ${longest}.`,
+    mostBreaks: (customers: string) => `Le plus souvent : ${customers}.`,
     next: 'Ce qu’il reste à faire',
     nothingToDo: 'Rien.',
     tasks: {
@@ -59,6 +70,6 @@ export const FR_OUTLOOK = {
     background: 'De quoi il s’agit',
     explanation:
       'Vos serveurs travaillent en groupe, appelé cluster. Si l’un tombe en panne, les autres ne continuent que s’ils ont la majorité. Une machine hors de vos locaux, l’arbitre, leur donne la voix décisive. Nous fournissons ce vote et le contrôlons jour et nuit.',
-    figures: { exposed: 'À traiter aujourd’hui' },
+    figures: { shortBreaks: 'Résolus sans alarme', exposed: 'À traiter aujourd’hui' },
   },
 } as const;

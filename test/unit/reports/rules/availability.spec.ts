@@ -8,6 +8,7 @@ import {
   type AvailabilityOfCluster,
 } from '../../../../src/reports/rules/kinds/availability.ts';
 import { summaryBody } from '../../../../src/reports/rules/kinds/summary.ts';
+import { ShortBreaks } from '../../../../src/reports/rules/short-breaks.ts';
 import { stoppedCluster, withWorstIncidents } from '../../../../src/reports/rules/listed-incidents.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import type { Presence } from '../../../../src/votes/rules/presence.ts';
@@ -55,7 +56,11 @@ describe('an availability report', () => {
     const incidents = [{ ...incident, presence: 'unknown', state: 'unknown', lengthMs: DAY_MS } as const];
     const clusters = [{ ...cluster, times, incidents, incidentCount: 1 }];
     const frame = { customer: null, language: 'en', period: PERIOD } as const;
-    const { brief, summary } = summaryBody({ ...past, clusters }, [], frame, wordsIn('en'));
+    const { brief, summary } = summaryBody(
+      { past: { ...past, clusters }, breaks: new ShortBreaks(), exposed: [] },
+      frame,
+      wordsIn('en'),
+    );
     expect(brief?.paragraphs[0]?.lines.slice(-2)).toEqual([
       'We saw no interruption.',
       expect.stringMatching(/^For .* we could not check the protection/),

@@ -33,6 +33,7 @@ import { DAY_MS, HOUR_MS, instant, MINUTE_MS, plus, type Instant } from '../../.
 import { FIXES } from '../../../../src/reports/exposure/rules/exposure.ts';
 import { exposureBody, type ExposedInReport } from '../../../../src/reports/rules/kinds/exposure.ts';
 import { summaryBody } from '../../../../src/reports/rules/kinds/summary.ts';
+import { breaksOfAMonth } from './short-breaks.ts';
 
 export const NOVEMBER = instant(Date.UTC(2026, 10, 1));
 export const DECEMBER = instant(Date.UTC(2026, 11, 1));
@@ -245,7 +246,7 @@ const bodyOf = (kind: ReportKind, frame: ReportFrame): Body => {
     case 'exposure':
       return exposureBody(exposed(), frame, words);
     case 'summary':
-      return summaryBody(availabilityData(), exposed(), frame, words);
+      return summaryBody({ past: availabilityData(), breaks: breaksOfAMonth(), exposed: exposed() }, frame, words);
     case 'certificates':
       return certificatesBody(certificates(), frame, words);
     case 'rotations': {
