@@ -7,15 +7,16 @@ import { requireBuild } from './fleet-load/measured-service.ts';
 import { GOALS, missedGoals, timesOf } from './outage/goals.ts';
 import { PROVIDER_RECEIVERS } from './outage/receivers.ts';
 import { runOutage, type Figures } from './outage/run-outage.ts';
+import { FAULTS } from './outage/world.ts';
 
 /*
- * One dead arbiter, or Umpire's own lost uplink, from beginning to end: `npm run build && npm run bench -- outage
- * [--fault arbiter,uplink] [--clusters 30,300,3000] [--seconds 360] [--profile]`. The built service has its default settings and one core.
+ * One dead or rebooting arbiter, or Umpire's own lost uplink, from beginning to end: `npm run build && npm run bench -- outage
+ * [--fault arbiter,reboot,uplink] [--clusters 30,300,3000] [--seconds 360] [--profile]`. The built service has its default settings and one core.
  * Each customer has its own qnetd, and no node has an agent. See docs/explanation/sizing.md.
  */
 const { values } = parseArgs({
   options: {
-    fault: { type: 'string', default: 'arbiter,uplink' },
+    fault: { type: 'string', default: FAULTS.join() },
     clusters: { type: 'string', default: '30,300,3000' },
     // Longer than the five minutes after which alerts are updated and `vote_at_risk` opens.
     seconds: { type: 'string', default: '360' },
@@ -23,7 +24,7 @@ const { values } = parseArgs({
   },
 });
 const count = z.coerce.number().int().positive();
-const FAULTS = z.array(z.enum(['arbiter', 'uplink'])).parse(values.fault.split(','));
+const CHOSEN = z.array(z.enum(FAULTS)).parse(values.fault.split(','));
 const SIZES = z.array(count).parse(values.clusters.split(','));
 const OUTAGE_MS = count.parse(values.seconds) * SECOND_MS;
 const RESULT = 'bench-results/outage.json';
@@ -47,10 +48,11 @@ requireBuild();
 stayOnLastCore();
 mkdirSync('bench-results', { recursive: true });
 const runs: (Figures & { readonly missed: readonly string[] })[] = [];
-for (const fault of FAULTS)
+for (const fault of CHOSEN)
   for (const clusters of SIZES) {
     console.log(`${fault}, ${clusters} clusters`);
-    const figures = await runOutage({ fault, clusters, outageMs: OUTAGE_MS, profile: values.profile });
+    const outageMs = fault === 'reboot' ? GOALS.silentSeconds * SECOND_MS : OUTAGE_MS;
+    const figures = await runOutage({ fault, clusters, outageMs, profile: values.profile });
     const missed = missedGoals(figures);
     print(figures, missed);
     runs.push({ ...figures, missed });

@@ -1,7 +1,13 @@
 import { PROVIDER_RECEIVERS, type Receiver } from './receivers.ts';
 import type { Figures } from './run-outage.ts';
 
-export const GOALS = { messages: 3, firstMessageSeconds: 15, recordedSeconds: 60, healthySeconds: 90 };
+export const GOALS = {
+  messages: 3,
+  silentSeconds: 120,
+  firstMessageSeconds: 180,
+  recordedSeconds: 60,
+  healthySeconds: 90,
+};
 
 /** When a receiver got its messages, in seconds since the outage began. */
 export const timesOf = ({ messages }: Figures, receiver: Receiver): readonly number[] =>
@@ -9,12 +15,14 @@ export const timesOf = ({ messages }: Figures, receiver: Receiver): readonly num
 
 const missedMessages = (figures: Figures, receiver: Receiver): (string | false)[] => {
   const times = timesOf(figures, receiver);
+  if (figures.fault === 'reboot') return [times.length > 0 && `${receiver} got ${times.length} messages`];
   const isProvider = PROVIDER_RECEIVERS.some((name) => name === receiver);
   const isVoteMissing = figures.fault === 'arbiter';
   const first = Math.min(...times);
   return [
     times.length > GOALS.messages && `${receiver} got ${times.length} messages`,
     times.length < 2 && (isProvider || isVoteMissing) && `${receiver} did not hear of both beginning and end`,
+    first <= GOALS.silentSeconds && `${receiver} heard already after ${first} s`,
     isProvider && isVoteMissing && first > GOALS.firstMessageSeconds && `${receiver} first heard after ${first} s`,
   ];
 };
@@ -27,7 +35,7 @@ export const missedGoals = (figures: Figures): readonly string[] => {
     ...Object.entries(phases).map(([name, { isComplete }]) => !isComplete && `the phase "${name}" did not end`),
     ...[...PROVIDER_RECEIVERS, 'customer' as const].flatMap((receiver) => missedMessages(figures, receiver)),
     incidents !== 1 && `${incidents} incidents`,
-    fault === 'arbiter' && recording.seconds > GOALS.recordedSeconds && `recorded after ${recording.seconds} s`,
+    fault !== 'uplink' && recording.seconds > GOALS.recordedSeconds && `recorded after ${recording.seconds} s`,
     recovering.seconds > GOALS.healthySeconds && `healthy after ${recovering.seconds} s`,
     ...Object.entries(lateAlerts).map(([rule, count]) => `${count} alerts ${rule} opened after their cause had ended`),
     errors.length > 0 && `${errors.length} errors in the log`,

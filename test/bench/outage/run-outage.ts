@@ -54,7 +54,7 @@ export const runOutage = async ({ fault, clusters, outageMs, profile }: Outage):
     const phases = new Phases(measured, hosts, profile ? `bench-results/outage-${fault}-${clusters}` : null);
     const isHealthy = (): boolean => record.healthyClusters() === clusters;
     const isRecorded = (): boolean =>
-      (fault === 'arbiter' ? record.clustersWithoutVote() : record.unknownClusters()) === clusters;
+      (fault === 'uplink' ? record.unknownClusters() : record.clustersWithoutVote()) === clusters;
 
     // Once every node has been checked, the service has the connections that it would have on any day.
     const isWarm = (): boolean => hosts.looks.node >= clusters * NODES_OF_ONE && isHealthy();
@@ -63,7 +63,7 @@ export const runOutage = async ({ fault, clusters, outageMs, profile }: Outage):
 
     const failedAt = Date.now();
     hosts.silence(SILENT_HOSTS[fault]);
-    if (fault === 'arbiter') world.loseArbiter();
+    if (fault !== 'uplink') world.loseArbiter();
     const recording = await phases.measure('recording', failedAt, outageMs, isRecorded);
     const waiting = await phases.until('waiting', failedAt + outageMs);
 

@@ -9,11 +9,13 @@ const HEARTBEAT_MS = 8_000;
 /** Devices reconnect within this time (docs/explanation/sizing.md). */
 const RECONNECT_MS = 8_000;
 
-/** `arbiter`: it drops all packets. `uplink`: Umpire reaches no host, but all clusters have their vote. */
-export type Fault = 'arbiter' | 'uplink';
+/** `arbiter`: it drops all packets. `reboot`: the same, for two minutes. `uplink`: Umpire reaches no host, but all clusters have their vote. */
+export const FAULTS = ['arbiter', 'reboot', 'uplink'] as const;
+export type Fault = (typeof FAULTS)[number];
 
 export const SILENT_HOSTS: Readonly<Record<Fault, readonly Host['kind'][]>> = {
   arbiter: ['arbiter'],
+  reboot: ['arbiter'],
   uplink: ['arbiter', 'node'],
 };
 
