@@ -1,12 +1,12 @@
 import { QUICK, SUITES } from '../e2e/worlds/all.ts';
 import { canLogIn, isRoot } from '../machine/tools.ts';
 import { COMMANDS, type Tier } from './selection.ts';
-import { isProofOfPromise, isThorough, specsOf } from './spec-files.ts';
+import { isQuick, isThorough, specsOf } from './spec-files.ts';
 
 /** What a command has not run, and which command runs that. @param missingTools which, and how to get them */
 export const leftOut = (tier: Tier, missingTools: string | null): string[] => {
   const features = specsOf('features');
-  const inCi = features.filter((spec) => !isProofOfPromise(spec) && !isThorough(spec)).length;
+  const inCi = features.filter((spec) => !isQuick(spec) && !isThorough(spec)).length;
   const thorough = features.filter(isThorough).length;
   const lines = [
     tier === 'quick' &&

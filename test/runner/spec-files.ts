@@ -10,7 +10,13 @@ export const specsOf = (project: Project): string[] => globSync(PROJECT_FILES[pr
 export const isThorough = (spec: string): boolean =>
   /^(?:\/\*| )\* @module-tag thorough/m.test(readFileSync(join(PROJECT, spec), 'utf8'));
 
-export const isProofOfPromise = (spec: string): boolean =>
+const isProofOfPromise = (spec: string): boolean =>
   Object.values(PROMISES_BY_SUBJECT)
     .flat()
     .some(({ proofs }) => proofs.some(([file]) => `test/${file}` === spec));
+
+/** Any change to a rule about votes or alerts can cause a needless message, and only this file shows that without a lab. */
+const REPLAY = 'test/features/alerts/reading-orders.spec.ts';
+
+/** Whether `npm test` runs this file of feature tests. */
+export const isQuick = (spec: string): boolean => spec === REPLAY || isProofOfPromise(spec);

@@ -4,7 +4,7 @@ import { coresOf, QUICK, SUITES } from '../e2e/worlds/all.ts';
 import { PROJECT } from '../machine/build.ts';
 import type { Project } from './projects.ts';
 import { selectionOf, type Tier } from './selection.ts';
-import { isProofOfPromise, isThorough, specsOf } from './spec-files.ts';
+import { isQuick, isThorough, specsOf } from './spec-files.ts';
 import type { Suite } from './suite.ts';
 
 /** What each command runs, in starting order: long suites come first, so that all end at about the same time. */
@@ -13,7 +13,7 @@ export const suitesOf = (tier: Tier): Suite[] => ({ quick: quickSuites, ci: ciSu
 const quickSuites = (): Suite[] => [
   unit('quick'),
   ...staticChecks(),
-  features('quick', 'features', specsOf('features').filter(isProofOfPromise)),
+  features('quick', 'features', specsOf('features').filter(isQuick)),
 ];
 
 /** Only what `npm test` leaves out. */
@@ -23,7 +23,7 @@ const ciSuites = (): Suite[] => [
   features(
     'ci',
     'features',
-    specsOf('features').filter((spec) => !isProofOfPromise(spec) && !isThorough(spec)),
+    specsOf('features').filter((spec) => !isQuick(spec) && !isThorough(spec)),
   ),
   ...QUICK.map((name) => endToEnd(name, '--quick')),
   { ...mutations('--quick'), needs: ['tools'] },

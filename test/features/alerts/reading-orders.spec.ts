@@ -1,62 +1,140 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Alert } from '../../../src/alerts/alert.entity.ts';
-import { Incident } from '../../../src/alerts/incidents/incident.entity.ts';
+import type { CauseCode } from '../../../src/diagnosis/rules/cause.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
+import { SECOND_MS } from '../../../src/kernel/time.ts';
+import type { EventName } from '../../fixtures/faults/recording.ts';
 import { repeats } from '../../runner/selection.ts';
-import { seeded } from '../audit/seeded.ts';
+import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
+import { seeded, type Chance } from '../audit/seeded.ts';
+import { startApp } from '../app.ts';
 import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
-import { RECORDING, Replay } from './replay.ts';
+import { ALLOWED, registerAt, settled } from './delivery/receiver.ts';
+import { Playback } from './playback.ts';
+import { Replay } from './replay.ts';
 
-/* `test/fixtures/record-faults.ts` makes the recording. */
+/* `test/fixtures/record-faults.ts` has recorded the readings in the lab, on Debian 12. All settings are the defaults. */
 
-const SEEDS = Array.from({ length: repeats(30) }, (_, seed) => seed);
+const ORDERS = repeats(20);
+const EVENTS = ['incident.opened', 'incident.updated', 'incident.resolved'];
+/** The lab's hosts take up to this long from the beginning of a repair until their daemons run. */
+const START_SECONDS = 10;
+
+interface Message {
+  readonly type: string;
+  readonly timestamp: string;
+  readonly data: {
+    readonly diagnosis: { readonly cause: string; readonly culprits: string[] };
+    readonly resolution: string;
+  };
+}
 
 describe('recorded readings, in any order and with delays', () => {
   let app: AlertsApp;
+  let receiver: WebServer;
+  let webhookId: string;
+  let seed = 0;
+
   beforeAll(async () => {
-    app = await startAlertsApp();
+    app = await startAlertsApp(startApp, { config: ALLOWED });
+    receiver = await startWebServer();
+    webhookId = (await registerAt(app, receiver, { events: EVENTS })).id;
     await app.database.write(async ({ manager }) => {
-      for (const nodeId of [1, 2])
-        await manager.update(Node, { address: `duo-${nodeId}.example` }, { address: `10.77.1.${nodeId}`, nodeId });
+      for (const nodeId of [1, 2]) {
+        const recorded = { address: `192.168.1.1${nodeId}`, name: `duo-${nodeId}`, nodeId };
+        await manager.update(Node, { address: `duo-${nodeId}.example` }, recorded);
+      }
     });
   });
-  afterAll(() => app.close());
+  afterAll(async () => {
+    await app.close();
+    await receiver.close();
+  });
 
-  const replay = async (name: string, seed: number) => {
-    const begun = app.clock.now();
-    const earlier = app.incidentNotices.length;
-    await (await Replay.of(app, RECORDING.faults[name] ?? expect.fail(`${name} was not recorded`), seeded(seed))).run();
-    const { manager } = app.database.read;
-    const isNew = ({ openedAt }: Alert | Incident): boolean => openedAt > begun;
-    const incidents = (await manager.find(Incident)).filter(isNew);
-    const alerts = (await manager.find(Alert)).filter(isNew);
-    const notices = app.incidentNotices.slice(earlier).filter(({ isForCustomerOnly }) => !isForCustomerOnly);
-    return {
-      alerts,
-      causes: incidents.map(({ assessment }) => assessment.causes[0]?.code),
-      events: notices.map(({ event }) => event),
-    };
+  /** @returns what the receiver has got, with the seconds since the first event began */
+  const replay = async (events: readonly [Playback, ...Playback[]], chance: Chance) => {
+    const earlier = receiver.seen.length;
+    const begun = await Replay.run(app, events, chance);
+    await settled(app, webhookId);
+    return receiver.seen.slice(earlier).map(({ body }) => {
+      const { type, timestamp, data } = JSON.parse(body) as Message;
+      const { cause, culprits } = data.diagnosis;
+      const second = (Date.parse(timestamp) - begun) / SECOND_MS;
+      return { what: `${data.resolution ?? type.replace('incident.', '')} ${cause} ${culprits.join()}`, second };
+    });
   };
 
-  it.each(['qnetd restarts', 'qnetd restarts slowly'])('%s: no incident, although alerts open', async (name) => {
-    const rules = new Set<string>();
-    for (const seed of SEEDS) {
-      const { causes, alerts } = await replay(name, seed);
-      expect.soft(causes, `seed ${seed}`).toEqual([]);
-      for (const { rule } of alerts) rules.add(rule);
+  /** Each order has a seed of its own, which does not depend on the other tests. */
+  const inOrders = async (title: string, count: number, work: (chance: Chance, order: number) => Promise<void>) => {
+    for (let order = 0; order < count; order += 1) {
+      seed = [...title].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) * 1_000 + order;
+      await work(seeded(seed), order);
     }
-    expect(rules).toContain('vote_absent');
-  });
+  };
 
-  it.each([
-    ['qnetd stops', 'qnetd_stopped'],
-    ['a device stops', 'device_stopped'],
-    ['a node dies', 'node_down'],
-  ])('%s: one incident about %s, with one message at each end', async (name, cause) => {
-    for (const seed of SEEDS) {
-      const { causes, events } = await replay(name, seed);
-      expect.soft(causes, `seed ${seed}`).toEqual([cause]);
-      expect.soft(events, `seed ${seed}`).toEqual(['incident.opened', 'incident.resolved']);
-    }
-  });
+  it.each<[EventName, number]>([
+    ['the address changes', 0],
+    ['the router is away', 120],
+    ['node 1 is shut down', 600 - START_SECONDS],
+    ['qnetd restarts', 0],
+    ['qnetd stops', 120],
+    ['a device restarts', 0],
+    ['a device stops', 120],
+    ['corosync restarts', 0],
+    ['corosync stops', 120],
+    ['the arbiter is shut down', 120 - START_SECONDS],
+  ])('%s, for up to %i s: no message', (name, allowed) =>
+    inOrders(name, ORDERS, async (chance, order) => {
+      const seconds = order === 0 ? allowed : chance.below(Math.min(allowed, 120));
+      const messages = await replay([new Playback(name, 0, seconds * SECOND_MS)], chance);
+      expect.soft(messages, `${seconds} s, seed ${seed}`).toEqual([]);
+    }),
+  );
+
+  it('both nodes are rebooted, one after the other: no message', () =>
+    inOrders('both', ORDERS, async (chance) => {
+      const first = new Playback('node 1 is shut down', 0, chance.below(90 * SECOND_MS));
+      const second = new Playback('node 2 is shut down', first.toMs + chance.below(30 * SECOND_MS), 60 * SECOND_MS);
+      expect.soft(await replay([first, second], chance), `seed ${seed}`).toEqual([]);
+    }));
+
+  it.each<[EventName, CauseCode, string, number]>([
+    ['a node crashes', 'node_down', 'duo-2', 90],
+    ['the router is away', 'site_dark', 'duo-1,duo-2', 180],
+    ['qnetd stops', 'qnetd_stopped', 'north', 180],
+    ['the arbiter is shut down', 'arbiter_down', 'north', 180],
+    ['a device stops', 'device_stopped', 'duo-2', 180],
+    ['corosync stops', 'corosync_stopped', 'duo-2', 180],
+    ['node 2 is shut down', 'node_shut_down', 'duo-2', 660],
+  ])('%s, and that lasts: one message about %s of %s within %i s, and one at its end', (name, cause, hosts, limit) =>
+    inOrders(name, ORDERS / 2, async (chance) => {
+      const messages = await replay([new Playback(name, 0, (limit + 5) * SECOND_MS)], chance);
+      expect
+        .soft(
+          messages.map(({ what }) => what),
+          `seed ${seed}`,
+        )
+        .toEqual([`opened ${cause} ${hosts}`, `healthy ${cause} ${hosts}`]);
+      expect.soft(messages[0]?.second, `seed ${seed}`).toBeLessThanOrEqual(limit);
+    }),
+  );
+
+  it('a node crashes just after a short break: it is told as if it were alone', () =>
+    inOrders('second', ORDERS, async (chance) => {
+      const first = new Playback(chance.of(['the router is away', 'the arbiter is shut down'] as const), 0);
+      const crash = new Playback('a node crashes', first.toMs + chance.below(10 * SECOND_MS), 95 * SECOND_MS);
+      const [message] = await replay([first, crash], chance);
+      expect.soft(message?.what, `seed ${seed}`).toBe('opened node_down duo-2');
+      expect.soft(message?.second, `seed ${seed}`).toBeLessThanOrEqual(crash.fromMs / SECOND_MS + 90);
+    }));
+
+  it('the quorum is lost, and returns without the devices: a message within 30 s, and no end before they run', () =>
+    inOrders('quorum', ORDERS, async (chance) => {
+      const event = new Playback('corosync stops while no device runs', 0, 200 * SECOND_MS);
+      const messages = await replay([event], chance);
+      expect.soft(messages[0]?.second, `seed ${seed}`).toBeLessThanOrEqual(30);
+      const meanwhile = messages.filter(({ second }) => second * SECOND_MS < event.repairedMs).map(({ what }) => what);
+      expect.soft(meanwhile.join(), `seed ${seed}`).not.toContain('healthy');
+      expect.soft(meanwhile.slice(-2), `seed ${seed}`).toContain('opened device_stopped duo-1,duo-2');
+      expect.soft(messages.at(-1)?.what, `seed ${seed}`).toBe('healthy device_stopped duo-1,duo-2');
+    }));
 });
