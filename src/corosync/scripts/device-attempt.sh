@@ -5,7 +5,7 @@
 # attempt has ended lately. A successful attempt is not logged, so only the age of a line ties it to this outage. An attempt takes
 # at most 8 s, and the pause after it 4.5 s.
 last_attempt() {
-  log=$(timeout -s KILL 1 journalctl -q -b -o cat -n 50 --since=-20s -u corosync-qdevice.service |
+  log=$(timeout -s KILL 2 journalctl -q -b -o cat -n 50 --since=-20s -u corosync-qdevice.service |
     grep -E "^(Unhandled error .* server|Connect timeout|Can't connect to qnetd|Server didn't send|Received init reply|POLL_ERR|Starting )")
   case $(echo "$log" | tail -n 1) in
   'Unhandled error when reading'*) return 0 ;;
