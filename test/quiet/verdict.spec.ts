@@ -10,7 +10,7 @@ const BAKERY = 'Bakery Ltd';
 const CLEAN: Counts = { needless: 0, missed: 0, false: 0 };
 const DOWN = 'acme-2 is down.';
 const DARK = 'acme-1 and acme-2 reach neither Umpire nor the arbiter.';
-const BREAKS = 'Cluster acme keeps having short breaks.';
+const BREAKS = 'Cluster acme keeps having short outages.';
 const BOTH = ['acme-1', 'acme-2'];
 
 /** Times are in seconds. */
