@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { jobStep } from '../../engine/declare-step.ts';
 import type { StepWork } from '../../engine/step.ts';
 import { REARM_HA, SCRIPTS } from '../../../corosync/scripts.ts';
@@ -12,6 +13,8 @@ interface Input {
 /** The scripts wait two minutes for the HA manager. */
 const HA_MS = 160_000;
 
+const RETRY_PAUSES_MS = [1_000, 4_000];
+
 const nameOf = ({ job }: StepWork<Input>): string => `umpire-arm-ha-${job.id}`;
 
 /** The last node disarms, so that every node has its timer by then. */
@@ -25,14 +28,32 @@ const disarm = async (work: StepWork<Input>): Promise<void> => {
   }
 };
 
-/** Any node can arm, so one that has failed does not keep the others from it. */
-const arm = async (work: StepWork<Input>): Promise<void> => {
+/** @returns the failure of each node that has failed, by its id */
+const armOn = async (work: StepWork<Input>, hostIds: readonly string[]): Promise<Map<string, unknown>> => {
   const options = { args: [nameOf(work)], timeoutMs: HA_MS };
-  const tried = await Promise.allSettled(
-    work.input.hostIds.map((id) => work.hostOf(id).change(SCRIPTS.armHa, options)),
-  );
-  const failures = tried.filter((one) => one.status === 'rejected');
-  if (failures.length === tried.length) throw failures[0]?.reason;
+  const failures = new Map<string, unknown>();
+  const arm = (id: string): Promise<unknown> =>
+    work
+      .hostOf(id)
+      .change(SCRIPTS.armHa, options)
+      .catch((thrown: unknown) => failures.set(id, thrown));
+  await Promise.all(hostIds.map(arm));
+  return failures;
+};
+
+/**
+ * Any node can arm, so one that has failed does not keep the others from it. That one is asked again, because it still has its timer.
+ * If it stays away, the timer removes itself when it is due.
+ */
+export const armOnAll = async (work: StepWork<Input>): Promise<void> => {
+  const { hostIds } = work.input;
+  let failures = await armOn(work, hostIds);
+  if (failures.size === hostIds.length) throw failures.get(hostIds[0] ?? '');
+  for (const pauseMs of RETRY_PAUSES_MS) {
+    if (failures.size === 0) return;
+    await wait(pauseMs, undefined, { signal: work.signal });
+    failures = await armOn(work, [...failures.keys()]);
+  }
 };
 
 /** Makes Proxmox VE release its watchdogs. A job that continues after a freeze does so with HA armed. */
@@ -42,7 +63,7 @@ export const disarmHa = jobStep({
   undoTitle: 'Arm them again',
   isUndoneBeforeFreeze: true,
   do: disarm,
-  undo: arm,
+  undo: armOnAll,
 });
 
 /** Arms HA again, if this job has disarmed it. */
@@ -52,6 +73,6 @@ export const armHa = jobStep({
   undoTitle: 'Disarm them',
   /** An undo of the job would only keep HA disarmed for longer. */
   ifItFails: ({ subject, message }) => warning('ha_not_armed', subject, { detail: message }),
-  do: arm,
+  do: armOnAll,
   undo: disarm,
 });
