@@ -130,7 +130,7 @@ program
 
 program
   .command('run <command...>')
-  .description("run a command in the controller's network, from where the hosts can be reached: run -- npm test")
+  .description("run a command in the controller's network, from where the hosts can be reached: run -- bash")
   .passThroughOptions()
   .action(async (argv: string[]) => {
     const lab = await Lab.attach();
