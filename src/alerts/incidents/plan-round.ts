@@ -160,10 +160,15 @@ const keepsAllAlerts = (incident: Incident, now: Instant): boolean =>
 const fleetWideStatus = ({ key, arbiterId }: Incident, isCutOff: boolean, { assessments }: Evidence): CauseStatus =>
   statusIn(key, key === KEYS.umpire ? (isCutOff ? CUT_OFF : null) : (assessments.get(arbiterId ?? '') ?? null));
 
-const asOfNow = ({ key, clearedAt, notified }: Incident, status: CauseStatus, now: Instant): OpenIncident => ({
+const asOfNow = (
+  { key, clearedAt, notified, assessment }: Incident,
+  status: CauseStatus,
+  now: Instant,
+): OpenIncident => ({
   key,
   clearedAt: status === 'over' ? (clearedAt ?? now) : status === 'unknown' ? clearedAt : null,
   isKnown: notified !== null,
+  cause: assessment.causes[0]?.code,
 });
 
 /** @param incidents by their ids */

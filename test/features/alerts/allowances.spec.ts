@@ -6,6 +6,7 @@ import { ARBITER_DOWN, QNETD_DOWN, Timeline, type Phase } from './timeline.ts';
 import {
   dark,
   degraded,
+  disconnected,
   found,
   nodeDown,
   reconnecting,
@@ -109,6 +110,17 @@ onEachDatabase('with default settings', (start) => {
     ['a crash that freezes guests', [[90, degraded('duo', found('node_offline', TWO), frozen)]], 30, `${TWO} is down`],
     ['a line that stays away', lineAway(180).slice(0, 2), 145, '[critical]'],
     ['a dark site whose only alert opens after 2 minutes', [[180, dark('duo')]], 145, '[error]'],
+    [
+      'a dark site whose first device is missed a moment earlier',
+      [
+        [40, withoutDevice(TWO)],
+        [60, {}],
+        [10, disconnected('duo', { reason: 'attempt_pending' })],
+        [180, dark('duo')],
+      ],
+      255,
+      'reach neither',
+    ],
     ['a node that stays off', reboot(TWO, 720).slice(0, 3), 625, TWO],
     [
       'a node that boots too late',

@@ -44,6 +44,13 @@ const leavesTunnelServer: PlacementRule = (_, { assessment, current }) => {
   return current?.key === KEYS.tunnels && causeIs(cause?.code, 'notTheTunnelServer') ? cause?.key : null;
 };
 
+/** The arbiter may miss one device of a site that goes dark a moment before the others. That needs no message of its own. */
+const turnsOutToBeDarkSite: PlacementRule = (_, { assessment, current, open }) => {
+  const cause = assessment?.causes[0];
+  const isUnexplained = current?.isKnown === false && causeIs(current.cause, 'passing');
+  return isUnexplained && cause?.code === 'site_dark' && open.has(cause.key) ? cause.key : null;
+};
+
 /** An alert stays while the cause of its incident lasts, while its cluster recovers from that, and when it is about to be resolved. */
 const staysWhereItIs: PlacementRule = (alert, { assessment, current, now }) => {
   if (!current) return null;
@@ -69,6 +76,7 @@ const RULES: readonly PlacementRule[] = [
   joinsLostQuorum,
   turnsOutToBeUmpires,
   leavesTunnelServer,
+  turnsOutToBeDarkSite,
   staysWhereItIs,
   isACauseByItself,
   joinsRecovery,

@@ -1,4 +1,4 @@
-import { causeIs, KEYS, type Cause } from '../../../diagnosis/rules/cause.ts';
+import { causeIs, KEYS, type Cause, type CauseCode } from '../../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import type { Member } from './alert-cause.ts';
 
@@ -13,6 +13,8 @@ export interface OpenIncident {
   readonly clearedAt: Instant | null;
   /** Whether people were told about it. */
   readonly isKnown: boolean;
+  /** The most urgent cause that it was last seen with. */
+  readonly cause?: CauseCode | undefined;
 }
 
 type Phase = 'lasting' | 'settling' | 'recovering' | 'past';
