@@ -76,8 +76,8 @@ describeWorld('A fault outside corosync gets its true cause', OPTIONS, (world) =
   });
 
   it('a node that has not stored the address of the arbiter cannot resolve its name', async () => {
-    await node.run(`sed -i /${NAME}/d /etc/hosts && rm /var/lib/umpire-supervisor/addresses`);
-    await node.run('systemctl restart corosync-qdevice');
+    await node.run(`systemctl stop corosync-qdevice && sed -i /${NAME}/d /etc/hosts &&
+      rm /var/lib/umpire-supervisor/addresses && : >/run/umpire-supervisor/hosts && systemctl start corosync-qdevice`);
     await untilNamed('name_not_resolved', [node.name]).finally(() => addName(node));
     await untilWell();
   });

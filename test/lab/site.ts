@@ -121,9 +121,9 @@ export class Site {
     await this.network.nft(this.router, 'flush chain ip site management');
   }
 
-  /** Makes the router drop packets of more than 1,280 bytes to this address, without telling their sender. */
+  /** Makes the router drop packets of more than 600 bytes to this address, without telling their sender. */
   async loseLargePackets(to: string): Promise<void> {
-    await this.network.ip(this.router, [`route replace ${to}/32 dev eth0 mtu lock 1280`]);
+    await this.network.ip(this.router, [`route replace ${to}/32 dev eth0 mtu lock 600`]);
     await this.network.nft(this.router, BLACK_HOLE_RULES);
   }
 
@@ -131,7 +131,7 @@ export class Site {
   async clampSegments(): Promise<void> {
     await this.network.nft(
       this.router,
-      'add rule ip mtu forward tcp flags & syn == syn tcp option maxseg size set 1200',
+      'add rule ip mtu forward tcp flags & syn == syn tcp option maxseg size set 540',
     );
   }
 
