@@ -118,7 +118,7 @@ const LONGEST_CUSTOMER = 40;
  * @returns the text as it is if it is about no customer
  */
 export const withCustomerFirst = (text: string, { customer, cluster }: Names, colon = ':'): string => {
-  if (customer === null) return text;
+  if (!customer) return text;
   const letters = Array.from(customer.name);
   const name =
     letters.length > LONGEST_CUSTOMER ? `${letters.slice(0, LONGEST_CUSTOMER - 1).join('')}…` : customer.name;
