@@ -25,6 +25,16 @@ const CORRECTIONS: readonly Correction[] = [
     difference: /^GET \/v1\/jobs\/[\w-]+: body\.steps\[\d+\]\.undo was "Start it again" and is "Start it again, if it/,
     reason: 'The undo of a retirement started a qnetd that had been stopped before the job.',
   },
+  {
+    difference:
+      /\.action\.(command was "systemctl [\w -]+ corosync-qdevice" and is "umpire start-device |hosts had 1 entries and has 0$|request was null and is .*"kind":"start-device")/,
+    reason: 'The advice for a stopped device was a root command, which nobody could run behind a closed router.',
+  },
+  {
+    difference:
+      /\.diagnosis\.(translations\.\w+\.)?what was ".*(neither finish nor|weder enden noch|ni se terminer ni) /,
+    reason: 'It said that a frozen job could not be undone, also where no undo had been tried.',
+  },
 ];
 
 export const withoutCorrections = (differences: readonly string[]): string[] =>
