@@ -97,6 +97,7 @@ const CAUSES = {
   arbiter_failed_test: [],
   standby_not_ready: [],
   not_conformant: [],
+  versions_differ: [],
   umpire_disk_low: [],
   umpire_tls_ends_soon: [],
 } satisfies Record<string, readonly CauseTrait[]>;

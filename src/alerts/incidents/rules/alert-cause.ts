@@ -1,6 +1,6 @@
 import { subjectOf } from '../../../inventory/clusters/rules/node-subject.ts';
 import { ofArbiter, unknownClientAt } from '../../../diagnosis/rules/arbiter-causes.ts';
-import { KEYS, type Assessment, type Cause } from '../../../diagnosis/rules/cause.ts';
+import { KEYS, type Assessment, type Cause, type CauseCode } from '../../../diagnosis/rules/cause.ts';
 import { causeOfFrozenJob, pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
 import { rotate } from '../../../diagnosis/rules/connection-causes.ts';
 import { sidesIn } from '../../../diagnosis/rules/node-causes.ts';
@@ -86,8 +86,14 @@ const haRemedyIn = ({ params: { nodes = [], host, command } }: Finding): Pick<Ca
   action: typeof command === 'string' ? onHosts([String(host)], command) : null,
 });
 
+const causeCodeOf = ({ rule, findings }: Member): CauseCode => {
+  if (rule === 'job_frozen') return causeOfFrozenJob(findings[0]);
+  const isHalfPatched = findings.length === 1 && findings[0]?.code === 'qdevice_versions_alike';
+  return isHalfPatched ? 'versions_differ' : alertRule(rule).cause;
+};
+
 const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
-  const code = alert.rule === 'job_frozen' ? causeOfFrozenJob(alert.findings[0]) : alertRule(alert.rule).cause;
+  const code = causeCodeOf(alert);
   const disk = alert.details?.disk;
   if (disk)
     return {

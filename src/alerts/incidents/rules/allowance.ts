@@ -1,5 +1,5 @@
 import { KEYS, type Assessment, type CauseCode } from '../../../diagnosis/rules/cause.ts';
-import { instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../../kernel/time.ts';
+import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import { earliestOf } from '../../rules/judge.ts';
 
 /** Umpire sees the end of an event this late: devices reconnect, and the hosts have to be read again. */
@@ -60,6 +60,8 @@ export const ALLOWANCES = {
   shutdown: { ms: 10 * MINUTE_MS + RETURN_MS, causes: ['node_shut_down'] },
   /** Proxmox VE may freeze the guests of a node that reboots. */
   planned: { ms: 10 * MINUTE_MS + RETURN_MS, causes: ['guests_frozen', 'job_running'] },
+  /** Nodes are patched one after the other, and careful people wait in between. */
+  patching: { ms: DAY_MS, causes: ['versions_differ'] },
 } as const satisfies Record<string, { ms: number; causes: readonly CauseCode[] }>;
 
 type Kind = keyof typeof ALLOWANCES | 'none';

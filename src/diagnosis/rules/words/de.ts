@@ -209,6 +209,10 @@ export const DE: Words = {
       what: `Das TLS-Zertifikat von Umpire selbst gilt nur bis ${detail}.`,
       next: 'Erneuern Sie es. Führen Sie dann "umpire tls" mit den neuen Dateien aus, oder ersetzen Sie die Datei in UMPIRE_TLS_CERT_FILE.',
     }),
+    versions_differ: ({ subject }) => ({
+      what: `${subject} hat auf seinen Knoten verschiedene Versionen von corosync-qdevice.`,
+      next: 'Aktualisieren Sie die Knoten mit der älteren Version, einen nach dem anderen.',
+    }),
     not_conformant: ({ subject }) => ({
       what: `${subject} ist nicht mehr so konfiguriert wie nötig.`,
       next: 'Beheben Sie die fehlgeschlagenen Prüfungen nacheinander. Jeder Befund sagt, wie.',

@@ -209,6 +209,10 @@ export const EN: Words = {
       what: `Umpire’s own TLS certificate is valid only until ${detail}.`,
       next: 'Renew it. Then run "umpire tls" with the new files, or replace the file in UMPIRE_TLS_CERT_FILE.',
     }),
+    versions_differ: ({ subject }) => ({
+      what: `${subject} has different versions of corosync-qdevice on its nodes.`,
+      next: 'Upgrade the nodes with the older version, one after another.',
+    }),
     not_conformant: ({ subject }) => ({
       what: `${subject} is no longer configured as it must be.`,
       next: 'Fix the failed checks, one after another. Each finding says how.',

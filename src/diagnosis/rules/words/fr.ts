@@ -209,6 +209,10 @@ export const FR: Words = {
       what: `Le certificat TLS d’Umpire lui-même n’est valable que jusqu’au ${detail}.`,
       next: 'Renouvelez-le. Lancez ensuite "umpire tls" avec les nouveaux fichiers, ou remplacez le fichier de UMPIRE_TLS_CERT_FILE.',
     }),
+    versions_differ: ({ subject }) => ({
+      what: `${subject} a des versions différentes de corosync-qdevice sur ses nœuds.`,
+      next: 'Mettez à jour les nœuds qui ont l’ancienne version, l’un après l’autre.',
+    }),
     not_conformant: ({ subject }) => ({
       what: `${subject} n’est plus configuré comme il le faut.`,
       next: 'Corrigez les contrôles en échec, l’un après l’autre. Chaque constat indique comment.',

@@ -1,0 +1,60 @@
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { HOUR_MS } from '../../../src/kernel/time.ts';
+import { output } from '../../unit/conformance/rules/seen.ts';
+import { handsOn } from '../alerts/alerts-app.ts';
+import { onEachDatabase } from '../each-database.ts';
+import { addressOf } from '../fake-cluster.ts';
+import { startConformanceApp, type ConformanceApp } from './conformance-app.ts';
+
+onEachDatabase('a check of conformance in the middle of a patch round', (start) => {
+  let app: ConformanceApp;
+  let alerts: ReturnType<typeof handsOn>;
+  beforeAll(async () => {
+    app = await startConformanceApp(start);
+    alerts = handsOn(app, { ...app, instanceId: '' });
+  });
+  afterAll(async () => {
+    await app.close();
+    vi.restoreAllMocks();
+  });
+
+  const change = async (node: number, printed: Record<string, ReturnType<typeof output>>) => {
+    app.hosts.printed.set(addressOf(node), { ...app.hosts.printed.get(addressOf(node)), ...printed });
+    await app.checkNow('clusters');
+    await alerts.pass(11);
+  };
+  const upgrade = (node: number, version: string) =>
+    change(node, { packages: output(`corosync-qdevice installed ${version}\n`) });
+  const wait = async (hours: number) => {
+    app.clock.advance(hours * HOUR_MS);
+    await alerts.pass(11);
+  };
+  const eventsIn = (notices: typeof alerts.notices) =>
+    notices.filter(({ data }) => data['rule'] === 'not_conformant').map(({ event }) => event);
+
+  it('opens the alert at once, but tells nobody if the other node follows within a day', async () => {
+    await upgrade(1, '3.0.3-2');
+    expect(eventsIn(alerts.notices)).toEqual(['alert.opened']);
+    await wait(23);
+    await upgrade(2, '3.0.3-2');
+    await wait(2);
+    expect(eventsIn(alerts.notices)).toEqual(['alert.opened', 'alert.resolved']);
+    expect(eventsIn(alerts.incidentNotices)).toEqual([]);
+  });
+
+  it('says that the versions differ once that has lasted for a day', async () => {
+    await upgrade(1, '3.0.3-3');
+    await wait(25);
+    expect(eventsIn(alerts.incidentNotices)).toEqual(['incident.opened']);
+    expect(alerts.incidentNotices.at(-1)?.subject).toContain('has different versions of corosync-qdevice');
+    await upgrade(2, '3.0.3-3');
+    await wait(2);
+  });
+
+  it('does not let another failed check wait', async () => {
+    alerts.incidentNotices.length = 0;
+    await upgrade(1, '3.0.3-4');
+    await change(2, { boot: output('disabled') });
+    expect(eventsIn(alerts.incidentNotices)).toEqual(['incident.opened']);
+  });
+});
