@@ -98,7 +98,8 @@ const judgeWaiting = (symptom: Symptom, pending: Pending | null, circumstances: 
   if (symptom.verdict === 'unclear') return NOTHING;
   const { rule, now } = circumstances;
   const since = pending?.since ?? instant(Math.min(symptom.since, now));
-  const dueAt = plus(since, rule.afterSeconds * SECOND_MS);
+  const { afterSeconds = rule.afterSeconds } = rule.source === 'default' ? symptom : rule;
+  const dueAt = plus(since, afterSeconds * SECOND_MS);
   const wait: AlertChange | null = pending ? null : { kind: 'wait', since };
   if (now < dueAt) return { change: wait, next: dueAt };
   const suppressed = suppressedUntil(since, circumstances);

@@ -14,6 +14,8 @@ export interface Symptom {
   readonly verdict: Verdict;
   /** When the problem began, as far as is known. Meaningful only for a bad verdict. */
   readonly since: Instant;
+  /** Replaces the rule's default delay, but not one that an operator has set. */
+  readonly afterSeconds?: number | undefined;
   /** Names the subject and says what is wrong. */
   readonly summary: string;
   /** The summary has figures about the present, so an open alert is rewritten even while the verdict is unclear. */

@@ -43,6 +43,15 @@ const lossSummary = (vote: JudgedVote): string =>
 const riskVerdict = ({ state }: JudgedVote): Verdict =>
   state === 'ok' ? 'fine' : state === 'at-risk' ? 'bad' : 'unclear';
 
+const OUTAGE_CODES = ['node_offline', 'corosync_down', 'qdevice_down', 'device_not_connected'];
+const OUTAGE_DELAY_SECONDS = 45;
+
+/** A cluster that would survive another failure has no earlier alert, and only a reboot needs the rule's five minutes. */
+const riskDelay = ({ findings, lossesWithArbiter }: JudgedVote): number | undefined => {
+  const hasOutage = withCodes(findings, OUTAGE_CODES).some(({ params }) => params['reason'] !== 'shut_down');
+  return hasOutage && (lossesWithArbiter ?? 0) > 0 ? OUTAGE_DELAY_SECONDS : undefined;
+};
+
 const survives = ({ lossesWithArbiter: now, lossesWithoutArbiter: alone }: JudgedVote): string => {
   if (now === null) return 'It is unknown how many more node failures it can survive.';
   if (now === 0) return 'The next node failure can stop it.';
@@ -87,7 +96,7 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
     symptom(lossVerdict(vote), 'vote_lost', since, lossSummary(vote)),
     { ...symptom(isKnown ? bad(isVoteAbsent(vote)) : 'unclear', 'vote_absent', judgedAt, absent), hasFigures: true },
     symptom(fatal, 'next_failure_fatal', judgedAt, `One more failure would stop cluster ${name}.`),
-    { ...symptom(riskVerdict(vote), 'vote_at_risk', since, atRisk), hasFigures: true },
+    { ...symptom(riskVerdict(vote), 'vote_at_risk', since, atRisk), hasFigures: true, afterSeconds: riskDelay(vote) },
     // From `judgedAt`, not `since`: after a downtime of this service, the next reports get time to arrive.
     symptom(bad(state === 'unknown'), 'vote_unknown', judgedAt, unknownSummary(vote)),
     symptom(

@@ -9,7 +9,7 @@ export const WARNING_RULES = [
     afterSeconds: 300,
     resolveAfterSeconds: 120,
     quietInMaintenance: true,
-    why: 'The cluster is quorate, but not fully healthy. Five minutes allow for the reboot of a node.',
+    why: 'The cluster is quorate, but not fully healthy. Five minutes allow for the reboot of a node. If it would survive another failure, a crashed node or a stopped daemon counts after 45 s by default.',
     remedy: 'Fix the findings in the order in which they are listed.',
     cause: 'reason_unknown',
     meaning: 'still_quorate',

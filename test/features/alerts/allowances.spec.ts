@@ -27,6 +27,13 @@ const shutDown = (node: string, ...more: ReturnType<typeof found>[]): Vote =>
   degraded('duo', left(node), found('node_unreachable', node, { reason: 'ssh_connect_timeout' }), ...more);
 const joining = (node: string): Vote => degraded('duo', found('node_offline', node), found('node_inquorate', node));
 
+/** In a larger cluster, which would survive another failure. */
+const withSpareVote = (...findings: ReturnType<typeof found>[]): Vote => ({
+  ...nodeDown('duo'),
+  findings,
+  lossesWithArbiter: 1,
+});
+
 /** The causes that a node passes through, from the first daemon that stops to the last one that starts. */
 const reboot = (node: string, seconds: number): Phase[] => [
   [5, degraded('duo', found('node_offline', node))],
@@ -75,6 +82,8 @@ onEachDatabase('with default settings', (start) => {
       ],
       'corosync_stopped',
     ],
+    ['a reboot in a larger cluster', [[600, withSpareVote(left(TWO))]], 'node_shut_down'],
+    ['a restart of a device in a larger cluster', [[120, withSpareVote(found('qdevice_down', TWO))]], 'device_stopped'],
     ['a restart of a device', [[120, withoutDevice(TWO)]], 'device_stopped'],
     [
       'a restart of qnetd',
@@ -108,6 +117,8 @@ onEachDatabase('with default settings', (start) => {
     ['a lost quorum', [[30, stopped('duo')]], 5, 'has lost its quorum'],
     ['a crash', [[90, nodeDown('duo')]], 30, `${TWO} is down`],
     ['a crash that freezes guests', [[90, degraded('duo', found('node_offline', TWO), frozen)]], 30, `${TWO} is down`],
+    ['a crash in a larger cluster', [[90, withSpareVote(found('node_offline', TWO))]], 45, `${TWO} is down`],
+    ['a stopped device in a larger cluster', [[180, withSpareVote(found('qdevice_down', TWO))]], 145, 'not running'],
     ['a line that stays away', lineAway(180).slice(0, 2), 145, '[critical]'],
     ['a dark site whose only alert opens after 2 minutes', [[180, dark('duo')]], 145, '[error]'],
     [
