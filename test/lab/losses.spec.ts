@@ -31,6 +31,11 @@ function failingAt(pattern: string, disturbedAt: readonly number[], testStart: n
 const wholeFor = (seconds: number): string => 'q'.repeat(seconds);
 
 describe('a loss of quorum', () => {
+  it('is not assumed for the time in which the whole machine was suspended', () => {
+    const samples = samplesOf('qqqq').map((one) => (one.at < 2_000 ? one : { ...one, at: one.at + 20_000 }));
+    expect(lossesIn(new SampleRecord([{ node: 'duo-1', cluster: 'duo', samples }], 0, 23_000))).toEqual([]);
+  });
+
   it.each([
     ['nothing was disturbed', 'qq-qq', [], 0, 2],
     ['it is corosync that has ended', 'qqxxx', [], 0, 2],

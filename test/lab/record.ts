@@ -107,12 +107,15 @@ export class SampleRecord {
     return this.intervals(({ quorum }) => !quorum?.quorate || quorum.totalVotes - quorum.deviceVotes !== votes);
   }
 
-  /** When a node was not sampled for at least so long, including the record's edges. */
+  /** When a node was not sampled for at least so long, including the record's edges. While the whole machine is suspended, no node runs. */
   unsampled(atLeastMs: number): Interval[] {
     return this.series.flatMap(({ node, samples }) =>
-      [this.start, ...samples.map(({ at }) => at)]
-        .map((start, index) => ({ node, start, end: samples[index]?.at ?? this.end }))
-        .filter(({ start, end }) => end - start >= atLeastMs),
+      [undefined, ...samples].flatMap((before, index) => {
+        const after = samples[index];
+        const gap = { node, start: before?.at ?? this.start, end: after?.at ?? this.end };
+        const ms = before && after ? after.steady - before.steady : gap.end - gap.start;
+        return ms >= atLeastMs ? [gap] : [];
+      }),
     );
   }
 
