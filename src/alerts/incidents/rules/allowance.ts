@@ -7,6 +7,8 @@ const RETURN_MS = 25 * SECOND_MS;
 
 /** How long each kind of event may last before a person gets a message. A cause that is not listed has no allowance. */
 export const ALLOWANCES = {
+  /** Two votes get an incident of their own, which never waits. A lesser one may see them a moment before that opens. */
+  superseded: { ms: 10 * SECOND_MS, causes: ['two_qnetds', 'split_brain'] },
   /** A node that shuts down or boots looks like this for some seconds. */
   crash: { ms: 30 * SECOND_MS, causes: ['node_down', 'link_cut', 'corosync_hung', 'node_missed_change'] },
   interruption: {
@@ -95,7 +97,7 @@ const eventsIn = ({ key, causes }: Assessment): Event[] => {
 
 /** Whether the timer of an event that no longer shows is still needed. */
 const outlasts = ({ kind, host }: Timer, events: readonly Event[]): boolean => {
-  if (kind === 'crash' || kind === 'none') return false;
+  if (kind === 'crash' || kind === 'superseded' || kind === 'none') return false;
   // A node that was shut down passes through the same causes again when it boots.
   if (events.some((event) => isSame(event, { kind: 'shutdown', host }))) return false;
   return events.some((event) => event.host === host) || events.every((event) => event.host === null);

@@ -44,7 +44,7 @@ export const beginWaiting = (assessment: Assessment, alerts: readonly FirstAlert
 
 /** Umpire's own downtime also ends the tunnels, so hosts that it cannot see get their whole allowance again. */
 const uptimeFor = ({ kind }: Timer): number => {
-  if (kind === 'none') return 0;
+  if (kind === 'none' || kind === 'superseded') return 0;
   return kind === 'unseen' ? ALLOWANCES.unseen.ms : STARTING_MS;
 };
 
