@@ -54,12 +54,17 @@ const valuesOf = (cause: Cause, reader: Reader, language: Language): Values => {
 const asSentence = (text: string, { culprits }: Cause): string =>
   culprits.some((name) => text.startsWith(name)) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 
-/** The advice for an absent node is to touch nothing else, which is wrong once the cluster has stopped. */
-const mostHelpful = (cause: Cause, meaning: Meaning): Cause =>
-  (cause.code === 'node_down' || cause.code === 'node_shut_down') &&
-  (meaning === 'stopped' || meaning === 'probably_stopped')
-    ? { ...cause, code: 'too_few_votes' }
-    : cause;
+/**
+ * The cause whose advice is given. That for an absent node is to touch nothing else, which is wrong once the cluster has stopped. If
+ * the arbiter is well, starting a stopped device is then the quickest way back.
+ */
+const mostHelpful = ([first, ...others]: readonly [Cause, ...Cause[]], meaning: Meaning): Cause => {
+  const isNodeAbsent = first.code === 'node_down' || first.code === 'node_shut_down';
+  if (!isNodeAbsent || (meaning !== 'stopped' && meaning !== 'probably_stopped')) return first;
+  const isArbiterWell = !others.some(({ isAboutArbiter }) => isAboutArbiter);
+  const device = isArbiterWell ? others.find(({ code }) => code === 'device_stopped') : undefined;
+  return device ?? { ...first, code: 'too_few_votes' };
+};
 
 const sentencesOf = (
   [first, ...others]: readonly [Cause, ...Cause[]],
@@ -72,7 +77,7 @@ const sentencesOf = (
   return {
     what: [first, ...others].map((cause) => asSentence(say(cause).what, cause)).join(' '),
     meaning: isUnseen ? `${words.meanings[meaning]} ${words.unseen}` : words.meanings[meaning],
-    next: isLeftToProvider(first, reader) ? words.leaveToProvider : say(mostHelpful(first, meaning)).next,
+    next: isLeftToProvider(first, reader) ? words.leaveToProvider : say(mostHelpful([first, ...others], meaning)).next,
   };
 };
 
@@ -86,7 +91,7 @@ export const diagnosisOf = (assessment: Assessment, reader: Reader): Diagnosis =
     cause: first.code,
     culprits: isHidden(first, reader) ? [] : first.culprits,
     ...sentencesIn('en'),
-    action: isLeftToProvider(first, reader) ? null : first.action,
+    action: isLeftToProvider(first, reader) ? null : mostHelpful([first, ...others], assessment.meaning).action,
     translations: { de: sentencesIn('de'), fr: sentencesIn('fr') },
   };
 };

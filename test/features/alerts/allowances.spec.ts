@@ -182,6 +182,17 @@ onEachDatabase('with default settings', (start) => {
     expect(timeline.messages).toMatchObject([{ second: first[0] + after, event: 'incident.opened' }]);
   });
 
+  it('advises starting a stopped device if the cluster has lost its quorum with a node and that device', async () => {
+    const findings = [found('node_offline', TWO), found('node_unreachable', TWO), found('qdevice_down', ONE)];
+    await timeline.play([10, { ...stopped('duo'), findings }]);
+    const { body } = await app.admin.get('/v1/incidents?state=open').expect(200);
+    expect(body.items[0].diagnosis).toMatchObject({
+      cause: 'node_down',
+      next: expect.stringMatching(/^Start it/),
+      action: { command: 'umpire start-device Bakery/duo' },
+    });
+  });
+
   it('the alert, its event and the incident do not wait, and the audit log has all of it', async () => {
     const begun = app.clock.now();
     await timeline.play([5, withoutQnetd('duo'), QNETD_DOWN]);
