@@ -39,6 +39,7 @@ export const STATES = {
   info: ['unknown', t('note')],
   cleared: ['ok', t('over')],
   closed: ['unknown', t('closed')],
+  merged: ['unknown', t('continued in another')],
   resolved: ['ok', t('resolved')],
   muted: ['unknown', t('muted')],
   met: ['ok', t('passed')],

@@ -104,3 +104,8 @@ describe('the picture of a vote', () => {
     expect(seats.map(({ look }) => look)).toEqual(['unknown', 'unknown', 'missing']);
   });
 });
+
+it('calls a node missing, and not unknown, if the cluster has stopped without it', () => {
+  const views = world({ nodeCount: 2, down: [2], arbiter: 'down' });
+  expect(seatsOf(voteOf(views), 1, NOW)).toContainEqual({ voter: 2, look: 'unknown', note: 'missing' });
+});

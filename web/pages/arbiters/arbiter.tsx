@@ -29,7 +29,7 @@ const Restart = ({ id, isAnnounced }: { id: string; isAnnounced: boolean }) => {
     isStale,
   } = useLive((options) => umpire.arbiters.restartImpact(id, options), [], { on: ['vote', 'arbiter'] });
   if (!impact) return <Waiting error={error} />;
-  const obstacles = impact.instances.flatMap(({ wouldLose, notKnown }) => [...wouldLose, ...notKnown]);
+  const obstacles = impact.instances.flatMap(({ wouldLose, notKnown, lost }) => [...wouldLose, ...notKnown, ...lost]);
   const n = impact.instances.reduce((sum, { staysQuorate }) => sum + staysQuorate, 0);
   const [state, answer] =
     isStale || impact.verdict === 'unknown'

@@ -18,6 +18,7 @@ export type Note =
   | 'votes-for-some'
   | 'cut-off'
   | 'down'
+  | 'missing'
   | 'no-vote'
   | 'would-not-count'
   | 'if-fails'
@@ -67,7 +68,8 @@ const lacksVote = ({ online, qdevice }: NodeState): boolean =>
 const noteOn = (vote: Shown, choice: Choice, voter: Voter, look: Mark['look']): Note => {
   const wasAway = isAwayNow(vote, voter);
   if (isAway(vote, choice, voter)) return wasAway ? (voter === ARBITER ? 'no-vote' : 'down') : 'if-fails';
-  if (look === 'unknown') return 'unknown';
+  // A cluster without quorum cannot tell whether a node that does not answer is off.
+  if (look === 'unknown') return vote.state === 'lost' && isEmpty(choice) && voter !== ARBITER ? 'missing' : 'unknown';
   if (look === 'missing') return voter === ARBITER ? 'would-not-count' : 'cut-off';
   if (wasAway) return 'if-returns';
   const lacking = vote.nodes.filter(

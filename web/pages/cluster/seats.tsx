@@ -16,6 +16,7 @@ const NOTES: Readonly<Record<Note, string>> = {
   'votes-for-some': t('does not reach every node'),
   'cut-off': t('runs, but is cut off'),
   down: t('down'),
+  missing: t('missing'),
   'no-vote': t('does not vote'),
   'would-not-count': t('its vote would not count'),
   'if-fails': t('if it fails'),

@@ -8,6 +8,7 @@ import { t } from '../../words/translate.ts';
 export const isOpen = ({ state, clearedAt }: Incident): boolean => state === 'open' && clearedAt === null;
 
 export const stateOf = (incident: Incident): StateName => {
+  if (incident.resolution === 'merged') return 'merged';
   if (incident.state === 'resolved') return incident.resolution === 'healthy' ? 'resolved' : 'closed';
   return isOpen(incident) ? incident.severity : 'cleared';
 };
