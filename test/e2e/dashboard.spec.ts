@@ -415,7 +415,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.sees('Somebody else has to approve this');
     await second.open('/approvals');
     await inspect('approvals', second);
-    await second.click(/^Take the vote away/);
+    await second.click(/^Bäckerei Hansen.*: Take the vote away$/);
     await second.sees('The exact request');
     await inspect('approval', second);
     await second.click('Approve and start');

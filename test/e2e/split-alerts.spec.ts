@@ -68,7 +68,7 @@ describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `
 
       await hold(node);
       const held = await opened('duo', 'device_held');
-      expect(JSON.stringify(await vote('duo'))).not.toMatch(/start-device|systemctl (start|enable)/);
+      expect(JSON.stringify(await vote('duo'))).not.toMatch(/start-device|systemctl [\w -]+ corosync-qdevice/);
       await repair(held.finding);
       await untilWell('duo');
     });

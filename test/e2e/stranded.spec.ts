@@ -23,7 +23,8 @@ const killedDuring =
   async ({ lab, client, service }, move) => {
     const node = lab.host('duo-1');
     const command = await hold(node);
-    const { id } = await client.post<JobView>('/v1/jobs', move);
+    // No job starts within a minute after an earlier case has started qnetd.
+    const { id } = await eventually(() => client.post<JobView>('/v1/jobs', move));
     await command.reached();
     await service.kill();
     await command.fail();
