@@ -1,5 +1,5 @@
 import { subjectOf } from '../../../inventory/clusters/rules/node-subject.ts';
-import { ofArbiter, unknownClientAt } from '../../../diagnosis/rules/arbiter-causes.ts';
+import { arbiterCauses, ofArbiter, unknownClientAt } from '../../../diagnosis/rules/arbiter-causes.ts';
 import { KEYS, type Assessment, type Cause, type CauseCode } from '../../../diagnosis/rules/cause.ts';
 import { causeOfFrozenJob, pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
 import { rotate } from '../../../diagnosis/rules/connection-causes.ts';
@@ -86,14 +86,21 @@ const haRemedyIn = ({ params: { nodes = [], host, command } }: Finding): Pick<Ca
   action: typeof command === 'string' ? onHosts([String(host)], command) : null,
 });
 
-const causeCodeOf = ({ rule, findings }: Member): CauseCode => {
+/** The arbiter may be well again, as when Umpire starts after a reboot and last saw its qnetds stop. */
+const causeOfDegradedQnetd = (findings: readonly Finding[], subject: Subject): CauseCode | undefined => {
+  const failures = findings.map(({ code }) => ({ reason: code, unit: 'qnetd' }));
+  return arbiterCauses({ ...subject, login: null }, failures)[0]?.code;
+};
+
+const causeCodeOf = ({ rule, findings }: Member, subject: Subject): CauseCode => {
+  if (rule === 'arbiter_degraded') return causeOfDegradedQnetd(findings, subject) ?? alertRule(rule).cause;
   if (rule === 'job_frozen') return causeOfFrozenJob(findings[0]);
   const isHalfPatched = findings.length === 1 && findings[0]?.code === 'qdevice_versions_alike';
   return isHalfPatched ? 'versions_differ' : alertRule(rule).cause;
 };
 
 const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
-  const code = causeCodeOf(alert);
+  const code = causeCodeOf(alert, subject);
   const disk = alert.details?.disk;
   if (disk)
     return {

@@ -41,3 +41,14 @@ it.each([
     action: { command: 'umpire retry Acme/duo' },
   });
 });
+
+it.each([
+  ['qnetd_down', 'qnetd_stopped'],
+  ['qnetd_hung', 'qnetd_hung'],
+  ['arbiter_accepts_plaintext', 'arbiter_misconfigured'],
+  ['output_not_understood', 'arbiter_unreadable'],
+])('an alert about %s on an arbiter that is well again has the cause %s', (code, cause) => {
+  const alert = { rule: 'arbiter_degraded', findings: [{ code }] } as unknown as Member;
+  const arbiter = { id: 'a1', name: 'fra-1', customer: null, nodes: [] };
+  expect(diagnosisOf(assessAlert(alert, arbiter, 'arbiter:a1'), 'provider').cause).toBe(cause);
+});
