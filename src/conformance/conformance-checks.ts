@@ -20,7 +20,14 @@ import { ConformanceStore, type ConformanceSubject } from './conformance.store.t
 import { CheckArbiter } from './check-arbiter.ts';
 import { CheckCluster, type SessionTo } from './check-cluster.ts';
 import { isUnreached, type CheckedNow } from './rules/check.ts';
-import { conformanceState, keepChecks, nextCheckAt, needsRecheck, type CheckChange } from './rules/judge.ts';
+import {
+  confirmationAt,
+  conformanceState,
+  keepChecks,
+  nextCheckAt,
+  needsRecheck,
+  type CheckChange,
+} from './rules/judge.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
 
 interface Outcome {
@@ -159,7 +166,7 @@ export class ConformanceChecks {
         unseen: count('unknown'),
         checks: kept,
         checkedAt: now,
-        nextAt: nextCheckAt(id, isSoon, now),
+        nextAt: confirmationAt(kept, now) ?? nextCheckAt(id, isSoon, now),
         evaluateAt: now,
       };
       await (isStillConformant(before, row) ? this.results.confirm(tx, row) : this.results.keep(tx, row));

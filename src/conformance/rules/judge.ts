@@ -69,6 +69,15 @@ export const isNoLongerCheckable = (check: KeptCheck): boolean =>
 /** It was met before, and is unknown for the first time. Another check shows whether that lasts. */
 export const needsRecheck = (check: KeptCheck): boolean => wasMet(check) && check.unjudged === 1;
 
+/** Longer than the reboot of a node may take, during which a check can fail without a fault. */
+export const CONFIRM_AFTER_MS = 11 * MINUTE_MS;
+
+/** When the checks that have only just failed are due to be confirmed; null if there is none. */
+export const confirmationAt = (checks: readonly KeptCheck[], now: Instant): Instant | null => {
+  const times = checks.filter(({ result }) => result === 'failed').map(({ since }) => plus(since, CONFIRM_AFTER_MS));
+  return times.filter((at) => at > now).toSorted((a, b) => a - b)[0] ?? null;
+};
+
 export const EVERY_MS = 6 * HOUR_MS;
 /** Spreads checks that began at the same time, for example when the service started. */
 const SPREAD_MS = 30 * MINUTE_MS;

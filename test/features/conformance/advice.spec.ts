@@ -20,6 +20,7 @@ onEachDatabase('the advice about a failed check', (start) => {
     app.hosts.printed.set(addressOf(2), { ...app.hosts.printed.get(addressOf(2)), boot: output('disabled') });
     await app.checkNow('clusters');
     await alerts.pass(11);
+    await alerts.pass(15 * 60);
   });
   afterAll(async () => {
     await app.close();

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { HOUR_MS } from '../../../src/kernel/time.ts';
+import { HOUR_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { output } from '../../unit/conformance/rules/seen.ts';
 import { handsOn } from '../alerts/alerts-app.ts';
 import { onEachDatabase } from '../each-database.ts';
@@ -25,8 +25,8 @@ onEachDatabase('a check of conformance in the middle of a patch round', (start) 
   };
   const upgrade = (node: number, version: string) =>
     change(node, { packages: output(`corosync-qdevice installed ${version}\n`) });
-  const wait = async (hours: number) => {
-    app.clock.advance(hours * HOUR_MS);
+  const wait = async (ms: number) => {
+    app.clock.advance(ms);
     await alerts.pass(11);
   };
   const eventsIn = (notices: typeof alerts.notices) =>
@@ -35,26 +35,41 @@ onEachDatabase('a check of conformance in the middle of a patch round', (start) 
   it('opens the alert at once, but tells nobody if the other node follows within a day', async () => {
     await upgrade(1, '3.0.3-2');
     expect(eventsIn(alerts.notices)).toEqual(['alert.opened']);
-    await wait(23);
+    await wait(23 * HOUR_MS);
     await upgrade(2, '3.0.3-2');
-    await wait(2);
+    await wait(2 * HOUR_MS);
     expect(eventsIn(alerts.notices)).toEqual(['alert.opened', 'alert.resolved']);
     expect(eventsIn(alerts.incidentNotices)).toEqual([]);
   });
 
   it('says that the versions differ once that has lasted for a day', async () => {
     await upgrade(1, '3.0.3-3');
-    await wait(25);
+    await wait(25 * HOUR_MS);
     expect(eventsIn(alerts.incidentNotices)).toEqual(['incident.opened']);
     expect(alerts.incidentNotices.at(-1)?.subject).toContain('has different versions of corosync-qdevice');
     await upgrade(2, '3.0.3-3');
-    await wait(2);
+    await wait(2 * HOUR_MS);
   });
 
-  it('does not let another failed check wait', async () => {
-    alerts.incidentNotices.length = 0;
+  it('tells nobody of a check that fails only while a node reboots', async () => {
+    const earlier = alerts.incidentNotices.length;
+    const printed = app.hosts.printed.get(addressOf(2)) ?? {};
+    await change(2, { boot: output('disabled') });
+    app.hosts.printed.set(addressOf(2), printed);
+    await wait(11 * MINUTE_MS);
+    await app.turn();
+    await wait(0);
+    await wait(HOUR_MS);
+    expect(eventsIn(alerts.incidentNotices.slice(earlier))).toEqual([]);
+  });
+
+  it('reports any other failed check once a second check has confirmed it', async () => {
+    const earlier = alerts.incidentNotices.length;
     await upgrade(1, '3.0.3-4');
     await change(2, { boot: output('disabled') });
-    expect(eventsIn(alerts.incidentNotices)).toEqual(['incident.opened']);
+    await wait(11 * MINUTE_MS);
+    await app.turn();
+    await wait(4 * MINUTE_MS);
+    expect(eventsIn(alerts.incidentNotices.slice(earlier))).toEqual(['incident.opened']);
   });
 });

@@ -1,3 +1,4 @@
+import { CONFIRM_AFTER_MS } from '../../../conformance/rules/judge.ts';
 import { KEYS, type Assessment, type CauseCode } from '../../../diagnosis/rules/cause.ts';
 import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import { earliestOf } from '../../rules/judge.ts';
@@ -62,6 +63,8 @@ export const ALLOWANCES = {
   shutdown: { ms: 10 * MINUTE_MS + RETURN_MS, causes: ['node_shut_down'] },
   /** Proxmox VE may freeze the guests of a node that reboots. */
   planned: { ms: 10 * MINUTE_MS + RETURN_MS, causes: ['guests_frozen', 'job_running'] },
+  /** A check of conformance may fall into any of the events above, so a second one has to confirm it. */
+  unconfirmed: { ms: CONFIRM_AFTER_MS + 4 * MINUTE_MS, causes: ['not_conformant'] },
   /** Nodes are patched one after the other, and careful people wait in between. */
   patching: { ms: DAY_MS, causes: ['versions_differ'] },
 } as const satisfies Record<string, { ms: number; causes: readonly CauseCode[] }>;
