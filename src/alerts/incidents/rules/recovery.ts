@@ -72,6 +72,10 @@ const candidatesFor = (
   };
 };
 
+/** The fault of one qnetd may concern only another customer. The alert would stay in that incident, and hide what happens next. */
+const mayConcern = ({ arbiterId }: Member, { key, cause }: OpenIncident): boolean =>
+  key !== KEYS.arbiter(arbiterId ?? '') || causeIs(cause, 'hostAway');
+
 /** @returns the key of the incident from which the cluster of an alert is recovering, if there is one */
 export const recoveryOf = (
   alert: Member,
@@ -83,7 +87,7 @@ export const recoveryOf = (
   const { lasting, ended } = candidatesFor(alert, cause?.code);
   const incidentsOf = (keys: (string | false)[]): OpenIncident[] => keys.flatMap((key) => (key && open.get(key)) || []);
   return [
-    ...incidentsOf(lasting).filter(({ clearedAt }) => clearedAt === null),
+    ...incidentsOf(lasting).filter((one) => one.clearedAt === null && mayConcern(alert, one)),
     ...incidentsOf(ended).filter((one) => one.clearedAt !== null && isPartOfRecovery(one, cause, now)),
   ][0]?.key;
 };

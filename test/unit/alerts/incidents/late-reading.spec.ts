@@ -8,7 +8,7 @@ import { instant } from '../../../../src/kernel/time.ts';
 const ALERT = { rule: 'vote_absent', clusterId: 'duo', customerId: 'bakery', arbiterId: 'north' } as Member;
 
 const keyWhile = (openKey: string): string => {
-  const open = new Map([[openKey, { key: openKey, clearedAt: null, isKnown: true }]]);
+  const open = new Map([[openKey, { key: openKey, clearedAt: null, isKnown: true, cause: 'arbiter_down' } as const]]);
   return placeAlert(ALERT, { assessment: BEHIND_WITH_CHECKS, current: null, open, now: instant(0) });
 };
 

@@ -20,6 +20,7 @@ interface Case {
   readonly meaning?: Meaning;
   /** Nobody was told of the open incidents. */
   readonly areSilent?: boolean;
+  readonly openCause?: CauseCode;
 }
 
 const placed = ({
@@ -29,13 +30,17 @@ const placed = ({
   current,
   meaning = 'vote_missing',
   areSilent,
+  openCause = 'arbiter_down',
 }: Case): string => {
   const ids = { subjectId: 'C', customerId: 'K', clusterId: 'C', arbiterId: 'A', incidentId: current ?? null };
   const times = { since: NOW, openedAt: NOW, clearedAt: null };
   const alert: Member = { id: '1', dedupKey: `${rule}:C`, rule, severity: 'error', findings: [], ...ids, ...times };
   const causes = [{ code, key, culprits: [], subject: 'duo', isAboutArbiter: key === 'arbiter:A', action: null }];
   const incidents = new Map(
-    Object.entries(open).map(([one, clearedAt]) => [one, { key: one, clearedAt, isKnown: !areSilent }]),
+    Object.entries(open).map(([one, clearedAt]) => [
+      one,
+      { key: one, clearedAt, isKnown: !areSilent, cause: openCause },
+    ]),
   );
   return placeAlert(alert, {
     assessment: { key, causes, meaning },
@@ -159,4 +164,25 @@ describe('an alert', () => {
     );
     expect(keys).toEqual(['cluster:C', 'cluster:C', 'access:C']);
   });
+});
+
+describe('an alert without an explanation, beside a lasting incident of its arbiter', () => {
+  const beside = (openCause: CauseCode): string =>
+    placed({
+      rule: 'next_failure_fatal',
+      cause: ['not_read_yet', 'cluster:C'],
+      open: { 'arbiter:A': LASTS },
+      openCause,
+    });
+
+  it('joins it if the whole arbiter is away', () => {
+    expect(beside('arbiter_down')).toBe('arbiter:A');
+  });
+
+  it.each(['qnetd_stopped', 'qnetd_hung', 'arbiter_misconfigured'] as const)(
+    'stays out with %s, which may concern only another customer',
+    (cause) => {
+      expect(beside(cause)).toBe('cluster:C');
+    },
+  );
 });
