@@ -16,9 +16,16 @@ const isSeenByOthers = (evidence: Evidence, node: NodeEvidence): boolean =>
   clientsOf(evidence, node).length > 0 ||
   freshStatuses(evidence).some(({ members }) => members.some(({ nodeId }) => nodeId === node.nodeId));
 
+/** corosync starts without quorum, and the node may have been read just before the arbiter's vote arrived. */
+const mayHaveGainedQuorum = (evidence: Evidence, node: NodeEvidence): boolean =>
+  node.isCorosyncNew === true && clientsOf(evidence, node).some((client) => effectiveVote(client) === 'ack');
+
 /** A node whose corosync does not run is in no partition, unless another source contradicts this. */
 const opinionOfNode = (evidence: Evidence, node: NodeEvidence): Opinion => {
-  if (node.quorum.kind === 'known') return opinionOf(node.quorum.value);
+  if (node.quorum.kind === 'known') {
+    const opinion = opinionOf(node.quorum.value);
+    return opinion === 'inquorate' && mayHaveGainedQuorum(evidence, node) ? 'unclear' : opinion;
+  }
   const isOut = node.quorum.kind === 'down' && evidence.inventory.device !== null && !isSeenByOthers(evidence, node);
   return isOut ? 'inquorate' : 'unclear';
 };

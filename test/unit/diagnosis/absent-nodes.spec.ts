@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { assessCluster } from '../../../src/diagnosis/rules/assess-cluster.ts';
 import { voteState } from '../../../src/votes/rules/evaluate-vote.ts';
+import { hasProbablyStopped } from '../../../src/votes/rules/split-brain.ts';
 import type { ClusterViews, NodeView } from '../../../src/votes/rules/views.ts';
 import {
   addressOf,
@@ -97,5 +98,23 @@ describe('a node that runs', () => {
   it('is said to lack corosync if that was stopped cleanly, because a command helps', () => {
     const stopped = faults(sawShutdown, readingOfNode(2, 'quorum', 'down'), readingOfNode(2, 'device', 'down'));
     expect(causesOf(stopped(SPLIT))).toEqual(['corosync_stopped duo-2']);
+  });
+});
+
+describe('a node that was last read while its corosync was starting', () => {
+  const peerStopped = faults(readingOfNode(1, 'quorum', 'down'), readingOfNode(1, 'device', 'down'));
+  const withEarlyView = (views: ClusterViews): ClusterViews => ({
+    ...views,
+    nodes: [HEALTHY.nodes[0], { ...SPLIT.nodes[1], isCorosyncNew: true }] as NodeView[],
+  });
+
+  it('does not prove a lost quorum when its peer stops, if qnetd has given it the vote', () => {
+    const vote = voteState(peerStopped(withEarlyView(world({ nodeCount: 2, down: [1] }))));
+    expect([vote.state, hasProbablyStopped(vote)]).toEqual(['unknown', false]);
+  });
+
+  it('proves it without that vote', () => {
+    const views = world({ nodeCount: 2, down: [1], disconnected: [2] });
+    expect(voteState(peerStopped(withEarlyView(views))).state).toBe('lost');
   });
 });
