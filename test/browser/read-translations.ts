@@ -18,7 +18,7 @@ export const readTranslations = async (
     await visitor.sees(date);
     await visitor.settled();
     await inspect(`cluster-${locale}`, visitor);
-    await visitor.page.locator('a[href^="/jobs/"]').first().click();
+    await visitor.page.locator('a[href^="/jobs/"]').last().click();
     await visitor.sees(step);
     await visitor.open('/');
     await inspect(`now-${locale}`, visitor);

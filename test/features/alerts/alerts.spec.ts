@@ -109,8 +109,11 @@ onEachDatabase('alerts', (start) => {
     expect(sent()).toEqual(['alert.opened vote_absent', 'alert.opened vote_lost']);
   });
 
-  it('report a vote at risk after five minutes, with the original start time', async () => {
-    await app.vote(AT_RISK);
+  it('report a vote at risk five minutes after a shutdown, with the original start time', async () => {
+    await app.vote({
+      ...AT_RISK,
+      findings: AT_RISK.findings?.map((one) => ({ ...one, params: { reason: 'shut_down' } })),
+    });
     const began = new Date(app.clock.now()).toISOString();
     await app.pass(299);
     expect(await app.alerts()).toEqual([]);
