@@ -46,7 +46,7 @@ export const HEALTHY: Partial<VoteStateRow> = { state: 'ok', presence: 'present'
 export const AT_RISK: Partial<VoteStateRow> = {
   state: 'at-risk',
   presence: 'degraded',
-  findings: found('node_offline'),
+  findings: found('node_offline').map((one) => ({ ...one, params: { reason: 'shut_down' } })),
 };
 export const ABSENT: Partial<VoteStateRow> = {
   state: 'at-risk',

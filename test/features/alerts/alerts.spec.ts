@@ -110,10 +110,7 @@ onEachDatabase('alerts', (start) => {
   });
 
   it('report a vote at risk five minutes after a shutdown, with the original start time', async () => {
-    await app.vote({
-      ...AT_RISK,
-      findings: AT_RISK.findings?.map((one) => ({ ...one, params: { reason: 'shut_down' } })),
-    });
+    await app.vote(AT_RISK);
     const began = new Date(app.clock.now()).toISOString();
     await app.pass(299);
     expect(await app.alerts()).toEqual([]);

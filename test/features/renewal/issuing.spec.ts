@@ -47,7 +47,9 @@ onEachDatabase('an issued certificate', (start) => {
     renewing.clock.advance(DAY_MS);
     await renewing.pass();
     expect(await renewing.renewal()).toMatchObject({ reason: 'profile_changed' });
-    expect(await renewing.jobs()).toHaveLength(1);
+    const jobs = await renewing.jobs();
+    expect(jobs).toHaveLength(1);
+    await Promise.all(jobs.map(({ id }) => renewing.ended(id)));
     await app.admin.delete(`/v1/renewal-policies/client?customerId=${app.customerId}`).set('If-Match', '*').expect(204);
     await renewing.pass();
     expect(await renewing.renewal()).toMatchObject({ state: 'resting', reason: 'renewal_due', failures: 0 });
