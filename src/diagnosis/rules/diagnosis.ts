@@ -55,8 +55,8 @@ const asSentence = (text: string, { culprits }: Cause): string =>
   culprits.some((name) => text.startsWith(name)) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 
 /**
- * The cause whose advice is given. That for an absent node is to touch nothing else, which is wrong once the cluster has stopped. If
- * the arbiter is well, starting a stopped device is then the quickest way back.
+ * The cause whose advice is given. The advice for an absent node is to touch nothing else, which is wrong once the cluster has
+ * stopped. If the arbiter is well, starting a stopped device is then the quickest way back.
  */
 const mostHelpful = ([first, ...others]: readonly [Cause, ...Cause[]], meaning: Meaning): Cause => {
   const isNodeAbsent = first.code === 'node_down' || first.code === 'node_shut_down';

@@ -63,7 +63,7 @@ export const ALLOWANCES = {
   shutdown: { ms: 10 * MINUTE_MS + RETURN_MS, causes: ['node_shut_down'] },
   /** Proxmox VE may freeze the guests of a node that reboots. */
   planned: { ms: 10 * MINUTE_MS + RETURN_MS, causes: ['guests_frozen', 'job_running'] },
-  /** A check of conformance may fall into any of the events above, so a second one has to confirm it. */
+  /** A conformance check may run during any of the events above, so it is repeated before a message is sent. */
   unconfirmed: { ms: CONFIRM_AFTER_MS + 4 * MINUTE_MS, causes: ['not_conformant'] },
   /** Nodes are patched one after the other, and careful people wait in between. */
   patching: { ms: DAY_MS, causes: ['versions_differ'] },
