@@ -110,6 +110,19 @@ describe.skipIf(labObstacle() !== null)('Jump hosts and a proxy, by the command'
     expect((await lab.arbiter.run('iptables -nvxL ufw-user-limit')).stdout).toMatch(/^ *[1-9]\d* +\d+ REJECT/m);
   });
 
+  it('replaces its SSH key on the hosts with ufw, and is not misled by the logins that it keeps open', async () => {
+    const { items } = await user.json<{ items: { credentialId: string }[] }>('api', 'GET', 'arbiters');
+    const credential = `ssh-credentials/${items[0]?.credentialId}`;
+    await succeeds('api', 'POST', `${credential}/rotation`);
+    // A finding would delay the next attempt by five minutes.
+    const outcome = async () => {
+      const { rotation } = await user.json<{ rotation: { findings: unknown[] } | null }>('api', 'GET', credential);
+      return rotation === null ? 'ended' : (rotation.findings[0] ?? 'running');
+    };
+    await expect.poll(outcome, { ...PATIENTLY, timeout: 540_000 }).not.toBe('running');
+    expect(await outcome()).toBe('ended');
+  });
+
   const newLine = async (): Promise<string> => {
     const { lines } = await user.json<{ lines: string[] }>('invite', '--customer', 'Corp', '--new', '--no-wait');
     return lines[0] ?? 'false';

@@ -37,6 +37,8 @@ export interface HostRef extends RoutedHost {
   readonly chosenBy?: Chooser;
   /** Logs in with the second key of a credential that is being rotated. */
   readonly withOtherKey?: boolean;
+  /** Never uses a spare login, which stays open after its key has been removed. */
+  readonly withNewLogin?: boolean;
 }
 
 /** The place that a credential's sealed key is bound to. */
@@ -74,7 +76,7 @@ export class ReachHosts {
     hosts: readonly HostRef[],
     { onCommand, isPatient, opensAhead }: ReachOptions = {},
   ): HostConnections<string> {
-    return new HostConnections(async (hostId, signal, isNewLogin) => {
+    return new HostConnections(async (hostId, signal, hasLoggedOut) => {
       const host = hosts.find((candidate) => candidate.id === hostId);
       if (!host) throw new Error(`no connection was prepared for host ${hostId}`);
       const recorded = host.confirmedKey
@@ -83,6 +85,7 @@ export class ReachHosts {
       const chooser = recorded ? chooserOf(recorded) : (host.chosenBy ?? 'provider');
       const { target, login } = await this.target(host, host.confirmedKey ?? requireConfirmed(host, recorded), chooser);
       const observer = onCommand && ((record: CommandRecord) => onCommand({ ...record, login }));
+      const isNewLogin = hasLoggedOut || host.withNewLogin;
       const options = { deadlineMs: CONNECT_MS, signal, onCommand: observer, opensAhead, isNewLogin };
       const waiting = { isPatient: isPatient?.() ?? false, signal };
       try {

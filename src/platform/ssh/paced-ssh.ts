@@ -56,10 +56,10 @@ export class PacedSsh implements Ssh, AsyncDisposable {
 
   async connect(target: SshTarget, options: ConnectOptions): Promise<SshConnection> {
     const host = keyOf(target);
-    if (options.isNewLogin) await this.spares.closeAllTo(host);
-    const spare = this.isLimited(host) ? await this.spares.take(host, target, options.signal) : null;
-    const login =
-      spare ?? (await this.paced(target, options.signal, () => this.spares.open(this.ssh, target, options)));
+    const logIn = () => this.paced(target, options.signal, () => this.spares.open(this.ssh, target, options));
+    const mayReuse = this.isLimited(host) && !options.isNewLogin;
+    const spare = mayReuse ? await this.spares.take(host, target, options.signal) : null;
+    const login = spare ?? (await (options.isNewLogin ? this.spares.replace(host, target, logIn) : logIn()));
     return this.spares.lend(host, login, options.onCommand, () => this.spareMs(host));
   }
 

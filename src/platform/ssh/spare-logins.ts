@@ -13,6 +13,8 @@ interface Login {
   /** Holds the observer of the present caller. */
   readonly caller: { onCommand?: CommandObserver | undefined };
   expiry?: NodeJS.Timeout;
+  /** It only shows that the host is up, and no caller gets it. */
+  isOutdated?: boolean;
 }
 
 const isSameLogin = (one: SshTarget, other: SshTarget): boolean =>
@@ -67,7 +69,7 @@ export class SpareLogins {
 
   /** A spare login of this user with these keys that still works; otherwise null. */
   async take(host: string, target: SshTarget, signal: AbortSignal | undefined): Promise<Login | null> {
-    const login = this.spares.get(host)?.find((spare) => isSameLogin(spare.target, target));
+    const login = this.usable(host, target).at(0);
     if (!login) return null;
     this.remove(host, login);
     if (await answers(login, signal)) return login;
@@ -81,13 +83,24 @@ export class SpareLogins {
     return login ? answers(login, signal) : null;
   }
 
-  async closeAllTo(host: string): Promise<void> {
-    await Promise.all((this.spares.get(host) ?? []).map((login) => this.close(host, login)));
+  /** Closes the spare logins with this key, but only after the attempt: if a firewall drops it, they show that the host is up. */
+  async replace(host: string, target: SshTarget, logIn: () => Promise<Login>): Promise<Login> {
+    const older = this.usable(host, target);
+    for (const login of older) login.isOutdated = true;
+    try {
+      return await logIn();
+    } finally {
+      await Promise.all(older.map((login) => this.close(host, login)));
+    }
   }
 
   async closeAll(): Promise<void> {
     this.isClosed = true;
-    await Promise.all([...this.spares.keys()].map((host) => this.closeAllTo(host)));
+    await Promise.all([...this.spares].flatMap(([host, logins]) => logins.map((login) => this.close(host, login))));
+  }
+
+  private usable(host: string, target: SshTarget): Login[] {
+    return (this.spares.get(host) ?? []).filter((spare) => !spare.isOutdated && isSameLogin(spare.target, target));
   }
 
   /** @returns whether it was stored */

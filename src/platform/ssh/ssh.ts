@@ -39,7 +39,7 @@ export interface ConnectOptions extends DialOptions {
    * `UnusedConnectionTimeout` would never end it.
    */
   readonly opensAhead?: boolean | undefined;
-  /** sshd applies a change of authorized_keys only to new logins, so the spare ones are closed instead of used again. */
+  /** sshd applies a change of authorized_keys only to new logins, so the spare ones with this key are closed instead of used again. */
   readonly isNewLogin?: boolean | undefined;
 }
 

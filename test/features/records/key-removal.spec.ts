@@ -1,4 +1,8 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
+import { ReadHosts } from '../../../src/inventory/hosts/read-hosts.ts';
+import { EVERYTHING } from '../../../src/kernel/scope.ts';
+import { Database } from '../../../src/platform/database/database.ts';
 import { generateSshKey, readSshKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { must } from '../../unit/certificates/x509/authority.ts';
@@ -6,6 +10,7 @@ import { created, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { addressOf, told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
+import { limitConnections } from './limited-hosts.ts';
 import { codesIn, keyOf, patch, remove, shown } from './requests.ts';
 
 const FIRST = addressOf(1);
@@ -143,6 +148,23 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
     expect(await removal({ dryRun: true })).toMatchObject({ findings: [] });
     expect(authorized.size).toBe(1);
     expect(await removal()).toMatchObject({ findings: [] });
+    expect(authorized.size).toBe(0);
+  });
+
+  it('is not misled by a spare login to nodes that limit connections', async () => {
+    await using limit = limitConnections(app.ssh);
+    const service = app.umpire.app;
+    const { nodes } = await service.get(ClustersStore).demand(service.get(Database).read, EVERYTHING, app.clusterId);
+    const logIn = () =>
+      service
+        .get(ReadHosts)
+        .many(nodes, new AbortController().signal, (sessionOf) =>
+          Promise.all(nodes.map(({ id, address }) => sessionOf(id, address).open())),
+        );
+    // Two at a time, so that one stays spare while the removal uses the other.
+    for (let round = 0; round < 4; round += 1) await Promise.all([logIn(), logIn()]);
+    expect(limit.waits).not.toEqual([]);
+    expect(reasonsIn(await removal())).toEqual([]);
     expect(authorized.size).toBe(0);
   });
 

@@ -8,6 +8,7 @@ import { created, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { ARBITER_ADDRESS } from '../fake-cluster.ts';
 import { authorizeKey } from '../fake-keys.ts';
+import { limitConnections } from './limited-hosts.ts';
 import { codesIn, keyOf, patch, remove, shown } from './requests.ts';
 
 const FIRST = '10.77.1.1';
@@ -67,6 +68,15 @@ onEachDatabase('rotating an SSH key', (start) => {
     expect(keysOnHosts().slice(1)).toEqual([[old], [old]]);
     app.hosts.twins.clear();
     expectRotated(await rotate());
+  });
+
+  it('is not misled by a spare login to hosts that limit connections', async () => {
+    await using limit = limitConnections(app.ssh);
+    for (let round = 0; round < 3; round += 1) {
+      old = (await shown(app.admin, path)).publicKey;
+      expectRotated(await rotate());
+    }
+    expect(limit.waits).not.toEqual([]);
   });
 
   it('keeps the old key while a host is down, and continues by itself', async () => {

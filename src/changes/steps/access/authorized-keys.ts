@@ -59,9 +59,10 @@ export class AuthorizedKeys {
 
 /** Whether a new login can run a script as root; on a jump host, whether it succeeds. @throws SshFailure if the host cannot tell */
 export const accepts = async (visit: Visit, host: HostRef & Partial<Pick<KeyUser, 'kind'>>): Promise<boolean> => {
+  const target = { ...host, withNewLogin: true };
   try {
-    if (host.kind === 'jump-host') return await visit(host, (session) => session.open().then(() => true));
-    return answer(await visit(host, (session) => session.read(SCRIPTS.lookLogin)), 'user') === '0';
+    if (host.kind === 'jump-host') return await visit(target, (session) => session.open().then(() => true));
+    return answer(await visit(target, (session) => session.read(SCRIPTS.lookLogin)), 'user') === '0';
   } catch (thrown) {
     if (hostFailure(thrown).code === 'ssh_authentication_failed') return false;
     throw thrown;

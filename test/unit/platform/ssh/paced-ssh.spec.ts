@@ -75,6 +75,23 @@ describe('a host that limits the rate of connections', () => {
     expect(host.seen.dialled).toBe(before + 2);
   });
 
+  it('is waited for although a new login is asked for, because the older ones show that it is up', async () => {
+    await using host = await limited(2, 'ssh_connect_timeout');
+    await host.logIn(2);
+    await using _new = await host.ssh.connect(host.target, { ...DEADLINE, isNewLogin: true });
+    expect(host.seen.waits).toEqual([61_000]);
+  });
+
+  it('keeps its spare logins when a new login with another key is refused', async () => {
+    await using host = await limited(2, 'ssh_connection_refused');
+    await host.logIn(3);
+    const other = { ...host.target, privateKey: new Secret('no key') };
+    await failing(host.ssh.connect(other, { ...DEADLINE, isNewLogin: true }));
+    const before = host.seen.dialled;
+    await host.logIn(1);
+    expect(host.seen.dialled).toBe(before);
+  });
+
   it('is named as one if it goes on refusing, and is not waited for again', async () => {
     await using host = await limited(3, 'ssh_connection_refused', { isLifted: false });
     const { failure } = await failing(host.logIn(4));
