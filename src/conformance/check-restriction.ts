@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AuthorizedKeys } from '../changes/steps/access/authorized-keys.ts';
-import { KeyUsersStore } from '../changes/steps/access/key-users.store.ts';
+import { HostsStore } from '../inventory/hosts/hosts.store.ts';
 import { keysOf } from '../changes/steps/access/rules/keys-on-node.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
@@ -22,7 +22,7 @@ export class CheckRestriction {
   constructor(
     private readonly database: Database,
     private readonly authorized: AuthorizedKeys,
-    private readonly users: KeyUsersStore,
+    private readonly hosts: HostsStore,
     private readonly permits: CheckPermits,
     private readonly installation: Installation,
   ) {}
@@ -47,7 +47,7 @@ export class CheckRestriction {
         recorded,
         installation: await this.installation.id(),
         ownKeys: keysOf(await this.authorized.credentialOf(node)),
-        heldKeys: await this.users.heldAmong(this.database.read, found.facts.lines ?? []),
+        heldKeys: await this.hosts.heldAmong(this.database.read, found.facts.lines ?? []),
         repair: clusterJob('restrict', node.clusterId),
       },
     };

@@ -54,6 +54,22 @@ export class HostsStore {
     return session.manager.findBy(SshCredential, { sealedOtherKey: Not(IsNull()) });
   }
 
+  /** Those of these keys whose private half the service has, in any credential. */
+  async heldAmong<Key extends { readonly fingerprint: string }>(
+    session: Session,
+    keys: readonly Key[],
+  ): Promise<Key[]> {
+    const credentials = await session.manager.find(SshCredential, {
+      select: { id: true, fingerprint: true, rotation: true },
+      where: [
+        { fingerprint: In([...new Set(keys.map(({ fingerprint }) => fingerprint))]) },
+        { rotation: Not(IsNull()) },
+      ],
+    });
+    const held = new Set(credentials.flatMap(({ fingerprint, rotation }) => [fingerprint, rotation?.fingerprint]));
+    return keys.filter(({ fingerprint }) => held.has(fingerprint));
+  }
+
   /** @param held from `holdCredential` */
   async changeCredential(tx: Transaction, held: SshCredential, change: Partial<SshCredential>): Promise<SshCredential> {
     const values = { ...change, version: held.version + 1 };

@@ -6,7 +6,6 @@ import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows } from '../../platform/database/entity-rows.ts';
 import { insertRows, lockIfShared } from '../../platform/database/rows.ts';
 import { Cluster } from '../clusters/cluster.entity.ts';
-import { SshCredential } from '../hosts/ssh-credential.entity.ts';
 import { PermitRow, Signer } from './permit.entity.ts';
 import type { Restriction } from './rules/restriction.ts';
 
@@ -21,11 +20,6 @@ export class PermitsStore {
   /** Also locks them, so that signers and permits change one after the other. */
   holdSigners(tx: Transaction): Promise<Signer[]> {
     return tx.manager.find(Signer, { order: { id: 'ASC' }, ...lockIfShared(tx) });
-  }
-
-  /** Whether the service has the private half of this key. */
-  isOwnKey(session: Session, fingerprint: string): Promise<boolean> {
-    return session.manager.existsBy(SshCredential, { fingerprint });
   }
 
   insertSigner(tx: Transaction, signer: Signer): Promise<void> {

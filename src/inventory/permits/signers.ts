@@ -10,6 +10,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { inspectPublicKey } from '../../platform/crypto/ssh-keygen.ts';
 import { Database } from '../../platform/database/database.ts';
+import { HostsStore } from '../hosts/hosts.store.ts';
 import { CloseWindows } from './close-windows.ts';
 import type { Signer } from './permit.entity.ts';
 import type { NewSigner } from './permits.schema.ts';
@@ -42,6 +43,7 @@ export class Signers {
   constructor(
     private readonly database: Database,
     private readonly store: PermitsStore,
+    private readonly hosts: HostsStore,
     private readonly permits: Permits,
     private readonly closeWindows: CloseWindows,
     private readonly audit: AuditStore,
@@ -55,8 +57,8 @@ export class Signers {
       const same = (await this.store.holdSigners(tx)).find((one) => one.fingerprint === fingerprint);
       if (same?.id === newResourceId) return same;
       if (same) throw conflict('signer_exists', same);
-      if (await this.store.isOwnKey(tx, fingerprint))
-        throw refuseKey('is one with which Umpire logs in, so whoever has the server could sign with it');
+      if ((await this.hosts.heldAmong(tx, [key])).length > 0)
+        throw refuseKey('is one with which Umpire logs in, so anyone with access to the server could sign with it');
       const signer = { id: newResourceId ?? randomUUIDv7(), name, ...key, createdAt: this.clock.now() };
       await this.store.insertSigner(tx, signer);
       const data = { signerId: signer.id, name, fingerprint };

@@ -11,6 +11,7 @@ import { recordRestriction } from './record-restriction.ts';
 import { decideLift } from './rules/decide-lift.ts';
 import { decideRestriction, usesGate } from './rules/decide.ts';
 import { seenAmong, type NodeAccess, type SeenAccess } from './rules/situation.ts';
+import { HostsStore } from '../../../inventory/hosts/hosts.store.ts';
 import { CustomersStore } from '../../../customers/customers.store.ts';
 import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
 import { isSameRestriction } from '../../../inventory/clusters/restrictions.ts';
@@ -44,6 +45,7 @@ export class Restrict implements JobKind<Options> {
     private readonly customers: CustomersStore,
     private readonly authorized: AuthorizedKeys,
     private readonly users: KeyUsersStore,
+    private readonly hosts: HostsStore,
     private readonly permits: Permits,
     private readonly installation: Installation,
   ) {}
@@ -65,7 +67,7 @@ export class Restrict implements JobKind<Options> {
       nodes,
       wanted,
       installation: await this.installation.id(),
-      heldKeys: await this.users.heldAmong(
+      heldKeys: await this.hosts.heldAmong(
         this.database.read,
         seen.flatMap(({ facts }) => facts.lines ?? []),
       ),

@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { In, IsNull, Not } from 'typeorm';
+import { IsNull, Not } from 'typeorm';
 import { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
-import { SshCredential } from '../../../inventory/hosts/ssh-credential.entity.ts';
 import type { Session } from '../../../platform/database/database.ts';
 import { plainRows } from '../../../platform/database/plain-rows.ts';
 
@@ -38,7 +37,7 @@ const LAST_EVENT = `SELECT e.kind FROM nodes n JOIN clusters c ON c.id = n.clust
 @Injectable()
 export class KeyUsersStore {
   of(session: Session, credentialId: string): Promise<KeyUser[]> {
-    return plainRows<Omit<KeyUser, 'confirmedKey' | 'withOtherKey'>>(session, USERS, [credentialId]);
+    return plainRows<Omit<KeyUser, 'confirmedKey' | 'withOtherKey' | 'withNewLogin'>>(session, USERS, [credentialId]);
   }
 
   /** Whether the service logs in with this credential to a machine of the cluster on behalf of something else. */
@@ -54,22 +53,6 @@ export class KeyUsersStore {
   async wasLeft(session: Session, hostId: string): Promise<boolean> {
     const [last] = await plainRows<{ kind: string }>(session, LAST_EVENT, [hostId]);
     return last?.kind === 'node.key-removed';
-  }
-
-  /** Those of these keys whose private half the service has, in any credential. */
-  async heldAmong<Key extends { readonly fingerprint: string }>(
-    session: Session,
-    keys: readonly Key[],
-  ): Promise<Key[]> {
-    const credentials = await session.manager.find(SshCredential, {
-      select: { id: true, fingerprint: true, rotation: true },
-      where: [
-        { fingerprint: In([...new Set(keys.map(({ fingerprint }) => fingerprint))]) },
-        { rotation: Not(IsNull()) },
-      ],
-    });
-    const held = new Set(credentials.flatMap(({ fingerprint, rotation }) => [fingerprint, rotation?.fingerprint]));
-    return keys.filter(({ fingerprint }) => held.has(fingerprint));
   }
 
   /** The groups in which some credential logs in with this key. */

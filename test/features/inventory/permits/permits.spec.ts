@@ -11,6 +11,7 @@ import { PermitsStore } from '../../../../src/inventory/permits/permits.store.ts
 import type { Permit, RoutinePermit, SignedPermit, WindowPermit } from '../../../../src/kernel/permit.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS } from '../../../../src/kernel/time.ts';
 import type { Script } from '../../../../src/platform/ssh/script.ts';
+import { KeyRotations } from '../../../../src/records/ssh-keys/key-rotations.ts';
 import { Signer } from '../../../unit/corosync/gate/signer.ts';
 import { created, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
@@ -220,6 +221,17 @@ onEachDatabase('signers and permits', (start) => {
       expect(text).not.toContain(secret.split('\n')[2]);
     }
     await app.admin.post(`${AT}/signers`).send({ name: 'again', publicKey: anna.publicKey }).expect(409);
+  });
+
+  it('refuses the new key of a rotation as a signer', async () => {
+    // Without hosts, the rotation would end at once.
+    const wake = vi.spyOn(app.umpire.app.get(KeyRotations), 'wake').mockResolvedValue();
+    onTestFinished(() => wake.mockRestore());
+    const spare = { name: 'spare', user: 'root', generate: true };
+    const path = `/v1/ssh-credentials/${await created(app.admin, '/v1/ssh-credentials', spare)}`;
+    const { publicKey } = (await app.admin.post(`${path}/rotation`).expect(202)).body.rotation;
+    const { text } = await app.admin.post(`${AT}/signers`).send({ name: 'own', publicKey }).expect(422);
+    expect(text).toContain('Umpire logs in');
   });
 
   it('says so if ssh-keygen is missing, and stores nothing', async () => {
