@@ -7,8 +7,8 @@ import { ContinueOnboarding } from './continue-onboarding.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
 
 /**
- * Continues an onboarding that is to end restricted, for whoever approved its plan: they may have closed their terminal. If this fails,
- * the onboarding stays unfinished, and the next call continues it.
+ * Continues an onboarding that is to end restricted, for the person who approved its plan: they may have closed their terminal. If this
+ * fails, the onboarding stays unfinished, and the next call continues it.
  */
 @Injectable()
 export class RestrictAfterVote implements OnModuleInit {

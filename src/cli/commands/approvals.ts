@@ -42,7 +42,7 @@ const planText = (approval: Approval): string => {
     : JSON.stringify(plan, null, 2);
 };
 
-/** The window of whoever asked may have ended. A campaign would wait for the next one, but a job would be refused for good. */
+/** The requester's window may have ended. A campaign would wait for the next one, but a job would be refused for good. */
 const ensureWindow = async (session: Session, { kind, request }: Approval): Promise<void> => {
   const { jobs, campaigns } = session.umpire;
   const again = { ...request, confirmed: undefined, dryRun: true };

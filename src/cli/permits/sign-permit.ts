@@ -40,7 +40,7 @@ export const clusterNames = (clusters: Clusters): string => {
 export const warningsAbout = ({ target }: Session, key: OwnKey, clusters: Clusters): string[] => {
   const refusing = notKnowing(clusters, key);
   const onServer = key.file
-    ? 'warning: If this is Umpire’s server, whoever takes it over gets this key too. Sign on your own machine.'
+    ? 'warning: If this is Umpire’s server, an attacker who takes it over gets this key too. Sign on your own machine.'
     : 'warning: If this is Umpire’s server, it can use your agent while you are logged in. Your own machine is safer.';
   const unknown = `warning: Umpire has not installed this key on ${counted(refusing.length, 'restricted cluster')}: ${clusterNames(refusing)}
   Nodes ignore the signature of a key that they do not know. To install it, another signer runs: umpire restrict --update`;

@@ -24,8 +24,8 @@ export class Choosers {
   }
 
   /**
-   * A place that is on record keeps its chooser, whoever names it. So a customer can work with the hosts that the provider has registered
-   * for it, and a job of the provider does not lift the guard from a name that the customer controls.
+   * A place that is on record keeps its chooser, no matter who names it. So a customer can work with the hosts that the provider has
+   * registered for it, and a job of the provider does not lift the guard from a name that the customer controls.
    * @param reportedBy the node that has named the place, if the caller has not
    */
   async of(scope: Scope, place: HostPlace, reportedBy?: Place): Promise<Chooser> {

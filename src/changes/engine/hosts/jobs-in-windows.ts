@@ -7,7 +7,7 @@ import { JobsStore } from '../records/jobs.store.ts';
 /** Nothing but Umpire releases a device that one of these steps has held. */
 const HAND_OVERS: readonly string[] = ['hand-over-devices', 'replace-server-certificate'];
 
-/** Tells whoever closes a window which jobs are running in it. */
+/** Finds the jobs that are running in a window, so that closing it can warn about them. */
 @Injectable()
 export class JobsInWindows implements OnModuleInit {
   constructor(

@@ -46,7 +46,7 @@ const flawIn = (permit: Permit, { installation, scripts, now }: Circumstances): 
   return permit.until > Math.max(now, permit.issuedAt) ? null : 'has already ended';
 };
 
-/** Why a permit is not stored, whoever has signed it. */
+/** Why a permit is not stored, no matter who signed it. */
 export const refusalOfPermit = (permit: Permit, circumstances: Circumstances): Refusal | null => {
   const { kind, issuedAt } = permit;
   const { stored, now } = circumstances;
