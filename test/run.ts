@@ -26,6 +26,8 @@ const RESULTS = join(PROJECT, 'test-results');
 
 const readRequest = (): Request => {
   try {
+    // The history needs git. If that refuses, say so before the build.
+    if (runsEverything) readProject(PROJECT);
     return requestOf(TIER, process.argv.slice(2));
   } catch (failure) {
     process.stderr.write(`${failure instanceof Error ? failure.message : String(failure)}\n`);

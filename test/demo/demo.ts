@@ -1,17 +1,30 @@
-import { parseArgs } from 'node:util';
 import { machineObstacle } from '../lab/machine.ts';
 import { ROOTS_DIRECTORY } from '../lab/paths.ts';
 import { spokenProgress } from '../lab/progress.ts';
 import { play } from './play.ts';
 
-/*
- * `npm run demo [-- --once]`: real hosts, the service, four clusters onboarded over its API, and their votes for as long as
- * one likes to look. With `--once` it ends after the first table, with 0 only when every vote is ok.
- * UMPIRE_LAB names its lab (default: demo).
- */
-const { once } = parseArgs({ options: { once: { type: 'boolean', default: false } } }).values;
+const USAGE = `Usage: npm run demo [-- --once]
+
+Boots real hosts, starts the service, gives four clusters their vote, and shows the votes until you press Ctrl-C. Needs root.
+
+  --once      end after the first table, with exit code 0 only if every vote is ok
+  UMPIRE_LAB  the name of the demo's lab (default: demo)
+`;
+const EXIT_USAGE = 64;
 /** The shell's exit code for a program killed by SIGINT. */
 const EXIT_INTERRUPTED = 130;
+
+const args = process.argv.slice(2);
+if (args.includes('--help') || args.includes('-h')) {
+  process.stdout.write(USAGE);
+  process.exit(0);
+}
+const unknown = args.find((arg) => arg !== '--once');
+if (unknown !== undefined) {
+  process.stderr.write(`Unknown argument: ${unknown}\n\n${USAGE}`);
+  process.exit(EXIT_USAGE);
+}
+const once = args.includes('--once');
 
 const obstacle = machineObstacle();
 if (obstacle !== null) {

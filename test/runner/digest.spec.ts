@@ -1,4 +1,7 @@
-import { describe, expect, it } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { PROJECT } from '../machine/build.ts';
 import { digestOf, readProject } from './digest.ts';
 import { suitesOf } from './suites.ts';
@@ -13,6 +16,13 @@ const isChangedBy = (name: string, path: string): boolean => {
   const changed = new Map([...files, [path, Buffer.concat([content, Buffer.from('\n')])]]);
   return digestOf(suite, changed) !== digestOf(suite, files);
 };
+
+it('passes on the reason why git cannot list the files', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'umpire-digest-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  writeFileSync(join(directory, '.git'), 'damaged');
+  expect(() => readProject(directory)).toThrow(/^git cannot list the files of the project:\n.*\.git/);
+});
 
 describe('The digest of what a suite tests', () => {
   it.each([

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,10 +8,16 @@ import type { Suite } from './suite.ts';
 /** The content of each file of a project, by its path. */
 export type Files = ReadonlyMap<string, Buffer>;
 
-/** What git has or would add, as it is on the disk now. */
+/** What git has or would add, as it is on the disk now. @throws with a sentence for the user, for example in another user's clone */
 export const readProject = (project: string): Files => {
   const list = ['ls-files', '--cached', '--others', '--exclude-standard', '-z'];
-  const paths = execFileSync('git', list, { cwd: project, encoding: 'utf8', maxBuffer: 2 ** 26 }).split('\0');
+  const { status, stdout, stderr, error } = spawnSync('git', list, {
+    cwd: project,
+    encoding: 'utf8',
+    maxBuffer: 2 ** 26,
+  });
+  if (status !== 0) throw new Error(`git cannot list the files of the project:\n${error?.message ?? stderr.trim()}`);
+  const paths = stdout.split('\0');
   const present = paths.filter((path) => path !== '' && existsSync(join(project, path))).sort();
   return new Map(present.map((path) => [path, readFileSync(join(project, path))]));
 };

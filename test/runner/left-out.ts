@@ -13,8 +13,9 @@ export const leftOut = (tier: Tier, missingTools: string | null): string[] => {
       `Everything on real daemons, which includes a proof of each safety promise (${QUICK.length} suites, faults, chaos and the quiet run), ${inCi} feature files, the package and the stored mutations. "${COMMANDS.ci}" runs these, as root.`,
     tier !== 'all' &&
       `The tests tagged "thorough": ${SUITES.length - QUICK.length} more suites on real daemons, ${thorough} more feature files, most tests on PostgreSQL, the fault matrix, and some slow unit tests. "${COMMANDS.all}" runs everything, as root.`,
-    !isRoot && `A few tests of scripts over SSH. "${COMMANDS[tier]}" runs them as root.`,
-    !canLogIn() && 'The tests that log in over SSH. They need an account with a login shell.',
+    !isRoot && `The tests that run scripts as root. To include them, run "${COMMANDS[tier]}" as root.`,
+    !canLogIn() &&
+      `The tests that log in over SSH. To include them, run "${COMMANDS[tier]}" from an account with a login shell.`,
     missingTools !== null && `The tests that need other programs. ${missingTools}`,
   ].filter((line) => line !== false);
   return lines.length === 0 ? [] : ['Left out:', ...lines.map((line) => `- ${line}`)];

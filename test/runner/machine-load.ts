@@ -15,6 +15,6 @@ export const measureLoad = (): (() => string) => {
     const now = machineMs();
     const busy = now.busy - before.busy;
     const percent = Math.round((100 * busy) / Math.max(1, now.all - before.all));
-    return `${minutes(performance.now() - begun)} minutes, in which the machine was ${percent} % busy (${minutes(busy)} processor minutes)`;
+    return `${minutes(performance.now() - begun)} minutes, in which the machine was ${percent} % busy (${minutes(busy)} processor minutes, other programs included)`;
   };
 };
