@@ -168,7 +168,8 @@ export const RECORDS = {
         : `The vote of "${subject}" is still in use. Off-board instead. If that is impossible, add --force.`,
     refusal: ({ address }: { address: string }) =>
       `${address} is still connected to the arbiter. Take it out of its cluster first. If only its address is wrong, correct that instead.`,
-    remedy: 'Off-board the cluster, or take the node out of it. If it has only just died, try again in a minute.',
+    remedy:
+      'Off-board the cluster, or take the node out of it. If it has only just died, moved or been off-boarded, try again in a minute.',
   },
   ...sharing(
     {

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { expect } from 'vitest';
 import type { Chapter } from './describe-advice.ts';
 import type { LabHost } from '../../lab/host.ts';
 import { RECONCILE } from '../advice.ts';
@@ -45,6 +46,17 @@ export const sameKey = create('duplicate', 'POST /v1/ssh-credentials', async ({ 
 const arbiterUses = (credential: (operator: Operator) => string): Action =>
   call('PATCH /v1/arbiters/{arbiter}', (operator) => ({ credentialId: credential(operator) }));
 const arbiterAt = (address: string) => ['PATCH /v1/arbiters/{arbiter}', { address }] as const;
+
+/** The last readings may be older than the job that has just ended. The advice is then to try again in a minute. */
+const forget =
+  (path: () => string): Action =>
+  async (operator) => {
+    const request = `POST ${path()}/forget`;
+    const isStillVoting = async (): Promise<boolean> =>
+      (await answerTo(request, { dryRun: true })(operator)).some(({ code }) => code === 'still_voting');
+    await expect.poll(isStillVoting, { timeout: 60_000, interval: 1_000 }).toBe(false);
+    await call(request, {})(operator);
+  };
 
 const twin =
   (name: string) =>
@@ -182,14 +194,17 @@ export const RECORDS: readonly Chapter[] = [
     advice: { arbiter_not_empty: /forget/, arbiter_has_clusters: /Move them to another arbiter with "umpire move"/ },
     follow: inTurn(
       succeeds(clusterJob('reconcile', ({ world }) => ({ toArbiterId: world.inventory.arbiterId }))),
-      call(() => `POST /v1/arbiters/${ids.spare}/forget`, {}),
+      forget(() => `/v1/arbiters/${ids.spare}`),
     ),
   },
   {
     name: 'a voting cluster is forgotten',
     ask: answerTo('POST /v1/clusters/{cluster}/forget', {}),
     advice: { still_voting: /Off-board instead/ },
-    follow: inTurn(offboard, call('POST /v1/clusters/{cluster}/forget', {})),
+    follow: inTurn(
+      offboard,
+      forget(() => '/v1/clusters/{cluster}'),
+    ),
     endsWithoutVote: true,
   },
 ];
