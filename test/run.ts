@@ -34,8 +34,8 @@ const readRequest = (): Request => {
     return process.exit(EXIT_USAGE);
   }
 };
-const { suites, names, cores } = readRequest();
-const load = measureLoad();
+const { suites, names, load, cores } = readRequest();
+const measured = measureLoad();
 
 // An old build proves nothing about these sources.
 if ((await buildWhenStale()) !== 0) process.exit(1);
@@ -73,6 +73,8 @@ const obstacles = prepareFor(TIER, suites, show);
 const outcomes = await runAll(suites, {
   obstacles,
   cores,
+  // What a suite needs is only an estimate, and up to three times too low on a slow machine.
+  isTooBusy: () => runsEverything && measured.percent() > load,
   nothingMayBeSkipped: runsEverything || Boolean(process.env['CI']),
   run: (suite) => (runsEverything ? runAsRequired(suite) : runOnce(suite)).finally(() => progress.ended()),
 });
@@ -83,7 +85,7 @@ writeFileSync(join(RESULTS, 'durations.txt'), [summary(outcomes), '', ...slowest
 
 for (const { suite } of outcomes.filter(({ result }) => result === 'failed'))
   if (logOf(suite).length > 0) show([`\n── what failed in ${suite}`, ...whatFailed(logOf(suite))].join('\n'));
-show(`\nAfter ${load()}:\n${summary(outcomes)}`);
+show(`\nAfter ${measured.describe()}:\n${summary(outcomes)}`);
 const closing = runsEverything
   ? failuresOnRecord(readHistory(historyFileIn(RESULTS)))
   : leftOut(TIER, await obstacles.tools);

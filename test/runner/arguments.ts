@@ -8,15 +8,14 @@ export interface Request {
   readonly suites: readonly Suite[];
   /** The parts and suites that were asked for; none means all. */
   readonly names: readonly string[];
-  /** How many processor cores the suites may keep busy. */
+  /** Per cent of the machine. */
+  readonly load: number;
+  /** The same in processor cores. */
   readonly cores: number;
 }
 
-/**
- * Per cent of the machine. A long run leaves room, because real daemons miss their deadlines on a saturated machine. The kernel and the
- * start of the labs add about a fifth, so 50 keeps it 60 % busy.
- */
-const LOAD: Readonly<Record<Tier, number>> = { quick: 100, ci: 95, all: 50 };
+/** A long run leaves room, because real daemons miss their deadlines on a saturated machine. */
+const LOAD: Readonly<Record<Tier, number>> = { quick: 100, ci: 95, all: 60 };
 
 /** Reads `[--load PERCENT] [PART or SUITE…]`. @throws with a sentence for the user */
 export const requestOf = (tier: Tier, args: readonly string[]): Request => {
@@ -28,7 +27,7 @@ export const requestOf = (tier: Tier, args: readonly string[]): Request => {
   const unknown = names.find((name) => !all.some((suite) => isCalled(suite, name)));
   if (unknown !== undefined) throw new Error(whereToFind(unknown, tier));
   const suites = all.filter((suite) => names.length === 0 || names.some((name) => isCalled(suite, name)));
-  return { suites, names, cores: (availableParallelism() * load) / 100 };
+  return { suites, names, load, cores: (availableParallelism() * load) / 100 };
 };
 
 const whereToFind = (name: string, tier: Tier): string => {

@@ -7,14 +7,19 @@ const machineMs = (): { readonly busy: number; readonly all: number } => {
   return { busy, all: times.reduce((sum, { idle }) => sum + idle, busy) };
 };
 
-/** @returns a function that says how long it has been since this call, and how busy the machine was */
-export const measureLoad = (): (() => string) => {
+/** Since the measurement began. */
+export interface Load {
+  readonly percent: () => number;
+  /** Also says how long it has been. */
+  readonly describe: () => string;
+}
+
+export const measureLoad = (): Load => {
   const [begun, before] = [performance.now(), machineMs()];
   const minutes = (ms: number): string => (ms / 60_000).toFixed(1);
-  return () => {
-    const now = machineMs();
-    const busy = now.busy - before.busy;
-    const percent = Math.round((100 * busy) / Math.max(1, now.all - before.all));
-    return `${minutes(performance.now() - begun)} minutes, in which the machine was ${percent} % busy (${minutes(busy)} processor minutes, other programs included)`;
-  };
+  const busyMs = (): number => machineMs().busy - before.busy;
+  const percent = (): number => Math.min(100, Math.round((100 * busyMs()) / Math.max(1, machineMs().all - before.all)));
+  const describe = (): string =>
+    `${minutes(performance.now() - begun)} minutes, in which the machine was ${percent()} % busy (${minutes(busyMs())} processor minutes, other programs included)`;
+  return { percent, describe };
 };

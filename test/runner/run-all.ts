@@ -9,6 +9,8 @@ export interface RunAll {
   readonly nothingMayBeSkipped: boolean;
   /** How many processor cores the suites may keep busy. */
   readonly cores: number;
+  /** While this holds, the suites run one at a time. */
+  readonly isTooBusy?: () => boolean;
   readonly run: (suite: Suite) => Promise<Outcome>;
 }
 
@@ -21,7 +23,7 @@ export const runAll = (suites: readonly Suite[], options: RunAll): Promise<Outco
   sideBySide(
     suites,
     options.cores,
-    (suite) => suite.cores,
+    (suite) => (options.isTooBusy?.() ? Infinity : suite.cores),
     async (suite) => {
       const why = await obstacleTo(suite, options);
       if (why === undefined) return options.run(suite);

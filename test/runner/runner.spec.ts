@@ -69,6 +69,27 @@ describe('A suite', () => {
     expect(await resultsOf(suites, { stop: AbortSignal.timeout(200) })).toEqual(['stopped', 'stopped']);
   });
 
+  it('runs alone while the machine is too busy, and beside others again afterwards', async () => {
+    const others: number[] = [];
+    let [running, ended] = [0, 0];
+    await runAll(
+      ['a', 'b', 'c', 'd', 'e'].map((name) => suite(name, '')),
+      {
+        obstacles: { lab: Promise.resolve(null), tools: Promise.resolve(null), shellcheck: Promise.resolve(null) },
+        nothingMayBeSkipped: true,
+        cores: 9,
+        isTooBusy: () => ended < 2,
+        run: async ({ name }) => {
+          others.push(running++);
+          await new Promise(setImmediate);
+          [running, ended] = [running - 1, ended + 1];
+          return { suite: name, result: 'passed', seconds: 0 };
+        },
+      },
+    );
+    expect(others).toEqual([0, 0, 0, 1, 2]);
+  });
+
   it('that is misspelt, or belongs to another command, selects nothing', () => {
     expect(() => requestOf('quick', ['unit', 'untit'])).toThrow('There is no suite untit');
     expect(() => requestOf('quick', ['e2e'])).toThrow('Use "npm run test:ci -- e2e"');
