@@ -22,6 +22,14 @@ const untilExited = (node: LabHost): Promise<void> => {
   return until(`corosync on ${node.name} has exited`, hasExited, { withinMs: 120_000, everyMs: 500 });
 };
 
+/** Each restart of the device starts corosync again, which would load an edited file before anybody has looked at it. */
+const endRestarts = async (node: LabHost): Promise<void> => {
+  await node.run('systemctl stop corosync-qdevice');
+  const state = () => node.run('systemctl is-active corosync', { allowFailure: true });
+  const isDown = async () => /^(failed|inactive)$/m.test((await state()).stdout);
+  await until(`corosync on ${node.name} stays down`, isDown, { withinMs: 120_000, everyMs: 500 });
+};
+
 describeWorld('Power cuts during a change of corosync.conf', PAUSABLE, (world) => {
   const ids = { pve: '', duo: '' };
   const nodesOf = (name: keyof typeof ids) => world().lab.cluster(name).nodes as [LabHost, LabHost];
@@ -138,6 +146,7 @@ describeWorld('Power cuts during a change of corosync.conf', PAUSABLE, (world) =
       await expectHealthy(ids.duo);
 
       await missEdit(11);
+      await endRestarts(second);
       await second.run(`sed -i 's/config_version: .*/config_version: 12/' ${CONF}`);
       const refusal = expectAdvice(await planOf('reconcile', ids.duo), { node_cannot_rejoin: /edited since.* copy/ });
       await second.writeFile(CONF, await first.readFile(CONF));
