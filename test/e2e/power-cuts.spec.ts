@@ -15,6 +15,11 @@ import { codesOf, describeWorld, stepsOf } from './world.ts';
 const MASTER = '/etc/pve/corosync.conf';
 const THOROUGH = { tags: 'thorough' };
 const PATIENCE = { timeout: 180_000, interval: 500 };
+/**
+ * A job that loses a node needs up to 215 s to freeze: 50 s to give up its step, six undo attempts that each wait 15 s for a lock
+ * and 10 s for a connection, and 15 s between them.
+ */
+const JOB_MS = 360_000;
 
 const untilExited = (node: LabHost): Promise<void> => {
   const line = 'journalctl -b -u corosync | grep -q "Received config version"';
@@ -36,7 +41,7 @@ describeWorld('Power cuts during a change of corosync.conf', PAUSABLE, (world) =
   const request = (kind: string, options = {}) =>
     world().client.post<JobView>('/v1/jobs', { kind, clusterId: ids.pve, options });
   const expectEnd = async (id: string, state: JobView['state']): Promise<JobView> => {
-    const job = await world().client.jobEnd(id, { timeoutMs: PATIENCE.timeout });
+    const job = await world().client.jobEnd(id, { timeoutMs: JOB_MS });
     expect(job.state, stepsOf(job)).toBe(state);
     return job;
   };
