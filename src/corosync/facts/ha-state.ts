@@ -1,4 +1,5 @@
 import { parseJson } from '../../kernel/json.ts';
+import { clockIn } from './clock.ts';
 import { answer, type Sections } from './sections.ts';
 
 /** Proxmox VE's HA manager while it holds watchdogs, or might. It is `always-armed` before pve-ha-manager 5.1.3, which cannot disarm. */
@@ -38,7 +39,7 @@ export const haState = (sections: Sections): HaState | null => {
   if (manager === null) return 'unreadable';
   if (manager['disarm']) return 'disarmed';
   // If the clock cannot be read, nothing counts as old.
-  const nowS = Number(answer(sections, 'clock')) / 1_000 || 0;
+  const nowS = (clockIn(sections) ?? 0) / 1_000;
   const hasLock =
     node !== null && (node['state'] === 'active' || node['state'] === 'maintenance') && isRunning(node, nowS);
   if (isRunning(manager, nowS) || hasLock) return canDisarm(sections) ? 'armed' : 'always-armed';

@@ -1,4 +1,5 @@
 import type { Instant } from '../../kernel/time.ts';
+import { clockIn } from './clock.ts';
 import { answer, listing, type Sections } from './sections.ts';
 import { signsOf, type Sign } from './signs.ts';
 
@@ -49,8 +50,8 @@ export const hostFacts = (
 
 /** The host's clock minus this time; null if unknown. */
 export const clockOffsetIn = (sections: Sections, at: Instant): number | null => {
-  const clock = answer(sections, 'clock');
-  return clock !== null && /^\d{13}$/.test(clock) ? Number(clock) - at : null;
+  const clock = clockIn(sections);
+  return clock === null ? null : clock - at;
 };
 
 /** `2: eth0    inet 10.0.0.1/24 brd … scope global eth0` */

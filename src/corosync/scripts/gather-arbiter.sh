@@ -14,7 +14,7 @@ lacking() {
 }
 section lacking lacking
 section user id -u
-section clock date +%s%3N
+section clock date +%s%N
 section machine machine
 section hardware cat /sys/class/net/*/address /sys/class/dmi/id/product_uuid
 section addresses ip -o addr show scope global

@@ -20,7 +20,7 @@ means() { command -v tstclnt && command -v perl; }
 # Without quorum, pmxcfs only takes the write permission out of the mode, which `test -w` ignores for root.
 is_writable() { [ -w "$1" ] && [ -n "$(find "$1" -perm -u+w)" ]; }
 section user id -u
-section clock date +%s%3N
+section clock date +%s%N
 section machine machine
 section addresses ip -o addr show scope global
 section packages packages corosync corosync-qdevice corosync-qnetd libnss3-tools curl

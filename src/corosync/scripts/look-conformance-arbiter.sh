@@ -75,7 +75,7 @@ old_tables() {
   done
 }
 
-section clock date +%s%3N
+section clock date +%s%N
 section machine machine
 section addresses ip -o addr show scope global
 section packages packages corosync-qnetd

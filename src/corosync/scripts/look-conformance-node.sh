@@ -3,7 +3,7 @@
 database=/etc/corosync/qdevice/net/nssdb
 # Octal mode and path of the private key, wherever the link to the database leads.
 modes() { stat -L -c '%a %n' "$database" "$database/key4.db"; }
-section clock date +%s%3N
+section clock date +%s%N
 section machine machine
 section addresses ip -o addr show scope global
 section packages packages corosync corosync-qdevice

@@ -6,7 +6,8 @@
 sbd_state() {
   [ -x /usr/sbin/sbd ] || return 0
   systemctl show -p ActiveState,UnitFileState sbd.service
-  echo "Started=$(date -d "$(TZ=UTC systemctl show --value -p InactiveExitTimestamp sbd.service)" +%s)"
+  # Without the day of the week, which the date of uutils 0.0.30 refuses.
+  echo "Started=$(date -d "$(TZ=UTC systemctl show --value -p InactiveExitTimestamp sbd.service | cut -d ' ' -f 2-)" +%s)"
   if [ -e /etc/default/sbd ]; then
     echo "Changed=$(stat -c %Z /etc/default/sbd)"
     echo "Settings=$(base64 -w0 /etc/default/sbd)"

@@ -12,7 +12,7 @@ start_timer() {
   # Without a limit, an attempt that hangs would hold the lock of the host for ever, and no other would follow.
   printf '%s\n' '[Unit]' "Description=$4 (Umpire)" '[Service]' Type=oneshot TimeoutStartSec=300 "ExecCondition=$is_due" \
     "ExecStart=$5" >"$units/$1.service" || return
-  printf '%s\n' '[Unit]' "Description=$4 (Umpire)" '[Timer]' "OnCalendar=$(date -u -d "@$2" '+%Y-%m-%d %H:%M:%S UTC')" \
+  printf '%s\n' '[Unit]' "Description=$4 (Umpire)" '[Timer]' "OnCalendar=$(TZ=UTC date -d "@$2" '+%Y-%m-%d %H:%M:%S UTC')" \
     "OnActiveSec=$3" OnUnitInactiveSec=30 AccuracySec=1 >"$units/$1.timer" || return
   [ -d "$units/timers.target.wants" ] || { mkdir "$units/timers.target.wants" && : >"$home/made-wants"; }
   ln -sf "$units/$1.timer" "$units/timers.target.wants/$1.timer" || return

@@ -91,7 +91,7 @@ HEADER
 
 # Closing takes no signature. It ends the windows that were issued until then, never those of the future.
 if [ -n "$closed" ] && [ "$closed" -gt "$(cat "$state/closed" 2>/dev/null || echo 0)" ] && [ "$closed" -le $(($(date +%s) + 300)) ]; then
-  echo "$closed" | store closed && log "closed the windows that were issued until $(date -u -d "@$closed" '+%F %T') UTC"
+  echo "$closed" | store closed && log "closed the windows that were issued until $(TZ=UTC date -d "@$closed" '+%F %T') UTC"
 fi
 if [ -n "$window" ] && is_window_open; then
   log "ran $name in a window of ${signer##* }: $asked"

@@ -18,7 +18,7 @@ export const HOSTS = {
   },
   clock_unknown: {
     message: (subject: string) => `${subject} did not report its time. Run "date" there to see why.`,
-    remedy: 'The host did not report its time. Try `date +%s%3N` there.',
+    remedy: 'The host did not report its time. Try `date +%s%N` there.',
   },
   disk_full: {
     message: (subject: string, { freeKiB, neededKiB }: { freeKiB: number; neededKiB: number }) =>

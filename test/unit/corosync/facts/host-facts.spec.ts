@@ -70,11 +70,16 @@ describe('the facts of a host', () => {
   it.each([
     ['1700000045000', 45_000],
     ['1699999970000', -30_000],
+    // uutils 0.8 prints nanoseconds, without their leading zeros.
+    ['1700000045123456789', 45_123],
+    ['170000004594933752', 45_094],
+    ['17000000459493', 45_000],
+    ['17000000451234567890', null],
     // A date(1) without %3N prints the letters.
     ['17000000453N', null],
     ['1700000045', null],
     ['', null],
-  ])('compare clocks only if the host printed milliseconds: "%s"', (clock, offset) => {
+  ])('compare clocks only if the host printed the fraction of a second: "%s"', (clock, offset) => {
     expect(factsOf({ clock: told(`${clock}\n`) }).clockOffsetMs).toBe(offset);
   });
 
