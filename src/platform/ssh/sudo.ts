@@ -7,9 +7,13 @@ const REFUSALS = [
   /^sudo: a password is required$/m,
   /^sudo: a terminal is required.*/m,
   /^sudo: sorry, you must have a tty.*/m,
-  /^sudo: \S+: command not found$/m,
+  /^sudo(?:-rs)?: \S+: command not found$/m,
   /^\S+ is not in the sudoers file.*/m,
   /^Sorry, user \S+ (?:may not run sudo|is not allowed to execute).*/m,
+  // sudo-rs (`src/common/error.rs`), Ubuntu's sudo since 25.10. Its earlier versions put their own name first.
+  /^sudo(?:-rs)?: interactive authentication is required$/m,
+  /^sudo(?:-rs)?: I'm sorry \S+ I'm afraid I can't do that$/m,
+  /^sudo(?:-rs)?: PAM error: .*/m,
   /^env: (?:can't execute )?\W{0,4}sudo\b.*/m,
 ];
 

@@ -12,6 +12,14 @@ describe('sudo ran nothing', () => {
     "Sorry, user umpire is not allowed to execute '/usr/bin/timeout -k 5 10 sh' as root on node1.\n",
     'Sorry, user umpire may not run sudo on node1.\n',
     'sudo: unable to resolve host node1: Name or service not known\nsudo: a password is required\n',
+    // sudo-rs 0.2.5 and 0.2.15
+    "sudo-rs: I'm sorry umpire. I'm afraid I can't do that\n",
+    "sudo: I'm sorry umpire. I'm afraid I can't do that\n",
+    'sudo-rs: interactive authentication is required\n',
+    'sudo: interactive authentication is required\n',
+    "sudo-rs: 'timeout': command not found\n",
+    "sudo: 'timeout': command not found\n",
+    'sudo-rs: PAM error: Authentication token manipulation error\n',
   ])('when it exits with 1 and says %j', (stderr) => {
     expect(stderr.split('\n')).toContain(refusalBySudo(1, stderr));
   });
@@ -33,6 +41,7 @@ describe('the command ran', () => {
     [0, 'sudo: a password is required\n'],
     [2, 'sudo: a password is required\n'],
     [127, 'timeout: failed to run command ‘corosync-quorumtool’: No such file or directory\n'],
+    [1, 'the log said: sudo-rs: interactive authentication is required\n'],
     [1, ''],
   ])('when it exits with %i and says %j', (exitCode, stderr) => {
     expect(refusalBySudo(exitCode, stderr)).toBeNull();
