@@ -282,15 +282,17 @@ export const HOUSE_RULES: readonly HouseRule[] = [
     ].map((text) => ({ path: 'src/votes/a.ts', text })),
   },
   {
-    says: 'randomness comes from platform/crypto, and key pairs from certificates/x509/keys.ts',
+    says: 'randomness comes from platform/crypto, key pairs from certificates/x509/keys.ts, and the command’s from cli/sign-in/pkce.ts',
     breaches: (file) =>
-      isIn('src/platform/crypto')(file.path) || file.path === 'src/certificates/x509/keys.ts'
+      isIn('src/platform/crypto')(file.path) ||
+      ['src/certificates/x509/keys.ts', 'src/cli/sign-in/pkce.ts'].includes(file.path)
         ? []
         : placesOf(file, (node) => drawsFromCrypto(node) || drawsDirectly(node)),
     wouldBreak: [
       { path: 'src/changes/a.ts', text: `import { randomUUID as id } from 'node:crypto';` },
       { path: 'src/changes/a.ts', text: `import crypto from 'node:crypto';` },
       { path: 'src/changes/a.ts', text: `import * as all from 'crypto';` },
+      { path: 'src/cli/sign-in/a.ts', text: `import { randomBytes } from 'node:crypto';` },
       { path: 'src/kernel/a.ts', text: `const die = Math.random();` },
       { path: 'src/kernel/a.ts', text: `const id = crypto.randomUUID();` },
     ],

@@ -20,13 +20,45 @@ const REASONS: Readonly<Record<string, string>> = {
   unreachable: t('Umpire does not answer. The votes continue without it.'),
 };
 
+/** By the kind of the provider's error. */
+const REMEDIES: Readonly<Record<string, string>> = {
+  account: t('Unless the sign-in was cancelled, an administrator must let this account use Umpire at the provider.'),
+  scope: t('An administrator must give Umpire’s client these scopes at the provider.'),
+  client: t(
+    'An administrator must check the client id and its secret, and that the client may use this kind of sign-in.',
+  ),
+  passing: t('Try again.'),
+  other: t('If it happens again, an administrator must check the client’s settings at the provider.'),
+};
+
+interface Details {
+  readonly arrived?: string[];
+  readonly mapped?: string[];
+  readonly said?: string;
+  readonly kind?: string;
+}
+
 /** The service leaves them in a cookie when it refuses a sign-in. */
+const details = (): Details => {
+  const [, kept = '{}'] = /(?:^|; )umpire_refusal=([^;]+)/.exec(document.cookie) ?? [];
+  return JSON.parse(decodeURIComponent(kept)) as Details;
+};
+
 const Groups = () => {
-  const [, kept] = /(?:^|; )umpire_groups=([^;]+)/.exec(document.cookie) ?? [];
-  if (!kept) return null;
-  const { arrived, mapped } = JSON.parse(decodeURIComponent(kept)) as Record<'arrived' | 'mapped', string[]>;
+  const { arrived, mapped } = details();
+  if (!arrived || !mapped) return null;
   const names = { arrived: arrived.join(', ') || '–', mapped: mapped.join(', ') || '–' };
   return <small>{t('Your groups: {arrived}. Groups with access: {mapped}.', names)}</small>;
+};
+
+const ProviderError = () => {
+  const { said, kind } = details();
+  if (!kind) return null;
+  return (
+    <small>
+      {said && t('It says: “{said}”.', { said })} {REMEDIES[kind]}
+    </small>
+  );
 };
 
 const reasonFor = (thrown: unknown): string => {
@@ -58,6 +90,7 @@ export const SignIn = () => {
           <p class="sheet call risk failure" role="alert">
             {Object.hasOwn(REASONS, why) ? REASONS[why] : t('The sign-in failed. The service’s log says why.')}
             {why === 'oidc_no_group' && <Groups />}
+            {why === 'sign_in_refused' && <ProviderError />}
           </p>
         )}
         {provider && (

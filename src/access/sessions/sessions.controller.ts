@@ -4,6 +4,7 @@ import type { Request, Response } from 'express';
 import { z } from 'zod';
 import type { Caller } from '../../kernel/caller.ts';
 import { parseJson } from '../../kernel/json.ts';
+import { explainProviderError, providerErrorIn, type ProviderError } from '../../kernel/provider-error.ts';
 import { notFound, Refusal, unauthenticated } from '../../kernel/refusal.ts';
 import { iso, MINUTE_MS } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
@@ -27,7 +28,13 @@ const ownPath = z
   .string()
   .regex(/^\/(?!\/)[!-[\]-~]{0,1500}$/)
   .catch('/');
-const attemptSchema = z.object({ state: z.string(), nonce: z.string(), verifier: z.string(), to: ownPath });
+const attemptSchema = z.object({
+  state: z.string(),
+  nonce: z.string(),
+  verifier: z.string(),
+  isRetry: z.boolean().default(false),
+  to: ownPath,
+});
 
 const linkSchema = resource('SignInLink', {
   code: z.string().describe('Append `#link=` and this code to the address of any page.'),
@@ -103,12 +110,7 @@ export class SessionsController {
   @ApiExcludeEndpoint()
   @OpenToAll()
   async login(@Req() request: Request, @Res() response: Response): Promise<void> {
-    const flow = this.flow();
-    const attempt = { ...newAttempt(), to: ownPath.parse(request.query['to']) };
-    const kept = Buffer.from(JSON.stringify(attempt)).toString('base64url');
-    response.cookie(ATTEMPT_COOKIE, kept, { ...this.attemptOptions(request), maxAge: ATTEMPT_MS });
-    const provider = flow.begin(attempt, this.callbackUrl(request));
-    response.redirect(await provider.catch((thrown: unknown) => this.failure(thrown, attempt.to)));
+    await this.sendToProvider(request, response, ownPath.parse(request.query['to']), false);
   }
 
   @Get('callback')
@@ -116,20 +118,41 @@ export class SessionsController {
   @OpenToAll()
   async callback(@Req() request: Request, @Res() response: Response): Promise<void> {
     const flow = this.flow();
-    const { state, code } = request.query;
+    const { state, code, error } = request.query;
     const kept = Buffer.from(cookieIn(request, ATTEMPT_COOKIE) ?? '', 'base64url').toString();
     const attempt = attemptSchema.safeParse(parseJson(kept)).data;
+    // Not remembered for later sign-ins, because anybody can come back with this error.
+    if (attempt && attempt.state === state && error === 'invalid_scope' && !attempt.isRetry)
+      return this.sendToProvider(request, response, attempt.to, true);
     response.clearCookie(ATTEMPT_COOKIE, this.attemptOptions(request));
     try {
       if (!attempt || attempt.state !== state) throw unauthenticated('sign_in_expired');
-      const tokens = typeof code === 'string' ? await flow.redeem(attempt, this.callbackUrl(request), code) : null;
-      if (tokens === null) throw unauthenticated('sign_in_refused');
-      this.hand(request, response, await this.sessions.openAs(await this.oidc.signedIn(tokens, attempt.nonce)));
+      const answer =
+        typeof code === 'string'
+          ? await flow.redeem(attempt, this.callbackUrl(request), code)
+          : providerErrorIn(request.query);
+      if ('said' in answer) throw this.refusedByProvider(request, response, answer);
+      this.hand(request, response, await this.sessions.openAs(await this.oidc.signedIn(answer, attempt.nonce)));
       response.redirect(attempt.to);
     } catch (thrown) {
-      this.tellGroups(request, response, thrown);
+      if (thrown instanceof Refusal && thrown.code === 'oidc_no_group')
+        this.tell(request, response, thrown.findings[0]?.params);
       response.redirect(this.failure(thrown, attempt?.to ?? '/'));
     }
+  }
+
+  private async sendToProvider(request: Request, response: Response, to: string, isRetry: boolean): Promise<void> {
+    const flow = this.flow();
+    const attempt = { ...newAttempt(isRetry), to };
+    const kept = Buffer.from(JSON.stringify(attempt)).toString('base64url');
+    response.cookie(ATTEMPT_COOKIE, kept, { ...this.attemptOptions(request), maxAge: ATTEMPT_MS });
+    const provider = flow.begin(attempt, this.callbackUrl(request));
+    response.redirect(await provider.catch((thrown: unknown) => this.failure(thrown, to)));
+  }
+
+  private refusedByProvider(request: Request, response: Response, error: ProviderError): Refusal {
+    this.tell(request, response, error);
+    return unauthenticated('sign_in_refused', { why: explainProviderError(error) });
   }
 
   private flow(): CodeFlow {
@@ -141,11 +164,10 @@ export class SessionsController {
     response.cookie(SESSION_COOKIE, secret.reveal(), { ...cookieOptions(request, this.config.publicUrl), maxAge });
   }
 
-  /** For the sign-in page. In a cookie, because unlike a link it can only come from this service. */
-  private tellGroups(request: Request, response: Response, thrown: unknown): void {
-    if (!(thrown instanceof Refusal) || thrown.code !== 'oidc_no_group') return;
+  /** The details of a refusal, for the sign-in page. In a cookie, because unlike a link it can only come from this service. */
+  private tell(request: Request, response: Response, details: object | undefined): void {
     const options = { ...cookieOptions(request, this.config.publicUrl), httpOnly: false, maxAge: MINUTE_MS };
-    response.cookie('umpire_groups', JSON.stringify(thrown.findings[0]?.params), options);
+    response.cookie('umpire_refusal', JSON.stringify(details), options);
   }
 
   /** `Lax`, because the provider sends the browser back from its own site. */

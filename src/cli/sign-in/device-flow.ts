@@ -2,9 +2,11 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
 import type { SignIn } from '../../../client/umpire.ts';
 import { parseJson } from '../../kernel/json.ts';
+import { explainProviderError, providerErrorIn } from '../../kernel/provider-error.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { EXIT, Stop } from '../exit.ts';
 import type { Context, SsoClient } from './contexts.ts';
+import { challengeFor, newVerifier } from './pkce.ts';
 
 /* Signing in at the identity provider from a terminal: RFC 8628. */
 
@@ -30,7 +32,7 @@ const tokens = z.object({
   expires_in: z.coerce.number().default(300),
 });
 const lifetime = z.object({ iat: z.number(), exp: z.number() });
-const failure = z.object({ error: z.string(), error_description: z.string().optional() });
+const failure = z.object({ error: z.string() });
 
 type Provider = NonNullable<SignIn['provider']>;
 type Endpoints = z.output<typeof discovery>;
@@ -41,11 +43,10 @@ type Grant = Pick<Context, 'token' | 'sso'>;
 
 const failed = (why: string): Stop => new Stop(EXIT.unknown, 'not_signed_in', `Signing in failed: ${why}`);
 
-const reasonIn = (answer: unknown): string => {
-  const { error = 'the identity provider sent an unexpected answer', error_description: more } =
-    failure.safeParse(answer).data ?? {};
-  return more ?? error;
-};
+const errorIn = (answer: unknown): string | undefined => failure.safeParse(answer).data?.error;
+
+const refused = (answer: unknown, secrets: readonly (string | undefined)[] = [], remedy?: string): Stop =>
+  failed(`the identity provider refused. ${explainProviderError(providerErrorIn(answer, secrets), remedy)}`);
 
 const ask = async (url: string, form?: Form): Promise<unknown> => {
   try {
@@ -76,21 +77,27 @@ const askForTokens = ({ tokenEndpoint, clientId, clientSecret }: SsoClient, gran
   ask(tokenEndpoint, { ...grant, client_id: clientId, ...(clientSecret && { client_secret: clientSecret }) });
 
 /**
- * Google and Entra ID refuse scopes that they do not list. Keycloak also lists those that this client may not have, so after a refusal
- * less is asked for.
+ * After a refusal, it asks differently:
+ *
+ * - With PKCE. Keycloak can require it, and then answers `invalid_request` (RFC 7636, section 4.4.1). No standard has PKCE for this flow,
+ *   and a provider that lists it may mean only the browser's flow, so it is not sent unasked.
+ * - For less. Google and Entra ID refuse scopes that they do not list. Keycloak also lists those that this client may not have.
  */
 const invite = async (
   endpoints: Endpoints,
   { clientId, scopes }: Provider,
-): Promise<Invitation & { scope: string }> => {
+): Promise<Invitation & { scope: string; verifier: string }> => {
   const optional = ['offline_access', 'groups'].filter((scope) => endpoints.scopes_supported?.includes(scope) ?? true);
+  let verifier = '';
   for (;;) {
     // Services before 1.0 name no scopes.
     const scope = [...(scopes ?? ['openid', 'profile']), ...optional].join(' ');
-    const answer = await ask(endpoints.device_authorization_endpoint, { client_id: clientId, scope });
+    const form = { client_id: clientId, scope, ...(verifier && challengeFor(verifier)) };
+    const answer = await ask(endpoints.device_authorization_endpoint, form);
     const invited = invitation.safeParse(answer).data;
-    if (invited) return { ...invited, scope };
-    if (optional.pop() === undefined) throw failed(reasonIn(answer));
+    if (invited) return { ...invited, scope, verifier };
+    if (!verifier && errorIn(answer) === 'invalid_request') verifier = newVerifier();
+    else if (optional.pop() === undefined) throw refused(answer);
   }
 };
 
@@ -103,15 +110,19 @@ export const signInByDevice = async (provider: Provider, say: (text: string) => 
   if (page === undefined) throw failed('the identity provider names no page to open.');
   say(`Open ${page} and confirm the code ${invited.user_code}`);
   const client = { tokenEndpoint: found.token_endpoint, clientId, clientSecret, scope: invited.scope };
-  const grant = { grant_type: 'urn:ietf:params:oauth:grant-type:device_code', device_code: invited.device_code };
+  const grant = {
+    grant_type: 'urn:ietf:params:oauth:grant-type:device_code',
+    device_code: invited.device_code,
+    ...(invited.verifier && { code_verifier: invited.verifier }),
+  };
   for (let { interval } = invited, left = invited.expires_in; left > 0; left -= interval) {
     await wait(interval * SECOND_MS);
     const answer = await askForTokens(client, grant);
     const got = tokens.safeParse(answer).data;
     if (got) return grantOf(got, client);
-    const error = failure.safeParse(answer).data?.error;
+    const error = errorIn(answer);
     if (error === 'slow_down') interval += 5;
-    else if (error !== 'authorization_pending') throw failed(reasonIn(answer));
+    else if (error !== 'authorization_pending') throw refused(answer);
   }
   throw failed('the code was not confirmed in time.');
 };
@@ -122,6 +133,6 @@ export const renew = async (sso: NonNullable<Context['sso']>): Promise<Grant> =>
   const grant = { grant_type: 'refresh_token', refresh_token: refreshToken, ...(scope && { scope }) };
   const answer = await askForTokens(sso, grant);
   const got = tokens.safeParse(answer).data;
-  if (!got) throw failed(`${reasonIn(answer)}. Run "umpire login --sso" again.`);
+  if (!got) throw refused(answer, [refreshToken], 'Run "umpire login --sso" again.');
   return grantOf(got, sso, refreshToken);
 };

@@ -48,10 +48,10 @@ export const API_ACCESS = {
     remedy: 'Run `umpire open` for a new link.',
   },
   sign_in_refused: {
-    refusal: () => 'The identity provider refused the sign-in.',
+    refusal: ({ why }: { why: string }) => `The identity provider refused the sign-in. ${why}`,
     status: 401,
-    remedy: 'Check the client id, its secret and its redirect URI at the identity provider.',
-    see: ['how-to/people.md#open-the-dashboard'],
+    remedy: 'The sign-in page and the log show the error of the provider, and what to check there.',
+    see: ['how-to/people.md#single-sign-on'],
   },
   token_name_taken: {
     refusal: ({ name }: { name: string }) => `In the audit log, "${name}" would be taken for somebody else.`,

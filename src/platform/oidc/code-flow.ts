@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { JWTPayload } from 'jose';
+import { providerErrorIn, type ProviderError } from '../../kernel/provider-error.ts';
 import type { OidcConfig } from '../config/oidc-config.ts';
 import { randomNonceText, randomTokenSecret } from '../crypto/random.ts';
 import { groupsIn, requiredScopes } from './dialects.ts';
@@ -10,6 +11,8 @@ export interface Attempt {
   readonly state: string;
   readonly nonce: string;
   readonly verifier: string;
+  /** The provider has refused the scopes of the attempt before, so only the required ones are asked for. */
+  readonly isRetry: boolean;
 }
 
 export interface Redeemed {
@@ -17,7 +20,8 @@ export interface Redeemed {
   readonly accessToken: string | null;
 }
 
-export const newAttempt = (): Attempt => ({
+export const newAttempt = (isRetry: boolean): Attempt => ({
+  isRetry,
   state: randomNonceText(),
   nonce: randomNonceText(),
   verifier: randomTokenSecret().reveal(),
@@ -35,13 +39,13 @@ export class CodeFlow {
   }
 
   /** Where to send the browser. @throws IssuerUnavailable */
-  async begin({ state, nonce, verifier }: Attempt, redirectUri: string): Promise<string> {
+  async begin({ state, nonce, verifier, isRetry }: Attempt, redirectUri: string): Promise<string> {
     const url = new URL(await this.issuer.endpoint('authorization_endpoint'));
     const parameters = {
       response_type: 'code',
       client_id: this.clientId,
       redirect_uri: redirectUri,
-      scope: await this.scope(),
+      scope: await this.scope(isRetry),
       state,
       nonce,
       code_challenge: createHash('sha256').update(verifier).digest('base64url'),
@@ -51,15 +55,18 @@ export class CodeFlow {
     return url.href;
   }
 
-  /** Dex and Okta send groups only for their scope. Others refuse a scope that they do not know. */
-  private async scope(): Promise<string> {
+  /**
+   * Dex and Okta send groups only for their scope. Others refuse a scope that they do not know, and Keycloak also one that it lists but has
+   * not given to this client.
+   */
+  private async scope(isRetry: boolean): Promise<string> {
     const { scopes_supported: known } = await this.issuer.document();
-    const hasGroups = Array.isArray(known) && known.includes('groups');
+    const hasGroups = !isRetry && Array.isArray(known) && known.includes('groups');
     return [...requiredScopes(this.config.groupsClaim), ...(hasGroups ? ['groups'] : [])].join(' ');
   }
 
-  /** @returns the tokens, not yet verified; null if the provider refuses the code @throws IssuerUnavailable */
-  async redeem({ verifier }: Attempt, redirectUri: string, code: string): Promise<Redeemed | null> {
+  /** @returns the tokens, not yet verified, or why the provider refuses the code @throws IssuerUnavailable */
+  async redeem({ verifier }: Attempt, redirectUri: string, code: string): Promise<Redeemed | ProviderError> {
     const body = new URLSearchParams({
       grant_type: 'authorization_code',
       code,
@@ -75,7 +82,8 @@ export class CodeFlow {
       [200, 400, 401],
     );
     const { id_token: idToken, access_token: access } = (answer ?? {}) as Record<string, unknown>;
-    return typeof idToken === 'string' ? { idToken, accessToken: typeof access === 'string' ? access : null } : null;
+    if (typeof idToken !== 'string') return providerErrorIn(answer, [this.config.clientSecret?.reveal(), verifier]);
+    return { idToken, accessToken: typeof access === 'string' ? access : null };
   }
 
   /** Okta leaves the groups out of an ID token that comes with an access token, and tells them here. @throws IssuerUnavailable */

@@ -11,7 +11,7 @@ export const spellingsOf = (issuer: string): string[] =>
 /** Google has no groups in its tokens, so the Workspace domain and the address stand in. */
 export const usualGroupsClaim = (issuer: string): string => {
   if (issuer === GOOGLE) return 'hd,email';
-  return issuer.startsWith('https://cognito-idp.') ? 'cognito:groups' : 'groups';
+  return /^https:\/\/(issuer-)?cognito-idp\./.test(issuer) ? 'cognito:groups' : 'groups';
 };
 
 export const claimsIn = (setting: string): string[] => setting.split(',').map((claim) => claim.trim());

@@ -41,6 +41,12 @@ export class TestIssuer {
   isHung = false;
   /** Who is signed in there; null refuses every sign-in. */
   user: { sub: string; groups: string[]; wishes?: Wishes } | null = null;
+  /** The scopes that the client may have, if not all. Keycloak refuses others (`AuthorizationEndpointChecker.checkValidScope`). */
+  grants: string[] | null = null;
+  /** The error with which one of its endpoints answers every request (RFC 6749, sections 4.1.2.1 and 5.2). */
+  refusal: { at: 'auth' | 'token'; error: string; error_description?: string } | null = null;
+  /** The scope of every authorisation request, in order. */
+  readonly scopes: string[] = [];
   /** What its UserInfo endpoint answers. */
   userInfo: object = {};
   keys: Signing[];
@@ -96,9 +102,19 @@ export class TestIssuer {
     const asked = new URL(url, this.url).searchParams;
     const code = randomUUID();
     this.#codes.set(code, asked);
-    const isValid = asked.get('response_type') === 'code' && asked.get('code_challenge_method') === 'S256';
-    const answer = this.user && isValid ? `code=${code}` : 'error=access_denied';
+    this.scopes.push(asked.get('scope') ?? '');
+    const answer = new URLSearchParams(this.#errorFor(asked) ?? { code }).toString();
     response.writeHead(302, { Location: `${asked.get('redirect_uri')}?${answer}&state=${asked.get('state')}` }).end();
+  }
+
+  #errorFor(asked: URLSearchParams): Record<string, string> | null {
+    const { at, ...refusal } = this.refusal ?? {};
+    if (at === 'auth') return refusal;
+    const scope = asked.get('scope') ?? '';
+    if (scope.split(' ').some((one) => this.grants?.includes(one) === false))
+      return { error: 'invalid_scope', error_description: `Invalid scopes: ${scope}` };
+    const isValid = asked.get('response_type') === 'code' && asked.get('code_challenge_method') === 'S256';
+    return this.user && isValid ? null : { error: 'access_denied' };
   }
 
   /** RFC 6749, section 4.1.3, with the check of RFC 7636, section 4.6. */
@@ -107,6 +123,8 @@ export class TestIssuer {
     const asked = this.#codes.get(sent.get('code') ?? '');
     const { user } = this;
     this.#codes.delete(sent.get('code') ?? '');
+    const { at, ...refusal } = this.refusal ?? {};
+    if (at === 'token') return void response.writeHead(401).end(JSON.stringify(refusal));
     const challenge = createHash('sha256')
       .update(sent.get('code_verifier') ?? '')
       .digest('base64url');

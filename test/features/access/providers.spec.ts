@@ -74,6 +74,11 @@ const PROVIDERS = {
     },
   },
   'Cognito, an ID token': { issuer: COGNITO, mapped: 'noc', claims: { ...cognito, aud: 'umpire', token_use: 'id' } },
+  'Cognito, with its updated issuer': {
+    issuer: COGNITO.replace('//', '//issuer-'),
+    mapped: 'noc',
+    claims: { ...cognito, aud: 'umpire', token_use: 'id' },
+  },
   'Cognito, an access token': {
     issuer: COGNITO,
     mapped: 'noc',

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -25,6 +26,10 @@ export interface Dialect {
   readonly isAlwaysOffline?: true;
   /** A renewal has an ID token only if it asks for `openid`. */
   readonly renewsByScope?: true;
+  /** The client must use PKCE. No standard has it for this flow, so the others are sent none. */
+  readonly requiresPkce?: true;
+  /** Its answer to every request for a code. */
+  readonly error?: object;
   readonly settings?: Partial<OidcConfig>;
 }
 
@@ -69,6 +74,14 @@ export const DIALECTS: Readonly<Record<string, Dialect>> = {
     refusal: 'invalid_scope',
     groupsWith: 'openid',
   },
+  // `DeviceEndpoint.handleDeviceRequest` and `AuthorizationEndpointChecker.checkPKCEParams` in its source
+  'Keycloak with PKCE': {
+    lists: 'openid profile email offline_access roles groups',
+    grants: 'openid profile email offline_access roles',
+    refusal: 'invalid_scope',
+    groupsWith: 'openid',
+    requiresPkce: true,
+  },
   // https://dexidp.io/docs/configuration/custom-scopes-claims-clients/
   Dex: { lists: 'openid email groups profile offline_access', refusal: 'invalid_scope', groupsWith: 'groups' },
 };
@@ -79,6 +92,8 @@ type Answer = [status: number, body: object];
 export class DeviceProvider implements Disposable {
   /** The device codes and refresh tokens that it was shown. */
   readonly shown: string[] = [];
+  /** The names of all parameters that it was sent. */
+  readonly parameters = new Set<string>();
   readonly #server = createServer((request, response) => {
     void text(request).then(async (body) => {
       const [status, json] = await this.answer(request.url, new URLSearchParams(body));
@@ -86,6 +101,7 @@ export class DeviceProvider implements Disposable {
     });
   });
   #scopes: string[] = [];
+  #challenge: string | null = null;
 
   private constructor(
     private readonly issuer: TestIssuer,
@@ -110,17 +126,26 @@ export class DeviceProvider implements Disposable {
 
   private async answer(path: string | undefined, form: URLSearchParams): Promise<Answer> {
     const { client, pendingStatus = 400 } = this.dialect;
+    for (const name of form.keys()) this.parameters.add(name);
     if (form.get('client_id') !== (client?.id ?? 'umpire')) return [401, { error: 'invalid_client' }];
-    if (path === '/device') return this.invite(form.get('scope')?.split(' ') ?? []);
+    if (path === '/device') return this.invite(form);
     if (form.get('client_secret') !== (client?.secret ?? null)) return [401, { error: 'invalid_client' }];
     this.shown.push(form.get('refresh_token') ?? form.get('device_code') ?? '');
-    return this.shown.length === 1
-      ? [pendingStatus, { error: 'authorization_pending' }]
-      : [200, await this.tokens(form)];
+    if (this.shown.length === 1) return [pendingStatus, { error: 'authorization_pending' }];
+    const verifier = form.get('code_verifier');
+    const challenge = verifier && createHash('sha256').update(verifier).digest('base64url');
+    if (challenge !== (form.has('device_code') ? this.#challenge : null))
+      return [400, { error: 'invalid_grant', error_description: 'PKCE verification failed' }];
+    return [200, await this.tokens(form)];
   }
 
-  private invite(asked: readonly string[]): Answer {
-    const { lists, grants = lists, refusal, pageField = 'verification_uri' } = this.dialect;
+  private invite(form: URLSearchParams): Answer {
+    const { lists, grants = lists, refusal, pageField = 'verification_uri', requiresPkce, error } = this.dialect;
+    if (error) return [400, error];
+    if (requiresPkce && form.get('code_challenge_method') !== 'S256')
+      return [400, { error: 'invalid_request', error_description: 'Missing parameter: code_challenge_method' }];
+    this.#challenge = form.get('code_challenge');
+    const asked = form.get('scope')?.split(' ') ?? [];
     this.#scopes = asked.filter((scope) => grants.split(' ').includes(scope));
     if (refusal !== null && this.#scopes.length < asked.length) return [400, { error: refusal }];
     const codes = { device_code: 'd', user_code: 'WDJB-MJHT' };

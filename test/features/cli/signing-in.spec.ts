@@ -91,9 +91,26 @@ describe('signing in with the umpire command', () => {
       expect((await user.run('status')).exitCode).toBe(0);
       expect((await user.run('whoami')).exitCode).toBe(0);
       expect(provider.shown).toEqual(['d', 'd', 'r2']);
+      expect([...provider.parameters].some((name) => name.startsWith('code_'))).toBe(dialect.requiresPkce ?? false);
       expect((await service.nobody.get('/v1/sign-in')).text).not.toContain('of-the-dashboard');
     },
   );
+
+  it.each([
+    ['unauthorized_client', 'The flow is disabled for the client.', 'may use this kind of sign-in'],
+    ['invalid_request', 'Missing parameter: nonce', '/manual/how-to/people'],
+  ])('repeats the error %s of the provider in one short line, with a remedy', async (error, description, remedy) => {
+    const refusal = { error, error_description: `${description}\r\n\u001b[2J${'x'.repeat(5_000)}` };
+    using _ = await DeviceProvider.start(issuer, { lists: 'openid', refusal: null, groupsWith: '', error: refusal });
+    using user = new User();
+    const service = await startApp({ clock, config: { oidc: issuer.config([]) } });
+    onTestFinished(() => service.close());
+    const { exitCode, err } = await user.run('login', service.url, '--sso');
+    expect(exitCode).toBe(3);
+    expect(err).toContain(`${error}: ${description} [2Jxxx`);
+    expect(err).toContain(remedy);
+    expect(err.length).toBeLessThan(600);
+  });
 
   it('adds a colleague, records each person by name, and removes the colleague', async () => {
     using anna = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN, SUDO_USER: 'anna' });
