@@ -1,4 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { bundleService } from './e2e/bundle.ts';
 import { buildWhenStale, PROJECT } from './machine/build.ts';
@@ -34,7 +35,7 @@ const readRequest = (): Request => {
     return process.exit(EXIT_USAGE);
   }
 };
-const { suites, names, load, cores } = readRequest();
+const { suites, names, load } = readRequest();
 const measured = measureLoad();
 
 // An old build proves nothing about these sources.
@@ -72,7 +73,7 @@ const runAsRequired = (suite: Suite): Promise<Outcome> =>
 const obstacles = prepareFor(TIER, suites, show);
 const outcomes = await runAll(suites, {
   obstacles,
-  cores,
+  cores: (availableParallelism() * load) / 100,
   // What a suite needs is only an estimate, and up to three times too low on a slow machine.
   isTooBusy: () => runsEverything && measured.percent() > load,
   nothingMayBeSkipped: runsEverything || Boolean(process.env['CI']),

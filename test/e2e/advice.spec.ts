@@ -3,22 +3,13 @@ import { prepareStockArbiter } from '../lab/stock-flow.ts';
 import { RECONCILE, runQuoted, untilAdvised } from './advice.ts';
 import type { JobView } from './client.ts';
 import { setUpStockDevice } from './life/events.ts';
-import { LivingCluster, onAll, type Machine } from './life/living-cluster.ts';
+import { LivingCluster, onAll } from './life/living-cluster.ts';
 import { MISHAPS } from './life/mishaps.ts';
 import { Operator } from './life/operator.ts';
 import { openAlerts, withoutDelays } from './watched-alerts.ts';
 import { codesOf, describeWorld } from './world.ts';
 
 const env = { UMPIRE_NODES_EVERY_SECONDS: '5' };
-
-/** A reinstalled lab host has its old SSH key for a moment. A reboot ends any login that the service has made by then. */
-class RebootingCluster extends LivingCluster {
-  override async reinstall(machine: Machine): Promise<void> {
-    await super.reinstall(machine);
-    await machine.host.powerOff();
-    await machine.host.powerOn();
-  }
-}
 
 describeWorld('A cluster whose operator follows the findings', { env }, (world) => {
   let operator: Operator;
@@ -29,7 +20,7 @@ describeWorld('A cluster whose operator follows the findings', { env }, (world) 
 
   beforeAll(async () => {
     const { lab, client } = world();
-    operator = new Operator(world(), new RebootingCluster(lab, 'life'));
+    operator = new Operator(world(), new LivingCluster(lab, 'life'));
     await Promise.all([operator.cluster.begin(2), prepareStockArbiter(lab), withoutDelays(client)]);
     await setUpStockDevice(operator.cluster);
     await operator.register();

@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { COMMANDS, type Tier } from './selection.ts';
 import { isCalled, type Suite } from './suite.ts';
@@ -10,8 +9,6 @@ export interface Request {
   readonly names: readonly string[];
   /** Per cent of the machine. */
   readonly load: number;
-  /** The same in processor cores. */
-  readonly cores: number;
 }
 
 /** A long run leaves room, because real daemons miss their deadlines on a saturated machine. */
@@ -27,7 +24,7 @@ export const requestOf = (tier: Tier, args: readonly string[]): Request => {
   const unknown = names.find((name) => !all.some((suite) => isCalled(suite, name)));
   if (unknown !== undefined) throw new Error(whereToFind(unknown, tier));
   const suites = all.filter((suite) => names.length === 0 || names.some((name) => isCalled(suite, name)));
-  return { suites, names, load, cores: (availableParallelism() * load) / 100 };
+  return { suites, names, load };
 };
 
 const whereToFind = (name: string, tier: Tier): string => {

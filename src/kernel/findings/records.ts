@@ -169,7 +169,7 @@ export const RECORDS = {
     refusal: ({ address }: { address: string }) =>
       `${address} is still connected to the arbiter. Take it out of its cluster first. If only its address is wrong, correct that instead.`,
     remedy:
-      'Off-board the cluster, or take the node out of it. If it has only just died, moved or been off-boarded, try again in a minute.',
+      'Off-board the cluster, or take the node out of it. After a failure, a move or an off-boarding, Umpire needs up to a minute to see that the vote has ended.',
   },
   ...sharing(
     {

@@ -47,7 +47,7 @@ const arbiterUses = (credential: (operator: Operator) => string): Action =>
   call('PATCH /v1/arbiters/{arbiter}', (operator) => ({ credentialId: credential(operator) }));
 const arbiterAt = (address: string) => ['PATCH /v1/arbiters/{arbiter}', { address }] as const;
 
-/** The last readings may be older than the job that has just ended. The advice is then to try again in a minute. */
+/** The last readings may be older than the job that has just ended. The remedy says that this can last a minute. */
 const forget =
   (path: () => string): Action =>
   async (operator) => {

@@ -136,9 +136,12 @@ export class LivingCluster {
     await emptyHost(this.lab.paths, host);
     await host.powerOn();
     const key = '/etc/ssh/ssh_host_ed25519_key';
-    const { stdout } = await host.run(`rm ${key} && ssh-keygen -q -t ed25519 -N '' -f ${key} && systemctl restart ssh &&
+    const { stdout } = await host.run(`rm ${key} && ssh-keygen -q -t ed25519 -N '' -f ${key} &&
       tr -d - </proc/sys/kernel/random/uuid >/etc/machine-id && ssh-keygen -lf ${key}.pub`);
     machine.fingerprint = stdout.split(' ')[1] ?? '';
+    // The host has booted with its old key, so the service may have logged in already.
+    await host.powerOff();
+    await host.powerOn();
     if (machine.address !== host.address) await setAddress(machine);
   }
 
