@@ -1,11 +1,12 @@
 import { defineConfig, type OutputChunk, type Plugin } from 'rolldown';
+import { noticesOf, packagesOf } from './scripts/licences.ts';
 import { ROUTINE_DIGESTS } from './src/corosync/scripts.ts';
 
 const FILE = 'umpire.cjs';
 
 /** Node reads a file faster if it is all ASCII. */
-const inAscii = (json: string): string =>
-  json.replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+const inAscii = (text: string): string =>
+  text.replace(/[^\n -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 /** A function whose text holds a chunk as a comment. Node skips a comment much faster than code or a string. */
 const holderOf = ({ fileName, code }: OutputChunk): string =>
@@ -29,13 +30,16 @@ const load = (name) => {
 load('./${FILE}');
 `;
 
-/** Puts all chunks into one file, so that Node parses only those that a command imports. */
+/** Puts all chunks into one file, so that Node parses only those that a command imports. People download it alone, so it has its notices. */
 const oneFile: Plugin = {
   name: 'one-file',
   generateBundle(_options, bundle) {
     const chunks = Object.values(bundle).filter((output) => output.type === 'chunk');
     for (const { fileName } of chunks) delete bundle[fileName];
-    this.emitFile({ type: 'asset', fileName: FILE, source: loaderOf(chunks) });
+    const notices = noticesOf(packagesOf(chunks.flatMap(({ moduleIds }) => moduleIds)));
+    this.emitFile({ type: 'asset', fileName: 'licenses.md', source: notices });
+    const comment = inAscii(notices).replaceAll('*/', '* /');
+    this.emitFile({ type: 'asset', fileName: FILE, source: `${loaderOf(chunks)}/*\n${comment}*/\n` });
   },
 };
 

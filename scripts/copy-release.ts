@@ -1,25 +1,34 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
+import { LICENCE_FILE } from './licences.ts';
 
 /*
- * Copies what runs from a built clone, or from an unpacked package, into a new directory. `umpire install` and the image use it.
+ * Copies what runs from a built clone, or from an unpacked package, into a new directory. `umpire install`, the Debian package and the
+ * image use it.
  *
- *   copy-release.js [--with-node] FROM TO     --with-node also copies the Node that runs this script, and links TO/node to it
+ *   copy-release.js [--with-node] FROM TO            --with-node also copies the Node that runs this script, and links TO/node to it
+ *   copy-release.js --node FILE --arch arm64 FROM TO   for another kind of machine, with a Node that needs no libraries of its own
  */
 
 /** Types, sources, source maps and documents. */
 const NEVER_RUNS = /\.([cm]?ts|map|tsbuildinfo|md|c|cc|cpp|h|hpp)$/;
-const LICENCE = /^(licen[cs]e|copying|notice)/i;
-const FOR_ANOTHER_SYSTEM = new RegExp(String.raw`/prebuilds/(?!${process.platform}\w*-${process.arch}\b)`);
 
 interface Manifest {
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly optionalDependencies?: Readonly<Record<string, string>>;
 }
 
-const { values, positionals } = parseArgs({ options: { 'with-node': { type: 'boolean' } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: {
+    'with-node': { type: 'boolean' },
+    node: { type: 'string' },
+    arch: { type: 'string', default: process.arch },
+  },
+  allowPositionals: true,
+});
 const [from = '', to = ''] = positionals;
+const FOR_ANOTHER_SYSTEM = new RegExp(String.raw`/prebuilds/(?!${process.platform}\w*-${values.arch}\b)`);
 
 const copyFile = (source: string, target: string): void => {
   mkdirSync(dirname(target), { recursive: true });
@@ -27,7 +36,7 @@ const copyFile = (source: string, target: string): void => {
 };
 
 const isNeeded = (path: string): boolean =>
-  LICENCE.test(basename(path)) || !(NEVER_RUNS.test(path) || FOR_ANOTHER_SYSTEM.test(path));
+  LICENCE_FILE.test(basename(path)) || !(NEVER_RUNS.test(path) || FOR_ANOTHER_SYSTEM.test(path));
 
 /** Leaves out the packages inside it, which may be tools for development. */
 const copyDirectory = (directory: string): void => {
@@ -60,14 +69,18 @@ const allDependencies = (): Set<string> => {
   return found;
 };
 
-/** Into the place where node.sh looks. conda-forge's Node loads its libraries from beside its own directory. */
-const copyNode = (): void => {
+/** conda-forge's Node loads its libraries from beside its own directory. */
+const ownLibraries = (): string[] => {
+  const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
+  return sharedObjects.filter((path) => path.startsWith(`${dirname(process.execPath)}/../lib/`));
+};
+
+/** Into the place where node.sh looks. */
+const copyNode = (program: string, libraries: readonly string[]): void => {
   const own = join(to, 'node_modules/.node');
   const node = join(own, 'bin/node');
-  copyFile(process.execPath, node);
-  const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
-  for (const library of sharedObjects.filter((path) => path.startsWith(`${dirname(process.execPath)}/../lib/`)))
-    copyFile(library, join(own, 'lib', basename(library)));
+  copyFile(program, node);
+  for (const library of libraries) copyFile(library, join(own, 'lib', basename(library)));
   symlinkSync(relative(to, node), join(to, 'node'));
   mkdirSync(join(to, 'node_modules/.bin'));
   symlinkSync('../../node', join(to, 'node_modules/.bin/node'));
@@ -76,4 +89,5 @@ const copyNode = (): void => {
 if (positionals.length !== 2) throw new Error('Usage: copy-release.js [--with-node] FROM TO');
 for (const file of ['package.json', 'LICENSE']) copyFile(join(from, file), join(to, file));
 for (const directory of ['dist', 'scripts', ...allDependencies()]) copyDirectory(directory);
-if (values['with-node']) copyNode();
+if (values.node) copyNode(values.node, []);
+else if (values['with-node']) copyNode(process.execPath, ownLibraries());

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs this package as a system service, upgrades an installed one, or goes back: `umpire install`.
+# Installs this package as a system service, upgrades an installed one, or goes back: `umpire install`, and the Debian package.
 # Each version is a complete directory with its own Node, and one link says which of them runs.
 set -eu
 umask 022
@@ -32,15 +32,17 @@ as_service() { with_settings service /usr/bin/setpriv --reuid=umpire --regid=ump
 point() { ln -sfn "$2" "$BASE/$1.new" && mv -T "$BASE/$1.new" "$BASE/$1"; }
 
 version_of() { "$1/node" "$1/dist/umpire.cjs" --version; }
-migrations_of() { (cd "$1/dist/migrations" && echo [0-9]*.js); }
 
 copy_package() {
   mkdir -p "$BASE/releases"
   release=$(mktemp -d "$BASE/releases/$(date -u +%Y%m%dT%H%M%S)-XXXX")
   chmod 755 "$release"
+  if [ "$package" = "$DEB_RELEASE" ]; then
+    # Hard links need no space. dpkg replaces a file instead of writing to it, so the next upgrade leaves this copy as it is.
+    cp -al "$package/." "$release" 2>/dev/null || cp -a --remove-destination "$package/." "$release"
+    return
+  fi
   "$node" "$package/dist/scripts/copy-release.js" --with-node "$package" "$release"
-  # Messages point to pages of the manual.
-  [ ! -d "$package/docs" ] || cp -R "$package/docs" "$release"
   chown -R root:root "$release"
   chmod -R go+rX,go-w "$release"
   "$release/node" --version >/dev/null 2>&1 || { rm "$release/node" && ln -s "$node" "$release/node"; }
@@ -185,12 +187,17 @@ roll_back() {
   mention_signature
 }
 
+# Argument: the release whose command makes the backup.
+back_up() {
+  as_service "$1/node" "$1/dist/src/cli.js" backup "$BACKUPS/upgrades" >"$release/backup.log" ||
+    { cat "$release/backup.log" >&2 && return 1; }
+  head -n 1 "$release/backup.log" >"$release/backup-before"
+}
+
 upgrade() {
   older=$(readlink "$BASE/current")
   systemctl stop umpire
-  as_service "$older/node" "$older/dist/src/cli.js" backup "$BACKUPS/upgrades" >"$release/backup.log" ||
-    { cat "$release/backup.log" >&2; start || :; fail 'The backup failed, so nothing was upgraded.'; }
-  head -n 1 "$release/backup.log" >"$release/backup-before"
+  back_up "$older" || { start || :; fail 'The backup failed, so nothing was upgraded.'; }
   point previous "$older"
   point current "$release"
   start || { echo 'The new version does not start.' >&2; restore_settings; roll_back; exit 1; }
@@ -198,9 +205,22 @@ upgrade() {
   mention_signature
 }
 
+is_running_release() { diff -rq --no-dereference -x backup-before -x backup.log "$release" "$BASE/current/" >/dev/null 2>&1; }
+
+# Installing the same files again is no upgrade, so the previous version stays the one to go back to.
+restart() {
+  rm -r "$release"
+  release=$(readlink "$BASE/current")
+  systemctl stop umpire
+  start || { systemctl stop umpire; restore_settings; start || :; fail 'The service does not start with this, so nothing was changed.'; }
+  echo "Umpire $(version_of "$release") is running at $url."
+}
+
 first_start() {
   # An installation by hand has no version to return to.
   systemctl stop umpire 2>/dev/null || :
+  # This version may migrate the data that an earlier one has left.
+  [ ! -e "$DATA/umpire.sqlite" ] || back_up "$release" || fail "The data in $DATA could not be backed up, so Umpire was not started."
   point current "$release"
   start || { systemctl stop umpire; rm "$BASE/current"; fail "The service does not start. Check $SETTINGS, and run this again."; }
   echo "Umpire $(version_of "$release") is running at $url. Its settings are in $SETTINGS."
@@ -217,7 +237,7 @@ sign_in() {
 
 link_command() {
   # npm may already have put its own there.
-  [ ! -e "$COMMAND" ] || return 0
+  if [ -e "$COMMAND" ] || is_managed_by_apt; then return 0; fi
   printf '#!/bin/sh\nexec %s/current/node %s/current/dist/umpire.cjs "$@"\n' "$BASE" "$BASE" >"$COMMAND"
   chmod 755 "$COMMAND"
 }
@@ -253,6 +273,8 @@ case $#:${1:-}$tunnel_address$arbiter in
 esac
 [ "$(id -u)" = 0 ] || fail 'This needs root: sudo umpire install'
 [ -d /run/systemd/system ] || fail 'This needs systemd. Without it, run "umpire serve", or use the container.'
+! is_managed_by_apt || [ "$package" = "$DEB_RELEASE" ] ||
+  fail "apt manages Umpire here. Upgrade it with apt, and run this as: sudo $DEB_COMMAND install"
 lock_installation
 
 node=$(sh "$package/scripts/node.sh" --print process.execPath)
@@ -263,12 +285,14 @@ if [ "${1:-}" = --rollback ]; then
   roll_back
   exit
 fi
+require_no_newer_database "$(migrations_of "$package")"
 create_user_and_settings
 set_tunnel_address
 find_url
 require_same_settings
 copy_package
-if [ -e "$BASE/current" ]; then upgrade; else first_start; fi
+if [ ! -e "$BASE/current" ]; then first_start; elif is_running_release; then restart; else upgrade; fi
+rm -f "$FAILED_UPGRADE"
 confirm_tunnel_address
 link_command
 remove_other_releases

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2034,SC2154
-# What install.sh and uninstall.sh share. They set $package, and $node before they read the settings.
+# What install.sh, uninstall.sh and the scripts of the Debian package share. They set $package and $node before they read the settings.
 
 BASE=/opt/umpire
 DATA=/var/lib/umpire
@@ -12,10 +12,37 @@ LISTENER_UNIT=/etc/systemd/system/$LISTENER
 LISTENER_SOCKET=/run/$LISTENER.sock
 BACKUPS=/var/backups/umpire
 COMMAND=/usr/local/bin/umpire
+# The Debian package brings a release to this directory, from where install.sh takes it like any other.
+DEB_RELEASE=/usr/lib/umpire
+DEB_COMMAND=/usr/bin/umpire
+FAILED_UPGRADE=$BASE/failed-upgrade
 
 fail() {
   printf '%s\n' "$1" >&2
   exit 1
+}
+
+is_installed() { [ -d "$BASE/releases" ] || grep -qs "$BASE/current" "$UNIT"; }
+
+is_managed_by_apt() { [ -e "$DEB_RELEASE/node" ]; }
+
+# npm may have put its own there.
+is_own_command() {
+  if [ -L "$COMMAND" ]; then [ "$(readlink "$COMMAND")" = "$DEB_COMMAND" ]; else grep -qs "^exec $BASE/current/node " "$COMMAND"; fi
+}
+
+migrations_of() { (cd "$1/dist/migrations" && echo [0-9]*.js); }
+
+# Argument: the migrations of the version that is about to be installed.
+require_no_newer_database() {
+  [ -e "$BASE/current" ] || return 0
+  for migration in $(migrations_of "$BASE/current"); do
+    case " $1 " in
+      *" $migration "*) ;;
+      *) fail 'This version cannot open the database of the newer one that is installed. Nothing was changed.
+First run "sudo umpire install --rollback", which restores the backup from before the upgrade. Then install this version again.' ;;
+    esac
+  done
 }
 
 lock_installation() {
@@ -41,4 +68,29 @@ find_url() {
 as_admin() {
   UMPIRE_URL=$url UMPIRE_TOKEN=$(with_settings service /bin/sh -c 'printenv UMPIRE_ADMIN_TOKEN || :') \
     "$node" "$package/dist/umpire.cjs" "$@"
+}
+
+# Prints a line for a path that exists.
+list() { [ ! -e "$1" ] || printf '  %-48s%s\n' "$1" "$2"; }
+
+list_data() {
+  list "$DATA" 'the data, with the keys of the CAs'
+  list "$BACKUPS" 'the backups'
+  list "$KEY" 'the key file; no backup can be restored without it'
+  list "$SETTINGS" 'the settings'
+  list "$TLS" 'the certificate and key for TLS'
+  list "$UNIT.d" 'your changes to the service'
+  list "$LISTENER_UNIT.service.d" 'your changes to the tunnel listener'
+  if id umpire >/dev/null 2>&1; then echo '  the user "umpire"'; fi
+}
+
+remove_data() {
+  for directory in "$DATA" "$BACKUPS"; do
+    [ -d "$directory" ] || continue
+    # It may be a mount point or a link, and something else may be mounted inside it.
+    find "$directory/" -xdev -mindepth 1 -delete || fail "$directory could not be emptied. Unmount what is in it, and run this again."
+    mountpoint -q "$directory" || rm -d "$directory"
+  done
+  rm -rf "$KEY" "$SETTINGS" "$TLS" "$UNIT.d" "$LISTENER_UNIT.service.d"
+  if id umpire >/dev/null 2>&1; then userdel umpire; fi
 }

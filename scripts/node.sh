@@ -1,7 +1,9 @@
 #!/bin/sh
 # Runs a Node that the service works on. That is the machine's own if its version is supported. Otherwise Node 24 is installed beside
 # the packages: from conda-forge if micromamba, mamba or conda is there, else from nodejs.org.
-# Usage: node.sh [--prefer NODE] <argument>...   If nodejs.org cannot be reached, NODEJS_ORG_MIRROR names a copy of https://nodejs.org/dist.
+# If nodejs.org cannot be reached, NODEJS_ORG_MIRROR names a copy of https://nodejs.org/dist.
+#   node.sh [--prefer NODE] <argument>...
+#   node.sh --download DIRECTORY MACHINE FINAL   only fetches Node 24, for a machine such as aarch64, where it will be in the directory FINAL
 set -eu
 
 MAJOR=24
@@ -22,6 +24,77 @@ is_supported() {
   esac
 }
 
+give_up() {
+  printf 'Umpire needs Node %s (%s or later), or Node 26 (26.1 or later). %s\nInstall one of them, or micromamba, and try again.\n' \
+    "$MAJOR" "$MAJOR.$MINOR" "$1" >&2
+  exit 1
+}
+
+# Its libraries contain the path at which they will look for their configuration.
+from_conda_forge() {
+  "$1" create --yes --quiet --prefix "$own" ${final:+--relocate-prefix "$final"} --override-channels --channel conda-forge \
+    "nodejs>=$MAJOR.$MINOR,<$((MAJOR + 1))" >&2 && is_supported "$own/bin/node"
+}
+
+# A fresh Debian has no curl, and Node 20 ignores https_proxy.
+download() {
+  if [ -z "${https_proxy:=${HTTPS_PROXY:-}}" ]; then
+    node --input-type=module --eval '
+      import { writeFileSync } from "node:fs";
+      const [from, to] = process.argv.slice(1);
+      const answer = await fetch(from).catch((error) => ({ status: error.cause?.message ?? error.message }));
+      if (!answer.ok) { console.error(from + ": " + answer.status); process.exit(1); }
+      writeFileSync(to, Buffer.from(await answer.arrayBuffer()));' "$1" "$2"
+  elif command -v curl >/dev/null; then
+    curl --fail --silent --show-error --location --output "$2" "$1"
+  else
+    https_proxy=$https_proxy /usr/lib/apt/apt-helper -qq -o APT::Sandbox::User="$(id -un)" download-file "$1" "$2" >&2
+  fi
+}
+
+from_nodejs_org() {
+  case $(uname -s)-$machine in
+    Linux-x86_64) name=node-v$RELEASE-linux-x64 digest=$SHA256_X64 ;;
+    Linux-aarch64) name=node-v$RELEASE-linux-arm64 digest=$SHA256_ARM64 ;;
+    *) give_up "It cannot be downloaded for $(uname -s) on $machine." ;;
+  esac
+  mkdir -p "$own/bin"
+  download "${NODEJS_ORG_MIRROR:-https://nodejs.org/dist}/v$RELEASE/$name.tar.gz" "$own/$name.tar.gz" || return
+  echo "$digest  $own/$name.tar.gz" | sha256sum --check --quiet >&2 || return
+  tar --extract --gzip --no-same-owner --file "$own/$name.tar.gz" --directory "$own" --strip-components=1 \
+    "$name/bin/node" "$name/LICENSE" || return
+  rm "$own/$name.tar.gz"
+}
+
+# Into $own, for $machine.
+fetch_node() {
+  rm -rf "$own"
+  manager=$(command -v micromamba || command -v mamba || command -v conda) || manager=
+  if [ -n "$manager" ] && [ "$machine" = "$(uname -m)" ] && from_conda_forge "$manager"; then return 0; fi
+  rm -rf "$own"
+  from_nodejs_org || { rm -rf "$own" && return 1; }
+}
+
+provide() {
+  rm -f "$node"
+  found=$(command -v node) || found=
+  if [ -z "$found" ] || ! is_supported "$found"; then
+    echo "Installing Node $MAJOR for Umpire" >&2
+    machine=$(uname -m) final=''
+    fetch_node || give_up 'The download from conda-forge and nodejs.org failed.'
+    found=../.node/bin/node
+  fi
+  ln -s "$found" "$node"
+}
+
+is_provided() { [ -x "$node" ] && is_supported "$node"; }
+
+if [ "${1:-}" = --download ]; then
+  own=$2 machine=$3 final=$4
+  fetch_node || { echo "Node $MAJOR for $machine could not be downloaded. NODEJS_ORG_MIRROR can name a mirror." >&2 && exit 1; }
+  exit
+fi
+
 if [ "${1:-}" = --prefer ]; then
   preferred=$2
   shift 2
@@ -37,58 +110,6 @@ fi
 # npm puts this directory before all others in the PATH of what it runs, so that whatever is started from here finds the same.
 node=$modules/.bin/node
 own=$modules/.node
-
-give_up() {
-  printf 'Umpire needs Node %s (%s or later), or Node 26 (26.1 or later). %s\nInstall one of them, or micromamba, and try again.\n' \
-    "$MAJOR" "$MAJOR.$MINOR" "$1" >&2
-  exit 1
-}
-
-from_conda_forge() {
-  "$1" create --yes --quiet --prefix "$own" --override-channels --channel conda-forge "nodejs>=$MAJOR.$MINOR,<$((MAJOR + 1))" >&2 &&
-    is_supported "$own/bin/node"
-}
-
-# The machine's node does the download: a fresh Debian has no other tool for it.
-download() {
-  node --input-type=module --eval '
-    import { writeFileSync } from "node:fs";
-    const [from, to] = process.argv.slice(1);
-    const answer = await fetch(from).catch((error) => ({ status: error.cause?.message ?? error.message }));
-    if (!answer.ok) { console.error(from + ": " + answer.status); process.exit(1); }
-    writeFileSync(to, Buffer.from(await answer.arrayBuffer()));' "$1" "$2"
-}
-
-from_nodejs_org() {
-  case $(uname -s)-$(uname -m) in
-    Linux-x86_64) name=node-v$RELEASE-linux-x64 digest=$SHA256_X64 ;;
-    Linux-aarch64) name=node-v$RELEASE-linux-arm64 digest=$SHA256_ARM64 ;;
-    *) give_up "It cannot be downloaded for $(uname -s) on $(uname -m)." ;;
-  esac
-  mkdir -p "$own/bin"
-  download "${NODEJS_ORG_MIRROR:-https://nodejs.org/dist}/v$RELEASE/$name.tar.gz" "$own/$name.tar.gz" || return
-  echo "$digest  $own/$name.tar.gz" | sha256sum --check --quiet >&2 || return
-  tar --extract --gzip --file "$own/$name.tar.gz" --directory "$own" --strip-components=1 "$name/bin/node" || return
-  rm "$own/$name.tar.gz"
-}
-
-provide() {
-  rm -f "$node"
-  found=$(command -v node) || found=
-  if [ -z "$found" ] || ! is_supported "$found"; then
-    echo "Installing Node $MAJOR for Umpire" >&2
-    rm -rf "$own"
-    manager=$(command -v micromamba || command -v mamba || command -v conda) || manager=
-    if [ -z "$manager" ] || ! from_conda_forge "$manager"; then
-      rm -rf "$own"
-      from_nodejs_org || { rm -rf "$own"; give_up 'The download from conda-forge and nodejs.org failed.'; }
-    fi
-    found=../.node/bin/node
-  fi
-  ln -s "$found" "$node"
-}
-
-is_provided() { [ -x "$node" ] && is_supported "$node"; }
 
 [ -d "$modules/.bin" ] || give_up 'Its packages are not installed yet: npm ci does that.'
 if ! is_provided; then

@@ -20,30 +20,11 @@ The data, the backups, the settings and the key file stay, so that "umpire insta
 TEXT
 }
 
-# Prints a line for a path that exists.
-list() { [ ! -e "$1" ] || printf '  %-48s%s\n' "$1" "$2"; }
-
-# npm may have put its own there.
-is_own_command() { [ ! -L "$COMMAND" ] && grep -qs "^exec $BASE/current/node " "$COMMAND"; }
-
-is_installed() { [ -d "$BASE/releases" ] || grep -qs "$BASE/current" "$UNIT"; }
-
 list_program() {
   list "$UNIT" 'the service'
   list "$LISTENER_UNIT.service" 'its tunnel listener, with its socket and its user'
   list "$BASE/releases" 'its installed versions'
   if is_own_command; then list "$COMMAND" 'the command'; fi
-}
-
-list_data() {
-  list "$DATA" 'the data, with the keys of the CAs'
-  list "$BACKUPS" 'the backups'
-  list "$KEY" 'the key file; no backup can be restored without it'
-  list "$SETTINGS" 'the settings'
-  list "$TLS" 'the certificate and key for TLS'
-  list "$UNIT.d" 'your changes to the service'
-  list "$LISTENER_UNIT.service.d" 'your changes to the tunnel listener'
-  if id umpire >/dev/null 2>&1; then echo '  the user "umpire"'; fi
 }
 
 explain() {
@@ -54,7 +35,8 @@ explain() {
     echo 'A PostgreSQL database stays, as does a directory or key file that the settings name elsewhere.'
     echo 'The secrets in them cannot be read without the key file.'
   else
-    echo 'This stays, and "umpire install" continues with it (--purge deletes it):'
+    if is_managed_by_apt; then purging='"apt purge umpire" can delete'; else purging='--purge deletes'; fi
+    echo "This stays, and the next installation continues with it ($purging it):"
     list_data
   fi
   cat <<'TEXT'
@@ -105,19 +87,8 @@ remove_program() {
   fi
   if is_own_command; then rm "$COMMAND"; fi
   # An installation by hand may have left its own files in this directory.
-  rm -rf "$BASE/releases" "$BASE/current" "$BASE/previous" "$BASE/.lock"
+  rm -rf "$BASE/releases" "$BASE/current" "$BASE/previous" "$BASE/.lock" "$FAILED_UPGRADE"
   rmdir "$BASE" 2>/dev/null || :
-}
-
-remove_data() {
-  for directory in "$DATA" "$BACKUPS"; do
-    [ -d "$directory" ] || continue
-    # It may be a mount point or a link, and something else may be mounted inside it.
-    find "$directory/" -xdev -mindepth 1 -delete || fail "$directory could not be emptied. Unmount what is in it, and run this again."
-    mountpoint -q "$directory" || rm -d "$directory"
-  done
-  rm -rf "$KEY" "$SETTINGS" "$TLS" "$UNIT.d" "$LISTENER_UNIT.service.d"
-  if id umpire >/dev/null 2>&1; then userdel umpire; fi
 }
 
 purge=false
@@ -131,7 +102,9 @@ for argument; do
   esac
 done
 [ "$(id -u)" = 0 ] || fail 'This needs root: sudo umpire uninstall'
-if is_installed; then
+if is_managed_by_apt && [ -z "${DPKG_MAINTSCRIPT_NAME:-}" ]; then
+  fail 'apt manages Umpire here. Run "sudo apt remove umpire", which keeps the data, or "sudo apt purge umpire".'
+elif is_installed; then
   lock_installation
 elif [ -e "$UNIT" ]; then
   fail "$UNIT was not written by \"umpire install\". Nothing was removed."

@@ -6,6 +6,7 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   realpathSync,
   rmSync,
@@ -18,6 +19,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { PROJECT } from './machine/build.ts';
+import { startProxiedMirror } from './package/proxied-mirror.ts';
 
 const SCRIPT = readFileSync(join(PROJECT, 'scripts/node.sh'), 'utf8');
 const [, RELEASE = ''] = /^RELEASE=(.+)$/m.exec(SCRIPT) ?? [];
@@ -77,6 +79,7 @@ describe('scripts/node.sh, which finds the Node that the project runs on', () =>
   beforeAll(async () => {
     // Packed like the official archive, with a small stub instead of the 100 MB binary.
     programOf(join(directory, NAME, 'bin/node'), nodeOf(RELEASE));
+    writeFileSync(join(directory, NAME, 'LICENSE'), '');
     spawnSync('tar', ['--create', '--gzip', '--file', join(directory, 'archive'), '--directory', directory, NAME]);
     await new Promise<void>((resolve) => mirror.listen(0, '127.0.0.1', resolve));
   });
@@ -140,6 +143,20 @@ describe('scripts/node.sh, which finds the Node that the project runs on', () =>
     expect(answers.map(({ said }) => said).sort()).toEqual(['42\n', 'Installing Node 24 for Umpire\n42\n']);
     expect(await run(root)).toEqual({ code: 0, said: '42\n' });
     expect(downloads).toBe(1);
+  });
+
+  it.each(['curl', 'apt-helper'])('downloads through the proxy in https_proxy, with %s', async (program) => {
+    await using proxy = await startProxiedMirror(readFileSync(join(directory, 'archive')));
+    const root = project({ node: '20.20.2' });
+    for (const name of readdirSync('/usr/bin').filter((one) => one !== 'node' && (one !== 'curl' || program === one)))
+      symlinkSync(join('/usr/bin', name), join(root, 'machine', name));
+    const environment = Object.entries({ ...proxy.environment, PATH: join(root, 'machine') });
+    const variables = environment.map(([name, value]) => `${name}=${value}`);
+    expect(await runOn(root, 'env', '-i', ...variables, 'sh', join(root, 'scripts/node.sh'), '-p', '6 * 7')).toEqual({
+      code: 0,
+      said: 'Installing Node 24 for Umpire\n42\n',
+    });
+    expect(proxy.asked).toEqual(['nodejs.example:443']);
   });
 
   it('never runs a download with the wrong digest, deletes it, and says what to do', async () => {

@@ -5,12 +5,10 @@ import { VERSION } from '../../src/platform/version.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { selfSigned } from '../unit/platform/webhook/web-server.ts';
+import { ADD_MIGRATION, renumber } from './apt/later-package.ts';
 import { hasVote, printedKeysOf } from './arbiter-life.ts';
 import { holdReload } from './held-command.ts';
 import { INSTALL, PACKAGE, unpackPackage } from './unpacked-package.ts';
-
-/** A later version, whose migration the present one does not know. */
-const MIGRATION = `export class Later9999999999999 { async up(runner) { await runner.query('ALTER TABLE customers DROP COLUMN folded_name'); } }`;
 
 describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host without D-Bus', () => {
   let lab: Lab;
@@ -138,12 +136,14 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
   });
 
   it('upgrades, and rolls back together with the database', async () => {
-    await host.writeFile(`${PACKAGE}/dist/migrations/9999999999999-later.js`, MIGRATION);
-    await host.run(`cd ${PACKAGE}/dist; sed -i 's/"version": "${VERSION}"/"version": "99.0.0"/' package.json
-      echo "import { Later9999999999999 } from './9999999999999-later.js'; MIGRATIONS.push(Later9999999999999);" >>migrations/migrations.js`);
+    await host.run(`cd ${PACKAGE}; ${renumber('99.0.0')}\n${ADD_MIGRATION}`);
     expect(await install()).toMatchObject({ exitCode: 0 });
     expect(await running()).toBe('99.0.0');
-    expect((await host.run('ls /opt/umpire/releases | wc -l')).stdout).toBe('2\n');
+    const releases = async () => (await host.run('ls /opt/umpire/releases')).stdout;
+    const both = await releases();
+    expect(both.trim().split('\n')).toHaveLength(2);
+    expect(await install()).toMatchObject({ exitCode: 0, stdout: expect.not.stringContaining('Upgraded') });
+    expect(await releases()).toBe(both);
     expect(await run('/usr/local/bin/umpire install --rollback')).toMatchObject({
       exitCode: 0,
       stdout: expect.stringContaining('backup from before it is restored'),

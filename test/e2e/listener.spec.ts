@@ -6,7 +6,7 @@ import { CONTROLLER_ADDRESS } from '../lab/plan.ts';
 import { startMailServer, type MailServer } from '../unit/platform/mail/mail-server.ts';
 import { hasVote } from './arbiter-life.ts';
 import { pausing } from './node-moments.ts';
-import { INSTALL, unpackPackage } from './unpacked-package.ts';
+import { INSTALL, PACKAGE, unpackPackage } from './unpacked-package.ts';
 
 const SLOW = { timeoutMs: 300_000 };
 const SOON = { timeout: 180_000, interval: 3_000 };
@@ -109,7 +109,7 @@ describe.skipIf(labObstacle() !== null)('The tunnel listener of an installed Ump
   });
 
   it('is replaced by an upgrade, and stops with the service', async () => {
-    await run(INSTALL);
+    expect(await run(`echo '// A later version.' >>${PACKAGE}/dist/src/listener.js; ${INSTALL}`)).toContain('Upgraded');
     const release = await run('readlink /opt/umpire/current');
     expect(await run(`readlink /proc/${await pidOf('umpire-listener')}/exe`)).toContain(release);
     await untilConnected();

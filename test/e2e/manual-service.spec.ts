@@ -1,7 +1,9 @@
 import { afterAll, expect, it } from 'vitest';
 import { selfSigned } from '../unit/platform/webhook/web-server.ts';
+import { buildLaterPackage } from './apt/later-package.ts';
 import { describeManual, PATIENTLY } from './manual/describe-manual.ts';
 import { exampleOn } from './manual/pages.ts';
+import { READER } from './manual/reader.ts';
 import { startReceivers, type Receivers } from './manual/receivers.ts';
 
 const NAME = 'umpire.msp.example';
@@ -13,8 +15,8 @@ describeManual('manual-service', 'server', (manual) => {
   it('installs, and onboards a cluster', async () => {
     const { lab, reader, server } = manual;
     await manual.publishNames({ [NAME]: server.address });
-    await manual.linkCommand();
-    expect(await reader.follows('install', 'sudo umpire install')).toContain('is running at');
+    await manual.copyDebianPackage();
+    expect(await reader.follows('install', 'sudo apt install')).toContain('is running at');
     await manual.addArbiter();
     await reader.types(`umpire onboard --customer ACME root@${lab.host('pve-1').address}`);
   });
@@ -152,10 +154,13 @@ describeManual('manual-service', 'server', (manual) => {
   });
 
   it('upgrades and uninstalls, and the vote stays', async () => {
-    const { lab, reader } = manual;
-    expect(await reader.follows('install', 'sudo umpire install')).toContain('Upgraded from');
-    await reader.follows('install', 'sudo umpire uninstall');
-    await reader.follows('install', 'sudo umpire uninstall --purge');
+    const { lab, reader, server } = manual;
+    await buildLaterPackage(server, '/run/umpire-lab/umpire.deb', `/home/${READER}/umpire_1.1.1_amd64.deb`, '99.0.0');
+    expect(await reader.follows('install', 'sudo apt install')).toContain('Upgraded from');
+    expect(await reader.follows('install', 'sudo umpire install --rollback')).toContain('is running again');
+    await reader.follows('install', 'sudo apt install --allow-downgrades');
+    await reader.follows('install', 'sudo apt remove');
+    expect(await reader.follows('install', 'sudo apt purge')).toContain('key file for good?');
     // The reader has made this folder for the groups.
     expect(await reader.types('find /etc /opt /var/lib -maxdepth 1 -name "umpire*"')).toBe('/etc/umpire\n');
     expect(await manual.voteSourceOf('pve')).toBe(`${lab.arbiter.address}:5410`);

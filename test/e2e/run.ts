@@ -73,6 +73,7 @@ const runVitest = async (suite: string, lab: Lab): Promise<boolean> => {
 
 const runInLab = async (suite: string, world: WorldPlan): Promise<boolean> => {
   const begun = performance.now();
+  await world.prepare?.();
   const name = `e2e${process.pid}l${suites.indexOf(suite).toString(36)}`;
   const lab = await Lab.up({ name, ...(release ? onRelease(world, release) : world) });
   try {

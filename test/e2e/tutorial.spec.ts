@@ -1,7 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
 import { describeManual, PATIENTLY } from './manual/describe-manual.ts';
 import { startReceivers, type Receivers } from './manual/receivers.ts';
-import { PACKAGE } from './unpacked-package.ts';
 import { STRICTNESS } from './world.ts';
 
 describeManual('tutorial', 'arbiter', (manual) => {
@@ -16,9 +15,9 @@ describeManual('tutorial', 'arbiter', (manual) => {
       'votes.msp.example': lab.arbiter.address,
       'pve-1.acme.example': lab.host('pve-1').address,
     });
-    expect(await reader.follows('tutorial', 'sudo dist/umpire.cjs', { directory: PACKAGE })).toContain(
-      'Signed in as anna',
-    );
+    await manual.copyDebianPackage();
+    expect(await follow('sudo apt install')).toContain('Signed in as anna');
+    expect(await reader.follows('tutorial', 'sudo umpire install')).toMatch(/can call in[^]*is the arbiter/);
   });
 
   it('gives the cluster its vote (invariant 1)', async () => {

@@ -15,6 +15,7 @@ export interface Tool {
 const TOOLS: readonly Tool[] = [
   { name: 'alertmanager', programs: ['prometheus-alertmanager'], packages: ['prometheus-alertmanager'] },
   { name: 'chromium', programs: ['chromium'], packages: ['chromium'] },
+  { name: 'deb', programs: ['dpkg-deb', 'lintian', 'man'], packages: ['dpkg', 'lintian', 'man-db'] },
   { name: 'manual', programs: ['curl', 'jq'], packages: ['curl', 'jq'] },
   { name: 'nss', programs: ['certutil', 'crlutil'], packages: ['libnss3-tools'] },
   { name: 'pgbouncer', programs: ['pgbouncer'], packages: ['pgbouncer'] },

@@ -68,7 +68,7 @@ const node = (file: string, ...args: readonly string[]): string[] => [process.ex
 const staticChecks = (): Suite[] => {
   const check = { needs: [], cores: 1, limitMinutes: 10, readsEveryFile: true, isStatic: true } as const;
   const tsc = 'node_modules/@typescript/native/bin/tsc';
-  const shellFiles = globSync(['{src,scripts,test,docker}/**/*.sh', '.ci/run'], { cwd: PROJECT });
+  const shellFiles = globSync(['{src,scripts,debian-package,test,docker}/**/*.sh', '.ci/run'], { cwd: PROJECT });
   return [
     { ...check, name: 'typecheck', argv: node(tsc, '--noEmit') },
     { ...check, name: 'typecheck-web', argv: node(tsc, '-p', 'web') },

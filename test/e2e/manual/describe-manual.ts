@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { LabHost } from '../../lab/host.ts';
 import { Lab, labObstacle } from '../../lab/lab.ts';
 import { hasVote } from '../arbiter-life.ts';
-import { PACKAGE, unpackPackage } from '../unpacked-package.ts';
+import { copyDebianPackageTo, PACKAGE, unpackPackage } from '../unpacked-package.ts';
 import { PAGES_OF_SUITE, type ManualSuite } from './pages.ts';
 import { READER, Reader } from './reader.ts';
 
@@ -25,7 +25,14 @@ export class Manual {
 
   /** As `npm install -g` does. */
   async linkCommand(): Promise<void> {
+    await unpackPackage(this.server);
+    await this.server.run(['ln', '-s', `${PACKAGE}/node_modules/.bin/node`, '/usr/local/bin/node']);
     await this.server.run(['ln', '-s', `${PACKAGE}/dist/umpire.cjs`, '/usr/local/bin/umpire']);
+  }
+
+  /** Saves the Debian package in the reader's home, under the name that the manual uses. */
+  async copyDebianPackage(): Promise<void> {
+    await this.server.run(['cp', await copyDebianPackageTo(this.server), `/home/${READER}/umpire_1.1.0_amd64.deb`]);
   }
 
   /** What the tutorial leaves behind, but with an arbiter on a host of its own. */
@@ -52,7 +59,6 @@ const PREPARE_SERVER = `set -e
   echo "127.0.1.1 $(hostname)" >>/etc/hosts
   install -d -o ${READER} -m 700 /home/${READER}/.ssh
   runuser -u ${READER} -- sh -c 'umask 077; cat >~/.ssh/id_ed25519'
-  ln -s ${PACKAGE}/node_modules/.bin/node /usr/local/bin/node
   mkdir -p /media/usb`;
 
 /** A suite that runs every command of its pages as it is printed there, and fails if it has left one out. */
@@ -63,7 +69,6 @@ export const describeManual = (suite: ManualSuite, serverName: string, body: (ma
       manual.lab = await Lab.attach();
       manual.server = manual.lab.host(serverName);
       manual.reader = new Reader(manual.server, PAGES_OF_SUITE[suite]);
-      await unpackPackage(manual.server);
       await manual.server.run(PREPARE_SERVER, { input: readFileSync(manual.lab.privateKey) });
     });
     body(manual);

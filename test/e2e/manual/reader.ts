@@ -21,7 +21,7 @@ interface Typing {
 const answerYes = (running: Running): void => {
   let answered = 0;
   running.process.stdout.on('data', () => {
-    const questions = running.out.match(/\[y\/N/g)?.length ?? 0;
+    const questions = running.out.match(/\[(y\/N|Y\/n|yes\/no)/g)?.length ?? 0;
     for (; answered < questions; answered += 1) running.process.stdin.write('y\n');
   });
 };

@@ -1,9 +1,13 @@
+import { debianPackage } from '../../package/debian-package.ts';
+import { releasedTree } from '../../package/released-tree.ts';
 import type { Worlds } from './world-plan.ts';
 
 /** The cluster of the manual's examples. */
 const ACME_PVE = 'pve=acme-pve:2:pve';
 
 const UNITS = { clusters: ['duo:2'], otherHosts: ['standby', 'shared', 'container'], minutes: 6 };
+
+const APT = { clusters: ['duo:2'], prepare: debianPackage, minutes: 6 };
 
 export const MANUAL: Worlds = {
   'manual-clusters': {
@@ -18,6 +22,7 @@ export const MANUAL: Worlds = {
     arbiter: 'fresh',
     otherHosts: ['server'],
     extraPackages: { 'poppler-utils': ['server'] },
+    prepare: debianPackage,
     minutes: 11,
   },
   'manual-arbiters': {
@@ -33,10 +38,18 @@ export const MANUAL: Worlds = {
     minutes: 3,
   },
   'manual-restrict': { clusters: [ACME_PVE], arbiter: 'fresh', otherHosts: ['server'], minutes: 4 },
-  tutorial: { clusters: [ACME_PVE], arbiter: 'fresh', minutes: 2 },
+  tutorial: { clusters: [ACME_PVE], arbiter: 'fresh', prepare: debianPackage, minutes: 2 },
   'command-line': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', spareArbiter: true, minutes: 3, isQuick: true },
   'one-server': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
   units: { ...UNITS, arbiter: 'fresh' },
   'units-debian-13': { ...UNITS, arbiter: 'fresh:trixie' },
   install: { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 10 },
+  apt: { ...APT, arbiter: 'bare' },
+  'apt-debian-13': { ...APT, arbiter: 'bare:trixie' },
+  'upgrade-from-1.0': {
+    clusters: [ACME_PVE, 'dental=dental-pve:2:nat'],
+    arbiter: 'fresh',
+    prepare: () => releasedTree().then(debianPackage),
+    minutes: 9,
+  },
 };

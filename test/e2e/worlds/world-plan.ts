@@ -8,6 +8,8 @@ export interface WorldPlan {
   readonly otherHosts?: readonly string[];
   /** Packages of `test/lab/host/extra-packages`, each with the hosts that get it on top of their layers. */
   readonly extraPackages?: Readonly<Record<string, readonly string[]>>;
+  /** What must be built or fetched before the lab starts, because the suite itself has no network. */
+  readonly prepare?: () => Promise<unknown>;
   /** Roughly how long it takes. The longest start first, so that all end at about the same time. */
   readonly minutes: number;
   /** Whether CI runs it: it proves a promise, or is the one suite for a kind of host or route. */

@@ -1,0 +1,55 @@
+import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { noticeOf, noticesOf, packagesOf } from '../scripts/licences.ts';
+
+/* Prints the licences of Umpire and of everything that the package bundles: copyright.ts RELEASE NODE-DIRECTORY */
+
+const [release = '', node = ''] = process.argv.slice(2);
+
+interface CondaPackage {
+  readonly name: string;
+  readonly version: string;
+  readonly license: string;
+  readonly url: string;
+  readonly files: readonly string[];
+  readonly extracted_package_dir: string;
+}
+
+const textOf = (path: string): string => readFileSync(path, 'utf8');
+
+const isBundled = ({ files }: CondaPackage): boolean =>
+  files.some((file) => existsSync(join(release, 'node_modules/.node', file)));
+
+const noticeOfCondaPackage = ({ name, version, license, url, extracted_package_dir }: CondaPackage): string => {
+  const files = globSync(join(extracted_package_dir, 'info/licenses/**')).filter((path) => statSync(path).isFile());
+  const build = url.slice(url.lastIndexOf('/') + 1);
+  return noticeOf(
+    `${name} - ${version} (${license})\n\nconda-forge's build ${build}, whose recipe names its source.`,
+    files,
+  );
+};
+
+/** The build of nodejs.org has its libraries inside, and one file with all their licences. */
+const noticesOfNode = (): string =>
+  existsSync(join(node, 'LICENSE'))
+    ? noticeOf('Node.js', [join(node, 'LICENSE')])
+    : globSync(join(node, 'conda-meta/*.json'))
+        .toSorted()
+        .map((path) => JSON.parse(textOf(path)) as CondaPackage)
+        .filter(isBundled)
+        .map(noticeOfCondaPackage)
+        .join('\n');
+
+const PARTS: Readonly<Record<string, string>> = {
+  Umpire: `${textOf(join(release, 'LICENSE'))}
+The parts below belong to others. The whole texts of the Apache License 2.0 and
+of the GPL 3 are in /usr/share/common-licenses/Apache-2.0 and
+/usr/share/common-licenses/GPL-3.
+`,
+  'Node.js and its libraries': noticesOfNode(),
+  'Inside the command, umpire.cjs': textOf(join(release, 'dist/licenses.md')),
+  'Inside the dashboard and the manual': textOf(join(release, 'dist/web/licenses.md')).replace(/^[^]*?(?=^## )/m, ''),
+  'The packages of the service': noticesOf(packagesOf(globSync(join(release, 'node_modules/**/package.json')))),
+};
+
+for (const [title, text] of Object.entries(PARTS)) process.stdout.write(`# ${title}\n\n${text}\n`);

@@ -1,0 +1,3 @@
+import { describeApt } from './apt/installed-by-apt.ts';
+
+describeApt('Debian 13');

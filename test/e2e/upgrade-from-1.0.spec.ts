@@ -1,0 +1,135 @@
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { LabHost } from '../lab/host.ts';
+import { Lab, labObstacle } from '../lab/lab.ts';
+import { CONTROLLER_ADDRESS } from '../lab/plan.ts';
+import { releasedTree } from '../package/released-tree.ts';
+import { startMailServer, type MailServer } from '../unit/platform/mail/mail-server.ts';
+import { selfSigned, startWebServer, type WebServer } from '../unit/platform/webhook/web-server.ts';
+import { hasVote, printedKeysOf } from './arbiter-life.ts';
+import { copyDebianPackageTo, INSTALL } from './unpacked-package.ts';
+import { STRICTNESS } from './world.ts';
+
+const SLOW = { timeoutMs: 400_000 };
+const SOON = { timeout: 180_000, interval: 3_000 };
+const CLUSTERS = ['pve', 'dental'];
+/** Longer than a message about a line, a daemon or the arbiter waits. */
+const QUIET_MS = 200_000;
+
+describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has installed itself', () => {
+  let lab: Lab;
+  let server: LabHost;
+  let nodes: readonly LabHost[];
+  let mail: MailServer;
+  let webhook: WebServer;
+  const run = async (line: string): Promise<string> => (await server.run(`{ ${line}\n} 2>&1`, SLOW)).stdout;
+  /** By the path that the scripts of that time know. */
+  const umpire = (args: string): Promise<string> => run(`/usr/local/bin/umpire ${args}`);
+  const release = () => run('readlink /opt/umpire/current');
+  const messages = () => [...mail.seen, ...webhook.seen];
+  const untilWatched = async (): Promise<void> => {
+    await expect.poll(async () => (await umpire('tunnels')).match(/connected/g)?.length, SOON).toBe(2);
+    for (const name of ['acme-pve', 'dental-pve']) await umpire(`wait ${name} --for ok`);
+  };
+  const daemons = () =>
+    Promise.all([
+      run("systemctl show -p InvocationID 'umpire-qnetd@*'"),
+      ...nodes.map(async (node) => (await node.run('systemctl show -p InvocationID corosync-qdevice')).stdout),
+    ]);
+  const keepingEveryVote = async (work: () => Promise<void>): Promise<void> => {
+    const [before, sampler] = [await daemons(), lab.sampler(CLUSTERS)];
+    await sampler.start();
+    await work();
+    const record = await sampler.stop();
+    record.assertNeverInquorate(STRICTNESS);
+    expect([record.withoutDeviceVote(), await daemons()]).toEqual([[], before]);
+  };
+
+  beforeAll(async () => {
+    lab = await Lab.attach();
+    server = lab.arbiter;
+    nodes = CLUSTERS.flatMap((name) => lab.cluster(name).nodes);
+    const tls = selfSigned(CONTROLLER_ADDRESS);
+    mail = await startMailServer({}, CONTROLLER_ADDRESS);
+    webhook = await startWebServer(tls, { host: CONTROLLER_ADDRESS, port: 443 });
+    cpSync(await releasedTree(), join(server.shared, 'package'), { recursive: true, verbatimSymlinks: true });
+    await run('userdel umpire; rm /etc/sudoers.d/umpire');
+    await server.writeFile('/etc/webhook.pem', tls.cert);
+    await server.writeFile('/root/.ssh/id_ed25519', readFileSync(lab.privateKey), 0o600);
+    await server.writeFile('/root/keys', printedKeysOf(lab.cluster('pve').nodes));
+  });
+  afterAll(() => Promise.all([mail.close(), webhook.close()]));
+
+  it('has two clusters, one of them behind a tunnel, and two receivers', async () => {
+    expect(await run(`${INSTALL} --arbiter ${server.address} --tunnel-address ${server.address}`)).toContain(
+      'Umpire 1.0.0 is running',
+    );
+    const settings = [
+      `UMPIRE_SMTP_URL=smtp://${CONTROLLER_ADDRESS}:${mail.port}`,
+      'UMPIRE_MAIL_FROM=umpire@msp.example',
+      `UMPIRE_WEBHOOK_ALLOW=${CONTROLLER_ADDRESS}/32`,
+      'NODE_EXTRA_CA_CERTS=/etc/webhook.pem',
+    ];
+    await server.run('cat >>/etc/umpire.env; systemctl restart umpire', { ...SLOW, input: `${settings.join('\n')}\n` });
+    await umpire(`onboard --customer ACME root@${lab.host('pve-1').address} --host-keys /root/keys --yes`);
+    const lines = (await umpire('invite --customer Dental --no-wait')).match(/^.*User \w+.*$/gm) ?? [];
+    for (const [index, node] of lab.cluster('dental').nodes.entries())
+      await node.run(['bash', '-c', lines[index] ?? 'false']);
+    await umpire('invite --customer Dental --yes');
+    await untilWatched();
+    await umpire('notify noc@msp.example');
+    await umpire(`notify https://${CONTROLLER_ADDRESS}/hook --format umpire`);
+    await expect.poll(messages, SOON).toHaveLength(2);
+  });
+
+  it('is taken over by apt without a lost vote, a restarted daemon or a message', async () => {
+    const [file, before] = [await copyDebianPackageTo(server), await umpire('clusters -q')];
+    await keepingEveryVote(async () => {
+      expect(await run(`apt-get install --yes ${file}`)).toContain('Upgraded from 1.0.0');
+      await untilWatched();
+      await pause(QUIET_MS);
+    });
+    expect(messages().slice(2)).toEqual([]);
+    expect(await umpire('clusters -q')).toBe(before);
+    expect(await run('readlink /usr/local/bin/umpire; ls /var/backups/umpire/upgrades | wc -l')).toBe(
+      '/usr/bin/umpire\n1\n',
+    );
+    await umpire('status');
+  });
+
+  it('can go back to 1.0.0, and forward again', async () => {
+    const older = await run('readlink /opt/umpire/previous');
+    await keepingEveryVote(async () => {
+      expect(await umpire('install --rollback')).toContain('Umpire 1.0.0 is running again');
+      expect(await release()).toBe(older);
+      await untilWatched();
+      await umpire('unfreeze --yes');
+      expect(await umpire('install')).toContain('Upgraded from 1.0.0');
+      await untilWatched();
+    });
+  });
+
+  it('does what the changelog asks for, and renews the certificates, also through the tunnels', async () => {
+    await keepingEveryVote(async () => {
+      await umpire('campaign reconcile --all --reason "support files" --yes');
+    });
+    for (const name of ['acme-pve', 'dental-pve']) await umpire(`rotate ${name} --yes`);
+    for (const node of nodes) expect(await hasVote(node), node.name).toBe(true);
+    await umpire('conformance --now');
+  });
+
+  it('still reaches both receivers when something breaks', async () => {
+    const [mails, posts] = [mail.seen.length, webhook.seen.length];
+    await lab.host('dental-2').run('systemctl stop corosync-qdevice');
+    const patiently = { ...SOON, timeout: 400_000 };
+    await expect.poll(() => JSON.stringify(mail.seen.slice(mails)), patiently).toContain('dental-pve');
+    expect(JSON.stringify(webhook.seen.slice(posts))).toContain('vote_at_risk');
+  });
+
+  it('leaves no command behind when the package is removed', async () => {
+    await run('apt-get remove --yes umpire');
+    expect(await run('find /usr/local/bin /usr/bin /opt -name umpire')).toBe('');
+  });
+});

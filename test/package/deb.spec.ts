@@ -1,0 +1,112 @@
+/** @module-tag deb */
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { VERSION } from '../../src/platform/version.ts';
+import { PROJECT } from '../machine/build.ts';
+import { debianPackage } from './debian-package.ts';
+import { copySources, OUTSIDE_NPM } from './package.ts';
+
+const RELEASE = 'usr/lib/umpire';
+
+describe('the Debian package', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'umpire-deb-'));
+  const root = join(directory, 'root');
+  const run = async (line: string, env: NodeJS.ProcessEnv = {}, cwd = root): Promise<string> =>
+    (await promisify(execFile)('sh', ['-ec', line], { cwd, env: { ...OUTSIDE_NPM, ...env }, maxBuffer: 1e8 })).stdout;
+  const textOf = (path: string): string => readFileSync(join(root, path), 'utf8');
+  let file: string;
+
+  beforeAll(async () => {
+    file = await debianPackage();
+    mkdirSync(root);
+    await run(`dpkg-deb --extract ${file} .`);
+  }, 900_000);
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+  it('has at most 70 MB, and a command that needs no other Node', async () => {
+    expect(basename(file)).toMatch(new RegExp(`^umpire_${VERSION}_(amd64|arm64)\\.deb$`));
+    expect(statSync(file).size).toBeLessThan(70e6);
+    expect(await run(`PATH= ${RELEASE}/node ${RELEASE}/dist/umpire.cjs --version`)).toBe(`${VERSION}\n`);
+  });
+
+  it('has files that belong to root, and that everybody can read but nobody else can change', async () => {
+    const entries = (await run(`dpkg-deb --contents ${file}`)).trim().split('\n');
+    expect(entries.filter((line) => !/^(l\S+|[d-]rw(xr-xr-x|-r--r--)) root\/root /.test(line))).toEqual([]);
+  });
+
+  it('has a Node that looks for its configuration only in the package, and no path of the clone', async () => {
+    const ownFiles = `${RELEASE}/node_modules/.node`;
+    expect(await run(`grep -rlaE '${tmpdir()}/tmp\\.[[:alnum:]]{10}' ${ownFiles} || :`)).toBe('');
+    expect(await run(`grep -rlaF '${PROJECT}/' . || :`)).toBe('');
+  });
+
+  it('has the licence of Node, of each package of the service, and of those inside the command and the dashboard', () => {
+    const copyright = textOf('usr/share/doc/umpire/copyright');
+    const manifests = globSync('**/node_modules/{[!@]*,@*/*}/package.json', { cwd: join(root, RELEASE) });
+    const names = manifests.map((path) => (JSON.parse(textOf(join(RELEASE, path))) as { name: string }).name);
+    expect(names.length).toBeGreaterThan(100);
+    const inside = ['commander', 'csv-parse', 'fflate', 'yaml', 'preact', '@fontsource-variable/source-sans-3'];
+    expect([...names, ...inside].filter((name) => !copyright.includes(`\n## ${name} - `))).toEqual([]);
+    expect(copyright).toContain('Node.js is licensed for use as follows');
+    for (const text of [copyright, textOf(`${RELEASE}/dist/umpire.cjs`)]) expect(text).toContain('TJ Holowaychuk');
+  });
+
+  it('has a manual page with every command, the manual, and completion for three shells', async () => {
+    const page = await run('man --warnings --local-file usr/share/man/man1/umpire.1.gz 2>&1', { MANWIDTH: '200' });
+    expect(page).toMatch(/^UMPIRE\(1\)/);
+    const commands = textOf('usr/share/doc/umpire/docs/reference/commands.md').match(/(?<=^### ).+/gm) ?? [];
+    expect(commands.length).toBeGreaterThan(100);
+    expect(commands.filter((command) => !page.includes(` ${command}\n`))).toEqual([]);
+    expect(page).toContain('--tunnel-address <name[:port]>');
+    const completions = globSync('usr/share/{bash-completion,zsh,fish}/*/*', { cwd: root });
+    expect(completions.map(textOf)).toEqual(Array(3).fill(expect.stringContaining('umpire __complete')));
+  });
+
+  it('has no error that lintian finds, apart from those that it explains', { tags: 'thorough' }, async () => {
+    expect(await run(`lintian --fail-on none ${file}`)).not.toMatch(/^E: /m);
+  });
+
+  it('is built for the other kind of machine, with the Node of nodejs.org', { tags: 'thorough' }, async () => {
+    const [other, arch] = process.arch === 'x64' ? ['arm64', 'arm64'] : ['amd64', 'x64'];
+    const clone = join(directory, 'clone');
+    copySources(clone);
+    symlinkSync(join(PROJECT, 'node_modules'), join(clone, 'node_modules'));
+    const script = readFileSync(join(clone, 'scripts/node.sh'), 'utf8');
+    // The archive has the layout of the official one, but no real program, so the clone must know its digest.
+    const name = `node-v${/^RELEASE=(.+)$/m.exec(script)?.[1]}-linux-${arch}`;
+    await run(
+      `mkdir -p ${name}/bin; echo program >${name}/bin/node; echo Its licence >${name}/LICENSE; tar -czf archive ${name}`,
+      {},
+      directory,
+    );
+    const archive = readFileSync(join(directory, 'archive'));
+    const digest = createHash('sha256').update(archive).digest('hex');
+    writeFileSync(join(clone, 'scripts/node.sh'), script.replace(/^(SHA256_\w+)=.+$/gm, `$1=${digest}`));
+    await using mirror = createServer(({ url }, response) => response.end(url?.includes(name) ? archive : ''));
+    await once(mirror.listen(0, '127.0.0.1'), 'listening');
+
+    const env = {
+      NODEJS_ORG_MIRROR: `http://127.0.0.1:${(mirror.address() as AddressInfo).port}`,
+      https_proxy: '',
+      HTTPS_PROXY: '',
+      DPKG_DEB_COMPRESSOR_TYPE: 'none',
+    };
+    await run(`cp -R ${PROJECT}/dist .; touch dist/.built; npm run deb -- ${other}`, env, clone);
+    const built = `umpire_${VERSION}_${other}.deb`;
+    const found = await run(
+      `dpkg-deb --field ${built} Architecture; dpkg-deb --extract ${built} root; cd root
+      cat ${RELEASE}/node; find . -type f -name '*.node' -printf '%f\\n'; grep -x 'Its licence' usr/share/doc/umpire/copyright`,
+      {},
+      clone,
+    );
+    expect(found).toBe(`${other}\nprogram\nlinux-${arch}.node\nIts licence\n`);
+  });
+});
