@@ -11,7 +11,8 @@ import { ADD_MIGRATION, buildLaterPackage } from './later-package.ts';
 
 const NAME = 'votes.example';
 const DATA = ['/etc/umpire-kek', '/etc/umpire.env', '/var/backups/umpire', '/var/lib/umpire'];
-const PROGRAM = ['/etc/systemd/system/umpire*', '/opt/umpire', '/usr/bin/umpire', '/usr/lib/umpire'];
+const UNITS = ['/etc/systemd/system/umpire.service', '/etc/systemd/system/umpire-listener.*'];
+const PROGRAM = [...UNITS, '/opt/umpire', '/usr/bin/umpire', '/usr/lib/umpire'];
 
 export const describeApt = (release: 'Debian 12' | 'Debian 13'): void => {
   describe.skipIf(labObstacle() !== null)(`The Debian package, on ${release}`, () => {
