@@ -15,6 +15,7 @@ import { STRICTNESS } from './world.ts';
 const SLOW = { timeoutMs: 400_000 };
 const SOON = { timeout: 180_000, interval: 3_000 };
 const CLUSTERS = ['pve', 'dental'];
+const NAMES = ['acme-pve', 'dental-pve'];
 /** Longer than a message about a line, a daemon or the arbiter waits. */
 const QUIET_MS = 200_000;
 
@@ -31,7 +32,7 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
   const messages = () => [...mail.seen, ...webhook.seen];
   const untilWatched = async (): Promise<void> => {
     await expect.poll(async () => (await umpire('tunnels')).match(/connected/g)?.length, SOON).toBe(2);
-    for (const name of ['acme-pve', 'dental-pve']) await umpire(`wait ${name} --for ok`);
+    for (const name of NAMES) await umpire(`wait ${name} --for ok`);
   };
   const daemons = () =>
     Promise.all([
@@ -115,9 +116,9 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     await keepingEveryVote(async () => {
       await umpire('campaign reconcile --all --reason "support files" --yes');
     });
-    for (const name of ['acme-pve', 'dental-pve']) await umpire(`rotate ${name} --yes`);
+    for (const name of NAMES) await umpire(`rotate ${name} --yes`);
     for (const node of nodes) expect(await hasVote(node), node.name).toBe(true);
-    await umpire('conformance --now');
+    for (const name of NAMES) await umpire(`conformance ${name} --now`);
   });
 
   it('still reaches both receivers when something breaks', async () => {
@@ -125,7 +126,9 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     await lab.host('dental-2').run('systemctl stop corosync-qdevice');
     const patiently = { ...SOON, timeout: 400_000 };
     await expect.poll(() => JSON.stringify(mail.seen.slice(mails)), patiently).toContain('dental-pve');
-    expect(JSON.stringify(webhook.seen.slice(posts))).toContain('vote_at_risk');
+    await expect
+      .poll(() => JSON.stringify(webhook.seen.slice(posts)), patiently)
+      .toMatch(/incident\.opened.*dental-pve/);
   });
 
   it('leaves no command behind when the package is removed', async () => {
