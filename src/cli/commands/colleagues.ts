@@ -5,6 +5,7 @@ import { TOKEN_SCOPES, type TokenScope } from '../../kernel/token-scopes.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { idOf, pathOf } from '../find.ts';
+import { isInContainer } from '../in-container.ts';
 import type { Session } from '../session.ts';
 import { addressForPeople, forwardingLine, isLoopback } from '../sign-in/address-for-people.ts';
 import { age } from '../terminal/text.ts';
@@ -38,12 +39,11 @@ const add = async (session: Session, name: string, flags: { may: TokenScope; cus
   const customerId = await idOf(session, flags.customer, 'customer');
   const url = addressForPeople(target.url, await umpire.me.get());
   const added = await umpire.tokens.create({ name, scopes: [flags.may], customerId, colleague: true });
+  const withTls = isInContainer() ? 'With TLS (/manual/how-to/containers#settings)' : 'After "umpire tls"';
   const lines = [
     `Added ${pathOf(added)}, with the scope ${flags.may}. Pass this on privately; the token is shown only this once.`,
     ...welcome(url, added.token).map((line) => `  ${line}`),
-    ...(isLoopback(url)
-      ? ['That needs an SSH login on this server. After "umpire tls", the address alone is enough.']
-      : []),
+    ...(isLoopback(url) ? [`That needs an SSH login on this server. ${withTls}, the address alone is enough.`] : []),
   ];
   if (terminal.format === 'names') terminal.print(added.token);
   else terminal.done(lines.join('\n'), { ...added, url });

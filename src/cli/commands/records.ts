@@ -51,8 +51,8 @@ const addArbiter = async (
       standbyFor,
     })
     .finally(() => trust.takeBack((one) => newRecords.isInUse(one)));
-  await trust.openAll();
-  session.terminal.done(`Added the arbiter ${arbiter.name}.`, arbiter);
+  const next = (await trust.openAll()) ? '' : ' Umpire can use it once that line is there.';
+  session.terminal.done(`Added the arbiter ${arbiter.name}.${next}`, arbiter);
 };
 
 const addCluster = async (session: Session, hosts: string[], flags: ClusterFlags): Promise<void> => {

@@ -5,6 +5,7 @@ import type { Command } from 'commander';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { isInContainer } from '../in-container.ts';
 import { isValidFor, nameIn, readCertificate } from '../installed/certificate.ts';
 import { lastLogLines, restartService, writeForService } from '../installed/service.ts';
 import { installedSettingsText, SETTINGS_FILE, valuesIn, withValues, type Values } from '../installed/settings.ts';
@@ -14,6 +15,10 @@ const PEM_FILE = '/etc/umpire-tls.pem';
 const DEFAULT_PORT = '8443';
 
 const requireSettings = (): string => {
+  if (isInContainer())
+    throw wrongUsage(
+      'In a container, set UMPIRE_TLS_CERT_FILE and UMPIRE_TLS_KEY_FILE: /manual/how-to/containers#settings',
+    );
   const text = process.getuid?.() === 0 ? installedSettingsText() : null;
   if (text !== null) return text;
   throw wrongUsage(

@@ -3,6 +3,7 @@ import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { isInContainer } from '../in-container.ts';
 import { fingerprintsIn } from './fingerprints.ts';
 import type { PinnedHost } from './own-ssh.ts';
 
@@ -18,6 +19,10 @@ const unfit = (message: string): Stop => new Stop(EXIT.no, 'ssh_unreachable', me
 
 /** @throws Stop unless it lets root log in from this machine with a key */
 export const localSshd = (): { sshPort: number; fingerprints: string[] } => {
+  if (isInContainer())
+    throw wrongUsage(
+      'A container cannot be an arbiter. To use its server, run "umpire add arbiter root@NAME_OF_THE_SERVER".',
+    );
   if (userInfo().uid !== 0) throw wrongUsage('This needs root.');
   const asRoot = ['-T', '-C', 'user=root,host=localhost,addr=127.0.0.1'];
   const { status, stdout, stderr, error } = spawnSync(SSHD, asRoot, { encoding: 'utf8' });

@@ -1,5 +1,6 @@
 import { UmpireError, type Credential, type Finding } from '../../../client/umpire.ts';
 import { EXIT, Stop } from '../exit.ts';
+import { isInContainer } from '../in-container.ts';
 import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
 import { indented } from '../terminal/text.ts';
@@ -18,7 +19,7 @@ type Key = Pick<Credential, 'publicKey'>;
 
 const whatSshSaid = (outcome: KeyOutcome | undefined, login: string): string =>
   outcome?.state === 'failed' && outcome.said !== ''
-    ? `Your own ssh to ${login} said:\n${indented(outcome.said)}\n`
+    ? `${isInContainer() ? `The container's ssh has none of your keys. For ${login}, it` : `Your own ssh to ${login}`} said:\n${indented(outcome.said)}\n`
     : '';
 
 /** Which hosts the user trusts, and which of them let the service in. */
@@ -147,9 +148,9 @@ export class Trust {
     return first;
   }
 
-  /** For a host that the service will not try at once. */
-  async openAll(): Promise<void> {
-    await this.open([...this.closed]);
+  /** For a host that the service will not try at once. @returns false if the user has to add the key */
+  async openAll(): Promise<boolean> {
+    return this.closed.size === 0 || this.open([...this.closed]);
   }
 
   private async open(hosts: readonly (readonly [PinnedHost, Key])[]): Promise<boolean> {

@@ -3,6 +3,7 @@ import { HOLDER_HEADER, holderHeaderFor } from '../../kernel/holder.ts';
 import { MANUAL_PATH, withManualAt } from '../../kernel/manual.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { isInContainer } from '../in-container.ts';
 import { installedSettingsText, localUrlOf, valuesIn } from '../installed/settings.ts';
 import { addressForPeople } from './address-for-people.ts';
 import { changeContexts, readContexts, serviceUrl, type Context } from './contexts.ts';
@@ -17,11 +18,19 @@ const notSignedIn = (why: string): Stop => new Stop(EXIT.unknown, 'not_signed_in
 /** With the first admin token, the service records this name. */
 export const ownHeaders = (): Settings['headers'] => ({ [HOLDER_HEADER]: holderHeaderFor(ownName() ?? '') });
 
-/** Root on the server can read the first admin token, and needs no sign-in. */
+/** Root on the server can read the first admin token, and needs no sign-in. So can whoever enters its container. */
 const installedService = (): Target | undefined => {
-  const values = valuesIn(installedSettingsText() ?? '');
+  const values = isInContainer() ? process.env : valuesIn(installedSettingsText() ?? '');
   const token = values['UMPIRE_ADMIN_TOKEN'];
   return token ? { url: localUrlOf(values), token } : undefined;
+};
+
+const howToSignIn = (url: string | undefined): string => {
+  const elsewhere = `Run "umpire login ${url || 'URL'}", or set UMPIRE_URL and UMPIRE_TOKEN.`;
+  if (!isInContainer()) return `${elsewhere} On Umpire's server, sudo is enough.`;
+  return url
+    ? elsewhere
+    : 'Run "umpire login", and paste the admin token that the container has logged at its first start. Or start the container with UMPIRE_ADMIN_TOKEN.';
 };
 
 const publicUrlIn = (answer: Response): string | undefined =>
@@ -75,9 +84,7 @@ export class ServiceLogin {
     if (stored) return (this.#target = { ...stored, name });
     const installed = url ? undefined : installedService();
     if (installed) return (this.#target = installed);
-    throw notSignedIn(
-      `You are not signed in. Run "umpire login ${url ?? 'URL'}", or set UMPIRE_URL and UMPIRE_TOKEN. On Umpire's server, sudo is enough.`,
-    );
+    throw notSignedIn(`You are not signed in. ${howToSignIn(url)}`);
   }
 
   private async token(): Promise<string> {

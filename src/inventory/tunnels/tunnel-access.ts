@@ -25,7 +25,7 @@ const RETRY_MS = 1_000;
 
 const SAME_USER =
   'the tunnel listener runs as the same user as the service, so a flaw in it could expose the key file and the database. ' +
-  '"umpire install" gives it a user of its own';
+  'Only the installed system service gives it a user of its own';
 const ownKeyRefused = (remoteAddress: string): string =>
   `a login from ${remoteAddress} with the tunnel server's own key was refused. ` +
   'Unless that is a process of Umpire 1.0, somebody has a backup and the key file';

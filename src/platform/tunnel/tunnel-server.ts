@@ -36,10 +36,12 @@ export interface TunnelServerOptions extends Pick<ListenerServices, 'callers' | 
 const ENDED_EARLY =
   'The tunnel listener has ended before it could listen. Its errors are above, or in "journalctl -u umpire-listener".';
 
-const cannotListen = (port: number, code: string | undefined): Error =>
-  new Error(
-    `The tunnel server cannot listen on port ${port} (${code}). Choose another port in UMPIRE_TUNNEL_ADDRESS, or set UMPIRE_TUNNEL_LISTEN.`,
+const cannotListen = (port: number, code: string | undefined): Error => {
+  const inContainer = ` In a container, set it to 0.0.0.0:2222, and publish that port with ${port}:2222.`;
+  return new Error(
+    `The tunnel server cannot listen on port ${port} (${code}). Choose another port in UMPIRE_TUNNEL_ADDRESS, or set UMPIRE_TUNNEL_LISTEN.${code === 'EACCES' ? inContainer : ''}`,
   );
+};
 
 /** The server that nodes call. It has the key and knows the tunnels, but leaves SSH to the listener, a process that it keeps running. */
 export class TunnelServer implements TunnelHub {

@@ -131,6 +131,22 @@ describe('signing in with the umpire command', () => {
     expect((await bob.run('whoami')).exitCode).toBe(3);
   });
 
+  it('signs in with the admin token of its environment only in the container', async () => {
+    const settings = { UMPIRE_ADMIN_TOKEN: ADMIN_TOKEN, UMPIRE_LISTEN: `0.0.0.0:${new URL(app.url).port}` };
+    using outside = new User(settings);
+    using inside = new User({ ...settings, UMPIRE_IN_CONTAINER: 'yes' });
+    expect((await outside.run('whoami')).exitCode).toBe(3);
+    expect((await inside.run('whoami')).out).toContain(`at ${app.url}, with the scope admin`);
+    inside.env['UMPIRE_URL'] = app.url.replace('127.0.0.1', 'localhost');
+    expect(await inside.run('whoami')).toMatchObject({ exitCode: 3, err: expect.stringContaining('not signed in') });
+  });
+
+  it('does not send anybody in the container to sudo', async () => {
+    using user = new User({ UMPIRE_IN_CONTAINER: 'yes' });
+    expect((await user.run('status')).err).toMatch(/^(?!.*sudo).*Run "umpire login", and paste the admin token/);
+    expect((await user.run('tls', '--off')).err).toMatch(/^(?!.*sudo).*In a container, set UMPIRE_TLS_CERT_FILE/);
+  });
+
   it('prints a link, and the line that makes it work on another machine', async () => {
     using user = new User({
       UMPIRE_URL: app.url,
