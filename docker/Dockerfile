@@ -10,12 +10,16 @@ COPY docs docs
 COPY migrations migrations
 COPY scripts scripts
 COPY src src
-RUN npm run build && node dist/scripts/copy-release.js . release
+# Copied files keep the modes of the clone. They belong to root, and the service must read them whatever the umask was.
+RUN npm run build && node dist/scripts/copy-release.js . release && chmod -R u=rwX,go=rX release
 
 FROM node:24-bookworm-slim
-ENV NODE_ENV=production UMPIRE_DATA=/data UMPIRE_LISTEN=0.0.0.0:8750
+ENV NODE_ENV=production UMPIRE_DATA=/data UMPIRE_BACKUP_DIR=/data/backups UMPIRE_LISTEN=0.0.0.0:8750
+# For the umpire command. Its sign-in outlives the container.
+ENV UMPIRE_IN_CONTAINER=yes XDG_CONFIG_HOME=/data/config
 WORKDIR /umpire
-# pkcs11-tool reaches the token of UMPIRE_PKCS11_MODULE; the vendor's module itself is mounted. ssh-keygen verifies permits.
+# pkcs11-tool reaches the token of UMPIRE_PKCS11_MODULE; the vendor's module itself is mounted. ssh-keygen verifies permits,
+# and the command adds Umpire's key to hosts with ssh.
 RUN apt-get update && apt-get install -y --no-install-recommends opensc openssh-client && rm -rf /var/lib/apt/lists/*
 COPY --from=build /build/release ./
 RUN ln -s /umpire/dist/umpire.cjs /usr/local/bin/umpire
