@@ -1,4 +1,4 @@
-# Several processes on one PostgreSQL; see docs/how-to/operate.md.
+# Several processes on one PostgreSQL; see docs/how-to/containers.md#with-compose.
 name: umpire
 
 x-umpire: &umpire

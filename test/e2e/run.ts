@@ -58,6 +58,8 @@ const runVitest = async (suite: string, lab: Lab): Promise<boolean> => {
       NODE_COMPILE_CACHE: COMPILE_CACHE,
       UMPIRE_LAB: lab.paths.lab,
       UMPIRE_LAB_RELEASE: release ?? '',
+      // For a suite that downloads packages.
+      UMPIRE_MACHINE_NETWORK: `/proc/${process.pid}/ns/net`,
     },
   });
   using _ = addAbortListener(stop.signal, () => child.pid && process.kill(-child.pid, 'SIGKILL'));

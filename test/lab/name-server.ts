@@ -19,8 +19,14 @@ export class NameServer {
   }
 
   /** From now on it knows only this name. */
-  async publish(name: string, address: string): Promise<void> {
-    await this.host.writeFile(ZONE, `${address} ${name}\n`);
+  publish(name: string, address: string): Promise<void> {
+    return this.publishAll({ [name]: address });
+  }
+
+  /** From now on it knows only these names. */
+  async publishAll(addresses: Readonly<Record<string, string>>): Promise<void> {
+    const lines = Object.entries(addresses).map(([name, address]) => `${address} ${name}\n`);
+    await this.host.writeFile(ZONE, lines.join(''));
     await this.start();
   }
 

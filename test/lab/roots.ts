@@ -23,24 +23,44 @@ const INTERRUPTIONS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** The root tree of a release. Other packages give another name, so a tree never changes under the hosts that run on it. */
 export function rootOf(release: Release, scripts = SCRIPTS): string {
   const lists = ['packages', 'extra-packages'].map((list) => readFileSync(join(scripts, list), 'utf8'));
-  return join(ROOTS_DIRECTORY, `${release}-${createHash('sha256').update(lists.join('\0')).digest('hex').slice(0, 8)}`);
+  return treeOf(release, lists.join('\0'));
+}
+
+function treeOf(release: Release, recipe: string): string {
+  return join(ROOTS_DIRECTORY, `${release}-${createHash('sha256').update(recipe).digest('hex').slice(0, 8)}`);
 }
 
 /**
  * Builds the root tree of a release, unless it exists. A second caller waits for the first.
  * @throws Error if the build fails or this process is interrupted; nothing of the tree is left then
  */
-export async function buildRoot(release: Release, say: Progress): Promise<void> {
-  const root = rootOf(release);
+export function buildRoot(release: Release, say: Progress): Promise<void> {
+  return buildTree('the root tree of the hosts', [release, rootOf(release)], say);
+}
+
+/**
+ * Builds the files of a container image in the same way, with a script of `host/images`.
+ * @returns their directory
+ */
+export async function buildImageTree(name: string, release: Release, say: Progress): Promise<string> {
+  const script = join(SCRIPTS, `images/${name}.sh`);
+  const tree = treeOf(release, readFileSync(script, 'utf8'));
+  await buildTree(`the base image "${name}"`, [release, tree, script], say);
+  return tree;
+}
+
+/** @param args those of `root.sh` */
+async function buildTree(what: string, args: readonly [Release, string, ...string[]], say: Progress): Promise<void> {
+  const [, root] = args;
   if (existsSync(root)) return;
   const stop = new AbortController();
   const interrupt = (): void => stop.abort();
   for (const signal of INTERRUPTIONS) process.on(signal, interrupt);
   try {
-    say(`building the root tree of the hosts in ${root}; this takes a few minutes, once`);
+    say(`building ${what} in ${root}; this takes a few minutes, once`);
     await mkdir(ROOTS_DIRECTORY, { recursive: true });
     await using lock = await lockDirectory(ROOTS_DIRECTORY, stop.signal);
-    if (!existsSync(root)) await runBuild([release, root], lock.fd, stop.signal, say);
+    if (!existsSync(root)) await runBuild(args, lock.fd, stop.signal, say);
   } catch (failure) {
     throw stop.signal.aborted ? new Error('The build of the root tree was interrupted.', { cause: failure }) : failure;
   } finally {
@@ -77,7 +97,7 @@ export async function useRoot(paths: LabPaths, release: Release, say: Progress):
 }
 
 /**
- * Removes all root trees, including those of earlier lists of packages.
+ * Removes all root trees, including those of base images and of earlier lists of packages.
  * @throws Error if a lab is using one
  */
 export async function removeRoots(say: Progress): Promise<void> {

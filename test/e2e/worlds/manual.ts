@@ -1,3 +1,4 @@
+import { NAME_SERVER_PACKAGES } from '../../lab/name-server.ts';
 import { debianPackage } from '../../package/debian-package.ts';
 import { releasedTree } from '../../package/released-tree.ts';
 import type { Worlds } from './world-plan.ts';
@@ -36,6 +37,13 @@ export const MANUAL: Worlds = {
     arbiter: 'fresh',
     otherHosts: ['server'],
     minutes: 3,
+  },
+  'manual-containers': {
+    clusters: [ACME_PVE, 'dental=dental-pve:2:nat'],
+    arbiter: 'fresh:trixie',
+    otherHosts: ['dns'],
+    extraPackages: NAME_SERVER_PACKAGES,
+    minutes: 7,
   },
   'manual-restrict': { clusters: [ACME_PVE], arbiter: 'fresh', otherHosts: ['server'], minutes: 4 },
   tutorial: { clusters: [ACME_PVE], arbiter: 'fresh', prepare: debianPackage, minutes: 2 },

@@ -1,11 +1,12 @@
 #!/bin/sh
 # Builds the root tree of a Debian release: installs `packages`, and puts `extra-packages` into a repository inside the tree.
 # Stops when its standard input ends, so it does not outlive its caller. Lines that begin with "== " name the steps.
-# Usage: root.sh <release> <directory>
+# Usage: root.sh <release> <directory> [<script>]   With a script of `images`, that runs in the base system instead.
 set -eu
 
 release=$1
 root=$2.new
+script=${3:-}
 lists=$(dirname "$0")
 repository=/var/cache/umpire-lab
 
@@ -38,16 +39,14 @@ install_from() {
   in_root apt-get install -q -y --no-install-recommends "$@" $(cat "$lists/$list")
 }
 
-build() {
+base_system() {
   umask 022
   eval "$(apt-config shell http_proxy Acquire::http::Proxy)"
   export http_proxy
   main=$(mirror Debian debian)
 
-  echo "== 1 of 3: Debian's base system"
   debootstrap --variant=minbase --include=ca-certificates "$release" "$root" "$main"
 
-  echo '== 2 of 3: systemd, sshd and corosync'
   # debootstrap knows only one archive, and real hosts have the security updates too.
   printf 'deb %s %s main\n' "$main" "$release" "$(mirror Debian-Security debian-security)" "$release-security" \
     >"$root/etc/apt/sources.list"
@@ -58,6 +57,20 @@ build() {
   chmod 755 "$root/usr/sbin/policy-rc.d"
   mount -t proc proc "$root/proc"
   in_root apt-get update -q --error-on=any -o Acquire::Languages=none
+}
+
+base_image() {
+  base_system
+  in_root sh -c "$(cat "$script")"
+  in_root apt-get clean
+  rm -r "$root"/var/lib/apt/lists/*
+}
+
+host_tree() {
+  echo "== 1 of 3: Debian's base system"
+  base_system
+
+  echo '== 2 of 3: systemd, sshd and corosync'
   install_from packages
 
   echo "== 3 of 3: the lab's package repository"
@@ -74,5 +87,5 @@ trap 'exit 130' TERM
 # A command in the background gets no standard input of its own.
 exec 4<&0
 (read -r _ <&4 || kill $$) &
-build &
+if [ -n "$script" ]; then base_image; else host_tree; fi &
 wait $!

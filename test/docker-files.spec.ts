@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { readConfig, SETTING_NAMES } from '../src/platform/config/config.ts';
+import { SETTING_NAMES } from '../src/platform/config/config.ts';
 import { AllowedRanges } from '../src/platform/outgoing/addresses.ts';
 import { PROJECT } from './machine/build.ts';
 
-/* Nothing here starts a container. It checks what has to agree between the files in `docker` and the service. */
+/* What `e2e/manual-containers` does not show: it makes its own base images, starts neither Prometheus nor Grafana, and uses few settings. */
 
 interface Service {
   readonly env_file?: string;
@@ -28,39 +28,18 @@ const textOf = (name: string): string => readFileSync(join(DOCKER, name), 'utf8'
 const { services, networks, configs } = parse(textOf('compose.yaml'), { merge: true }) as Compose;
 const ROLES = ['api', 'worker'] as const;
 
-/** `.env.example` with its blanks filled in. */
-const FILLED_IN = Object.fromEntries(
-  Object.keys(parseEnv(textOf('.env.example'))).map((name) => [name, 'a1'.repeat(32)]),
-);
-
-/** Compose's `${NAME:-default}` and `${NAME:?message}`, innermost first. */
-const interpolate = (text: string, env: Record<string, string>): string => {
-  const replaced = text.replace(/\$\{(\w+):([-?])([^${}]*)\}/, (_, name: string, operator: string, rest: string) => {
-    if (operator === '?' && !env[name]) throw new Error(`${name}: ${rest}`);
-    return env[name] ?? rest;
+describe('the Dockerfile', () => {
+  it('builds on the Node that the service is tested on', () => {
+    const major = /^MAJOR=(\d+)$/m.exec(textOf('../scripts/node.sh'))?.[1];
+    expect(textOf('Dockerfile').match(/(?<=^FROM )[^-]+/gm)).toEqual([`node:${major}`, `node:${major}`]);
   });
-  return replaced === text ? text : interpolate(replaced, env);
-};
-
-/** What a container gets with this `.env`. `environment` wins over `env_file`. */
-const environmentOf = ({ env_file: file, environment = {} }: Service, env: Record<string, string>) => ({
-  ...(file === '.env' && env),
-  ...Object.fromEntries(Object.entries(environment).map(([name, value]) => [name, interpolate(value, env)])),
 });
 
 describe('the compose file', () => {
-  it.each(ROLES)('gives the %s a valid configuration once the example is filled in', (role) => {
-    expect(readConfig(environmentOf(services[role], FILLED_IN))).toMatchObject({
-      ok: true,
-      warnings: [],
-      config: { role },
-    });
-  });
-
-  it.each(ROLES)('passes every setting in .env on to the %s, except the role', (role) => {
-    const settings = Object.fromEntries(SETTING_NAMES.map((name) => [name, `my ${name}`]));
-    const environment = environmentOf(services[role], { ...FILLED_IN, ...settings });
-    expect(environment).toMatchObject({ ...settings, UMPIRE_ROLE: role });
+  it.each(ROLES)('lets .env override every setting of the %s, except the role', (role) => {
+    const { env_file: file, environment = {} } = services[role];
+    const fixed = Object.entries(environment).filter(([name, value]) => !value.startsWith(`\${${name}:`));
+    expect([file, fixed]).toEqual(['.env', [['UMPIRE_ROLE', role]]]);
   });
 
   it('has only examples of settings that exist', () => {
@@ -83,10 +62,8 @@ describe('the compose file', () => {
     const [{ subnet, ip_range: dynamicRange }] = networks.monitoring.ipam.config;
     expect(new AllowedRanges([subnet]).has(address)).toBe(true);
     expect(new AllowedRanges([dynamicRange]).has(address)).toBe(false);
-    for (const role of ROLES) {
-      expect(services[role].networks).toContain('monitoring');
-      expect(environmentOf(services[role], FILLED_IN)).toMatchObject({ UMPIRE_METRICS_ALLOW: `${address}/32` });
-    }
+    for (const role of ROLES)
+      expect(services[role].environment?.['UMPIRE_METRICS_ALLOW']).toBe(`\${UMPIRE_METRICS_ALLOW:-${address}/32}`);
   });
 
   it('has Prometheus scrape each process of the service', () => {
