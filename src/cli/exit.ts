@@ -6,14 +6,16 @@ export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
 /** Ends a command with a message. */
 export class Stop extends Error {
-  constructor(
-    readonly exitCode: ExitCode,
-    /** For `--json`, like the code of a problem. */
-    readonly code: string,
-    message: string,
-    readonly findings?: Finding[],
-  ) {
+  readonly exitCode: ExitCode;
+  /** For `--json`, like the code of a problem. */
+  readonly code: string;
+  readonly findings?: Finding[];
+
+  constructor(exitCode: ExitCode, code: string, message: string, findings?: Finding[]) {
     super(message);
+    this.exitCode = exitCode;
+    this.code = code;
+    this.findings = findings;
   }
 }
 

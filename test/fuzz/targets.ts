@@ -12,6 +12,7 @@ import { probeTargets } from './targets/probe.ts';
 import { settingsTargets } from './targets/settings.ts';
 import { toolTargets } from './targets/tools.ts';
 import { voteStateTargets } from './targets/vote-state.ts';
+import { workbookTargets } from './targets/workbooks.ts';
 
 /** Every reader of untrusted input. */
 export const TARGETS: readonly Target[] = [
@@ -28,6 +29,7 @@ export const TARGETS: readonly Target[] = [
   ...settingsTargets,
   ...echoTargets,
   ...permitTargets,
+  ...workbookTargets,
 ];
 
 /** @throws Error if no target has that name */

@@ -1,17 +1,13 @@
 import { wrongUsage } from '../exit.ts';
-import {
-  headingKey,
-  isOnlyOtherThing,
-  meaningOf,
-  namesOtherThing,
-  withoutBrackets,
-  type Field,
-  type Meaning,
-} from './headings.ts';
-import { textsOf, type Row, type Table } from './table.ts';
+import { groupedColumns } from './grouped-columns.ts';
+import { HEADING_ROWS, stacksOf } from './groups.ts';
+import { headingKey, meaningOf, namesOtherThing, withoutBrackets, type Field, type Meaning } from './headings.ts';
+import { hasIpAddress, textsOf, type Row, type Table } from './table.ts';
 
 export interface Column extends Partial<Meaning> {
   readonly heading: string;
+  /** Without the groups above it. */
+  readonly ownHeading: string;
   /** The user has said what it means. */
   readonly isChosen?: boolean;
 }
@@ -28,38 +24,57 @@ export interface Headings {
 /** How far down the headings are looked for. */
 export const TITLE_ROWS = 50;
 const SEVERAL: readonly Field[] = ['address', 'hostKey'];
-const OF_A_LOGIN: readonly (Field | undefined)[] = ['address', 'user', 'port'];
+const DOTTED = /[\p{L}\d][.:]+[\p{L}\d]/u;
 
 export const columnOption = (field: Field | 'ignore', { heading }: Column): string =>
   `--column ${field}="${heading.replaceAll('\n', ' ')}"`;
 
 /** What is in brackets can be left out, unless another heading is then meant. */
-const isNamedBy = (key: string, heading: string, allKeys: readonly string[]): boolean =>
-  headingKey(allKeys.includes(key) ? heading : withoutBrackets(heading)) === key;
+const isNamedBy = (key: string, heading: string, allKeys: ReadonlySet<string>): boolean =>
+  headingKey(allKeys.has(key) ? heading : withoutBrackets(heading)) === key;
 
-/** A plain "Port" or "User" can belong to the column before it. */
-const doubtFromNeighbour = (field: Field, heading: string, before = ''): string | undefined => {
-  if ((field !== 'port' && field !== 'user') || /ssh/i.test(heading)) return undefined;
-  const isOtherHost = field === 'port' && ['via', 'arbiter'].includes(meaningOf(before)?.field ?? '');
+const keysOf = (columns: readonly Column[]): Set<string> =>
+  new Set(columns.flatMap(({ heading, ownHeading }) => [headingKey(heading), headingKey(ownHeading)]));
+
+/** A plain "Port" or "User", or one of several "IP", can belong to the column before it. */
+const doubtFromNeighbour = (field: Field, heading: string, before: string, isRepeated: boolean): string | undefined => {
+  const isPlain = field === 'port' || field === 'user' || (field === 'address' && isRepeated);
+  if (!isPlain || /ssh/i.test(heading)) return undefined;
+  const isOtherHost = field !== 'user' && ['via', 'arbiter'].includes(meaningOf(before)?.field ?? '');
   return isOtherHost || namesOtherThing(before) ? `may belong to "${before}"` : undefined;
 };
 
 const columnsOf = (row: Row, table: Table, chosen: Chosen): Column[] => {
-  const headings = textsOf(row);
-  const keys = headings.map(headingKey);
-  const groups = table.rows.slice(0, TITLE_ROWS).find(({ line }) => line === row.line - 1);
-  return headings.map((heading, at): Column => {
-    const choice = [...chosen].find(([key]) => isNamedBy(key, heading, keys));
-    const meaning = meaningOf(heading);
-    const group = groups?.cells[at]?.text ?? '';
-    if (OF_A_LOGIN.includes(meaning?.field) && isOnlyOtherThing(group)) return { heading: `${group} ${heading}` };
-    if (choice) return { heading, field: choice[1] ?? undefined, isChosen: true };
-    if (!meaning || [...chosen.values()].includes(meaning.field)) return { heading };
+  const stacks = stacksOf(row, table.rows.slice(0, TITLE_ROWS));
+  const holdsAddresses = (at: number): boolean =>
+    table.rows.some(({ line, cells }) => line > row.line && DOTTED.test(cells[at]?.text ?? ''));
+  const columns = groupedColumns(stacks, holdsAddresses).map((column, at) => ({
+    ...column,
+    ownHeading: stacks[at]?.heading ?? '',
+  }));
+  const keys = keysOf(columns);
+  const counts = new Map<string, number>();
+  for (const { heading } of columns) counts.set(heading, (counts.get(heading) ?? 0) + 1);
+  const choiceOf = (text: string): readonly [string, Field | null] | undefined =>
+    [...chosen].find(([key]) => isNamedBy(key, text, keys));
+
+  return columns.map(({ heading, ownHeading, meaning, isApart }, at): Column => {
+    const names = { heading, ownHeading };
+    const byOwnHeading = choiceOf(ownHeading);
+    // To choose "IP" says nothing about the "IP" of a backup server.
+    const isElsewhere = isApart && stacks.some((stack, other) => other !== at && stack.heading === ownHeading);
+    const choice = choiceOf(heading) ?? (isElsewhere && byOwnHeading?.[1] ? undefined : byOwnHeading);
+    if (choice) return { ...names, field: choice[1] ?? undefined, isChosen: true };
+    if (!meaning || ([...chosen.values()].includes(meaning.field) && !byOwnHeading)) return names;
+    const { field } = meaning;
     // A heading that is merged over several columns.
-    if (row.cells[at]?.isContinued && !SEVERAL.includes(meaning.field)) return { heading: '' };
-    if (table.hiddenColumns?.has(at)) return { heading, field: meaning.field, doubt: 'is hidden' };
-    const doubt = meaning.doubt ?? doubtFromNeighbour(meaning.field, heading, headings[at - 1]);
-    return { heading, field: meaning.field, doubt };
+    if (row.cells[at]?.isContinued && !SEVERAL.includes(field)) return { heading: '', ownHeading: '' };
+    if (table.hiddenColumns?.has(at)) return { ...names, field, doubt: 'is hidden' };
+    const hasGroup = heading !== ownHeading;
+    const before =
+      hasGroup || stacks[at - 1]?.groups.some(({ kind }) => kind === 'other') ? '' : stacks[at - 1]?.heading;
+    const doubt = meaning.doubt ?? doubtFromNeighbour(field, heading, before ?? '', (counts.get(heading) ?? 0) > 1);
+    return { ...names, field, doubt };
   });
 };
 
@@ -67,21 +82,56 @@ const columnsOf = (row: Row, table: Table, chosen: Chosen): Column[] => {
 export const score = (columns: readonly Partial<Meaning>[]): number =>
   columns.some(({ field }) => field === 'address') ? new Set(columns.flatMap(({ field }) => field ?? [])).size : 0;
 
-/** The first of the rows that fit best, or the one below it if that fits as well: headings can take two rows. */
+/** "pve1" and "node-2" would be headings too, but are more likely hosts. */
+const isAddressHeading = (text: string): boolean =>
+  !/^(?!ip)[\w-]+\d$/i.test(text) && (meaningOf(text)?.field === 'address' || /^Proxmox( |$)/.test(text));
+
+/** Whether a row below the headings has more of them, or is already a cluster. */
+const hasLowerHeadings = (upper: Headings, { row, columns }: Headings): boolean => {
+  const isAddress = (at: number): boolean => columns[at]?.field === 'address' || upper.columns[at]?.field === 'address';
+  if (
+    score(columns) === 0 ||
+    hasIpAddress(row) ||
+    row.cells.some(({ text }, at) => isAddress(at) && /\w\.\w{2}/.test(text))
+  )
+    return false;
+  const at = upper.columns.findIndex(({ field }) => field === 'customer');
+  const customer = row.cells[at]?.text ?? '';
+  if (customer !== '') return customer === upper.row.cells[at]?.text || columns[at]?.field === 'customer';
+  const belowAddresses = textsOf(row).filter((text, column) => isAddress(column) && text !== '');
+  return (belowAddresses.length > 0 ? belowAddresses : textsOf(row)).some(isAddressHeading);
+};
+
+/** The first of the rows that fit best, or the last of those that continue it: headings can take several rows. */
 export const headingsOf = (table: Table, chosen: Chosen): Headings | undefined => {
   const candidates = table.rows.slice(0, TITLE_ROWS).map((row) => ({ row, columns: columnsOf(row, table, chosen) }));
   const [best] = candidates.toSorted((a, b) => score(b.columns) - score(a.columns));
   if (!best || score(best.columns) === 0) return undefined;
-  const below = candidates.find(({ row }) => row.line === best.row.line + 1);
-  return below && score(below.columns) >= Math.max(2, score(best.columns)) ? below : best;
+  const customerAt = best.columns.findIndex(({ field }) => field === 'customer');
+  let last = best;
+  for (let line = best.row.line + 1; line < best.row.line + HEADING_ROWS; line++) {
+    const below = candidates.find(({ row }) => row.line === line);
+    if (!below || hasIpAddress(below.row)) break;
+    if (hasLowerHeadings(best, below)) last = below;
+    // Only a row of groups may come between. It names no customer.
+    else if (
+      ![undefined, '', best.row.cells[customerAt]?.text].includes(below.row.cells[customerAt]?.text) ||
+      customerAt < 0
+    )
+      break;
+  }
+  return last;
 };
 
-export const requireChosenColumns = ({ row }: Headings, chosen: Chosen): void => {
-  const headings = textsOf(row);
-  const keys = headings.map(headingKey);
-  const missing = [...chosen.keys()].find((key) => !headings.some((heading) => isNamedBy(key, heading, keys)));
+export const requireChosenColumns = ({ columns }: Headings, chosen: Chosen): void => {
+  const keys = keysOf(columns);
+  const isNamed = (key: string): boolean =>
+    columns.some(({ heading, ownHeading }) => isNamedBy(key, heading, keys) || isNamedBy(key, ownHeading, keys));
+  const missing = [...chosen.keys()].find((key) => !isNamed(key));
   if (missing !== undefined)
-    throw wrongUsage(`--column names "${missing}", but the headings are: ${headings.join(', ')}`);
+    throw wrongUsage(
+      `--column names "${missing}", but the headings are: ${columns.map(({ heading }) => heading).join(', ')}`,
+    );
 };
 
 export const requireClearColumns = (columns: readonly Column[], hasDefaultCustomer: boolean): void => {

@@ -71,7 +71,7 @@ const REMARK = new RegExp(
 const BRACKETS = /\([^()]*\)|\[[^[\]]*\]/g;
 const MAX_LENGTH = 100;
 
-const wordsOf = (text: string): string[] =>
+export const wordsOf = (text: string): string[] =>
   folded(text)
     .replaceAll('œ', 'oe')
     .match(/[\p{L}\d]+/gu) ?? [];
@@ -82,9 +82,6 @@ export const withoutBrackets = (text: string): string => text.replace(BRACKETS, 
 
 /** Whether a text speaks of something other than the SSH login of a node: "iLO", "Switch", "old". */
 export const namesOtherThing = (text: string): boolean => wordsOf(text).some((word) => OTHER_THING.test(word));
-
-export const isOnlyOtherThing = (text: string): boolean =>
-  namesOtherThing(text) && wordsOf(text).every((word) => OTHER_THING.test(word));
 
 export interface Meaning {
   readonly field: Field;
@@ -109,8 +106,17 @@ export const meaningOf = (heading: string): Meaning | undefined => {
   return isPlain ? { field } : { field, doubt: `says ${remarks}` };
 };
 
-/** Which node of its row a column of addresses is about: "Node 2" and "IP 2" are about the same one. */
+const ORDINALS = [
+  /^(first|primary|erster|primar|premier|primaire)$/,
+  /^(second|secondary|zweiter|sekundar|deuxieme|secondaire)$/,
+  /^(third|dritter|troisieme)$/,
+];
+
+/** Which node of its row a column of addresses is about: "Node 2", "IP 2" and "Secondary IP" are about the same one. */
 export const nodeNumberOf = (heading: string): string | undefined => {
-  const last = wordsOf(heading).findLast((word) => /^[a-h]$|\d$/.test(word) && !/^(ip)?v[46]$/.test(word));
-  return last?.replace(/^\D*0*(?=\d)/, '');
+  const numbers = wordsOf(heading)
+    .map((word) => String(ORDINALS.findIndex((ordinal) => ordinal.test(word)) + 1 || word))
+    .filter((word) => /^[a-h]$|\d$/.test(word) && !/^(ip)?v[46]$/.test(word))
+    .map((word) => word.replace(/^\D*0*(?=\d)/, ''));
+  return [...new Set(numbers)].join(' ') || undefined;
 };

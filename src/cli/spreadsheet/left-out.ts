@@ -3,18 +3,18 @@ import { score } from './columns.ts';
 import { headingKey, meaningOf, type Field } from './headings.ts';
 import type { Sheet } from './read-sheet.ts';
 import { textsOf, type Cell, type Row } from './table.ts';
+import { namesTotal } from './totals.ts';
 
 const COMMENT = /^(#|\/\/|--+\s*[\p{L}\d]|```)/u;
 /** These also begin names, or comment out the rows below as well. */
 const PERHAPS_COMMENT = /^(\/\*|<!--|;\s*[\p{L}\d])/u;
 const PERHAPS_COMMENTED_NAME = /^([!%*~<>-]+\s*["\p{L}\d]|#\d|rem\s|\(.*\)$|\[.*\]$)|\s(#|\/\/)\s*\p{L}/iu;
-const FOOTER = /^(total|sum|summe|gesamt|gesamtergebnis|anzahl|stand|count|nombre|exported|exportiert|exporté)\b/i;
 
 export const SPREADSHEET_ERROR =
-  /^(#(N\/?[AV]|#+|(REF|NAME|NOM|NOMBRE|WERT|VALUE|VALEUR|BEZUG|NULL|NUM|ZAHL|DIV\/0|SPILL|CALC|ERROR)[!?]?)|Err:\d+)$/i;
+  /^(#(N\/?[AV]|N\/[BD]|#+|REF|NAME|NOM|NOMBRE|WERT|VALUE|VALEUR|BEZUG|NULL|NUM|ZAHL|DIV\/0|SPILL|CALC|ERROR|GETTING_DATA|[¡¿]?[\p{L}_/0]+[!?])|Err:\d+)$/iu;
 
 const cellsOf = (field: Field, { cells }: Row, { columns }: Sheet): Cell[] =>
-  cells.filter(({ text }, at) => columns[at]?.field === field && text !== '');
+  cells.filter(({ text, isZero }, at) => columns[at]?.field === field && text !== '' && !isZero);
 
 const isComment = (text: string): boolean => COMMENT.test(text) && !SPREADSHEET_ERROR.test(text);
 
@@ -40,20 +40,47 @@ const isStruckThrough = (row: Row, sheet: Sheet): boolean => {
   return telling.every(({ isStruck }) => isStruck);
 };
 
-const isFooter = (row: Row, sheet: Sheet): boolean =>
-  row === sheet.rows.at(-1) &&
-  FOOTER.test(textsOf(row).find(Boolean) ?? '') &&
-  cellsOf('address', row, sheet).every(({ text }) => /^\d{0,5}$/.test(text) || FOOTER.test(text));
+/** A customer can be called "Total", but then it has an address. */
+const isTotal = (row: Row, sheet: Sheet): boolean => {
+  const hasNoAddress = cellsOf('address', row, sheet).every(
+    ({ text }) => /^\d{0,5}$/.test(text) || (namesTotal(text) && !/\w[.-]\w/.test(text)),
+  );
+  if (!hasNoAddress) return false;
+  const first = textsOf(row).find(Boolean) ?? '';
+  return (
+    row.sumsUp === true ||
+    (sheet.rows.slice(-3).includes(row) &&
+      namesTotal(first) &&
+      sheet.rows.slice(sheet.rows.lastIndexOf(row) + 1).every((next) => isTotal(next, sheet)))
+  );
+};
 
-const repeatsHeadings = ({ cells }: Row, { columns }: Sheet): boolean =>
-  columns.every(({ field, heading }, at) => !field || headingKey(cells[at]?.text ?? '') === headingKey(heading));
+/** Formulas that were filled down further than the list that they refer to. */
+const hasOnlyZeros = ({ cells }: Row, { columns }: Sheet): boolean => {
+  const imported = cells.filter(({ text }, at) => columns[at]?.field && text !== '');
+  return imported.length > 0 && imported.every(({ isZero }) => isZero);
+};
+
+/** Of headings in several rows, each row has only some, and groups in place of the others. */
+const repeatsHeadings = (row: Row, { columns }: Sheet): boolean => {
+  const filled = columns.flatMap((column, at) => {
+    const key = headingKey(row.cells[at]?.text ?? '');
+    return column.field && key !== '' ? [{ ...column, key }] : [];
+  });
+  return (
+    filled.some(({ key, ownHeading }) => key === headingKey(ownHeading)) &&
+    filled.every(({ key, heading }) => headingKey(heading).includes(key)) &&
+    filled.some(({ field }) => field === 'address')
+  );
+};
 
 /** @returns why a row is not imported; undefined if it is */
 export const whyLeftOut = (row: Row, sheet: Sheet): string | undefined => {
   if (row.isHidden) return 'hidden, or filtered out';
   if (isStruckThrough(row, sheet)) return 'struck through';
   if (repeatsHeadings(row, sheet)) return 'the headings again';
-  if (isFooter(row, sheet)) return 'a total';
+  if (isTotal(row, sheet)) return 'a total';
+  if (hasOnlyZeros(row, sheet)) return 'only formulas that give 0';
   return isCommentedOut(row, sheet) ? 'commented out' : undefined;
 };
 

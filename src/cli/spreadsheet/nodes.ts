@@ -1,14 +1,9 @@
 import { wrongUsage } from '../exit.ts';
 import { loginIn, partsIn, type Login } from '../hosts/login.ts';
-import { columnOption, type Column } from './columns.ts';
+import { columnOption } from './columns.ts';
 import { namesOtherThing, nodeNumberOf } from './headings.ts';
+import { followingLink, type AddressCell } from './links.ts';
 import type { Remark } from './remarks.ts';
-
-/** A cell in a column of addresses. Its text is empty if it has no value. */
-export interface AddressCell {
-  readonly column: Column;
-  readonly text: string;
-}
 
 /** How well a text says where a node is. Where two speak of the same node, the lower one is only a label. */
 const RANK = { nothing: 0, bareName: 1, fullName: 2, address: 3 } as const;
@@ -17,6 +12,9 @@ const NUMBER = /^[\d.,]+(e\+?\d+)?$/i;
 /** Also a mistyped one, which must be refused and not passed over. */
 const IP_ADDRESS = /(?<![\w.-])\d+([.,]\d+){2}|^[\d., ]{7,}$|^[\d.,]+e\+?\d+$|::|(:[\da-f]{1,4}){7}/i;
 const SSH_LOGIN = /^ssh:|\S@\S|^[^\s:]+:(?!8006)\d+$/i;
+/** "192.0.2.x" or "192.0.2.11-20". DNS would allow such a name, but nobody has one. */
+const ALMOST_IP_ADDRESS = /^(\d+\.){3}(?!\d+$)([^.]*|[\d.-]*)$/;
+const RANGE = /(?<![\w.-])((?:\d+\.){3})(\d+) ?[-–] ?(?:\1|\.)?(\d+)(?![\w.-])/g;
 
 const rankOf = (text: string): number => {
   if (IP_ADDRESS.test(text) || SSH_LOGIN.test(text)) return RANK.address;
@@ -28,7 +26,7 @@ const highestRank = (texts: readonly string[]): number => Math.max(RANK.nothing,
 
 const loginOf = (text: string): Login => {
   const login = loginIn(text);
-  if (!login) throw wrongUsage(`"${text}" is not an address or a host name.`);
+  if (!login || ALMOST_IP_ADDRESS.test(login.address)) throw wrongUsage(`"${text}" is not an address or a host name.`);
   return login;
 };
 
@@ -38,12 +36,23 @@ const wordsIn = (entry: string): string[] =>
     .split(/[\s()=]+|(?<![:\d]{2}|:):\s|\[(?![^\]]*:)|(?<!:[^[]*)\]|(?<=^[\w.-]+)\/(?=\d+\.|[a-z])/i)
     .filter((word) => /[^-–>:]/.test(word));
 
+/** Only of two addresses. A longer range may be all that is reserved for the cluster, with its switches and iLOs. */
+const withoutRanges = (cell: string, remark: Remark): string =>
+  cell.replace(RANGE, (range, network: string, first: string, last: string) => {
+    if (Number(last) !== Number(first) + 1)
+      throw wrongUsage(`"${range}" is a range, which may have more than the nodes. Write the address of one node.`);
+    remark('a range such as 192.0.2.11-12 stands for two nodes.');
+    return `${network}${first}, ${network}${last}`;
+  });
+
 const nodesInCell = (cell: string, remark: Remark): Login[] => {
   if (NUMBER.test(cell) && cell.split(',').some((part) => !loginIn(part)))
     throw wrongUsage(
       `"${cell}" is not an address. The spreadsheet may have turned it into a number or a date: format the column as text, and type it again.`,
     );
-  const entries = cell.split(/[,;|\n]|\s[/&+]\s/).map(wordsIn);
+  const entries = withoutRanges(cell, remark)
+    .split(/[,;|\n]|\s[/&+]\s/)
+    .map(wordsIn);
   const hasMoreThanNames = highestRank(entries.flat()) > RANK.bareName;
   return entries.flatMap((words) => {
     const needed = Math.max(highestRank(words), hasMoreThanNames ? RANK.fullName : RANK.bareName);
@@ -95,7 +104,9 @@ const bestOf = (cells: readonly AddressCell[]): AddressCell[] => {
 };
 
 /** The nodes that a row names, each once. */
-export const nodesIn = (cells: readonly AddressCell[], remark: Remark): Login[] => {
+export const nodesIn = (shown: readonly AddressCell[], remark: Remark): Login[] => {
+  const showsAddress = highestRank(shown.map(({ text }) => text)) > RANK.bareName;
+  const cells = showsAddress ? shown : shown.map((cell) => followingLink(cell, remark));
   const rank = highestRank(cells.map(({ text }) => text));
   const groups = byNode(cells);
   const used = groups.flatMap(bestOf).filter(({ text }) => rank === RANK.bareName || rankOf(text) > RANK.bareName);

@@ -13,8 +13,8 @@ import { csvTable, delimitersIn, linesOf } from './csv.ts';
 import { decoded, isWestern, unknownEncoding } from './encodings.ts';
 import { isZip, requireReadableKind, requireSmallFile } from './file-kinds.ts';
 import { Remarks } from './remarks.ts';
-import type { Row, Table } from './table.ts';
-import type { Tab } from './workbook.ts';
+import { hasIpAddress, type Row, type Table } from './table.ts';
+import type { Tab } from './xlsx/workbook.ts';
 
 export interface Sheet {
   readonly unit: Table['unit'];
@@ -40,15 +40,12 @@ const noHeadings = (): Stop =>
     'No row has a heading for the addresses of the nodes, such as "Address", "IP" or "Node 1". Add one, or name the column with --column address=HEADING.',
   );
 
-const IP_ADDRESS = /\b\d{1,3}(\.\d{1,3}){3}\b/;
-
 const sheetOf = ({ unit, rows }: Table, headings: Headings, chosen: Chosen, notes: readonly string[]): Sheet => {
   requireChosenColumns(headings, chosen);
   // A title needs no remark, but the rows of another list do.
   const leftOut = new Remarks(unit);
-  for (const { line, cells } of rows)
-    if (line < headings.row.line && cells.some(({ text }) => IP_ADDRESS.test(text)))
-      leftOut.add(line, 'left out (above the headings).');
+  for (const row of rows)
+    if (row.line < headings.row.line && hasIpAddress(row)) leftOut.add(row.line, 'left out (above the headings).');
   const below = rows.filter(({ line }) => line > headings.row.line);
   return { unit, columns: headings.columns, rows: below, notes: [...notes, ...leftOut.sentences] };
 };
@@ -101,12 +98,12 @@ const tabsToSearch = (tabs: readonly Tab[], sheet: string | undefined): Tab[] =>
 
 const readWorkbook = async (bytes: Uint8Array, { column: chosen = new Map(), sheet }: SheetFlags): Promise<Sheet> => {
   // No other command should pay for loading the reader.
-  const { Workbook } = await import('./workbook.ts');
-  const workbook = await Workbook.open(bytes);
+  const { Workbook } = await import('./xlsx/workbook.ts');
+  const workbook = new Workbook(bytes);
   const lists: Tab[] = [];
   let first: { table: Table; headings: Headings; tab: Tab } | undefined;
   for (const tab of tabsToSearch(workbook.tabs, sheet)) {
-    const table = await workbook.tableOf(tab);
+    const table = workbook.tableOf(tab);
     const headings = headingsOf(table, chosen);
     if (!headings) continue;
     lists.push(tab);

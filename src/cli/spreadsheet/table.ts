@@ -5,6 +5,12 @@ export interface Cell {
   /** Why the text cannot be used, as the end of a sentence about the cell. */
   readonly flaw?: string;
   readonly isStruck?: boolean;
+  /** The rule that may strike it through. Umpire cannot tell whether it does. */
+  readonly perhapsStruckBy?: string;
+  /** A formula gives 0, as it does when it refers to an empty cell. */
+  readonly isZero?: boolean;
+  /** Where it leads, if it is a link. Empty if that is not known. */
+  readonly link?: string;
   /** It only repeats the cell to its left, with which it is merged. */
   readonly isContinued?: boolean;
 }
@@ -13,6 +19,8 @@ export interface Row {
   readonly line: number;
   readonly cells: readonly Cell[];
   readonly isHidden?: boolean;
+  /** It is the total row of a table, or has a formula that adds up the rows above it. */
+  readonly sumsUp?: boolean;
 }
 
 /** The cells of a text file or of a worksheet, before they have a meaning. */
@@ -35,5 +43,8 @@ export const clean = (text: string): string =>
     .trim();
 
 export const textsOf = ({ cells }: Row): string[] => cells.map(({ text }) => text);
+
+export const hasIpAddress = ({ cells }: Row): boolean =>
+  cells.some(({ text }) => /\b\d{1,3}(\.\d{1,3}){3}\b/.test(text));
 
 export const isFilled = ({ cells }: Row): boolean => cells.some(({ text }) => text !== '');

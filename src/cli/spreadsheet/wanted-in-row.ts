@@ -28,18 +28,36 @@ export interface Defaults {
 interface Value {
   readonly column: Column;
   readonly text: string;
+  readonly link?: string;
 }
 
 /** What people write into a cell that has no value. */
 const NOTHING = /^([-–—?]*|n\/?a|null|none|k\.? ?a\.?|tbd|todo|dhcp|unknown|unbekannt|inconnu)$/i;
 const NO_JUMP_HOST = /^(dire[ck]t|no|nein|non)$/i;
 const YES_OR_NO = /^(yes|no|ja|nein|oui|non|true|false|wahr|falsch|vrai|faux|[x✓✔✗])$/i;
+/** A CSV file, or a pasted value, no longer shows that its 0 came from a formula. But none of these is called that. */
+const NAMES: readonly (Field | undefined)[] = ['customer', 'name', 'arbiter', 'credential', 'via', 'user'];
+const ZERO = '0, as a formula gives for an empty cell';
 const MAX_CELL_LENGTH = 2_000;
 
-const textOf = ({ text, flaw, isStruck, isContinued }: Cell, column: Column): string => {
+const textOf = (cell: Cell, column: Column, remark: Remark): string => {
+  const { text, flaw, isStruck, perhapsStruckBy, isContinued, isZero } = cell;
   const { field, heading } = column;
   if (isContinued) return '';
+  if (isZero || (text === '0' && NAMES.includes(field))) {
+    if (field === 'customer') throw wrongUsage(`"${heading}" is ${ZERO}. Write the customer.`);
+    remark(`"${heading}" is ${ZERO}. It counts as empty.`);
+    return '';
+  }
+  if (perhapsStruckBy)
+    throw wrongUsage(
+      `Umpire cannot tell whether ${perhapsStruckBy} strikes the row through. In a copy, delete the rows that no longer hold, and then that format.`,
+    );
   if (text.length > MAX_CELL_LENGTH) throw wrongUsage(`"${heading}" has more than 2,000 characters.`);
+  if ((field === 'arbiter' || field === 'name') && !column.isChosen && YES_OR_NO.test(text))
+    throw wrongUsage(`"${heading}" says "${text}", which is not a name. Add ${columnOption('ignore', column)}.`);
+  if (SPREADSHEET_ERROR.test(text))
+    throw wrongUsage(`"${heading}" is "${text}", which is an error of the spreadsheet.`);
   if (flaw) throw wrongUsage(`"${text}" in "${heading}" ${flaw}.`);
   if (/^=./.test(text)) throw wrongUsage(`"${text}" is a formula. Write its result.`);
   if (isStruck) throw wrongUsage(`"${text}" is struck through, but not the whole row. Delete what no longer holds.`);
@@ -47,12 +65,8 @@ const textOf = ({ text, flaw, isStruck, isContinued }: Cell, column: Column): st
     throw wrongUsage('It contains an invisible control character. Type the row again.');
   if (field !== 'address' && isGarbled(text))
     throw wrongUsage(`"${text}" is garbled by a wrong encoding. Correct it, and save the sheet as "CSV UTF-8".`);
-  if (SPREADSHEET_ERROR.test(text))
-    throw wrongUsage(`"${heading}" is "${text}", which is an error of the spreadsheet.`);
   if (field !== 'address' && field !== 'hostKey' && text.includes('\n'))
     throw wrongUsage(`The ${field ?? ''} has more than one line.`);
-  if ((field === 'arbiter' || field === 'name') && !column.isChosen && YES_OR_NO.test(text))
-    throw wrongUsage(`"${heading}" says "${text}", which is not a name. Add ${columnOption('ignore', column)}.`);
   return NOTHING.test(text) ? '' : text;
 };
 
@@ -84,7 +98,7 @@ export const wantedInRow = ({ line, cells }: Row, sheet: Sheet, defaults: Defaul
   if (unit === 'line' && cells.slice(columns.length).some(({ text }) => text !== ''))
     throw wrongUsage('It has more cells than there are headings. A cell with the separator in it needs quotes.');
   const values = columns.flatMap((column, at) =>
-    column.field ? [{ column, text: textOf(cells[at] ?? { text: '' }, column) }] : [],
+    column.field ? [{ column, text: textOf(cells[at] ?? { text: '' }, column, remark), link: cells[at]?.link }] : [],
   );
   const all = (field: Field): Value[] => values.filter(({ column }) => column.field === field);
   const one = (field: Field): string | undefined => all(field)[0]?.text || undefined;

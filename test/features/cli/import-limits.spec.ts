@@ -34,15 +34,26 @@ it('umpire import reads a workbook with 20,000 rows within its limits', async ()
 });
 
 it.each([
-  ['400 MiB of memory', 'xl/sharedStrings.xml', '</sst>', '<a/>'.repeat(7e6)],
-  [
-    '10 s of processor time',
-    SHEET,
-    '<sheetData>',
-    `<cols>${'<col min="1" max="16384" width="9"/>'.repeat(8e5)}</cols>`,
-  ],
-])('umpire import refuses a small workbook that would take more than %s', async (limit, part, before, added) => {
+  ['elements that mean nothing', 'xl/sharedStrings.xml', '</sst>', '<a/>'.repeat(7e6)],
+  ['widths of all columns', SHEET, '<sheetData>', `<cols>${'<col min="1" max="16384" width="9"/>'.repeat(8e5)}</cols>`],
+])('umpire import reads a small workbook that is full of %s', async (_, part, before, added) => {
   const bytes = edited(await workbook(LIST), part, (xml) => xml.replace(before, added + before));
+  expect(await check(bytes)).toMatchObject({ exitCode: 0, out: expect.stringContaining('10.0.0.1') });
+});
+
+const manyCells = (file: Uint8Array): Uint8Array =>
+  withRows(`<row>${'<c><v>1</v></c>'.repeat(110)}</row>`.repeat(19_000), file);
+
+const manyTabsOfOnePart = (file: Uint8Array): Uint8Array =>
+  edited(withRows('<a/>'.repeat(7e6), file), 'xl/workbook.xml', (xml) =>
+    xml.replace(/<sheet [^>]*>/, (tab) => tab.repeat(100)),
+  );
+
+it.each([
+  ['400 MiB of memory', manyCells],
+  ['10 s of processor time', manyTabsOfOnePart],
+])('umpire import refuses a small workbook that would take more than %s', async (limit, enlarge) => {
+  const bytes = enlarge(await workbook(LIST));
   expect(bytes.length).toBeLessThan(500_000);
   expect(await check(bytes)).toMatchObject({ exitCode: 2, err: expect.stringContaining(`takes more than ${limit}.`) });
 });

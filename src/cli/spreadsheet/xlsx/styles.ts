@@ -1,0 +1,59 @@
+import { isDateFormat } from 'hucre';
+import { childOf, childrenOf, elementsIn, numberIn, type Element } from './xml.ts';
+
+export interface Style {
+  readonly isStruck: boolean;
+  readonly isDate: boolean;
+  /** Of numbers, unless it is one of the built-in formats. */
+  readonly format?: string;
+}
+
+export interface Styles {
+  readonly ofCells: readonly Style[];
+  /** For each format that a rule can add, whether it strikes through. undefined leaves that as it is. */
+  readonly added: readonly (boolean | undefined)[];
+  /** The names of the table styles that strike some of the data through. */
+  readonly strikingTables: ReadonlySet<string>;
+}
+
+/** Excel allows no more. */
+const MAX_FORMAT_LENGTH = 255;
+
+export const strikeOf = (font: Element | undefined): boolean | undefined => {
+  const strike = childOf(font, 'strike');
+  return strike && !['0', 'false'].includes(strike.attributes.get('val') ?? '');
+};
+
+export const stylesIn = (xml: string): Styles => {
+  const formats = new Map<number, string>();
+  const fonts: boolean[] = [];
+  const cells: { font: number; format: number }[] = [];
+  const added: (boolean | undefined)[] = [];
+  const tables: Element[] = [];
+  const wanted = ['numFmts/numFmt', 'fonts/font', 'cellXfs/xf', 'styleSheet/dxfs', 'tableStyles/tableStyle'];
+  for (const element of elementsIn(xml, ...wanted)) {
+    const { name, attributes, children } = element;
+    if (name === 'numFmt') formats.set(numberIn(element, 'numFmtId'), attributes.get('formatCode') ?? '');
+    else if (name === 'font') fonts.push(strikeOf(element) ?? false);
+    else if (name === 'xf')
+      cells.push({ font: numberIn(element, 'fontId', 0), format: numberIn(element, 'numFmtId', 0) });
+    else if (name === 'dxfs') for (const format of children) added.push(strikeOf(childOf(format, 'font')));
+    else tables.push(element);
+  }
+  const strikesData = (part: Element): boolean =>
+    added[numberIn(part, 'dxfId')] === true && !/header|total/i.test(part.attributes.get('type') ?? '');
+  return {
+    ofCells: cells.map(({ font, format: id }) => {
+      const format = formats.get(id)?.slice(0, MAX_FORMAT_LENGTH);
+      // The library joins what is left and right of a quoted text, and then misses the hours in h"h"mm.
+      const isDate = isDateFormat(format?.replace(/"[^"]*"/g, ' ') ?? String(id));
+      return { isStruck: fonts[font] ?? false, isDate, format };
+    }),
+    added,
+    strikingTables: new Set(
+      tables
+        .filter((table) => childrenOf(table, 'tableStyleElement').some(strikesData))
+        .map(({ attributes }) => attributes.get('name') ?? ''),
+    ),
+  };
+};

@@ -1,0 +1,119 @@
+import { posix } from 'node:path';
+import { nameKey } from '../../../kernel/folded.ts';
+import { otherKind } from '../file-kinds.ts';
+import type { Table } from '../table.ts';
+import { Archive } from './archive.ts';
+import { damaged } from './damaged.ts';
+import { richTextOf, type RichText } from './rich-text.ts';
+import { storedSheetIn, type StoredSheet } from './stored-sheet.ts';
+import { stylesIn, type Styles } from './styles.ts';
+import { DAY_MS, worksheetTable } from './worksheet.ts';
+import { elementsIn, isSet, type Element } from './xml.ts';
+
+/** By a part that only they have. */
+const OTHER_KINDS: readonly (readonly [RegExp, string])[] = [
+  [/^content\.xml$/, 'an OpenDocument file (.ods)'],
+  [/^xl\/workbook\.bin$/, 'a binary Excel workbook (.xlsb)'],
+  [/^index(\/.*\.iwa|\.zip)$/, 'a document of Apple Numbers'],
+  [/^word\/document\.xml$/, 'a Word document'],
+];
+
+export interface Tab {
+  readonly name: string;
+  readonly isHidden: boolean;
+  /** undefined for one that holds only a chart or macros. */
+  readonly part: string | undefined;
+}
+
+/** How a part refers to another, or to an address. */
+interface Relation {
+  readonly id: string;
+  readonly type: string;
+  readonly target: string;
+}
+
+const relationsOf = (archive: Archive, part: string): Relation[] => {
+  const folder = posix.dirname(part);
+  const name = posix.join(folder, '_rels', `${posix.basename(part)}.rels`);
+  if (!archive.has(name)) return [];
+  return Array.from(elementsIn(archive.textOf(name), 'Relationships/Relationship'), ({ attributes }) => {
+    const type = posix.basename(attributes.get('Type') ?? '');
+    const given = attributes.get('Target') ?? '';
+    const target = type === 'hyperlink' ? given : posix.resolve('/', folder, given.replaceAll('\\', '/')).slice(1);
+    return { id: attributes.get('Id') ?? '', type, target };
+  });
+};
+
+const requireWorkbook = (archive: Archive): void => {
+  const { names } = archive;
+  const kind = OTHER_KINDS.find(([pattern]) => names.some((name) => pattern.test(name)))?.[1];
+  if (kind) throw otherKind(kind);
+  if (!archive.has('[Content_Types].xml')) throw otherKind('a ZIP archive');
+};
+
+const tabOf = ({ attributes }: Element, relations: readonly Relation[]): Tab => {
+  const relation = relations.find(({ id }) => id === attributes.get('id'));
+  const isHidden = /hidden/i.test(attributes.get('state') ?? '');
+  // A module of macros has no part.
+  if (!relation && !isHidden && attributes.get('id') !== '') throw damaged();
+  return {
+    name: attributes.get('name') ?? '',
+    isHidden,
+    part: relation?.type === 'worksheet' ? relation.target : undefined,
+  };
+};
+
+/** An .xlsx file. */
+export class Workbook {
+  readonly tabs: readonly Tab[];
+  private readonly archive: Archive;
+  private readonly texts: readonly RichText[];
+  private readonly styles: Styles;
+  private readonly isStale: boolean;
+  private readonly epoch: number;
+
+  constructor(bytes: Uint8Array) {
+    const archive = new Archive(bytes);
+    requireWorkbook(archive);
+    const main = relationsOf(archive, '').find(({ type }) => type === 'officeDocument')?.target ?? 'xl/workbook.xml';
+    const relations = relationsOf(archive, main);
+    const partOf = (kind: string): string => {
+      const part = relations.find(({ type }) => type === kind)?.target ?? `xl/${kind}.xml`;
+      return (archive.has(part) && archive.textOf(part)) || '<none/>';
+    };
+    const elements = [...elementsIn(archive.textOf(main), 'sheets/sheet', 'workbook/workbookPr', 'workbook/calcPr')];
+    const says = (attribute: string): boolean => elements.some((element) => isSet(element, attribute));
+    this.archive = archive;
+    this.tabs = elements.filter(({ name }) => name === 'sheet').map((sheet) => tabOf(sheet, relations));
+    this.texts = Array.from(elementsIn(partOf('sharedStrings'), 'sst/si'), richTextOf);
+    this.styles = stylesIn(partOf('styles'));
+    this.isStale = says('fullCalcOnLoad');
+    this.epoch = says('date1904') ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30);
+  }
+
+  storedIn({ name, part }: Tab): StoredSheet | undefined {
+    return part === undefined ? undefined : storedSheetIn(this.archive.textOf(part), name, this.texts);
+  }
+
+  tableOf(tab: Tab): Table {
+    const { archive, styles, isStale, epoch } = this;
+    const sheet = this.storedIn(tab);
+    if (!sheet) return { unit: 'row', rows: [] };
+    const relations = relationsOf(archive, tab.part ?? '');
+    const tables = relations
+      .filter(({ type, target }) => type === 'table' && archive.has(target))
+      .flatMap(({ target }) => [...elementsIn(archive.textOf(target), '/table')]);
+    const targets = new Map(relations.map(({ id, target }) => [id, target]));
+    const sheets = new Map<string, StoredSheet | undefined>([[tab.name, sheet]]);
+    const sheetNamed = (name = tab.name): StoredSheet | undefined => {
+      if (!sheets.has(name)) {
+        const other = this.tabs.find((one) => nameKey(one.name) === nameKey(name));
+        sheets.set(name, other && this.storedIn(other));
+      }
+      return sheets.get(name);
+    };
+    const today = new Date();
+    const now = (today.getTime() - today.getTimezoneOffset() * 60_000 - epoch) / DAY_MS;
+    return worksheetTable({ sheet, styles, tables, targets, around: { sheet: sheetNamed, now }, isStale, epoch });
+  }
+}
