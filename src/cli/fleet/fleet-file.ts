@@ -14,7 +14,18 @@ const label = text.refine((name) => flawInName(name) === null, {
   error: ({ input }) => flawInName(String(input)) ?? undefined,
 });
 const flag = z.stringbool({ error: 'must be true or false' });
-const time = z.iso.datetime({ offset: true, error: 'must be a time with its zone, such as 2026-12-26T20:00:00+01:00' });
+const NOT_A_TIME = 'must be a time with its zone, such as 2026-12-26T20:00:00+01:00';
+/** As YAML, `date` and databases write it too: with spaces, without seconds, with UTC, +01 or +0100. */
+const WRITTEN_TIME =
+  /^(\d{4}-\d\d-\d\d)(?:T| +)(\d\d?):(\d\d)(:\d\d(?:\.\d+)?)? *(?:Z|UTC|GMT|([+-]\d\d)(?::?(\d\d))?)$/i;
+const usualTime = (written: string): string => {
+  const [, day, hour = '', minute, seconds = ':00', zone, zoneMinutes = '00'] = WRITTEN_TIME.exec(written.trim()) ?? [];
+  return day ? `${day}T${hour.padStart(2, '0')}:${minute}${seconds}${zone ? `${zone}:${zoneMinutes}` : 'Z'}` : written;
+};
+const time = z
+  .string(NOT_A_TIME)
+  .overwrite(usualTime)
+  .pipe(z.iso.datetime({ offset: true, error: NOT_A_TIME }));
 /** As text, because numbers and booleans in YAML would lose their type here. */
 const json = z
   .string('must be JSON in quotes')
