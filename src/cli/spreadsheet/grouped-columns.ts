@@ -57,6 +57,10 @@ export const groupedColumns = (stacks: readonly Stack[], holdsAddresses: (at: nu
     if (group?.kind === 'site' && areSitesAside && isAddress) return ignored;
     if (group?.kind === 'unknown' && hasChoice && withAddresses.has(group.text) && (!isAddress || holdsAddresses(at)))
       return asked;
+    // The name of a group need not be above its first column.
+    const next = columns[at + 1]?.group;
+    if (isAddress && stack.groups.length === 0 && hasNodeGroup && next && next.kind !== 'node' && !namesNode(heading))
+      return { ...asked, meaning: { ...meaning, doubt: `may belong to "${next.text}"` } };
     return { heading: showsGroups ? heading : stack.heading, meaning };
   });
 };

@@ -144,6 +144,11 @@ describe.each<[string, (text: string) => string | Uint8Array]>([
 
   it.each([
     ['only another machine', 'Kunde;Backup;<\n^;Hostname;IP\nA;x;10.0.9.1', /"Backup IP" (is|may be) below "Backup"/],
+    [
+      'a name above the end of its group',
+      ';;Backup;;Proxmox\nKunde;IP;Host;IP;Host\nA;10.0.9.1;x;10.0.0.1;a',
+      /"IP" may belong to "Backup"/,
+    ],
     ['two unknown groups', 'Kunde;Haupt;Neben\n^;IP;IP\nA;10.0.0.1;10.0.9.1', /"Haupt IP".*\n"Neben IP"/],
     ['two networks', 'Kunde;LAN;Management\n^;IP;IP\nA;10.0.0.1;10.0.9.1', /could each be the node/],
     [
