@@ -1,8 +1,8 @@
 import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { noticeOf, noticesOf, packagesOf } from '../scripts/licences.ts';
 
-/* Prints the licences of Umpire and of everything that the package bundles: copyright.ts RELEASE NODE-DIRECTORY */
+/* Prints the licences of Umpire and of everything that the package bundles. In the project's root: copyright.ts RELEASE NODE */
 
 const [release = '', node = ''] = process.argv.slice(2);
 
@@ -21,7 +21,9 @@ const isBundled = ({ files }: CondaPackage): boolean =>
   files.some((file) => existsSync(join(release, 'node_modules/.node', file)));
 
 const noticeOfCondaPackage = ({ name, version, license, url, extracted_package_dir }: CondaPackage): string => {
-  const files = globSync(join(extracted_package_dir, 'info/licenses/**')).filter((path) => statSync(path).isFile());
+  const files = globSync(join(extracted_package_dir, '{info,share}/licenses/**')).filter((path) =>
+    statSync(path).isFile(),
+  );
   const build = url.slice(url.lastIndexOf('/') + 1);
   return noticeOf(
     `${name} - ${version} (${license})\n\nconda-forge's build ${build}, whose recipe names its source.`,
@@ -40,6 +42,9 @@ const noticesOfNode = (): string =>
         .map(noticeOfCondaPackage)
         .join('\n');
 
+/** The release has no README files, and a few packages state their licence only there. */
+const manifestsInClone = globSync('node_modules/**/package.json', { cwd: release }).map((path) => resolve(path));
+
 const PARTS: Readonly<Record<string, string>> = {
   Umpire: `${textOf(join(release, 'LICENSE'))}
 The parts below belong to others. The whole texts of the Apache License 2.0 and
@@ -49,7 +54,7 @@ of the GPL 3 are in /usr/share/common-licenses/Apache-2.0 and
   'Node.js and its libraries': noticesOfNode(),
   'Inside the command, umpire.cjs': textOf(join(release, 'dist/licenses.md')),
   'Inside the dashboard and the manual': textOf(join(release, 'dist/web/licenses.md')).replace(/^[^]*?(?=^## )/m, ''),
-  'The packages of the service': noticesOf(packagesOf(globSync(join(release, 'node_modules/**/package.json')))),
+  'The packages of the service': noticesOf(packagesOf(manifestsInClone)),
 };
 
 for (const [title, text] of Object.entries(PARTS)) process.stdout.write(`# ${title}\n\n${text}\n`);

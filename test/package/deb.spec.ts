@@ -53,8 +53,9 @@ describe('the Debian package', () => {
     const manifests = globSync('**/node_modules/{[!@]*,@*/*}/package.json', { cwd: join(root, RELEASE) });
     const names = manifests.map((path) => (JSON.parse(textOf(join(RELEASE, path))) as { name: string }).name);
     expect(names.length).toBeGreaterThan(100);
-    const inside = ['commander', 'csv-parse', 'fflate', 'yaml', 'preact', '@fontsource-variable/source-sans-3'];
+    const inside = ['commander', 'csv-parse', 'hucre', 'yaml', 'preact', '@fontsource-variable/source-sans-3'];
     expect([...names, ...inside].filter((name) => !copyright.includes(`\n## ${name} - `))).toEqual([]);
+    expect(copyright.match(/^## \S+ - .*(?=\n+## \S+ - )/gm), 'a title without a text').toBeNull();
     expect(copyright).toContain('Node.js is licensed for use as follows');
     for (const text of [copyright, textOf(`${RELEASE}/dist/umpire.cjs`)]) expect(text).toContain('TJ Holowaychuk');
   });
