@@ -33,6 +33,7 @@ import { addReplaceArbiter } from './commands/replace-arbiter.ts';
 import { addReport } from './commands/report.ts';
 import { addReportSchedules } from './commands/report-schedules.ts';
 import { addRestrict } from './commands/restrict.ts';
+import { addSet } from './commands/set.ts';
 import { addStatusPage } from './commands/status-page.ts';
 import { addStatus } from './commands/status.ts';
 import { addTls } from './commands/tls.ts';
@@ -56,7 +57,7 @@ const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> 
   'Follow and steer jobs:': [addJobs, addApprovals, addFreeze],
   'Keep the records:': [addRecords, addTunnels, addRename, addRemove],
   'Report:': [addReport, addReportSchedules, addStatusPage, addAudit],
-  'Run the service:': [addLocal, addTls, addBackups, addLostKey],
+  'Run the service:': [addLocal, addSet, addTls, addBackups, addLostKey],
   'Sign in, and more:': [addOpen, addLogin, addColleagues, addApi, addCompletion, addHelp],
 };
 

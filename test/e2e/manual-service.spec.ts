@@ -2,6 +2,7 @@ import { afterAll, expect, it } from 'vitest';
 import { selfSigned } from '../unit/platform/webhook/web-server.ts';
 import { buildLaterPackage } from './apt/later-package.ts';
 import { describeManual, PATIENTLY } from './manual/describe-manual.ts';
+import { allowsPrivateReceiver, refusesWrongSettings, sendsHeartbeat, setsUpMail } from './manual/first-day.ts';
 import { exampleOn } from './manual/pages.ts';
 import { READER } from './manual/reader.ts';
 import { startReceivers, type Receivers } from './manual/receivers.ts';
@@ -34,8 +35,8 @@ describeManual('manual-service', 'server', (manual) => {
   it('changes a setting', async () => {
     await manual.server.run('cat >>/etc/umpire.env', { input: exampleOn('people', 'ini') });
     await manual.server.writeFile('/etc/umpire/groups.json', '[{ "group": "noc", "scopes": ["operate"] }]');
-    await manual.reader.follows('operate', 'echo');
-    await manual.reader.follows('operate', 'sudo systemctl restart');
+    await manual.reader.follows('operate', 'sudo umpire set');
+    await refusesWrongSettings(manual);
   });
 
   it('lets people in, and locks them out', async () => {
@@ -53,14 +54,16 @@ describeManual('manual-service', 'server', (manual) => {
   it('adds receivers, and changes rules', async () => {
     const { reader } = manual;
     receivers = await startReceivers(manual);
+    await allowsPrivateReceiver(manual, receivers);
     await reader.follows('alerts', 'umpire notify https');
     expect(await reader.follows('alerts', 'umpire notify list')).toContain('ntfy');
-    await reader.follows('alerts', 'umpire notify noc');
+    await setsUpMail(manual, receivers);
     await reader.follows('alerts', 'umpire notify it');
     expect(receivers.ntfy.seen).toHaveLength(1);
     expect(receivers.mail.seen.map(({ to }) => to)).toEqual([['noc@msp.example'], ['it@acme.example']]);
     expect(await reader.follows('alerts', 'umpire rule')).toContain('off');
     expect(await reader.follows('alerts', 'umpire api PUT')).toContain('"afterSeconds": 10');
+    await sendsHeartbeat(manual, receivers);
   });
 
   it('checks a cluster, and how its hosts are set up', async () => {

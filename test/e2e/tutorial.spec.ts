@@ -38,7 +38,7 @@ describeManual('tutorial', 'arbiter', (manual) => {
 
   it('sends a test', async () => {
     receivers = await startReceivers(manual);
-    await follow('umpire notify');
+    await manual.reader.types(`${manual.reader.takes('tutorial', 'sudo umpire notify')} --ca-file our-ca.pem`);
     expect(messages()).toHaveLength(1);
   });
 

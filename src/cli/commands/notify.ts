@@ -86,7 +86,8 @@ const switchRule = async (
 };
 
 const DESCRIPTION = `Sets up a receiver for incidents, and sends it a test.
-Without an argument it asks for the URL, so that a secret in it stays out of your shell's history. It asks for a key in the same way. Without a terminal, it reads each from a line of standard input.`;
+Without an argument it asks for the URL, so that a secret in it stays out of your shell's history. It asks for a key in the same way. Without a terminal, it reads each from a line of standard input.
+With sudo on Umpire's server, it also offers to allow a private address, and sets up the mail server. That restarts the service. If the test fails, the earlier settings come back.`;
 
 export const addNotify = (program: Command): void => {
   const notify = program
@@ -103,7 +104,13 @@ export const addNotify = (program: Command): void => {
     .option('--credential-file <file>', 'its key or token; - to be asked')
     .option('--requester <address>', 'for Zammad: whom the tickets belong to')
     .option('--group <name>', 'for Zammad: the group of new tickets; by default Users')
-    .addHelpText('after', '\nExamples:\n  umpire notify noc@msp.example\n  umpire notify https://events.pagerduty.com')
+    .option('--smtp <url>', 'with sudo: the mail server, as smtp://USER@HOST:PORT or smtps://…; asks for the password')
+    .option('--from <address>', 'with --smtp: the sender of all mails')
+    .option('--ca-file <file>', 'with sudo: trust this CA, in PEM, if the test fails without it')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  sudo umpire notify noc@msp.example\n  umpire notify https://events.pagerduty.com',
+    )
     .action(action(addReceiver));
   notify.command('list').description('list the receivers').action(action(list));
   notify

@@ -1,29 +1,22 @@
 import type { X509Certificate } from 'node:crypto';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { connect } from 'node:tls';
 import type { Command } from 'commander';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { isInContainer } from '../in-container.ts';
 import { isValidFor, nameIn, readCertificate } from '../installed/certificate.ts';
-import { lastLogLines, restartService, writeForService } from '../installed/service.ts';
-import { installedSettingsText, SETTINGS_FILE, valuesIn, withValues, type Values } from '../installed/settings.ts';
+import { changeSettings } from '../installed/change-settings.ts';
+import { changeableSettings, notOnServer } from '../installed/service.ts';
+import type { Values } from '../installed/settings.ts';
 import type { Session } from '../session.ts';
 
 const PEM_FILE = '/etc/umpire-tls.pem';
 const DEFAULT_PORT = '8443';
 
-const requireSettings = (): string => {
-  if (isInContainer())
-    throw wrongUsage(
-      'In a container, set UMPIRE_TLS_CERT_FILE and UMPIRE_TLS_KEY_FILE: /manual/how-to/containers#settings',
-    );
-  const text = process.getuid?.() === 0 ? installedSettingsText() : null;
-  if (text !== null) return text;
-  throw wrongUsage(
-    'Run this with sudo, on the server where Umpire is installed. Elsewhere, set UMPIRE_TLS_CERT_FILE and UMPIRE_TLS_KEY_FILE.',
-  );
+const requireSettings = (): Values => {
+  const settings = changeableSettings();
+  if (settings === null) throw notOnServer(['UMPIRE_TLS_CERT_FILE', 'UMPIRE_TLS_KEY_FILE']);
+  return settings;
 };
 
 /** @param address NAME or NAME:PORT */
@@ -53,36 +46,18 @@ const isServed = ({ UMPIRE_TLS_LISTEN: listen = DEFAULT_PORT }: Values, { raw }:
     socket.on('error', () => undefined).on('close', () => resolve(false));
   });
 
-/** @returns whether the service runs with these settings */
-const applySettings = (text: string): boolean => {
-  if (text === installedSettingsText()) return true;
-  writeForService(SETTINGS_FILE, text);
-  return restartService();
-};
-
 const switchOn = async ({ terminal }: Session, certFile: string, keyFile: string, address?: string): Promise<void> => {
   const { certificate, pem } = readCertificate(certFile, keyFile);
   const before = requireSettings();
-  const isRenewal = valuesIn(before)['UMPIRE_TLS_CERT_FILE'] === PEM_FILE && address === undefined;
-  const after = isRenewal ? before : withValues(before, settingsFor(address ?? nameIn(certificate)));
-  const values = valuesIn(after);
+  const isRenewal = before['UMPIRE_TLS_CERT_FILE'] === PEM_FILE && address === undefined;
+  const wanted = isRenewal ? {} : settingsFor(address ?? nameIn(certificate));
+  const values = { ...before, ...wanted };
   const url = values['UMPIRE_PUBLIC_URL'];
   if (url && !isValidFor(certificate, new URL(url).hostname))
     throw wrongUsage(`The certificate is not for ${new URL(url).hostname}. Give one of its names with --address.`);
-  const earlierPem = existsSync(PEM_FILE) ? readFileSync(PEM_FILE, 'utf8') : null;
-  writeForService(PEM_FILE, pem);
-  // A renewed certificate is kept even if the service is not running at the moment.
-  if (!isRenewal && !applySettings(after)) {
-    const log = lastLogLines();
-    if (earlierPem === null) rmSync(PEM_FILE);
-    else writeForService(PEM_FILE, earlierPem);
-    applySettings(before);
-    throw new Stop(
-      EXIT.no,
-      'failed',
-      `${log}\nThe service does not start with this, so the earlier settings are back.`,
-    );
-  }
+  // A renewed certificate needs no restart, and is kept even if the service is not running at the moment.
+  const differs = Object.entries(wanted).some(([name, value]) => before[name] !== value);
+  await changeSettings((text) => terminal.say(text), { values: differs ? wanted : {}, files: { [PEM_FILE]: pem } });
   if (!(await isServed(values, certificate)))
     throw new Stop(
       EXIT.unknown,
@@ -98,13 +73,11 @@ const switchOn = async ({ terminal }: Session, certFile: string, keyFile: string
   terminal.done(lines.join('\n'), { url, expiresAt });
 };
 
-const switchOff = ({ terminal }: Session): void => {
-  const before = requireSettings();
-  if (!valuesIn(before)['UMPIRE_TLS_CERT_FILE']) return terminal.done('TLS is already off.', {});
+const switchOff = async ({ terminal }: Session): Promise<void> => {
+  if (!requireSettings()['UMPIRE_TLS_CERT_FILE']) return terminal.done('TLS is already off.', {});
   const names = ['UMPIRE_TLS_CERT_FILE', 'UMPIRE_TLS_KEY_FILE', 'UMPIRE_TLS_LISTEN', 'UMPIRE_PUBLIC_URL'];
-  const isRunning = applySettings(withValues(before, Object.fromEntries(names.map((name) => [name, undefined]))));
-  rmSync(PEM_FILE, { force: true });
-  if (!isRunning) throw new Stop(EXIT.no, 'failed', `${lastLogLines()}\nTLS is off, but the service does not start.`);
+  const values = Object.fromEntries(names.map((name) => [name, undefined]));
+  await changeSettings((text) => terminal.say(text), { values, files: { [PEM_FILE]: null } });
   terminal.done('TLS is off.', {});
 };
 

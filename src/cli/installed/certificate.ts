@@ -11,7 +11,7 @@ export interface ServerCertificate {
 
 const CERTIFICATES = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
-const chainIn = (file: string): X509Certificate[] => {
+export const chainIn = (file: string): X509Certificate[] => {
   const blocks = readFileSync(file, 'utf8').match(CERTIFICATES) ?? [];
   try {
     return blocks.map((block) => new X509Certificate(block));

@@ -1,24 +1,81 @@
-import { spawnSync } from 'node:child_process';
-import { chmodSync, chownSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { SETTINGS_FILE } from './settings.ts';
+import { spawn, spawnSync } from 'node:child_process';
+import { closeSync, openSync } from 'node:fs';
+import { EXIT, Stop, wrongUsage } from '../exit.ts';
+import { isInContainer } from '../in-container.ts';
+import { installedSettingsText, SETTINGS_FILE, valuesIn, type Values } from './settings.ts';
+
+const LOCK_FILE = '/run/umpire-settings.lock';
+
+/** The system service on this machine. */
+export interface InstalledService {
+  readonly settingsFile: string;
+  /** Keeps other commands from changing the settings. @returns what ends that */
+  lock(): () => void;
+  /** What the service would say against a file of settings; empty if nothing. */
+  objectionsTo(file: string): string;
+  /** @returns whether it has started */
+  restart(): Promise<boolean>;
+  lastLogLines(): string;
+}
 
 const output = (program: string, ...args: string[]): string =>
   spawnSync(program, args, { encoding: 'utf8' }).stdout?.trim() ?? '';
 
-/** Replaces a file in one step. Like the settings, only root and the service can read it. */
-export const writeForService = (file: string, text: string): void => {
-  const draft = `${file}.new`;
-  rmSync(draft, { force: true });
-  writeFileSync(draft, text, { mode: 0o600, flag: 'wx' });
-  chownSync(draft, 0, statSync(SETTINGS_FILE).gid);
-  chmodSync(draft, 0o640);
-  renameSync(draft, file);
+export const SYSTEMD_SERVICE: InstalledService = {
+  settingsFile: SETTINGS_FILE,
+
+  lock() {
+    const file = openSync(LOCK_FILE, 'w', 0o600);
+    // The lock belongs to the open file, so it outlasts flock, and ends with this process at the latest.
+    if (spawnSync('flock', ['-n', '3'], { stdio: ['ignore', 'ignore', 'ignore', file] }).status === 0)
+      return () => closeSync(file);
+    closeSync(file);
+    throw new Stop(EXIT.no, 'failed', 'Another command is changing the settings. Try again when it has ended.');
+  },
+
+  // Asks the unit's own reader, because this command may be of another version. Without one, the restart finds the mistake.
+  objectionsTo(file) {
+    const start = output('systemctl', 'show', '-p', 'ExecStart', '--value', 'umpire');
+    const [, node, reader] = /argv\[\]=(\S+) (\S+\/with-settings\.js) service /.exec(start) ?? [];
+    if (node === undefined || reader === undefined) return '';
+    const options = { cwd: '/', env: {}, encoding: 'utf8' } as const;
+    const { status, stderr } = spawnSync(node, [reader, 'service', file, '/bin/true'], options);
+    return status ? stderr.trim() : '';
+  },
+
+  // The unit waits until the service answers. Detached, so that Ctrl-C does not end the waiting.
+  restart() {
+    output('systemctl', 'reset-failed', 'umpire');
+    return new Promise((resolve) => {
+      spawn('systemctl', ['restart', 'umpire'], { stdio: 'ignore', detached: true })
+        .on('error', () => resolve(false))
+        .on('close', (status) => resolve(status === 0));
+    });
+  },
+
+  lastLogLines: () => output('journalctl', '-u', 'umpire', '-n', '8', '-o', 'cat', '--no-pager'),
 };
 
-/** @returns whether it has started; the unit waits until the service answers */
-export const restartService = (): boolean => {
-  output('systemctl', 'reset-failed', 'umpire');
-  return spawnSync('systemctl', ['restart', 'umpire']).status === 0;
+/** What the running service has said about its settings at its start, such as that it cannot write to a directory. */
+export const settingsWarnings = (): string[] => {
+  const run = output('systemctl', 'show', '-p', 'InvocationID', '--value', 'umpire');
+  const lines = output('journalctl', `_SYSTEMD_INVOCATION_ID=${run}`, '-o', 'cat', '--no-pager').split('\n');
+  return lines.filter((line) => line.startsWith(`${SETTINGS_FILE}, line `));
 };
 
-export const lastLogLines = (): string => output('journalctl', '-u', 'umpire', '-n', '8', '-o', 'cat', '--no-pager');
+/** @returns null unless this is root, on a server where Umpire is installed */
+export const changeableSettings = (): Values | null => {
+  const text = process.getuid?.() === 0 ? installedSettingsText() : null;
+  return text === null ? null : valuesIn(text);
+};
+
+/** @param names the settings that the command would change */
+export const notOnServer = (names: readonly string[]): Stop => {
+  const set = `set ${new Intl.ListFormat('en-GB').format(names)}`;
+  return wrongUsage(
+    isInContainer()
+      ? `In a container, ${set}: /manual/how-to/containers#settings`
+      : 'Run this with sudo, on the server where Umpire is installed. In a container or with "umpire serve", ' +
+          `${set} in the environment of the service, and restart it.`,
+  );
+};

@@ -1,142 +1,49 @@
-import type { NewMailRecipient, Webhook } from '../../../client/umpire.ts';
-import { collect } from '../command.ts';
+import { UmpireError } from '../../../client/umpire.ts';
 import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
-import { idOf } from '../find.ts';
-import { textOfFile } from '../hosts/fingerprints.ts';
+import { changeSettings, type Change } from '../installed/change-settings.ts';
+import { notOnServer } from '../installed/service.ts';
+import type { Values } from '../installed/settings.ts';
 import type { Session } from '../session.ts';
-import { guessFormat, type Format } from './guess-format.ts';
-import { routesOf, warnOfSilence, type Receiver } from './receivers.ts';
-import { sendTest } from './send-test.ts';
+import { answersIn, type Ask } from '../terminal/answers.ts';
+import { askToAllow, mailSettings, settingsOfService, trusting } from './needed-settings.ts';
+import { prepareReceiver, type Prepared, type ReceiverFlags, type Stored } from './prepare-receiver.ts';
+import { routesOf, warnOfSilence } from './receivers.ts';
+import { sendTest, type TestResult } from './send-test.ts';
 
-export interface ReceiverFlags {
-  readonly name?: string;
-  readonly customer?: string;
-  readonly language?: NewMailRecipient['language'];
-  readonly reportsOnly?: boolean;
-  readonly format?: Format;
-  readonly credentialFile?: string;
-  readonly group?: string;
-  readonly requester?: string;
+/** The flags that change settings of the service. */
+interface ServerFlags {
+  readonly smtp?: string;
+  readonly from?: string;
+  readonly caFile?: string;
 }
 
-interface Stored {
-  readonly receiver: Receiver;
-  readonly isNew: boolean;
-  /** For checking signatures and reporting tickets, if the receiver can do that. */
-  readonly secret?: string | undefined;
-}
+type Outcome = (Stored & TestResult) | UmpireError;
 
-/** Asks for something secret. Without a terminal, each answer is a line of standard input. */
-type Ask = (question: string) => Promise<string>;
-
-const CREDENTIAL_QUESTIONS: Partial<Record<Format, string>> = {
-  pagerduty: 'The integration key:',
-  jira: 'The API key of the integration:',
-  gotify: 'The token of the application:',
-  zammad: 'An access token with the permission ticket.agent:',
-};
-
-const askIn = ({ terminal }: Session): Ask => {
-  let lines: string[] | undefined;
-  return async (question) => {
-    if (terminal.canAsk) return terminal.ask(question, { isSecret: true });
-    lines ??= textOfFile('-').split('\n');
-    return lines.shift()?.trim() ?? '';
-  };
-};
-
-const storeMailRecipient = async ({ umpire }: Session, wanted: NewMailRecipient): Promise<Stored> => {
-  const { address, customerId } = wanted;
-  const all = await collect(umpire.mailRecipients.all({ limit: 500 }));
-  const known = all.find(
-    (one) => one.address.toLowerCase() === address.toLowerCase() && one.customerId === (customerId ?? null),
-  );
-  if (known && wanted.events && known.events?.join() !== wanted.events.join())
-    throw wrongUsage(`${known.address} already gets more than reports. Remove it first with "umpire notify remove".`);
-  return { receiver: known ?? (await umpire.mailRecipients.create(wanted)), isNew: !known };
-};
-
-const unusedName = (wanted: string, webhooks: readonly Webhook[]): string => {
-  const used = new Set(webhooks.map(({ name }) => name.toLowerCase()));
-  let name = wanted;
-  for (let number = 2; used.has(name); number += 1) name = `${wanted}-${number}`;
-  return name;
-};
-
-const credentialFor = async (
-  format: Format,
-  { credentialFile }: ReceiverFlags,
-  ask: Ask,
-): Promise<string | undefined> => {
-  if (credentialFile !== undefined && credentialFile !== '-') return textOfFile(credentialFile).trim();
-  const question = CREDENTIAL_QUESTIONS[format] ?? (credentialFile && 'The key or token:');
-  return (question && (await ask(question))) || undefined;
-};
-
-const storeWebhook = async (
-  session: Session,
-  url: URL,
-  customerId: string | undefined,
-  flags: ReceiverFlags,
-  ask: Ask,
-): Promise<Stored> => {
-  const { umpire, terminal } = session;
-  const all = await collect(umpire.webhooks.all({ limit: 500 }));
-  const known = all.find(
-    (one) => one.url === url.href && one.customerId === (customerId ?? null) && one.name === (flags.name ?? one.name),
-  );
-  if (known && flags.format === undefined && flags.credentialFile === undefined) {
-    terminal.say(`"${known.name}" already has this URL. For another receiver with the same URL, add --name.`);
-    const receiver = known.state === 'active' ? known : await umpire.webhooks.update(known, { state: 'active' });
-    return { receiver, isNew: false };
+/** A new receiver that fails the test is removed, so that the command can simply be repeated. */
+const attempt = async (session: Session, { store }: Prepared): Promise<Outcome> => {
+  try {
+    const stored = await store();
+    const result = await sendTest(session, stored.receiver);
+    if (stored.isNew && result.exitCode === EXIT.no)
+      await routesOf(session, stored.receiver).delete(stored.receiver.id, { ifMatch: '*' });
+    return { ...stored, ...result };
+  } catch (thrown) {
+    if (thrown instanceof UmpireError) return thrown;
+    throw thrown;
   }
-  const format = flags.format ?? guessFormat(url);
-  if (flags.format === undefined) terminal.say(`Using the format ${format}. --format chooses another one.`);
-  const { group = format === 'zammad' ? 'Users' : undefined, requester } = flags;
-  if (format === 'zammad' && requester === undefined)
-    throw wrongUsage('Say with --requester whom the tickets belong to: the e-mail address of a user in Zammad.');
-  const settings = { format, credential: await credentialFor(format, flags, ask), options: { group, requester } };
-  if (known) {
-    await session.confirm(`"${known.name}" already has this URL. Replace its settings?`);
-    return { receiver: await umpire.webhooks.update(known, { ...settings, state: 'active' }), isNew: false };
-  }
-  const name = flags.name ?? unusedName(format === 'umpire' ? url.hostname : format, all);
-  const { secret, ...receiver } = await umpire.webhooks.create({ name, url: url.href, customerId, ...settings });
-  return { receiver, isNew: true, secret: format === 'umpire' || format === 'zammad' ? secret : undefined };
 };
 
-const storeReceiver = async (session: Session, given: string | undefined, flags: ReceiverFlags): Promise<Stored> => {
-  const ask = askIn(session);
-  const customerId = await idOf(session, flags.customer, 'customer');
-  const target = given ?? (await ask('Where should alerts go? A URL or an e-mail address (it is not shown):'));
-  const { customer: _, language, reportsOnly, ...ofWebhooks } = flags;
-  if (/^https?:\/\//i.test(target) && URL.canParse(target)) {
-    if (language !== undefined) throw wrongUsage('Only an e-mail address takes --language.');
-    if (reportsOnly) throw wrongUsage('Only an e-mail address takes --reports-only.');
-    return storeWebhook(session, new URL(target), customerId, flags, ask);
-  }
-  const [, address] = /^(?:mailto:)?([^\s/:]+@[^\s/:]+)$/.exec(target) ?? [];
-  if (address === undefined) throw wrongUsage('Give a URL that begins with https://, or an e-mail address.');
-  if (Object.keys(ofWebhooks).length > 0)
-    throw wrongUsage('An e-mail address takes only the options --customer, --language and --reports-only.');
-  return storeMailRecipient(session, {
-    address,
-    customerId,
-    language,
-    events: reportsOnly ? ['report.ready'] : undefined,
-  });
-};
+const hasFailed = (outcome: Outcome): boolean => outcome instanceof UmpireError || outcome.exitCode === EXIT.no;
 
-/** Sets up a receiver and sends it a test. A new one that fails the test is removed, so that the command can simply be repeated. */
-export const addReceiver = async (
-  session: Session,
-  given: string | undefined,
-  flags: ReceiverFlags,
-): Promise<ExitCode> => {
-  const { receiver, isNew, secret } = await storeReceiver(session, given, flags);
-  const { exitCode, text, delivery } = await sendTest(session, receiver);
+const causesOf = (outcome: Outcome): (string | undefined)[] =>
+  outcome instanceof UmpireError
+    ? [outcome.code, ...outcome.findings.map(({ code }) => code)]
+    : [outcome.delivery.log[0]?.finding?.code];
+
+const report = async (session: Session, outcome: Outcome): Promise<ExitCode> => {
+  if (outcome instanceof UmpireError) throw outcome;
+  const { receiver, isNew, secret, exitCode, text, delivery } = outcome;
   if (isNew && exitCode === EXIT.no) {
-    await routesOf(session, receiver).delete(receiver.id, { ifMatch: '*' });
     session.terminal.say(`${text}\nThe receiver was not saved.`);
     if (session.terminal.format === 'json') session.terminal.json({ receiver: null, delivery });
     return exitCode;
@@ -145,4 +52,62 @@ export const addReceiver = async (
   session.terminal.done(`${isNew ? 'Saved. ' : ''}${text}${secretLine}`, { receiver, secret, delivery });
   await warnOfSilence(session);
   return exitCode;
+};
+
+const askForMail = async ({ terminal }: Session, settings: Values, flags: ServerFlags, ask: Ask): Promise<Values> => {
+  const server =
+    flags.smtp ??
+    (await terminal.ask('Umpire has no mail server yet. Give one as smtp://USER@HOST:PORT, or smtps://…:'));
+  const from =
+    flags.from ??
+    settings['UMPIRE_MAIL_FROM'] ??
+    (terminal.canAsk ? await terminal.ask('The address that its mails come from:') : '');
+  if (from === '') throw wrongUsage('Say with --from which address the mails come from.');
+  return mailSettings(server, from, ask);
+};
+
+/** @param first how it went with the present settings; null if a new mail server was given */
+const askForValues = async (
+  session: Session,
+  settings: Values,
+  { url }: Prepared,
+  first: Outcome | null,
+  flags: ServerFlags,
+  ask: Ask,
+): Promise<Values> => {
+  const causes = first ? causesOf(first) : [];
+  if (url) return causes.includes('webhook_target_refused') ? askToAllow(session, settings, url) : {};
+  const needsServer = first === null || (causes.includes('mail_not_configured') && session.terminal.canAsk);
+  return needsServer ? askForMail(session, settings, flags, ask) : {};
+};
+
+/** Sets up a receiver and sends it a test. For root on the server, it also changes the settings that stand in the way. */
+export const addReceiver = async (
+  session: Session,
+  given: string | undefined,
+  { smtp, from, caFile, ...flags }: ReceiverFlags & ServerFlags,
+): Promise<ExitCode> => {
+  const { terminal } = session;
+  if (from !== undefined && smtp === undefined) throw wrongUsage('--from needs --smtp.');
+  const settings = settingsOfService(session);
+  if (!settings && smtp !== undefined)
+    throw notOnServer(['UMPIRE_SMTP_URL', 'UMPIRE_SMTP_PASSWORD_FILE', 'UMPIRE_MAIL_FROM']);
+  if (!settings && caFile !== undefined) throw notOnServer(['NODE_EXTRA_CA_CERTS']);
+  const trust: Change = settings && caFile !== undefined ? trusting(settings, caFile) : {};
+  const ask = answersIn(terminal);
+  const prepared = await prepareReceiver(session, given, flags, ask);
+  if (prepared.url && smtp !== undefined) throw wrongUsage('Only an e-mail address takes --smtp.');
+  if (!settings) return report(session, await attempt(session, prepared));
+
+  let outcome = smtp === undefined ? await attempt(session, prepared) : null;
+  const asked = await askForValues(session, settings, prepared, outcome, { smtp, from }, ask);
+  const values = { ...asked, ...trust.values };
+  if (outcome && (!hasFailed(outcome) || Object.keys(values).length === 0)) return report(session, outcome);
+  terminal.say('Restarting Umpire with the new settings…');
+  await changeSettings(
+    (text) => terminal.say(text),
+    { ...trust, values },
+    async () => !hasFailed((outcome = await attempt(session, prepared))),
+  );
+  return outcome ? report(session, outcome) : EXIT.unknown;
 };

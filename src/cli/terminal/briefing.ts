@@ -7,7 +7,7 @@ const WATCHERS: Readonly<Record<Watcher['state'], string>> = {
   metrics: 'Your monitoring reads the metrics.',
   failing: 'The heartbeat does not arrive:',
   unknown: 'It is unknown whether anything watches Umpire.',
-  none: 'Nobody would notice if Umpire stopped. Set UMPIRE_HEARTBEAT_URL.',
+  none: 'Nobody would notice if Umpire stopped. Set UMPIRE_HEARTBEAT_URL; on an installed server, use "sudo umpire set".',
 };
 
 const pathOf = (...names: (string | null | undefined)[]): string => names.filter(Boolean).join('/');
@@ -23,7 +23,8 @@ const endedLines = ({ total, first }: EndedIncidents, how: string): string[] => 
 ];
 
 const backupLine = ({ state, lastAt }: Backups): string => {
-  if (state === 'off') return 'No regular backups are made. Set UMPIRE_BACKUP_DIR.';
+  if (state === 'off')
+    return 'No regular backups are made. Set UMPIRE_BACKUP_DIR; on an installed server, use "sudo umpire set".';
   if (lastAt === null) return 'No backup has been made yet.';
   return `The last backup is ${age(lastAt)} old${state === 'overdue' ? ', and the next one is overdue' : ''}.`;
 };

@@ -89,7 +89,7 @@ export class Terminal {
    */
   async ask(
     question: string,
-    { isSecret = false, goesOn = (_: readonly string[]): boolean => false } = {},
+    { isSecret = false, keepsSpaces = false, goesOn = (_: readonly string[]): boolean => false } = {},
   ): Promise<string> {
     const silent = new Writable({ write: (_chunk, _encoding, written) => written() });
     const input = createInterface({ input: process.stdin, output: isSecret ? silent : process.stderr, terminal: true });
@@ -100,12 +100,12 @@ export class Terminal {
     input.setPrompt('');
     const lines: string[] = [];
     for await (const line of input) {
-      lines.push(line.trim());
+      lines.push(keepsSpaces ? line : line.trim());
       if (!goesOn(lines)) break;
     }
     input.close();
     if (isSecret) process.stderr.write('\n');
-    return lines.join('\n').trim();
+    return keepsSpaces ? lines.join('\n') : lines.join('\n').trim();
   }
 }
 

@@ -22,6 +22,10 @@ const HINTS: Readonly<Record<number, string>> = {
 
 const hintFor = (status: number): string => HINTS[status] ?? HINTS[Math.floor(status / 100)] ?? '';
 
+const UNKNOWN_CA = /SELF_SIGNED|^UNABLE_TO_(VERIFY_LEAF|GET_ISSUER)/;
+const TRUST_HINT =
+  ' If the certificate is from your own CA, add the receiver with "sudo umpire notify --ca-file FILE" on Umpire’s server. In a container, set NODE_EXTRA_CA_CERTS.';
+
 export const NOTIFICATIONS = {
   invalid_webhook_url: {
     message: detailAsMessage,
@@ -35,9 +39,9 @@ export const NOTIFICATIONS = {
   },
   webhook_target_refused: {
     message: () =>
-      'The URL leads to an address that is private or the MSP’s own. The MSP can allow it with UMPIRE_WEBHOOK_ALLOW, or for customers’ tokens with UMPIRE_CUSTOMER_ALLOW.',
+      'The URL leads to an address that is private or the MSP’s own. The MSP can allow it by adding the receiver with "sudo umpire notify" on Umpire’s server. In a container, set UMPIRE_WEBHOOK_ALLOW. Customers’ tokens need UMPIRE_CUSTOMER_ALLOW.',
     remedy:
-      'The URL leads to a private address or, for a customer’s token, to your server or an arbiter. If that is intended, add the range to `UMPIRE_WEBHOOK_ALLOW`, and create the webhook with a token of the MSP.',
+      'The URL leads to a private address or, for a customer’s token, to your server or an arbiter. If that is intended, add the receiver with `sudo umpire notify` on Umpire’s server. Or add the range to `UMPIRE_WEBHOOK_ALLOW`, and create the webhook with a token of the MSP.',
   },
   webhook_needs_tls: {
     message: () => 'Use https://. http:// is allowed only for hosts in UMPIRE_WEBHOOK_ALLOW.',
@@ -74,7 +78,9 @@ export const NOTIFICATIONS = {
   },
   webhook_unreached: {
     message: (_subject: string, { cause }: { cause?: string } = {}) =>
-      cause === undefined ? 'The delivery failed for an unknown reason.' : `The connection failed: ${cause}.`,
+      cause === undefined
+        ? 'The delivery failed for an unknown reason.'
+        : `The connection failed: ${cause}.${UNKNOWN_CA.test(cause) ? TRUST_HINT : ''}`,
     remedy:
       "With `ECONNREFUSED`, `ETIMEDOUT` or `EHOSTUNREACH`, check the connection. With `CERT_…`, `…SELF_SIGNED…` or `ERR_TLS_…`, check the receiver's certificate.",
   },
@@ -103,13 +109,14 @@ export const NOTIFICATIONS = {
   },
   mail_not_configured: {
     message: () => 'UMPIRE_SMTP_URL is not set.',
-    refusal: () => 'No mail server is configured. Set UMPIRE_SMTP_URL and UMPIRE_MAIL_FROM.',
-    remedy: 'Set `UMPIRE_SMTP_URL` and `UMPIRE_MAIL_FROM`, on every process.',
+    refusal: () => 'No mail server is configured.',
+    remedy:
+      'On Umpire’s server, add the address with `sudo umpire notify`, which asks for the mail server, or takes it from `--smtp`. In a container, set `UMPIRE_SMTP_URL` and `UMPIRE_MAIL_FROM`, on every process.',
   },
   mail_unreached: {
     message: (_subject: string, failure: MailUnreached) => mailUnreached(failure),
     remedy:
-      'Check the host and the port in `UMPIRE_SMTP_URL`, and that the mail server has a trusted certificate for that name. Restart Umpire after a change, and try again with `umpire notify test`.',
+      'Check the host and the port in `UMPIRE_SMTP_URL`, and that the mail server has a trusted certificate for that name. On Umpire’s server, `sudo umpire notify --smtp` changes it, and sends a test.',
     see: ['how-to/alerts.md#send-mail'],
   },
   mail_refused: {

@@ -96,9 +96,11 @@ export const SERVICE = {
     },
   ),
   backups_off: {
-    refusal: () => 'Umpire has no directory for backups. Set UMPIRE_BACKUP_DIR, and restart it.',
+    refusal: () =>
+      'Umpire has no directory for backups. Set UMPIRE_BACKUP_DIR; on an installed server, use "sudo umpire set".',
     status: 409,
-    remedy: 'Set `UMPIRE_BACKUP_DIR`, and restart Umpire.',
+    remedy:
+      'Set `UMPIRE_BACKUP_DIR`: with `sudo umpire set` on Umpire’s server, or in the environment of its container.',
     see: ['how-to/backups.md#back-up'],
   },
   backup_failed: {

@@ -4,7 +4,8 @@ import { quoteScript } from './sentences.ts';
 export const TUNNELS = {
   tunnels_off: {
     refusal: () => 'Nodes cannot call in, because the tunnel server is off.',
-    remedy: 'Set `UMPIRE_TUNNEL_ADDRESS` to the name at which nodes reach Umpire, and restart it.',
+    remedy:
+      'Set `UMPIRE_TUNNEL_ADDRESS` to the name at which nodes reach Umpire: with `sudo umpire set` on its server, or in the environment of its container.',
     see: ['how-to/routers.md#let-nodes-call-in'],
   },
   tunnel_in_use: {

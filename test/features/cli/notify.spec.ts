@@ -78,6 +78,15 @@ describe('umpire notify', () => {
     expect(await user.json('rule', 'vote_lost', 'on', '--customer', 'Bakery')).toMatchObject({ source: 'default' });
   });
 
+  it('says what to set instead, where it cannot change the settings of the service', async () => {
+    const elsewhere = (names: string) => ({ exitCode: 2, err: expect.stringContaining(`set ${names}`) });
+    expect(await user.run('notify', 'a@msp.example', '--smtp', 'smtp://localhost')).toMatchObject(
+      elsewhere('UMPIRE_SMTP_URL, UMPIRE_SMTP_PASSWORD_FILE and UMPIRE_MAIL_FROM in the environment'),
+    );
+    expect(await user.run('notify', url, '--ca-file', 'ca.pem')).toMatchObject(elsewhere('NODE_EXTRA_CA_CERTS'));
+    expect(await user.run('--context', 'other', 'set', 'TZ=UTC')).toMatchObject(elsewhere('TZ'));
+  });
+
   it('takes an e-mail address', async () => {
     expect(await user.json('notify', 'it@bakery.example', '--customer', 'Bakery', '--language', 'de')).toMatchObject({
       receiver: { customerId: app.customerId, language: 'de' },

@@ -115,7 +115,7 @@ const explainMailServer = (): void =>
     t('E-mail'),
     <p>
       {t(
-        'Mail needs a mail server. Set UMPIRE_SMTP_URL and UMPIRE_MAIL_FROM in the settings of the service, and restart it.',
+        'Mail needs a mail server. Add the first address with “sudo umpire notify” on Umpire’s server. In a container, set UMPIRE_SMTP_URL and UMPIRE_MAIL_FROM.',
       )}
     </p>,
   );

@@ -79,7 +79,8 @@ const EXPLANATIONS: Readonly<Record<Reason, (subject: string) => string>> = {
   not_subscribed: () => 'The receivers are for other customers or other events.',
   failing: (name) => `The last message to "${name}" failed.`,
   disabled: (name) => `The receiver "${name}" is disabled.`,
-  no_mail_server: (name) => `Mail to ${name} needs a mail server: set UMPIRE_SMTP_URL, or add another receiver.`,
+  no_mail_server: (name) =>
+    `Mail to ${name} needs a mail server: run "sudo umpire notify" on Umpire’s server, set UMPIRE_SMTP_URL, or add another receiver.`,
   rule_disabled: (name) => `The alert rule ${name} is switched off.`,
 };
 

@@ -1,0 +1,138 @@
+import type { NewMailRecipient, Webhook, WebhookChange } from '../../../client/umpire.ts';
+import { collect } from '../command.ts';
+import { wrongUsage } from '../exit.ts';
+import { idOf } from '../find.ts';
+import { textOfFile } from '../hosts/fingerprints.ts';
+import type { Session } from '../session.ts';
+import type { Ask } from '../terminal/answers.ts';
+import { guessFormat, type Format } from './guess-format.ts';
+import type { Receiver } from './receivers.ts';
+
+export interface ReceiverFlags {
+  readonly name?: string;
+  readonly customer?: string;
+  readonly language?: NewMailRecipient['language'];
+  readonly reportsOnly?: boolean;
+  readonly format?: Format;
+  readonly credentialFile?: string;
+  readonly group?: string;
+  readonly requester?: string;
+}
+
+export interface Stored {
+  readonly receiver: Receiver;
+  readonly isNew: boolean;
+  /** For checking signatures and reporting tickets, if the receiver can do that. */
+  readonly secret?: string | undefined;
+}
+
+/** A receiver about which all questions have been asked. */
+export interface Prepared {
+  /** null for an e-mail address. */
+  readonly url: URL | null;
+  /** Can be repeated after a failure. */
+  readonly store: () => Promise<Stored>;
+}
+
+const CREDENTIAL_QUESTIONS: Partial<Record<Format, string>> = {
+  pagerduty: 'The integration key:',
+  jira: 'The API key of the integration:',
+  gotify: 'The token of the application:',
+  zammad: 'An access token with the permission ticket.agent:',
+};
+
+const storeMailRecipient = async ({ umpire }: Session, wanted: NewMailRecipient): Promise<Stored> => {
+  const { address, customerId } = wanted;
+  const all = await collect(umpire.mailRecipients.all({ limit: 500 }));
+  const known = all.find(
+    (one) => one.address.toLowerCase() === address.toLowerCase() && one.customerId === (customerId ?? null),
+  );
+  if (known && wanted.events && known.events?.join() !== wanted.events.join())
+    throw wrongUsage(`${known.address} already gets more than reports. Remove it first with "umpire notify remove".`);
+  return { receiver: known ?? (await umpire.mailRecipients.create(wanted)), isNew: !known };
+};
+
+const unusedName = (wanted: string, webhooks: readonly Webhook[]): string => {
+  const used = new Set(webhooks.map(({ name }) => name.toLowerCase()));
+  let name = wanted;
+  for (let number = 2; used.has(name); number += 1) name = `${wanted}-${number}`;
+  return name;
+};
+
+const credentialFor = async (
+  format: Format,
+  { credentialFile }: ReceiverFlags,
+  ask: Ask,
+): Promise<string | undefined> => {
+  if (credentialFile !== undefined && credentialFile !== '-') return textOfFile(credentialFile).trim();
+  const question = CREDENTIAL_QUESTIONS[format] ?? (credentialFile && 'The key or token:');
+  return (question && (await ask(question))) || undefined;
+};
+
+const prepareWebhook = async (
+  session: Session,
+  url: URL,
+  customerId: string | undefined,
+  flags: ReceiverFlags,
+  ask: Ask,
+): Promise<Prepared['store']> => {
+  const { umpire, terminal } = session;
+  const all = await collect(umpire.webhooks.all({ limit: 500 }));
+  const known = all.find(
+    (one) => one.url === url.href && one.customerId === (customerId ?? null) && one.name === (flags.name ?? one.name),
+  );
+  let latest = known;
+  const update = async (webhook: Webhook, change: WebhookChange): Promise<Stored> => {
+    latest = await umpire.webhooks.update(latest ?? webhook, { ...change, state: 'active' });
+    return { receiver: latest, isNew: false };
+  };
+  if (known && flags.format === undefined && flags.credentialFile === undefined) {
+    terminal.say(`"${known.name}" already has this URL. For another receiver with the same URL, add --name.`);
+    return async () => (known.state === 'active' ? { receiver: known, isNew: false } : update(known, {}));
+  }
+  const format = flags.format ?? guessFormat(url);
+  if (flags.format === undefined) terminal.say(`Using the format ${format}. --format chooses another one.`);
+  const { group = format === 'zammad' ? 'Users' : undefined, requester } = flags;
+  if (format === 'zammad' && requester === undefined)
+    throw wrongUsage('Say with --requester whom the tickets belong to: the e-mail address of a user in Zammad.');
+  const settings = { format, credential: await credentialFor(format, flags, ask), options: { group, requester } };
+  if (known) {
+    await session.confirm(`"${known.name}" already has this URL. Replace its settings?`);
+    return () => update(known, settings);
+  }
+  const name = flags.name ?? unusedName(format === 'umpire' ? url.hostname : format, all);
+  return async () => {
+    const { secret, ...receiver } = await umpire.webhooks.create({ name, url: url.href, customerId, ...settings });
+    return { receiver, isNew: true, secret: format === 'umpire' || format === 'zammad' ? secret : undefined };
+  };
+};
+
+export const prepareReceiver = async (
+  session: Session,
+  given: string | undefined,
+  flags: ReceiverFlags,
+  ask: Ask,
+): Promise<Prepared> => {
+  const customerId = await idOf(session, flags.customer, 'customer');
+  const target = given ?? (await ask('Where should alerts go? A URL or an e-mail address (it is not shown):'));
+  const { customer: _, language, reportsOnly, ...ofWebhooks } = flags;
+  if (/^https?:\/\//i.test(target) && URL.canParse(target)) {
+    if (language !== undefined) throw wrongUsage('Only an e-mail address takes --language.');
+    if (reportsOnly) throw wrongUsage('Only an e-mail address takes --reports-only.');
+    const url = new URL(target);
+    return { url, store: await prepareWebhook(session, url, customerId, flags, ask) };
+  }
+  const [, address] = /^(?:mailto:)?([^\s/:]+@[^\s/:]+)$/.exec(target) ?? [];
+  if (address === undefined) throw wrongUsage('Give a URL that begins with https://, or an e-mail address.');
+  if (Object.keys(ofWebhooks).length > 0)
+    throw wrongUsage(
+      'An e-mail address takes only the options --customer, --language, --reports-only, --smtp, --from and --ca-file.',
+    );
+  const wanted: NewMailRecipient = {
+    address,
+    customerId,
+    language,
+    events: reportsOnly ? ['report.ready'] : undefined,
+  };
+  return { url: null, store: () => storeMailRecipient(session, wanted) };
+};
