@@ -63,7 +63,7 @@ export const setsUpMail = async (manual: Manual, { mail }: Receivers): Promise<v
     meanwhile: (running) => running.answer(/Its password/, MAIL_PASSWORD),
   });
   expect(mail.seen).toMatchObject([{ from: 'umpire@msp.example', user: 'umpire', isTls: true }]);
-  expect(mistyped + shown + (await server.run('journalctl -o cat')).stdout).not.toMatch(/mistyped|HOME(%22|") /);
+  expect(mistyped + shown + (await server.run('journalctl -o cat')).stdout).not.toMatch(/mistyped|100%(@|25%40)/);
 };
 
 export const sendsHeartbeat = async (manual: Manual, { watcher }: Receivers): Promise<void> => {
