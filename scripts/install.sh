@@ -271,7 +271,7 @@ case $#:${1:-}$tunnel_address$arbiter in
   1:-h | 1:--help) usage && exit 0 ;;
   *) usage >&2 && exit 2 ;;
 esac
-[ "$(id -u)" = 0 ] || fail 'This needs root: sudo umpire install'
+require_root 'umpire install'
 [ -d /run/systemd/system ] || fail 'This needs systemd. Without it, run "umpire serve", or use the container.'
 ! is_managed_by_apt || [ "$package" = "$DEB_RELEASE" ] ||
   fail "apt manages Umpire here. Upgrade it with apt, and run this as: sudo $DEB_COMMAND install"

@@ -6,6 +6,7 @@ DATA=/var/lib/umpire
 SETTINGS=/etc/umpire.env
 KEY=/etc/umpire-kek
 TLS=/etc/umpire-tls.pem
+TRUSTED_CAS=/etc/umpire/trusted-cas.pem
 UNIT=/etc/systemd/system/umpire.service
 LISTENER=umpire-listener
 LISTENER_UNIT=/etc/systemd/system/$LISTENER
@@ -20,6 +21,12 @@ FAILED_UPGRADE=$BASE/failed-upgrade
 fail() {
   printf '%s\n' "$1" >&2
   exit 1
+}
+
+# Argument: the command.
+require_root() {
+  [ -z "${UMPIRE_IN_CONTAINER:-}" ] || fail "A container needs no \"$1\": see /manual/how-to/containers."
+  [ "$(id -u)" = 0 ] || fail "This needs root: sudo $1"
 }
 
 is_installed() { [ -d "$BASE/releases" ] || grep -qs "$BASE/current" "$UNIT"; }
@@ -79,6 +86,7 @@ list_data() {
   list "$KEY" 'the key file; no backup can be restored without it'
   list "$SETTINGS" 'the settings'
   list "$TLS" 'the certificate and key for TLS'
+  list "$TRUSTED_CAS" 'the CAs of your receivers'
   list "$UNIT.d" 'your changes to the service'
   list "$LISTENER_UNIT.service.d" 'your changes to the tunnel listener'
   if id umpire >/dev/null 2>&1; then echo '  the user "umpire"'; fi
@@ -91,6 +99,7 @@ remove_data() {
     find "$directory/" -xdev -mindepth 1 -delete || fail "$directory could not be emptied. Unmount what is in it, and run this again."
     mountpoint -q "$directory" || rm -d "$directory"
   done
-  rm -rf "$KEY" "$SETTINGS" "$TLS" "$UNIT.d" "$LISTENER_UNIT.service.d"
+  rm -rf "$KEY" "$SETTINGS" "$TLS" "$TRUSTED_CAS" "$UNIT.d" "$LISTENER_UNIT.service.d"
+  rmdir "${TRUSTED_CAS%/*}" 2>/dev/null || :
   if id umpire >/dev/null 2>&1; then userdel umpire; fi
 }

@@ -101,7 +101,7 @@ for argument; do
     *) usage >&2 && exit 2 ;;
   esac
 done
-[ "$(id -u)" = 0 ] || fail 'This needs root: sudo umpire uninstall'
+require_root 'umpire uninstall'
 if is_managed_by_apt && [ -z "${DPKG_MAINTSCRIPT_NAME:-}" ]; then
   fail 'apt manages Umpire here. Run "sudo apt remove umpire", which keeps the data, or "sudo apt purge umpire".'
 elif is_installed; then

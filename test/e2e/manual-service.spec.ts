@@ -116,7 +116,7 @@ describeManual('manual-service', 'server', (manual) => {
   it('uses the command from another machine, and in scripts', async () => {
     const { reader } = manual;
     const token = /ump_\S+/.exec(await reader.types('umpire colleagues add carol'))?.[0] ?? '';
-    await reader.types('mkdir laptop');
+    await reader.types('mkdir laptop && sudo ln -s /usr/lib/umpire/node /usr/local/bin/node');
     const directory = '/home/anna/laptop';
     await reader.follows('scripts', 'curl', { directory });
     const signedIn = await reader.follows('scripts', './umpire login', {
@@ -166,6 +166,7 @@ describeManual('manual-service', 'server', (manual) => {
     expect(await reader.follows('install', 'sudo apt purge')).toContain('key file for good?');
     // The reader has made this folder for the groups.
     expect(await reader.types('find /etc /opt /var/lib -maxdepth 1 -name "umpire*"')).toBe('/etc/umpire\n');
+    expect(await reader.types('ls /etc/umpire')).toBe('groups.json\n');
     expect(await manual.voteSourceOf('pve')).toBe(`${lab.arbiter.address}:5410`);
   });
 });
