@@ -126,9 +126,7 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     await lab.host('dental-2').run('systemctl stop corosync-qdevice');
     const patiently = { ...SOON, timeout: 400_000 };
     await expect.poll(() => JSON.stringify(mail.seen.slice(mails)), patiently).toContain('dental-pve');
-    await expect
-      .poll(() => JSON.stringify(webhook.seen.slice(posts)), patiently)
-      .toMatch(/incident\.opened.*dental-pve/);
+    expect(webhook.seen[posts]?.body).toMatch(/"alert\.opened".*dental-pve/);
   });
 
   it('leaves no command behind when the package is removed', async () => {
