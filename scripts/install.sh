@@ -147,8 +147,8 @@ TEXT
 
 # Fails as soon as the process ends. Migrations can take minutes.
 start() {
-  ! is_ready || { echo "Something else already answers at $url." >&2 && return 1; }
   write_unit || return
+  ! is_ready || { echo "Something else already answers at $url." >&2 && return 1; }
   systemctl reset-failed umpire 2>/dev/null || :
   systemctl start umpire 2>/dev/null || :
   pid=$(systemctl show -p MainPID --value umpire)
@@ -221,8 +221,13 @@ first_start() {
   systemctl stop umpire 2>/dev/null || :
   # This version may migrate the data that an earlier one has left.
   [ ! -e "$DATA/umpire.sqlite" ] || back_up "$release" || fail "The data in $DATA could not be backed up, so Umpire was not started."
+  # The attempt that has failed signed nobody in.
+  [ ! -e "$BASE/current" ] || token=$(admin_token)
+  touch "$release/never-started"
   point current "$release"
-  start || { systemctl stop umpire; rm "$BASE/current"; fail "The service does not start. Check $SETTINGS, and run this again."; }
+  start || { systemctl stop umpire; fail "The service does not start. Correct its settings, and run this again.
+For example, if its port is taken: sudo umpire set UMPIRE_LISTEN=127.0.0.1:8760"; }
+  rm "$release/never-started"
   echo "Umpire $(version_of "$release") is running at $url. Its settings are in $SETTINGS."
   [ ! -e "$KEY" ] || echo "Keep a copy of $KEY somewhere safe. No backup can be restored without it."
   [ -z "${token:-}" ] || sign_in
@@ -262,6 +267,8 @@ while :; do
     --tunnel-address=?*) tunnel_address=${1#*=} ;;
     --arbiter) arbiter=${2:?needs a name} && shift ;;
     --arbiter=?*) arbiter=${1#*=} ;;
+    # Every command has this option, but this one asks nothing.
+    -y | --yes) ;;
     *) break ;;
   esac
   shift
@@ -269,7 +276,7 @@ done
 case $#:${1:-}$tunnel_address$arbiter in
   0:* | 1:--rollback) ;;
   1:-h | 1:--help) usage && exit 0 ;;
-  *) usage >&2 && exit 2 ;;
+  *) printf 'This cannot be used here: %s\n\n' "$*" >&2 && usage >&2 && exit 2 ;;
 esac
 require_root 'umpire install'
 [ -d /run/systemd/system ] || fail 'This needs systemd. Without it, run "umpire serve", or use the container.'
@@ -291,7 +298,7 @@ set_tunnel_address
 find_url
 require_same_settings
 copy_package
-if [ ! -e "$BASE/current" ]; then first_start; elif is_running_release; then restart; else upgrade; fi
+if ! has_started; then first_start; elif is_running_release; then restart; else upgrade; fi
 rm -f "$FAILED_UPGRADE"
 confirm_tunnel_address
 link_command

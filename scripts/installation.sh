@@ -31,6 +31,9 @@ require_root() {
 
 is_installed() { [ -d "$BASE/releases" ] || grep -qs "$BASE/current" "$UNIT"; }
 
+# A first start that has failed leaves its release in place, so that "umpire set" can correct the settings.
+has_started() { [ -e "$BASE/current" ] && [ ! -e "$BASE/current/never-started" ]; }
+
 is_managed_by_apt() { [ -e "$DEB_RELEASE/node" ]; }
 
 # npm may have put its own there.
@@ -42,7 +45,7 @@ migrations_of() { (cd "$1/dist/migrations" && echo [0-9]*.js); }
 
 # Argument: the migrations of the version that is about to be installed.
 require_no_newer_database() {
-  [ -e "$BASE/current" ] || return 0
+  has_started || return 0
   for migration in $(migrations_of "$BASE/current"); do
     case " $1 " in
       *" $migration "*) ;;
@@ -71,11 +74,10 @@ find_url() {
   url=http://$(echo "${listen:-127.0.0.1:8750}" | sed -E 's/^(0\.0\.0\.0|\[::\]):/127.0.0.1:/')
 }
 
+admin_token() { with_settings service /bin/sh -c 'printenv UMPIRE_ADMIN_TOKEN || :'; }
+
 # The token goes by the environment, because other users can read a list of arguments.
-as_admin() {
-  UMPIRE_URL=$url UMPIRE_TOKEN=$(with_settings service /bin/sh -c 'printenv UMPIRE_ADMIN_TOKEN || :') \
-    "$node" "$package/dist/umpire.cjs" "$@"
-}
+as_admin() { UMPIRE_URL=$url UMPIRE_TOKEN=$(admin_token) "$node" "$package/dist/umpire.cjs" "$@"; }
 
 # Prints a line for a path that exists.
 list() { [ ! -e "$1" ] || printf '  %-48s%s\n' "$1" "$2"; }

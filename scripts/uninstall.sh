@@ -35,8 +35,7 @@ explain() {
     echo 'A PostgreSQL database stays, as does a directory or key file that the settings name elsewhere.'
     echo 'The secrets in them cannot be read without the key file.'
   else
-    if is_managed_by_apt; then purging='"apt purge umpire" can delete'; else purging='--purge deletes'; fi
-    echo "This stays, and the next installation continues with it ($purging it):"
+    echo 'This stays, and "umpire install" continues with it (--purge deletes it):'
     list_data
   fi
   cat <<'TEXT'
@@ -54,6 +53,12 @@ TEXT
   fi
   echo 'To take the vote, the key, the agent and the tunnel off a cluster, first run: umpire remove NAME'
   echo
+}
+
+# apt has asked already, and removes the command next, so it is too late for advice that needs it.
+explain_after_apt() {
+  echo 'The clusters keep their votes, but nobody watches them, and their certificates are no longer renewed.'
+  echo 'The data stays unless you purge the package and agree. The next installation continues with it.'
 }
 
 # Nothing would finish or undo such a job, and in the middle of one a cluster may be without its vote.
@@ -112,7 +117,7 @@ elif ! $purge || [ -z "$(list_data)" ]; then
   fail 'Umpire is not installed as a service here.'
 fi
 
-explain
+is_managed_by_apt || explain
 confirm
 if is_installed; then
   node=$BASE/current/node
@@ -120,5 +125,5 @@ if is_installed; then
 fi
 remove_program
 if $purge; then remove_data; fi
-echo 'Umpire is uninstalled.'
+if is_managed_by_apt; then explain_after_apt; else echo 'Umpire is uninstalled.'; fi
 [ ! -e "$COMMAND" ] || echo "$COMMAND stays, because \"umpire install\" did not create it. If npm did: npm uninstall --global umpire"

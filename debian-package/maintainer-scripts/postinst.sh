@@ -36,6 +36,6 @@ elif [ -e "$FAILED_UPGRADE" ]; then
   echo 'This upgrade has failed before, so it is not tried again.'
   advise_retry
 elif ! sh "$DEB_RELEASE/scripts/install.sh" 3>&-; then
-  if [ -e "$BASE/current" ]; then touch "$FAILED_UPGRADE" && advise_retry; fi
+  if has_started; then touch "$FAILED_UPGRADE" && advise_retry; else echo 'To try again: sudo apt install --fix-broken'; fi
   exit 1
 fi

@@ -20,6 +20,7 @@ if is_installed; then
 elif [ -n "$(list_data)" ]; then
   if is_deletion_confirmed; then
     remove_data
+    echo 'The data, the backups and the key file of Umpire are deleted.'
   else
     echo 'This stays, and the next installation of Umpire continues with it:'
     list_data

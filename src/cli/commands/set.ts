@@ -39,6 +39,14 @@ const confirmUnusual = async (session: Session, before: Values, values: Values):
   }
 };
 
+/** The service starts without a directory, because its disk may be mounted later. But it would then make no backups. */
+const requireUsablePaths = (names: readonly string[]): void => {
+  const problems = settingsWarnings()
+    .map((warning) => warning.replace(/^.*?, line \d+: /, ''))
+    .filter((problem) => names.some((name) => new RegExp(String.raw`\b${name}\b`).test(problem)));
+  if (problems.length > 0) throw new Stop(EXIT.no, 'failed', `${problems.join('.\n')}.`);
+};
+
 /** @returns whether the watcher is known to have taken a beat */
 const awaitBeat = async (settings: Values): Promise<boolean> => {
   const token = settings['UMPIRE_ADMIN_TOKEN'];
@@ -70,6 +78,7 @@ const set = async (session: Session, given: readonly string[]): Promise<void> =>
     (text) => terminal.say(text),
     { values },
     async () => {
+      requireUsablePaths(Object.keys(values));
       if (values[HEARTBEAT] === undefined) return true;
       const hasBeaten = await awaitBeat({ ...before, ...values });
       lines.push(hasBeaten ? 'The watcher gets the heartbeat.' : 'Check at the watcher that the heartbeat arrives.');

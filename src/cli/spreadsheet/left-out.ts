@@ -40,10 +40,13 @@ const isStruckThrough = (row: Row, sheet: Sheet): boolean => {
   return telling.every(({ isStruck }) => isStruck);
 };
 
+/** A formula without a stored result is shown as its text. */
+const NUMBER_OR_FORMULA = /^(\d{0,5}|=(SUM|COUNTA?|SUBTOTAL)\(.*)$/i;
+
 /** A customer can be called "Total", but then it has an address. */
 const isTotal = (row: Row, sheet: Sheet): boolean => {
   const hasNoAddress = cellsOf('address', row, sheet).every(
-    ({ text }) => /^\d{0,5}$/.test(text) || (namesTotal(text) && !/\w[.-]\w/.test(text)),
+    ({ text }) => NUMBER_OR_FORMULA.test(text) || (namesTotal(text) && !/\w[.-]\w/.test(text)),
   );
   if (!hasNoAddress) return false;
   const first = textsOf(row).find(Boolean) ?? '';

@@ -59,6 +59,17 @@ export const describeApt = (release: 'Debian 12' | 'Debian 13'): void => {
       await server.writeFile('/root/keys', printedKeysOf(nodes));
     });
 
+    it('says how to go on if its port is taken, and can be purged afterwards', async () => {
+      await run('systemd-run --unit squatter python3 -m http.server --bind 127.0.0.1 --directory /srv 8750');
+      await expect.poll(() => run('ss -Hltn sport = :8750')).toContain(':8750');
+      const advice = (await fails(apt(`install ${file}`))).match(/(?<=: sudo ).+/g) ?? [];
+      expect(advice).toEqual([expect.stringMatching(/^umpire set /), 'apt install --fix-broken']);
+      expect(await run(advice.join(' && '))).toMatch(/is running at \S+:8760[^]*Signed in as root/);
+      await run('echo umpire umpire/delete-data boolean true | debconf-set-selections');
+      await run(`${apt('purge umpire')} && systemctl stop squatter`);
+      expect(await existing([...PROGRAM, ...DATA])).toEqual([]);
+    });
+
     it('leaves a running service on a server without Node, npm, a compiler or a network', async () => {
       for (const program of ['node', 'npm', 'cc']) await fails(`command -v ${program}`);
       expect(await run(apt(`install ${file}`))).toMatch(/is running at[^]*Keep a copy of \/etc\/umpire-kek/);
@@ -69,11 +80,18 @@ export const describeApt = (release: 'Debian 12' | 'Debian 13'): void => {
     });
 
     it('becomes the arbiter and the tunnel server with one more command, and gives a cluster its vote', async () => {
-      await run(`umpire install --arbiter ${NAME} --tunnel-address ${NAME}`);
+      await run(`umpire install --arbiter ${NAME} --tunnel-address ${NAME} --yes`);
       expect(await run('ss -Hltn sport = :443')).toContain(':443');
       expect(await existing(['/opt/umpire/previous'])).toEqual([]);
       await run(`umpire onboard --customer ACME root@${nodes[0]?.address} --host-keys /root/keys --yes`);
       for (const node of nodes) expect(await hasVote(node), node.name).toBe(true);
+    });
+
+    it('does not keep a directory for backups that it cannot write to', async () => {
+      const before = await run('cat /etc/umpire.env');
+      const said = await fails('umpire set UMPIRE_BACKUP_DIR=/srv/nowhere');
+      expect(said.replaceAll(/\s+/g, ' ')).toMatch(/UMPIRE_BACKUP_DIR.*earlier settings are back/);
+      expect([await run('cat /etc/umpire.env'), await running()]).toEqual([before, VERSION]);
     });
 
     it('leaves its installation to apt', async () => {

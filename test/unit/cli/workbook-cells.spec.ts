@@ -232,6 +232,7 @@ describe('the last row', () => {
       { relations: [['table', '../t.xml']], more: { 'xl/t.xml': '<table ref="A1:B3" totalsRowCount="1"/>' } },
     ],
     ['it counts the rows above', ['', '<f>SUBTOTAL(103,B2:B2)</f><v>1</v>'], {}],
+    ['it counts them with a formula that has no result', ['', '<f>COUNTA(B2:B2)</f>'], {}],
   ])('is a total in any language if %s', async (_, cell, parts) => {
     const result = await understood(rawWorkbook([...LIST, ['Jumla', cell]], parts));
     expect([linesOf(result), result.remarks]).toEqual([ONE, ['row 3: left out (a total).']]);
