@@ -21,8 +21,10 @@ export const refusesWrongSettings = async (manual: Manual): Promise<void> => {
   const locked = 'sudo flock /run/umpire-settings.lock umpire set UMPIRE_BACKUP_DAYS=3';
   expect(await reader.types(locked, { exitCode: 1 })).toContain('Another command');
   expect([await settingsOf(manual), await processOf(manual)]).toEqual(before);
-  expect(await reader.types('sudo umpire set UMPIRE_AUDIT_CHECKPOINT_DIR=/home/anna/audit')).toContain('cannot see');
-  await reader.types('sudo umpire set UMPIRE_AUDIT_CHECKPOINT_DIR=');
+  const inHome = 'sudo umpire set UMPIRE_AUDIT_CHECKPOINT_DIR=/home/anna/audit';
+  expect(await reader.types(inHome, { exitCode: 1 })).toMatch(/cannot see[^]*settings are back/);
+  await reader.types('sudo umpire set UMPIRE_BACKUP_DAYS=3');
+  await reader.types('sudo umpire set UMPIRE_BACKUP_DAYS=');
   expect(await settingsOf(manual)).toBe(before[0]);
 };
 
