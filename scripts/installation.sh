@@ -25,7 +25,7 @@ fail() {
 
 # Argument: the command.
 require_root() {
-  [ -z "${UMPIRE_IN_CONTAINER:-}" ] || fail "A container needs no \"$1\": see /manual/how-to/containers."
+  [ -z "${UMPIRE_IN_CONTAINER:-}" ] || fail "\"$1\" does not work in a container. See /manual/how-to/containers."
   [ "$(id -u)" = 0 ] || fail "This needs root: sudo $1"
 }
 

@@ -90,7 +90,7 @@ describeManual('manual-containers', 'arbiter', (manual) => {
       );
       expect(await types('docker exec umpire umpire open')).toContain('8750:127.0.0.1:8750 YOUR_SERVER\n');
       expect(await types('umpire add local-arbiter votes.msp.example', 2)).toContain('A container cannot be');
-      expect(await types('umpire install', 1)).toContain('A container needs no');
+      expect(await types('umpire install', 1)).toContain('does not work in a container');
     });
 
     it('keeps a login when the container is replaced, and lets nodes call in on port 443', async () => {

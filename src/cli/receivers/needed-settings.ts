@@ -58,7 +58,7 @@ export const askToAllow = async (session: Session, settings: Values, url: URL): 
   const listed = offer.added.join(' and ');
   session.terminal.say(
     `${listed === host ? host : `${host} is at ${listed}, which`} is not on the public Internet. ` +
-      'Umpire refuses such receivers, so that nobody can use it to reach into your network.\n' +
+      'Umpire blocks such addresses to protect your internal network.\n' +
       "Once it is allowed, your own admin tokens can send to its ports, also without TLS. Customers' tokens cannot.",
   );
   await session.confirm(`Allow ${listed}, and restart Umpire? The votes continue.`);

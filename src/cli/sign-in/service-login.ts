@@ -18,7 +18,7 @@ const notSignedIn = (why: string): Stop => new Stop(EXIT.unknown, 'not_signed_in
 /** With the first admin token, the service records this name. */
 export const ownHeaders = (): Settings['headers'] => ({ [HOLDER_HEADER]: holderHeaderFor(ownName() ?? '') });
 
-/** Root on the server can read the first admin token, and needs no sign-in. So can whoever enters its container. */
+/** Root on the server, and anyone in the container, can read the first admin token, so they need not sign in. */
 const installedService = (): Target | undefined => {
   const values = isInContainer() ? process.env : valuesIn(installedSettingsText() ?? '');
   const token = values['UMPIRE_ADMIN_TOKEN'];

@@ -38,7 +38,5 @@ export const followingLink = (cell: AddressCell, remark: Remark): AddressCell =>
       .includes(name)
   )
     return cell;
-  throw wrongUsage(
-    `"${text}" in "${column.heading}" is the text of a link, which does not tell the node. Write its address.`,
-  );
+  throw wrongUsage(`"${text}" in "${column.heading}" is the text of a link. Write the node's address instead.`);
 };

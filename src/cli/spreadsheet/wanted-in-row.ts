@@ -51,7 +51,7 @@ const textOf = (cell: Cell, column: Column, remark: Remark): string => {
   }
   if (perhapsStruckBy)
     throw wrongUsage(
-      `Umpire cannot tell whether ${perhapsStruckBy} strikes the row through. In a copy, delete the rows that no longer hold, and then that format.`,
+      `Umpire cannot tell whether ${perhapsStruckBy} strikes the row through. In a copy, delete the rows that are struck through, and then remove that format.`,
     );
   if (text.length > MAX_CELL_LENGTH) throw wrongUsage(`"${heading}" has more than 2,000 characters.`);
   if ((field === 'arbiter' || field === 'name') && !column.isChosen && YES_OR_NO.test(text))

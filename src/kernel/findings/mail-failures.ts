@@ -41,7 +41,7 @@ export const mailUnreached = ({ reason, server, cause }: MailUnreached): string 
 
 /** RFC 4954, 6. The answer of the server explains any other status. */
 const LOGIN_ADVICE: Readonly<Record<number, string>> = {
-  530: ' It requires a login or TLS: put a user into its URL, with "sudo umpire notify --smtp". In a container, set UMPIRE_SMTP_URL and UMPIRE_SMTP_PASSWORD_FILE.',
+  530: ' It requires a login or TLS: put a user into its URL, with "sudo umpire notify --smtp URL". In a container, set UMPIRE_SMTP_URL and UMPIRE_SMTP_PASSWORD_FILE.',
   535: " It refused the login: correct the user and the password, or the application's permissions.",
 };
 

@@ -116,7 +116,7 @@ export const NOTIFICATIONS = {
   mail_unreached: {
     message: (_subject: string, failure: MailUnreached) => mailUnreached(failure),
     remedy:
-      'Check the host and the port in `UMPIRE_SMTP_URL`, and that the mail server has a trusted certificate for that name. On Umpire’s server, `sudo umpire notify --smtp` changes it, and sends a test.',
+      'Check the host and the port in `UMPIRE_SMTP_URL`, and that the mail server has a trusted certificate for that name. On Umpire’s server, `sudo umpire notify --smtp URL` changes it, and sends a test.',
     see: ['how-to/alerts.md#send-mail'],
   },
   mail_refused: {

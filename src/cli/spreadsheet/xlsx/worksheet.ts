@@ -44,7 +44,8 @@ const contentOf = ({ value, type, formula }: StoredCell, style: Style | undefine
   if (value === null)
     return { text: `=${formula?.text}`, flaw: 'is a formula without a result. Open the workbook, and save it again' };
   if (formula && value === 0) return { text: '0', isZero: true };
-  if (typeof value === 'boolean') return { text: String(value).toUpperCase(), flaw: 'is a truth value. Write a text' };
+  if (typeof value === 'boolean')
+    return { text: String(value).toUpperCase(), flaw: 'is a truth value. Write text instead' };
   if (type === 'd') return { text: String(value).slice(0, 10), flaw: IS_A_DATE };
   if (type === 'e') return { text: String(value), flaw: 'is an error of the spreadsheet' };
   if (typeof value === 'string') return { text: clean(value) };
