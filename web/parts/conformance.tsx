@@ -33,6 +33,7 @@ export const ConformanceSection = ({ read, check }: Record<'read' | 'check', () 
             : t('Not checked yet.')}
         </p>
       )}
+      {value?.qnetd?.checkedAt === null && <p class="soft">{t('Its qnetd has not been checked yet.')}</p>}
       {open.length > 0 && (
         <details>
           <summary>{t('Details')}</summary>

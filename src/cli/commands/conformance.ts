@@ -34,13 +34,14 @@ const show = async (session: Session, name: string, { now }: { now?: boolean }):
       ? { check: conformance.checkCluster, read: conformance.ofCluster }
       : { check: conformance.checkArbiter, read: conformance.ofArbiter };
   const result = await (now ? routes.check(hit.id) : routes.read(hit.id));
-  const { checks, checkedAt } = result;
+  const { checks, checkedAt, qnetd } = result;
   const open = checks.filter((check) => check.result !== 'met');
   const headline =
     checkedAt === null
       ? `${fullName(hit)} has not been checked yet.${now ? '' : ' Add --now.'}`
       : `${fullName(hit)} meets ${checks.length - open.length} of ${counted(checks.length, 'check')}, as of ${age(checkedAt)} ago.`;
-  const text = [headline, ...open.map(checkText)].join('\n\n');
+  const aboutQnetd = qnetd?.checkedAt === null ? `\nIts qnetd ${qnetd.name} has not been checked yet.` : '';
+  const text = [headline + aboutQnetd, ...open.map(checkText)].join('\n\n');
   session.terminal.show({ json: result, rows: checks, columns: COLUMNS, text });
   return EXITS[result.state];
 };

@@ -37,7 +37,10 @@ export const readSmtp = (given: SmtpVariables): SettingsResult<{ smtp: SmtpConfi
   if (text === undefined && from === undefined && file === undefined && app === null) return { ok: true, smtp: null };
   if (text === undefined) return { ok: false, problems: ['UMPIRE_SMTP_URL must be set for e-mail to be sent'] };
   if (from === undefined || !mailAddress(from).ok) {
-    return { ok: false, problems: ['UMPIRE_MAIL_FROM must be the address that mail comes from, name@domain.example'] };
+    return {
+      ok: false,
+      problems: ['UMPIRE_MAIL_FROM must be an address such as name@domain.example if UMPIRE_SMTP_URL is set'],
+    };
   }
   const url = readUrl(text);
   if (url === null || url.hostname === '') {

@@ -6,6 +6,8 @@ import { HOUR_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { HostKey } from '../../../src/inventory/hosts/host-key.entity.ts';
 import { fingerprintOfKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
+import { User } from '../../cli/user.ts';
+import { ADMIN_TOKEN } from '../app.ts';
 import { onEachDatabase, type Start } from '../each-database.ts';
 import { addressOf, ARBITER_ADDRESS } from '../fake-cluster.ts';
 import { output } from '../../unit/conformance/rules/seen.ts';
@@ -150,6 +152,20 @@ const askForKeys = (): void => {
 };
 
 describe('conformance', () => {
+  it('says in the command why a cluster is unknown although it meets all of its own checks', async () => {
+    await begin();
+    using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+    expect(await user.run('conformance', app.clusterId, '--now')).toMatchObject({
+      exitCode: 3,
+      out: expect.stringMatching(/ meets 35 of 35 checks.*\nIts qnetd north:5403 has not been checked yet\./),
+    });
+    await app.checkNow('arbiters');
+    expect(await user.run('conformance', app.clusterId)).toMatchObject({
+      exitCode: 0,
+      out: expect.not.stringContaining('not been checked'),
+    });
+  });
+
   it('that was met but can no longer be judged is checked again soon, and then opens an alert', async () => {
     await begin();
     await app.turn();

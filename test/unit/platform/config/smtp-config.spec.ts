@@ -51,7 +51,7 @@ describe('the configuration of e-mail', () => {
   });
 
   it.each([
-    [{ UMPIRE_SMTP_URL: 'smtp://m.example' }, /^UMPIRE_MAIL_FROM/],
+    [{ UMPIRE_SMTP_URL: 'smtp://m.example' }, /^UMPIRE_MAIL_FROM .* if UMPIRE_SMTP_URL is set/],
     [{ UMPIRE_SMTP_URL: 'smtp://m.example', UMPIRE_MAIL_FROM: 'Umpire <umpire@msp.example>' }, /^UMPIRE_MAIL_FROM/],
     [{ UMPIRE_SMTP_URL: 'smtp://m.example', UMPIRE_MAIL_FROM: 'a@b.example\r\nBcc: c@d.example' }, /^UMPIRE_MAIL_FROM/],
     [{ ...FROM }, /^UMPIRE_SMTP_URL must be set/],
