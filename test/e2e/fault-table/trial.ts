@@ -22,6 +22,9 @@ const printedKinds = new Set<string>();
 /** Terminals and mails break long lines. */
 const inOneLine = (text: string): string => text.replace(/\s+/g, ' ');
 
+/** If the quorum is lost a moment after the first message, the merged incident ends with the same sentence, and without advice. */
+const isAboutMerge = (message: string): boolean => message.includes('Continued in another incident');
+
 const kindOf = ({ key }: Incident): string => key.replace(/:.*/, '');
 
 const inWords = (incidents: readonly Incident[]): string =>
@@ -142,7 +145,7 @@ export class Trial {
   #expectMessages({ what, action }: Diagnosis): void {
     const { mails, chats } = this.#onCall;
     for (const messages of [mails.slice(this.#earlier.mails), chats.slice(this.#earlier.chats)]) {
-      const message = messages.map(inOneLine).findLast((text) => text.includes(what));
+      const message = messages.map(inOneLine).findLast((text) => text.includes(what) && !isAboutMerge(text));
       expect(message, `"${what}" is in none of:\n${messages.join('\n')}`).toBeDefined();
       if (action) expect(message).toContain(action.command);
     }
