@@ -45,6 +45,11 @@ export interface Fault {
   readonly peers?: readonly (Role | 'site')[];
   /** Every incident that opens from beginning to end, by the kind of its key. The cluster's vote belongs to the first. */
   readonly incidents: readonly [string, ...string[]];
+  /**
+   * Its incident becomes critical only when the devices give up, and that is sent at once. The repair waits for it, because the message
+   * would otherwise describe a qnetd that is just restarting.
+   */
+  readonly becomesCritical?: true;
   /** Findings of the vote that the repair must end, and whose advice is thereby followed. */
   readonly findings?: readonly VoteFindingCode[];
   /** What must hold while it lasts, beyond the diagnosis. */

@@ -9,6 +9,7 @@ interface Incident {
   readonly id: string;
   readonly key: string;
   readonly state: 'open' | 'resolved';
+  readonly severity: Alert['severity'];
   readonly customerId: string | null;
   readonly clusterId: string | null;
   readonly diagnosis: Diagnosis;
@@ -126,6 +127,7 @@ export class Trial {
     cause,
     incidents: [kind],
     findings: codes = [],
+    becomesCritical,
   }: Fault): Promise<Record<'ofVote' | 'ofIncident', Diagnosis>> {
     const { client, clusterId } = this.#scene;
     const incidents = await this.#incidents();
@@ -135,6 +137,7 @@ export class Trial {
     );
     if (!incident || !diagnosis) return expect.fail(`the vote: ${diagnosis?.what}\nincidents: ${inWords(incidents)}`);
     expect(diagnosis.cause, diagnosis.what).toBe(cause);
+    if (becomesCritical) expect(incident.severity).toBe('critical');
     expect(codesOf(findings)).toEqual(expect.arrayContaining([...codes]));
     const { key, what, next, action } = diagnosis;
     expect(incident.diagnosis).toMatchObject({ key, cause, next, action, ...(kind !== 'site' && { what }) });

@@ -23,6 +23,7 @@ export const WIDE_FAULTS: readonly Fault[] = [
     cause: 'arbiter_down',
     culprits: ['arbiter'],
     incidents: ['arbiter'],
+    becomesCritical: true,
   },
   {
     name: 'a customer’s site has lost its line',
@@ -60,6 +61,7 @@ export const WIDE_FAULTS: readonly Fault[] = [
     cause: 'qnetd_hung',
     culprits: ['arbiter'],
     incidents: ['arbiter'],
+    becomesCritical: true,
   },
   {
     name: 'the arbiter and a node have no power',
