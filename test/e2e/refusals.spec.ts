@@ -139,7 +139,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     });
 
     it('where the vendor’s tools set a device up, and where such clusters would be locked out', async () => {
-      const { lab, inventory } = world();
+      const { lab, client, inventory } = world();
       const hosts = [...lab.cluster('other').nodes, ...duo(world()), lab.arbiter];
       await lab.reset('arbiter');
       try {
@@ -147,6 +147,11 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
         await setUpByStockFlow(lab, 'other');
         await steadily('duo', [], async () => {
           const clusterId = await registered(world(), 'other');
+          // A new qnetd is an obstacle for ten seconds, which must not end between the job's check and the plan's.
+          const plan = () => client.post<Answered>('/v1/jobs', { kind: 'onboard', clusterId, dryRun: true });
+          await expect
+            .poll(async () => codesOf((await plan()).findings), { timeout: 60_000, interval: 1_000 })
+            .not.toContain('qnetd_restarting');
           const there = await refused(world(), { kind: 'onboard', clusterId }, hosts);
           expect(codesOf(there)).toEqual(expect.arrayContaining(['device_already_there', 'arbiter_tls_not_required']));
           expect(there.map(({ message }) => message).join()).toMatch(RECONCILE);
