@@ -27,7 +27,7 @@ export class ReadingSession extends HostSession {
     const stamp = sections.get('sshd')?.stdout;
     if (stamp === undefined) return sections;
     if (!firstStamps.has(connection)) firstStamps.set(connection, stamp);
-    if (firstStamps.get(connection) !== stamp) await connection.close();
+    if (firstStamps.get(connection) !== stamp) await this.logOut();
     return sections;
   }
 }
