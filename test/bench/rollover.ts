@@ -5,7 +5,7 @@ import { Inventory } from '../e2e/inventory.ts';
 import { Service } from '../e2e/service.ts';
 import { Lab } from '../lab/lab.ts';
 import { prepareStockArbiter, removeByStockFlow, setUpByStockFlow } from '../lab/stock-flow.ts';
-import { done, inLab, line, medianOf, watchedRounds, type Measured } from './vote-times/watched-rounds.ts';
+import { done, inLab, line, watchedRounds, type Measured } from './vote-times/watched-rounds.ts';
 
 /*
  * How long each node of ten clusters is without the device's vote while the CA of their arbiter is replaced: by a rollover, and, with the
@@ -58,15 +58,10 @@ const measure = async (): Promise<void> => {
   const lab = await Lab.attach();
   const stock = await measureStock(lab);
   const ours = await measureOurs(lab);
-  const ratio = medianOf(stock) / medianOf(ours);
-  const lines = [
-    line('CA replaced, stock', stock),
-    line('CA replaced, rollover', ours),
-    `each node is without its vote for a ${ratio.toFixed(1)}th of the time`,
-  ];
+  const lines = [line('CA replaced, stock', stock), line('CA replaced, rollover', ours)];
   process.stdout.write(`${lines.join('\n')}\n`);
   mkdirSync('bench-results', { recursive: true });
-  writeFileSync(RESULT, `${JSON.stringify({ stock, ours, ratio }, null, 2)}\n`);
+  writeFileSync(RESULT, `${JSON.stringify({ stock, ours }, null, 2)}\n`);
 };
 
 await inLab(

@@ -3,7 +3,7 @@ import { Inventory } from '../e2e/inventory.ts';
 import { Service } from '../e2e/service.ts';
 import { Lab } from '../lab/lab.ts';
 import { prepareStockArbiter, removeByStockFlow, setUpByStockFlow } from '../lab/stock-flow.ts';
-import { done, inLab, line, medianOf, watchedRounds, type Measured } from './vote-times/watched-rounds.ts';
+import { done, inLab, line, watchedRounds, type Measured } from './vote-times/watched-rounds.ts';
 
 /*
  * How long each node is without the device's vote while its certificate is replaced: by a rotation proven by handshakes, by one
@@ -46,16 +46,14 @@ const measure = async (): Promise<void> => {
   const lab = await Lab.attach();
   const stock = await measureStock(lab);
   const ours = await measureOurs(lab);
-  const ratios = { restart: medianOf(stock) / medianOf(ours.restart) };
   const lines = [
     line('removed and set up again (stock)', stock),
     line('rotate, proof by handshakes', ours.handshake),
     line('rotate, proof by restarts', ours.restart),
-    `by restarts each node is without its vote for a ${ratios.restart.toFixed(1)}th of the time; by handshakes for ${medianOf(ours.handshake)} ms`,
   ];
   process.stdout.write(`${lines.join('\n')}\n`);
   mkdirSync('bench-results', { recursive: true });
-  writeFileSync(RESULT, `${JSON.stringify({ stock, ours, ratios }, null, 2)}\n`);
+  writeFileSync(RESULT, `${JSON.stringify({ stock, ours }, null, 2)}\n`);
 };
 
 await inLab([`${CLUSTER}:2`], import.meta.filename, measure);

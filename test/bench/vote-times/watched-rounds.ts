@@ -64,8 +64,6 @@ export const done = (job: JobView): JobView => {
   return job;
 };
 
-export const medianOf = ({ perNodeMs }: Measured): number => quantile(perNodeMs, 0.5);
-
 export const line = (title: string, { perNodeMs, wallMs, overlapping, inquorateMs }: Measured): string =>
   [
     title.padEnd(34),
