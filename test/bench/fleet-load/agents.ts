@@ -15,7 +15,8 @@ const STRIDE = 7_919;
 export class SimulatedAgents {
   private readonly url: URL;
   private readonly agents: readonly AgentSeed[];
-  private readonly http = new Agent({ keepAlive: true, maxSockets: CONNECTIONS });
+  /** Uses its connections in turn. Otherwise one may be idle for so long that the service closes it just as it is used again. */
+  private readonly http = new Agent({ keepAlive: true, maxSockets: CONNECTIONS, scheduling: 'fifo' });
   private readonly acknowledged = new Map<string, number>();
   private readonly failures: Record<string, number> = {};
   private readonly counts = { sent: 0, acknowledged: 0 };
