@@ -43,7 +43,7 @@ describe('a connection that stays open for readings', () => {
     await using connections = new HostConnections<string>((_id, signal, isNewLogin) =>
       ssh.connect(target, { ...DEADLINE, signal, isNewLogin }),
     );
-    const host = { id: 'host', address: target.address } as HostRef;
+    const host = { id: 'host', address: target.address } as unknown as HostRef;
     const read = (stamp: string) =>
       new ReadingSession(host, connections, new AbortController().signal).read(STAMP, { args: [stamp] });
 
