@@ -40,7 +40,10 @@ const show = async (session: Session, name: string, { now }: { now?: boolean }):
     checkedAt === null
       ? `${fullName(hit)} has not been checked yet.${now ? '' : ' Add --now.'}`
       : `${fullName(hit)} meets ${checks.length - open.length} of ${counted(checks.length, 'check')}, as of ${age(checkedAt)} ago.`;
-  const aboutQnetd = qnetd?.checkedAt === null ? `\nIts qnetd ${qnetd.name} has not been checked yet.` : '';
+  const aboutQnetd =
+    qnetd?.checkedAt === null
+      ? `\nIts qnetd ${qnetd.name} has not been checked yet. Check its arbiter with --now.`
+      : '';
   const text = [headline + aboutQnetd, ...open.map(checkText)].join('\n\n');
   session.terminal.show({ json: result, rows: checks, columns: COLUMNS, text });
   return EXITS[result.state];

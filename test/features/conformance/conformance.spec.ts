@@ -157,7 +157,9 @@ describe('conformance', () => {
     using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
     expect(await user.run('conformance', app.clusterId, '--now')).toMatchObject({
       exitCode: 3,
-      out: expect.stringMatching(/ meets 35 of 35 checks.*\nIts qnetd north:5403 has not been checked yet\./),
+      out: expect.stringMatching(
+        / meets 35 of 35 checks.*\nIts qnetd north:5403 has not been checked yet\. Check its arbiter/,
+      ),
     });
     await app.checkNow('arbiters');
     expect(await user.run('conformance', app.clusterId)).toMatchObject({
