@@ -18,7 +18,7 @@ import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore, type Tally } from './members.store.ts';
 import { PlanRound, type Move, type Round } from './plan-round.ts';
 import { warnsOfShortBreaks } from './rules/frequent-breaks.ts';
-import { finalAssessment, reviewIncident, worstOf, type IncidentResolution } from './rules/review.ts';
+import { finalAssessment, reviewIncident, severityOf, type IncidentResolution } from './rules/review.ts';
 import { beginWaiting, hasLasted, type Urgency } from './rules/waiting.ts';
 import { SendIncidentNotice } from './send-incident-notice.ts';
 
@@ -184,8 +184,8 @@ const successorsIn = ({ open, moves, progress }: Round, tallies: ReadonlyMap<str
 /** @returns null if it has no open alert left */
 const reviewed = (before: Incident, tallies: readonly Tally[], round: Round, urgency: Urgency): Change | null => {
   const { statuses, moves, now } = round;
-  const severity = worstOf(tallies.map((tally) => tally.severity));
-  if (severity === undefined) return null;
+  if (tallies.length === 0) return null;
+  const severity = severityOf(before, tallies);
   const status = statuses.get(before.key) ?? 'unknown';
   const isAboutShortBreaks =
     isNew(before) && moves.some(({ key, alerts }) => key === before.key && alerts.every(warnsOfShortBreaks));

@@ -18,6 +18,10 @@ const sequenceOf = ({ sequence }: RingId): bigint => BigInt(`0x${sequence}`);
 export const isSupersededBy = (status: QuorumStatus, { nodeId, ringId }: RingOfNode): boolean =>
   status.members.some((member) => member.nodeId === nodeId) && sequenceOf(ringId) > sequenceOf(status.ringId);
 
+/** Until its device has voted, a survivor still lists a dead node. If that had no device, both statuses have the same total. */
+const byVotes = (a: QuorumStatus, b: QuorumStatus): number =>
+  b.totalVotes - a.totalVotes || (b.device?.votes ?? 0) - (a.device?.votes ?? 0);
+
 /**
  * The status from which the figures of a cluster are taken: a quorate one if possible, and then the one with the most votes. The last
  * status of a node that has just died has more votes than that of the survivors, but describes the past.
@@ -25,5 +29,5 @@ export const isSupersededBy = (status: QuorumStatus, { nodeId, ringId }: RingOfN
 export const chooseReference = (statuses: readonly QuorumStatus[]): QuorumStatus | null => {
   const quorate = statuses.filter((status) => opinionOf(status) === 'quorate');
   const current = quorate.filter((status) => !quorate.some((other) => isSupersededBy(status, other)));
-  return (current.length > 0 ? current : statuses).toSorted((a, b) => b.totalVotes - a.totalVotes)[0] ?? null;
+  return (current.length > 0 ? current : statuses).toSorted(byVotes)[0] ?? null;
 };

@@ -5,7 +5,7 @@ import type { AlertAction } from '../../rules/notice.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../rules/rule.ts';
 import { ALLOWANCES, notAfter, timersFor } from './allowance.ts';
 import { withBreaks } from './frequent-breaks.ts';
-import { isFirstNoticeDue, longestOf, type Urgency, type Waiting } from './waiting.ts';
+import { isFirstNoticeDue, longestOf, type Part, type Urgency, type Waiting } from './waiting.ts';
 
 /** `merged`: its alerts have moved to another incident, although its cause has not ended. */
 export type IncidentResolution = Resolution | 'merged';
@@ -35,7 +35,7 @@ export interface Reviewed {
 /** What one round has found out about an incident. */
 export interface Observation extends Urgency {
   readonly status: CauseStatus;
-  /** The worst of its open alerts. */
+  /** See `severityOf`. */
   readonly severity: AlertSeverity;
   /** Customers hear only of what lasts. */
   readonly isAboutShortBreaks: boolean;
@@ -45,11 +45,21 @@ export interface Observation extends Urgency {
 export const STABLE_MS = 30 * SECOND_MS;
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
 
-export const worstOf = (severities: readonly AlertSeverity[]): AlertSeverity | undefined =>
-  ALERT_SEVERITIES.find((severity) => severities.includes(severity));
-
 const isWorse = (one: AlertSeverity, other: AlertSeverity): boolean =>
   ALERT_SEVERITIES.indexOf(one) < ALERT_SEVERITIES.indexOf(other);
+
+/**
+ * The worst of its open alerts. A cleared one counts only up to the severity that people know: it holds that level in case its problem
+ * returns, but wakes nobody for what is over.
+ */
+export const severityOf = (
+  { severity, notified }: Reviewed,
+  alerts: readonly (Part & { readonly severity: AlertSeverity })[],
+): AlertSeverity => {
+  const isKnown = (level: AlertSeverity): boolean => notified !== null && !isWorse(level, notified.severity);
+  const counted = alerts.filter((alert) => alert.since !== null || isKnown(alert.severity));
+  return ALERT_SEVERITIES.find((level) => counted.some((alert) => alert.severity === level)) ?? severity;
+};
 
 /** Changes when people have something else to do. That more clusters are affected is no such change. */
 const causesIn = ({ causes }: Assessment): string =>
