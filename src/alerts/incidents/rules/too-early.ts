@@ -64,14 +64,13 @@ const saysOnlyArbiterLacksIt = ({ code, params }: Finding): boolean =>
 
 /**
  * Whether an alert may rest on an old reading of the arbiter: the nodes count its vote, as when they have just reconnected. If the
- * next reading ends the alert, it opens no incident.
+ * next reading ends the alert, it opens no incident. Its `since` may be from before the break, so the time counts from its opening.
  */
 export const mayBeOutdated = (alert: Member, now: Instant): boolean =>
   alert.incidentId === null &&
-  alert.rule === 'vote_absent' &&
   hasFinding(alert, 'views_disagree') &&
   alert.findings.every(saysOnlyArbiterLacksIt) &&
-  (alert.clearedAt ?? now) - alert.since < SYNC_MS;
+  (alert.clearedAt ?? now) - alert.openedAt < SYNC_MS;
 
 /** Whether an alert waits for what follows, unless the incident that it belongs to is already open. */
 export const opensNoIncident = (alert: Member, now: Instant): boolean =>
