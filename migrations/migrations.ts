@@ -66,6 +66,7 @@ import { Permits1764000090000 } from './1764000090000-permits.ts';
 import { RevokedInvitations1764000090500 } from './1764000090500-revoked-invitations.ts';
 import { WhoChoseAddresses1764000091000 } from './1764000091000-who-chose-addresses.ts';
 import { TunnelKeyReplacement1764000092000 } from './1764000092000-tunnel-key-replacement.ts';
+import { LastingAlerts1764000093000 } from './1764000093000-lasting-alerts.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -137,4 +138,5 @@ export const MIGRATIONS = [
   RevokedInvitations1764000090500,
   WhoChoseAddresses1764000091000,
   TunnelKeyReplacement1764000092000,
+  LastingAlerts1764000093000,
 ];

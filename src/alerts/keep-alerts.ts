@@ -119,6 +119,7 @@ const openedBy = (
     openedAt: now,
     updatedAt: now,
     clearedAt: null,
+    lastingSince: since,
     resolvedAt: null,
     resolution: null,
     updates: 0,
@@ -135,9 +136,19 @@ const openedBy = (
 };
 
 const updated = (alert: Alert, { rule, symptom }: Decision, update: AlertUpdate, now: Instant): Alert => {
-  const { clearedAt, recurrences, essence, rewrite, notify } = update;
+  const { clearedAt, lastingSince, recurrences, essence, rewrite, notify } = update;
   const { severity, summary, findings, details } = rewrite && symptom ? { ...symptom, severity: rule.severity } : alert;
-  const after: Alert = { ...alert, clearedAt, recurrences, essence, severity, summary, findings, details };
+  const after: Alert = {
+    ...alert,
+    clearedAt,
+    lastingSince,
+    recurrences,
+    essence,
+    severity,
+    summary,
+    findings,
+    details,
+  };
   return notify ? { ...after, told: essence, toldAt: now, updates: alert.updates + 1 } : after;
 };
 

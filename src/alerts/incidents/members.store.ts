@@ -40,7 +40,7 @@ export class MembersStore {
 
   async tallies(session: Session): Promise<Tally[]> {
     const sql = `SELECT a.incident_id AS "incidentId", a.severity, a.customer_id AS "customerId", COUNT(r.rule) AS settings,
-        MIN(CASE WHEN a.cleared_at IS NULL THEN a.since END) AS since
+        MIN(a.lasting_since) AS since
       FROM alerts a LEFT JOIN alert_rules r ON r.rule = a.rule AND r.whose IN (?, a.customer_id)
       WHERE a.state = 'open' AND a.incident_id IS NOT NULL GROUP BY a.incident_id, a.severity, a.customer_id`;
     type Row = Omit<Tally, keyof Part> & { settings: number | string; since: number | string | null };

@@ -89,7 +89,7 @@ export class UpdateIncidents {
       severity: alerts[0].severity,
       assessment,
       ...ownerOf(key, alerts[0]),
-      since: earliestOf(alerts.map(({ since }) => since)) ?? now,
+      since: earliestOf(alerts.map(({ lastingSince }) => lastingSince)) ?? alerts[0].since,
       openedAt: now,
       changedAt: now,
       clearedAt: null,

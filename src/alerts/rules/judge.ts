@@ -13,6 +13,8 @@ export type OnRecord =
       readonly since: Instant;
       /** Since when everything is healthy again; null while it is not. */
       readonly clearedAt: Instant | null;
+      /** null from the end of the problem until it is seen again. */
+      readonly lastingSince: Instant | null;
       readonly recurrences: number;
       /** What the alert says now, what the last notice said, and when that was sent. */
       readonly essence: string;
@@ -32,6 +34,7 @@ export type AlertChange =
   | {
       readonly kind: 'update';
       readonly clearedAt: Instant | null;
+      readonly lastingSince: Instant | null;
       readonly recurrences: number;
       readonly essence: string;
       /** Whether the symptom's summary, findings and details replace the old ones. */
@@ -129,7 +132,7 @@ const whileFine = (open: Open, { rule, now }: Circumstances): Judgement => {
   const clearedAt = open.clearedAt ?? now;
   const dueAt = plus(clearedAt, rule.resolveAfterSeconds * SECOND_MS);
   if (now >= dueAt) return just({ kind: 'resolve', because: 'healthy' });
-  return { change: open.clearedAt === null ? keep(open, { clearedAt }) : null, next: dueAt };
+  return { change: open.clearedAt === null ? keep(open, { clearedAt, lastingSince: null }) : null, next: dueAt };
 };
 
 /** These are found only seconds after the alert has opened, and have the command that ends it. */
@@ -149,16 +152,16 @@ const whileBad = (symptom: Symptom, open: Open, circumstances: Circumstances): J
   const quietUntil = isMuted ? plus(now, SUPPRESSED_CHECK_MS) : suppressedUntil(open.since, circumstances);
   const notBefore = now < mayNotifyAt ? mayNotifyAt : quietUntil;
   const notify = isNews && notBefore === null;
-  const hasChanged = essence !== open.essence || open.clearedAt !== null || notify;
-  return {
-    change: hasChanged ? keep(open, { clearedAt: null, recurrences, essence, rewrite: true, notify }) : null,
-    next: isNews ? notBefore : null,
-  };
+  const hasChanged = essence !== open.essence || open.lastingSince === null || notify;
+  const lastingSince = open.lastingSince ?? now;
+  const update = keep(open, { clearedAt: null, lastingSince, recurrences, essence, rewrite: true, notify });
+  return { change: hasChanged ? update : null, next: isNews ? notBefore : null };
 };
 
-const keep = ({ clearedAt, recurrences, essence }: Open, change: Partial<AlertUpdate>): AlertUpdate => ({
+const keep = ({ clearedAt, lastingSince, recurrences, essence }: Open, change: Partial<AlertUpdate>): AlertUpdate => ({
   kind: 'update',
   clearedAt,
+  lastingSince,
   recurrences,
   essence,
   rewrite: false,

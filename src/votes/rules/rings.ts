@@ -18,7 +18,10 @@ const sequenceOf = ({ sequence }: RingId): bigint => BigInt(`0x${sequence}`);
 export const isSupersededBy = (status: QuorumStatus, { nodeId, ringId }: RingOfNode): boolean =>
   status.members.some((member) => member.nodeId === nodeId) && sequenceOf(ringId) > sequenceOf(status.ringId);
 
-/** Until its device has voted, a survivor still lists a dead node. If that had no device, both statuses have the same total. */
+/**
+ * A survivor lists a dead node until its own device has voted. If the dead node's device was stopped, its last status has the same total
+ * as the survivor's. The one that has the vote of the device is then the newer.
+ */
 const byVotes = (a: QuorumStatus, b: QuorumStatus): number =>
   b.totalVotes - a.totalVotes || (b.device?.votes ?? 0) - (a.device?.votes ?? 0);
 

@@ -71,6 +71,7 @@ export const putAlert = async (
     openedAt: at,
     updatedAt: at,
     clearedAt: null,
+    lastingSince: at,
     resolvedAt: null,
     resolution: null,
     updates: 0,

@@ -10,7 +10,7 @@ export type Phase = readonly [seconds: number, vote: Vote, instance?: Partial<In
 export const ARBITER_DOWN = { state: 'unreachable', findings: [found('ssh_connect_timeout', 'north')] } as const;
 export const QNETD_DOWN = { state: 'degraded', findings: [found('qnetd_down', 'north')] } as const;
 
-const STEP_SECONDS = 5;
+export const STEP_SECONDS = 5;
 
 /** Plays the phases of an event, and reports what it has caused since this object was made. */
 export class Timeline {

@@ -49,8 +49,8 @@ const isWorse = (one: AlertSeverity, other: AlertSeverity): boolean =>
   ALERT_SEVERITIES.indexOf(one) < ALERT_SEVERITIES.indexOf(other);
 
 /**
- * The worst of its open alerts. A cleared one counts only up to the severity that people know: it holds that level in case its problem
- * returns, but wakes nobody for what is over.
+ * The worst of its open alerts. One whose problem has ended counts only up to the severity that people know: it holds that level in case
+ * the problem returns, but wakes nobody for what is over.
  */
 export const severityOf = (
   { severity, notified }: Reviewed,

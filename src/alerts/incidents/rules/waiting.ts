@@ -27,14 +27,17 @@ const STARTING_MS = MINUTE_MS;
 
 interface FirstAlert {
   readonly incidentId: string | null;
-  readonly since: Instant;
+  readonly lastingSince: Instant | null;
   readonly openedAt: Instant;
   readonly updatedAt: Instant;
 }
 
-/** The delay of an alert's rule is part of the allowance. An alert from another incident may have begun with another cause. */
-const startOf = ({ incidentId, since, openedAt, updatedAt }: FirstAlert): Instant =>
-  incidentId === null || updatedAt === openedAt ? since : updatedAt;
+/**
+ * The delay of an alert's rule is part of the allowance, but an earlier break is not. An alert from another incident may have begun with
+ * another cause.
+ */
+const startOf = ({ incidentId, lastingSince, openedAt, updatedAt }: FirstAlert): Instant | null =>
+  incidentId === null || updatedAt === openedAt ? lastingSince : updatedAt;
 
 export const beginWaiting = (assessment: Assessment, alerts: readonly FirstAlert[], now: Instant): Waiting => ({
   timers: timersFor(assessment, [], earliestOf(alerts.map(startOf)) ?? now),
@@ -72,7 +75,7 @@ export const longestOf = (
 
 /** The alerts that one customer has in an incident of the provider. */
 export interface Part {
-  /** Of the oldest that is not cleared; null if all are. */
+  /** Since when the oldest of their problems has lasted without a break; null if all have ended. */
   readonly since: Instant | null;
   /** An operator has set the rule of one of them. */
   readonly hasSetRule: boolean;

@@ -50,12 +50,14 @@ export const after = (record: OnRecord | null, change: AlertChange | null, now: 
     case 'open': {
       if (record?.kind === 'open') throw new Error('two are open under one key');
       const { since, essence } = change;
-      return { kind: 'open', since, clearedAt: null, recurrences: 0, essence, told: essence, toldAt: now };
+      const times = { since, lastingSince: since, clearedAt: null };
+      return { kind: 'open', ...times, recurrences: 0, essence, told: essence, toldAt: now };
     }
     case 'update': {
       if (record?.kind !== 'open') throw new Error(`update on ${record?.kind ?? 'nothing'}`);
-      const { clearedAt, recurrences, essence, notify } = change;
-      return { ...record, clearedAt, recurrences, essence, ...(notify ? { told: essence, toldAt: now } : {}) };
+      const { clearedAt, lastingSince, recurrences, essence, notify } = change;
+      const told = notify ? { told: essence, toldAt: now } : {};
+      return { ...record, clearedAt, lastingSince, recurrences, essence, ...told };
     }
     case 'resolve':
       demand('open');
