@@ -52,12 +52,15 @@ const candidatesFor = (
   const tunnels = cause === 'only_tunnel_absent' && KEYS.tunnels;
   // In the rush of an outage, a reading may be late.
   const isUnexplained = cause === undefined || cause === 'not_read_yet';
+  const ofCluster = [KEYS.cluster(clusterId ?? ''), KEYS.access(clusterId ?? ''), certificate];
+  const ifReadLate = cause === 'not_read_yet' ? ofCluster : [];
   return {
     lasting: [
       quorum,
       (isUnexplained || cause === 'views_differ') && site,
       cause === 'job_running' && certificate,
       ...(isUnexplained ? provider : []),
+      ...ifReadLate,
       tunnels,
     ],
     ended: [
@@ -68,6 +71,7 @@ const candidatesFor = (
       ...(isUnexplained || causeIs(cause, 'whileReconnecting') ? provider : []),
       tunnels,
       causeIs(cause, 'whileBooting') && KEYS.cluster(clusterId ?? ''),
+      ...ifReadLate,
     ],
   };
 };

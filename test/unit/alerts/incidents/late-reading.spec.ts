@@ -16,3 +16,8 @@ it('a cluster whose reading is late joins the incident of its own arbiter only',
   expect(keyWhile(KEYS.arbiter('north'))).toBe(KEYS.arbiter('north'));
   expect(keyWhile(KEYS.arbiter('south'))).toBe(KEYS.checks);
 });
+
+it.each([KEYS.cluster, KEYS.access, KEYS.certificate])('it joins an incident of its own cluster only (%#)', (keyOf) => {
+  expect(keyWhile(keyOf('duo'))).toBe(keyOf('duo'));
+  expect(keyWhile(keyOf('pair'))).toBe(KEYS.checks);
+});
