@@ -41,8 +41,10 @@ export const isTooEarly = (alert: Member, outlook: Outlook): boolean => {
   if (alert.incidentId !== null || ownKeyOf(alert) !== null) return false;
   const ageMs = now - alert.openedAt;
   if (alert.rule === 'arbiter_unreachable') return isFallingSilent && ageMs < NODE_CHECKS_MS;
+  // The vote has just returned, and the next evaluation clears the alert.
+  if (assessment === undefined) return alert.clearedAt === null && ageMs < SYNC_MS;
   if (mayBeLastToReconnect(alert, outlook)) return ageMs < SYNC_MS;
-  const cause = assessment?.causes[0]?.code;
+  const cause = assessment.causes[0]?.code;
   if (cause === 'port_blocked' && contradictsArbiter(alert)) return ageMs < ARBITER_CHECK_MS;
   return causeIs(cause, 'passing') && now - alert.since < SYNC_MS;
 };
