@@ -2,7 +2,7 @@ import { causeIs, KEYS, type Assessment } from '../../../diagnosis/rules/cause.t
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
 import { ruleIs } from '../../rules/rule.ts';
 import { isQuorumRule, ownKeyOf, type Member } from './alert-cause.ts';
-import { isPartOfRecovery, recoveryOf, type OpenIncident } from './recovery.ts';
+import { isPartOfRecovery, keysOfCluster, recoveryOf, type OpenIncident } from './recovery.ts';
 
 export interface Surroundings {
   /** Of the alert's cluster or arbiter; null if nothing is wrong with it now. */
@@ -44,6 +44,13 @@ const leavesTunnelServer: PlacementRule = (_, { assessment, current }) => {
   return current?.key === KEYS.tunnels && causeIs(cause?.code, 'notTheTunnelServer') ? cause?.key : null;
 };
 
+/** After a late reading, this may be the only alert of a site that goes dark. It must not stay where nobody hears of that. */
+const leavesForDarkSite: PlacementRule = ({ rule, clusterId }, { assessment, current }) => {
+  const cause = assessment?.causes[0];
+  const mayHideIt = current !== null && [KEYS.checks, ...keysOfCluster(clusterId ?? '')].includes(current.key);
+  return rule === 'vote_unknown' && mayHideIt && cause?.code === 'site_dark' ? cause.key : null;
+};
+
 /** The arbiter may miss one device of a site that goes dark a moment before the others. That needs no message of its own. */
 const turnsOutToBeDarkSite: PlacementRule = (_, { assessment, current, open }) => {
   const cause = assessment?.causes[0];
@@ -76,6 +83,7 @@ const RULES: readonly PlacementRule[] = [
   joinsLostQuorum,
   turnsOutToBeUmpires,
   leavesTunnelServer,
+  leavesForDarkSite,
   turnsOutToBeDarkSite,
   staysWhereItIs,
   isACauseByItself,

@@ -40,6 +40,9 @@ export const isPartOfRecovery = (incident: OpenIncident, cause: Cause | undefine
   return incident.isKnown && (cause.isAboutArbiter || cause.code === 'job_running');
 };
 
+/** The incidents about one cluster that an alert joins if a reading is late. */
+export const keysOfCluster = (id: string): string[] => [KEYS.cluster(id), KEYS.access(id), KEYS.certificate(id)];
+
 /** The keys of the incidents from which a cluster with this cause may be recovering, while they last and once they have ended. */
 const candidatesFor = (
   { clusterId, customerId, arbiterId }: Member,
@@ -52,8 +55,7 @@ const candidatesFor = (
   const tunnels = cause === 'only_tunnel_absent' && KEYS.tunnels;
   // In the rush of an outage, a reading may be late.
   const isUnexplained = cause === undefined || cause === 'not_read_yet';
-  const ofCluster = [KEYS.cluster(clusterId ?? ''), KEYS.access(clusterId ?? ''), certificate];
-  const ifReadLate = cause === 'not_read_yet' ? ofCluster : [];
+  const ifReadLate = cause === 'not_read_yet' ? keysOfCluster(clusterId ?? '') : [];
   return {
     lasting: [
       quorum,
