@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { Assess, type ClusterAndVote } from '../../diagnosis/assess.ts';
 import { DiagnosisStore } from '../../diagnosis/diagnosis.store.ts';
-import { concernsAnyCluster } from '../../diagnosis/rules/assess-cluster.ts';
+import { concernsAnyCluster, showsQuorumProblem } from '../../diagnosis/rules/assess-cluster.ts';
 import type { Assessment } from '../../diagnosis/rules/cause.ts';
 import type { Vote } from '../../diagnosis/rules/cluster-facts.ts';
 import { voteNow } from '../../diagnosis/stored-vote.ts';
@@ -12,6 +12,7 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
+import { hasProbablyStopped } from '../../votes/rules/split-brain.ts';
 import { isQuorumRule, type Member, type Subject } from './rules/alert-cause.ts';
 
 /** What is known about clusters and arbiters now, by their ids. */
@@ -61,7 +62,7 @@ export class GatherEvidence {
     const votes = clusters.flatMap((cluster): ClusterAndVote[] => {
       const own = byCluster.get(cluster.id) ?? [];
       const vote = cluster.state === 'onboarded' ? voteNow(stored.get(cluster.id), this.clock.now()) : null;
-      const known = vote && vote.state !== 'ok' ? vote : reportedVote(own, vote === null);
+      const known = vote && showsQuorumProblem(vote) ? vote : (reportedVote(own, vote === null) ?? vote);
       return known ? [{ cluster, vote: known }] : [];
     });
     const subjectOf = ({ id, name, customerId, nodes, restriction }: ClusterWithNodes): [string, Subject] => [
@@ -79,14 +80,16 @@ export class GatherEvidence {
 }
 
 /**
- * The vote as alerts report it. A cluster that is not onboarded has no stored state, and a lost quorum that has already returned still
- * needs its words.
+ * The vote as alerts report it. A cluster that is not onboarded has no stored state. And a new alert about the quorum sends its message at
+ * once, which needs the cause and the advice even if the latest reading no longer shows them.
  */
 const reportedVote = (alerts: readonly Member[], isRegistered: boolean): Vote | null => {
   const telling = alerts.filter(({ rule, findings, incidentId, clearedAt }) =>
     isRegistered ? clearedAt === null && concernsAnyCluster(findings) : incidentId === null && isQuorumRule(rule),
   );
   if (telling.length === 0) return null;
-  const state = telling.some(({ rule }) => isQuorumRule(rule)) ? 'lost' : 'at-risk';
-  return { state, presence: 'absent', findings: telling.flatMap(({ findings }) => findings), arbiterVote: 'unknown' };
+  const findings = telling.flatMap((alert) => alert.findings);
+  const worst = hasProbablyStopped({ findings }) ? 'unknown' : 'lost';
+  const state = telling.some(({ rule }) => isQuorumRule(rule)) ? worst : 'at-risk';
+  return { state, presence: 'absent', findings, arbiterVote: 'unknown' };
 };

@@ -4,7 +4,15 @@ import { isUnproven } from '../../votes/rules/verdict.ts';
 import { unseenHosts } from './access-causes.ts';
 import { BEHIND_WITH_CHECKS, CUT_OFF } from './access.ts';
 import { causeIs, KEYS, type Assessment, type Cause, type Meaning } from './cause.ts';
-import { causeOfFrozenJob, continueJob, has, ofCluster, type CauseRule, type ClusterFacts } from './cluster-facts.ts';
+import {
+  causeOfFrozenJob,
+  continueJob,
+  has,
+  ofCluster,
+  type CauseRule,
+  type ClusterFacts,
+  type Vote,
+} from './cluster-facts.ts';
 import { blockedConnections, failedArbiter, unknownClients } from './connection-causes.ts';
 import {
   absentNodes,
@@ -72,14 +80,18 @@ const meaningOf = (facts: ClusterFacts, first: Cause): Meaning => {
   return presence === 'absent' ? 'vote_missing' : 'still_quorate';
 };
 
+/** The cluster has stopped, or probably has, or has two votes. */
+export const showsQuorumProblem = (vote: Vote): boolean => vote.state === 'lost' || hasProbablyStopped(vote);
+
 /** @returns null if its vote is ok */
 export const assessCluster = (facts: ClusterFacts): Assessment | null => {
   const { state } = facts.vote;
   if (state === 'ok') return null;
-  if (facts.isUmpireCutOff && state === 'unknown') return CUT_OFF;
+  const isAboutQuorum = showsQuorumProblem(facts.vote);
+  if (facts.isUmpireCutOff && state === 'unknown' && !isAboutQuorum) return CUT_OFF;
   const [first = remainingCause(facts), ...others] = causesIn(facts);
   if (first === null) return BEHIND_WITH_CHECKS;
-  const key = state === 'lost' || hasProbablyStopped(facts.vote) ? KEYS.quorum(facts.id) : first.key;
+  const key = isAboutQuorum ? KEYS.quorum(facts.id) : first.key;
   const causes = [first, ...others].map((cause) =>
     facts.isRestricted ? withWindow(cause, facts.customer.name) : cause,
   );
