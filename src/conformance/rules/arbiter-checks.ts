@@ -91,6 +91,6 @@ export const ARBITER_CHECKS: readonly Check<ArbiterSeen>[] = [
   {
     code: 'clock_right',
     // TLS checks the validity of certificates by the host’s own clock.
-    check: ({ name, probe }) => clockVerdict(name, probe.clockOffsetMs),
+    check: ({ name, probe }) => clockVerdict(name, probe.clockOffsetMs, probe.clockMarginMs),
   },
 ];

@@ -6,6 +6,8 @@ import { readRuleset, type Ruleset } from './nft-ruleset.ts';
 
 /** The output of look-conformance-arbiter.sh. */
 export interface ArbiterProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId' | 'addresses' | 'packages'> {
+  /** How much of the offset may be due to the time that the host took to answer. */
+  readonly clockMarginMs: number;
   /** Every qnetd process; null if they could not be read. */
   readonly qnetds: readonly QnetdProcess[] | null;
   /** The main processes of the known units, read before and after `qnetds`, because one may start in between. */
@@ -25,13 +27,14 @@ export interface QnetdProcess {
 
 const linesOf = (text: string): readonly string[] => text.split('\n').filter((line) => line !== '');
 
-export const arbiterProbe = (sections: Sections, askedAt: Instant): ArbiterProbe => {
+export const arbiterProbe = (sections: Sections, askedAt: Instant, clockMarginMs = 0): ArbiterProbe => {
   const before = pidsOf(answer(sections, 'pidsBefore'));
   const after = pidsOf(answer(sections, 'pidsAfter'));
   const ruleset = answer(sections, 'ruleset');
   const oldTables = answer(sections, 'oldTables');
   return {
     ...hostFacts(sections, askedAt),
+    clockMarginMs,
     qnetds: qnetdsOf(answer(sections, 'qnetds')),
     mainPids: before && after ? new Set([...before, ...after]) : null,
     keys: readKeys(answer(sections, 'keys')),

@@ -9,13 +9,15 @@ const RIGHT_MS = 2 * SECOND_MS;
 /** With a larger offset, new certificates are refused as not yet valid, and the times in journals are misleading. */
 const WRONG_MS = 30 * SECOND_MS;
 
-export const clockVerdict = (host: string, offsetMs: number | null): Verdict => {
+/** @param marginMs how far the offset may be from the true one */
+export const clockVerdict = (host: string, offsetMs: number | null, marginMs: number): Verdict => {
   if (offsetMs === null) return unknown({ why: 'the time of the host could not be read' });
   const evidence = { offsetSeconds: Math.round(offsetMs / 100) / 10 };
-  if (Math.abs(offsetMs) <= RIGHT_MS) return met(evidence);
-  const wrong = Math.abs(offsetMs) > WRONG_MS;
+  const [leastMs, mostMs] = [Math.abs(offsetMs) - marginMs, Math.abs(offsetMs) + marginMs];
+  if (leastMs <= RIGHT_MS)
+    return mostMs <= WRONG_MS ? met(evidence) : unknown({ why: 'the host answered too slowly to compare the clocks' });
   return failed(
-    wrong
+    leastMs > WRONG_MS
       ? `The clock of ${host} is wrong by more than 30 s, so valid certificates may be refused. Turn on NTP (timedatectl set-ntp true) and check that the clock becomes right. Do not restart any daemon before that.`
       : `Check NTP on ${host} (timedatectl timesync-status, chronyc tracking), because its clock differs from the clock of this service.`,
     evidence,

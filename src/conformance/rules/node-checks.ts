@@ -188,7 +188,7 @@ export const NODE_CHECKS: readonly Check<NodeSeen>[] = [
   {
     code: 'clock_right',
     // TLS checks the validity of certificates by the host’s own clock.
-    check: ({ address, probe }) => clockVerdict(address, probe.clockOffsetMs),
+    check: ({ address, probe }) => clockVerdict(address, probe.clockOffsetMs, probe.clockMarginMs),
   },
   {
     code: 'arbiter_apart',

@@ -12,6 +12,8 @@ import { bootObstaclesOf, type BootObstacle } from './boot-check.ts';
 
 /** The output of look-conformance-node.sh. */
 export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId' | 'addresses' | 'packages'> {
+  /** How much of the offset may be due to the time that the host took to answer. */
+  readonly clockMarginMs: number;
   /** null if the file could not be read, or corosync could not parse it either. */
   readonly config: ConfView | null;
   /** The running values of `quorum.device.…`, by key; null if they could not be read. */
@@ -33,9 +35,10 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
   readonly sbd: SbdFacts | null;
 }
 
-export const nodeProbe = (sections: Sections, askedAt: Instant): NodeProbe => {
+export const nodeProbe = (sections: Sections, askedAt: Instant, clockMarginMs = 0): NodeProbe => {
   return {
     ...hostFacts(sections, askedAt),
+    clockMarginMs,
     config: configOf(sections),
     guests: guestsOf(sections),
     routers: routerGuestsOf(sections),

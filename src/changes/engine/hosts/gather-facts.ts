@@ -8,13 +8,13 @@ import { SshFailure } from '../../../platform/ssh/ssh-failure.ts';
 /**
  * Gathers facts from a host. If that fails, the result is a finding, not an error.
  * @param args arguments of the script, in addition to those that every script gets
- * @param read turns the output into facts; `askedAt` is the middle of the time that this took, for comparing clocks
+ * @param read turns the output into facts; for comparing clocks, the host was read within `marginMs` of `askedAt`
  */
 export const gatherFacts = async <Facts>(
   session: HostSession,
   script: Script,
   clock: Clock,
-  read: (sections: Sections, askedAt: Instant) => Facts,
+  read: (sections: Sections, askedAt: Instant, marginMs: number) => Facts,
   args: readonly string[] = [],
 ): Promise<Found<Facts>> => {
   try {
@@ -22,7 +22,8 @@ export const gatherFacts = async <Facts>(
     await session.open();
     const before = clock.now();
     const sections = await session.read(script, { args });
-    return { facts: read(sections, instant(Math.round((before + clock.now()) / 2))) };
+    const marginMs = Math.round((clock.now() - before) / 2);
+    return { facts: read(sections, instant(before + marginMs), Math.abs(marginMs)) };
   } catch (thrown) {
     if (thrown instanceof SshFailure || thrown instanceof HostRefusal) return { unreachable: thrown.finding };
     throw thrown;
