@@ -38,7 +38,10 @@ export const Alert = table('alerts', {
   updatedAt: instant(),
   /** Since when everything is healthy again; null while it is not. */
   clearedAt: instant().nullable(),
-  /** Since when the problem has lasted without a break. null from its end until it is seen again, even if the verdict is unclear. */
+  /**
+   * Since when the problem has lasted without a break. null from its end, or from when it needs confirmation, until it is seen again, even
+   * if the verdict is unclear.
+   */
   lastingSince: instant().nullable(),
   resolvedAt: instant().nullable().indexed(),
   resolution: word<Resolution>().nullable(),

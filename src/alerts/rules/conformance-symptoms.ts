@@ -71,14 +71,15 @@ export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedCon
   );
   const failed = checks.filter(({ result }) => result === 'failed');
   const hidden = checks.filter((check) => isNoLongerCheckable(check) && !isUnreached(check));
-  const isUnclear = checks.some((check) => isNoLongerCheckable(check) || hadFailed(check));
+  const unclear = checks.filter((check) => isNoLongerCheckable(check) || hadFailed(check));
   const began = [...failed.map(({ known, since }) => known?.since ?? since), ...hidden.map(({ since }) => since)];
   const listed = (some: readonly KeptCheck[]) => some.map(({ code, subject, title }) => ({ code, subject, title }));
   const problems = [...counted(failed, 'failed'), ...counted(hidden, 'can no longer be judged')].join(', ');
   return [
     {
       rule: 'not_conformant',
-      verdict: began.length > 0 ? 'bad' : isUnclear ? 'unclear' : 'fine',
+      verdict: began.length > 0 ? 'bad' : unclear.length > 0 ? 'unclear' : 'fine',
+      needsConfirmation: unclear.every(isUnreached),
       since: earliestOf(began) ?? checkedAt,
       summary: `${owner} ${failed.length === 0 ? 'may not be' : 'is not'} conformant: ${problems}.`,
       findings: [...failed.map(failedFinding), ...hidden.map(hiddenFinding)].slice(0, MAX_FINDINGS),

@@ -13,7 +13,7 @@ export type OnRecord =
       readonly since: Instant;
       /** Since when everything is healthy again; null while it is not. */
       readonly clearedAt: Instant | null;
-      /** null from the end of the problem until it is seen again. */
+      /** null from the end of the problem, or from when it needs confirmation, until it is seen again. */
       readonly lastingSince: Instant | null;
       readonly recurrences: number;
       /** What the alert says now, what the last notice said, and when that was sent. */
@@ -125,7 +125,9 @@ const judgeOpen = (symptom: Symptom, open: Open, circumstances: Circumstances): 
 const whileUnclear = (symptom: Symptom, open: Open, { rule }: Circumstances): Judgement => {
   const essence = symptom.hasFigures ? essenceOf(symptom, rule.severity, open.recurrences) : open.essence;
   const rewrite = essence !== open.essence;
-  return rewrite || open.clearedAt !== null ? just(keep(open, { clearedAt: null, essence, rewrite })) : NOTHING;
+  const lastingSince = symptom.needsConfirmation ? null : open.lastingSince;
+  const hasChanged = rewrite || open.clearedAt !== null || lastingSince !== open.lastingSince;
+  return hasChanged ? just(keep(open, { clearedAt: null, lastingSince, essence, rewrite })) : NOTHING;
 };
 
 const whileFine = (open: Open, { rule, now }: Circumstances): Judgement => {

@@ -20,6 +20,8 @@ export interface Symptom {
   readonly summary: string;
   /** The summary has figures about the present, so an open alert is rewritten even while the verdict is unclear. */
   readonly hasFigures?: boolean;
+  /** The verdict is unclear because a host does not answer, and the problem counts as lasting only when it is seen again. */
+  readonly needsConfirmation?: boolean;
   /** The evidence for a bad verdict, most important first. */
   readonly findings: readonly Finding[];
   /** Data for the reader, such as the vote's state or the end of a certificate. */

@@ -18,6 +18,8 @@ export interface Waiting {
 export interface Urgency {
   /** An operator has set the rule of one of its alerts, or it continues an incident that people were told about. */
   readonly skipsAllowance: boolean;
+  /** None of its alerts counts as lasting, as when the host of a failed check does not answer the second one. */
+  readonly isUnconfirmed: boolean;
   /** How long Umpire has been running. At first, what it knows may be from before its downtime. */
   readonly uptimeMs: number;
 }
@@ -52,7 +54,9 @@ const uptimeFor = ({ kind }: Timer): number => {
 };
 
 export const isFirstNoticeDue = (timers: readonly Timer[], urgency: Urgency, now: Instant): boolean => {
-  const due = dueAt(timers.filter((timer) => urgency.uptimeMs >= uptimeFor(timer)));
+  const counts = (timer: Timer): boolean =>
+    urgency.uptimeMs >= uptimeFor(timer) && !(timer.kind === 'unconfirmed' && urgency.isUnconfirmed);
+  const due = dueAt(timers.filter(counts));
   return urgency.skipsAllowance || (due !== null && now >= due);
 };
 

@@ -26,7 +26,11 @@ const NEW: Reviewed = {
 
 /** As with rules that an operator has set. */
 const review = (incident: Reviewed, status: CauseStatus, severity: AlertSeverity, now: Instant) =>
-  reviewIncident(incident, { status, severity, skipsAllowance: true, uptimeMs: 0, isAboutShortBreaks: false }, now);
+  reviewIncident(
+    incident,
+    { status, severity, skipsAllowance: true, isUnconfirmed: false, uptimeMs: 0, isAboutShortBreaks: false },
+    now,
+  );
 
 const events = fc.array(
   fc.record({
