@@ -161,6 +161,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
     since: past(OPEN),
     opened_at: past(OPEN),
     cleared_at: past(OPEN),
+    lasting_since: past(OPEN),
     told_at: past(OPEN),
     resolved_at: RECORD,
     updated_at: RECORD,

@@ -20,6 +20,8 @@ import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { AT_RISK, handsOn, HEALTHY, LOST, startAlertsApp } from '../alerts/alerts-app.ts';
 import { ALLOWED, deliveriesOf, enqueue, registerAt } from '../alerts/delivery/receiver.ts';
+import { ARBITER_DOWN, Timeline } from '../alerts/timeline.ts';
+import { withoutArbiter } from '../alerts/troubled-votes.ts';
 import { startApp, type TestApp, type TestOptions } from '../app.ts';
 import { created, eventually, startJobsApp } from '../changes/jobs-app.ts';
 import { closeVotePorts } from '../failover/closed-ports.ts';
@@ -171,6 +173,17 @@ describe('a service whose clock was 400 days ahead', () => {
     everythingIsOnTime(400 * DAY_MS, false, null));
 
   it('opens, updates and resolves alerts on time', () => alertsAreOnTime(400 * DAY_MS, true));
+
+  it('tells a customer about an arbiter that failed meanwhile', async () => {
+    const alerts = await startAlertsApp(startApp, { clock, config: ALLOWED });
+    app = alerts;
+    await registerAt(app, web, { customerId: alerts.customerId, events: ['incident.opened'] });
+    clock.aheadMs = 400 * DAY_MS;
+    await new Timeline(alerts).play([60, withoutArbiter('duo'), ARBITER_DOWN]);
+    await setBack(false);
+    await new Timeline(alerts).play([180, withoutArbiter('duo'), ARBITER_DOWN]);
+    expect(alerts.incidentNotices.map(({ customerId }) => customerId)).toEqual([null, alerts.customerId]);
+  });
 });
 
 describe('a service whose clock was ahead', { tags: 'thorough' }, () => {
