@@ -29,6 +29,7 @@ export const holdFor =
     };
     event.conditions.push(condition);
     await begin?.();
+    condition.begunAt = Date.now();
     await Promise.all([pause(Math.max(0, condition.from + seconds * 1_000 - Date.now())), meanwhile?.()]);
     await end?.();
     condition.until = Date.now();

@@ -13,6 +13,10 @@ export const storeJournals = async (hosts: readonly LabHost[], directory: string
   }
 };
 
+/** The incidents of the whole fleet since an event began. CI keeps no files, so this is printed. */
+export const incidentsSince = (fleet: Fleet, startedAt: number): Promise<string> =>
+  fleet.umpire('history', '--since', `${Math.ceil((Date.now() - startedAt) / 60_000)}m`).catch(String);
+
 /** It has every alert with its findings, every incident, and the history of each vote. */
 export const storeDatabase = async ({ server: { host } }: Fleet, directory: string): Promise<void> => {
   await host.powerOn();

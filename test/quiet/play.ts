@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { Lab } from '../lab/lab.ts';
 import { ACTS } from './acts.ts';
 import { holdFor } from './disturbances.ts';
-import { storeDatabase, storeJournals } from './evidence.ts';
+import { incidentsSince, storeDatabase, storeJournals } from './evidence.ts';
 import { Fleet, untilWhole, type Site } from './fleet.ts';
 import { receiveMails } from './mailbox.ts';
 import type { Plan, PlannedEvent } from './plan.ts';
@@ -63,7 +63,10 @@ const play = async (
   const verdict = verdictOn(event);
   process.stdout.write(`${rowOf(verdict)}\n`);
   const hosts = [fleet.server.host, fleet.second.host, ...(site?.nodes ?? [])];
-  if (!hasPassed([verdict])) await storeJournals(hosts, directory, `event-${number}`);
+  if (!hasPassed([verdict])) {
+    process.stdout.write(`${await incidentsSince(fleet, event.startedAt)}\n`);
+    await storeJournals(hosts, directory, `event-${number}`);
+  }
   return event.error === undefined;
 };
 

@@ -10,6 +10,8 @@ export interface Condition {
   /** Those who suffer from it. */
   readonly customers: readonly string[];
   readonly from: number;
+  /** When the commands that bring it about had ended. */
+  begunAt?: number;
   /** null while it lasts. */
   until: number | null;
 }

@@ -13,6 +13,12 @@ const messageLines = (message: CheckedMessage): string[] => [
   ...(message.false === undefined ? [] : [`       FALSE: ${message.false}`]),
 ];
 
+/** A busy machine can be slow to bring a fault about, which then looks like a late message. */
+const missedLine = ({ state, from, begunAt }: Condition): string => {
+  const beginning = begunAt === undefined ? '' : `; the run took ${inSeconds(begunAt - from)} to begin it`;
+  return `MISSED: no true message about ${state} within ${BUDGET[state].due} s${beginning}`;
+};
+
 /** An event, and below it its messages with their delay. */
 export const rowOf = (verdict: Verdict): string => {
   const { event, messages, missed, unclosed } = verdict;
@@ -26,7 +32,7 @@ export const rowOf = (verdict: Verdict): string => {
   ];
   const details = [
     ...messages.flatMap(messageLines),
-    ...missed.map(({ state }) => `MISSED: no true message about ${state} within ${BUDGET[state].due} s`),
+    ...missed.map(missedLine),
     ...unclosed.map((to) => `FALSE: ${to ?? 'the provider'} was not told that it is over`),
     ...(event.error === undefined ? [] : [`NOT PLAYED: ${event.error}`]),
   ];

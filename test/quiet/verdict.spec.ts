@@ -171,6 +171,11 @@ describe('The table of a quiet run', () => {
       /^FAILED .* event +2 +crashed acme-2 100 s\n +91 s to the provider: [^]*MISSED[^]*needless messages: 0, missed faults: 1, false first sentences: 0$/m,
     );
   });
+
+  it('says how long it took to begin a fault whose message was late', () => {
+    const slow = crash.map((condition) => ({ ...condition, begunAt: condition.from + 30_000 }));
+    expect(tableOf(verdicts(slow, told(91, DOWN)))).toContain('within 90 s; the run took 30 s to begin it');
+  });
 });
 
 describe('A mail', () => {
