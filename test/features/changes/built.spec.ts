@@ -70,6 +70,8 @@ const hangIn = (script: string): Promise<void> => {
   return begun.promise;
 };
 const scripts = () => hosts.calls.map(({ script }) => script).filter((script) => !script.startsWith('look-'));
+/** A timer sends the history mark, and may do so just before a freeze. `freeze.spec.ts` shows that a freeze stops it. */
+const changes = () => hosts.changes.map(({ script }) => script).filter((script) => script !== 'history-mark.sh');
 
 describe('the service as a process, told to stop while a step hangs', () => {
   it('exits with 0 within 30 s, then repeats that step and finishes the job at its next start (invariants 8 and 10)', async () => {
@@ -117,14 +119,14 @@ const twoInstances = (): void => {
     const begun = hangIn('start-qdevice.sh');
     const id = await worker.onboard(clusterId);
     await begun;
-    const changes = hosts.changes.length;
-    const before = nowMs();
+    const before = changes();
+    const askedAt = nowMs();
     await other.ask('POST', '/v1/freeze', { reason: 'a person says stop' });
     const job = await worker.until(id, 'frozen', 'done', 'undone');
-    expect(nowMs() - before).toBeLessThan(1_000);
+    expect(nowMs() - askedAt).toBeLessThan(1_000);
     expect(job).toMatchObject({ state: 'frozen', finding: { code: 'service_frozen' } });
     await wait(1_500);
-    expect(hosts.changes).toHaveLength(changes);
+    expect(changes()).toEqual(before);
     await worker.ask('DELETE', '/v1/freeze', undefined, { 'if-match': '*' });
     await other.ask('POST', `/v1/jobs/${id}/retry`);
     expect(await other.until(id, 'done', 'undone', 'frozen')).toMatchObject({ state: 'done' });

@@ -100,6 +100,19 @@ describe('a freeze', () => {
     expect(scripts()).not.toContain('reload.sh');
   });
 
+  it('sends no history mark to an arbiter until it is released (invariant 29)', async () => {
+    await app.close();
+    app = await startJobsApp({ app: { config: { startFrozen: 'auto' } } });
+    // The fake hosts do not answer this script, and the attempt is enough.
+    app.hosts.cluster.arbiterIsDown = true;
+    await freeze();
+    await app.tick('mark-history');
+    expect(scripts()).not.toContain('history-mark.sh');
+    await release();
+    await app.tick('mark-history');
+    expect(scripts()).toContain('history-mark.sh');
+  });
+
   it('refuses every new job with 409 without probing a host, but allows a dry run', async () => {
     await freeze();
     const asked = { kind: 'onboard', clusterId: app.clusterId };
