@@ -118,7 +118,8 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     });
     for (const name of NAMES) await umpire(`rotate ${name} --yes`);
     for (const node of nodes) expect(await hasVote(node), node.name).toBe(true);
-    for (const name of NAMES) await umpire(`conformance ${name} --now`);
+    // The arbiter comes first: a cluster's result includes the last check of its qnetd, which may not have run yet.
+    for (const name of [server.address, ...NAMES]) await umpire(`conformance ${name} --now`);
   });
 
   it('still reaches both receivers when something breaks', async () => {
