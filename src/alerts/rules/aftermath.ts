@@ -8,7 +8,7 @@ interface Decided {
 }
 
 /** Faults that do not end when the arbiter returns. */
-const OTHER_FAULTS = ['node_offline', 'corosync_down', 'qdevice_down', 'memberships_differ'];
+const OTHER_FAULTS = ['node_offline', 'corosync_down', 'qdevice_down', 'memberships_differ'] as const;
 
 /** `views_disagree`: the arbiter lists the nodes again, but they have not been read since. */
 const isVoteReturning = ({ rule, verdict, findings }: Symptom): boolean =>

@@ -9,7 +9,7 @@ interface Vote {
 }
 
 /** A job stops devices and qnetds, but no node and no host. */
-const NOT_BY_JOBS = ['node_offline', 'corosync_down', 'arbiter_unreadable'];
+const NOT_BY_JOBS = ['node_offline', 'corosync_down', 'arbiter_unreadable'] as const;
 
 /** Until every node has been read again, also in a large fleet. */
 const OUTDATED_FOR_MS = 2 * MINUTE_MS;

@@ -1,4 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import type { AlertRuleName } from './rule.ts';
@@ -18,7 +19,7 @@ export const haSymptoms = ({ clusterName: name, findings, judgedAt: since }: Vot
   const isBlind =
     isUnproven(findings.map(({ code }) => code)) ||
     withCodes(findings, ['quorum_lost', 'pve_cluster_stopped']).length > 0;
-  const symptom = (rule: AlertRuleName, summary: string): Symptom => {
+  const symptom = (rule: AlertRuleName & FindingCode, summary: string): Symptom => {
     const found = withCodes(findings, [rule]);
     return { rule, verdict: verdictFrom(found, isBlind), since, summary, findings: found, details: {} };
   };

@@ -1,4 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { AlertRuleName, SubjectKind } from './rule.ts';
 
@@ -42,5 +43,5 @@ export const bad = (holds: boolean): Verdict => (holds ? 'bad' : 'fine');
 export const verdictFrom = (found: readonly Finding[], isBlind: boolean): Verdict =>
   found.length > 0 ? 'bad' : isBlind ? 'unclear' : 'fine';
 
-export const withCodes = (findings: readonly Finding[], codes: readonly string[]): readonly Finding[] =>
+export const withCodes = (findings: readonly Finding[], codes: readonly FindingCode[]): readonly Finding[] =>
   findings.filter(({ code }) => codes.includes(code));

@@ -1,4 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
+import type { FindingCode } from '../../kernel/findings/catalogue.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { isMissingView } from '../../votes/rules/view-rules.ts';
 import { isSplitSuspected } from '../../votes/rules/split-brain.ts';
@@ -9,7 +10,12 @@ import { verdictFrom, withCodes, type Symptom } from './symptom.ts';
 export const TWO_VOTE_RULES: readonly AlertRuleName[] = ['split_brain', 'two_qnetds', 'device_held'];
 
 /** Without the arbiter's list of clients, nothing says that there are no unknown ones. */
-export const ARBITER_UNSEEN_CODES = ['arbiter_not_read', 'arbiter_view_stale', 'arbiter_unreadable', 'qnetd_down'];
+export const ARBITER_UNSEEN_CODES: readonly FindingCode[] = [
+  'arbiter_not_read',
+  'arbiter_view_stale',
+  'arbiter_unreadable',
+  'qnetd_down',
+];
 
 interface Vote {
   readonly clusterName: string;

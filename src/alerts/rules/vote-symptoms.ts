@@ -21,7 +21,7 @@ export interface JudgedVote {
   readonly judgedAt: Instant;
 }
 
-const MEMBERSHIP_CODES = ['unexpected_member', 'configured_nodes_differ', 'parity_flipped', 'node_is_another'];
+const MEMBERSHIP_CODES = ['unexpected_member', 'configured_nodes_differ', 'parity_flipped', 'node_is_another'] as const;
 
 /** Without qnetd there is no vote, whatever the nodes last reported. */
 const isVoteAbsent = ({ state, presence, findings }: JudgedVote): boolean =>
@@ -43,7 +43,7 @@ const lossSummary = (vote: JudgedVote): string =>
 const riskVerdict = ({ state }: JudgedVote): Verdict =>
   state === 'ok' ? 'fine' : state === 'at-risk' ? 'bad' : 'unclear';
 
-const OUTAGE_CODES = ['node_offline', 'corosync_down', 'qdevice_down', 'device_not_connected'];
+const OUTAGE_CODES = ['node_offline', 'corosync_down', 'qdevice_down', 'device_not_connected'] as const;
 const OUTAGE_DELAY_SECONDS = 45;
 
 /** A cluster that would survive another failure has no earlier alert, and only a reboot needs the rule's five minutes. */

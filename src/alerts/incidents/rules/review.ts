@@ -3,7 +3,7 @@ import { MINUTE_MS, SECOND_MS, type Instant } from '../../../kernel/time.ts';
 import type { Resolution } from '../../rules/judge.ts';
 import type { AlertAction } from '../../rules/notice.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../rules/rule.ts';
-import { ALLOWANCES, notAfter, timersFor } from './allowance.ts';
+import { ALLOWANCE_MS, notAfter, timersFor } from './allowance.ts';
 import { withBreaks } from './frequent-breaks.ts';
 import { isFirstNoticeDue, longestOf, type Part, type Urgency, type Waiting } from './waiting.ts';
 
@@ -80,7 +80,7 @@ const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
   const wasDark = notified.assessment.causes[0]?.code === 'site_dark';
   // Its tunnels return later than its votes.
   const isReturning = wasDark && assessment.causes[0]?.code === 'only_tunnel_absent';
-  const isStable = now - changedAt >= (isReturning ? ALLOWANCES.unseen.ms : STABLE_MS);
+  const isStable = now - changedAt >= (isReturning ? ALLOWANCE_MS.unseen : STABLE_MS);
   if (isWorse(severity, notified.severity)) return isStable || !wasDark;
   const isNews = severity !== notified.severity || causesIn(assessment) !== causesIn(notified.assessment);
   const isPaced = updateSentAt === null || now - updateSentAt >= UPDATE_EVERY_MS;

@@ -2,7 +2,7 @@ import type { Assessment } from '../../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
 import { earliestOf } from '../../rules/judge.ts';
 import type { Break } from './frequent-breaks.ts';
-import { ALLOWANCES, dueAt, timersFor, type Timer } from './allowance.ts';
+import { ALLOWANCE_MS, dueAt, timersFor, type Timer } from './allowance.ts';
 
 /** What is stored about an incident that has sent no message. */
 export interface Waiting {
@@ -50,7 +50,7 @@ export const beginWaiting = (assessment: Assessment, alerts: readonly FirstAlert
 /** Umpire's own downtime also ends the tunnels, so hosts that it cannot see get their whole allowance again. */
 const uptimeFor = ({ kind }: Timer): number => {
   if (kind === 'none' || kind === 'superseded') return 0;
-  return kind === 'unseen' ? ALLOWANCES.unseen.ms : STARTING_MS;
+  return kind === 'unseen' ? ALLOWANCE_MS.unseen : STARTING_MS;
 };
 
 export const isFirstNoticeDue = (timers: readonly Timer[], urgency: Urgency, now: Instant): boolean => {
@@ -87,4 +87,4 @@ export interface Part {
 
 /** A customer is not told of a short break because it coincides with a fault that the provider has elsewhere. */
 export const hasLasted = ({ since, hasSetRule }: Part, now: Instant): boolean =>
-  since !== null && (hasSetRule || now - since >= ALLOWANCES.interruption.ms);
+  since !== null && (hasSetRule || now - since >= ALLOWANCE_MS.interruption);
