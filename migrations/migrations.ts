@@ -67,6 +67,7 @@ import { RevokedInvitations1764000090500 } from './1764000090500-revoked-invitat
 import { WhoChoseAddresses1764000091000 } from './1764000091000-who-chose-addresses.ts';
 import { TunnelKeyReplacement1764000092000 } from './1764000092000-tunnel-key-replacement.ts';
 import { LastingAlerts1764000093000 } from './1764000093000-lasting-alerts.ts';
+import { DueChecks1764000094000 } from './1764000094000-due-checks.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -139,4 +140,5 @@ export const MIGRATIONS = [
   WhoChoseAddresses1764000091000,
   TunnelKeyReplacement1764000092000,
   LastingAlerts1764000093000,
+  DueChecks1764000094000,
 ];

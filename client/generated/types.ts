@@ -4027,7 +4027,7 @@ export type Conformance = {
      */
     checkedAt: string | null;
     /**
-     * The overall result of these checks.
+     * The overall result of these checks. Those that are only due count as met.
      */
     state: 'conformant' | 'not-conformant' | 'unknown';
     /**
@@ -4061,7 +4061,7 @@ export type Check = {
      */
     result: 'met' | 'failed' | 'unknown';
     /**
-     * It has failed only because a newer Umpire has files to install. That opens no alert.
+     * It has failed only because a newer Umpire has files to install. That opens no alert, and does not count against `state`.
      */
     due: boolean;
     /**

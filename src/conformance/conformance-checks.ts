@@ -20,6 +20,7 @@ import { ConformanceStore, type ConformanceSubject } from './conformance.store.t
 import { CheckArbiter } from './check-arbiter.ts';
 import { CheckCluster, type SessionTo } from './check-cluster.ts';
 import { isUnreached, type CheckedNow } from './rules/check.ts';
+import { outcomeOf, type Outcome } from './rules/due.ts';
 import {
   confirmationAt,
   conformanceState,
@@ -30,7 +31,7 @@ import {
 } from './rules/judge.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
 
-interface Outcome {
+interface Checked {
   readonly customerId: string | null;
   readonly arbiterId: string;
   readonly checked: readonly CheckedNow[];
@@ -116,14 +117,14 @@ export class ConformanceChecks {
     return this.keep(subject, outcome);
   }
 
-  private async checkArbiter(id: string, signal: AbortSignal): Promise<Outcome | null> {
+  private async checkArbiter(id: string, signal: AbortSignal): Promise<Checked | null> {
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, id);
     if (!arbiter) return null;
     const checked = await this.connected([arbiter], signal, (to) => this.arbiterCheck.run(arbiter, to(arbiter)));
     return { customerId: null, arbiterId: id, checked };
   }
 
-  private async checkCluster(id: string, signal: AbortSignal): Promise<Outcome | null> {
+  private async checkCluster(id: string, signal: AbortSignal): Promise<Checked | null> {
     const session = this.database.read;
     const cluster = await this.clusters.find(session, EVERYTHING, id);
     if (cluster?.state !== 'onboarded') return null;
@@ -149,12 +150,12 @@ export class ConformanceChecks {
     }
   }
 
-  private keep({ kind, id }: ConformanceSubject, { customerId, arbiterId, checked }: Outcome): Promise<ConformanceRow> {
+  private keep({ kind, id }: ConformanceSubject, { customerId, arbiterId, checked }: Checked): Promise<ConformanceRow> {
     return this.database.write(async (tx) => {
       const now = this.clock.now();
       const before = await this.results.find(tx, EVERYTHING, id);
       const { kept, changes } = keepChecks(now, checked, before?.checks ?? []);
-      const count = (result: CheckedNow['result']) => kept.filter((check) => check.result === result).length;
+      const count = (outcome: Outcome): number => kept.filter((check) => outcomeOf(check) === outcome).length;
       const isSoon = kept.some((check) => isUnreached(check) || needsRecheck(check));
       const row: ConformanceRow = {
         subjectId: id,
@@ -164,6 +165,7 @@ export class ConformanceChecks {
         state: conformanceState(kept),
         failed: count('failed'),
         unseen: count('unknown'),
+        due: count('due'),
         checks: kept,
         checkedAt: now,
         nextAt: confirmationAt(kept, now) ?? nextCheckAt(id, isSoon, now),
@@ -181,11 +183,12 @@ export class ConformanceChecks {
   }
 }
 
-const isStillConformant = (before: ConformanceRow | null, { state, customerId, arbiterId }: ConformanceRow): boolean =>
-  state === 'conformant' &&
-  before?.state === state &&
-  before.customerId === customerId &&
-  before.arbiterId === arbiterId;
+const isStillConformant = (before: ConformanceRow | null, row: ConformanceRow): boolean =>
+  row.state === 'conformant' &&
+  before?.state === row.state &&
+  before.due === row.due &&
+  before.customerId === row.customerId &&
+  before.arbiterId === row.arbiterId;
 
 /** After the first check every result is new, but only the problems are worth recording. */
 const isNoteworthy = ({ from, to }: CheckChange): boolean => from !== null || to !== 'met';

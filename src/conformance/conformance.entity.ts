@@ -11,13 +11,16 @@ export const ConformanceRow = table('conformance_results', {
   customerId: id().nullable().indexed(),
   arbiterId: id(),
   state: word<ConformanceState>(),
-  /** The number of failed and of unknown checks. */
+  /** The number of checks that have failed, are unknown, and are only due. */
   failed: count(),
   unseen: count(),
+  due: count().default(0),
   checks: json<readonly KeptCheck[]>(),
   checkedAt: instant(),
   nextAt: instant(),
   /** When its alerts must next be evaluated: right after a check, or when the passing of time can change one; null for never. */
   evaluateAt: instant().nullable().indexed(),
-}).index(['subjectId'], { name: 'not_conformant', where: `state <> 'conformant'` });
+})
+  .index(['subjectId'], { name: 'not_conformant', where: `state <> 'conformant'` })
+  .index(['kind'], { name: 'conformance_due', where: 'due > 0' });
 export type ConformanceRow = Row<typeof ConformanceRow>;

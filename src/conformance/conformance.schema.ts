@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { byRunning } from './rules/fixes.ts';
 import { CHECK_RESULTS } from './rules/check.ts';
+import { outcomeOf } from './rules/due.ts';
 import { CONFORMANCE_STATES, conformanceState, type KeptCheck } from './rules/judge.ts';
 import { iso } from '../kernel/time.ts';
 import { actionSchema, time, uuid } from '../platform/http/schemas.ts';
@@ -13,7 +14,11 @@ const checkSchema = resource('Check', {
   code: z.string().describe('Stable. Describes what is true if the check is met.'),
   title: z.string(),
   result: z.enum(CHECK_RESULTS).describe('unknown: it could not be checked.'),
-  due: z.boolean().describe('It has failed only because a newer Umpire has files to install. That opens no alert.'),
+  due: z
+    .boolean()
+    .describe(
+      'It has failed only because a newer Umpire has files to install. That opens no alert, and does not count against `state`.',
+    ),
   subject: z.string().describe('The host, or the qnetd as host:port.'),
   evidence: z.record(z.string(), z.unknown()).describe('The values that were found. Never contains secrets.'),
   mend: z
@@ -29,7 +34,9 @@ const checkSchema = resource('Check', {
 export const conformanceSchema = resource('Conformance', {
   subject: z.object({ kind: z.enum(['cluster', 'arbiter']), id: uuid, name: z.string() }),
   checkedAt: time.nullable().describe('null before the first check.'),
-  state: z.enum(CONFORMANCE_STATES).describe('The overall result of these checks.'),
+  state: z
+    .enum(CONFORMANCE_STATES)
+    .describe('The overall result of these checks. Those that are only due count as met.'),
   qnetd: z
     .object({
       name: z.string().describe('`host:port`, as in the subject of its checks.'),
@@ -47,7 +54,7 @@ export interface ShownConformance {
   readonly qnetd: CheckedQnetd | null;
 }
 
-type WithResult = Pick<KeptCheck, 'result'>;
+type WithResult = Pick<KeptCheck, 'result' | 'isDue'>;
 /** Anything that was never checked is unknown (invariant 21). */
 const NOT_CHECKED: WithResult = { result: 'unknown' };
 
@@ -70,7 +77,7 @@ export const presentConformance = ({ subject, row, qnetd }: ShownConformance) =>
     },
     checks: results.flat().map((check) => ({
       ...check,
-      due: check.result === 'failed' && check.isDue === true,
+      due: outcomeOf(check) === 'due',
       mend: remedyOf(check),
       since: iso(check.since),
     })),

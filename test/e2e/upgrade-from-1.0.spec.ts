@@ -55,7 +55,7 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     const tls = selfSigned(CONTROLLER_ADDRESS);
     mail = await startMailServer({}, CONTROLLER_ADDRESS);
     webhook = await startWebServer(tls, { host: CONTROLLER_ADDRESS, port: 443 });
-    cpSync(await releasedTree(), join(server.shared, 'package'), { recursive: true, verbatimSymlinks: true });
+    cpSync(await releasedTree('1.0.0'), join(server.shared, 'package'), { recursive: true, verbatimSymlinks: true });
     await run('userdel umpire; rm /etc/sudoers.d/umpire');
     await server.writeFile('/etc/webhook.pem', tls.cert);
     await server.writeFile('/root/.ssh/id_ed25519', readFileSync(lab.privateKey), 0o600);

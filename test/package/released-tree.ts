@@ -1,14 +1,15 @@
 import { builtOnce } from './built-once.ts';
 
-const VERSION_1_0_0 = '607f04f0';
+const COMMITS = { '1.0.0': '607f04f0', '1.1.0': '5db87614' } as const;
 
-const BUILD = `
+const buildOf = (commit: string): string => `
   clone=$(mktemp -d)
   trap 'rm -rf "$clone"' EXIT
-  git archive ${VERSION_1_0_0} | tar -x -C "$clone"
+  git archive ${commit} | tar -x -C "$clone"
   cd "$clone"
   npm ci --prefer-offline --no-audit --no-fund --loglevel=error
   sh scripts/node.sh dist/scripts/copy-release.js --with-node . "$1"`;
 
-/** Builds version 1.0.0 from its commit. @returns the directory, which has its own Node and installer */
-export const releasedTree = (): Promise<string> => builtOnce('released', VERSION_1_0_0, BUILD);
+/** Builds a released version from its commit. @returns the directory, which has its own Node and installer */
+export const releasedTree = (version: keyof typeof COMMITS): Promise<string> =>
+  builtOnce(`released-${version}`, COMMITS[version], buildOf(COMMITS[version]));

@@ -13,6 +13,7 @@ export const ConformanceSection = ({ read, check }: Record<'read' | 'check', () 
   const { value, error } = useLive(read, []);
   const open = value?.checks.filter(({ result }) => result !== 'met') ?? [];
   const n = value?.checks.length ?? 0;
+  const dueChecks = open.filter(({ due }) => due).length;
   const checkNow = (
     <Action needs="operate" run={check}>
       {t('Check now')}
@@ -32,6 +33,9 @@ export const ConformanceSection = ({ read, check }: Record<'read' | 'check', () 
               })
             : t('Not checked yet.')}
         </p>
+      )}
+      {dueChecks > 0 && (
+        <p class="soft">{t('Only due, because Umpire has new files to install: {n}', { n: dueChecks })}</p>
       )}
       {value?.qnetd?.checkedAt === null && <p class="soft">{t('Its qnetd has not been checked yet.')}</p>}
       {open.length > 0 && (

@@ -93,7 +93,7 @@ export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedCon
 
 /** A check that failed and cannot be judged now may still have the problem. */
 export const ownRuleSymptom = ({ owner, checks, checkedAt }: JudgedConformance, rule: OwnRule): Symptom => {
-  const own = checks.filter(({ code }) => code === OWN_RULES[rule].check);
+  const own = checks.filter(({ code, isDue }) => !isDue && code === OWN_RULES[rule].check);
   const failed = own.filter(({ result }) => result === 'failed');
   return {
     rule,

@@ -15,7 +15,7 @@ const EXITS: Readonly<Record<Conformance['state'], ExitCode>> = {
 const COLUMNS = {
   check: ({ code }: Check) => code,
   host: ({ subject }: Check) => subject,
-  result: ({ result }: Check) => result,
+  result: ({ result, due }: Check) => (due ? 'due' : result),
   title: ({ title }: Check) => title,
 };
 
@@ -40,11 +40,16 @@ const show = async (session: Session, name: string, { now }: { now?: boolean }):
     checkedAt === null
       ? `${fullName(hit)} has not been checked yet.${now ? '' : ' Add --now.'}`
       : `${fullName(hit)} meets ${checks.length - open.length} of ${counted(checks.length, 'check')}, as of ${age(checkedAt)} ago.`;
+  const due = open.filter((check) => check.due).length;
+  const aboutDue =
+    due > 0
+      ? `\nDue: ${counted(due, 'check')}. This version of Umpire has files to install, which is not a failure.`
+      : '';
   const aboutQnetd =
     qnetd?.checkedAt === null
       ? `\nIts qnetd ${qnetd.name} has not been checked yet. Check its arbiter with --now.`
       : '';
-  const text = [headline + aboutQnetd, ...open.map(checkText)].join('\n\n');
+  const text = [headline + aboutDue + aboutQnetd, ...open.map(checkText)].join('\n\n');
   session.terminal.show({ json: result, rows: checks, columns: COLUMNS, text });
   return EXITS[result.state];
 };
@@ -54,7 +59,7 @@ export const addConformance = (program: Command): void => {
     .command('conformance <name>')
     .summary('whether a cluster or an arbiter is configured safely')
     .description(
-      'Shows the checks that a cluster or an arbiter does not meet, each with its fix. Exits with 1 if one has failed, and with 3 if that is unknown.',
+      'Shows the checks that a cluster or an arbiter does not meet, each with its fix. Exits with 1 if one has failed, and with 3 if that is unknown. A check that is only due after an upgrade has not failed.',
     )
     .option('--now', 'check the hosts again first')
     .action(action(show));

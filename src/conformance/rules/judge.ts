@@ -1,6 +1,6 @@
 import { HOUR_MS, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import { isUnreached, type CheckedNow, type CheckResult } from './check.ts';
-import { dueAfter, type Due } from './due.ts';
+import { dueAfter, outcomeOf, type Due, type Outcome } from './due.ts';
 
 /** A check result with its history. */
 export interface KeptCheck extends CheckedNow, Due {
@@ -15,18 +15,22 @@ export interface KeptCheck extends CheckedNow, Due {
 export const CONFORMANCE_STATES = ['conformant', 'not-conformant', 'unknown'] as const;
 export type ConformanceState = (typeof CONFORMANCE_STATES)[number];
 
-/** One failed check makes the subject non-conformant; otherwise one unknown check makes it unknown (invariant 21). */
-export const conformanceState = (checks: readonly Pick<CheckedNow, 'result'>[]): ConformanceState => {
-  if (checks.some(({ result }) => result === 'failed')) return 'not-conformant';
-  return checks.length > 0 && checks.every(({ result }) => result === 'met') ? 'conformant' : 'unknown';
+/**
+ * One failed check makes the subject non-conformant; otherwise one unknown check makes it unknown (invariant 21).
+ * A check that is only due does neither.
+ */
+export const conformanceState = (checks: readonly Pick<KeptCheck, 'result' | 'isDue'>[]): ConformanceState => {
+  const outcomes = checks.map(outcomeOf);
+  if (outcomes.includes('failed')) return 'not-conformant';
+  return outcomes.length === 0 || outcomes.includes('unknown') ? 'unknown' : 'conformant';
 };
 
 /** `from` is null for a new check. */
 export interface CheckChange {
   readonly code: string;
   readonly subject: string;
-  readonly from: CheckResult | null;
-  readonly to: CheckResult;
+  readonly from: Outcome | null;
+  readonly to: Outcome;
 }
 
 const keyOf = ({ code, subject }: Pick<CheckedNow, 'code' | 'subject'>): string => `${code}\n${subject}`;
@@ -40,18 +44,21 @@ export const keepChecks = (
   const past = new Map(before.map((check) => [keyOf(check), check]));
   const kept = checks.map((check): KeptCheck => {
     const last = past.get(keyOf(check));
-    const since = last?.result === check.result ? last.since : now;
-    const current = { ...check, ...dueAfter(check, last), since };
+    const evaluated = { ...check, ...dueAfter(check, last) };
+    const since = last && outcomeOf(last) === outcomeOf(evaluated) ? last.since : now;
+    const current = { ...evaluated, since };
     if (check.result === 'unknown') {
       const unjudged = (last?.unjudged ?? 0) + (isUnreached(check) ? 0 : 1);
       return { ...current, known: last?.known ?? null, unjudged };
     }
-    const isSame = last?.known?.result === check.result;
+    // A failure does not date back to the time in which the check was only due.
+    const isSame = last?.known?.result === check.result && last.isDue === current.isDue;
     return { ...current, known: { result: check.result, since: isSame ? last.known.since : now }, unjudged: 0 };
   });
-  const changes = kept.flatMap(({ code, subject, result: to }): CheckChange[] => {
-    const from = past.get(keyOf({ code, subject }))?.result ?? null;
-    return from === to ? [] : [{ code, subject, from, to }];
+  const changes = kept.flatMap((check): CheckChange[] => {
+    const last = past.get(keyOf(check));
+    const [from, to] = [last ? outcomeOf(last) : null, outcomeOf(check)];
+    return from === to ? [] : [{ code: check.code, subject: check.subject, from, to }];
   });
   return { kept, changes };
 };
@@ -74,7 +81,9 @@ export const CONFIRM_AFTER_MS = 11 * MINUTE_MS;
 
 /** When the checks that have only just failed are due to be confirmed; null if there is none. */
 export const confirmationAt = (checks: readonly KeptCheck[], now: Instant): Instant | null => {
-  const times = checks.filter(({ result }) => result === 'failed').map(({ since }) => plus(since, CONFIRM_AFTER_MS));
+  const times = checks
+    .filter((check) => outcomeOf(check) === 'failed')
+    .map(({ since }) => plus(since, CONFIRM_AFTER_MS));
   return times.filter((at) => at > now).toSorted((a, b) => a - b)[0] ?? null;
 };
 

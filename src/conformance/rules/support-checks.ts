@@ -15,10 +15,14 @@ interface Seen {
 
 const UNREAD = { why: 'the state of the support files could not be read' };
 
-/** What `isDue` needs. @param mayBeOlder whether an earlier version of Umpire may have left the node like this */
+/** The digests of the support files of earlier releases: 1.1.0. Those before it had none. */
+const RELEASED_DIGESTS: readonly string[] = ['d241e9178001874f3b52100708128e042c359601ca9b33cd0db562a7810f2efe'];
+
+/** What `dueAfter` needs. @param mayBeOlder whether an earlier version of Umpire may have left the node like this */
 const filesOf = ({ digest }: SupportState, mayBeOlder = digest === null): Evidence => ({
   files: digest ?? 'none',
   mayBeOlder,
+  isReleased: digest === null || RELEASED_DIGESTS.includes(digest),
 });
 
 const deviceRestarts = ({ probe: { support }, repair }: Seen): Verdict => {

@@ -40,9 +40,13 @@ export class FleetSeries {
   readonly #clients = new GaugeFamily('umpire_arbiter_clients', 'Clients connected to the qnetd.');
   readonly #conformance = new GaugeFamily(
     'umpire_conformance',
-    'Always 1. The label state says whether the cluster or arbiter met all rules at the last check.',
+    'Always 1. The label state says whether the cluster or arbiter met all rules at the last check, apart from those that are only due.',
   );
   readonly #checks = new GaugeFamily('umpire_conformance_checks', 'Checks that failed or were not possible.');
+  readonly #due = new GaugeFamily(
+    'umpire_conformance_checks_due',
+    'Checks that wait for files of a newer Umpire to be installed. Missing if there are none.',
+  );
   readonly #jobs = new GaugeFamily('umpire_jobs', 'Jobs that are queued, running or frozen.');
   readonly #frozen = new GaugeFamily('umpire_service_frozen', '1 while all work on hosts is frozen, otherwise 0.');
   readonly #read = new GaugeFamily(
@@ -103,6 +107,7 @@ export class FleetSeries {
       this.#reconnections,
       this.#conformance,
       this.#checks,
+      this.#due,
       this.#arbiters,
       this.#clients,
       this.#jobs,
@@ -124,10 +129,11 @@ export class FleetSeries {
     if (reconnections !== null) this.#reconnections.set(labels, reconnections);
   }
 
-  #conformanceOf(labels: string, { state, failed, unseen }: ConformanceFigures): void {
+  #conformanceOf(labels: string, { state, failed, unseen, due }: ConformanceFigures): void {
     this.#conformance.set(`${labels},state="${state}"`, 1);
     this.#checks.set(`${labels},result="failed"`, failed);
     this.#checks.set(`${labels},result="unknown"`, unseen);
+    if (due > 0) this.#due.set(labels, due);
   }
 
   #age(at: Instant): number {

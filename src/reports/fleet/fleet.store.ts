@@ -96,9 +96,9 @@ const LAST_READINGS = `SELECT i.id, (SELECT ${lastAtOf('r')} FROM readings r
     WHERE r.instance_id = i.id ORDER BY r.at DESC, r.id DESC LIMIT 1) AS at
   FROM qnetd_instances i WHERE i.state = 'prepared'`;
 
-/** Few clusters are not conformant, and an index lists them. */
+/** Except after an upgrade, few clusters have checks that are due, and an index lists them. */
 const SUPPORT_DUE = `SELECT COUNT(*) AS clusters FROM conformance_results c
-  WHERE state <> 'conformant' AND ${OF_SCOPE} AND checks LIKE '%"isDue":true%'`;
+  WHERE due > 0 AND kind = 'cluster' AND ${OF_SCOPE}`;
 
 @Injectable()
 export class FleetStore {

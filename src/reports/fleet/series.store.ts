@@ -32,7 +32,7 @@ export interface ClusterFigures {
   readonly readings: readonly { readonly source: string; readonly at: Instant }[];
 }
 
-export type ConformanceFigures = Pick<ConformanceRow, 'state' | 'failed' | 'unseen'>;
+export type ConformanceFigures = Pick<ConformanceRow, 'state' | 'failed' | 'unseen' | 'due'>;
 
 export interface CheckedArbiter extends ConformanceFigures {
   readonly arbiter: string;
@@ -66,6 +66,7 @@ interface FiguresRow extends PlainRow {
   readonly conformance: ConformanceState | null;
   readonly failed: Figure;
   readonly unseen: Figure;
+  readonly due: Figure;
 }
 
 /** The newest reading of a cluster. Reads only the newest row of each node. */
@@ -76,7 +77,7 @@ const NODE_READ_AT = `(SELECT MAX(
 /** Each scrape reads up to ten thousand clusters, so this leaves out their findings, which take the most space. */
 const FIGURES = `SELECT c.id, c.name AS cluster, u.name AS customer, a.name AS arbiter,
     v.state, v.presence, v.since, ${freshUntilOf('v')} AS fresh_until, v.lines,
-    h.state AS conformance, h.failed, h.unseen,
+    h.state AS conformance, h.failed, h.unseen, h.due,
     v.losses_with_arbiter AS with_arbiter, v.losses_without_arbiter AS without_arbiter,
     (SELECT MIN(k.not_after) FROM certificates k
       WHERE k.cluster_id = c.id AND k.state = 'installed' AND k.purpose = 'client') AS ends,
@@ -97,7 +98,12 @@ const figuresOf = (row: FiguresRow): ClusterFigures => {
     customer: row.customer,
     arbiter: row.arbiter ?? '',
     vote: row.state && row.presence && voteOf(row, row.state, row.presence),
-    conformance: row.conformance && { state: row.conformance, failed: Number(row.failed), unseen: Number(row.unseen) },
+    conformance: row.conformance && {
+      state: row.conformance,
+      failed: Number(row.failed),
+      unseen: Number(row.unseen),
+      due: Number(row.due),
+    },
     certificateEnds: instantOf(row.ends),
     readings: readings.flatMap(([source, at]) => (at === null ? [] : [{ source, at: instant(at) }])),
   };
@@ -149,12 +155,12 @@ export class SeriesStore {
   async checkedArbiters(session: Session): Promise<CheckedArbiter[]> {
     const arbiters = await this.arbiters(session);
     const rows = await session.manager.find(ConformanceRow, {
-      select: { subjectId: true, state: true, failed: true, unseen: true },
+      select: { subjectId: true, state: true, failed: true, unseen: true, due: true },
       where: { kind: 'arbiter' },
     });
-    return rows.flatMap(({ subjectId, state, failed, unseen }) => {
+    return rows.flatMap(({ subjectId, ...figures }) => {
       const arbiter = arbiters.get(subjectId);
-      return arbiter === undefined ? [] : [{ arbiter, state, failed, unseen }];
+      return arbiter === undefined ? [] : [{ arbiter, ...figures }];
     });
   }
 

@@ -3,6 +3,7 @@ import type { Alert } from '../../alerts/alert.entity.ts';
 import { UseNames } from '../../changes/advice/use-names.ts';
 import type { ConformanceRow } from '../../conformance/conformance.entity.ts';
 import { ServingQnetd, type CheckedQnetd } from '../../conformance/serving-qnetd.ts';
+import { outcomeOf } from '../../conformance/rules/due.ts';
 import { conformanceState } from '../../conformance/rules/judge.ts';
 import type { Body } from '../rules/document.ts';
 import { conformanceBody, type DeviationInReport, type SubjectInReport } from '../rules/kinds/conformance.ts';
@@ -62,7 +63,13 @@ export class ConformanceSource implements ReportSource {
 }
 
 const checksOf = (checks: ConformanceRow['checks']): SubjectInReport['checks'] =>
-  checks.map(({ code, subject: host, result, since, mend }) => ({ code, host, result, since, mend }));
+  checks.map((check) => ({
+    code: check.code,
+    host: check.subject,
+    result: outcomeOf(check),
+    since: check.since,
+    mend: check.mend,
+  }));
 
 const qnetdOf = ({ name, checkedAt, checks }: CheckedQnetd): SubjectInReport => ({
   about: name,

@@ -57,7 +57,10 @@ export const MANUAL: Worlds = {
   'upgrade-from-1.0': {
     clusters: [ACME_PVE, 'dental=dental-pve:2:nat'],
     arbiter: 'fresh',
-    prepare: () => releasedTree().then(debianPackage),
-    minutes: 9,
+    prepare: () =>
+      releasedTree('1.0.0')
+        .then(() => releasedTree('1.1.0'))
+        .then(debianPackage),
+    minutes: 12,
   },
 };

@@ -49,6 +49,7 @@ onEachDatabasePreferringPostgres('what customers get to see', (start) => {
       state: 'not-conformant',
       failed: 1,
       unseen: 0,
+      due: 0,
     } as const;
     const times = { checkedAt: ONBOARDED, nextAt: FRESH.freshUntil, evaluateAt: null };
     const { kept: checks } = keepChecks(ONBOARDED, [check], []);

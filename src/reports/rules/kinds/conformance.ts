@@ -1,4 +1,5 @@
-import { clipped, type CheckResult } from '../../../conformance/rules/check.ts';
+import { clipped } from '../../../conformance/rules/check.ts';
+import type { Outcome } from '../../../conformance/rules/due.ts';
 import type { ConformanceState, KeptCheck } from '../../../conformance/rules/judge.ts';
 import { isWithin, type Instant, type Period } from '../../../kernel/time.ts';
 import type { Body, Figure, ReportFrame, Table } from '../document.ts';
@@ -6,7 +7,8 @@ import { customerField, figuresOf, sortedByName, tableOf } from '../tables.ts';
 import { CHECK_NAMES } from '../words/checks.ts';
 import type { Words as CommonWords } from '../words/words.ts';
 
-export interface CheckInReport extends Pick<KeptCheck, 'code' | 'result' | 'since' | 'mend'> {
+export interface CheckInReport extends Pick<KeptCheck, 'code' | 'since' | 'mend'> {
+  readonly result: Outcome;
   readonly host: string;
 }
 
@@ -77,12 +79,13 @@ const summaryOf = ({ subjects, deviations }: ConformanceData, period: Period, wo
     figure('met', counted(checks, 'met')),
     figure('failed', counted(checks, 'failed')),
     figure('unseen', counted(checks, 'unknown')),
+    figure('due', counted(checks, 'due')),
     figure('changed', checks.filter(({ since }) => isWithin(since, period)).length),
     figure('deviations', deviations.length),
   ];
 };
 
-const counted = (checks: readonly CheckInReport[], result: CheckResult): number =>
+const counted = (checks: readonly CheckInReport[], result: Outcome): number =>
   checks.filter((check) => check.result === result).length;
 
 const subjectsTable = (subjects: readonly SubjectInReport[], frame: Frame, words: Words): Table => {
@@ -97,6 +100,7 @@ const subjectsTable = (subjects: readonly SubjectInReport[], frame: Frame, words
     field('failed', 'count', ({ checks }) => counted(checks, 'failed')),
     field('unknown', 'count', ({ checks }) => counted(checks, 'unknown')),
     field('checkedAt', 'time', ({ checkedAt }) => checkedAt),
+    field('due', 'count', ({ checks }) => counted(checks, 'due')),
   ]);
 };
 
@@ -131,6 +135,7 @@ const rulesTable = (subjects: readonly SubjectInReport[], words: Words): Table =
     field('met', 'count', ([, own]) => counted(own, 'met')),
     field('failed', 'count', ([, own]) => counted(own, 'failed')),
     field('unknown', 'count', ([, own]) => counted(own, 'unknown')),
+    field('due', 'count', ([, own]) => counted(own, 'due')),
   ]);
 };
 

@@ -3,7 +3,7 @@ import { DE_CAUSES } from './de-causes.ts';
 export const DE_VOCABULARY = {
   subjectKinds: { cluster: 'Cluster', arbiter: 'Arbiter' },
   conformanceStates: { conformant: 'konform', 'not-conformant': 'nicht konform', unknown: 'unbekannt' },
-  checkResults: { met: 'erfüllt', failed: 'nicht erfüllt', unknown: 'nicht geprüft' },
+  checkResults: { due: 'fällig', met: 'erfüllt', failed: 'nicht erfüllt', unknown: 'nicht geprüft' },
   presence: { present: 'vorhanden', degraded: 'eingeschränkt', absent: 'fehlend', unknown: 'unbekannt' },
   jobStates: {
     queued: 'wartend',

@@ -4,7 +4,7 @@ import { EN_CAUSES } from './en-causes.ts';
 export const EN_VOCABULARY = {
   subjectKinds: { cluster: 'cluster', arbiter: 'arbiter' },
   conformanceStates: { conformant: 'conformant', 'not-conformant': 'not conformant', unknown: 'unknown' },
-  checkResults: { met: 'met', failed: 'failed', unknown: 'not checked' },
+  checkResults: { due: 'due', met: 'met', failed: 'failed', unknown: 'not checked' },
   presence: { present: 'present', degraded: 'degraded', absent: 'absent', unknown: 'unknown' },
   jobStates: {
     queued: 'queued',

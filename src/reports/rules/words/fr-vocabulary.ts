@@ -4,7 +4,7 @@ import { FR_CAUSES } from './fr-causes.ts';
 export const FR_VOCABULARY = {
   subjectKinds: { cluster: 'cluster', arbiter: 'arbitre' },
   conformanceStates: { conformant: 'conforme', 'not-conformant': 'non conforme', unknown: 'inconnu' },
-  checkResults: { met: 'satisfait', failed: 'en échec', unknown: 'non contrôlé' },
+  checkResults: { due: 'à faire', met: 'satisfait', failed: 'en échec', unknown: 'non contrôlé' },
   presence: { present: 'présent', degraded: 'dégradé', absent: 'absent', unknown: 'inconnu' },
   jobStates: {
     queued: 'en attente',

@@ -114,6 +114,7 @@ export const FR = {
     by: 'Par',
     about: 'Objet',
     met: 'Satisfaits',
+    due: 'À faire',
     checkedAt: 'Contrôlé',
     check: 'Contrôle',
     result: 'Résultat',
@@ -126,7 +127,7 @@ export const FR = {
     subjects: 'Clusters et arbitres',
     subjectsAbout: 'Le dernier résultat de chacun.',
     noSubjects: 'Il n’y a aucun cluster ni arbitre à contrôler.',
-    notMet: 'En échec ou non contrôlé',
+    notMet: 'En échec, à faire ou non contrôlé',
     notMetAbout:
       'Avec des instructions en anglais. Les plus longues sont abrégées ici ; l’API en donne le texte complet.',
     allMet: 'Tous les contrôles sont satisfaits.',
@@ -146,12 +147,14 @@ export const FR = {
       met: 'Contrôles satisfaits',
       failed: 'Contrôles en échec',
       unseen: 'Contrôles impossibles',
+      due: 'Contrôles à faire',
       changed: 'Contrôles dont le résultat a changé dans la période',
       deviations: 'Écarts dans la période',
     },
     notes: [
       'Les états sont ceux du moment où le rapport a été établi. Seuls les écarts concernent la période.',
       'Un contrôle impossible ne compte jamais comme satisfait.',
+      'Un contrôle est à faire si une version plus récente d’Umpire a des fichiers à installer. Ce n’est pas un écart.',
     ],
   },
   certificates: {

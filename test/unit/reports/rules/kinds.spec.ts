@@ -93,6 +93,7 @@ describe('a conformance report', () => {
   it('counts subjects that were never checked as unknown', () => {
     expect(figures(report('conformance'))).toEqual({
       subjects: 13,
+      due: 0,
       conformant: 9,
       notConformant: 2,
       unknown: 2,
@@ -110,9 +111,9 @@ describe('a conformance report', () => {
     expect(notMet.map((row) => row[4])).toEqual(['failed', 'unknown', 'failed']);
     for (const row of notMet) expect(String(row.at(-1)).length).toBeLessThanOrEqual(400);
     expect(rowsOf(made, 'rules')).toEqual([
-      ['clock_right', 11, 0, 1],
-      ['port_open_to_nodes_only', 0, 1, 0],
-      ['tls_in_config', 21, 1, 0],
+      ['clock_right', 11, 0, 1, 0],
+      ['port_open_to_nodes_only', 0, 1, 0, 0],
+      ['tls_in_config', 21, 1, 0, 0],
     ]);
   });
 
