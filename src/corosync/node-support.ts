@@ -19,11 +19,27 @@ RestartSec=5
 [Install]
 WantedBy=corosync.service`;
 
-/** With `+`, a command sees the node's own files. With `-`, nothing that fails or is missing keeps the device from starting. */
-const DEVICE_DROP_IN = `# Written by Umpire. See /usr/local/sbin/umpire-supervisor and /usr/local/sbin/umpire-alone.
+/**
+ * systemd stops units in the reverse of their order, and nothing orders the device against those that need its vote. The device starts
+ * this unit when it runs itself. An order in the device's own unit would also make a boot wait for the device.
+ */
+const STOP_ORDER_UNIT = `# Written by Umpire.
+[Unit]
+Description=Stops corosync-qdevice only after the guests and HA (Umpire)
+After=corosync-qdevice.service umpire-supervisor.service
+Before=pve-guests.service pve-ha-lrm.service pve-ha-crm.service pacemaker.service dlm.service
+PartOf=corosync.service
+
 [Service]
-ExecCondition=/usr/bin/test ! -e /run/umpire-alone
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/bin/true`;
+
+/** With `+`, a command sees the node's own files. With `-`, nothing that fails or is missing keeps the device from starting. */
+const DEVICE_DROP_IN = `# Written by Umpire. See /usr/local/sbin/umpire-supervisor.
+[Service]
 ExecStartPre=-+/usr/local/sbin/umpire-supervisor before-start
+ExecStartPost=-+/usr/bin/systemctl start --no-block umpire-stop-order.service
 ExecStopPost=-+/usr/local/sbin/umpire-supervisor after-stop
 BindReadOnlyPaths=-/run/umpire-supervisor/hosts:/etc/hosts -/run/umpire-supervisor/nsswitch.conf:/etc/nsswitch.conf
 InaccessiblePaths=-/run/nscd`;
@@ -36,6 +52,7 @@ export const SUPPORT_FILES = {
   PAYLOAD_UNIT: UNIT,
   PAYLOAD_DROP_IN: DEVICE_DROP_IN,
   PAYLOAD_ALONE: program(UMPIRE_ALONE),
+  PAYLOAD_STOP_ORDER: STOP_ORDER_UNIT,
 } as const;
 
 /** What `support_state` prints on a node whose files are up to date. */

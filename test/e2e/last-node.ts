@@ -29,6 +29,24 @@ export const runsAlone = async (node: LabHost): Promise<boolean> =>
 export const deviceRuns = async (node: LabHost): Promise<boolean> =>
   (await node.run('systemctl is-active corosync-qdevice', { allowFailure: true })).stdout === 'active\n';
 
+/** A device that is not connected tries again within this time. */
+export const RECONNECT_MS = 6_000;
+
+export const untilConnected = (node: LabHost): Promise<void> =>
+  until(`the device of ${node.name} is connected`, async () =>
+    /^State:\s+Connected$/m.test((await node.run('corosync-qdevice-tool -s', { allowFailure: true })).stdout),
+  );
+
+/** Whether its device stays off because qnetd has told it that another node runs alone. */
+export const waitsForLoneNode = async (node: LabHost): Promise<boolean> =>
+  (await node.run('ls /run')).stdout.split('\n').includes('umpire-alone.waiting') && !(await deviceRuns(node));
+
+/** Since its boot, however briefly. */
+export const hasHadQuorum = async (node: LabHost): Promise<boolean> =>
+  (await node.run('journalctl --sync && journalctl -b -o cat -u corosync')).stdout.includes(
+    'within the primary component',
+  );
+
 export const untilNotAlone = (node: LabHost): Promise<void> =>
   until(`${node.name} no longer runs alone`, async () => !(await runsAlone(node)), PATIENTLY);
 
@@ -43,10 +61,18 @@ export const quorumLossesDuring = async (node: LabHost, work: () => Promise<unkn
   return (await count()) - before;
 };
 
+/** How long its last loss of quorum lasted. */
+export const secondsWithoutQuorum = async (node: LabHost): Promise<number> => {
+  const line = 'journalctl --sync && journalctl -b -o short-unix -u corosync | grep "primary component" | uniq -f 3';
+  const [lost = NaN, regained = NaN] = (await node.run(`${line} | tail -n 2`)).stdout.split('\n').map(parseFloat);
+  console.log(`${node.name} had no quorum for ${(regained - lost).toFixed(1)} s`);
+  return regained - lost;
+};
+
 export const runAlone = async (node: LabHost): Promise<void> => {
   const { stdout, stderr } = await answering(node, 'umpire-alone', 'yes');
   expect(stdout, stderr).toContain('This node has quorum and runs alone.');
-  expect([await isQuorate(node), await deviceRuns(node)]).toEqual([true, false]);
+  expect(await isQuorate(node)).toBe(true);
 };
 
 /** An onboarded cluster of the lab, whose first node is the one that is left. */

@@ -27,9 +27,7 @@ const untilExited = (node: LabHost): Promise<void> => {
   return until(`corosync on ${node.name} has exited`, hasExited, { withinMs: 120_000, everyMs: 500 });
 };
 
-/** Each restart of the device starts corosync again, which would load an edited file before anybody has looked at it. */
-const endRestarts = async (node: LabHost): Promise<void> => {
-  await node.run('systemctl stop corosync-qdevice');
+const untilDown = async (node: LabHost): Promise<void> => {
   const state = () => node.run('systemctl is-active corosync', { allowFailure: true });
   const isDown = async () => /^(failed|inactive)$/m.test((await state()).stdout);
   await until(`corosync on ${node.name} stays down`, isDown, { withinMs: 120_000, everyMs: 500 });
@@ -151,7 +149,7 @@ describeWorld('Power cuts during a change of corosync.conf', PAUSABLE, (world) =
       await expectHealthy(ids.duo);
 
       await missEdit(11);
-      await endRestarts(second);
+      await untilDown(second);
       await second.run(`sed -i 's/config_version: .*/config_version: 12/' ${CONF}`);
       const refusal = expectAdvice(await planOf('reconcile', ids.duo), { node_cannot_rejoin: /edited since.* copy/ });
       await second.writeFile(CONF, await first.readFile(CONF));

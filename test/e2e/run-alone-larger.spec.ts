@@ -4,17 +4,22 @@ import { until } from '../lab/waiting.ts';
 import { addLine, newer, onEach, rewrite, untilItSees } from './hand-edits.ts';
 import {
   answering,
+  hasHadQuorum,
   isQuorate,
   LastNodeScene,
   quorumLossesDuring,
   runAlone,
   runsAlone,
   shownOn,
+  untilConnected,
   untilNotAlone,
+  waitsForLoneNode,
 } from './last-node.ts';
 import { describeWorld } from './world.ts';
 
 describeWorld('The last node of a larger cluster (invariant 39)', {}, (world) => {
+  let trio: LastNodeScene;
+
   beforeAll(async () => {
     await world().inventory.prepareArbiter();
   });
@@ -22,6 +27,7 @@ describeWorld('The last node of a larger cluster (invariant 39)', {}, (world) =>
   it('runs alone with lms, also after a reload, and gives the device all its votes back', async () => {
     const { lab } = world();
     const scene = await LastNodeScene.onboard(world(), 'trio', { acceptOddNodeRisk: true });
+    trio = scene;
     const { last } = scene;
     await lab.arbiter.run('systemctl stop corosync-qnetd');
     await lab.host('trio-3').powerOff();
@@ -41,6 +47,30 @@ describeWorld('The last node of a larger cluster (invariant 39)', {}, (world) =>
     await until('two nodes count the device', async () => (await shownOn(last, 'Total votes')) === '4');
     expect(await shownOn(last, 'Quorum')).toBe('3');
     await scene.recover();
+  });
+
+  it('keeps the vote from two nodes that start together, and gives up if they reach the arbiter first', async () => {
+    const { lab } = world();
+    const { last, others } = trio;
+    const connection = [[last.name], [lab.arbiter.name]] as const;
+    await trio.strand();
+    await runAlone(last);
+    await lab.partition([last.name], ['trio-2', 'trio-3']);
+    await trio.startArbiter();
+    await untilConnected(last);
+    await onEach(others, (node) => node.powerOn());
+    for (const node of others) await until(`${node.name} waits`, () => waitsForLoneNode(node), { withinMs: 90_000 });
+    expect(await Promise.all(others.map(hasHadQuorum))).toEqual([false, false]);
+
+    await lab.partition(...connection);
+    await lab.arbiter.run('systemctl restart corosync-qnetd');
+    await onEach(others, (node) => node.run('systemctl restart corosync'));
+    for (const node of others) await until(`${node.name} has quorum`, () => isQuorate(node), { withinMs: 60_000 });
+    await lab.rejoin(...connection);
+    await untilNotAlone(last);
+    expect(await Promise.all([last, ...others].map(isQuorate))).toEqual([false, true, true]);
+    await lab.heal();
+    await trio.recover();
     for (const node of lab.cluster('trio').nodes) await node.powerOff();
   });
 
@@ -62,7 +92,7 @@ describeWorld('The last node of a larger cluster (invariant 39)', {}, (world) =>
     const startInTurn = async (): Promise<void> => {
       await lab.host('quad-2').powerOn();
       await untilItSees(last, 2);
-      await last.run('umpire-alone end --if-due');
+      await last.run('umpire-alone check');
       expect(await runsAlone(last)).toBe(true);
       await lab.host('quad-3').powerOn();
       await untilNotAlone(last);

@@ -1,7 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { until } from '../lab/waiting.ts';
+import { untilVoted } from './arbiter-life.ts';
 import type { Answered } from './refusal.ts';
+import { expectQuorumWhileStopping, shutDown, withSlowPacemaker } from './shutdown.ts';
 import type { AlertView } from './watched-alerts.ts';
 import { describeWorld, stepsOf, watched } from './world.ts';
 
@@ -75,6 +77,18 @@ describeWorld('A Pacemaker cluster with diskless sbd', {}, (world) => {
     expect(job.state, stepsOf(job)).toBe('done');
     expect(await boots()).toEqual(booted);
     expect((await world().client.vote(clusterId)).state).toBe('ok');
+  });
+
+  it('keeps its vote in a shutdown of both nodes until Pacemaker has stopped (invariant 42)', async () => {
+    const slow = world().lab.host('duo-2');
+    await withSlowPacemaker(slow, 10);
+    await shutDown(nodes());
+    await Promise.all(nodes().map((node) => node.powerOn()));
+    await expectQuorumWhileStopping(slow, 10);
+    expect((await slow.run('journalctl -b -1 -o cat -u pacemaker')).stdout).toContain('Shutdown complete');
+    await untilVoted(nodes());
+    await sbdGuards();
+    booted = await boots();
   });
 
   it('raises an alert once the timeout is lowered; then only removing the device is allowed', async () => {

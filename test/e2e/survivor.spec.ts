@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { setTimeout as wait } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { untilFormed } from '../lab/formation.ts';
 import { guestOf, guestsOn, startHa } from '../lab/ha.ts';
@@ -7,12 +8,29 @@ import { Lab, labObstacle } from '../lab/lab.ts';
 import { NameServer } from '../lab/name-server.ts';
 import { upgrade } from '../lab/upgrade.ts';
 import { hasVote, printedKeysOf, untilVoted } from './arbiter-life.ts';
+import { untilItSees } from './hand-edits.ts';
 import { holdEndOfHold } from './held-command.ts';
+import {
+  hasHadQuorum,
+  isQuorate,
+  quorumLossesDuring,
+  RECONNECT_MS,
+  runAlone,
+  runsAlone,
+  untilConnected,
+  waitsForLoneNode,
+} from './last-node.ts';
+import { expectQuorumWhileStopping, shutDown, withoutProxmoxUnits, withProxmoxUnits } from './shutdown.ts';
 import { INSTALL, unpackPackage } from './unpacked-package.ts';
 import { STRICTNESS } from './world.ts';
 
 const NAME = 'votes.msp.example';
 const PATIENTLY = { timeout: 180_000, interval: 500 };
+/** Long enough for corosync to join and exit twice more, if something restarts it. */
+const RESTARTS_MS = 15_000;
+
+const versionExitsOf = async (node: LabHost): Promise<number> =>
+  (await node.run('journalctl -b -o cat -u corosync')).stdout.split('Received config version').length - 1;
 
 describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor has quorum and runs the guests', () => {
   let lab: Lab;
@@ -20,6 +38,9 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
   let nodes: readonly [LabHost, LabHost];
 
   const onServer = (line: string) => lab.arbiter.run(`PATH=$PATH:/usr/local/bin; ${line}`, { timeoutMs: 300_000 });
+
+  const connectionsToQnetds = async (): Promise<string> =>
+    (await onServer('ss -Htnp state established | grep corosync-qnetd || :')).stdout;
 
   const expectAllGuestsOn = async (survivor: LabHost): Promise<void> => {
     await expect.poll(() => guestsOn(survivor), PATIENTLY).toEqual([guestOf(0), guestOf(1)]);
@@ -82,6 +103,91 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
     }
     const [dying, survivor] = await byGuests();
     await dying.powerOff();
+    await expectAllGuestsOn(survivor);
+    await bringBack(dying);
+  });
+
+  it('when a UPS shuts both nodes down, until its guests and HA have stopped (invariant 42)', async () => {
+    const [fast, slow] = nodes;
+    await Promise.all([withProxmoxUnits(fast, 0), withProxmoxUnits(slow, 8)]);
+    await shutDown(nodes);
+    await slow.powerOn();
+    await expectQuorumWhileStopping(slow, 8 + 2);
+    await expectAllGuestsOn(slow);
+  });
+
+  it('when it reboots, and the guests do not wait for a device that is slow to start (invariant 42)', async () => {
+    const [dead, survivor] = nodes;
+    const delay = '/etc/systemd/system/corosync-qdevice.service.d/delay.conf';
+    await survivor.writeFile(delay, '[Service]\nExecStartPre=/bin/sh -c "until [ -e /run/go ]; do sleep 0.2; done"\n');
+    await shutDown([survivor]);
+    await survivor.powerOn();
+    await expectQuorumWhileStopping(survivor, 8 + 2);
+    const states = async () =>
+      (await survivor.run('systemctl is-active pve-guests corosync-qdevice', { allowFailure: true })).stdout;
+    await expect.poll(states, { timeout: 30_000 }).toBe('active\nactivating\n');
+    await survivor.run(`touch /run/go; rm ${delay}`);
+    await expectAllGuestsOn(survivor);
+    await bringBack(dead);
+    await Promise.all(nodes.map(withoutProxmoxUnits));
+  });
+
+  it('when it runs alone, and its peer returns cut off (invariant 39)', async () => {
+    // The peer has the lower node id, which qnetd prefers.
+    const [peer, lone] = nodes;
+    const connection = [[lone.name], [lab.arbiter.name]] as const;
+    await lab.partition(...connection);
+    await peer.powerOff();
+    await untilItSees(lone, 1);
+    await expect.poll(() => isQuorate(lone), PATIENTLY).toBe(false);
+    await runAlone(lone);
+    await expectAllGuestsOn(lone);
+
+    const losses = await quorumLossesDuring(lone, async () => {
+      await lab.rejoin(...connection);
+      await untilConnected(lone);
+      await lab.partition([lone.name], [peer.name]);
+      await peer.powerOn();
+      await expect.poll(() => waitsForLoneNode(peer), { ...PATIENTLY, timeout: 60_000 }).toBe(true);
+      // Now qnetd forgets the lone node, and would give its vote to the first one that asks.
+      await lab.partition(...connection);
+      await expect.poll(connectionsToQnetds, PATIENTLY).toBe('');
+      await wait(RECONNECT_MS);
+    });
+    expect([losses, await hasHadQuorum(peer), await guestsOn(peer)]).toEqual([0, false, []]);
+    await expectAllGuestsOn(lone);
+
+    await lab.heal();
+    await untilFormed(nodes);
+    await untilVoted(nodes);
+    expect(await runsAlone(lone)).toBe(false);
+    await onServer('umpire wait pve && umpire verify pve');
+  });
+
+  it('when its peer returns with an outdated corosync.conf, which joins and exits only once', async () => {
+    const [outdated, survivor] = nodes;
+    await outdated.powerOff();
+    await untilItSees(survivor, 1);
+    await expectAllGuestsOn(survivor);
+    const current = await survivor.readFile('/etc/pve/corosync.conf');
+    await survivor.writeFile('/etc/pve/corosync.conf', current.replace(/(?<=config_version: )\d+/, '100'));
+    await outdated.powerOn();
+    await expect.poll(() => versionExitsOf(outdated), PATIENTLY).toBeGreaterThan(0);
+    await wait(RESTARTS_MS);
+    expect(await versionExitsOf(outdated)).toBe(1);
+    await expectAllGuestsOn(survivor);
+    await onServer('umpire reconcile pve --yes');
+    await untilFormed(nodes);
+    await untilVoted(nodes);
+    await onServer('umpire wait pve');
+  });
+
+  it('when its corosync crashes, which the device still restarts', { tags: 'thorough' }, async () => {
+    const [dying, survivor] = await byGuests();
+    await dying.powerOff();
+    await untilItSees(survivor, 1);
+    await survivor.run('systemctl kill -s KILL corosync; sleep 1');
+    await expect.poll(() => isQuorate(survivor), PATIENTLY).toBe(true);
     await expectAllGuestsOn(survivor);
     await bringBack(dying);
   });

@@ -28,8 +28,76 @@ export const RECOVERY: readonly SafetyPromise[] = [
       {
         what: 'lowers the quorum again after another node has been seen',
         file: 'src/corosync/scripts/umpire-alone.sh',
-        from: 'corosync.service) $joins"',
-        to: 'corosync.service)"',
+        from: '$(corosync_run) $joins"',
+        to: '$(corosync_run)"',
+      },
+    ],
+  },
+  {
+    never:
+      '**Let the arbiter vote for another node while one that runs alone is connected to it.** That node [reserves the vote](../explanation/last-node.md#a-node-that-runs-alone-reserves-the-vote), and keeps its quorum when the connection fails again.',
+    invariants: [39],
+    proofs: [
+      ['unit/corosync/scripts/umpire-alone.spec.ts', '(invariant 39)'],
+      ['unit/corosync/scripts/support-files.spec.ts', 'gets quorum from a person'],
+      ['unit/corosync/lone-node/model.spec.ts', 'a node that runs alone, with %s'],
+      ['e2e/survivor.spec.ts', 'when it runs alone, and its peer returns cut off'],
+    ],
+    more: [
+      ['e2e/run-alone.spec.ts', 'so that the other node neither gets it nor may run alone'],
+      ['e2e/run-alone.spec.ts', 'if the other node reaches the arbiter first, and takes the vote back'],
+      ['e2e/run-alone-larger.spec.ts', 'keeps the vote from two nodes that start together'],
+    ],
+    mutations: [
+      {
+        what: 'leaves the device of a node that runs alone off',
+        file: 'src/corosync/scripts/umpire-alone.sh',
+        from: 'quorumtool -e 1 || return\n  start_device',
+        to: 'quorumtool -e 1',
+      },
+      {
+        what: 'keeps quorum although another node has the vote',
+        file: 'src/corosync/scripts/umpire-alone.sh',
+        from: 'is_connected || was_refused 0; }; then give_up; fi',
+        to: 'is_connected || was_refused 0; }; then force_quorum; fi',
+      },
+      {
+        what: 'lets a node that has met a reservation go on asking',
+        file: 'src/corosync/scripts/umpire-alone.sh',
+        from: 'membership >"$waiting"\n    stop_device',
+        to: 'membership >"$waiting"',
+      },
+    ],
+  },
+  {
+    never:
+      '**Stop the vote before the guests in a shutdown.** The device [stops after the guests and HA](../explanation/last-node.md#a-shutdown-keeps-the-vote), so the last node is not reset, and a boot does not wait for it.',
+    invariants: [42],
+    proofs: [
+      ['unit/corosync/scripts/support-files.spec.ts', 'a shutdown stops the device after the guests and HA'],
+      ['e2e/survivor.spec.ts', 'when a UPS shuts both nodes down'],
+      ['e2e/survivor.spec.ts', 'when it reboots, and the guests do not wait'],
+      ['e2e/sbd.spec.ts', 'keeps its vote in a shutdown of both nodes'],
+    ],
+    mutations: [
+      {
+        what: 'forgets Pacemaker in the order of a shutdown',
+        file: 'src/corosync/node-support.ts',
+        from: ' pacemaker.service',
+        to: '',
+      },
+      {
+        what: 'sets up the order of a shutdown only until the next boot',
+        file: 'src/corosync/node-support.ts',
+        from: 'ExecStartPost=-+/usr/bin/systemctl start --no-block umpire-stop-order.service\n',
+        to: '',
+      },
+      {
+        what: 'installs the order of a shutdown without putting it into effect',
+        file: 'src/corosync/node-support.ts',
+        from: 'RemainAfterExit=yes\n',
+        to: '',
+        lab: { file: 'e2e/survivor.spec.ts', after: [] },
       },
     ],
   },
@@ -78,6 +146,7 @@ export const RECOVERY: readonly SafetyPromise[] = [
     invariants: [38],
     proofs: [
       ['unit/corosync/scripts/umpire-supervisor.spec.ts', 'the files of a device that dials a name'],
+      ['unit/corosync/scripts/support-files.spec.ts', 'the files of a device that dials a name'],
       ['e2e/survivor.spec.ts', 'after a power cut, when one node is back and no name server answers'],
       ['unit/changes/hand-over/model.spec.ts', 'never has two quorate partitions, can always finish'],
     ],
@@ -90,6 +159,12 @@ export const RECOVERY: readonly SafetyPromise[] = [
         what: 'forgets the address when no name server answers',
         file: 'src/corosync/scripts/umpire-supervisor.sh',
         from: '  [ -n "$found" ] || return 0\n',
+        to: '',
+      },
+      {
+        what: 'mounts the files of the device over those of the node',
+        file: 'src/corosync/scripts/umpire-supervisor.sh',
+        from: ' && [ ! "/proc/$pid/ns/mnt" -ef /proc/1/ns/mnt ]',
         to: '',
       },
     ],

@@ -82,8 +82,8 @@ export const VOTES: readonly SafetyPromise[] = [
       {
         what: 'restarts the device with the tunnel, which ends with the service',
         file: 'src/corosync/node-support.ts',
-        from: '[Service]\nExecCondition=',
-        to: '[Unit]\nPartOf=umpire-tunnel.service\n[Service]\nExecCondition=',
+        from: '[Service]\nExecStartPre=',
+        to: '[Unit]\nPartOf=umpire-tunnel.service\n[Service]\nExecStartPre=',
       },
     ],
   },

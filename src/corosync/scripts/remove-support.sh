@@ -1,13 +1,13 @@
 # shellcheck shell=sh disable=SC2154
 # Removes the support files and everything that they have stored. A device that runs keeps running.
-if [ -e "$supervisor_unit" ] || [ -e "$supervisor_drop_in" ]; then
-  systemctl stop umpire-supervisor.service 2>/dev/null
+if [ -e "$supervisor_unit" ] || [ -e "$supervisor_drop_in" ] || [ -e "$stop_order_unit" ]; then
+  systemctl stop umpire-supervisor.service umpire-stop-order.service 2>/dev/null
   systemctl reset-failed umpire-supervisor.service 2>/dev/null
-  rm -f "$supervisor_link" "$supervisor_unit" "$supervisor_drop_in"
+  rm -f "$supervisor_link" "$supervisor_unit" "$supervisor_drop_in" "$stop_order_unit"
   systemctl daemon-reload
 fi
 rmdir "${supervisor_link%/*}" "${supervisor_drop_in%/*}" 2>/dev/null
-rm -f "$supervisor" "$alone_command" "$supervisor.new" "$alone_command.new" /run/umpire-alone
+rm -f "$supervisor" "$alone_command" "$supervisor.new" "$alone_command.new" /run/umpire-alone /run/umpire-alone.*
 rm -rf /var/lib/umpire-supervisor
 if [ -e /run/umpire-supervisor/hosts ] && systemctl -q is-active corosync-qdevice.service; then
   # The file stays mounted in that device, which must follow a name that moves.

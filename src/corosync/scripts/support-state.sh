@@ -5,7 +5,7 @@ support_state() {
     echo 'files none'
     return
   fi
-  digest=$(cat "$supervisor" "$supervisor_unit" "$supervisor_drop_in" "$alone_command" 2>/dev/null | sha256sum)
+  digest=$(cat "$supervisor" "$supervisor_unit" "$supervisor_drop_in" "$alone_command" "$stop_order_unit" 2>/dev/null | sha256sum)
   echo "files ${digest%% *}"
   [ ! -x "$alone_command" ] || echo alone
   [ -x "$supervisor" ] && [ -e "$supervisor_link" ] && [ -s "$supervisor_drop_in" ] || return 0

@@ -1,7 +1,8 @@
 # shellcheck shell=sh
 # Gives the last node of a cluster quorum, without the service and without the arbiter. It is installed as /usr/local/sbin/umpire-alone.
 # corosync never expects fewer votes than those of the node and its device, so `pvecm expected 1` has no effect until the device has none.
-# Only the running corosync is changed. docs/how-to/run-alone.md is the page for users.
+# Only the running corosync is changed. docs/how-to/run-alone.md is the page for users, and docs/explanation/last-node.md explains the
+# reservation, which keeps the arbiter from voting for another node meanwhile.
 usage() {
   cat <<'USAGE'
 umpire-alone        give this node quorum while all other nodes are switched off
@@ -12,8 +13,14 @@ PATH=/usr/sbin:/usr/bin:/sbin:/bin
 LC_ALL=C
 export PATH LC_ALL
 unit=corosync-qdevice.service
-# systemd does not start the device while this file exists. It contains what `membership` printed when the node began to run alone.
+# Exists while this node runs alone. It contains what `membership` printed when that began.
 marker=/run/umpire-alone
+# Exists while the device is set up for a reservation. It contains the configured algorithm and tie-breaker.
+settings=/run/umpire-alone.settings
+# Exists while the device is off because another node runs alone. It has the same content as the marker.
+waiting=/run/umpire-alone.waiting
+# qnetd admits only devices with the same tie-breaker as those that it has. No node has this id.
+reserved=4294967295
 
 refuse() {
   printf '%s\n' "$@" >&2
@@ -25,6 +32,8 @@ confirm() {
   read -r answer
   [ "$answer" = yes ] || refuse 'Nothing was changed.'
 }
+
+log() { logger -t umpire-alone "$1" 2>/dev/null; }
 
 lock() {
   exec 8>>/run/umpire-alone.lock
@@ -49,14 +58,18 @@ shown() { printf '%s\n' "$view" | sed -n "s/^$1: *//p"; }
 
 is_quorate() { [ "$(shown Quorate)" = Yes ]; }
 has_device() { [ -n "$(values quorum.device.model)" ]; }
-uses_lms() { [ "$(values quorum.device.net.algorithm)" = lms ]; }
+is_reserving() { [ "$(values quorum.device.net.tie_breaker)" = "$reserved" ]; }
+configured_algorithm() { if is_reserving; then cut -d ' ' -f 1 "$settings"; else values quorum.device.net.algorithm; fi; }
+uses_lms() { [ "$(configured_algorithm)" = lms ]; }
 listed_nodes() { values 'nodelist.node.[0-9]*.ring0_addr' | grep -c .; }
 joined_nodes() { values 'runtime.members.[0-9]*.status' | grep -c '^joined$'; }
+
+corosync_run() { systemctl show -p InvocationID --value corosync.service; }
 
 # Changes when corosync restarts and whenever a node joins, however briefly. A reload does not change it.
 membership() {
   joins=$(values 'runtime.members.[0-9]*.join_count' | awk '{ sum += $1 } END { print sum }')
-  echo "$(systemctl show -p InvocationID --value corosync.service) $joins"
+  echo "$(corosync_run) $joins"
 }
 
 other_nodes() {
@@ -70,11 +83,27 @@ has_enough_nodes() {
   [ "$(joined_nodes)" -gt $((votes / 2)) ]
 }
 
-# The arbiter denies its vote to a single node only if it gives it to another, except with ffsplit and more than two nodes.
-arbiter_prefers_another() {
-  uses_lms || [ "$(listed_nodes)" = 2 ] || return 1
+# With ffsplit and more than two nodes, the arbiter never votes for a single one.
+can_have_vote_alone() { uses_lms || [ "$(listed_nodes)" = 2 ]; }
+
+# Argument: a pattern for a line of the device's status.
+connected_device_shows() {
   device=$(timeout -s KILL 2 corosync-qdevice-tool -sv 2>/dev/null)
-  printf '%s\n' "$device" | grep -q '^State:.*Connected$' && printf '%s\n' "$device" | grep -q '^Poll timer running:.*Yes$'
+  printf '%s\n' "$device" | grep -q '^State:.*Connected$' && printf '%s\n' "$device" | grep -q "$1"
+}
+
+is_connected() { connected_device_shows .; }
+
+# The arbiter denies its vote to a node that could have it only if it gives it to another.
+arbiter_prefers_another() {
+  { is_reserving || can_have_vote_alone; } && connected_device_shows '^Poll timer running:.*Yes$'
+}
+
+# Whether qnetd has refused the device because a node with another tie-breaker is connected. The device tries every 5 seconds at the
+# latest. Argument: how many seconds ago
+was_refused() {
+  timeout -s KILL 3 journalctl -q -b -o cat -t corosync-qdevice --since "-$(($1 + 6))s" --until "-$1s" |
+    grep -q 'tie-breaker differs'
 }
 
 # Arguments: SECONDS COMMAND…
@@ -104,7 +133,7 @@ require_last_node() {
   fi
   [ "$(joined_nodes)" = 1 ] ||
     refuse 'This node sees another node. Nothing was changed.' 'Start more nodes, or shut down all but one and try again on that one.'
-  ! arbiter_prefers_another ||
+  ! { was_refused 0 || arbiter_prefers_another; } ||
     refuse 'The arbiter gives its vote to another node, so that node is running. Nothing was changed.' \
       'Repair the network between the nodes, or switch the other node off and wait a minute.'
 }
@@ -114,8 +143,29 @@ stop_device() {
   timeout 5 systemctl stop "$unit" 2>/dev/null || { systemctl kill -s KILL "$unit" && systemctl stop "$unit"; } 2>/dev/null
 }
 
-# corosync rejects one expected vote if another node has joined meanwhile.
-lower_quorum() { cmap -s quorum.device.votes u32 0 && quorumtool -e 1; }
+# A device that a hand-over holds does not start: systemd checks that.
+start_device() {
+  has_device && systemctl -q is-enabled "$unit" 2>/dev/null || return 0
+  systemctl reset-failed "$unit" 2>/dev/null
+  # The device requires corosync, so a plain start would cancel a stop of corosync that has just begun.
+  systemctl start --no-block --job-mode=ignore-requirements "$unit"
+}
+
+# Only lms lets a device run without votes.
+set_up_reservation() {
+  has_device || return 0
+  is_reserving ||
+    echo "$(values quorum.device.net.algorithm | grep . || echo ffsplit) $(values quorum.device.net.tie_breaker)" >"$settings" || return
+  cmap -s quorum.device.net.tie_breaker str "$reserved" && cmap -s quorum.device.net.algorithm str lms
+}
+
+# Each change of a key below `quorum` resets the expected votes, so they come last. corosync rejects one expected vote if another node
+# has joined meanwhile.
+force_quorum() {
+  stop_device
+  set_up_reservation && cmap -s quorum.device.votes u32 0 && quorumtool -e 1 || return
+  start_device
+}
 
 # corosync-qdevice accepts ffsplit only with one vote. With lms, corosync calculates the votes if the key is missing or -1. Deleting the
 # key is not enough, because corosync reads it once more before it is gone.
@@ -128,18 +178,43 @@ restore_device_votes() {
   fi
 }
 
-# A device that a hand-over holds does not start: systemd checks that.
+# A reload may have done that already.
+restore_settings() {
+  is_reserving || return 0
+  read -r algorithm tie_breaker <"$settings" && cmap -s quorum.device.net.algorithm str "$algorithm" || return
+  if [ -n "$tie_breaker" ]; then
+    cmap -s quorum.device.net.tie_breaker str "$tie_breaker"
+  else
+    cmap -d quorum.device.net.tie_breaker
+  fi
+}
+
+# The device reads its settings only when it starts.
+end_reservation() {
+  [ ! -e "$settings" ] || stop_device
+  { restore_device_votes && restore_settings; } || refuse 'corosync did not accept the votes of the device. Try again.'
+  rm -f "$settings"
+}
+
 rejoin() {
-  restore_device_votes || refuse 'corosync did not accept the votes of the device. Try again.'
+  end_reservation
   rm -f "$marker"
-  logger -t umpire-alone 'This node no longer runs alone.' 2>/dev/null
-  has_device && systemctl -q is-enabled "$unit" 2>/dev/null || return 0
-  systemctl reset-failed "$unit" 2>/dev/null
-  # The device requires corosync, so a plain start would cancel a stop of corosync that has just begun.
-  systemctl start --no-block --job-mode=ignore-requirements "$unit"
+  log 'This node no longer runs alone.'
+  start_device
+}
+
+stop_waiting() {
+  rm -f "$waiting"
+  start_device
 }
 
 begin() {
+  if [ -e "$waiting" ]; then
+    echo 'Another node was running alone. Asking the arbiter whether it still does.'
+    require_corosync
+    stop_waiting
+    sleep 6
+  fi
   require_last_node
   cat <<WARNING
 This gives $(uname -n) quorum on its own, so that it can run guests and services.
@@ -156,12 +231,12 @@ WARNING
   require_last_node
   membership >"$marker"
   [ -e "$marker" ] || refuse "$marker cannot be written. Nothing was changed."
-  stop_device
-  if ! { lower_quorum && await 10 is_quorate; }; then
+  if ! { force_quorum && await 10 is_quorate; }; then
     read_corosync && rejoin
     refuse 'This node did not get quorum. Check "corosync-quorumtool -s", and try again.'
   fi
-  logger -t umpire-alone 'This node runs alone. A person has confirmed that all other nodes are off.' 2>/dev/null
+  systemctl try-restart --no-block --job-mode=ignore-requirements umpire-supervisor.service
+  log 'This node runs alone. A person has confirmed that all other nodes are off.'
   cat <<'DONE'
 This node has quorum and runs alone. That ends by itself when the other nodes
 have joined again. After a reboot of this node, run umpire-alone again.
@@ -187,23 +262,67 @@ WARNING
   echo 'This node no longer runs alone, and has quorum.'
 }
 
-# A reload, as in `pvecm delnode`, gives the device its votes back and so takes quorum away. What the person has confirmed still holds
-# then, so the node goes on alone. It no longer holds once another node has been seen, or corosync has restarted.
-end_if_due() {
-  [ -e "$marker" ] || return 0
-  lock
-  [ -e "$marker" ] && read_corosync || return 0
-  if has_enough_nodes; then
+give_up() {
+  log 'The arbiter gives its vote to another node, so this node gives up its quorum. Look for guests that run on both.'
+  rejoin
+}
+
+# Another node has reached the arbiter first, and has quorum. With ffsplit, qnetd takes its vote from that node and gives it to one
+# whose heuristics pass. This node then needs that vote, until it loses it and forces quorum again.
+compete() {
+  log 'Another node has reached the arbiter first. This node asks for its vote.'
+  end_reservation
+  heuristics=$(values 'quorum.device.heuristics.[^ ]*')
+  [ -n "$heuristics" ] ||
+    { cmap -s quorum.device.heuristics.exec_umpire_alone str /bin/true && cmap -s quorum.device.heuristics.mode str sync; }
+  start_device
+  await 8 is_quorate
+  [ -n "$heuristics" ] || cmap -D quorum.device.heuristics.
+  if ! is_quorate && { is_connected || was_refused 0; }; then give_up; fi
+}
+
+# Quorum is also lost in a reload, as in `pvecm delnode`, which gives the device its votes back. What the person has confirmed still
+# holds then. It no longer holds once another node has been seen, or corosync has restarted.
+check_lone_node() {
+  if [ "$(cut -d ' ' -f 1 "$marker")" != "$(corosync_run)" ]; then
+    rm -f "$settings"
     rejoin
+  elif has_enough_nodes; then
+    rejoin
+  elif [ "$(membership)" != "$(cat "$marker")" ]; then
+    is_quorate || rejoin
+  elif arbiter_prefers_another && sleep 2 && arbiter_prefers_another; then
+    give_up
   elif ! is_quorate; then
-    if [ "$(membership)" = "$(cat "$marker")" ]; then lower_quorum; else rejoin; fi
+    force_quorum
+  elif is_reserving && can_have_vote_alone && was_refused 0 && ! is_connected; then
+    compete
   fi
+}
+
+# qnetd forgets a reservation when its connection breaks, and would then vote for this node. So a node that has met one keeps its device
+# off until it has seen another node. qnetd may take 16 seconds to drop a dead connection, which is no reservation.
+check_other_node() {
+  if [ -e "$waiting" ] && [ "$(membership)" != "$(cat "$waiting")" ]; then
+    stop_waiting
+  elif ! is_quorate && systemctl -q is-active "$unit" && was_refused 0 && was_refused 18; then
+    log 'Another node runs alone. The quorum device stays off until this node has joined it.'
+    membership >"$waiting"
+    stop_device
+  fi
+}
+
+# For umpire-supervisor.
+check() {
+  lock
+  read_corosync || return 0
+  if [ -e "$marker" ]; then check_lone_node; else check_other_node; fi
 }
 
 case $* in
 '') action=begin ;;
 end) action=end ;;
-'end --if-due') action=end_if_due ;;
+check) action=check ;;
 -h | --help) usage && exit ;;
 *) usage >&2 && exit 64 ;;
 esac

@@ -88,11 +88,31 @@ mount_in_device() { nsenter --target "$pid" --mount mount --no-mtab --bind -o ro
 # Between two attempts to connect, the device sleeps for up to 4.5 s.
 is_connected() { timeout 7 corosync-qdevice-tool -s 2>/dev/null | grep -q '^State:[[:space:]]*Connected$'; }
 
-# A node that runs alone has no device, until umpire-alone finds that its time is over.
-wait_while_alone() {
+quorum_status() { timeout -s KILL 2 corosync-quorumtool -s -i 2>/dev/null; }
+
+# This runs beside the rounds, which may wait for a name server. umpire-alone restarts the supervisor when it begins.
+check_while_alone() {
   while [ -e /run/umpire-alone ]; do
-    umpire-alone end --if-due
+    umpire-alone check
     sleep 1
+  done
+}
+
+# A node without quorum may be cut off from one that runs alone.
+check_for_lone_node() {
+  if [ -e /run/umpire-alone.waiting ] || quorum_status | grep -q '^Quorate: *No'; then umpire-alone check; fi
+}
+
+# A corosync with an outdated file joins and exits. A restart of the device would start it again, every few seconds, and each time can
+# make corosync hang on the other nodes. After a crash, that restart is welcome. The device notices an exit before it is complete.
+cancel_restart_if_corosync_exited() {
+  for _ in 1 2 3 4 5 6 7 8 9 10; do
+    case $(systemctl show -p ExecMainCode,ExecMainStatus --value corosync.service | paste -sd ' ' -) in
+    '1 0') systemctl stop --no-block --job-mode=fail "$unit" && return ;;
+    '0 0') quorum_status | grep -q '^Expected votes:' && return ;;
+    *) return ;;
+    esac
+    sleep 0.5
   done
 }
 
@@ -105,11 +125,11 @@ retry_device_without_votes() {
 }
 
 supervise() {
-  wait_while_alone
+  check_while_alone &
   start_device
   round=0
   while sleep 5; do
-    wait_while_alone
+    check_for_lone_node
     retry_device_without_votes
     [ -e "$runtime/name" ] || continue
     # A device that is connected needs the address only later, so once a minute is enough.
@@ -125,6 +145,7 @@ supervise) supervise ;;
 # The vote of a device that was replaced lasts for five seconds.
 before-start) follow_configured_name 2 ;;
 after-stop)
+  [ "${SERVICE_RESULT:-}" != exit-code ] || cancel_restart_if_corosync_exited
   # Only jobs kill the device, and they are in a hurry.
   [ "${SERVICE_RESULT:-}" != signal ] && is_upgrading || exit 0
   rm -f "$runtime/started"

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# A corosync that joins members with a higher config_version exits (cmap_sync_activate in cmap.c). If the node has a device, this repeats
-# every few seconds, because each restart of the device starts corosync again.
+# A corosync that joins members with a higher config_version exits (cmap_sync_activate in cmap.c). Without the current support files,
+# this repeats every few seconds, because each restart of the device starts corosync again.
 
 # Whether corosync has run for 20 seconds. The 22nd field of /proc/PID/stat is its start, in hundredths of a second since boot.
 corosync_has_lasted() {

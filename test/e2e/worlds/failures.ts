@@ -20,7 +20,7 @@ export const FAILURES: Worlds = {
     spareArbiter: true,
     otherHosts: ['dns'],
     extraPackages: NAME_SERVER_PACKAGES,
-    minutes: 5,
+    minutes: 8,
     isQuick: true,
   },
   'support-files': {
@@ -31,8 +31,8 @@ export const FAILURES: Worlds = {
     extraPackages: { ...NAME_SERVER_PACKAGES, nscd: ['old-1'] },
     minutes: 7,
   },
-  'run-alone': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 8, isQuick: true },
-  'run-alone-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 4 },
+  'run-alone': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 11, isQuick: true },
+  'run-alone-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 6 },
   stranded: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 6 },
   'named-arbiter': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 1 },
   watchdogs: {

@@ -26,7 +26,8 @@ describe('the last node (invariant 39)', () => {
     const lowerQuorum = `! grep -q 'device.votes (u32) = 0' ${STATE}/cmap || sed -i s/No$/Yes/ ${STATE}/quorum`;
     host.on('corosync-quorumtool', '-e 1', lowerQuorum);
     expect(await host.shell('umpire-alone', 'yes\n')).toMatchObject({ exitCode: 0, stderr: '' });
-    expect([host.read(`${STATE}/quorum`), host.isActive(DEVICE)]).toEqual(['Nodes: 1\nQuorate: Yes\n', false]);
+    expect([host.read(`${STATE}/quorum`), host.isActive(DEVICE)]).toEqual(['Nodes: 1\nQuorate: Yes\n', true]);
+    expect(host.read(`${STATE}/cmap`)).toMatch(/tie_breaker \(str\) = 4294967295\n.*algorithm \(str\) = lms\n/);
   });
 });
 
@@ -50,6 +51,50 @@ describe('a stopped device', () => {
   it('starts again if an upgrade has stopped it, but not if a person has', async () => {
     expect([await runsAgain('half-configured'), await runsAgain('installed')]).toEqual([true, false]);
   });
+});
+
+describe('a device that has failed', () => {
+  it.each([
+    ['has exited by itself', '1\n0', false],
+    ['has crashed', '2\n9', true],
+    ['has failed', '1\n1', true],
+    ['runs', '0\n0', true],
+  ])(
+    'is restarted, which starts corosync, unless that has exited by itself: corosync %s',
+    async (_, exit, restarts) => {
+      using host = node(0);
+      host.prints('systemctl', 'show -p ExecMainCode,*', exit);
+      await host.shell('SERVICE_RESULT=exit-code umpire-supervisor after-stop');
+      expect(host.commands()).toEqual(restarts ? [] : [`systemctl stop --no-block --job-mode=fail ${DEVICE}`]);
+    },
+  );
+});
+
+describe('the files of a device that dials a name', () => {
+  it.each([
+    ['its own', '/run/its-own', 2],
+    ["the node's", '/run/the-nodes', 0],
+  ])('are mounted only in mounts that are its own, never over the node’s: it has %s', async (_, namespace, count) => {
+    using host = node(0);
+    const pid = host.start(DEVICE);
+    for (const path of ['/run/its-own', '/run/the-nodes', '/etc/hosts', '/etc/nsswitch.conf']) host.write(path);
+    host.write(`/proc/${pid}/comm`, 'corosync-qdevic\n');
+    host.link('/proc/1/ns/mnt', '/run/the-nodes');
+    host.link(`/proc/${pid}/ns/mnt`, namespace);
+    host.prints('corosync-cmapctl', '-g *.host', 'quorum.device.net.host (str) = votes.example');
+    await host.shell('umpire-supervisor after-install');
+    expect(host.commands().filter((command) => command.startsWith('nsenter'))).toHaveLength(count);
+  });
+});
+
+it('a shutdown stops the device after the guests and HA, and a boot does not wait for it (invariant 42)', () => {
+  const { PAYLOAD_STOP_ORDER: order, PAYLOAD_DROP_IN: device, PAYLOAD_UNIT: supervisor } = SUPPORT_FILES;
+  const unitsIn = (text: string, key: string) => new RegExp(`^${key}=(.*)`, 'm').exec(text)?.[1]?.split(' ') ?? [];
+  const users = ['pve-guests', 'pve-ha-lrm', 'pve-ha-crm', 'pacemaker'].map((name) => `${name}.service`);
+  expect(unitsIn(order, 'Before')).toEqual(expect.arrayContaining(users));
+  expect(unitsIn(order, 'After')).toContain(DEVICE);
+  expect(unitsIn(device, 'ExecStartPost')).toContain('umpire-stop-order.service');
+  expect([unitsIn(order, 'WantedBy'), unitsIn(device, 'Before'), unitsIn(supervisor, 'Before')].flat()).toEqual([]);
 });
 
 it('no unit of the vote depends on the tunnel or the agent, which need the service (invariant 30)', () => {

@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { UMPIRE_ALONE } from '../../../../src/corosync/scripts.ts';
-import { all, command, corosync, prints, type Step } from './refusals/table.ts';
-import { changeCorosync, runCorosync, type RunningCorosync } from './sandbox/corosync.ts';
-import { Sandbox } from './sandbox/sandbox.ts';
+import { all, command, corosync, nothing, on, prints, type Step } from './refusals/table.ts';
+import { runCorosync, type RunningCorosync } from './sandbox/corosync.ts';
+import { Sandbox, STATE } from './sandbox/sandbox.ts';
 
 const SET_VOTES = 'corosync-cmapctl -s quorum.device.votes u32';
-const LOWERS_QUORUM = { isAlone: true, commands: [`${SET_VOTES} 0`, 'corosync-quorumtool -e 1'] };
+const SET_NET = 'corosync-cmapctl -s quorum.device.net';
+const STOP = 'systemctl stop corosync-qdevice.service';
+const RESERVE = [STOP, `${SET_NET}.tie_breaker str 4294967295`, `${SET_NET}.algorithm str lms`];
+const LOWERS_QUORUM = { isAlone: true, commands: [...RESERVE, `${SET_VOTES} 0`, 'corosync-quorumtool -e 1'] };
 const STAYS = { isAlone: true, commands: [] };
 const ENDS = { isAlone: false, commands: expect.not.arrayContaining(['corosync-quorumtool -e 1']) as string[] };
 
@@ -25,15 +28,21 @@ const cluster = (nodes: number, online: number, joins = 1): RunningCorosync => (
 /** Quorum that the nodes' own votes do not explain. */
 const quorate = (state: RunningCorosync): RunningCorosync => ({ ...state, arbiter: 'up' });
 
+const setQuorate = (answer: string): string => `sed -i '/^Quorate/s/[a-zA-Z]*$/${answer}/' ${STATE}/quorum`;
+
+const REFUSAL = 'Configured tie-breaker differs in cluster.';
+const refused = prints('journalctl', '*', REFUSAL);
+const denied = prints('corosync-qdevice-tool', '*', 'Poll timer running:\tYes\nState:\t\t\tConnected');
+
 /** What the periodic check does, after a person has let the first node run alone and something has happened since. */
 const checkAfter = async (nodes: number, event: Step): Promise<{ isAlone: boolean; commands: string[] }> => {
   using host = new Sandbox();
   runCorosync(host, cluster(nodes, 1));
-  host.on('corosync-quorumtool', '-e 1', changeCorosync({ nodes: 2, away: 1 }));
+  host.on('corosync-quorumtool', '-e 1', setQuorate('Yes'));
   expect(await command(UMPIRE_ALONE, [], 'yes\n')(host)).toMatchObject({ exitCode: 0 });
   const earlier = host.commands().length;
   await event(host);
-  expect(await command(UMPIRE_ALONE, ['end', '--if-due'])(host)).toMatchObject({ exitCode: 0 });
+  expect(await command(UMPIRE_ALONE, ['check'])(host)).toMatchObject({ exitCode: 0 });
   return { isAlone: host.exists('/run/umpire-alone'), commands: host.commands().slice(earlier) };
 };
 
@@ -61,5 +70,74 @@ describe('a node runs alone until the nodes have quorum without the arbiter', ()
     const withOnline = (online: number) => checkAfter(nodes, corosync(quorate(cluster(nodes, online, 2))));
     expect(await withOnline(needed - 1)).toEqual(STAYS);
     expect(await withOnline(needed)).toEqual(ENDS);
+  });
+});
+
+describe('a node that runs alone, and another at the arbiter (invariant 39)', () => {
+  const HEURISTICS = 'corosync-cmapctl -s quorum.device.heuristics.mode str sync';
+  const needsVote = on('corosync-cmapctl', '-s *.votes u32 1', setQuorate('No'));
+
+  it('changes nothing while it has the reservation', async () => {
+    expect(await checkAfter(2, nothing)).toEqual(STAYS);
+  });
+
+  it('asks for the vote with its configured settings if the other node was there first', async () => {
+    expect(await checkAfter(2, refused)).toEqual({
+      isAlone: true,
+      commands: [
+        ...[
+          STOP,
+          `${SET_VOTES} 1`,
+          `${SET_NET}.algorithm str ffsplit`,
+          'corosync-cmapctl -d quorum.device.net.tie_breaker',
+        ],
+        ...['corosync-cmapctl -s quorum.device.heuristics.exec_umpire_alone str /bin/true', HEURISTICS],
+        'corosync-cmapctl -D quorum.device.heuristics.',
+      ],
+    });
+  });
+
+  it('does not ask for a vote that one node of four cannot get', async () => {
+    expect(await checkAfter(4, refused)).toEqual(STAYS);
+  });
+
+  it.each([
+    ['the other node keeps the vote', all(refused, needsVote)],
+    ['the other node has a reservation too', denied],
+  ])('gives up if %s', async (_, event) => {
+    expect(await checkAfter(2, event)).toEqual(ENDS);
+  });
+});
+
+describe('a node without quorum that qnetd refuses (invariant 39)', () => {
+  const DEVICE = 'corosync-qdevice.service';
+
+  /** Whether its device runs after the periodic check that follows each event. */
+  const runsAfter = async (...events: Step[]): Promise<boolean[]> => {
+    using host = new Sandbox();
+    runCorosync(host, cluster(2, 1));
+    host.link(`/etc/systemd/system/multi-user.target.wants/${DEVICE}`, `/lib/systemd/system/${DEVICE}`);
+    host.start(DEVICE);
+    const runs: boolean[] = [];
+    for (const event of events) {
+      await event(host);
+      expect(await command(UMPIRE_ALONE, ['check'])(host)).toMatchObject({ exitCode: 0 });
+      runs.push(host.isActive(DEVICE));
+    }
+    return runs;
+  };
+
+  it('keeps its device off until it has seen another node', async () => {
+    const joined = corosync(cluster(2, 2, 2));
+    expect(await runsAfter(nothing, refused, prints('journalctl', '*', ''), joined)).toEqual([
+      true,
+      false,
+      false,
+      true,
+    ]);
+  });
+
+  it('keeps trying while that may be due to a dead connection', async () => {
+    expect(await runsAfter(prints('journalctl', '*--until -0s', REFUSAL))).toEqual([true]);
   });
 });

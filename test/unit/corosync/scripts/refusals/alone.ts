@@ -23,6 +23,12 @@ import {
 } from './table.ts';
 
 const MARKER = '/run/umpire-alone';
+const SETTINGS = '/run/umpire-alone.settings';
+/** As the sandbox's systemctl prints it. */
+const COROSYNC_RUN = '0123456789abcdef0123456789abcdef';
+const SET_NET = 'corosync-cmapctl -s quorum.device.net';
+const RESERVED = [`${SET_NET}.tie_breaker str 4294967295`, `${SET_NET}.algorithm str lms`];
+const RESTORED = [`${SET_NET}.algorithm str ffsplit`, 'corosync-cmapctl -d quorum.device.net.tie_breaker'];
 const SET_VOTES = 'corosync-cmapctl -s quorum.device.votes u32';
 const STOP = `systemctl stop ${DEVICE}`;
 const REJOINED = [MARKER, `${SET_VOTES} 1`, `systemctl start * ${DEVICE}`];
@@ -34,7 +40,11 @@ const keys = (votes: number): string[] => ['quorum.device.model (str) = net', `q
 const deviceShows = (state: string, polls: string): Step =>
   prints('corosync-qdevice-tool', '*', `Poll timer running:\t${polls}\nState:\t\t\t${state}`);
 const lastNode = corosync({ away: 1, arbiter: 'down', keys: keys(1) });
-const runsAlone = all(corosync({ away: 1, keys: keys(0) }), enabled(DEVICE), file(MARKER, 'an earlier membership\n'));
+const runsAlone = all(
+  corosync({ away: 1, keys: keys(0) }),
+  enabled(DEVICE),
+  file(MARKER, `${COROSYNC_RUN} earlier joins\n`),
+);
 const withoutQuorum = corosync({ away: 1, arbiter: 'down', keys: keys(0) });
 const rejectsVotes = fails('corosync-cmapctl', '-s * 1');
 const rejectsExpected = fails('corosync-quorumtool', '-e *');
@@ -51,7 +61,7 @@ export const ALONE_TABLES: readonly Table[] = [
       on('corosync-quorumtool', '-e 1', GAIN_QUORUM),
     ),
     run: alone([]),
-    does: [MARKER, STOP, `${SET_VOTES} 0`, 'corosync-quorumtool -e 1'],
+    does: [MARKER, STOP, ...RESERVED, `${SET_VOTES} 0`, 'corosync-quorumtool -e 1'],
     cases: [
       ['the command is unknown', ends(64, 'umpire-alone end'), nothing, { run: alone(['begin']) }],
       ['the user is not root', ends(70, 'as root'), prints('id', '-u', '1000')],
@@ -72,13 +82,13 @@ export const ALONE_TABLES: readonly Table[] = [
         'corosync rejects one expected vote',
         ends(70, 'did not get quorum'),
         rejectsExpected,
-        { after: [STOP, `${SET_VOTES} 0`, ...REJOINED.slice(1)] },
+        { after: [STOP, ...RESERVED, `${SET_VOTES} 0`, ...RESTORED, ...REJOINED.slice(1)] },
       ],
       [
         'corosync then also rejects the old votes',
         VOTES_REJECTED,
         all(rejectsExpected, rejectsVotes),
-        { after: [MARKER, STOP, `${SET_VOTES} 0`] },
+        { after: [MARKER, SETTINGS, STOP, ...RESERVED, `${SET_VOTES} 0`] },
       ],
     ],
   },
@@ -105,9 +115,9 @@ export const ALONE_TABLES: readonly Table[] = [
     ],
   },
   {
-    title: 'umpire-alone end --if-due, when the other node is back',
+    title: 'umpire-alone check, when the other node is back',
     given: all(runsAlone, corosync({ keys: keys(0) })),
-    run: alone(['end', '--if-due']),
+    run: alone(['check']),
     does: REJOINED,
     cases: [
       ['the node is still alone', DECLINES, runsAlone],
@@ -115,9 +125,9 @@ export const ALONE_TABLES: readonly Table[] = [
     ],
   },
   {
-    title: 'umpire-alone end --if-due, when another node has come and gone',
+    title: 'umpire-alone check, when another node has come and gone',
     given: all(runsAlone, withoutQuorum),
-    run: alone(['end', '--if-due']),
+    run: alone(['check']),
     does: REJOINED,
     cases: [['corosync rejects the votes of the device', VOTES_REJECTED, rejectsVotes]],
   },

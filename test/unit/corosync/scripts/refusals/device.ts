@@ -45,6 +45,7 @@ const SUPPORT = [
   ALONE,
   SUPERVISOR,
   `${UNITS}/umpire-supervisor.service`,
+  `${UNITS}/umpire-stop-order.service`,
   `${UNITS}/${DEVICE}.d/umpire-supervisor.conf`,
 ];
 
@@ -170,7 +171,7 @@ export const DEVICE_TABLES: readonly Table[] = [
     title: 'install-support.sh',
     given: corosync(),
     run: change(SCRIPTS.installSupport, [], SUPPORT_FILES),
-    does: [...SUPPORT, 'systemctl start * umpire-supervisor.service'],
+    does: [...SUPPORT, 'systemctl start * umpire-supervisor.service umpire-stop-order.service'],
     cases: [
       ...unwritable('support_not_installed', SUPPORT),
       ['the supervisor would not start with corosync', 'support_not_installed', fails('ln'), { after: SUPPORT }],
@@ -178,7 +179,7 @@ export const DEVICE_TABLES: readonly Table[] = [
         'the supervisor does not start',
         'support_not_installed',
         fails('systemctl', 'start *'),
-        { after: [ALONE, '*umpire-supervisor*'] },
+        { after: [...SUPPORT, '*umpire-supervisor*'] },
       ],
     ],
   },

@@ -74,6 +74,7 @@ cmapctl() {
   -g) grep "^$2 " "$state/cmap" || { echo "Can't get key $2. Error CS_ERR_NOT_EXIST" >&2 && exit 1; } ;;
   -s) record && set_key "$2" "$3" "$4" ;;
   -d) record && delete_key "$2" ;;
+  -D) record && delete_key "$2[^ ]*" ;;
   -p) record && while read -r key type value; do set_key "$key" "$type" "$value"; done ;;
   -m) exit 1 ;;
   *) for prefix; do grep "^$prefix" "$state/cmap" || :; done ;;
