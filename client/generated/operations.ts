@@ -30,6 +30,9 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.AlertsListData['query'], options?: CallOptions) =>
       connection.all<T.AlertPage['items'][number]>('/v1/alerts', { ...options, query }),
+    /** Confirm that no guest runs twice after a split brain. Only for the rule `split_brain_unchecked`. All other alerts end by themselves. Needs the scope `operate`. */
+    resolve: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Alert>('POST', '/v1/alerts/{id}/resolve', { ...options, refs: [id] }),
     /** Take, mute or annotate an alert. Fields that you leave out keep their values. No notice is sent for this change. Needs the scope `operate`. */
     update: (id: Ref, body: T.AlertChange = {}, options?: CallOptions) =>
       connection.json<T.Alert>('PATCH', '/v1/alerts/{id}', { ...options, refs: [id], body }),

@@ -1,4 +1,4 @@
-import { Body, Controller, Get, Headers, Param, Patch, Query } from '@nestjs/common';
+import { Body, Controller, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../platform/database/database.ts';
 import { mapPage } from '../platform/database/page.ts';
@@ -18,6 +18,7 @@ import {
 } from './alerts.schema.ts';
 import { AlertsStore } from './alerts.store.ts';
 import { Alerts } from './alerts.ts';
+import { ResolveAlert } from './resolve-alert.ts';
 
 @Controller('v1/alerts')
 export class AlertsController {
@@ -25,6 +26,7 @@ export class AlertsController {
     private readonly database: Database,
     private readonly store: AlertsStore,
     private readonly alerts: Alerts,
+    private readonly resolveAlert: ResolveAlert,
   ) {}
 
   @Get()
@@ -60,5 +62,17 @@ export class AlertsController {
     @Body({ schema: alertNotes }) change: AlertNotes,
   ) {
     return presentAlert(await this.alerts.change(caller, id, ifMatch, change));
+  }
+
+  @Post(':id/resolve')
+  @Operation(
+    'alerts.resolve',
+    'Confirm that no guest runs twice after a split brain',
+    'Only for the rule `split_brain_unchecked`. All other alerts end by themselves.',
+  )
+  @Requires('operate')
+  @Answers(200, 'The resolved alert.', alertSchema)
+  async resolve(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return presentAlert(await this.resolveAlert.run(caller, id));
   }
 }

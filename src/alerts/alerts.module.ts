@@ -45,6 +45,7 @@ import { PlanRound } from './incidents/plan-round.ts';
 import { RepeatIncidents } from './incidents/repeat-incidents.ts';
 import { SendIncidentNotice } from './incidents/send-incident-notice.ts';
 import { UpdateIncidents } from './incidents/update-incidents.ts';
+import { ResolveAlert } from './resolve-alert.ts';
 import { SendHeartbeat } from './send-heartbeat.ts';
 import { HearTickets } from './tickets/hear-tickets.ts';
 import { TicketsController } from './tickets/tickets.controller.ts';
@@ -86,6 +87,7 @@ import { TicketsController } from './tickets/tickets.controller.ts';
     BreaksSource,
     UnwatchedSource,
     KeepAlerts,
+    ResolveAlert,
     SendAlertNotice,
     EvaluateSubject,
     WatchAlerts,

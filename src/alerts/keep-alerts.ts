@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { AlertChange, AlertUpdate } from './rules/judge.ts';
+import type { AlertChange, AlertUpdate, Resolution } from './rules/judge.ts';
 import type { AlertSubject, Symptom } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -75,11 +75,16 @@ export class KeepAlerts {
   async resolveAll(tx: Transaction, subjectId: string, now: Instant): Promise<void> {
     const { open, pending } = await this.alerts.ofSubject(tx, subjectId);
     for (const { dedupKey } of pending) await this.alerts.deletePending(tx, dedupKey);
-    for (const alert of open) {
-      const after = { ...resolved(alert, null, 'gone', now), updatedAt: now, version: alert.version + 1 };
-      // An alert that was changed at this very moment is resolved by its next evaluation.
-      if (await this.alerts.update(tx, after, alert.version)) await this.sendNotice.run(tx, 'resolve', after, now);
-    }
+    // An alert that was changed at this very moment is resolved by its next evaluation.
+    for (const alert of open) await this.resolve(tx, alert, 'gone', now);
+  }
+
+  /** @returns false if the alert has changed since it was read */
+  async resolve(tx: Transaction, alert: Alert, because: Resolution, now: Instant): Promise<boolean> {
+    const after = { ...resolved(alert, null, because, now), updatedAt: now, version: alert.version + 1 };
+    const isSaved = await this.alerts.update(tx, after, alert.version);
+    if (isSaved) await this.sendNotice.run(tx, 'resolve', after, now);
+    return isSaved;
   }
 
   private async ticketToReopen(tx: Transaction, dedupKey: string, now: Instant): Promise<Alert['ticket']> {

@@ -9,13 +9,17 @@ import { untilItSees } from './hand-edits.ts';
 import {
   answering,
   deviceRuns,
+  hasHadQuorum,
   isQuorate,
   LastNodeScene,
   quorumLossesDuring,
   runAlone,
   runsAlone,
+  secondsWithoutQuorum,
   shownOn,
+  untilConnected,
   untilNotAlone,
+  waitsForLoneNode,
 } from './last-node.ts';
 import { commandsIn, pathOfPage } from './manual/pages.ts';
 import { hold, twoVoteAlerts } from './two-vote-alerts.ts';
@@ -79,8 +83,8 @@ describeWorld('The last node of two', {}, (world) => {
     }
     await runAlone(last);
     await untilWritable();
-    await last.run('systemctl start corosync-qdevice');
-    expect(await deviceRuns(last)).toBe(false);
+    await keepingQuorum(() => last.run('systemctl restart corosync-qdevice && sleep 2'));
+    expect(await shownOn(last, 'Total votes')).toBe('1');
   });
 
   it('is shown as running alone, and no job touches it', async () => {
@@ -89,6 +93,7 @@ describeWorld('The last node of two', {}, (world) => {
     expectAdvice(findings, { node_runs_alone: /ends by itself when they have joined/ });
     expect(codesOf(findings).filter((code) => /^(quorum_differs|qdevice_down|device_not_)/.test(code))).toEqual([]);
     await scene.untilIncident({ cause: 'runs_alone' });
+    expectAdvice(findings, { node_runs_alone: /not connected to the arbiter/ });
     expect((await type('umpire status')).out).toContain('pve-1 runs alone');
     expect(codesOf(await refusalOf('reconcile'))).toContain('node_absent');
     expect(codesOf(await refusalOf('offboard'))).toContain('node_runs_alone');
@@ -135,7 +140,7 @@ describeWorld('The last node of two', {}, (world) => {
     it('does not start a disabled device, and stops running alone when corosync restarts', async () => {
       await scene.strand();
       await runAlone(last);
-      await last.run('systemctl disable corosync-qdevice && systemctl restart corosync');
+      await last.run('systemctl disable --now corosync-qdevice && systemctl restart corosync');
       await untilNotAlone(last);
       await last.run('sleep 2');
       expect([await isQuorate(last), await deviceRuns(last)]).toEqual([false, false]);
@@ -144,7 +149,7 @@ describeWorld('The last node of two', {}, (world) => {
 
     it('does not take quorum again after the other node has joined and left unnoticed', async () => {
       await runAlone(last);
-      // The lock keeps `umpire-alone end --if-due` from looking.
+      // The lock keeps `umpire-alone check` from looking.
       await last.run('systemd-run -q --unit blind flock /run/umpire-alone.lock sleep 300');
       await scene.startOthers();
       await world().lab.partition([last.name], [peer.name]);
@@ -155,15 +160,57 @@ describeWorld('The last node of two', {}, (world) => {
       await world().lab.heal();
     });
 
-    it('is the side to keep if the other node starts without reaching it', async () => {
+    it('reserves the arbiter’s vote, so that the other node neither gets it nor may run alone', async () => {
       await scene.strand();
       await runAlone(last);
       await world().lab.partition([last.name], [peer.name]);
-      await scene.startArbiter();
+      await keepingQuorum(async () => {
+        await scene.startArbiter();
+        await untilConnected(last);
+        await peer.powerOn();
+        await until('the other node waits', () => waitsForLoneNode(peer), { withinMs: 60_000 });
+        expect((await answering(peer, RUN_ALONE, 'yes')).stderr).toContain(
+          'The arbiter gives its vote to another node',
+        );
+        const { findings } = await scene.untilVote({ diagnosis: { cause: 'runs_alone', action: null } });
+        expect(codesOf(findings).filter((code) => /differs|qdevice_down|peer_got_vote/.test(code))).toEqual([]);
+      });
+      expect([await hasHadQuorum(peer), await runsAlone(peer)]).toEqual([false, false]);
+      await peer.powerOff();
+    });
+
+    it('is the side to keep if the other node reaches the arbiter first, and takes the vote back', async () => {
+      const { lab } = world();
+      const connection = [[last.name], [lab.arbiter.name]] as const;
+      await lab.partition(...connection);
+      await lab.arbiter.run('systemctl restart corosync-qnetd');
       await peer.powerOn();
       expect((await opened('pve', 'split_brain')).summary).toContain('Stop pve-2 now');
+      await lab.rejoin(...connection);
+      await until('the other node has lost quorum', async () => !(await isQuorate(peer)), { withinMs: 30_000 });
+      await until('this one has the vote', () => hasVote(last));
+      const { findings } = await scene.untilVote({ diagnosis: { cause: 'runs_alone' } });
+      expectAdvice(findings, { peer_got_vote: /Switch that node off/ });
+      await scene.untilIncident({ cause: 'split_brain_unchecked' });
+      expect((await type('umpire resolve pve')).err).toContain('The split brain is not over');
+
       await peer.powerOff();
-      await world().lab.heal();
+      await lab.partition(...connection);
+      await until('it has forced quorum again', async () => (await shownOn(last, 'Quorum')) === '1', {
+        withinMs: 45_000,
+      });
+      expect(await secondsWithoutQuorum(last)).toBeLessThan(15);
+      await lab.heal();
+      await untilConnected(last);
+      await eventually(async () => expect(await type('umpire resolve pve')).toMatchObject({ exitCode: 0 }));
+    });
+
+    it('is asked to end that while its device is off, as with older support files', async () => {
+      await last.run('systemctl stop corosync-qdevice');
+      const { findings } = await scene.untilVote({
+        diagnosis: { cause: 'runs_alone', action: { command: END, hosts: [last.name] } },
+      });
+      expectAdvice(findings, { node_runs_alone: /device is off/ });
     });
 
     it('returns to the arbiter’s vote on request, after a question', async () => {

@@ -66,6 +66,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   API: { title: "The API's own answers", intro: '`code` of a problem document. See [the manual](../api.md).' },
   API_ACCESS: { title: 'Access and limits', intro: 'See [the manual](../how-to/people.md).' },
   API_CONFLICTS: { title: 'Requests that are not possible now', intro: 'The API answers these with the status 409.' },
+  INCIDENTS: { title: 'Resolving an alert' },
   SERVICE: { title: 'The service itself' },
 };
 

@@ -9,16 +9,17 @@ import { NextStep } from './next-step.tsx';
 export const sentencesOf = (diagnosis: Diagnosis): Pick<Diagnosis, 'what' | 'meaning' | 'next'> =>
   language === 'en' ? diagnosis : diagnosis.translations[language];
 
+const labelFor = (path: string): string => {
+  if (path.endsWith('/retry')) return t('Continue the job');
+  return path.endsWith('/resolve') ? t('I have checked the guests') : t('Do it now');
+};
+
 const Remedy = ({ action }: { action: NonNullable<Diagnosis['action']> }) => {
   const { request } = action;
   // A job is never started without its plan.
   if (!request || request.path === '/v1/jobs' || !may('operate')) return <NextStep action={action} />;
   const { method, path, body } = request;
-  return (
-    <Action run={() => umpire.connection.json(method, path, { body, ifMatch: '*' })}>
-      {path.endsWith('/retry') ? t('Continue the job') : t('Do it now')}
-    </Action>
-  );
+  return <Action run={() => umpire.connection.json(method, path, { body, ifMatch: '*' })}>{labelFor(path)}</Action>;
 };
 
 /** The one thing to do next, with its button or its command. */

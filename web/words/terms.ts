@@ -94,6 +94,7 @@ export const CHANGE_KINDS = {
 
 export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   split_brain: t('Split brain'),
+  split_brain_unchecked: t('Check the guests after a split brain'),
   two_qnetds: t('Nodes use two qnetds'),
   vote_lost: t('Quorum lost'),
   vote_absent: t('Arbiter’s vote is missing'),

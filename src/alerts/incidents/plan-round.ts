@@ -15,7 +15,7 @@ import { assessAlert, isQuorumRule, ownKeyOf, UMPIRE, type Subject } from './rul
 import { statusIn, statusOfAll } from './rules/cause-status.ts';
 import { placeAlert } from './rules/placement.ts';
 import { progressOf, type Progress } from './rules/progress.ts';
-import { phaseOf, type OpenIncident } from './rules/recovery.ts';
+import { phaseOf, SETTLING_MS, type OpenIncident } from './rules/recovery.ts';
 import type { CauseStatus } from './rules/review.ts';
 import { isTooEarly, opensNoIncident } from './rules/too-early.ts';
 
@@ -161,7 +161,7 @@ const fleetWideStatus = ({ key, arbiterId }: Incident, isCutOff: boolean, { asse
   statusIn(key, key === KEYS.umpire ? (isCutOff ? CUT_OFF : null) : (assessments.get(arbiterId ?? '') ?? null));
 
 const asOfNow = (
-  { key, clearedAt, notified, assessment }: Incident,
+  { key, clearedAt, changedAt, notified, assessment }: Incident,
   status: CauseStatus,
   now: Instant,
 ): OpenIncident => ({
@@ -169,6 +169,7 @@ const asOfNow = (
   clearedAt: status === 'over' ? (clearedAt ?? now) : status === 'unknown' ? clearedAt : null,
   isKnown: notified !== null,
   cause: assessment.causes[0]?.code,
+  awaitsPerson: assessment.meaning === 'ran_twice' && now - changedAt >= SETTLING_MS,
 });
 
 /** @param incidents by their ids */
@@ -195,8 +196,17 @@ const faultOf = (alert: Alert, { subjects, assessments }: Evidence): Assessment 
   return assessments.get(subjectIdOf(alert)) ?? own;
 };
 
-const statusOfMembers = (key: string, members: readonly Alert[], evidence: Evidence): CauseStatus =>
-  statusOfAll(members.map((alert) => statusOf(key, alert, evidence)));
+/** Stopping one side of a split brain comes before checking its guests. */
+const statusOfMembers = (key: string, members: readonly Alert[], evidence: Evidence): CauseStatus => {
+  const statusOfThose = (isForPerson: boolean): CauseStatus =>
+    statusOfAll(
+      members
+        .filter(({ rule }) => ruleIs(rule, 'endedByPerson') === isForPerson)
+        .map((alert) => statusOf(key, alert, evidence)),
+    );
+  const status = statusOfThose(false);
+  return status === 'over' ? statusOfThose(true) : status;
+};
 
 /** What one alert says about the cause of its incident. */
 const statusOf = (key: string, alert: Alert, { subjects, assessments }: Evidence): CauseStatus => {

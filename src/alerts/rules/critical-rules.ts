@@ -17,6 +17,22 @@ export const CRITICAL_RULES = [
     traits: ['aboutQuorum'],
   },
   {
+    name: 'split_brain_unchecked',
+    title: 'Check the guests after a split brain',
+    about: ['cluster'],
+    enabled: true,
+    severity: 'critical',
+    afterSeconds: 0,
+    resolveAfterSeconds: 0,
+    quietInMaintenance: false,
+    why: 'A guest that was started on both sides goes on running twice when the nodes have joined again. So this alert opens with a split brain, and only a person ends it.',
+    remedy:
+      'Look on each node for guests that run twice, stop one copy, and check its disks. Then run "umpire resolve" for the cluster.',
+    cause: 'split_brain_unchecked',
+    meaning: 'ran_twice',
+    traits: ['endedByPerson'],
+  },
+  {
     name: 'two_qnetds',
     title: 'Nodes use two qnetds',
     about: ['cluster'],

@@ -1,7 +1,7 @@
 import { instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { findingsKey } from '../../kernel/findings-key.ts';
 import { countsFor, coversAt, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
-import type { AlertSeverity } from './rule.ts';
+import { ruleIs, type AlertSeverity } from './rule.ts';
 import type { RuleInForce } from './settings.ts';
 import type { Symptom } from './symptom.ts';
 
@@ -113,7 +113,7 @@ const judgeWaiting = (symptom: Symptom, pending: Pending | null, circumstances: 
 const judgeOpen = (symptom: Symptom, open: Open, circumstances: Circumstances): Judgement => {
   switch (symptom.verdict) {
     case 'fine':
-      return whileFine(open, circumstances);
+      return ruleIs(symptom.rule, 'endedByPerson') ? NOTHING : whileFine(open, circumstances);
     case 'unclear':
       return whileUnclear(symptom, open, circumstances);
     case 'bad':

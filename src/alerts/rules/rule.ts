@@ -24,6 +24,8 @@ export type RuleTrait =
   | 'aboutQuorum'
   /** It is not about the state of a vote or a qnetd, so no other cause is behind it. */
   | 'ownCause'
+  /** It keeps the incident of a split brain open until a person resolves it. */
+  | 'endedByPerson'
   /** A job or a test has failed, which a host that is away explains. */
   | 'failedWork'
   /** A critical alert often follows within seconds. */

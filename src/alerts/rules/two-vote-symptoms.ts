@@ -7,7 +7,12 @@ import type { State } from '../../votes/rules/vote-state.ts';
 import type { AlertRuleName } from './rule.ts';
 import { verdictFrom, withCodes, type Symptom } from './symptom.ts';
 
-export const TWO_VOTE_RULES: readonly AlertRuleName[] = ['split_brain', 'two_qnetds', 'device_held'];
+export const TWO_VOTE_RULES: readonly AlertRuleName[] = [
+  'split_brain',
+  'split_brain_unchecked',
+  'two_qnetds',
+  'device_held',
+];
 
 /** Without the arbiter's list of clients, nothing says that there are no unknown ones. */
 export const ARBITER_UNSEEN_CODES: readonly FindingCode[] = [
@@ -25,6 +30,9 @@ interface Vote {
   /** Whether the cluster is only registered. */
   readonly isRegistered?: boolean;
 }
+
+export const signsOfSplitBrain = (findings: readonly Finding[]): readonly Finding[] =>
+  withCodes(findings, ['two_quorate_partitions', 'peer_got_vote']);
 
 /** A pager may show nothing but the summary. */
 const splitSummary = (name: string, [finding]: readonly Finding[]): string => {
@@ -52,6 +60,12 @@ export const twoVoteSymptoms = (vote: Vote, details: Symptom['details'] = {}): r
   const isUnclear = isBlind || isSplitSuspected(vote);
   return [
     symptom(split, 'split_brain', isUnclear, splitSummary(name, split)),
+    symptom(
+      signsOfSplitBrain(findings),
+      'split_brain_unchecked',
+      isUnclear,
+      `Guests of cluster ${name} may run twice after a split brain.`,
+    ),
     symptom(
       withCodes(findings, ['nodes_on_two_qnetds']),
       'two_qnetds',

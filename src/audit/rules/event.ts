@@ -178,7 +178,7 @@ const EVENTS = [
     resolution: string | null;
   }>(),
   events('alert.ticket-changed').with<{ alertId: string; ticket: string | null }>(),
-  events('alert.taken', 'alert.given-back', 'alert.note-changed').with<{ alertId: string }>(),
+  events('alert.taken', 'alert.given-back', 'alert.note-changed', 'alert.guests-checked').with<{ alertId: string }>(),
   events('alert.muted').with<{ alertId: string; until: string | null }>(),
   events('incident.opened', 'incident.updated', 'incident.resolved').with<{
     incidentId: string;

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { Alert, AlertChange, Incident } from '../../../client/umpire.ts';
 import { action, collect, milliseconds } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf } from '../exit.ts';
-import { find, quoted, subjectOf } from '../find.ts';
+import { find, findCluster, quoted, subjectOf } from '../find.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import { handlingOf, subjectText } from '../terminal/incidents.ts';
@@ -125,6 +125,17 @@ const linkTicket = (session: Session, name: string, ticket: string): Promise<voi
     typed: ['ticket', ticket],
   });
 
+const resolve = async (session: Session, name: string): Promise<void> => {
+  const { alerts } = session.umpire;
+  const cluster = await findCluster(session, name);
+  const [alert] = (await alerts.list({ clusterId: cluster.id, rule: 'split_brain_unchecked', state: 'open' })).items;
+  if (!alert) {
+    const why = `${fullName(cluster)} has no split brain to check. Other incidents end by themselves.`;
+    throw new Stop(EXIT.no, 'no_alert', why);
+  }
+  session.terminal.done(`${fullName(cluster)}: its guests are recorded as checked.`, await alerts.resolve(alert));
+};
+
 export const addAlerts = (program: Command): void => {
   program
     .command('alerts [name]')
@@ -141,4 +152,8 @@ export const addAlerts = (program: Command): void => {
     .command('mute <name> <duration> [reason...]')
     .description('send no updates about its incident for a while, or "off"')
     .action(action(mute));
+  program
+    .command('resolve <cluster>')
+    .description('confirm after a split brain that no guest runs twice, which ends its incident')
+    .action(action(resolve));
 };

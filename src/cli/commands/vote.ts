@@ -38,13 +38,17 @@ const findingsBelow = ({ diagnosis, findings }: Vote, isAsked = false): string =
 
 const showVote = async (session: Session, cluster: Cluster, flags: VoteFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
-  const [vote, inMaintenance] = await Promise.all([
+  const [vote, inMaintenance, incidents] = await Promise.all([
     umpire.votes.get(cluster),
     clustersInMaintenance(session, cluster.customerId),
+    umpire.incidents.list({ clusterId: cluster.id, state: 'open' }),
   ]);
+  // The vote can be ok again while guests still run twice.
+  const afterSplit = incidents.items.find(({ diagnosis }) => diagnosis.cause === 'split_brain_unchecked');
   const text = [
     `${stateLabel(vote.state)}  ${fullName(cluster)}  ${tally(vote, cluster.device?.votes ?? 0)}  ${countOf(vote)}${vote.since ? `, for ${age(vote.since)}` : ''}`,
     inMaintenance.has(cluster.id) && 'It is in maintenance. "umpire maintenance" says why, and until when.',
+    afterSplit && diagnosisText(afterSplit.diagnosis),
     vote.diagnosis && diagnosisText(vote.diagnosis),
     table(vote.nodes, NODE_COLUMNS),
     findingsBelow(vote, flags.findings),

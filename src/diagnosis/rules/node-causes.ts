@@ -91,10 +91,11 @@ export const forcedVotes: CauseRule = (facts) => {
   const byHand = nodesWith(facts, 'votes_set_by_hand');
   // A reload reaches all nodes. While one is away, it would take the quorum from the others.
   const action = has(facts, 'node_offline') ? null : onHosts(namesOf(byHand.slice(0, 1)), 'corosync-cfgtool -R');
-  return [
-    ...ofNodes(facts, 'runs_alone', nodesWith(facts, 'node_runs_alone')),
-    ...ofNodes(facts, 'votes_set_by_hand', byHand, { action }),
-  ];
+  const alone = nodesWith(facts, 'node_runs_alone');
+  // Without a device, as with older support files, nothing reserves the arbiter's vote.
+  const isDeviceOff = findingsOf(facts, 'node_runs_alone').some(({ params }) => params['device'] === 'off');
+  const advice = isDeviceOff ? { action: onHosts(namesOf(alone), 'umpire-alone end'), detail: 'device-off' } : {};
+  return [...ofNodes(facts, 'runs_alone', alone, advice), ...ofNodes(facts, 'votes_set_by_hand', byHand, { action })];
 };
 
 const LIST_LARGEST = 'du -xhd 3 "$(findmnt -no TARGET -T /var/lib/corosync)" | sort -h | tail -n 20';

@@ -17,6 +17,7 @@ import { FAILOVER } from './failover.ts';
 import { DEVICE_START } from './device-start.ts';
 import { FORCED_VOTES } from './forced-votes.ts';
 import { HOSTS } from './hosts.ts';
+import { INCIDENTS } from './incidents.ts';
 import { ISSUING } from './issuing.ts';
 import { KEYS } from './keys.ts';
 import { LINES } from './lines.ts';
@@ -82,6 +83,7 @@ export const SUBJECTS = {
   API,
   API_ACCESS,
   API_CONFLICTS,
+  INCIDENTS,
   SERVICE,
 };
 

@@ -1,6 +1,7 @@
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
 import { isVerified } from './addresses.ts';
 import { valueOf } from './evidence.ts';
+import { hasLoneNode } from './forced-vote-rules.ts';
 import { countsDeviceVotes, effectiveVote } from './opinion.ts';
 import { isSupersededBy } from './rings.ts';
 import { about, allIdsAreKnown, clientsOf, inventoryIds, ownCluster, type ClusterRule, type NodeRule } from './rule.ts';
@@ -35,7 +36,7 @@ export const nameIsUnique: ClusterRule = ({ clusters, inventory }) => {
 export const arbiterRunsTheAlgorithm: ClusterRule = (evidence) => {
   const cluster = ownCluster(evidence);
   const { device, clusterName } = evidence.inventory;
-  return device !== null && cluster && cluster.algorithm !== device.algorithm
+  return device !== null && cluster && cluster.algorithm !== device.algorithm && !hasLoneNode(evidence)
     ? voteWarning('arbiter_device_differs', clusterName, { seen: cluster.algorithm, expected: device.algorithm })
     : null;
 };

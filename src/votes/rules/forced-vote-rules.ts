@@ -1,12 +1,36 @@
-import type { Evidence } from './evidence.ts';
-import { about, type NodeRule } from './rule.ts';
+import { valueOf, type Evidence, type NodeEvidence } from './evidence.ts';
+import { isConnected } from './opinion.ts';
+import { about, clientsOf, ownCluster, type NodeRule } from './rule.ts';
 import { voteError } from './vote-finding.ts';
 
 export const hasForcedVotes = ({ nodes }: Evidence): boolean => nodes.some(({ forcedVotes }) => forcedVotes);
 
+/** Such a node reserves the arbiter's vote with an algorithm of its own. */
+export const hasLoneNode = ({ nodes }: Evidence): boolean => nodes.some(({ forcedVotes }) => forcedVotes === 'alone');
+
+const reservationOf = ({ device }: NodeEvidence): { readonly device?: 'off' | 'disconnected' } => {
+  if (device.kind === 'down') return { device: 'off' };
+  const daemon = valueOf(device);
+  return daemon && isConnected(daemon) ? {} : { device: 'disconnected' };
+};
+
 /** Nobody has overridden the node's votes. A node that joins one that runs alone takes over its expected votes, which is no fault of its own. */
-export const votesAreAsConfigured: NodeRule = ({ nodes }, node) => {
-  if (node.forcedVotes === 'alone') return voteError('node_runs_alone', about(node));
-  if (!node.forcedVotes || nodes.some(({ forcedVotes }) => forcedVotes === 'alone')) return null;
+export const votesAreAsConfigured: NodeRule = (evidence, node) => {
+  if (node.forcedVotes === 'alone') return voteError('node_runs_alone', about(node), reservationOf(node));
+  if (!node.forcedVotes || hasLoneNode(evidence)) return null;
   return voteError('votes_set_by_hand', about(node), node.forcedVotes);
+};
+
+/** A node that runs alone gives its device votes only to take the arbiter's vote from another node (umpire-alone.sh). */
+const hasCompeted = (evidence: Evidence, node: NodeEvidence): boolean =>
+  node.forcedVotes === 'alone' &&
+  (valueOf(node.quorum)?.device?.votes ?? 0) > 0 &&
+  clientsOf(evidence, node).length > 0;
+
+/** That takes only seconds, which is too short for two readings to show both sides quorate. */
+export const wasFirstAtArbiter: NodeRule = (evidence, node) => {
+  const { nodeId } = node;
+  if (nodeId === null || !hasCompeted(evidence, node)) return null;
+  const hasRival = ownCluster(evidence)?.clients.some(({ membership }) => membership?.includes(nodeId) === false);
+  return hasRival ? voteError('peer_got_vote', about(node)) : null;
 };

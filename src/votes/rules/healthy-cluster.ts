@@ -3,7 +3,7 @@ import { isOnline } from './absence-rules.ts';
 import * as agreement from './agreement-rules.ts';
 import * as atArbiter from './arbiter-rules.ts';
 import { type NodeEvidence, type Evidence } from './evidence.ts';
-import { hasForcedVotes, votesAreAsConfigured } from './forced-vote-rules.ts';
+import { hasForcedVotes, hasLoneNode, votesAreAsConfigured, wasFirstAtArbiter } from './forced-vote-rules.ts';
 import { usesRecordedQnetd } from './former-host.ts';
 import { haIsArmed, hasNoFrozenGuests } from './ha-rules.ts';
 import { deviceIsNotHeld } from './hold-rules.ts';
@@ -48,6 +48,7 @@ const clusterRules: readonly ClusterRule[] = [
 const nodeRules: readonly NodeRule[] = [
   view.nodeAnswers,
   votesAreAsConfigured,
+  wasFirstAtArbiter,
   onNode.isSettled,
   isOnline,
   onNode.sharesTheQuorum,
@@ -81,6 +82,9 @@ const rulesThatNeedTheDevice: readonly NodeRule[] = [
   atArbiter.hasOneClient,
 ];
 
+/** The device of a node that runs alone only reserves the vote, and `node_runs_alone` says how that stands. */
+const rulesThatMisreadAReservation: readonly NodeRule[] = [onNode.deviceIsConnected, onNode.deviceIsAsExpected];
+
 /** These are skipped while a hold keeps the device stopped: they would advise starting it, which does nothing. */
 const rulesThatStartTheDevice: readonly NodeRule[] = [
   onNode.castsTheVote,
@@ -89,6 +93,8 @@ const rulesThatStartTheDevice: readonly NodeRule[] = [
 ];
 
 const rulesFor = (evidence: Evidence, { lacksItsDevice, hold, device }: NodeEvidence): readonly NodeRule[] => {
+  if (hasLoneNode(evidence))
+    return nodeRules.filter((rule) => ![...rulesThatNeedTheDevice, ...rulesThatMisreadAReservation].includes(rule));
   if (lacksItsDevice || hasForcedVotes(evidence))
     return nodeRules.filter((rule) => !rulesThatNeedTheDevice.includes(rule));
   if (hold !== null && device.kind === 'down')

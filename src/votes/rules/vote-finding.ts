@@ -58,6 +58,7 @@ export const VOTE_FINDING_CODES = [
   // what a node says
   'node_output_excessive',
   'node_runs_alone',
+  'peer_got_vote',
   'votes_set_by_hand',
   'quorum_in_transition',
   'node_offline',

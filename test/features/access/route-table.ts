@@ -270,6 +270,7 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   'patch /v1/alerts/{id}': operate(({ alertId }) => `/v1/alerts/${alertId}`, {
     body: () => ({ ticket: { system: 'psa', id: '1' } }),
   }),
+  'post /v1/alerts/{id}/resolve': operate(({ alertId }) => `/v1/alerts/${alertId}/resolve`, { own: 409 }),
   'get /v1/incidents': read('/v1/incidents'),
   'get /v1/incidents/{id}': read(({ incidentId }) => `/v1/incidents/${incidentId}`),
   'patch /v1/incidents/{id}': operate(({ incidentId }) => `/v1/incidents/${incidentId}`, {

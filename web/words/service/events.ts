@@ -92,6 +92,7 @@ export const MINOR_EVENTS = {
   'alert.updated': 'Alert updated',
   'alert.resolved': 'Alert resolved',
   'alert.ticket-changed': 'Ticket of an alert changed',
+  'alert.guests-checked': 'Guests checked after a split brain',
   'alert.taken': 'Alert taken',
   'alert.given-back': 'Alert released',
   'alert.note-changed': 'Note on an alert changed',

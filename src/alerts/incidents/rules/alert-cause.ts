@@ -60,7 +60,7 @@ const lineKeyOf = ({ dedupKey, customerId, arbiterId, details }: Member): string
 /** The key that an alert has whatever else is wrong. @returns null if it has that of the cause behind it */
 export const ownKeyOf = (alert: Member): string | null => {
   const { rule, dedupKey, subjectId, clusterId, arbiterId } = alert;
-  if (isQuorumRule(rule)) return KEYS.quorum(subjectId);
+  if (isQuorumRule(rule) || ruleIs(rule, 'endedByPerson')) return KEYS.quorum(subjectId);
   if (rule === 'imposter') return KEYS.clients(clusterId ?? arbiterId ?? subjectId);
   if (rule === 'certificate_expired') return KEYS.certificate(subjectId);
   if (rule === 'job_frozen') return KEYS.job(subjectId);
@@ -75,8 +75,13 @@ const adjustSbd = (path: string, clusterId: string): Action =>
     jobRequest('reconcile', { clusterId, options: { adjustSbd: true } }),
   );
 
-const actionFor = ({ rule, subjectId, details, findings }: Member, { id, name, customer }: Subject): Action | null => {
+const resolve = (path: string, alertId: string): Action =>
+  umpireCommand(['resolve', path], { method: 'POST', path: `/v1/alerts/${alertId}/resolve`, body: {} });
+
+const actionFor = (alert: Member, { id, name, customer }: Subject): Action | null => {
+  const { rule, subjectId, details, findings } = alert;
   const path = customer ? pathOf({ name, customer }) : name;
+  if (ruleIs(rule, 'endedByPerson')) return resolve(path, alert.id);
   if (rule === 'job_frozen') return signForJob(findings[0], customer?.name ?? null) ?? retry(path, subjectId);
   if (rule === 'sbd_resets_nodes') return adjustSbd(path, id);
   if (rule !== 'certificate_expired' && rule !== 'certificate_ends_soon') return details?.fix ?? null;

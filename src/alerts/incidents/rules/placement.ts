@@ -2,7 +2,7 @@ import { causeIs, KEYS, type Assessment } from '../../../diagnosis/rules/cause.t
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
 import { ruleIs } from '../../rules/rule.ts';
 import { isQuorumRule, ownKeyOf, type Member } from './alert-cause.ts';
-import { isPartOfRecovery, keysOfCluster, recoveryOf, type OpenIncident } from './recovery.ts';
+import { explainsAlerts, isPartOfRecovery, keysOfCluster, recoveryOf, type OpenIncident } from './recovery.ts';
 
 export interface Surroundings {
   /** Of the alert's cluster or arbiter; null if nothing is wrong with it now. */
@@ -22,7 +22,7 @@ const FINDING_CUT_OFF_MS = 3 * MINUTE_MS;
 
 /** A lost quorum pages by itself, even beside an incident that somebody has muted. A bad line moves from a node to its site, and back. */
 const alwaysHasItsOwn: PlacementRule = (alert) =>
-  isQuorumRule(alert.rule) || alert.rule === 'bad_line' ? ownKeyOf(alert) : null;
+  isQuorumRule(alert.rule) || ruleIs(alert.rule, 'endedByPerson') || alert.rule === 'bad_line' ? ownKeyOf(alert) : null;
 
 /** The incident of a cluster that has stopped replaces the one about its nodes. */
 const joinsLostQuorum: PlacementRule = (alert, { assessment, current, open }) => {
@@ -62,7 +62,7 @@ const turnsOutToBeDarkSite: PlacementRule = (_, { assessment, current, open }) =
 const staysWhereItIs: PlacementRule = (alert, { assessment, current, now }) => {
   if (!current) return null;
   const isAboutToResolve = alert.clearedAt !== null || (assessment === null && ownKeyOf(alert) === null);
-  const stays = current.clearedAt === null || isPartOfRecovery(current, assessment?.causes[0], now) || isAboutToResolve;
+  const stays = explainsAlerts(current) || isPartOfRecovery(current, assessment?.causes[0], now) || isAboutToResolve;
   return stays ? current.key : null;
 };
 

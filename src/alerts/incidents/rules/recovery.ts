@@ -15,7 +15,13 @@ export interface OpenIncident {
   readonly isKnown: boolean;
   /** The most urgent cause that it was last seen with. */
   readonly cause?: CauseCode | undefined;
+  /** The cluster has settled after a split brain, and all that is left is for a person to check its guests. */
+  readonly awaitsPerson?: boolean;
 }
+
+/** An incident may await a person for days, and must not hide what else happens meanwhile. */
+export const explainsAlerts = ({ clearedAt, awaitsPerson }: OpenIncident): boolean =>
+  clearedAt === null && !awaitsPerson;
 
 type Phase = 'lasting' | 'settling' | 'recovering' | 'past';
 
@@ -93,7 +99,7 @@ export const recoveryOf = (
   const { lasting, ended } = candidatesFor(alert, cause?.code);
   const incidentsOf = (keys: (string | false)[]): OpenIncident[] => keys.flatMap((key) => (key && open.get(key)) || []);
   return [
-    ...incidentsOf(lasting).filter((one) => one.clearedAt === null && mayConcern(alert, one)),
+    ...incidentsOf(lasting).filter((one) => explainsAlerts(one) && mayConcern(alert, one)),
     ...incidentsOf(ended).filter((one) => one.clearedAt !== null && isPartOfRecovery(one, cause, now)),
   ][0]?.key;
 };

@@ -76,12 +76,15 @@ const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
   if (notified === null) return false;
   // It is as critical as the two qnetds or the lost quorum before it, but destroys data by the second.
   if (assessment.meaning === 'runs_twice' && notified.assessment.meaning !== 'runs_twice') return true;
+  // A lost quorum must not wait behind the check after a split brain.
+  if (notified.assessment.meaning === 'ran_twice' && assessment.meaning !== 'ran_twice') return true;
   // A dark site that comes back seems worse for a moment: its nodes answer before their devices have reconnected.
   const wasDark = notified.assessment.causes[0]?.code === 'site_dark';
   // Its tunnels return later than its votes.
   const isReturning = wasDark && assessment.causes[0]?.code === 'only_tunnel_absent';
   const isStable = now - changedAt >= (isReturning ? ALLOWANCE_MS.unseen : STABLE_MS);
   if (isWorse(severity, notified.severity)) return isStable || !wasDark;
+  if (assessment.meaning === 'ran_twice' && notified.assessment.meaning !== 'ran_twice') return isStable;
   const isNews = severity !== notified.severity || causesIn(assessment) !== causesIn(notified.assessment);
   const isPaced = updateSentAt === null || now - updateSentAt >= UPDATE_EVERY_MS;
   const isMuted = now < (mutedUntil ?? now) && !hasNewCulprit(assessment, notified.assessment);

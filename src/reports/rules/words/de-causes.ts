@@ -39,6 +39,7 @@ export const DE_CAUSES = {
   node_unreadable: 'Antwort eines Knotens unlesbar',
   node_is_another: 'anderer Rechner unter der Adresse eines Knotens',
   corosync_down: 'corosync läuft auf einem Knoten nicht',
+  peer_got_vote: 'ein anderer Knoten erhielt die Stimme, während einer allein lief',
   node_runs_alone: 'ein Knoten läuft allein',
   votes_set_by_hand: 'Stimmen von Hand gesetzt',
   pve_cluster_stopped: 'pve-cluster läuft auf einem Knoten nicht',

@@ -40,6 +40,7 @@ export const EN_CAUSES = {
   node_unreadable: 'a node’s answer unreadable',
   node_is_another: 'different machine at a node’s address',
   corosync_down: 'corosync down on a node',
+  peer_got_vote: 'another node got the vote while one ran alone',
   node_runs_alone: 'a node runs alone',
   votes_set_by_hand: 'votes set by hand',
   pve_cluster_stopped: 'pve-cluster stopped on a node',

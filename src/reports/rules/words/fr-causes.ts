@@ -39,6 +39,7 @@ export const FR_CAUSES = {
   node_unreadable: 'réponse d’un nœud illisible',
   node_is_another: 'autre machine à l’adresse d’un nœud',
   corosync_down: 'corosync arrêté sur un nœud',
+  peer_got_vote: 'un autre nœud a reçu la voix pendant qu’un nœud fonctionnait seul',
   node_runs_alone: 'un nœud fonctionne seul',
   votes_set_by_hand: 'voix modifiées à la main',
   pve_cluster_stopped: 'pve-cluster arrêté sur un nœud',

@@ -40,6 +40,7 @@ describe('symptoms of a vote', () => {
       { state: 'unknown', presence: 'unknown', findings: found('no_fresh_node_view') },
       {
         split_brain: 'unclear',
+        split_brain_unchecked: 'unclear',
         two_qnetds: 'unclear',
         device_held: 'unclear',
         vote_lost: 'unclear',
@@ -56,6 +57,7 @@ describe('symptoms of a vote', () => {
       { state: 'lost', presence: 'absent', findings: found('two_quorate_partitions') },
       {
         split_brain: 'bad',
+        split_brain_unchecked: 'bad',
         two_qnetds: 'unclear',
         vote_absent: 'unclear',
         next_failure_fatal: 'unclear',
@@ -65,12 +67,18 @@ describe('symptoms of a vote', () => {
     [
       'a split brain is only suspected: nothing opens, and nothing is resolved',
       { state: 'at-risk', presence: 'degraded', findings: found('split_brain_suspected') },
-      { split_brain: 'unclear', two_qnetds: 'unclear', vote_at_risk: 'bad' },
+      { split_brain: 'unclear', split_brain_unchecked: 'unclear', two_qnetds: 'unclear', vote_at_risk: 'bad' },
     ],
     [
       'a node is silent, and may be the other side of a split brain',
       { state: 'at-risk', presence: 'degraded', findings: found('node_unreachable', 'node_offline') },
-      { split_brain: 'unclear', two_qnetds: 'unclear', device_held: 'unclear', vote_at_risk: 'bad' },
+      {
+        split_brain: 'unclear',
+        split_brain_unchecked: 'unclear',
+        two_qnetds: 'unclear',
+        device_held: 'unclear',
+        vote_at_risk: 'bad',
+      },
     ],
     [
       'the vote refused',
@@ -102,6 +110,7 @@ describe('symptoms of a vote', () => {
       { state: 'unknown', presence: 'unknown', findings: found('arbiter_view_stale') },
       {
         split_brain: 'unclear',
+        split_brain_unchecked: 'unclear',
         two_qnetds: 'unclear',
         device_held: 'unclear',
         vote_lost: 'unclear',

@@ -366,6 +366,13 @@ describe('a cluster whose votes a person has overridden', () => {
     const joined = faults(withForcedVotes(1, 'alone'), withForcedVotes(2, { expectedVotes: 3 }));
     expect(codes(voteState(joined(world({ nodeCount: 4 }))))).toEqual(['node_runs_alone']);
   });
+
+  it('has had a split brain if a node that runs alone shares the arbiter with one that it does not see', () => {
+    const alone = withForcedVotes(1, 'alone');
+    expect(codes(voteState(alone(world({ nodeCount: 2, partitions: [[1], [2]] }))))).toContain('peer_got_vote');
+    expect(codes(voteState(alone(world({ nodeCount: 2, down: [2] }))))).not.toContain('peer_got_vote');
+    expect(codes(voteState(world({ nodeCount: 2, partitions: [[1], [2]] })))).not.toContain('peer_got_vote');
+  });
 });
 
 describe('the findings', () => {
@@ -380,6 +387,7 @@ describe('the findings', () => {
     leftBehind(world({ nodeCount: 2 })),
     withoutPveCluster(2)(world({ nodeCount: 2 })),
     withForcedVotes(1, 'alone')(world({ nodeCount: 2 })),
+    withForcedVotes(1, 'alone')(world({ nodeCount: 2, partitions: [[1], [2]] })),
     withForcedVotes(1, { nodeVotes: 2 })(world({ nodeCount: 2 })),
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
