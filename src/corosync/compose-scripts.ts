@@ -13,6 +13,8 @@ const NEEDS: Readonly<Record<string, string>> = {
   'support-state': 'support-files',
   'install-support': 'support-files',
   'remove-support': 'support-files',
+  'key-lines': 'sshd-settings',
+  'look-conformance-arbiter': 'sshd-settings',
   'port-rules': 'rules-unit',
   'rules-unit': 'unit-hardening',
   'try-instance': 'unit-hardening',

@@ -50,6 +50,9 @@ export const UMPIRE_GATE = load('umpire-gate');
 /** An enrolling node gets a copy, so that a person can remove the tunnel. */
 export const REMOVE_TUNNEL = load('remove-tunnel');
 
+/** The function with which an enrolling node reads the settings of its sshd. */
+export const SSHD_SETTINGS = load('sshd-settings');
+
 /** Every script that the service runs on hosts. */
 export const SCRIPTS = {
   gatherNode: gathering(

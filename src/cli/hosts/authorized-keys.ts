@@ -51,13 +51,15 @@ ${ADD_KEY}`;
 
 /**
  * Runs `$edit` with `$key` on the usual file if sshd reads that one, and otherwise on the first of its `AuthorizedKeysFile`. If that is not the
- * user's own, it takes root, and the file must stay readable for the user, as whom sshd opens it.
+ * user's own, it takes root, and the file must stay readable for the user, as whom sshd opens it. `sshd -T` needs /run/sshd, and
+ * prints mixed case from OpenSSH 10.4 on.
  */
 const IN_KEYS_FILE = `PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 user=$(id -un) usual=$HOME/.ssh/authorized_keys chosen=
 as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo -n "$@"; fi; }
 from=\${SSH_CONNECTION%% *}
-for pattern in $(as_root sshd -T -C "user=$user,host=$from,addr=$from" 2>/dev/null | sed -n 's/^authorizedkeysfile //p'); do
+[ -d /run/sshd ] || as_root mkdir -m 755 /run/sshd 2>/dev/null
+for pattern in $(as_root sshd -T -C "user=$user,host=$from,addr=$from" 2>/dev/null | sed -n 's/^authorizedkeysfile //Ip'); do
   [ "$pattern" != none ] || { echo 'sshd has "AuthorizedKeysFile none": add the key wherever it gets its keys.' >&2; exit 1; }
   file=$(printf '%s\\n' "$pattern" | sed "s|%h|$HOME|g; s|%u|$user|g; s|%U|$(id -u)|g; s|^~/||")
   case $file in /*) ;; *) file=$HOME/$file ;; esac

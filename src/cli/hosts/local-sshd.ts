@@ -12,6 +12,8 @@ import type { PinnedHost } from './own-ssh.ts';
 export const LOOPBACK = '127.0.0.1';
 const SSHD = '/usr/sbin/sshd';
 const HOST_KEYS = '/etc/ssh';
+/** `sshd -T` fails without it. It is missing while ssh.service is stopped, and under ssh.socket until the first login. */
+const SSHD_DIRECTORY = '/run/sshd';
 
 const textOf = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
 
@@ -24,12 +26,16 @@ export const localSshd = (): { sshPort: number; fingerprints: string[] } => {
       'A container cannot be an arbiter. To use its server, run "umpire add arbiter root@NAME_OF_THE_SERVER".',
     );
   if (userInfo().uid !== 0) throw wrongUsage('This needs root.');
+  if (!existsSync(SSHD))
+    throw unfit('Umpire manages an arbiter by SSH, also on its own server. Install openssh-server.');
+  mkdirSync(SSHD_DIRECTORY, { recursive: true, mode: 0o755 });
   const asRoot = ['-T', '-C', 'user=root,host=localhost,addr=127.0.0.1'];
   const { status, stdout, stderr, error } = spawnSync(SSHD, asRoot, { encoding: 'utf8' });
-  if (error) throw unfit('Umpire manages an arbiter by SSH, also on its own server. Install openssh-server.');
-  if (status !== 0) throw unfit(`sshd does not show its settings. Make sure that it runs. It says: ${stderr.trim()}`);
+  if (status !== 0)
+    throw unfit(`sshd does not show its settings. Make sure that it runs. It says: ${error?.message ?? stderr.trim()}`);
+  // From 10.4 on, OpenSSH prints the names in mixed case.
   const valuesOf = (name: string): string[] =>
-    stdout.split('\n').flatMap((line) => (line.startsWith(`${name} `) ? line.split(' ').slice(1) : []));
+    stdout.split('\n').flatMap((line) => (line.toLowerCase().startsWith(`${name} `) ? line.split(' ').slice(1) : []));
   if (['no', 'forced-commands-only'].includes(valuesOf('permitrootlogin')[0] ?? ''))
     throw unfit(
       'sshd does not let root log in. Add "Match Address 127.0.0.1" and "PermitRootLogin prohibit-password" as two lines at the end of /etc/ssh/sshd_config, and reload it.',

@@ -5,7 +5,7 @@ gate=/usr/local/sbin/umpire-gate
 # Prints the files in which sshd looks for the keys of a user, whether they exist or not. Arguments: USER
 key_files() {
   home=$(getent passwd "$1" | cut -d : -f 6)
-  patterns=$(sshd -T -C "user=$1" 2>/dev/null | sed -n 's/^authorizedkeysfile //p')
+  patterns=$(print_sshd_settings -C "user=$1" 2>/dev/null | sed -n 's/^authorizedkeysfile //p')
   for pattern in ${patterns:-.ssh/authorized_keys .ssh/authorized_keys2}; do
     path=$(printf '%s\n' "$pattern" | sed "s|%h|$home|g; s|%u|$1|g; s|%U|$(id -u "$1")|g")
     case $path in /*) echo "$path" ;; *) echo "$home/$path" ;; esac

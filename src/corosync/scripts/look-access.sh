@@ -19,7 +19,7 @@ keys() {
 settings() {
   address=$(service_address) || address=127.0.0.1
   for user in $(login_users); do
-    told=$(sshd -T -C "user=$user,host=$address,addr=$address") || return
+    told=$(print_sshd_settings -C "user=$user,host=$address,addr=$address") || return
     printf '%s\n' "$told" | awk '$1 ~ /^(acceptenv|permittunnel|forcecommand)$/ { print $1, $2 }'
   done
 }

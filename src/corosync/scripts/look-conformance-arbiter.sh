@@ -42,7 +42,7 @@ behind_match() (
 # arguments may contain a secret); and finally `end`. The keys are public.
 keys() {
   patterns='.ssh/authorized_keys .ssh/authorized_keys2'
-  told=$(/usr/sbin/sshd -T 2>/dev/null)
+  told=$(print_sshd_settings 2>/dev/null)
   case $told in *'authorizedkeysfile '*) patterns=$(printf '%s\n' "$told" | sed -n 's/^authorizedkeysfile //p') ;; esac
   [ -n "$told" ] || [ ! -x /usr/sbin/sshd ] || echo 'setting none is known: sshd -T fails'
   printf '%s\n' "$told" | sed -n 's/^\(authorizedkeyscommand\|trustedusercakeys\) \(\/[^ ]*\).*/setting \1 \2/p'

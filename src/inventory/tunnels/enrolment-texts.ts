@@ -1,4 +1,4 @@
-import { REMOVE_TUNNEL } from '../../corosync/scripts.ts';
+import { REMOVE_TUNNEL, SSHD_SETTINGS } from '../../corosync/scripts.ts';
 import { quoted } from '../../kernel/shell-word.ts';
 import type { Endpoint } from '../../platform/config/tunnel-config.ts';
 import { Secret } from '../../platform/crypto/secret.ts';
@@ -71,5 +71,5 @@ export const enrolmentScript = ({ server: { host, port }, publicKeys, token, pro
     known_hosts: knownHosts(publicKeys),
     removal: REMOVE_TUNNEL.text,
   };
-  return `{\n${assignments(values)}${ENROL.text}}`;
+  return `{\n${assignments(values)}${SSHD_SETTINGS.text}${ENROL.text}}`;
 };

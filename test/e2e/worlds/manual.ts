@@ -49,6 +49,7 @@ export const MANUAL: Worlds = {
   tutorial: { clusters: [ACME_PVE], arbiter: 'fresh', prepare: debianPackage, minutes: 2 },
   'command-line': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', spareArbiter: true, minutes: 3, isQuick: true },
   'one-server': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
+  'sshd-settings': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 3 },
   units: { ...UNITS, arbiter: 'fresh' },
   'units-debian-13': { ...UNITS, arbiter: 'fresh:trixie' },
   install: { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 10 },

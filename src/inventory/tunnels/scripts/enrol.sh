@@ -17,7 +17,7 @@ sshd_setting() { printf '%s\n' "$sshd_settings" | sed -n "s/^$1 //p"; }
 
 # The tunnel ends at sshd's loopback address, or at its first address if it does not listen there.
 find_sshd() {
-  sshd_settings=$(sshd -T -C user=root,host=localhost,addr=127.0.0.1) || fail 'The settings of sshd cannot be read. Is it running?'
+  sshd_settings=$(print_sshd_settings -C user=root,host=localhost,addr=127.0.0.1) || fail 'The settings of sshd cannot be read. Is it running?'
   listening=$(sshd_setting listenaddress | sed 's/^0\.0\.0\.0:/127.0.0.1:/; s/^\[::\]:/[::1]:/')
   sshd_at=$(printf '%s\n%s\n' "$(printf '%s\n' "$listening" | grep '^127\.0\.0\.1:')" "$listening" | grep -m 1 .)
   sshd_address=$(printf '%s\n' "${sshd_at%:*}" | tr -d '[]')

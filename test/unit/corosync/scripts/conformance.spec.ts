@@ -22,6 +22,7 @@ let children: ChildProcess[] = [];
 beforeEach(async () => {
   host = await ScriptHost.make();
   children = [];
+  await host.program('sshd', 'echo port 22');
 });
 afterEach(async () => {
   for (const child of children) child.kill();
@@ -52,6 +53,7 @@ const atArbiter = async (units: readonly string[] = []) =>
   arbiterProbe(
     await sections(SCRIPTS.lookConformanceArbiter, units, {
       '/usr/sbin/sshd': join(host.directory, 'sshd'),
+      '/run/sshd': join(host.directory, 'run-sshd'),
       '/etc/ssh': join(host.directory, 'ssh'),
     }),
     instant(0),
@@ -113,6 +115,12 @@ describe('inspecting an arbiter', () => {
     ]);
     await host.program('sshd', 'exit 255');
     expect((await atArbiter()).keys?.unnamed).toContain('none is known: sshd -T fails');
+  });
+
+  it('reads an sshd that prints mixed case, and lacks its directory', async () => {
+    await accounts();
+    await host.program('sshd', `[ -d ${host.directory}/run-sshd ] && echo 'TrustedUserCAKeys /CA.pub'`);
+    expect((await atArbiter()).keys?.unnamed).toEqual(['trustedusercakeys /CA.pub']);
   });
 
   it('reads the nft rules completely or not at all, and none if nft is missing', async () => {

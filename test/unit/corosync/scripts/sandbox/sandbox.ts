@@ -23,7 +23,13 @@ export const STATE = '/run/sandbox';
 /** Above every real process id (PID_MAX_LIMIT in proc(5)), because the script's own is in the sandbox's /proc too. */
 const FIRST_PID = 5_000_000;
 const ABSOLUTE_PATH = /(?<![\w.}/*])\/(?:etc|home|lib|proc|root|run|sys|tmp|usr|var)(?![\w.-])/g;
-const DIRECTORIES = ['/etc/systemd/system/multi-user.target.wants', '/etc/default', '/run/systemd/system', '/tmp'];
+const DIRECTORIES = [
+  '/etc/systemd/system/multi-user.target.wants',
+  '/etc/default',
+  '/run/sshd',
+  '/run/systemd/system',
+  '/tmp',
+];
 /** Root runs scripts as `nobody`, so that a path that was missed cannot harm the machine, and permissions work as for any user. */
 const USER = isRoot ? { uid: 65_534, gid: 65_534 } : undefined;
 
