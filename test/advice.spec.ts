@@ -55,7 +55,7 @@ const IN_SUITES = Object.entries({
   'recovery.spec.ts': 'qnetd_starts_at_boot device_starts_at_boot',
   'records.spec.ts': 'authorized_keys_not_written key_not_removed key_left_on_node tunnel_left_on_node',
   'redirect.spec.ts': `redirect_needs_sources redirect_port_taken redirect_source_taken redirect_misses_node
-    redirect_in_use clusters_use_old_port`,
+    redirect_in_use clusters_use_old_port redirect_loaded boot_guard_current rules_come_back`,
   'refusals.spec.ts': 'arbiter_not_prepared host_key_unconfirmed change_in_progress inline_key',
   'regained-trust.spec.ts': 'trust_restorable',
   '../features/changes/restrict.spec.ts': `signers_missing routine_not_signed key_supplied key_shared key_has_command

@@ -4,13 +4,15 @@ import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entit
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
-import { qnetdJob } from '../kernel/findings/actions.ts';
-import { ARBITER_CHECKS, type ArbiterSeen } from './rules/arbiter-checks.ts';
+import type { Action } from '../kernel/action.ts';
+import { qnetdJob, reloadRedirect } from '../kernel/findings/actions.ts';
+import { arbiterChecks, type ArbiterSeen } from './rules/arbiter-checks.ts';
 import { arbiterProbe, type ArbiterProbe } from './rules/arbiter-probe.ts';
 import { nodeInComment, type NamedKey } from './rules/authorized-keys.ts';
 import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
 import { instanceChecks, type InstanceSeen } from './rules/instance-checks.ts';
 import { instanceProbe, type InstanceProbe } from './rules/instance-probe.ts';
+import type { RedirectSeen } from './rules/redirect-check.ts';
 import type { Found } from '../changes/rules/gates/situation.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import type { Clock } from '../kernel/time.ts';
@@ -50,10 +52,13 @@ export class CheckArbiter {
   async run(arbiter: Arbiter, session: HostSession): Promise<readonly CheckedNow[]> {
     const all = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiter.id);
     const instances = all.filter(({ state }) => state === 'prepared');
-    if (instances.length === 0) return [];
+    const [first] = instances;
+    if (!first) return [];
     const units = instances.map((instance) => placeOf(instance).unit);
     const host = await gatherFacts(session, SCRIPTS.lookConformanceArbiter, this.clock, arbiterProbe, units);
-    const checked = [...runChecks(ARBITER_CHECKS, arbiter.name, await this.hostSeen(arbiter, host))];
+    const hasRules = instances.some(({ firewalled, redirect }) => firewalled || redirect !== null);
+    const hostSeen = await this.hostSeen(arbiter, host, qnetdJob('prove-arbiter', arbiter.id, first.customerId));
+    const checked = [...runChecks(arbiterChecks(hasRules), arbiter.name, hostSeen)];
     const tests = await this.tests.of(this.database.read, instances);
     for (const instance of instances) {
       const subject = `${arbiter.name}:${instance.port}`;
@@ -68,7 +73,7 @@ export class CheckArbiter {
     return checked;
   }
 
-  private async hostSeen({ name }: Arbiter, host: Found<ArbiterProbe>): Promise<Probed<ArbiterSeen>> {
+  private async hostSeen({ name }: Arbiter, host: Found<ArbiterProbe>, update: Action): Promise<Probed<ArbiterSeen>> {
     if (!('facts' in host)) return host;
     const probe = host.facts;
     const keys: NamedKey[] = (probe.keys?.keys ?? []).map((key) => ({
@@ -81,7 +86,7 @@ export class CheckArbiter {
       this.results.customersKeys(this.database.read, fingerprints),
       this.results.nodesNamed(this.database.read, named),
     ]);
-    return { seen: { name, probe, keys, customerKeys: new Set(customerKeys), nodeNames: new Set(nodeNames) } };
+    return { seen: { name, probe, keys, customerKeys: new Set(customerKeys), nodeNames: new Set(nodeNames), update } };
   }
 
   private async instanceSeen(
@@ -121,6 +126,7 @@ export class CheckArbiter {
           firewall: qnetdJob('firewall', arbiter.id, instance.customerId),
         },
         firewall: { ...(await this.firewalls.of(instance)), nodes: connecting },
+        redirect: redirectOf(instance),
         rotation: qnetdJob('rotate', arbiter.id, instance.customerId),
         repair: qnetdJob('prepare-arbiter', arbiter.id, instance.customerId),
       },
@@ -135,6 +141,12 @@ export class CheckArbiter {
     return addresses;
   }
 }
+
+const redirectOf = ({ redirect, port, arbiterId, customerId }: QnetdInstance): RedirectSeen | null => {
+  if (redirect === null || customerId === null) return null;
+  const repair = reloadRedirect({ id: arbiterId }, { id: customerId }, redirect.isEnding);
+  return { ...redirect, to: port, repair };
+};
 
 /** As in the firewall job. The service may connect from the address of this process or of others. */
 const admitted = (

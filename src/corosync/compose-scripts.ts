@@ -6,8 +6,8 @@ import { ROUTINE_SCRIPTS } from './routine-scripts.ts';
 
 export const load = (name: string): Script => loadScript(new URL(`./scripts/${name}.sh`, import.meta.url));
 
-/** Files that always need another one before them. */
-const NEEDS: Readonly<Record<string, string>> = {
+/** Files that always need others before them. */
+const NEEDS: Readonly<Record<string, string | readonly string[]>> = {
   change: 'count-votes',
   unattended: 'count-votes',
   'support-state': 'support-files',
@@ -16,11 +16,28 @@ const NEEDS: Readonly<Record<string, string>> = {
   'key-lines': 'sshd-settings',
   'look-conformance-arbiter': 'sshd-settings',
   'port-rules': 'rules-unit',
-  'rules-unit': 'unit-hardening',
-  'try-instance': 'unit-hardening',
+  'rules-unit': 'rules-timer',
+  'rules-timer': ['unit-hardening', 'put-file'],
+  'restore-rules': 'missing-rules',
+  'boot-guard': 'put-file',
+  'run-qnetd': 'restart-unit',
+  'qnetd-clients': 'restart-unit',
+  'try-instance': ['unit-hardening', 'restart-unit'],
 };
 
-const withNeeds = (file: string): string[] => (NEEDS[file] ? [...withNeeds(NEEDS[file]), file] : [file]);
+/** Files that install another script on the host. */
+const INSTALLS: Readonly<Record<string, string>> = { 'rules-timer': 'restore-rules' };
+
+const withNeeds = (file: string): string[] => [...[NEEDS[file] ?? []].flat().flatMap(withNeeds), file];
+
+/** A shell function that prints a script, such as `try_certificate_text`. */
+const printerOf = (file: string): string =>
+  `${file.replaceAll('-', '_')}_text() {\ncat <<'SCRIPT'\n${textOf([file])}SCRIPT\n}\n`;
+
+const textOf = (files: readonly string[]): string =>
+  [...new Set(files.flatMap(withNeeds))]
+    .map((file) => (INSTALLS[file] ? printerOf(INSTALLS[file]) : '') + load(file).text)
+    .join('\n');
 
 export const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
@@ -32,17 +49,10 @@ const scriptOf = (name: string, text: string): Script => ({
 });
 
 /** Joins several files to one script: first the shared functions, then its own work. */
-export const composed = (name: string, ...files: readonly string[]): Script => {
-  const text = files
-    .flatMap(withNeeds)
-    .map((file) => load(file).text)
-    .join('\n');
-  return scriptOf(`${name}.sh`, text);
-};
+export const composed = (name: string, ...files: readonly string[]): Script => scriptOf(`${name}.sh`, textOf(files));
 
-/** Adds a function that prints another script, which can then be run with a timeout: `try_certificate_text`. */
-export const carrying = (other: string, { name, text }: Script): Script =>
-  scriptOf(name, `${other.replaceAll('-', '_')}_text() {\ncat <<'SCRIPT'\n${load(other).text}SCRIPT\n}\n${text}`);
+/** Adds a function that prints another script, which can then be run with a timeout. */
+export const carrying = (other: string, { name, text }: Script): Script => scriptOf(name, printerOf(other) + text);
 
 export const reading = (name: string, ...helpers: readonly string[]): Script =>
   composed(name, 'report', ...helpers, name);

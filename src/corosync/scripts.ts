@@ -82,7 +82,7 @@ export const SCRIPTS = {
       'sshd-stamp',
     ),
   ),
-  lookArbiter: readingQnetd('look-arbiter', 'sshd-stamp'),
+  lookArbiter: readingQnetd('look-arbiter', 'sshd-stamp', 'missing-rules'),
   lookClients: readingQnetd('look-clients'),
   lookLines: {
     ...reading('look-lines', 'qnetd-instance'),
@@ -101,7 +101,7 @@ export const SCRIPTS = {
   installGate: changing('install-gate', 'install-file', 'test-gate'),
   removeGate: changing('remove-gate', 'service-address', 'key-lines', 'gate-removal'),
   gatherCertificates: reading('gather-certificates'),
-  lookConformanceArbiter: reading('look-conformance-arbiter', 'service-address'),
+  lookConformanceArbiter: reading('look-conformance-arbiter', 'service-address', 'boot-guard', 'rules-timer'),
   lookConformanceInstance: listing(reading('look-conformance-instance', 'qnetd-instance', 'boot-obstacles')),
   lookConformanceNode: reading(
     'look-conformance-node',

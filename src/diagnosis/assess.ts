@@ -3,12 +3,14 @@ import { RefusedClients } from '../certificates/refused-clients.ts';
 import { placeOf, STOCK_INSTANCE } from '../corosync/qnetd/instance-place.ts';
 import { QNETD_PORT } from '../corosync/qnetd/nss.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
+import { votePortOf } from '../inventory/arbiters/rules/redirect.ts';
 import type { Node } from '../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { subjectOf } from '../inventory/clusters/rules/node-subject.ts';
 import { NamesStore } from '../inventory/names/names.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
+import { NewestViews } from '../votes/store/newest-views.ts';
 import { ArbiterClocks } from './arbiter-clocks.ts';
 import { DiagnosisStore } from './diagnosis.store.ts';
 import { isCutOff, isFallingSilent, isJumpHostFailure, isUnrecognised, type Login } from './rules/access.ts';
@@ -36,6 +38,7 @@ export class Assess {
     private readonly names: NamesStore,
     private readonly refused: RefusedClients,
     private readonly clocks: ArbiterClocks,
+    private readonly views: NewestViews,
   ) {}
 
   /** @returns the assessments by the id of the cluster; none for those that are ok */
@@ -76,7 +79,7 @@ export class Assess {
           givesNoVotes: withoutVotes.has(arbiterId),
           hasWrongClock: lacksConnection(vote) && (await this.clocks.refusesCluster(cluster)),
         },
-        qnetd: { port: instance?.port ?? QNETD_PORT, unit: (instance ? placeOf(instance) : STOCK_INSTANCE).unit },
+        qnetd: instance ? await this.knownQnetd(instance) : { port: QNETD_PORT, unit: STOCK_INSTANCE.unit },
         job: await this.jobOn(cluster, instance),
         isUmpireCutOff,
         isTunnelPortBlocked,
@@ -145,6 +148,13 @@ export class Assess {
     const clusters = unwell.filter(({ vote }) => vote.arbiterVote !== 'unknown').map(({ cluster }) => cluster);
     const refused = clusters.length === 0 ? [] : await this.refused.of(this.database.read, clusters);
     return new Set(refused.map(({ hostId }) => hostId));
+  }
+
+  private async knownQnetd(instance: QnetdInstance): Promise<ClusterFacts['qnetd']> {
+    const { id: instanceId, arbiterId, redirect } = instance;
+    const view = redirect && (await this.views.of({ kind: 'arbiter', arbiterId, instanceId }));
+    const missingRedirect = view?.content.isRedirectMissing ? redirect : null;
+    return { port: votePortOf(instance), unit: placeOf(instance).unit, missingRedirect };
   }
 
   private async knownNode(

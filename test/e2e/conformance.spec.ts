@@ -130,8 +130,8 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     ['client_certificates_demanded', 'arbiter:5410', ownWith('-s req -c off')],
     ['database_ours', 'arbiter:5410', selfMade(OWN, 'Somebody', 'CN=Somebody', 12)],
     ['no_stock_certificate', 'arbiter:5410', selfMade(OWN, 'Old', 'CN=QNet CA', 1_200)],
-    ['port_open_to_nodes_only', 'arbiter:5410', 'nft delete table inet umpire_qnetd_5410'],
-    ['port_open_to_nodes_only', 'arbiter:5403', 'nft flush chain inet umpire_qnetd_5403 input'],
+    ['port_open_to_nodes_only', 'arbiter:5410', 'systemctl stop umpire-firewall@5410'],
+    ['port_open_to_nodes_only', 'arbiter:5403', 'nft insert rule inet umpire_qnetd_5403 input accept'],
     [
       'tls_demanded',
       'arbiter:5403',

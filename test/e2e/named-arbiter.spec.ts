@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
+import { NameServer } from '../lab/name-server.ts';
 import { campaignDone, untilVoted, type Replacement } from './arbiter-life.ts';
 import { differences, treesOf } from './refusal.ts';
 import { clientsOf, SHARED } from './two-qnetds.ts';
@@ -9,6 +10,7 @@ import { describeWorld, stepsOf, watched } from './world.ts';
 import { refusedBy } from './wrong-host.ts';
 
 const NAME = 'qnetd.example';
+const OUTSIDE = '10.77.200.9';
 const STORED = '/var/lib/umpire-supervisor/addresses';
 
 describeWorld(
@@ -56,6 +58,45 @@ describeWorld(
       const changed = differences(before, await treesOf(nodes)).filter((line) => !/\/(cert9|key4)\.db/.test(line));
       expect(changed.map((line) => line.split(': ')[1])).toEqual([STORED, STORED]);
       for (const node of nodes) expect(await node.readFile(STORED)).toBe(`${lab.spareArbiter.address} ${NAME}\n`);
+    });
+
+    it('does not vote on the old host again, whatever its /etc/hosts says, but starts where it is alone (invariant 32)', async () => {
+      const { lab } = world();
+      const old = lab.arbiter;
+      const dns = new NameServer(lab.host('dns'));
+      const withLine = (address: string) =>
+        old.run(`sed -i /${NAME}/d /etc/hosts; echo '${address} ${NAME}' >>/etc/hosts`);
+      const runs = async (): Promise<boolean> =>
+        (await old.run('systemctl -q is-active corosync-qnetd', { allowFailure: true })).exitCode === 0;
+      const startsWith = async (addresses: readonly string[]): Promise<boolean[]> => {
+        const results: boolean[] = [];
+        for (const address of addresses) {
+          await withLine(address);
+          await old.run('systemctl stop corosync-qnetd; systemctl reset-failed; systemctl start corosync-qnetd');
+          results.push(await runs());
+        }
+        return results;
+      };
+      // Debian's installer and cloud-init write the first, Proxmox VE the second, and a person behind NAT the third.
+      const lines = ['127.0.1.1', old.address, OUTSIDE];
+
+      await old.powerOn();
+      await dns.serve([old]);
+      await dns.publish(NAME, lab.spareArbiter.address);
+      expect(await startsWith(lines)).toEqual([false, false, false]);
+      expect((await old.run('journalctl -u corosync-qnetd')).stdout).toContain(`another host answers for ${NAME}`);
+
+      const zones: Record<string, string>[] = [{ [NAME]: old.address }, { [NAME]: OUTSIDE }, {}];
+      for (const zone of zones) {
+        await dns.publishAll(zone);
+        expect(await startsWith(lines), JSON.stringify(zone)).toEqual([true, true, true]);
+      }
+      await dns.host.powerOff();
+      expect(await startsWith(lines)).toEqual([true, true, true]);
+
+      await dns.host.powerOn();
+      await dns.host.run(`ip addr add ${old.address}/16 dev eth0`);
+      expect(await startsWith(['127.0.1.1'])).toEqual([false]);
     });
   },
 );

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Check, Conformance, Incident } from '../../client/umpire.ts';
 import { campaignDone, hostOf, untilVoted, type Replacement, type TestsView } from './arbiter-life.ts';
 import type { JobView } from './client.ts';
 import { copyDatabase, release, restoreCopy, toDo } from './restoring.ts';
@@ -10,6 +11,15 @@ const ELSEWHERE = '10.77.202.1';
 const SECOND_ADDRESS = '10.77.200.2';
 const NEXT_SITE = '10.77.1.2';
 const PATIENTLY = { timeout: 300_000, interval: 1_000 };
+
+/** Leaves the arbiter as 1.1.0 did: no timer, rules that stop with nftables.service, and another boot guard. */
+const AS_RELEASED = `set -e
+  systemctl disable --now umpire-rules.timer umpire-rules.service
+  cd /etc/systemd/system
+  rm -r /etc/umpire-rules umpire-rules.timer umpire-rules.service
+  sed -i '/^After=nftables/a PartOf=nftables.service' umpire-firewall@.service umpire-redirect@.service
+  echo '# older' >>/etc/umpire-guard/check
+  systemctl daemon-reload`;
 
 const done = (job: JobView): void => expect(job.state, stepsOf(job)).toBe('done');
 
@@ -50,6 +60,12 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     expect(changed.status, JSON.stringify(changed.body)).toBe(200);
     await site.resetManagement(old);
   };
+  const unmet = async (): Promise<Check[]> => {
+    const { checks } = await world().client.checked<Conformance>('arbiters', world().inventory.arbiterId);
+    return checks.filter(({ result }) => result !== 'met');
+  };
+  const follow = async (action: Check['action'] | undefined): Promise<void> =>
+    done(await world().client.run(action?.request?.body ?? {}));
   const listenOn = (address: string) =>
     world().lab.arbiter.run(`systemctl stop web 2>/dev/null
       systemd-run -q --collect --unit web python3 -c 'import socket, time; s = socket.create_server(("${address}", 443)); time.sleep(3600)'
@@ -129,6 +145,72 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     expect((await lab.arbiter.run('nft list tables')).stdout).toContain('umpire_qnetd_5410');
   });
 
+  it('gets its rules and its vote back after a flush, without Umpire (invariant 34)', async () => {
+    const { lab, service } = world();
+    const rules = async () => (await lab.arbiter.run('nft list ruleset | sort')).stdout;
+    const before = await rules();
+    await service.kill();
+    for (const flush of [
+      'nft flush ruleset',
+      'nft flush table inet umpire_redirect_5410',
+      'systemctl restart nftables',
+      'systemctl stop nftables',
+    ]) {
+      await lab.arbiter.run(flush);
+      // The package's own rules are not of interest.
+      await lab.arbiter.run('nft delete table inet filter', { allowFailure: true });
+      await expect.poll(rules, { timeout: 30_000, interval: 500, message: flush }).toBe(before);
+    }
+    await expect.poll(connections, PATIENTLY).toHaveLength(2);
+    await untilVoted(nodes());
+    await service.restart();
+  });
+
+  it('does not get the rules back whose unit was stopped', async () => {
+    const { arbiter } = world().lab;
+    await arbiter.run('systemctl stop umpire-firewall@5410; systemctl start umpire-rules.service');
+    const { stdout } = await arbiter.run('nft list tables; systemctl start umpire-firewall@5410');
+    expect(stdout).not.toContain('umpire_qnetd_5410');
+  });
+
+  it('is told which port the arbiter does not redirect, and how to load that rule', async () => {
+    const { lab, client } = world();
+    await lab.arbiter.run('systemctl stop umpire-redirect@5410; systemctl restart umpire-qnetd@5410');
+    const lasting = async () =>
+      (await client.get<{ items: Incident[] }>('/v1/incidents?state=open')).items.filter(
+        ({ clearedAt, diagnosis }) => clearedAt === null && diagnosis.cause === 'redirect_missing',
+      );
+    await expect.poll(lasting, PATIENTLY).toHaveLength(1);
+    expect(await unmet()).toMatchObject([{ code: 'redirect_loaded', mend: expect.stringContaining('port 443') }]);
+    const [incident] = await lasting();
+    expect(incident?.diagnosis.what).toContain('TCP port 443');
+    await follow(incident?.diagnosis.action);
+    await expect.poll(connections, PATIENTLY).toHaveLength(2);
+    await untilVoted(nodes());
+  });
+
+  it('is told of a loaded redirect that differs from the record', async () => {
+    const rule = 'tcp dport 443 ip saddr 198.51.100.7 redirect to :5410';
+    await world().lab.arbiter.run(`nft add rule inet umpire_redirect_5410 prerouting ${rule}`);
+    const failed = await unmet();
+    expect(failed).toMatchObject([{ code: 'redirect_loaded', evidence: { hasOtherSources: true } }]);
+    await follow(failed[0]?.action);
+    expect(await unmet()).toEqual([]);
+  });
+
+  it('gets the current files on its arbiter from one command, without a break', async () => {
+    const { arbiter } = world().lab;
+    const before = await connections();
+    await arbiter.run(AS_RELEASED);
+    const failed = await unmet();
+    expect(failed.map(({ code }) => code)).toEqual(['boot_guard_current', 'rules_come_back']);
+    expect(failed[1]?.action).toEqual(failed[0]?.action);
+    await follow(failed[0]?.action);
+    expect(await unmet()).toEqual([]);
+    expect((await arbiter.run('systemctl show -p PartOf --value umpire-redirect@5410')).stdout.trim()).toBe('');
+    expect(await connections()).toEqual(before);
+  });
+
   it('is told that the firewall drops a new address of its site (invariant 34)', async () => {
     const { client } = world();
     await redirect({ sources: [SITE, NEXT_SITE] });
@@ -169,6 +251,9 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     expect(await planned(request({ on: false }))).toEqual(['redirect_in_use']);
     await redirect({ on: false });
     expect(await rules()).toContain('umpire_redirect_5410');
+    await world().lab.spareArbiter.run('systemctl stop umpire-redirect@5410');
+    await follow((await unmet()).find(({ code }) => code === 'redirect_loaded')?.action);
+    await expect.poll(rules).toContain('umpire_redirect_5410');
     await reconcile();
     expect(await dialled()).toBe('5410');
     await redirect({ on: false });

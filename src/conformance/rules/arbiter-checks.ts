@@ -1,4 +1,6 @@
+import type { Action } from '../../kernel/action.ts';
 import { unlessConnected } from '../../kernel/guarded-commands.ts';
+import { BOOT_GUARD_CURRENT, RULES_COME_BACK } from './arbiter-files-checks.ts';
 import type { ArbiterProbe, QnetdProcess } from './arbiter-probe.ts';
 import { nodeInComment, type NamedKey } from './authorized-keys.ts';
 import { failed, met, metIf, unknown, type Check, type Verdict } from './check.ts';
@@ -15,6 +17,8 @@ export interface ArbiterSeen {
   readonly customerKeys: ReadonlySet<string>;
   /** The names of customers' nodes in corosync. */
   readonly nodeNames: ReadonlySet<string>;
+  /** The job that updates Umpire's files on the host. */
+  readonly update: Action;
 }
 
 const isOfCustomer =
@@ -93,4 +97,10 @@ export const ARBITER_CHECKS: readonly Check<ArbiterSeen>[] = [
     // TLS checks the validity of certificates by the host’s own clock.
     check: ({ name, probe }) => clockVerdict(name, probe.clockOffsetMs, probe.clockMarginMs),
   },
+  BOOT_GUARD_CURRENT,
+  RULES_COME_BACK,
 ];
+
+/** The checks that apply to one host. @param hasRules whether any of its instances has a firewall or a redirect */
+export const arbiterChecks = (hasRules: boolean): readonly Check<ArbiterSeen>[] =>
+  ARBITER_CHECKS.filter((check) => hasRules || check !== RULES_COME_BACK);

@@ -17,6 +17,17 @@ export interface ArbiterProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machine
   readonly service: string | null;
   readonly ruleset: Ruleset | null;
   readonly oldTables: boolean | null;
+  /** The program that keeps a replaced host from voting. */
+  readonly guard: InstalledFiles | null;
+  /** The program and the units that restore firewalls and redirects, and whether their timer runs and is enabled. */
+  readonly restorer: InstalledFiles | null;
+  readonly restorerRuns: boolean;
+}
+
+export interface InstalledFiles {
+  readonly digest: string;
+  /** Whether they are those that this version installs. */
+  readonly isCurrent: boolean;
 }
 
 export interface QnetdProcess {
@@ -41,7 +52,15 @@ export const arbiterProbe = (sections: Sections, askedAt: Instant, clockMarginMs
     service: answer(sections, 'service'),
     ruleset: ruleset === null ? null : readRuleset(ruleset),
     oldTables: oldTables === null ? null : oldTables !== '',
+    guard: filesOf(answer(sections, 'guard')),
+    restorer: filesOf(answer(sections, 'restorer')),
+    restorerRuns: answer(sections, 'restorerRuns') !== null,
   };
+};
+
+const filesOf = (text: string | null): InstalledFiles | null => {
+  const [, digest, state] = /^([0-9a-f]{64}) (current|other)$/.exec(text ?? '') ?? [];
+  return digest === undefined ? null : { digest, isCurrent: state === 'current' };
 };
 
 const qnetdsOf = (text: string | null): readonly QnetdProcess[] | null => {

@@ -1,3 +1,4 @@
+import type { Redirect } from '../../inventory/arbiters/rules/redirect.ts';
 import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { InstancePlace } from '../../corosync/qnetd/instance-place.ts';
@@ -14,6 +15,7 @@ import { fixedAddressesVerdict, type FirewallSeen } from './firewall-check.ts';
 import { isWithin } from '../../kernel/ip-range.ts';
 import { portVerdict, type GuardedPort } from './port-check.ts';
 import { qnetdOptions } from './qnetd-arguments.ts';
+import { redirectVerdict, type RedirectSeen } from './redirect-check.ts';
 import { FIRST_NSS_THAT_REMEMBERS, isAtLeast, versionOf } from './versions.ts';
 import { mostClients } from '../../changes/rules/gates/capacity.ts';
 
@@ -27,6 +29,7 @@ export interface InstanceSeen {
   readonly clusters: readonly RegisteredCluster[];
   readonly guard: Omit<GuardedPort, 'elsewhere'>;
   readonly firewall: FirewallSeen;
+  readonly redirect: RedirectSeen | null;
   /** The job for a new server certificate. */
   readonly rotation: Action;
   /** The command that prepares the instance. */
@@ -167,6 +170,12 @@ const FIREWALL_CHECKS: readonly Check<InstanceSeen>[] = [
   },
 ];
 
+const REDIRECT_CHECK: Check<InstanceSeen> = {
+  code: 'redirect_loaded',
+  // Connections that are open can outlast the rule, so the vote may be fine until a node reconnects.
+  check: ({ redirect, guard }) => (redirect ? redirectVerdict(redirect, guard.ruleset) : met({})),
+};
+
 /** The checks of prepared qnetd instances. */
 export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
   {
@@ -216,6 +225,7 @@ export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
     check: ({ database, rotation, now }) => ownCertificate(database, Nickname.qnetdCert, byRunning(rotation), now),
   },
   ...FIREWALL_CHECKS,
+  REDIRECT_CHECK,
   {
     code: 'room_left',
     // A full one cannot take back a node that reconnects.
@@ -230,5 +240,10 @@ export const INSTANCE_CHECKS: readonly Check<InstanceSeen>[] = [
 ];
 
 /** The checks that apply to one instance. */
-export const instanceChecks = ({ firewalled }: { readonly firewalled: boolean }): readonly Check<InstanceSeen>[] =>
-  INSTANCE_CHECKS.filter((check) => firewalled || !FIREWALL_CHECKS.includes(check));
+export const instanceChecks = (instance: {
+  readonly firewalled: boolean;
+  readonly redirect?: Redirect | null;
+}): readonly Check<InstanceSeen>[] => {
+  const needless = [...(instance.firewalled ? [] : FIREWALL_CHECKS), ...(instance.redirect ? [] : [REDIRECT_CHECK])];
+  return INSTANCE_CHECKS.filter((check) => !needless.includes(check));
+};

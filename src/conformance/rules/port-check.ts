@@ -25,7 +25,7 @@ export interface GuardedPort {
   readonly oldTables: boolean | null;
 }
 
-const FAMILIES = [4, 6] as const;
+export const FAMILIES = [4, 6] as const;
 
 interface Known {
   readonly text: string;
@@ -38,7 +38,7 @@ const known = (texts: readonly string[]): readonly Known[] =>
     return address ? [{ text, address }] : [];
   });
 
-const ofFamily = (texts: readonly string[], family: 4 | 6): AddressRanges =>
+export const ofFamily = (texts: readonly string[], family: 4 | 6): AddressRanges =>
   union(texts.map(ipRange).flatMap((range) => (range?.family === family ? [[range.first, range.last] as const] : [])));
 
 /** Rules that were not understood can only block more addresses. Addresses that the other rules block are therefore certainly blocked. */

@@ -26,6 +26,7 @@ const VISIBLE: Readonly<Record<string, Visibility>> = {
   standby_ready: { whenShared: true, evidence: ['testedAt'] },
   port_open_to_nodes_only: { whenShared: false, evidence: ['port', 'expected', 'shutOut', 'names'] },
   firewall_addresses_fixed: { whenShared: false, evidence: ['port', 'translated'] },
+  redirect_loaded: { whenShared: false, evidence: ['port', 'lacksSources'] },
 };
 
 /** Why a result is unknown. The message of a finding is left out, because it may quote the output of a tool. */

@@ -11,7 +11,8 @@ guard_program() {
 use strict;
 use IO::Select;
 use IO::Socket::IP;
-use Socket qw(:DEFAULT :addrinfo);
+use List::Util qw(any uniq);
+use Socket qw(:DEFAULT :addrinfo inet_pton);
 
 sub text_of { open my $file, '<', $_[0] or return ''; scalar <$file> }
 sub mac_in { pack 'H*', text_of($_[0]) =~ s/[:\s]//gr }
@@ -42,29 +43,51 @@ sub is_served {
     return $type eq "\0\1";
 }
 
+sub addresses_of {
+    my (undef, @found) = getaddrinfo $_[0], '', { socktype => SOCK_STREAM };
+    return map { (getnameinfo $_->{addr}, NI_NUMERICHOST)[1] } @found;
+}
+
+# What the nodes are told, whatever /etc/hosts says here. The name server of systemd-resolved would answer from that file too.
+sub addresses_in_dns {
+    open my $settings, '<', '/etc/resolv.conf' or return;
+    my $has_resolved = grep { /^nameserver\s+127\.0\.0\.53\b/ } <$settings>;
+    my @lookup = $has_resolved ? qw(resolvectl query --legend=no --synthesize=no) : qw(getent -s dns ahosts);
+    local $ENV{RES_OPTIONS} = 'timeout:2 attempts:1';
+    open my $answer, '-|', 'timeout', 5, @lookup, '--', $_[0] or return;
+    return uniq grep { inet_pton(/:/ ? AF_INET6 : AF_INET, $_) } map { split } <$answer>;
+}
+
 my ($port, $address) = @ARGV;
 exit if $port ne 'network' && -e '/run/umpire/unrivalled';
 ($address, my $network) = split ' ', text_of '/etc/umpire-guard/address' if !$address;
 my %place = map { /^(\d+): (\S+)\s+inet6? ([^\/ ]+)/ ? ($3 => [$3, $1, $2]) : () } `ip -o addr show scope global`;
-my (undef, @found) = getaddrinfo $address, '', { socktype => SOCK_STREAM };
-my @own = grep { $_ } map { $place{ (getnameinfo $_->{addr}, NI_NUMERICHOST)[1] } } @found;
-my $has_twin = $network ne 'answers' && grep { has_twin @$_ } @own;
-if ($port eq 'network') { print $has_twin ? 'answers' : 'silent'; exit }
 my $is_name = $address !~ /^[\d.]+$|:/;
-exit unless $has_twin || !@own && $is_name && is_served $address, $port;
+my @found = addresses_of $address;
+my @in_dns = $is_name && @found ? addresses_in_dns $address : ();
+my @own = grep { $place{$_} } uniq @found, @in_dns;
+# Nodes may dial any address of a host that has its name on loopback. And a name may lead here only after the network was examined.
+@own = keys %place if !@own && ($port eq 'network' || any { /^127\./ } @found);
+my $has_twin = $network ne 'answers' && any { has_twin @{ $place{$_} } } @own;
+if ($port eq 'network') { print $has_twin ? 'answers' : 'silent'; exit }
+my @elsewhere = uniq map { (any { $place{$_} } @$_) ? () : @$_ } \@found, \@in_dns;
+exit unless $has_twin || $is_name && any { is_served $_, $port } @elsewhere;
 print "umpire: qnetd is not started, because another host answers for $address. If none does: touch /run/umpire/unrivalled\n";
 exit 75;
 PERL
 }
 
+guard_is_current() { guard_program | cmp -s - "$guard_home/check"; }
+
 # Arguments: the address that nodes have for this arbiter. Jobs of earlier releases give none.
 put_guard() {
   [ -n "$1" ] || return 0
   mkdir -p "$guard_home"
-  guard_program | put_file "$guard_home/check"
-  if ! grep -qsF -x -e "$1 silent" -e "$1 answers" "$guard_home/address"; then
-    echo "$1 $(perl "$guard_home/check" network "$1")" | put_file "$guard_home/address"
+  # An earlier program may have examined the network at fewer addresses than this one tries.
+  if ! guard_is_current || ! grep -qsF -x -e "$1 silent" -e "$1 answers" "$guard_home/address"; then
+    echo "$1 $(guard_program | perl - network "$1")" | put_file "$guard_home/address"
   fi
+  guard_program | put_file "$guard_home/check"
   if [ "$qnetd_unit" = corosync-qnetd.service ] && [ ! -e "$guard_drop_in" ]; then
     mkdir -p "${guard_drop_in%/*}"
     printf '[Service]\n%s\n' "$(guard_condition 5403)" | put_file "$guard_drop_in"
@@ -80,10 +103,4 @@ drop_guard() {
     systemctl daemon-reload
   fi
   [ -e "$guard_drop_in" ] || [ -e "$qnetd_template" ] || rm -rf "$guard_home"
-}
-
-# Writes standard input to a file, atomically, unless the file has that text already. Arguments: FILE
-put_file() {
-  cat >"$1.umpire-new" && ! cmp -s "$1.umpire-new" "$1" && sync "$1.umpire-new" && mv -f "$1.umpire-new" "$1"
-  rm -f "$1.umpire-new"
 }

@@ -7,6 +7,7 @@
 # prints what the tool would print: `status.INSTANCE` and `clients.INSTANCE`. An empty `outdated.INSTANCE` follows if an upgrade has
 # replaced the program since that instance was started. `clock` is the time in milliseconds, by which qnetd checks certificates.
 section sshd sshd_stamp
+[ ! -d /etc/umpire-redirect ] || section missingRules missing_rules
 shift
 for instance in "$@"; do
   qnetd_instance "$instance"

@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154
 # Gathers conformance facts about an arbiter's host. Changes nothing. Arguments: NONCE INSTALLATION UNIT… (see report.sh), the units
 # of the registered qnetd instances.
 shift
@@ -75,6 +75,14 @@ old_tables() {
   done
 }
 
+# Prints the digest of files that Umpire installs, and whether they are those of this version. Arguments: TEST FILE…
+installed() {
+  is_current=$1
+  shift
+  digest=$(cat "$@" 2>/dev/null | sha256sum)
+  if "$is_current"; then echo "${digest%% *} current"; else echo "${digest%% *} other"; fi
+}
+
 section clock date +%s%N
 section machine machine
 section addresses ip -o addr show scope global
@@ -86,3 +94,6 @@ section keys keys
 section service service_address
 section ruleset ruleset
 section oldTables old_tables
+section guard installed guard_is_current "$guard_home/check"
+section restorer installed restorer_is_current "$restorer" "$restorer_service" "$restorer_timer"
+section restorerRuns restorer_runs

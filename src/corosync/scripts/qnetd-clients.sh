@@ -26,6 +26,6 @@ runs_on() {
 restart_qnetd() {
   renew_settings
   systemctl reset-failed "$qnetd_unit" 2>/dev/null || true
-  systemctl restart "$qnetd_unit" || refuse qnetd_not_started "systemctl restart $qnetd_unit failed; see its messages in syslog"
+  restart_unit "$qnetd_unit"
   qnetd_started
 }

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2034
 # Functions for the unit that loads nft rules for the port of a qnetd. Each kind of rules has its own table, file and unit. They need
-# unit-hardening.sh.
+# rules-timer.sh.
 
 # Sets `rules_…` to the locations of such rules. Arguments: KIND TABLE PORT PURPOSE
 rules_of() {
@@ -11,13 +11,12 @@ rules_of() {
   rules_wanted=/etc/systemd/system/multi-user.target.wants/$rules_unit
 }
 
-# Restarting nftables.service flushes every table, so it restarts this unit too.
+# Reloading nftables.service flushes every table, so it reloads this unit too. Stopping it must not stop this one: votes would be lost.
 rules_template_text() {
   cat <<UNIT
 [Unit]
 Description=$rules_purpose
 After=nftables.service
-PartOf=nftables.service
 ReloadPropagatedFrom=nftables.service
 Before=umpire-qnetd@%i.service corosync-qnetd.service
 
@@ -38,12 +37,11 @@ UNIT
 # Rules that are loaded stay as they are.
 put_rules_template() {
   ! rules_template_text | cmp -s - "$rules_template" || return 0
-  draft=$rules_template.umpire-new
-  { rules_template_text >"$draft" && sync "$draft" && mv -f "$draft" "$rules_template"; } || return
+  rules_template_text | put_file "$rules_template" || return
   systemctl daemon-reload || true
 }
 
-# Updates the unit that an earlier release wrote. This is a side task and never fails the script.
-renew_rules_template() {
-  [ ! -e "$rules_template" ] || put_rules_template || rm -f "$rules_template.umpire-new"
+# Updates the units that an earlier release wrote. This is a side task and never fails the script.
+renew_rules_units() {
+  [ ! -e "$rules_template" ] || { put_restorer && put_rules_template; } || true
 }

@@ -14,7 +14,7 @@ run_qnetd() {
   systemctl reset-failed "$qnetd_unit" 2>/dev/null || true
   waive_guard
   # It reads its certificate and its options only when it starts.
-  systemctl restart "$qnetd_unit" || refuse qnetd_not_started "systemctl restart $qnetd_unit failed; see its messages in syslog"
+  restart_unit "$qnetd_unit"
   qnetd_started
   owner=$(stat -c %u "/proc/$(cat "/run/umpire/$qnetd_meant")")
   [ "$owner" != 0 ] || refuse qnetd_privileged 'qnetd runs as root'

@@ -90,4 +90,4 @@ UNIT
 free_port=$(perl -MIO::Socket::INET -e 'print IO::Socket::INET->new(LocalAddr => "127.0.0.1", Listen => 1)->sockport')
 { relay_program >"$test_relay" && test_unit_text "$2" "$free_port" "$3" >"$test_unit_file" && chmod 644 "$test_relay" "$test_unit_file"; } ||
   refuse unit_not_written "$test_unit_file cannot be written"
-systemctl start "$test_unit" || refuse qnetd_not_started "systemctl start $test_unit failed; see its messages in syslog"
+restart_unit "$test_unit"

@@ -1,4 +1,5 @@
 import type { Obstacle } from '../../corosync/facts/obstacle.ts';
+import type { Redirect } from '../../inventory/arbiters/rules/redirect.ts';
 import { jobRequest, umpireCommand, type Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
@@ -43,7 +44,13 @@ export interface ClusterFacts {
     /** Whether its clock makes it refuse certificates of this cluster; only known while a node is not connected. */
     readonly hasWrongClock?: boolean;
   };
-  readonly qnetd: { readonly port: number; readonly unit: string };
+  readonly qnetd: {
+    /** The one that the nodes are to dial. */
+    readonly port: number;
+    readonly unit: string;
+    /** Its recorded redirect, if the arbiter has not loaded that. */
+    readonly missingRedirect?: Redirect | null;
+  };
   readonly vote: Vote;
   /** The job that has locked the cluster or its qnetd. */
   readonly job: {

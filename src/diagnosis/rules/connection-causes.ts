@@ -1,4 +1,5 @@
 import { umpireCommand, jobRequest, type Action } from '../../kernel/action.ts';
+import { reloadRedirect } from '../../kernel/findings/actions.ts';
 import { arbiterCauses, ofArbiter } from './arbiter-causes.ts';
 import { KEYS, type Cause } from './cause.ts';
 import {
@@ -70,13 +71,26 @@ const firewallCause = (facts: ClusterFacts): Cause | null => {
 export const rotate = (cluster: Pick<ClusterFacts, 'id' | 'name' | 'customer'>): Action =>
   umpireCommand(['rotate', pathOf(cluster)], jobRequest('rotate', { clusterId: cluster.id }));
 
+/** After a redirect was set or ended, the nodes keep their port until the cluster is reconciled. */
+const dialledPort = (facts: ClusterFacts): number =>
+  Number(findingsOf(facts, 'device_not_connected')[0]?.params['port'] ?? facts.qnetd.port);
+
+/** Each customer has a redirect of its own, and so an incident of its own. */
+const redirectCause = (facts: ClusterFacts): Cause | null => {
+  const { arbiter, customer, qnetd } = facts;
+  const redirect = qnetd.missingRedirect;
+  if (redirect?.port !== dialledPort(facts) || disconnectedNodes(facts).length === 0) return null;
+  const action = reloadRedirect(arbiter, customer, redirect.isEnding);
+  return ofArbiter(arbiter, 'redirect_missing', { key: KEYS.site(customer.id), action, detail: String(redirect.port) });
+};
+
 /** That a device is not connected does not say why. A reason is named only if a node or the arbiter has shown it. */
 const reasonForDisconnection = (facts: ClusterFacts, nodes: readonly KnownNode[]): Pick<Cause, 'code' | 'detail'> => {
   const change = facts.vote.findings.find(({ code }) => code === 'site_address_changed');
   if (change) return { code: 'address_changed', detail: String(change.params['address']) };
   const failures = findingsOf(facts, 'device_not_connected').filter((one) => reasonOf(one) === 'connect_failed');
   const isBlocked = nodesIn(facts, failures).some((node) => nodes.includes(node));
-  return isBlocked ? { code: 'port_blocked', detail: String(facts.qnetd.port) } : { code: 'device_disconnected' };
+  return isBlocked ? { code: 'port_blocked', detail: String(dialledPort(facts)) } : { code: 'device_disconnected' };
 };
 
 /** Only while qnetd answers Umpire: otherwise the missing connections are its consequence. */
@@ -84,6 +98,8 @@ export const blockedConnections: CauseRule = (facts) => {
   if (failedArbiter(facts).length > 0) return [];
   if (facts.arbiter.hasWrongClock && disconnectedNodes(facts).length > 0)
     return [ofArbiter(facts.arbiter, 'arbiter_clock_wrong')];
+  const redirect = redirectCause(facts);
+  if (redirect) return [redirect];
   const unresolved = nodesBehind(facts, 'name_not_resolved');
   const stalling = nodesBehind(facts, 'handshake_stalls');
   const obstructed = [...unresolved, ...stalling];

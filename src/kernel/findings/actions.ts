@@ -41,6 +41,24 @@ export const qnetdJob = (kind: keyof typeof QNETD_COMMANDS, arbiterId: string, c
         jobRequest(kind, { arbiterId, options: { customerId } }),
       );
 
+interface Named {
+  readonly id: string;
+  readonly name?: string;
+}
+
+/** Loads a recorded redirect again. One that is ending must not be switched on by that. */
+export const reloadRedirect = (arbiter: Named, customer: Named, isEnding: boolean): Action =>
+  umpireCommand(
+    [
+      'redirect',
+      arbiter.name ?? arbiter.id,
+      '--customer',
+      customer.name ?? customer.id,
+      ...(isEnding ? ['--off'] : []),
+    ],
+    jobRequest('redirect', { arbiterId: arbiter.id, options: { customerId: customer.id, on: !isEnding } }),
+  );
+
 export const onCluster =
   (kind: ClusterJobKind): ActionMaker =>
   ({ clusterId }) =>

@@ -120,7 +120,7 @@ export const ARBITER = {
   qnetd_not_started: {
     script: quoteScript,
     remedy:
-      'Run `journalctl -t corosync-qnetd` on the arbiter: qnetd writes the reason only to syslog. Fix that, then try again.',
+      'The message has the first error of the unit. For more, run `journalctl -u` with that unit on the arbiter, or look for `corosync-qnetd` in its syslog. Fix that, then try again.',
   },
   qnetd_privileged: {
     script: quoteScript,
@@ -170,7 +170,7 @@ export const ARBITER = {
   arbiter_port_closed: {
     message: portClosed,
     remedy:
-      "A node cannot connect to the qnetd that the job needs. The message has the port and the reason. If it names Umpire's own firewall, run its command. Otherwise open that port between the nodes and the arbiter: each customer's qnetd has its own. `corosync.conf` was not changed.",
+      "A node cannot connect to the qnetd that the job needs. The message has the port and the reason. If it names Umpire's own firewall, run its command. If the port is redirected, `umpire conformance` checks that rule on the arbiter. Otherwise open that port between the nodes and the arbiter: each customer's qnetd has its own. `corosync.conf` was not changed.",
   },
   arbiter_address_loopback: {
     message: (subject: string, { address, port }: { address: string; port: number }) =>

@@ -89,6 +89,23 @@ export const CONFORMANCE = {
       'The port has a firewall, but its rules are not as they should be. Run `umpire firewall`. The evidence lists who can reach the port and should not, and the nodes that cannot. If an address is legitimate, for example behind a translation, add it with `--admit`.',
     see: ['how-to/arbiters.md#close-its-ports', 'how-to/monitoring.md#check-how-hosts-are-set-up'],
   },
+  redirect_loaded: {
+    title: 'The redirect is loaded as it is recorded',
+    remedy:
+      'Nodes that dial the redirected port cannot connect, or others can. Run the `umpire redirect` command that `umpire conformance` prints. It loads the recorded rule again.',
+    see: ['how-to/routers.md#only-port-443'],
+  },
+  ...sharing(
+    {
+      remedy:
+        'The arbiter lacks current files, for example because an earlier version prepared it. Run `umpire test-arbiter` for any of its qnetds, or wait for the nightly test. No qnetd is restarted.',
+      see: ['how-to/arbiters.md#what-is-where'],
+    },
+    {
+      boot_guard_current: { title: 'The boot guard is that of this version of Umpire' },
+      rules_come_back: { title: 'Firewalls and redirects would come back after a flush of the rule set' },
+    },
+  ),
   no_customer_key: {
     title: 'No customer’s key can log in to the arbiter',
     remedy:

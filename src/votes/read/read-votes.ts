@@ -4,7 +4,7 @@ import type { Node } from '../../inventory/clusters/cluster.entity.ts';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import type { ToolOutput } from '../../kernel/tool-output.ts';
 import { clockOffsetIn } from '../../corosync/facts/host-facts.ts';
-import { section, type Sections } from '../../corosync/facts/sections.ts';
+import { answer, section, type Sections } from '../../corosync/facts/sections.ts';
 import {
   placeOf,
   STOCK_INSTANCE,
@@ -143,7 +143,11 @@ const outputOf = (key: string, sections: Sections): Readonly<Record<string, Tool
   status: section(sections, `status.${key}`),
   clients: section(sections, `clients.${key}`),
   ...(sections.has(`outdated.${key}`) && { outdated: section(sections, `outdated.${key}`) }),
+  ...(lacksRedirect(key, sections) && { redirectMissing: { exitCode: 0, stdout: '', stderr: '' } }),
 });
+
+const lacksRedirect = (key: string, sections: Sections): boolean =>
+  (answer(sections, 'missingRules') ?? '').split('\n').includes(`umpire-redirect@${key}.service`);
 
 const wasReached = ({ raw }: NewReading): boolean => 'tools' in raw;
 

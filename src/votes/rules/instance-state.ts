@@ -21,6 +21,8 @@ export type ArbiterViewContent = Omit<ArbiterView, 'at'> & {
   readonly unreachable?: Finding;
   /** Its program was upgraded after it had started. */
   readonly isOutdated?: boolean;
+  /** The arbiter has a file with a redirect to it, but that rule is not loaded. */
+  readonly isRedirectMissing?: boolean;
 };
 
 const demandsTls = ({ tls }: QnetdStatus): Finding[] =>

@@ -130,6 +130,7 @@ export const parseArbiterReading = (raw: RawReading): ArbiterViewContent => {
     reading: qnetdListTool.parse(section(sections, 'clients'), ARBITER),
     status: qnetdStatusTool.parse(section(sections, 'status'), ARBITER),
     ...(sections.has('outdated') ? { isOutdated: true } : {}),
+    ...(sections.has('redirectMissing') ? { isRedirectMissing: true } : {}),
     ...(raw.clockOffsetMs ? { clockOffsetMs: raw.clockOffsetMs } : {}),
   };
 };

@@ -154,6 +154,11 @@ export const PREPARATION: Course = {
       advice: { qnetd_not_started: /syslog/ },
     },
     {
+      name: 'systemd cannot set up the unit of qnetd',
+      ...onArbiter(dropIn('corosync-qnetd', '[Service]\nWorkingDirectory=/missing')),
+      advice: { qnetd_not_started: 'first error of the unit' },
+    },
+    {
       name: 'qnetd runs as root',
       ...onArbiter(dropIn('corosync-qnetd', '[Service]\nUser=root')),
       advice: { qnetd_privileged: "Restore Debian's unit" },

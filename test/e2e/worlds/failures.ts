@@ -34,7 +34,14 @@ export const FAILURES: Worlds = {
   'run-alone': { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 11, isQuick: true },
   'run-alone-larger': { clusters: ['trio:3', 'quad:4'], arbiter: 'fresh', minutes: 6 },
   stranded: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 6 },
-  'named-arbiter': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 1 },
+  'named-arbiter': {
+    clusters: ['duo:2'],
+    arbiter: 'fresh',
+    spareArbiter: true,
+    otherHosts: ['dns'],
+    extraPackages: NAME_SERVER_PACKAGES,
+    minutes: 2,
+  },
   watchdogs: {
     clusters: ['duo:2:sbd'],
     arbiter: 'fresh',

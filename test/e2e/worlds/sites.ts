@@ -23,7 +23,7 @@ export const SITES: Worlds = {
     minutes: 4,
   },
   'first-steps': { clusters: ['bank:2:bastion', ...pairs('s', 3)], arbiter: 'fresh', spareArbiter: true, minutes: 4 },
-  redirect: { clusters: ['duo:2:bastion'], arbiter: 'fresh', spareArbiter: true, minutes: 5 },
+  redirect: { clusters: ['duo:2:bastion'], arbiter: 'fresh', spareArbiter: true, minutes: 7 },
   'vote-address': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 7 },
   firewall: { clusters: ['open:2:bastion', 'shut:2:bastion'], arbiter: 'fresh', minutes: 4, isQuick: true },
   'leaving-firewall': { clusters: ['duo:2', 'trio:3'], arbiter: 'fresh', spareArbiter: true, minutes: 3 },

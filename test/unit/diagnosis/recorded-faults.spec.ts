@@ -155,6 +155,19 @@ describe('the diagnosis of findings from real daemons', () => {
     expect(diagnose(disconnected(TWO), found('client_absent', TWO))).toMatchObject({ key: 'cluster:c1' });
   });
 
+  it('names the port that the nodes dial, and a missing redirect only if it is that of this port', () => {
+    const dialling = (port: number, isEnding: boolean | null) => {
+      const facts = factsWith([ONE, TWO].map((node) => disconnected(node, { port, reason: 'connect_failed' })));
+      const missingRedirect = isEnding === null ? null : { port: 444, sources: [], isEnding };
+      return assessCluster({ ...facts, qnetd: { ...facts.qnetd, missingRedirect } })?.causes[0];
+    };
+    const command = 'umpire redirect fra-1 --customer Acme';
+    expect(dialling(444, null)).toMatchObject({ code: 'port_blocked', detail: '444' });
+    expect(dialling(5410, false)).toMatchObject({ code: 'port_blocked', detail: '5410' });
+    expect(dialling(444, false)).toMatchObject({ code: 'redirect_missing', detail: '444', action: { command } });
+    expect(dialling(444, true)?.action?.command).toBe(`${command} --off`);
+  });
+
   it('says that the firewall drops a node only if the dropped packets are proven to be its own', () => {
     const drop = { command: 'umpire firewall --admit', offCommand: 'umpire firewall --off', addresses: ['192.0.2.7'] };
     const [proven, suspected] = [true, false].map((confirmed) =>

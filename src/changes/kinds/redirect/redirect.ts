@@ -99,8 +99,10 @@ export class RedirectKind implements JobKind<Options> {
     if (before === null) return { steps: inStages(removal), findings: [], quorum: null };
     const clusters = await this.clustersAt(before.port, request);
     const after = clusters.length > 0 ? { ...before, isEnding: true } : null;
+    // A repeated request is the way to load rules that are still needed, without switching the redirect on again.
+    const reload = before.isEnding ? [setRedirect(arbiter, instance, before)] : [];
     return {
-      steps: inStages(after ? [] : removal, [recordRedirect(arbiter.name, { before, after })]),
+      steps: inStages(after ? reload : removal, [recordRedirect(arbiter.name, { before, after })]),
       findings: after ? [warning('redirect_in_use', arbiter.name, { port: before.port, clusters })] : [],
       quorum: null,
     };

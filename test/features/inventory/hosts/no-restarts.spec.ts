@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { load } from '../../../../src/corosync/compose-scripts.ts';
 import { SCRIPTS, UMPIRE_DEVICE } from '../../../../src/corosync/scripts.ts';
 
 describe('what the scripts do to daemons', () => {
@@ -41,7 +42,10 @@ describe('what the scripts do to daemons', () => {
     ({ name }) => ![...ON_THE_ARBITER, ...RESTARTS, FOR_SBD, FOR_REJOIN].includes(name),
   );
 
-  it.each(onNodes.map(({ name, text }) => [name, text]))(
+  /** Two scripts only print this, to install or compare it. It reloads nothing but the units of nft rules. */
+  const RESTORE_RULES = load('restore-rules').text;
+
+  it.each(onNodes.map(({ name, text }) => [name, text.replace(RESTORE_RULES, '')]))(
     'no script restarts anything on a node, or touches corosync itself: %s',
     (_, text) => {
       const systemctl = text.split('\n').filter((line) => /^[^#]*\bsystemctl\b/.test(line));

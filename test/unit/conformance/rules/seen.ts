@@ -77,6 +77,9 @@ export const ARBITER_SECTIONS: Readonly<Record<string, ToolOutput>> = {
   service: output('10.77.0.1'),
   ruleset: output(GUARDED),
   oldTables: output(''),
+  guard: output(`${'d'.repeat(64)} current`),
+  restorer: output(`${'e'.repeat(64)} current`),
+  restorerRuns: output(''),
 };
 
 export const INSTANCE_SECTIONS: Readonly<Record<string, ToolOutput>> = {
@@ -162,6 +165,7 @@ export const instanceSeen = (change: SectionsOf = {}, guard: Partial<InstanceSee
     now: NOW,
     rotation: qnetdJob('rotate', 'north', null),
     repair: qnetdJob('prepare-arbiter', 'north', null),
+    redirect: null,
     firewall: { port: 5403, admit: [], command: 'umpire firewall north', nodes: [] },
     facts: {
       ...probe,
@@ -186,7 +190,15 @@ export const instanceSeen = (change: SectionsOf = {}, guard: Partial<InstanceSee
 export const arbiterSeen = (change: SectionsOf = {}, more: Partial<ArbiterSeen> = {}): ArbiterSeen => {
   const probe = arbiterProbe(sections(ARBITER_SECTIONS, change), NOW);
   const keys = (probe.keys?.keys ?? []).map((key) => ({ ...key, fingerprint: `SHA256:${key.blob.slice(0, 12)}` }));
-  return { name: 'north', probe, keys, customerKeys: new Set(), nodeNames: new Set(['pve1']), ...more };
+  return {
+    name: 'north',
+    probe,
+    keys,
+    customerKeys: new Set(),
+    nodeNames: new Set(['pve1']),
+    update: qnetdJob('prove-arbiter', 'north', null),
+    ...more,
+  };
 };
 
 export const nodeSeen = (change: SectionsOf = {}, more: Partial<NodeSeen> = {}): NodeSeen => ({

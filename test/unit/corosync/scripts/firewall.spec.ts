@@ -126,10 +126,17 @@ describe('the firewall of a port', () => {
     await run(SCRIPTS.putFirewall, ['5411', '5411'], ['10.77.1.1']);
     await run(SCRIPTS.dropFirewall, ['5410']);
     expect([await rules(), await file('systemd/system/umpire-firewall@.service')]).toEqual([null, expect.any(String)]);
+    expect(await file('systemd/system/umpire-rules.timer')).not.toBeNull();
     await writeFile(join(host.directory, 'told'), '');
     expect(await run(SCRIPTS.dropFirewall, ['5411'])).toMatchObject({ exitCode: 0, stderr: '' });
     expect(await run(SCRIPTS.dropFirewall, ['5411'])).toMatchObject({ exitCode: 0, stderr: '' });
     expect(await file('systemd/system/umpire-firewall@.service')).toBeNull();
-    expect(await told()).toBe('stop umpire-firewall@5411.service\ndaemon-reload\n');
+    expect([await file('systemd/system/umpire-rules.timer'), await file('umpire-rules/restore')]).toEqual([null, null]);
+    expect((await told())?.trimEnd().split('\n')).toEqual([
+      'stop umpire-firewall@5411.service',
+      '-q disable --now umpire-rules.timer umpire-rules.service',
+      'daemon-reload',
+      'daemon-reload',
+    ]);
   });
 });

@@ -20,7 +20,10 @@ const told = () => readFile(join(host.directory, 'told'), 'utf8').catch(() => ''
 
 beforeEach(async () => {
   host = await ScriptHost.make();
-  await host.program('systemctl', `case "$*" in *is-active*) exit 3 ;; esac\necho "$*" >>${host.directory}/told`);
+  await host.program(
+    'systemctl',
+    `case "$*" in *is-active*) exec grep -qs restart ${host.directory}/told ;; esac\necho "$*" >>${host.directory}/told`,
+  );
   await host.program('stat', 'echo 106');
   // A database that accepts every certificate and then lists it as distrusted.
   await host.program('certutil', `case "$*" in *' -n '*) ;; *) echo 'revoked-1   p,,  ' ;; esac`);
@@ -69,6 +72,14 @@ describe('the unit of a firewall or a redirect that an earlier release wrote', (
   const EARLIER = '[Service]\nExecStart=/usr/sbin/nft\n';
   const unit = (kind: string) => file(`systemd/system/umpire-${kind}@.service`);
   const renew = () => run(SCRIPTS.renewSettings, '5410', '');
+  const TIMER = 'umpire-rules.timer';
+
+  beforeEach(() =>
+    host.program(
+      'systemctl',
+      `case "$*" in *' is-'*) grep -qs 'start ${TIMER}' ${host.directory}/told ;; *) echo "$*" >>${host.directory}/told ;; esac`,
+    ),
+  );
 
   it.each(['firewall', 'redirect'])('is updated once, and its rules stay loaded: %s', async (kind) => {
     await writeFile(unit(kind), EARLIER);
@@ -76,8 +87,13 @@ describe('the unit of a firewall or a redirect that an earlier release wrote', (
     expect(await readFile(unit(kind), 'utf8')).toMatch(
       new RegExp(`\nExecStart=/usr/sbin/nft -f .*/umpire-${kind}/%i.nft\n[^]*\nCapabilityBoundingSet=CAP_NET_ADMIN\n`),
     );
-    expect(await told()).toBe('daemon-reload\n');
-    expect(await readdir(file('systemd/system'))).toEqual(['multi-user.target.wants', `umpire-${kind}@.service`]);
+    expect(await told()).toBe(`-q enable umpire-rules.service ${TIMER}\nstart ${TIMER}\ndaemon-reload\n`);
+    expect(await readdir(file('systemd/system'))).toEqual([
+      'multi-user.target.wants',
+      `umpire-${kind}@.service`,
+      'umpire-rules.service',
+      TIMER,
+    ]);
   });
 
   it('stays whole if the new one cannot be written', async () => {

@@ -16,10 +16,17 @@ const REPLACE = await script(
   'qnetd-instance',
   'swap-link',
   'qnetd-settings',
+  'restart-unit',
   'qnetd-clients',
   'replace-qnetd-database',
 );
-const RESTORE = await script('qnetd-instance', 'qnetd-settings', 'qnetd-clients', 'restore-qnetd-database');
+const RESTORE = await script(
+  'qnetd-instance',
+  'qnetd-settings',
+  'restart-unit',
+  'qnetd-clients',
+  'restore-qnetd-database',
+);
 const DELETE_OLD = await script('delete-old-databases');
 const RESTART = await script('kill-qdevice', 'restart-qdevice');
 

@@ -14,7 +14,10 @@ let host: ScriptHost;
 
 beforeEach(async () => {
   host = await ScriptHost.make();
-  await host.program('systemctl', `case "$*" in *is-active*) exit 3 ;; esac\necho "$*" >>${host.directory}/told`);
+  await host.program(
+    'systemctl',
+    `case "$*" in *is-active*) exec grep -qs "restart .*qnetd" ${host.directory}/told ;; esac\necho "$*" >>${host.directory}/told`,
+  );
   await host.program('stat', 'echo 106');
   await host.program('corosync-qdevice-tool', `echo '${CASTING}'`);
   for (const place of ['umpire-agent', 'etc/default', 'etc/systemd/system', 'umpire'])

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ScriptHost } from './change-script.ts';
 
-const PARTS = ['qnetd-instance', 'qnetd-settings', 'run-qnetd', 'start-qnetd'];
+const PARTS = ['qnetd-instance', 'qnetd-settings', 'restart-unit', 'run-qnetd', 'start-qnetd'];
 const START_QNETD = (
   await Promise.all(
     PARTS.map((name) => readFile(new URL(`../../../../src/corosync/scripts/${name}.sh`, import.meta.url), 'utf8')),
@@ -19,11 +19,11 @@ beforeEach(async () => {
 afterEach(() => host[Symbol.asyncDispose]());
 
 /** Starts qnetd on a host where its unit is in this state. @returns the result, and the calls to systemd */
-const start = async (unit: 'active' | 'inactive') => {
-  const isActive = unit === 'active' ? 0 : 3;
+const start = async (unit: 'active' | 'inactive' | 'skipped') => {
+  const isActive = { active: 'true', inactive: `grep -qs restart ${host.directory}/told`, skipped: 'false' }[unit];
   await host.program(
     'systemctl',
-    `case "$*" in *is-active*) exit ${isActive} ;; *MainPID*) echo 4711 ;; *) echo "$*" >>${host.directory}/told ;; esac`,
+    `case "$*" in *is-active*) ${isActive} ;; *MainPID*) echo 4711 ;; *) echo "$*" >>${host.directory}/told ;; esac`,
   );
   const own = START_QNETD.replaceAll('/etc/', `${host.directory}/etc/`).replaceAll(
     '/run/umpire',
@@ -49,6 +49,14 @@ describe('qnetd is started with its options', () => {
     expect(await readFile(`${host.directory}/etc/default/corosync-qnetd`, 'utf8')).toBe(
       'NSS_DISABLE_PKIX_VERIFY=1\nCOROSYNC_QNETD_OPTIONS="-s req -S listen_backlog=1024"\n',
     );
+  });
+
+  it('or the job says why systemd has skipped the unit', async () => {
+    const cause = 'Failed to set up special execution directory in /var/lib: File exists';
+    await host.program('journalctl', `[ "$1" = --sync ] || printf 'corosync-qnetd.service: %s\\n' '${cause}' more`);
+    const { exitCode, stderr } = await start('skipped');
+    expect(exitCode).toBe(70);
+    expect(stderr).toContain(`qnetd_not_started: corosync-qnetd.service did not start: ${cause}\n`);
   });
 
   it('by a restart if it is running without clients', async () => {

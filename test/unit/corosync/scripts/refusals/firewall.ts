@@ -18,6 +18,7 @@ import {
 const RULES = '/etc/umpire-firewall/5410.nft';
 const TEMPLATE = `${UNITS}/umpire-firewall@.service`;
 const AT_BOOT = `${WANTS}/umpire-firewall@5410.service`;
+const TIMER = '*umpire-rules*';
 const LOAD = 'systemctl reload-or-restart umpire-*@5410.service';
 const NODES = '10.77.1.0/24';
 
@@ -37,13 +38,29 @@ export const FIREWALL_TABLES: readonly Table[] = [
       ['the rules cannot be written', 'firewall_not_put: umpire-new', directory(`${RULES}.umpire-new`)],
       ['nft rejects the rules', 'firewall_not_put: nft rejects', rejected],
       ['the rules cannot be replaced', 'firewall_not_put', fails('mv', '*.nft'), { after: [`${RULES}.umpire-new`] }],
-      ['the unit cannot be written', 'firewall_not_put', directory(`${TEMPLATE}.umpire-new`), { after: [RULES] }],
-      ['the rules would not be loaded at the next boot', 'firewall_not_put', fails('ln'), { after: [RULES, TEMPLATE] }],
+      [
+        'nothing would restore the rules',
+        'firewall_not_put: timer',
+        fails('systemctl', 'start *.timer'),
+        { after: [RULES, TIMER] },
+      ],
+      [
+        'the unit cannot be written',
+        'firewall_not_put',
+        directory(`${TEMPLATE}.umpire-new`),
+        { after: [RULES, TIMER] },
+      ],
+      [
+        'the rules would not be loaded at the next boot',
+        'firewall_not_put',
+        fails('ln'),
+        { after: [RULES, TIMER, TEMPLATE] },
+      ],
       [
         'the rules cannot be loaded',
         'firewall_not_put',
         fails('systemctl', 'reload-or-restart *'),
-        { after: [RULES, TEMPLATE, AT_BOOT] },
+        { after: [RULES, TIMER, TEMPLATE, AT_BOOT] },
       ],
     ],
   },

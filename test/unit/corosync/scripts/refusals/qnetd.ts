@@ -203,14 +203,14 @@ export const QNETD_TABLES: readonly Table[] = [
     title: 'try-instance.sh',
     given: file(TEMPLATE),
     run: change(SCRIPTS.tryInstance, [5410, 5410, 'stand-in']),
-    does: ['systemctl start umpire-test@5410.service'],
+    does: ['systemctl restart umpire-test@5410.service'],
     cases: [
       ['the instance runs', 'standby_in_use', active(INSTANCE)],
       ['the relay cannot be written', 'unit_not_written', directory('/run/umpire-test-5410.pl')],
       [
         'the test does not start',
         'qnetd_not_started',
-        fails('systemctl', 'start *'),
+        fails('systemctl', 'restart *'),
         { after: ['/run/*umpire-test*'] },
       ],
     ],
