@@ -64,3 +64,13 @@ export const permitText = (permit: Permit): string => {
   if (lines.some((line) => /\p{Cc}/u.test(line))) throw new TypeError('a value of a permit has a control character');
   return `${lines.join('\n')}\n`;
 };
+
+/** The owner of a node creates this file to refuse all windows. */
+export const NO_WINDOWS_FILE = '/etc/umpire-gate/no-windows';
+
+/** What a gate says if the service has sent no window. */
+export const NO_WINDOW_SENT = 'no window is open';
+
+/** @param refusal why a gate has refused a window, in its own words */
+export const isForbiddenByOwner = (refusal: unknown): boolean =>
+  typeof refusal === 'string' && refusal.includes(NO_WINDOWS_FILE);

@@ -160,6 +160,35 @@ describeWorld('A restricted Proxmox cluster behind a router', { ...PAUSABLE, env
     },
   );
 
+  it('names an owner who forbids windows in a hand-over, and goes on when the file is gone', THOROUGH, async () => {
+    const { client, inventory, lab } = world();
+    const node = lab.host('acme-2');
+    const dropIn = '/run/systemd/system/corosync-qdevice.service.d';
+    await openWindow();
+    // A hand-over lasts only seconds, so the end of the device creates the file.
+    await node.run(`mkdir -p ${dropIn} && cd ${dropIn} &&
+      printf '[Service]\\nExecStopPost=+/usr/bin/touch /etc/umpire-gate/no-windows\\n' >owner.conf && systemctl daemon-reload`);
+    await acme.guarded(async () => {
+      const options = other === 'shared' ? { customerId: acme.customerId } : {};
+      const { id, state } = await client.run({ kind: 'rotate', arbiterId: inventory.arbiterId, options });
+      await node.run(`rm -r ${dropIn} && systemctl daemon-reload && test -e /etc/corosync/qdevice/umpire-hold`);
+      expect(state).toBe('frozen');
+      const action = { command: 'rm /etc/umpire-gate/no-windows', hosts: ['acme-2'] };
+      const diagnosis = expect.objectContaining({
+        cause: 'windows_forbidden',
+        culprits: ['acme-2'],
+        action: expect.objectContaining(action),
+      }) as unknown;
+      await expect
+        .poll(async () => (await client.get<{ items: unknown[] }>('/v1/incidents?state=open')).items, PATIENCE)
+        .toContainEqual(expect.objectContaining({ diagnosis }));
+      await node.run(action.command);
+      await expect.poll(async () => (await client.job(id)).state, PATIENCE).toBe('done');
+      await acme.untilOk();
+      await node.run('systemctl is-active corosync-qdevice && test ! -e /etc/corosync/qdevice/umpire-hold');
+    });
+  });
+
   it('is said to refuse its reading, not to be down, and the advice shows why', THOROUGH, async () => {
     const node = world().lab.host('acme-1');
     await node.run('mv /etc/umpire-gate/identity /root/identity');

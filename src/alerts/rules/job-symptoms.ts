@@ -1,6 +1,7 @@
 import type { Finding } from '../../kernel/finding.ts';
 import { awaitedPermit } from '../../changes/rules/jobs/frozen.ts';
 import type { JobState } from '../../changes/rules/jobs/progress.ts';
+import { isForbiddenByOwner } from '../../kernel/permit.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { bad, type Symptom } from './symptom.ts';
 
@@ -15,12 +16,19 @@ export interface JobAtRest {
   readonly since: Instant;
 }
 
+const outlookOf = (finding: Finding | null): string => {
+  if (isForbiddenByOwner(finding?.params['refusal'])) return 'waits until the owner of a node allows windows again';
+  return awaitedPermit(finding)
+    ? 'waits until someone signs a permit'
+    : 'is frozen until someone decides how to continue';
+};
+
 export const jobSymptoms = ({ jobKind, isMove, subject, state, finding, since }: JobAtRest): readonly Symptom[] => [
   {
     rule: 'job_frozen',
     verdict: bad(state === 'frozen'),
     since,
-    summary: `The ${isMove ? 'move' : jobKind} job of ${subject} ${awaitedPermit(finding) ? 'waits until someone signs a permit' : 'is frozen until someone decides how to continue'}.`,
+    summary: `The ${isMove ? 'move' : jobKind} job of ${subject} ${outlookOf(finding)}.`,
     findings: finding === null ? [] : [finding],
     details: { job: { kind: jobKind, state } },
   },

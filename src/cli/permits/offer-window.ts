@@ -1,5 +1,5 @@
 import { UmpireError, type AccessWindow, type Finding } from '../../../client/umpire.ts';
-import { LONGEST_WINDOW_MS } from '../../kernel/permit.ts';
+import { isForbiddenByOwner, LONGEST_WINDOW_MS } from '../../kernel/permit.ts';
 import { MINUTE_MS } from '../../kernel/time.ts';
 import { Stop } from '../exit.ts';
 import { failureText } from '../failure.ts';
@@ -22,7 +22,8 @@ export interface Need {
 /** @returns nothing unless it is the finding of a plan that lacks a window, or of work that waits for one */
 export const needsIn = (finding: Finding | null): Need[] => {
   if (!finding) return [];
-  const { customerId, minutes, cause } = finding.params;
+  const { customerId, minutes, cause, refusal } = finding.params;
+  if (isForbiddenByOwner(refusal)) return [];
   if ((finding.code === 'job_frozen' ? cause : finding.code) !== 'window_needed' || minutes === undefined) return [];
   const id = typeof customerId === 'string' ? customerId : undefined;
   return [{ customerId: id, minutes: Number(minutes) || 0, message: finding.message }];

@@ -8,6 +8,7 @@ import {
   causeOfFrozenJob,
   continueJob,
   has,
+  ifWindowsForbidden,
   ofCluster,
   type CauseRule,
   type ClusterFacts,
@@ -52,6 +53,7 @@ const remainingCause = (facts: ClusterFacts): Cause | null => {
   return ofCluster(facts, causeOfFrozenJob(job.finding), {
     key: KEYS.job(job.id),
     action: continueJob(facts, job),
+    ...ifWindowsForbidden(facts),
   });
 };
 

@@ -7,7 +7,7 @@ import type { VoteFindingCode } from '../../votes/rules/vote-finding.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { Login } from './access.ts';
 import { KEYS, type Cause, type CauseCode } from './cause.ts';
-import { signForJob } from './restricted.ts';
+import { forbiddenWindows, signForJob } from './restricted.ts';
 
 export interface Vote {
   readonly state: State;
@@ -114,9 +114,17 @@ export const causeOfFrozenJob = (finding: Finding | null | undefined): CauseCode
   return finding?.code === 'service_frozen' ? 'job_stopped_by_freeze' : 'job_frozen';
 };
 
+/** What is different about a cause if the job on the cluster or its qnetd waits for the owner of a node. */
+export const ifWindowsForbidden = ({ job, nodes }: ClusterFacts): Partial<Cause> | null => {
+  const named = nodes.map(({ subject, name }) => ({ address: subject, name }));
+  // A job on a shared qnetd may wait for a node of another customer.
+  const isOwnNode = job?.isOnCluster || named.some(({ address }) => address === job?.finding?.subject);
+  return isOwnNode ? forbiddenWindows(job?.finding, named) : null;
+};
+
 /** For the frozen job of a cluster. */
 export const continueJob = (facts: ClusterFacts, { id, finding }: NonNullable<ClusterFacts['job']>): Action =>
-  signForJob(finding, facts.customer.name) ?? retry(pathOf(facts), id);
+  ifWindowsForbidden(facts)?.action ?? signForJob(finding, facts.customer.name) ?? retry(pathOf(facts), id);
 
 /** A frozen job blocks every other job on its cluster, so it has to end first. */
 export const repair = (facts: ClusterFacts): Action =>

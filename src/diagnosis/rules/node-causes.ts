@@ -6,6 +6,7 @@ import type { Cause, CauseCode } from './cause.ts';
 import {
   findingsOf,
   has,
+  ifWindowsForbidden,
   namesOf,
   nodesBehind,
   nodesIn,
@@ -166,7 +167,10 @@ export const stoppedDevices: CauseRule = (facts) => {
   const unanswered = without(nodesWith(facts, 'qdevice_unreadable'), nodesBehind(facts, 'name_not_resolved'));
   const hung = nodesWith(facts, 'device_not_alive').filter((node) => unanswered.includes(node));
   return [
-    ...ofNodes(facts, 'device_held', nodesWith(facts, 'device_held'), { action: repair(facts) }),
+    ...ofNodes(facts, 'device_held', nodesWith(facts, 'device_held'), {
+      action: repair(facts),
+      ...ifWindowsForbidden(facts),
+    }),
     ...ofNodes(facts, 'device_removed', nodesWith(facts, 'device_not_configured'), { action: repair(facts) }),
     ...ofNodes(facts, 'device_stopped', stopped, { action: startDevice(facts, stopped) }),
     ...withCommand(

@@ -16,3 +16,13 @@ export const refusalOfWindow = async (session: HostSession): Promise<Finding[]> 
     return code === 'window_needed' ? [error('window_refused', subject, { reason: String(params['reason']) })] : [];
   }
 };
+
+/** The gate's sentence may contain its time. */
+const withoutTime = (refusal: unknown): string => String(refusal).replaceAll(/\d/g, '');
+
+/** Whether a node that has refused a window now accepts it, or has another reason. @throws if the node cannot be asked */
+export const answersDifferently = async (session: HostSession, refusal: string): Promise<boolean> => {
+  await session.open();
+  const [now] = await refusalOfWindow(session);
+  return withoutTime(now?.params['reason']) !== withoutTime(refusal);
+};

@@ -1,4 +1,5 @@
 import { jobRequest, onHosts, umpireCommand, type Action } from '../action.ts';
+import { isForbiddenByOwner, NO_WINDOWS_FILE } from '../permit.ts';
 
 /** A finding, and where it is reported. */
 export interface Circumstances {
@@ -95,10 +96,13 @@ export const openWindow: ActionMaker = ({ params: { customerId, customerIds, min
 
 export const SIGN_SCRIPTS: Action = umpireCommand(['restrict', '--sign']);
 
+export const allowWindows = (node: string): Action => onHosts([node], `rm ${NO_WINDOWS_FILE}`);
+
 /** A job that waits for a permit needs only that. */
 export const continueJob: ActionMaker = (circumstances) => {
-  const { cause, permits } = circumstances.params ?? {};
+  const { cause, permits, refusal } = circumstances.params ?? {};
   if (permits === undefined) return onJob('retry')(circumstances);
+  if (isForbiddenByOwner(refusal)) return allowWindows(circumstances.subject);
   return cause === 'signature_needed' ? SIGN_SCRIPTS : openWindow(circumstances);
 };
 

@@ -1,3 +1,4 @@
+import { isForbiddenByOwner } from '../permit.ts';
 import { messageByReason, type Detail } from './sentences.ts';
 
 /** The step at which a job is stuck, and the finding that made it undo itself, if any. */
@@ -9,6 +10,8 @@ interface Stuck {
   readonly reasonMessage?: string;
   /** Set if it only waits for a permit. */
   readonly permits?: string;
+  /** Set if a node has refused an open window: why, in the words of its gate. */
+  readonly refusal?: string;
   readonly detail: {
     readonly failure: { readonly subject: string; readonly message: string } | null;
     readonly isUndoing: boolean;
@@ -18,10 +21,11 @@ interface Stuck {
 
 export const jobFrozen = (
   subject: string,
-  { step, permits, detail: { failure, isUndoing, resumesByItself } }: Stuck,
+  { step, permits, refusal, detail: { failure, isUndoing, resumesByItself } }: Stuck,
 ): string => {
   if (permits !== undefined) {
-    const outlook = resumesByItself ? 'It continues by itself once that is signed.' : 'Sign that, then continue it.';
+    const remedy = isForbiddenByOwner(refusal) ? 'that file is deleted' : 'that is signed';
+    const outlook = resumesByItself ? `It continues by itself once ${remedy}.` : `Continue it once ${remedy}.`;
     return `${isUndoing ? 'The undo of the job' : 'The job'} is waiting: ${failure?.message ?? ''} ${outlook}`;
   }
   const what = isUndoing

@@ -4,9 +4,9 @@ import { PermitsStore } from '../../../src/inventory/permits/permits.store.ts';
 import { HOUR_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import type { ShownJob } from '../changes/jobs-app.ts';
 import { takeOwnForPrepared } from '../changes/own-instance.ts';
-import { addressOf } from '../fake-cluster.ts';
+import { addressOf, told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
-import { part, startRestrictedApp, type RestrictedApp } from './restricted-app.ts';
+import { acceptAnyScript, part, startRestrictedApp, type RestrictedApp } from './restricted-app.ts';
 
 let app: RestrictedApp;
 beforeEach(async () => {
@@ -48,6 +48,15 @@ const WAITING = {
   },
 };
 
+const FORBIDDEN = {
+  state: 'frozen',
+  finding: {
+    code: 'job_frozen',
+    message: expect.stringMatching(/no-windows forbids all windows.* by itself once that file is deleted/) as string,
+    action: { command: 'rm /etc/umpire-gate/no-windows' },
+  },
+};
+
 describe('a move whose window ends', () => {
   it('begins no hand-over in the last minutes, says what it waits for, and continues in the next window', async () => {
     after('prepare-device', () => app.clock.advance(57 * MINUTE_MS));
@@ -70,17 +79,17 @@ describe('a move whose window ends', () => {
   });
 
   it.each([
-    ['the server was dead for hours', () => app.clock.advance(5 * HOUR_MS), []],
-    ['the gates begin to refuse', () => forbidWindows(true), ['release-device.sh', 'release-device.sh']],
+    ['the server was dead for hours', () => app.clock.advance(5 * HOUR_MS), [], WAITING],
+    ['the gates begin to refuse', () => forbidWindows(true), ['release-device.sh', 'release-device.sh'], FORBIDDEN],
   ])(
     'tries no undo, and finishes a hand-over in the next window, if in the middle of it %s',
-    async (_, end, refused) => {
+    async (_, end, refused, waiting) => {
       const held = new Set<string>();
       app.hosts.before('hold-device.sh', ({ address }) => {
         if (!held.has(address) && held.add(address).size === 2) end();
       });
       const job = await move();
-      expect(job).toMatchObject(WAITING);
+      expect(job).toMatchObject(waiting);
       expect(job.steps.filter(({ state }) => state.startsWith('undo'))).toEqual([]);
       expect(app.refusals()).toEqual(refused);
       forbidWindows(false);
@@ -141,16 +150,52 @@ describe('a move on a node whose owner forbids windows', () => {
     expect(app.hosts.changes).toHaveLength(changes);
   });
 
-  it('asks the gate once for each window if that began after the plan, and says why it waits', async () => {
-    const gate = app.hosts.gates.get(addressOf(2)) ?? expect.fail();
-    after('prepare-device', () => (gate.settings = { ...gate.settings, forbidsWindows: true }));
+  it('asks for a window instead, once the open one has ended', async () => {
+    after('prepare-device', () => forbidWindows(true));
     const job = await move();
-    expect(job).toMatchObject(WAITING);
-    expect(job.finding?.message).toContain('no-windows forbids all windows');
+    expect(job).toMatchObject(FORBIDDEN);
+    app.clock.advance(2 * HOUR_MS);
+    forbidWindows(false);
+    expect(await resumed(job)).toMatchObject(WAITING);
+    const refusals = app.refusals().length;
     await resumed(job);
-    expect(app.refusals()).toHaveLength(1);
-    gate.settings = { ...gate.settings, forbidsWindows: false };
+    expect(app.refusals()).toHaveLength(refusals);
     await app.openWindow(60);
     expect(await resumed(job)).toMatchObject({ state: 'done' });
+  });
+});
+
+describe('an owner who forbids windows during a hand-over', () => {
+  it.each([
+    ['a move', move],
+    ['the renewal of qnetd’s certificate', async () => app.ended(await app.rotateServer())],
+  ])('is named as the cause, and %s continues by itself when the file is gone', async (_, run) => {
+    const gate = app.hosts.gates.get(addressOf(2)) ?? expect.fail();
+    const forbid = (forbidsWindows: boolean): void => void (gate.settings = { ...gate.settings, forbidsWindows });
+    acceptAnyScript(app);
+    app.hosts.before('hold-device.sh', () => forbid(true), addressOf(2));
+    const job = await run();
+    app.hosts.leave('hold-device.sh');
+    expect(job).toMatchObject(FORBIDDEN);
+    expect(devices()[1]).toBe(false);
+
+    app.hosts.printed.set(addressOf(2), { hold: told('lasting\n') });
+    app.clock.advance(MINUTE_MS);
+    await app.tick('look-at-arbiter', 'look-at-nodes', 'evaluate-alerts', 'update-incidents');
+    const diagnosis = { cause: 'windows_forbidden', action: FORBIDDEN.finding.action };
+    expect((await app.admin.get(`/v1/clusters/${app.clusterId}/vote`)).body).toMatchObject({ diagnosis });
+    const { body, text } = await app.admin.get('/v1/incidents?state=open').expect(200);
+    expect(body.items).toContainEqual(
+      expect.objectContaining({ diagnosis: expect.objectContaining({ cause: diagnosis.cause }) }),
+    );
+    expect(text).not.toContain('umpire window');
+    app.hosts.printed.delete(addressOf(2));
+
+    const changes = app.hosts.changes.length;
+    expect(await resumed(job)).toEqual(job);
+    expect(app.hosts.changes).toHaveLength(changes);
+    forbid(false);
+    expect(await resumed(job)).toMatchObject({ state: 'done' });
+    expect(devices()).toEqual([true, true]);
   });
 });

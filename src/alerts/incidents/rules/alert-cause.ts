@@ -4,7 +4,7 @@ import { KEYS, type Assessment, type Cause, type CauseCode } from '../../../diag
 import { causeOfFrozenJob, pathOf, retry } from '../../../diagnosis/rules/cluster-facts.ts';
 import { rotate } from '../../../diagnosis/rules/connection-causes.ts';
 import { sidesIn } from '../../../diagnosis/rules/node-causes.ts';
-import { signForJob, withWindow } from '../../../diagnosis/rules/restricted.ts';
+import { forbiddenWindows, signForJob, withWindow } from '../../../diagnosis/rules/restricted.ts';
 import { jobRequest, onHosts, umpireCommand, type Action } from '../../../kernel/action.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import { SIGN_SCRIPTS } from '../../../kernel/findings/actions.ts';
@@ -128,6 +128,8 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
   }
   if (code === 'signature_needed')
     return { code, key, culprits: [], subject: subject.name, isAboutArbiter: false, action: SIGN_SCRIPTS };
+  const forbidden = alert.rule === 'job_frozen' && forbiddenWindows(alert.findings[0], subject.nodes);
+  if (forbidden) return { ...forbidden, key, subject: subject.name, isAboutArbiter: subject.customer === null };
   const action = actionFor(alert, subject);
   if (subject.customer === null) {
     if (code === 'unknown_client') return unknownClientAt(subject);

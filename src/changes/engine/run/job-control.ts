@@ -87,7 +87,7 @@ export class JobControl {
       const before = await this.demand(tx, { scope: EVERYTHING }, frozen.id);
       if (before.job.version !== frozen.version || (await this.freezes.find(tx)).frozen) return false;
       await this.storeResumption(tx, THE_SERVICE, before, 'retry');
-      // Each of those retries takes a new signature, so they need no limit.
+      // Each of those retries takes a new signature or another answer of a gate, so they need no limit.
       if (!awaitedPermit(frozen.finding)) await jobs.countAutomaticRetry(tx, frozen);
       return true;
     });

@@ -1,7 +1,9 @@
 import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { hostFailure } from '../../../inventory/hosts/host-session.ts';
 import { ReachHosts, type HostRef } from '../../../inventory/hosts/reach-hosts.ts';
+import { ReadHosts } from '../../../inventory/hosts/read-hosts.ts';
 import { CheckPermits } from '../../../inventory/permits/check-permits.ts';
+import { answersDifferently } from '../../../inventory/permits/window-probe.ts';
 import { Loops } from '../../../platform/clock/loops.ts';
 import type { Repeat } from '../../../platform/clock/repeat.ts';
 import { FreezeStore } from '../../freeze/freeze.store.ts';
@@ -28,6 +30,7 @@ export class ResumeJobs implements OnApplicationBootstrap, BeforeApplicationShut
     private readonly control: JobControl,
     private readonly freezes: FreezeStore,
     private readonly reach: ReachHosts,
+    private readonly hosts: ReadHosts,
     private readonly permits: CheckPermits,
     loops: Loops,
   ) {
@@ -52,7 +55,7 @@ export class ResumeJobs implements OnApplicationBootstrap, BeforeApplicationShut
   private async resume(job: Job, signal: AbortSignal): Promise<void> {
     const { database, jobs } = this.tools;
     const steps = await jobs.stepsOf(database.read, job.id);
-    if (!(await this.isDue(job, steps))) return;
+    if (!(await this.isDue(job, steps)) && !(await this.hasRefusalEnded(job, signal))) return;
     const target = await this.context.targetOf(job);
     if (!target || !(await this.isTargetUnchanged(job, target))) return;
     if (await this.allAnswer(hostsNeeded(job, steps, target), signal)) await this.control.retryAutomatically(job);
@@ -62,6 +65,20 @@ export class ResumeJobs implements OnApplicationBootstrap, BeforeApplicationShut
     const awaited = awaitedPermit(job.finding);
     if (!awaited) return isRetryDue({ ...job, steps }, this.tools.clock.now());
     return awaited.version !== (await this.permits.version()) && !(await this.permits.isStillMissing(awaited.missing));
+  }
+
+  /** Only the node knows whether its owner allows windows again, or has corrected its clock or its signers. */
+  private async hasRefusalEnded(job: Job, signal: AbortSignal): Promise<boolean> {
+    const { subject, params: { refusal } = {} } = job.finding ?? {};
+    const target = typeof refusal === 'string' && (await this.context.targetOf(job));
+    if (!target) return false;
+    const restricted = (target.cluster ? [target.cluster] : target.served).filter(({ restriction }) => restriction);
+    // Nodes behind different routers may have the same address.
+    const nodes = restricted.flatMap((cluster) => cluster.nodes).filter(({ address }) => address === subject);
+    const answers = await Promise.all(
+      nodes.map((node) => this.hosts.one(node, signal, (session) => answersDifferently(session, refusal))),
+    );
+    return answers.length > 0 && answers.every((answer) => answer.ok && answer.value);
   }
 
   /** After a promotion or a rebuild, the steps of a job about an arbiter would be undone on a host that they never ran on. */

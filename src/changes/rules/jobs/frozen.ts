@@ -1,5 +1,6 @@
 import { error, warning, type Finding } from '../../../kernel/finding.ts';
 import { isFindingCode } from '../../../kernel/findings/catalogue.ts';
+import { NO_WINDOW_SENT } from '../../../kernel/permit.ts';
 import { waysOut, type JobStatus } from './actions.ts';
 import type { StepProgress } from './progress.ts';
 
@@ -46,13 +47,14 @@ export interface PermitWait {
   readonly version: string;
 }
 
-/** Nothing has failed. The job continues in the same direction once somebody has signed. */
+/** Nothing has failed. The job continues in the same direction once somebody has signed, or the node accepts the window. */
 export const waitingForPermit = (
   job: ReportedJob,
   { missing, version }: PermitWait,
   resumesByItself: boolean,
 ): Finding => {
-  const { reason: _said, cause: _why, ...wanted } = missing.params;
+  const { reason: said, cause: fromRecords, ...wanted } = missing.params;
+  const isRefusedByNode = missing.code === 'window_needed' && !fromRecords && said && said !== NO_WINDOW_SENT;
   const detail = { failure: missing, isUndoing: job.direction === 'backward', resumesByItself };
   const step = begunSteps(job.steps).at(-1)?.name ?? '';
   const params = {
@@ -61,6 +63,7 @@ export const waitingForPermit = (
     step,
     cause: missing.code,
     permits: version,
+    ...(isRefusedByNode && { refusal: String(said) }),
     detail,
   };
   return withWaysOut(job, error('job_frozen', missing.subject, params));
