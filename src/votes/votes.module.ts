@@ -4,6 +4,7 @@ import { CustomersModule } from '../customers/customers.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
+import { RestrictionsModule } from '../inventory/permits/restrictions.module.ts';
 import { PortFirewalls } from './evaluate/port-firewalls.ts';
 import { TraceFirewall } from './read/trace-firewall.ts';
 import { WatchFirewalls } from './watch/watch-firewalls.ts';
@@ -43,7 +44,7 @@ import { WatchersStore } from './store/watchers/watchers.store.ts';
 import { Watchers } from './store/watchers/watchers.ts';
 
 @Module({
-  imports: [AccessModule, CustomersModule, HostsModule, ArbitersModule, ClustersModule],
+  imports: [AccessModule, CustomersModule, HostsModule, ArbitersModule, ClustersModule, RestrictionsModule],
   controllers: [VotesController, ReportsController],
   providers: [
     StoppedUnits,

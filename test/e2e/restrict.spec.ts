@@ -1,8 +1,10 @@
+import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Conformance } from '../../client/umpire.ts';
+import type { Conformance, Restrictions } from '../../client/umpire.ts';
 import { User, type Ran, type Running } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
+import { GATE_OF_1_1 } from '../unit/corosync/gate/gated-host.ts';
 import { Signer } from '../unit/corosync/gate/signer.ts';
 import { printedKeysOf } from './arbiter-life.ts';
 import { TUNNELS_ON } from './site-access.ts';
@@ -11,6 +13,7 @@ const GATED = 'restrict,command="/usr/local/sbin/umpire-gate"';
 const CHECKS = ['key_opens_no_shell', 'gate_as_recorded', 'sshd_respects_gate'];
 const SSHD_CONFIG = '/etc/ssh/sshd_config';
 const PATIENCE = { timeout: 120_000, interval: 1_000 };
+const THOROUGH = { tags: 'thorough' };
 
 const printed = async (nodes: readonly LabHost[], line: string): Promise<string[]> =>
   Promise.all(nodes.map(async (node) => (await node.run(line, { allowFailure: true })).stdout.trim()));
@@ -107,6 +110,25 @@ describe.skipIf(labObstacle() !== null)('Restricting clusters', { timeout: 600_0
     expect(await printed([...duo, ...acme], 'cat /etc/umpire-gate/signers')).toEqual([1, 2, 3, 4].map(() => signers));
   });
 
+  it('shows the administrator of a node what has run, as the page for customers says', async () => {
+    const page = await readFile(new URL('../../docs/for-customers.md', import.meta.url), 'utf8');
+    const section = /^## See what it does$[^]*?^## /m.exec(page)?.[0] ?? '';
+    const commands = [...section.matchAll(/`([^`]+)` \|$/gm)].map(([, command = '']) => command);
+    for (const node of [duo[0]!, acme[0]!]) {
+      const seen: string[] = [];
+      for (const command of commands) seen.push((await node.run(command)).stdout);
+      const [journal = '', signers, permit, scripts, calls = '', records] = seen;
+      expect([signers, permit, scripts]).toEqual(
+        [ben.publicKey, ' look-node.sh', '/look-node.sh'].map((text) => expect.stringContaining(text)),
+      );
+      const inWindow = [...journal.matchAll(/ran (\S+) in a window/g)].map(([, name]) => `Z-${name}\n`);
+      expect(inWindow).toContain('Z-install-gate.sh\n');
+      for (const name of inWindow) expect(calls).toContain(name);
+      expect(records).toContain(`umpire ${ben.publicKey}`);
+      expect(records).toContain('install_file gate_not_installed /etc/umpire-gate/signers');
+    }
+  });
+
   it('keeps the restriction when the SSH key is replaced', async () => {
     const before = await keyLines(acme);
     const id = /umpire-(\S+)$/.exec(before[0] ?? '')?.[1];
@@ -143,6 +165,50 @@ describe.skipIf(labObstacle() !== null)('Restricting clusters', { timeout: 600_0
     await umpire('unfreeze', '--yes');
     await expect.poll(() => results('ACME/office'), PATIENCE).toEqual(['met']);
     await umpire('window', '--customer', 'Bakery', '--key', ben.keyFile, '--yes');
+  });
+
+  it('nodes with the gate of 1.1.0 and a huge fencing number are renewed, and get the new gate', THOROUGH, async () => {
+    const { clusters } = await user.json<Restrictions>('restrict');
+    const fence = `/run/umpire/cluster-${clusters.find(({ clusterName }) => clusterName === 'duo')?.clusterId}.fence`;
+    const gates = () => printed(duo, 'sha256sum </usr/local/sbin/umpire-gate');
+    const present = await gates();
+    for (const node of duo) {
+      await node.run(`echo ${Buffer.from(GATE_OF_1_1).toString('base64')} | base64 -d >/root/gate`);
+      await node.run(`install /root/gate /usr/local/sbin/umpire-gate && echo 999999999999999 >${fence}`);
+    }
+    // A restore reads both from the nodes.
+    const backup = (await umpire('backup', user.home)).split('\n')[0] ?? '';
+    await service.stop('SIGINT');
+    await umpire('restore', backup);
+    await serve();
+    await expect
+      .poll(() => user.json('api', 'GET', 'restore'), PATIENCE)
+      .toMatchObject({ comparedAt: expect.any(String) });
+    await umpire('unfreeze', '--yes');
+    expect(await umpire('window', '--all', '--close', '--yes')).toContain('Confirmed by 4 nodes.');
+    await umpire('rotate', 'duo', '--yes');
+    expect(await printed(duo, `cat ${fence}`)).toEqual(duo.map(() => expect.stringMatching(/^\d{13}$/)));
+    expect(await results('duo')).toEqual(['met']);
+    expect(await umpire('restrict')).toContain('outdated on 1 cluster. Run: umpire restrict --update');
+    await umpire('window', '--all', '--key', ben.keyFile, '--yes');
+    await umpire('restrict', '--update', '--yes');
+    expect(await gates()).toEqual(present);
+    await expectWatchedThroughGate(duo);
+  });
+
+  it('asks for a signature if the nodes have the permit of a later version', THOROUGH, async () => {
+    const [signed = ''] = await printed(duo, 'tail -n +2 /var/lib/umpire-gate/routine');
+    const { signature, text } = anna.sign(
+      `${signed}\n`
+        .replace(/issued \d+/, `issued ${Math.floor(Date.now() / 1000)}`)
+        .replace(/\w{64}(?= request-key)/, '0'.repeat(64)),
+    );
+    await umpire('window', '--all', '--close', '--yes');
+    for (const node of duo) await node.run(`printf '%s\\n%s' '${signature}' '${text}' >/var/lib/umpire-gate/routine`);
+    await expect.poll(() => umpire('restrict'), PATIENCE).toContain('Run: umpire restrict --sign');
+    await umpire('restrict', '--sign', '--key', anna.keyFile, '--yes');
+    await umpire('rotate', 'duo', '--yes');
+    await umpire('window', '--all', '--key', anna.keyFile, '--yes');
   });
 
   it('a cluster that leaves keeps neither key nor gate nor tunnel', async () => {

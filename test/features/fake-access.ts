@@ -64,13 +64,21 @@ export class FakeAccess {
     const lines = keys.map((key) => `${this.isGated(address, key) ? 'gated' : 'open'} ${key.split(' ')[1]}\n`);
     const folder = this.sharing(address).length > 1 ? '/etc/pve/priv' : '/root/.ssh';
     const settings = this.installedOn(address)?.settings;
+    const issued = /^issued (\d+\n)/m.exec(this.installedOn(address)?.routine?.text ?? '')?.[1];
     return {
       gate: settings ? told(`${this.digests.get(address) ?? UMPIRE_GATE.sha256}  -\n`) : ABSENT,
       identity: settings ? told(`${settings.installation}\n${settings.customer}\n`) : ABSENT,
       signers: settings ? told(settings.signers.map((signer) => `umpire ${signer}\n`).join('')) : ABSENT,
+      permit: issued ? told(issued) : ABSENT,
       keys: told(`file ${user ?? 'root'} ${folder}/authorized_keys\n${lines.join('')}end\n`),
       settings: told('permittunnel no\nforcecommand none\nacceptenv LANG\nacceptenv LC_*\n'),
     };
+  }
+
+  /** What `look-node.sh` prints through a gate. */
+  permitOn(address: string): ToolOutput {
+    const permit = this.installedOn(address)?.routine;
+    return permit ? told(`${permit.signature}\n${permit.text}`) : ABSENT;
   }
 
   /** Answers one of `ACCESS_SCRIPTS`. */

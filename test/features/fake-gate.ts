@@ -23,7 +23,7 @@ const SKEW_S = 300;
 /** Decides as `umpire-gate.sh` does. test/unit/fakes/gate.spec.ts gives both the same calls. */
 export class FakeGate {
   private closed = 0;
-  private routine: SignedPermit | undefined;
+  routine: SignedPermit | undefined;
   /** The digest of the copy that the node has of each routine script. */
   private readonly copies = new Map<string, string>();
 
@@ -35,8 +35,9 @@ export class FakeGate {
   /** @returns what the script finds in `UMPIRE_GATE` @throws SshFailure if the gate runs nothing */
   admit(host: HostAddress, script: Script, args: readonly string[], permits: GatePermits = {}): 'routine' | 'window' {
     const now = inSeconds(this.clock.now());
-    const closed = permits.closedUntil === undefined ? 0 : inSeconds(permits.closedUntil);
-    if (closed > this.closed && closed <= now + SKEW_S) this.closed = closed;
+    for (const closed of permits.closed ?? [])
+      if (this.isSigned('window', closed) && !this.isInFuture(closed))
+        this.closed = Math.max(this.closed, field(closed, 'issued'));
     const window = script.routine?.isWatching ? undefined : permits.window;
     const obstacle = window ? this.obstacleTo(window, now) : 'no window is open';
     if (obstacle === null) return 'window';
@@ -74,7 +75,13 @@ export class FakeGate {
   private isNewer(offered: SignedPermit): boolean {
     const { routine } = this;
     if (!this.isSigned('routine', offered)) return false;
-    return !routine || !this.isSigned('routine', routine) || field(offered, 'issued') > field(routine, 'issued');
+    if (!routine || !this.isSigned('routine', routine)) return true;
+    if (this.isInFuture(routine) !== this.isInFuture(offered)) return this.isInFuture(routine);
+    return field(offered, 'issued') > field(routine, 'issued');
+  }
+
+  private isInFuture(permit: SignedPermit): boolean {
+    return field(permit, 'issued') > inSeconds(this.clock.now()) + SKEW_S;
   }
 
   private isSigned(kind: string, permit: SignedPermit): boolean {

@@ -215,6 +215,7 @@ export class FakeHosts {
           {
             ...(isArbiter ? this.ofArbiter(args.at(-1)) : this.ofNode(this.cluster.node(address))),
             ...(script === 'look-node.sh' && !gate && this.access.installedOn(address) && { ungated: DONE }),
+            ...(script === 'look-node.sh' && gate === 'routine' && { permit: this.access.permitOn(address) }),
             ...this.printed.get(address),
           },
           args[0] ?? '',
@@ -229,10 +230,11 @@ export class FakeHosts {
     return output;
   }
 
-  /** As change.sh does: the highest number wins. */
+  /** As change.sh does: the highest number wins, unless it is far ahead of both clocks. */
   private admits(address: string, [subject = '', fence = '']: readonly string[]): boolean {
     const place = `${address} ${subject}`;
-    if (Number(fence) < (this.fences.get(place) ?? 0)) return false;
+    const seen = this.fences.get(place) ?? 0;
+    if (Number(fence) < seen && seen <= Math.max(Number(fence), this.clock.now()) + 600_000) return false;
     this.fences.set(place, Number(fence));
     return true;
   }

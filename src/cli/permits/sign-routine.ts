@@ -11,7 +11,7 @@ import { issueTime, requireId, signPermit, warningsAbout } from './sign-permit.t
 /** `rolldown.config.ts` computes it from the scripts of this release. */
 declare const BUNDLED_ROUTINE_DIGESTS: readonly ScriptDigest[];
 
-const SECOND_SIGNER = `If this key is lost, only root on each node can let you in again. So add a second one soon:
+const SECOND_SIGNER = `If this key is lost, only root on each node can let you in again, and renewals may stop after an upgrade. So add a second one soon:
   umpire restrict --add-signer colleague.pub`;
 
 const listOf = (scripts: readonly ScriptDigest[]): string =>

@@ -1,3 +1,4 @@
+import { instant, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { answer, type Sections } from './sections.ts';
 
 /**
@@ -23,6 +24,8 @@ export interface AccessFacts {
   readonly identity: { readonly installation: string; readonly customer: string } | null;
   /** Fingerprints. */
   readonly signers: readonly string[];
+  /** Of the routine permit that the gate has stored. */
+  readonly permitIssuedAt?: Instant;
   /** Those of root and of the login's user; null if a file could not be read. */
   readonly lines: readonly KeyLine[] | null;
   /** The settings of sshd with which a key can do more than the gate allows; null if they could not be read. */
@@ -67,10 +70,12 @@ const unsafeIn = (text: string | null): string[] | null => {
 export const accessFacts = (sections: Sections, fingerprintOf: FingerprintOf): AccessFacts => {
   const [, installation, customer] = IDENTITY.exec(answer(sections, 'identity') ?? '') ?? [];
   const signers = [...(answer(sections, 'signers') ?? '').slice(0, 100_000).matchAll(SIGNER)].slice(0, 200);
+  const issued = /^\d{1,11}$/m.exec(answer(sections, 'permit') ?? '')?.[0];
   return {
     gate: /^[0-9a-f]{64}/.exec(answer(sections, 'gate') ?? '')?.[0] ?? null,
     identity: installation && customer ? { installation, customer } : null,
     signers: signers.map(([, key = '']) => fingerprintOf(key)),
+    ...(issued && { permitIssuedAt: instant(Number(issued) * SECOND_MS) }),
     lines: linesIn(answer(sections, 'keys'), fingerprintOf),
     unsafeSettings: unsafeIn(answer(sections, 'settings')),
   };

@@ -19,11 +19,22 @@ remember() {
 exec 9>>/run/umpire/lock
 flock -w 20 9 || refuse change_in_progress 'another job has been running on this host for more than 20 seconds'
 
+# A fencing number is a time in milliseconds. Arguments: two such numbers. The limit is MOST_FENCE_AHEAD_MS in the service.
+is_far_ahead() { [ "$1" -gt $(($2 + 600000)) ]; }
+
+# Nobody has signed the arguments of a routine call, so it must store nothing that blocks later calls for long.
+if [ "${UMPIRE_GATE:-}" = routine ]; then
+  ! is_far_ahead "$2" "$(date +%s)000" || refuse fenced "the fencing number ($2) is more than ten minutes ahead of the clock of this node"
+  read -r installation </etc/umpire-gate/identity
+  [ "$3" = "$installation" ] || refuse other_umpire "the gate belongs to another installation of this service ($installation)"
+fi
+
 # The highest fencing number that this host has seen wins: a runner that was paused and wakes up after its lease was taken over is
-# refused here.
+# refused here. A number that is far ahead of both clocks is not that of a newer runner.
 seen=0
 [ ! -e "/run/umpire/$1.fence" ] || read -r seen <"/run/umpire/$1.fence"
-[ "$2" -ge "$seen" ] || refuse fenced "a newer runner ($seen) has taken over from this one ($2)"
+[ "$2" -ge "$seen" ] || { is_far_ahead "$seen" "$2" && is_far_ahead "$seen" "$(date +%s)000"; } ||
+  refuse fenced "a newer runner ($seen) has taken over from this one ($2)"
 
 # Installations of the service do not know each other, so the one that last changed this host keeps it for two minutes. The time is
 # measured since boot, because the clock may be set; /run does not survive a reboot either.

@@ -29,5 +29,6 @@ gate_digest() { [ -x "$gate" ] && sha256sum <"$gate"; }
 section gate gate_digest
 section identity head -n 2 /etc/umpire-gate/identity
 section signers head -n 200 /etc/umpire-gate/signers
+section permit sed -n 's/^issued //p' /var/lib/umpire-gate/routine
 section keys keys
 section settings settings

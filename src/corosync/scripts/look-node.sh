@@ -28,3 +28,5 @@ if [ -d /etc/pve/nodes ]; then section routers router_guests; fi
 section sshd sshd_stamp
 # A login from before the node was restricted does not go through the gate.
 if [ -z "${UMPIRE_GATE:-}" ] && [ -e /etc/umpire-gate/identity ]; then section ungated :; fi
+# After a restore, the node may have a later permit than the service.
+if [ "${UMPIRE_GATE:-}" = routine ]; then section permit cat /var/lib/umpire-gate/routine; fi

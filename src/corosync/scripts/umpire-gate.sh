@@ -5,7 +5,8 @@
 # their own SSH key, which Umpire's server does not have. There are two kinds:
 #   routine  lists scripts by their SHA-256. The first line of each script says which arguments it may get.
 #   window   allows any command until a time, for at most 24 hours.
-# To see each call: journalctl -t umpire-gate. To refuse all windows: touch /etc/umpire-gate/no-windows.
+# To see each call: journalctl -t umpire-gate. What ran in a window is in /var/lib/umpire-gate/windows.
+# To refuse all windows: touch /etc/umpire-gate/no-windows.
 #
 # A request comes on standard input: a line with three sizes, a header, the script's data, and the script. No shell parses the first three.
 PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
@@ -15,7 +16,7 @@ state=/var/lib/umpire-gate
 asked=${1-${SSH_ORIGINAL_COMMAND:-}}
 nl='
 '
-name='' seconds='' arguments='' any_version='' routine='' window='' closed='' why='no window is open'
+name='' seconds='' arguments='' any_version='' routine='' window='' closed='' closings='' why='no window is open'
 
 log() { logger -t umpire-gate -p authpriv.info -- "$1"; }
 refuse() {
@@ -41,19 +42,71 @@ TEXT
   ) && has "kind $1" && has "installation $installation"
 }
 
+# Clocks may differ by five minutes.
+is_in_future() { [ "$1" -gt $(($(date +%s) + 300)) ]; }
+closed_until() { cat "$state/closed" 2>/dev/null || echo 0; }
+
 is_window_open() {
   why='the window is not signed by a key that this node knows' && is_signed window "$window" &&
     why='the window is for another customer' && { has 'customer all' || has "customer $customer"; } &&
     issued=$(field issued) && until=$(field until) && now=$(date +%s) &&
     why='the window is longer than 24 hours' && [ $((until - issued)) -le 86400 ] &&
-    why="the window is not open at $(date -u '+%F %R') UTC, this node's time" && [ "$issued" -le $((now + 300)) ] && [ "$now" -lt "$until" ] &&
-    why='the window was closed' && [ "$issued" -gt "$(cat "$state/closed" 2>/dev/null || echo 0)" ] &&
+    why="the window is not open at $(date -u '+%F %R') UTC, this node's time" && ! is_in_future "$issued" && [ "$now" -lt "$until" ] &&
+    why='the window was closed' && [ "$issued" -gt "$(closed_until)" ] &&
     why="$config/no-windows forbids all windows" && [ ! -e "$config/no-windows" ]
 }
 
-# The newest routine permit counts, so that an old one cannot bring back an old script.
+# Ends a window and all that were issued before it. That takes no new signature, but the window must have one, or a thief could close
+# the windows that are meant to lock them out. The signature is checked last, because every reading repeats the closings.
+close_window() {
+  text=${1#*"$nl"}
+  issued=$(field issued)
+  [ "$issued" -gt "$(closed_until)" ] 2>/dev/null && ! is_in_future "$issued" && is_signed window "$1" || return
+  echo "$issued" | store closed && log "closed the windows that were issued until $(TZ=UTC date -d "@$issued" '+%F %T') UTC"
+}
+
+# The newest routine permit counts, so that an old one cannot bring back an old script. One from the future was signed with a wrong
+# clock, and ranks below all others.
 is_newer_permit() {
-  is_signed routine "$routine" && issued=$(field issued) && { ! is_signed routine "$stored" || [ "$issued" -gt "$(field issued)" ]; }
+  is_signed routine "$routine" && issued=$(field issued) || return
+  is_signed routine "$stored" || return 0
+  if is_in_future "$(field issued)"; then
+    is_in_future "$issued" || return 0
+  elif is_in_future "$issued"; then
+    return 1
+  fi
+  [ "$issued" -gt "$(field issued)" ]
+}
+
+# Copies the first megabyte of its input, without the values of tokens. Each line is written at once, in case the call never ends.
+# It reads to the end even if the disk is full, or the call would be cut off.
+record() {
+  stdbuf -o0 head -c 1048576 | stdbuf -oL sed -E "s/^(PAYLOAD_[A-Z_]*TOKEN=)[A-Za-z0-9_-]{1,200}\$/\1'(secret)'/"
+  cat >/dev/null
+}
+
+# Deletes the oldest records until the others fit into 32 MB.
+prune_records() {
+  find "$state/windows" -type f -printf '%p %k\n' | sort -r | awk '(kilobytes += $2) > 32768 { print $1 }' | xargs -r rm -f
+}
+
+run_in_window() {
+  log "ran $name in a window of ${signer##* }: $asked"
+  export UMPIRE_GATE=window
+  file=$state/windows/$(date -u +%FT%T.%6NZ)-$(printf %.64s "$name")
+  mkdir -m 700 "$state/windows" 2>/dev/null
+  # A full disk must not stop the job that repairs the node.
+  if ! printf '# Signer: %s\n# Command: %s\n' "${signer##* }" "$asked" 2>/dev/null >"$file"; then
+    log "could not record $name"
+    exec sh -c "$asked"
+  fi
+  # The input stays open until the call has ended, so nothing may wait for tee, and it must not hold the call's output open.
+  exec 3<&0
+  (
+    exec 4>&1 >>"$file" 2>/dev/null
+    tee /dev/fd/4 <&3 | (exec 4>&- && record && prune_records) &
+  ) | sh -c "$asked" 3<&-
+  exit
 }
 
 is_listed() { digest=$(printf '%s\n' "$script" | sha256sum) && has "script ${digest%% *} $name"; }
@@ -83,21 +136,18 @@ while read -r word rest; do
   '#any-version') any_version=yes ;;
   '#routine') routine=${routine:+$routine$nl}$rest ;;
   '#window') window=${window:+$window$nl}$rest ;;
-  '#closed') case $rest in *[!0-9]*) ;; *) closed=$rest ;; esac ;;
+  '#closing') case $rest in *[!A-Za-z0-9+/=]*) ;; *) closings="$closings $rest" ;; esac ;;
+  '#closed') closed=$rest ;;
   esac
 done <<HEADER
 $(head -c "$3")
 HEADER
 
-# Closing takes no signature. It ends the windows that were issued until then, never those of the future.
-if [ -n "$closed" ] && [ "$closed" -gt "$(cat "$state/closed" 2>/dev/null || echo 0)" ] && [ "$closed" -le $(($(date +%s) + 300)) ]; then
-  echo "$closed" | store closed && log "closed the windows that were issued until $(TZ=UTC date -d "@$closed" '+%F %T') UTC"
-fi
-if [ -n "$window" ] && is_window_open; then
-  log "ran $name in a window of ${signer##* }: $asked"
-  export UMPIRE_GATE=window
-  exec sh -c "$asked"
-fi
+for closing in $closings; do close_window "$(echo "$closing" | base64 -d 2>/dev/null)"; done
+# Umpire 1.1.0 sends only a time. When a person closes a window, that window comes with it.
+text=$window
+if [ -n "$closed" ] && [ "$(field issued)" -le "$closed" ] 2>/dev/null && ! is_in_future "$closed"; then close_window "$window"; fi
+if [ -n "$window" ] && is_window_open; then run_in_window; fi
 [ "$5" -gt 0 ] || refuse window_needed "$why"
 
 data=$(head -c "$4")
@@ -108,9 +158,7 @@ if [ -n "$routine" ] && [ "$routine" != "$stored" ] && is_newer_permit; then
   printf '%s\n' "$routine" | store routine && log 'stored a new routine permit'
 fi
 is_signed routine "$stored" || refuse signature_needed 'no routine permit is signed by a key that this node knows'
-if is_listed; then
-  printf '%s\n' "$script" | cmp -s - "$state/$name" || printf '%s\n' "$script" | store "$name"
-else
+if ! is_listed; then
   # After an upgrade of Umpire, the node is watched with the earlier script until somebody has signed the new one.
   { [ -n "$any_version" ] && script=$(cat "$state/$name" 2>/dev/null) && is_listed; } ||
     refuse signature_needed 'the routine permit does not list this script'
@@ -133,6 +181,7 @@ done <<DATA
 $data
 DATA
 
+printf '%s\n' "$script" | cmp -s - "$state/$name" || printf '%s\n' "$script" | store "$name"
 log "ran $name $arguments"
 export UMPIRE_GATE=routine
 IFS=';'

@@ -15,7 +15,7 @@ import { hostFailure } from '../hosts/host-session.ts';
 import { ReachHosts } from '../hosts/reach-hosts.ts';
 import { PermitsStore } from './permits.store.ts';
 import { Permits } from './permits.ts';
-import { bestWindow, closedEarly, closedUntil } from './rules/windows.ts';
+import { bestWindow, closedEarly, closings } from './rules/windows.ts';
 import { WINDOW_PROBE } from './window-probe.ts';
 
 const PROBE_MS = 15 * SECOND_MS;
@@ -63,9 +63,8 @@ export class DeliverClosing {
     const { windows } = await this.permits.stored();
     return (await this.clusters.findAll(session, scope, ids)).flatMap(({ customerId, restriction, nodes }) => {
       const window = restriction && bestWindow(closedEarly(windows, customerId, this.clock.now()), [restriction]);
-      const closed = closedUntil(windows, customerId);
-      if (!window || closed === undefined) return [];
-      return nodes.map((node) => ({ node, permits: { window, closedUntil: closed } }));
+      if (!window) return [];
+      return nodes.map((node) => ({ node, permits: { window, closed: closings(windows, customerId) } }));
     });
   }
 

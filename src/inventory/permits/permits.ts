@@ -10,7 +10,7 @@ import type { Signer } from './permit.entity.ts';
 import { PermitsStore } from './permits.store.ts';
 import type { Restriction } from './rules/restriction.ts';
 import { storedPermits, type SignedRoutine, type StoredPermits } from './rules/stored-permits.ts';
-import { bestWindow, closedUntil, openWindows, type AccessWindow } from './rules/windows.ts';
+import { bestWindow, closings, openWindows, type AccessWindow } from './rules/windows.ts';
 
 /** All readings of this time share one query. So it is also how late they learn of a change in another process. */
 const CACHED_MS = 5 * SECOND_MS;
@@ -53,11 +53,10 @@ export class Permits {
     if (!customerId) return {};
     const stored = await (isWatching ? this.recent() : this.refresh());
     const window = isWatching ? null : await this.chooseWindow(stored, customerId);
-    const closed = closedUntil(stored.windows, customerId);
     return {
       ...(stored.routine && { routine: stored.routine }),
       ...(window && { window }),
-      ...(closed !== undefined && { closedUntil: closed }),
+      closed: closings(stored.windows, customerId),
     };
   }
 
@@ -77,7 +76,7 @@ export class Permits {
   }
 
   /** A gate has a copy of the routine permit, so a failure of the database need not stop a reading. */
-  private recent(): Promise<StoredPermits> {
+  recent(): Promise<StoredPermits> {
     const { cached } = this;
     const permits = cached && !hasElapsed(cached.at, CACHED_MS, this.clock.now()) ? cached.permits : this.refresh();
     return permits.catch(() => ({ routine: null, windows: [] }));

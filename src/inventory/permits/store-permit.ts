@@ -1,7 +1,8 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable, Logger } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { ROUTINE_DIGESTS } from '../../corosync/scripts.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
+import { THE_SERVICE } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import type { Permit, SignedPermit } from '../../kernel/permit.ts';
 import { notFound, unprocessable } from '../../kernel/refusal.ts';
@@ -14,13 +15,17 @@ import { Installation } from '../hosts/installation.ts';
 import type { PermitRow, Signer } from './permit.entity.ts';
 import { PermitsStore } from './permits.store.ts';
 import { Permits } from './permits.ts';
-import { customerIdOf, refusalOfPermit } from './rules/check-permit.ts';
+import { customerIdOf, isLaterRoutine, refusalOfPermit } from './rules/check-permit.ts';
 import { parsePermit } from './rules/parse-permit.ts';
 import { signersFile } from './rules/restriction.ts';
 
 /** The gates do not rely on these checks. They tell the signer at once what a node would refuse later, and keep the audit log true. */
 @Injectable()
 export class StorePermit {
+  private readonly log = new Logger('permits');
+  /** All nodes show the same permit with each reading. If it cannot be adopted, its signature is checked only once. */
+  private lastChecked = '';
+
   constructor(
     private readonly database: Database,
     private readonly store: PermitsStore,
@@ -56,7 +61,36 @@ export class StorePermit {
     });
   }
 
-  private async insert(tx: Transaction, { actor }: Caller, row: PermitRow): Promise<PermitRow> {
+  /**
+   * After a rollback, the nodes have a later routine permit than the restored database, and refuse the scripts that it does not list. With
+   * that permit on record, the service asks for a signature. A failure is only logged, so that it costs no reading.
+   * @param file as the gate stores it: the signature, then the text
+   */
+  async adopt(file: string): Promise<void> {
+    const [, signature = '', text = ''] = /^([A-Za-z0-9+/=]{1,4000})\n(.{1,20000})$/s.exec(file) ?? [];
+    const permit = parsePermit(text);
+    if (!permit || !isLaterRoutine(permit, await this.permits.recent(), this.clock.now())) return;
+    await this.storeLater(permit, { text, signature }).catch((thrown: unknown) => {
+      this.lastChecked = '';
+      this.log.error(thrown);
+    });
+  }
+
+  private async storeLater(permit: Permit, signed: SignedPermit): Promise<void> {
+    const signers = signersFile(await this.permits.signers());
+    const question = [signers, signed.signature, signed.text].join('\n');
+    if (question === this.lastChecked) return;
+    this.lastChecked = question;
+    if (permit.installation !== (await this.installation.id())) return;
+    const fingerprint = await verifyPermit(signed, signers);
+    await this.database.write(async (tx) => {
+      const signer = (await this.store.holdSigners(tx)).find((one) => one.fingerprint === fingerprint);
+      if (signer && isLaterRoutine(permit, await this.permits.stored(tx), this.clock.now()))
+        await this.insert(tx, { actor: THE_SERVICE }, rowOf(permit, signed, signer));
+    });
+  }
+
+  private async insert(tx: Transaction, { actor }: Pick<Caller, 'actor'>, row: PermitRow): Promise<PermitRow> {
     const { id: permitId, customerId, signerName: signer, signerFingerprint: fingerprint } = row;
     if (customerId !== null && !(await this.customers.hold(tx, customerId))) throw notFound('customer');
     if (row.kind === 'routine') await this.store.deleteRoutine(tx);

@@ -49,7 +49,8 @@ export const PERMITS = {
   window_refused: {
     message: (subject: string, { reason }: { reason: string }) => `${subject} refuses the open window: ${reason}.`,
     remedy:
-      'Ask the owner of the node to delete `/etc/umpire-gate/no-windows`, if it is there. Otherwise check the node’s clock, and `/etc/umpire-gate/signers`.',
+      'Ask the owner of the node to delete `/etc/umpire-gate/no-windows`, if it is there. Otherwise check the node’s clock. If it does not know your key, `umpire conformance --now` prints the line with which root adds it.',
+    see: ['how-to/restrict.md#if-the-only-key-is-lost'],
   },
   window_still_open: {
     message: (subject: string) => `${subject} has run a script in the window that was closed.`,

@@ -26,7 +26,7 @@ export const STEPS = {
   fenced: {
     script: quoteScript,
     remedy:
-      "Another process has taken over the job on this host: nothing to do. If no other job of this cluster or arbiter is running, the service's clock is behind. Correct it, then run `umpire retry`.",
+      'Another process has taken over the job on this host: nothing to do. If no other job of this cluster or arbiter is running, the clock of the service or of the host is wrong. Correct it, then run `umpire retry`.',
   },
   change_in_progress: {
     script: quoteScript,

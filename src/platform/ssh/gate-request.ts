@@ -12,8 +12,8 @@ import { assignmentsOf, programOf, type Payload, type Script } from './script.ts
 export interface GatePermits {
   readonly routine?: SignedPermit;
   readonly window?: SignedPermit;
-  /** The windows that were issued until then are closed. */
-  readonly closedUntil?: Instant;
+  /** These windows are closed, and with them all that were issued earlier. */
+  readonly closed?: readonly (SignedPermit & { readonly issuedAt: Instant })[];
 }
 
 export interface ScriptCall {
@@ -35,6 +35,12 @@ export const isRoutineCall = ({ routine }: Script, args: readonly string[]): boo
 const permitLines = (word: string, permit: SignedPermit | undefined): string[] =>
   permit ? `${permit.signature}\n${permit.text.trimEnd()}`.split('\n').map((line) => `#${word} ${line}`) : [];
 
+/** The gate of version 1.1.0 knows only `#closed`. */
+const closingLines = (closed: NonNullable<GatePermits['closed']>): string[] => [
+  ...(closed.length > 0 ? [`#closed ${Math.max(...closed.map(({ issuedAt }) => inSeconds(issuedAt)))}`] : []),
+  ...closed.map(({ signature, text }) => `#closing ${Buffer.from(`${signature}\n${text}`).toString('base64')}`),
+];
+
 const routineLines = ({ routine }: Script, { args, timeoutMs, permits }: ScriptCall): string[] => [
   `#seconds ${timeoutSeconds(timeoutMs)}`,
   `#arguments ${args.join(SEPARATOR)}`,
@@ -46,11 +52,11 @@ const sizeOf = (text: string): string => String(Buffer.byteLength(text)).padStar
 
 /** Everything that a host gets on its standard input for one script. */
 export const gateRequest = (script: Script, call: ScriptCall): string => {
-  const { window, closedUntil } = call.permits ?? {};
+  const { window, closed = [] } = call.permits ?? {};
   const isRoutine = isRoutineCall(script, call.args);
   const lines = [
     `#script ${script.name}`,
-    ...(closedUntil === undefined ? [] : [`#closed ${inSeconds(closedUntil)}`]),
+    ...closingLines(closed),
     ...(script.routine?.isWatching ? [] : permitLines('window', window)),
     ...(isRoutine ? routineLines(script, call) : []),
   ];

@@ -29,7 +29,7 @@ export interface Routine {
 /**
  * Data for a script, each by the name of the shell variable that holds it: `{ PAYLOAD_CONFIG: text }` is read in the
  * script as `printf '%s' "$PAYLOAD_CONFIG"`. `printf` is built into dash and bash, so nothing of it appears in `/proc`,
- * and the variables are not exported.
+ * and the variables are not exported. A restricted node records them, except for a token whose name ends with `TOKEN`.
  */
 export type Payload = Readonly<Record<`PAYLOAD_${string}`, string | Secret>>;
 

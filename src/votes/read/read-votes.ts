@@ -15,6 +15,7 @@ import type { Device } from '../rules/arithmetic.ts';
 import type { VoteState } from '../rules/vote-state.ts';
 import { SECOND_MS, type Clock } from '../../kernel/time.ts';
 import { HostRefusal, type HostSession, type ReadOptions } from '../../inventory/hosts/host-session.ts';
+import { StorePermit } from '../../inventory/permits/store-permit.ts';
 import { readingInstances, SCRIPTS } from '../../corosync/scripts.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
@@ -55,6 +56,7 @@ export class ReadVotes {
     private readonly readings: ProcessReadings,
     private readonly evaluate: EvaluateVotes,
     private readonly evaluated: EvaluatedClusters,
+    private readonly storePermit: StorePermit,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -128,7 +130,11 @@ export class ReadVotes {
   private async probeNode(node: Node, session: HostSession): Promise<NewReading> {
     const askedAt = this.clock.now();
     const raw = await rawOf(session, SCRIPTS.lookNode, { timeoutMs: NODE_LOOK_MS });
-    return { source: nodeSource(node), at: this.clock.now(), askedAt, raw };
+    const reading = { source: nodeSource(node), at: this.clock.now(), askedAt, raw };
+    if ('unreachable' in raw) return reading;
+    const { permit, ...tools } = raw.tools;
+    if (permit) await this.storePermit.adopt(permit.stdout);
+    return { ...reading, raw: { tools } };
   }
 }
 

@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { NODES, prepareRestriction, BEN, type Restrictable } from '../changes/restrictable.ts';
+import { inSeconds } from '../../../src/kernel/permit.ts';
+import { HOUR_MS } from '../../../src/kernel/time.ts';
+import { ANNA, NODES, prepareRestriction, BEN, type Restrictable } from '../changes/restrictable.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { told } from '../fake-cluster.ts';
 import { shown } from '../records/requests.ts';
@@ -63,6 +65,39 @@ onEachDatabase('conformance of a restricted cluster', (start) => {
     expect(await unmet()).toMatchObject([{ code: 'gate_as_recorded', ...BY_RESTRICTING }]);
     await cluster.openWindow();
     await cluster.run();
+    expect(await unmet()).toEqual([]);
+  });
+
+  it('prints the line for root if a node knows no signer, because no job could repair that', async () => {
+    const gate = app.hosts.gates.get(SECOND) ?? expect.fail();
+    const { settings, routine } = gate;
+    const key = ANNA.publicKey.split(' ', 2).join(' ');
+    const command = `echo 'umpire ${key}' >>/etc/umpire-gate/signers`;
+    // As after a restore of the node, from a time when only Ben could sign.
+    gate.settings = { ...settings, signers: [BEN.publicKey] };
+    gate.routine = BEN.sign(routine?.text ?? '');
+    app.clock.advance(2 * HOUR_MS);
+    expect(await unmet()).toMatchObject([{ code: 'gate_as_recorded', action: { command, hosts: [SECOND] } }]);
+    gate.routine = undefined;
+    expect(await unmet()).toContainEqual(
+      expect.objectContaining({ result: 'failed', mend: expect.stringContaining(command) }),
+    );
+    Object.assign(gate, { settings, routine });
+  });
+
+  it.each([
+    ['that lists the script of the check', (text: string) => text],
+    ['that does not', (text: string) => text.replace('look-access.sh', 'other.sh')],
+  ])('fails for a node that ignores the routine permit for a later one %s', async (_, change) => {
+    const gate = app.hosts.gates.get(SECOND) ?? expect.fail();
+    app.clock.advance(2 * HOUR_MS);
+    gate.routine = ANNA.sign(
+      change(gate.routine?.text ?? '').replace(/issued \d+/, `issued ${inSeconds(app.clock.now())}`),
+    );
+    expect((await unmet()).filter(({ result }) => result === 'failed')).toMatchObject([
+      { code: 'gate_as_recorded', action: { command: 'umpire restrict --sign' } },
+    ]);
+    await cluster.signScripts();
     expect(await unmet()).toEqual([]);
   });
 

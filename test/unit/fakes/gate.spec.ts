@@ -9,7 +9,7 @@ import type { Script } from '../../../src/platform/ssh/script.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { FakeGate } from '../../features/fake-gate.ts';
 import { CUSTOMER, GatedHost, INSTALLATION } from '../corosync/gate/gated-host.ts';
-import { inHours, routineFor, scriptOf, windowWith } from '../corosync/gate/permits.ts';
+import { closingOf, inHours, routineFor, scriptOf, windowWith } from '../corosync/gate/permits.ts';
 import { Signer } from '../corosync/gate/signer.ts';
 
 const keys = mkdtempSync(join(tmpdir(), 'umpire-signers-'));
@@ -24,6 +24,7 @@ const move = scriptOf('move.sh', printing(1));
 
 const routine = ada.sign(routineFor([renew(), watch()]));
 const upgraded = ada.sign(routineFor([renew(2), watch(2)], { issuedAt: inHours(0) }));
+const ahead = ada.sign(routineFor([renew(3)], { issuedAt: inHours(9000) }));
 const inWindow = (changes: Partial<WindowPermit> = {}, signer = ada): GatePermits => ({
   routine,
   window: signer.sign(windowWith(changes)),
@@ -69,9 +70,23 @@ const CASES: Readonly<Record<string, readonly Call[]>> = {
     [renew(), inWindow({ until: inHours(-0.1) }), 'routine'],
   ],
   'remembers that a window was closed': [
-    [watch(), { routine, closedUntil: inHours(-0.5) }, 'routine'],
+    [watch(), { routine, closed: closingOf(ada, windowWith({ issuedAt: inHours(-0.5) })) }, 'routine'],
     [move, inWindow(), 'window_needed: the window was closed'],
-    [move, { ...inWindow({ issuedAt: inHours(0) }), closedUntil: inHours(1000) }, 'window'],
+    [
+      move,
+      { ...inWindow({ issuedAt: inHours(0) }), closed: closingOf(ada, windowWith({ issuedAt: inHours(1000) })) },
+      'window',
+    ],
+    [
+      move,
+      { ...inWindow({ issuedAt: inHours(0) }), closed: closingOf(stranger, windowWith({ issuedAt: inHours(0.05) })) },
+      'window',
+    ],
+  ],
+  'ranks a routine permit from the future below the others': [
+    [renew(3), { routine: ahead }, 'routine'],
+    [renew(), { routine }, 'routine'],
+    [renew(3), { routine: ahead }, 'signature_needed: the routine permit does not list'],
   ],
 };
 

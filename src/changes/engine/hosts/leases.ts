@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { LessThan, MoreThan } from 'typeorm';
-import { plus, type Clock, instant } from '../../../kernel/time.ts';
+import { instant, MINUTE_MS, plus, type Clock, type Instant } from '../../../kernel/time.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
 import { Database, type Session, type Transaction } from '../../../platform/database/database.ts';
@@ -9,6 +9,15 @@ import { Lease, type Job } from '../records/job.entity.ts';
 /** How long a lease lasts without renewal, and so how long the targets of a dead process stay locked. */
 export const LEASE_MS = 15_000;
 export const RENEW_MS = 5_000;
+
+/** A fencing number that is further ahead of the clock comes from a wrong clock or from a thief. `change.sh` has the same limit. */
+const MOST_FENCE_AHEAD_MS = 10 * MINUTE_MS;
+
+const isFarAhead = (fence: number, now: Instant): boolean => fence > now + MOST_FENCE_AHEAD_MS;
+
+/** A number that is far ahead is given up only after its lease was released, because its runner might otherwise still wake up. */
+const nextFence = ({ fence, expiresAt }: Lease, now: Instant): number =>
+  expiresAt === 0 && isFarAhead(fence, now) ? now : Math.max(fence + 1, now);
 
 /** The subject of the job's lease. It is also used as a file name on hosts. */
 export const leaseSubject = ({ clusterId, instanceId }: Pick<Job, 'clusterId' | 'instanceId'>): string =>
@@ -34,8 +43,8 @@ export class Leases {
   /**
    * Takes the lease on a subject with the next fencing number, or returns null while any runner holds it, even one in this process: a job
    * that is delivered twice has two runners, and one of them is too many (invariant 6).
-   * The number is the current time, or the last number plus one if that is higher. So it always grows, and even after a backup was restored
-   * it is higher than any number that the hosts have seen.
+   * The number is the current time, or the last number plus one if that is higher. So even after a backup was restored, it is
+   * higher than any number that the hosts have seen.
    */
   async acquire(subject: string, jobId: string): Promise<Lease | null> {
     return this.database.write(async (tx) => {
@@ -43,7 +52,7 @@ export class Leases {
       const now = this.clock.now();
       if (before.expiresAt > now) return null;
       const { holder } = this;
-      const lease = { subject, jobId, holder, fence: Math.max(before.fence + 1, now), expiresAt: plus(now, LEASE_MS) };
+      const lease = { subject, jobId, holder, fence: nextFence(before, now), expiresAt: plus(now, LEASE_MS) };
       const taken = await tx.manager.update(Lease, { subject, fence: before.fence }, lease);
       return taken.affected === 1 ? lease : null;
     });
@@ -85,7 +94,7 @@ export class Leases {
     if (held.affected !== 1) throw new LeaseLost(subject);
   }
 
-  /** The row stays, because its number must keep growing whatever the clock says. */
+  /** The row stays, because its number must keep growing if the clock is set back a little. */
   async release({ subject, fence }: Lease): Promise<void> {
     await this.database.write(async (tx) => {
       await tx.manager.update(Lease, { subject, fence }, { expiresAt: instant(0) });
@@ -96,6 +105,7 @@ export class Leases {
   async raise(tx: Transaction, fences: Iterable<readonly [subject: string, fence: number]>): Promise<number> {
     let raised = 0;
     for (const [subject, fence] of fences) {
+      if (isFarAhead(fence, this.clock.now())) continue;
       await this.begin(tx, subject, '');
       raised += (await tx.manager.update(Lease, { subject, fence: LessThan(fence) }, { fence })).affected ?? 0;
     }

@@ -34,6 +34,12 @@ export const supersededUntil = (
   return at !== undefined && at <= now + MOST_AHEAD_MS ? at : null;
 };
 
+/** Whether a gate prefers this routine permit to the stored one. This must agree with `is_newer_permit` in `umpire-gate.sh`. */
+export const isLaterRoutine = ({ kind, issuedAt }: Permit, stored: StoredPermits, now: Instant): boolean =>
+  kind === 'routine' &&
+  issuedAt <= now + MOST_AHEAD_MS &&
+  issuedAt > (supersededUntil(stored, { kind, customerId: null }, now) ?? 0);
+
 const flawIn = (permit: Permit, { installation, scripts, now }: Circumstances): string | null => {
   if (permit.installation !== installation) return 'is for another installation';
   if (permit.kind === 'routine') {

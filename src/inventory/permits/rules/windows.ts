@@ -34,6 +34,14 @@ export const closedUntil = (windows: readonly AccessWindow[], customerId: string
     .toSorted((a, b) => a - b)
     .at(-1);
 
+/** What tells a node of that. It may know only some of the signers, so this is the last closed window of each. */
+export const closings = (windows: readonly AccessWindow[], customerId: string): AccessWindow[] => {
+  const until = closedUntil(windows, customerId) ?? 0;
+  const closed = covering(windows, customerId).filter(({ issuedAt }) => issuedAt <= until);
+  const oldestFirst = closed.toSorted((a, b) => a.issuedAt - b.issuedAt);
+  return [...new Map(oldestFirst.map((window) => [window.signerFingerprint, window])).values()];
+};
+
 /** The windows that are open for this customer, the one that ends last first. */
 export const openWindows = (
   windows: readonly AccessWindow[],

@@ -3,13 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it, vi } from 'vitest';
+import { mintToken } from '../../../../src/access/token-text.ts';
 import { permitText } from '../../../../src/kernel/permit.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { commandLine, command } from '../../../../src/platform/ssh/command.ts';
 import { gateRequest } from '../../../../src/platform/ssh/gate-request.ts';
 import { repeats } from '../../../runner/selection.ts';
-import { CUSTOMER, GatedHost } from './gated-host.ts';
-import { inHours, routineFor, scriptOf, windowWith } from './permits.ts';
+import { CUSTOMER, GATE_OF_1_1, GatedHost } from './gated-host.ts';
+import { closingOf, inHours, routineFor, scriptOf, windowWith } from './permits.ts';
 import { Signer } from './signer.ts';
 
 const keys = mkdtempSync(join(tmpdir(), 'umpire-signers-'));
@@ -77,6 +78,7 @@ describe('the gate, with a routine permit', () => {
     using host = new GatedHost([ada]);
     const answer = host.run(echo, { args, permits: { routine } }, (request) => request.replace(from, to));
     await expectRefused(host, answer, 'window_needed: the routine permit does not allow these arguments');
+    expect(host.read('/var/lib/umpire-gate/echo.sh')).toBeNull();
   });
 
   it('sets no variable but PAYLOAD_…, and parses none with a shell', async () => {
@@ -119,6 +121,24 @@ describe('the gate, with a routine permit', () => {
     host.trust([ada]);
     await expectRefused(host, host.run(echo, { args }), 'signature_needed: no routine permit is signed');
     expect((await host.run(echo, { args, permits: { routine } })).exitCode).toBe(0);
+  });
+
+  it('prefers a new permit to one that was signed with a clock that was ahead', async () => {
+    using host = new GatedHost([ada]);
+    const ahead = { routine: ada.sign(routineFor([watch(2)], { issuedAt: inHours(9000) })) };
+    expect((await host.run(watch(2), { args, permits: ahead })).exitCode).toBe(0);
+    expect((await host.run(echo, { args, permits: { routine } })).exitCode).toBe(0);
+    await host.run(watch(2), { args, permits: ahead });
+    expect((await host.run(echo, { args })).exitCode).toBe(0);
+  });
+
+  it('still takes only the newest permit while the clock of the node is far behind', async () => {
+    using host = new GatedHost([ada]);
+    host.write('/bin/date', '#!/bin/sh\necho 1000');
+    await host.run(echo, { args, permits: { routine } });
+    const newer = ada.sign(routineFor([watch(2)], { issuedAt: inHours(0) }));
+    expect((await host.run(watch(2), { args, permits: { routine: newer } })).stdout).toBe('2\n');
+    await expectRefused(host, host.run(echo, { args, permits: { routine } }), 'signature_needed');
   });
 
   it('watches with the earlier script after an upgrade, until the new one is signed', async () => {
@@ -202,11 +222,44 @@ describe('the gate, with a window', () => {
   it('refuses a closed window for good, but not the next one', async () => {
     using host = new GatedHost([ada]);
     const window = windowWith();
-    await host.run(watch(1), { args, permits: { routine, closedUntil: window.issuedAt } });
-    await host.run(watch(1), { args, permits: { routine, closedUntil: inHours(-5) } });
+    await host.run(watch(1), { args, permits: { routine, closed: closingOf(ada, window) } });
+    await host.run(watch(1), {
+      args,
+      permits: { routine, closed: closingOf(ada, windowWith({ issuedAt: inHours(-5) })) },
+    });
     await expectRefused(host, host.run(intruder, { permits: { window: ada.sign(window) } }), 'the window was closed');
-    const next = { window: ada.sign(windowWith({ issuedAt: inHours(0) })), closedUntil: inHours(1000) };
+    const next = {
+      window: ada.sign(windowWith({ issuedAt: inHours(0) })),
+      closed: closingOf(ada, windowWith({ issuedAt: inHours(1000) })),
+    };
     expect((await host.run(intruder, { permits: next })).exitCode).toBe(0);
+  });
+
+  const soon = windowWith({ issuedAt: inHours(0.05) });
+  it.each([
+    ['only a time', () => [{ text: '', signature: '', issuedAt: soon.issuedAt }]],
+    ['the window of a stranger', () => closingOf(stranger, soon)],
+    [
+      'an old window with another date',
+      () => [{ ...closingOf(ada, soon)[0]!, signature: ada.sign(windowWith()).signature }],
+    ],
+    [
+      'a routine permit',
+      () => [{ ...ada.sign(routineFor([echo], { issuedAt: soon.issuedAt })), issuedAt: soon.issuedAt }],
+    ],
+  ])('accepts a new window after a closing that names %s', async (_, forge) => {
+    using host = new GatedHost([ada]);
+    await host.run(watch(1), { args, permits: { routine, closed: forge() } });
+    const window = ada.sign(windowWith({ issuedAt: inHours(0) }));
+    expect((await host.run(intruder, { permits: { window } })).exitCode).toBe(0);
+  });
+
+  it('takes the closing of a signer that it knows, among others', async () => {
+    using host = new GatedHost([ada]);
+    const window = windowWith();
+    const closed = [...closingOf(bo, soon), ...closingOf(ada, window)];
+    await host.run(watch(1), { args, permits: { routine, closed } });
+    await expectRefused(host, host.run(intruder, { permits: { window: ada.sign(window) } }), 'the window was closed');
   });
 
   it('refuses all windows if the node’s owner says so, and still runs routine scripts', async () => {
@@ -215,6 +268,84 @@ describe('the gate, with a window', () => {
     const permits = { routine, window: ada.sign(windowWith()) };
     await expectRefused(host, host.run(intruder, { permits }), 'forbids all windows');
     expect((await host.run(echo, { args, permits })).stdout).toBe('[routine][word][]');
+  });
+});
+
+describe('the record of a window', () => {
+  const permits = { window: ada.sign(windowWith()) };
+  const PATIENCE = { timeout: 20_000 };
+
+  it.each(['dash', 'bash'])(
+    'has the signer, the command, the script and its data, but no token (%s)',
+    async (shell) => {
+      using host = new GatedHost([ada], shell);
+      const token = mintToken().text;
+      const script = scriptOf('agent.sh', 'echo "$PAYLOAD_TOKEN"; exit 3');
+      const answer = await host.run(script, { args, payload: { PAYLOAD_CA: 'a\nb', PAYLOAD_TOKEN: token }, permits });
+      expect(answer).toMatchObject({ exitCode: 3, stdout: `${token.reveal()}\n` });
+      await expect.poll(() => host.records, PATIENCE).toEqual([expect.stringContaining(script.text)]);
+      expect(host.records[0]).toMatch(
+        /^# Signer: SHA256:\S{43}\n# Command: env .* sh -s -- word\nPAYLOAD_CA='a\nb'\nPAYLOAD_TOKEN='\(secret\)'\n/,
+      );
+      expect(host.records[0]).not.toContain(token.reveal());
+    },
+  );
+
+  it('shows a command that is passed off as a token, and nothing of a refused call', async () => {
+    using host = new GatedHost([ada]);
+    await host.run(intruder, { permits: { window: stranger.sign(windowWith()) } });
+    const hidden = 'PAYLOAD_TOKEN=x touch intruded\n';
+    await host.run(echo, { permits }, (request) => request.replace('# arguments:', `${hidden}$&`));
+    await expect.poll(() => host.records, PATIENCE).toEqual([expect.stringContaining(hidden)]);
+  });
+
+  it('is there while the script runs, which still ends when the service goes away', async () => {
+    using host = new GatedHost([ada]);
+    const slow = scriptOf('slow.sh', 'touch begun; sleep 50; touch intruded');
+    const { input, answer } = host.start(slow, { permits });
+    await expect.poll(() => host.read('/begun'), PATIENCE).toBe('');
+    await expect.poll(() => host.records, PATIENCE).toEqual([expect.stringContaining(slow.text)]);
+    input.end();
+    expect((await answer).exitCode).not.toBe(0);
+    expect(host.read('/intruded')).toBeNull();
+  });
+
+  it('takes a megabyte of each call, and 32 in all', async () => {
+    using host = new GatedHost([ada]);
+    const MEGABYTE = 2 ** 20;
+    for (let day = 10; day < 14; day += 1)
+      host.write(`/var/lib/umpire-gate/windows/2000-01-${day}`, String(day).repeat(4 * MEGABYTE));
+    const counter = scriptOf('count.sh', 'echo "${#PAYLOAD_CA}"');
+    const { stdout } = await host.run(counter, { payload: { PAYLOAD_CA: 'x'.repeat(2 * MEGABYTE) }, permits });
+    expect(stdout).toBe(`${2 * MEGABYTE}\n`);
+    await expect.poll(() => host.records.map((text) => text.slice(0, 2)), PATIENCE).toEqual(['11', '12', '13', '# ']);
+    expect(host.records.at(-1)?.length).toBeLessThan(MEGABYTE + 500);
+  });
+
+  it('does not stop a call if it cannot be written, and the log says so', async () => {
+    using host = new GatedHost([ada]);
+    host.write('/var/lib/umpire-gate/windows', '');
+    expect((await host.run(echo, { permits })).exitCode).toBe(0);
+    expect(host.log.at(-1)).toBe('could not record echo.sh');
+  });
+});
+
+describe('with version 1.1.0', () => {
+  const window = windowWith();
+  const closed = closingOf(ada, window);
+
+  it('its gate runs routine scripts and windows, and takes a closing', async () => {
+    using host = new GatedHost([ada], 'sh', GATE_OF_1_1);
+    expect((await host.run(echo, { permits: { window: ada.sign(window) } })).stdout).toBe('[window][]');
+    expect((await host.run(echo, { args, permits: { routine, closed } })).stdout).toBe('[routine][word][]');
+    await expectRefused(host, host.run(intruder, { permits: { window: ada.sign(window) } }), 'the window was closed');
+  });
+
+  it('its service can close a window of the present gate, as after a rollback', async () => {
+    using host = new GatedHost([ada]);
+    const permits = { window: ada.sign(window) };
+    await host.run(intruder, { permits: { ...permits, closed } }, (request) => request.replace('#closing', '#unknown'));
+    await expectRefused(host, host.run(intruder, { permits }), 'the window was closed');
   });
 });
 

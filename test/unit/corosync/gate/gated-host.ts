@@ -1,6 +1,6 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text as textOf } from 'node:stream/consumers';
@@ -17,6 +17,9 @@ import type { Signer } from './signer.ts';
 export const INSTALLATION = '01900000-0000-7000-8000-000000000001';
 export const CUSTOMER = '01900000-0000-7000-8000-000000000002 Müller & Söhne  $(id)';
 
+/** Nodes have it until somebody updates them. */
+export const GATE_OF_1_1 = readFileSync(new URL('../../../released/v1.1.0/umpire-gate.sh', import.meta.url), 'utf8');
+
 const GATE_PATHS = /\/(?:etc\/umpire-gate|var\/lib\/umpire-gate|run\/umpire|etc\/corosync\/qdevice)\b/g;
 
 export type Call = Partial<ScriptCall>;
@@ -31,9 +34,9 @@ export class GatedHost implements Disposable {
   readonly #root = mkdtempSync(join(tmpdir(), 'umpire-gate-'));
   readonly #shell: string;
 
-  constructor(signers: readonly Signer[], shell = 'sh') {
+  constructor(signers: readonly Signer[], shell = 'sh', text = UMPIRE_GATE.text) {
     this.#shell = shell;
-    const gate = UMPIRE_GATE.text.replaceAll(GATE_PATHS, `${this.#root}$&`).replace('PATH=', `PATH=${this.#root}/bin:`);
+    const gate = text.replaceAll(GATE_PATHS, `${this.#root}$&`).replace('PATH=', `PATH=${this.#root}/bin:`);
     this.write('/gate', gate);
     this.write('/bin/logger', `#!/bin/sh\nshift 5; printf '%s\\n' "$1" >>${this.#root}/log`);
     this.write('/etc/umpire-gate/identity', `${INSTALLATION}\n${CUSTOMER}\n`);
@@ -43,6 +46,14 @@ export class GatedHost implements Disposable {
 
   get log(): string[] {
     return (this.read('/log') ?? '').split('\n').slice(0, -1);
+  }
+
+  /** What has run in windows, oldest first. */
+  get records(): string[] {
+    const directory = '/var/lib/umpire-gate/windows';
+    return readdirSync(this.path(directory))
+      .toSorted()
+      .map((name) => this.read(`${directory}/${name}`) ?? '');
   }
 
   trust(signers: readonly Signer[]): void {
@@ -82,7 +93,7 @@ export class GatedHost implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    rmSync(this.#root, { recursive: true, force: true });
+    rmSync(this.#root, { recursive: true, force: true, maxRetries: 3 });
   }
 
   #spawn(line: string): ChildProcessWithoutNullStreams {

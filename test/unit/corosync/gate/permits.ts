@@ -3,6 +3,7 @@ import type { RoutinePermit, WindowPermit } from '../../../../src/kernel/permit.
 import { HOUR_MS, instant } from '../../../../src/kernel/time.ts';
 import { programOf, type Routine, type Script } from '../../../../src/platform/ssh/script.ts';
 import { INSTALLATION } from './gated-host.ts';
+import type { Signer } from './signer.ts';
 
 export const inHours = (hours: number) => instant(Math.round(Date.now() + hours * HOUR_MS));
 
@@ -32,3 +33,8 @@ export const windowWith = (changes: Partial<WindowPermit> = {}): WindowPermit =>
   customers: 'all',
   ...changes,
 });
+
+/** What the service sends once this window is closed. */
+export const closingOf = (signer: Signer, window: WindowPermit) => [
+  { ...signer.sign(window), issuedAt: window.issuedAt },
+];

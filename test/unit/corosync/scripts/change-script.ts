@@ -67,7 +67,20 @@ export class ScriptHost implements AsyncDisposable {
 
   /** Runs a script appended to `change.sh`, with these arguments. */
   run(own: string, ...args: readonly string[]): Promise<Ended> {
-    return this.runAlone(`${CHANGE.replaceAll('/run/umpire', join(this.directory, 'umpire'))}\n${own}\n`, ...args);
+    return this.runAlone(`${this.change}\n${own}\n`, ...args);
+  }
+
+  /** The same without a window, through the gate of the installation `ours`. */
+  async runAsRoutine(own: string, ...args: readonly string[]): Promise<Ended> {
+    await writeFile(join(this.directory, 'identity'), 'ours\na customer\n');
+    return this.runAlone(`UMPIRE_GATE=routine\n${this.change}\n${own}\n`, ...args);
+  }
+
+  private get change(): string {
+    return CHANGE.replaceAll('/run/umpire', join(this.directory, 'umpire')).replaceAll(
+      '/etc/umpire-gate',
+      this.directory,
+    );
   }
 
   /** Runs a standalone script with these arguments. */

@@ -57,6 +57,28 @@ describe('before a script changes a host', () => {
   });
 });
 
+describe('a fencing number from the future', () => {
+  const inMinutes = (minutes: number): string => String(Date.now() + minutes * 60_000);
+  const FENCED = { exitCode: 70, stdout: '', stderr: expect.stringContaining('umpire: fenced:') as string };
+
+  it.each([inMinutes(60), '999999999999999'])('is not stored by a call without a signature', async (fence) => {
+    expect(await host.runAsRoutine('echo passed', 'cluster-1', fence, 'ours')).toMatchObject(FENCED);
+    expect(await host.remembered('cluster-1.fence')).toBeNull();
+    expect(await host.runAsRoutine('echo passed', 'cluster-1', inMinutes(1), 'ours')).toEqual(PASSED);
+  });
+
+  it('blocks nothing if an earlier version has stored it, and older runners are refused again', async () => {
+    await change('cluster-1', '999999999999999', 'ours');
+    expect(await change('cluster-1', inMinutes(0), 'ours')).toEqual(PASSED);
+    expect(await change('cluster-1', inMinutes(-1), 'ours')).toMatchObject(FENCED);
+  });
+
+  it('still fences off an older runner if only the clock of the host is behind (invariant 11)', async () => {
+    expect(await change('cluster-1', inMinutes(600), 'ours')).toEqual(PASSED);
+    expect(await change('cluster-1', inMinutes(599), 'ours')).toMatchObject(FENCED);
+  });
+});
+
 describe('another installation of the service', () => {
   it('is refused while ours has changed the host less than two minutes ago, whatever it is about (invariant 6)', async () => {
     await change(...OURS);
@@ -76,6 +98,11 @@ describe('another installation of the service', () => {
     await host.remember('change', `ours cluster-1 ${now - 120}\n`);
     expect(await change('cluster-1', '9', 'theirs')).toEqual(PASSED);
     expect(await host.remembered('change')).toMatch(/^theirs /);
+  });
+
+  it('cannot be made up by a call without a signature, to keep ours out', async () => {
+    expect((await host.runAsRoutine('', 'cluster-1', '5', 'theirs')).stderr).toContain('umpire: other_umpire:');
+    expect(await change(...OURS)).toEqual(PASSED);
   });
 
   it('does not block its own processes or later jobs', async () => {
