@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { ClosedWindows, Restrictions } from '../../../../client/umpire.ts';
 import { ROUTINE_DIGESTS, SCRIPTS } from '../../../../src/corosync/scripts.ts';
 import { Node } from '../../../../src/inventory/clusters/cluster.entity.ts';
@@ -42,6 +42,10 @@ onEachDatabase('signers and permits', (start) => {
     await store(signer.sign(window(terms))).expect(201);
     app.clock.advance(SECOND_MS);
   };
+  const signScripts = async (signer = anna): Promise<void> => {
+    await store(signer.sign(routine())).expect(201);
+    app.clock.advance(SECOND_MS);
+  };
   const close = async (body = {}) => (await app.admin.post(`${AT}/close`).send(body).expect(200)).body as ClosedWindows;
   const state = async (agent = app.admin) => (await agent.get(AT).expect(200)).body as Restrictions;
   const add = (name: string, { publicKey }: { publicKey: string }): Promise<string> =>
@@ -57,22 +61,22 @@ onEachDatabase('signers and permits', (start) => {
     return result.ok ? 'ran' : result.findings[0]?.code;
   };
 
-  beforeAll(async () => {
+  beforeAll(() => {
     directory = mkdtempSync(join(tmpdir(), 'umpire-signers-'));
     anna = new Signer(directory, 'anna');
     ben = new Signer(directory, 'ben');
     stranger = new Signer(directory, 'stranger');
+  });
+  // Most tests change the signers or the permits, so they cannot share a service.
+  beforeEach(async () => {
     app = await startJobsApp({ start });
     installation = await installationOf(app);
     otherId = await app.customer('Another');
     await add('anna', anna);
     label = await takeForRestricted(app);
   });
-  beforeEach(() => app.clock.advance(DAY_MS + HOUR_MS));
-  afterAll(async () => {
-    await app.close();
-    rmSync(directory, { recursive: true });
-  });
+  afterEach(() => app.close());
+  afterAll(() => rmSync(directory, { recursive: true }));
 
   it('lets a node be watched once the routine scripts are signed, and no more', async () => {
     expect([await run(SCRIPTS.lookLogin), (await state()).signatureNeeded]).toEqual(['signature_needed', true]);
@@ -88,6 +92,7 @@ onEachDatabase('signers and permits', (start) => {
   });
 
   it('asks the database once for many readings', async () => {
+    await signScripts();
     const query = vi.spyOn(PermitsStore.prototype, 'permits');
     onTestFinished(() => query.mockRestore());
     for (let count = 0; count < 10; count += 1) await run(SCRIPTS.lookLogin, count % 2);
@@ -95,6 +100,7 @@ onEachDatabase('signers and permits', (start) => {
   });
 
   it('stores nothing that a node would refuse', async () => {
+    await signScripts();
     const now = app.clock.now();
     const good = anna.sign(window());
     const by = (permit: Permit | string): SignedPermit => anna.sign(permit);
@@ -135,6 +141,7 @@ onEachDatabase('signers and permits', (start) => {
   });
 
   it('closes a window at once, names the node that was away, and tells it with its next reading', async () => {
+    await signScripts();
     const signed = anna.sign(window());
     await store(signed).expect(201);
     const accepts = (node: number): unknown =>
@@ -248,7 +255,17 @@ onEachDatabase('signers and permits', (start) => {
     expect([await run(NEEDS_WINDOW), (await state()).clusters[0]?.outdated]).toEqual(['ran', ['signers']]);
   });
 
+  it('closes the earlier windows on a node that does not know the signer of the last one', async () => {
+    await add('ben', ben);
+    await open(anna);
+    await open(ben);
+    expect(await close()).toMatchObject({ closed: 2, confirmed: 2, unconfirmed: [] });
+  });
+
   it('removes the signer of the routine scripts only after another has signed them, and closes its windows', async () => {
+    await add('ben', ben);
+    await takeForRestricted(app);
+    await signScripts();
     const id = (await state()).signers[0]?.id ?? '';
     expect((await remove(id).expect(409)).body).toMatchObject({ code: 'signer_in_use' });
     await open(anna);
@@ -263,8 +280,9 @@ onEachDatabase('signers and permits', (start) => {
   });
 
   it('deletes old windows, but not the routine permit, a closing that still matters, or their events', async () => {
+    await signScripts();
     const kinds = async () => (await app.database.read.manager.find(PermitRow)).map(({ kind }) => kind).toSorted();
-    await open(ben);
+    await open(anna);
     await close();
     const events = await audited('access-window.opened');
     app.clock.advance(DAY_MS + HOUR_MS);
