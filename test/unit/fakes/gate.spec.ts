@@ -77,11 +77,8 @@ const CASES: Readonly<Record<string, readonly Call[]>> = {
       { ...inWindow({ issuedAt: inHours(0) }), closed: closingOf(ada, windowWith({ issuedAt: inHours(1000) })) },
       'window',
     ],
-    [
-      move,
-      { ...inWindow({ issuedAt: inHours(0) }), closed: closingOf(stranger, windowWith({ issuedAt: inHours(0.05) })) },
-      'window',
-    ],
+    [watch(), { closed: closingOf(stranger, windowWith({ issuedAt: inHours(0.05) })) }, 'routine'],
+    [move, inWindow({ issuedAt: inHours(0) }), 'window'],
   ],
   'ranks a routine permit from the future below the others': [
     [renew(3), { routine: ahead }, 'routine'],
@@ -110,7 +107,8 @@ const check = async (calls: readonly Call[], forbidsWindows = false): Promise<vo
   for (const [script, permits, expected, argument = 'word'] of calls) {
     const { refusal, stdout } = await host.run(script, { args: [argument], permits });
     const real = refusal?.replace(host.path('/etc'), '/etc') ?? stdout;
-    expect(real).toContain(expected);
+    if (expected.includes(':')) expect(real).toContain(expected);
+    else expect(real).toBe(expected);
     expect(withoutTime(answerOf(fake, script, [argument], permits))).toBe(withoutTime(real));
   }
 };

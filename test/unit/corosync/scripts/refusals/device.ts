@@ -79,6 +79,16 @@ export const DEVICE_TABLES: readonly Table[] = [
     ],
   },
   {
+    title: 'change.sh without a window',
+    given: all(voting, file('/etc/umpire-gate/identity', 'ours\na customer\n')),
+    run: change({ ...SCRIPTS.stopQdevice, text: `UMPIRE_GATE=routine\n${SCRIPTS.stopQdevice.text}` }, [2]),
+    does: [`systemctl stop ${DEVICE}`],
+    cases: [
+      ['the fencing number is far ahead of the clock', 'fenced', on('date', '+%s', 'echo -601; exit 0')],
+      ['the gate belongs to another installation', 'other_umpire', file('/etc/umpire-gate/identity', 'theirs\n')],
+    ],
+  },
+  {
     title: 'stop-qdevice.sh',
     given: voting,
     run: change(SCRIPTS.stopQdevice, [2]),
