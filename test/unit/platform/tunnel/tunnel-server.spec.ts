@@ -21,6 +21,14 @@ const idle = (port: number, localAddress = HOST): Promise<Socket | null> =>
     void closing(socket).then(() => resolve(null));
   });
 
+/** What ssh2 offers no method for. */
+interface Protocol {
+  rekey(): void;
+  /** Asks for an answer. */
+  ping(): void;
+}
+const protocolOf = (client: Client): Protocol => Reflect.get(client, '_protocol') as Protocol;
+
 describe('the tunnel server', () => {
   it('lets each kind of caller do only its own thing', async () => {
     await using test = await startServer();
@@ -52,7 +60,7 @@ describe('the tunnel server', () => {
     expect([await test.server.offer(next), await test.server.offer(next)]).toEqual([true, false]);
     expect(await keyShown()).toBe(next.fingerprint);
     const exchanged = once(node, 'handshake');
-    (Reflect.get(node, '_protocol') as { rekey(): void }).rekey();
+    protocolOf(node).rekey();
     await exchanged;
     expect(await echoOf(await test.server.open('one', NO_ABORT))).toBe('hello');
   });
@@ -72,6 +80,29 @@ describe('the tunnel server', () => {
       if (received.length >= sent.length) break;
     }
     expect(received.equals(sent)).toBe(true);
+  });
+
+  it('drops a node that goes on sending but never reads, before its answers fill the memory', async () => {
+    await using test = await startServer();
+    const node = await callIn(test);
+    const streams = await Promise.all(Array.from({ length: 24 }, () => test.server.open('one', NO_ABORT)));
+    (Reflect.get(node, '_sock') as Socket).on('error', () => undefined).pause();
+    // Each stream takes this much without an answer, and the kernel holds only a few of them.
+    const window = Buffer.alloc(2 * 2 ** 20);
+    for (const stream of streams)
+      stream
+        .on('error', () => undefined)
+        .resume()
+        .write(window);
+    const isDropped = (): boolean => {
+      // With this sign of life, the keepalive does not end it.
+      protocolOf(node).ping();
+      return streams.every(({ destroyed, readableEnded }) => destroyed || readableEnded);
+    };
+    await expect.poll(isDropped, { timeout: 30_000, interval: 100 }).toBe(true);
+    node.destroy();
+    await callIn(test);
+    expect(await echoOf(await test.server.open('one', NO_ABORT))).toBe('hello');
   });
 
   it('refuses unknown keys and tokens, and a known key with the signature of another', async () => {
@@ -153,6 +184,25 @@ describe('connections that are not a tunnel yet', () => {
     vi.advanceTimersByTime(30_000);
     await closed;
     expect(await echoOf(await test.server.open('one', NO_ABORT))).toBe('hello');
+  });
+
+  it('end with a second key exchange, which would cost the service another signature', async () => {
+    await using test = await startServer();
+    // It never begins to log in.
+    const stranger = new ssh2.Client().on('error', () => undefined);
+    stranger.connect({ host: HOST, port: test.port, username: 'node', readyTimeout: 0, authHandler: () => undefined });
+    await once(stranger, 'handshake');
+    let exchanges = 1;
+    const repeated = new Promise<void>((resolve) =>
+      stranger.on('handshake', () => {
+        exchanges += 1;
+        if (exchanges < 5) setImmediate(() => protocolOf(stranger).rekey());
+        else resolve();
+      }),
+    );
+    setImmediate(() => protocolOf(stranger).rekey());
+    await Promise.race([closing(stranger), repeated]);
+    expect(exchanges).toBeLessThanOrEqual(2);
   });
 
   it('end after too many bytes or attempts', async () => {
