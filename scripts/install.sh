@@ -48,8 +48,36 @@ copy_package() {
   "$release/node" --version >/dev/null 2>&1 || { rm "$release/node" && ln -s "$node" "$release/node"; }
 }
 
+# Versions up to 1.1.0 did not mark their accounts, so those are recognised by everything else that they were created with.
+# Arguments: the name and the home directory.
+mark_earlier_account() {
+  is_account_in_use "$1" || return 0
+  [ "$(account_fields "$1" 5-7)" = ":$2:/usr/sbin/nologin" ] || return 0
+  ! grep -qs ACCOUNT_MARK "$BASE/current/scripts/installation.sh" || return 0
+  is_login_account "$1" || usermod --comment "$ACCOUNT_MARK" "$1"
+}
+
+warn_of_shared_accounts() {
+  for account in umpire "$LISTENER"; do
+    problem=$(account_problem "$account")
+    [ -z "$problem" ] || echo "Warning: $problem Umpire runs under this name, so whoever shares it can read or change what Umpire can.
+To give Umpire an account of its own, see \"Accounts\" in /manual/how-to/install." >&2
+  done
+}
+
+# Existing files belong to the account that had this name before.
+create_user() {
+  create_account umpire "$DATA"
+  for path in "$DATA/" "$BACKUPS/" "$KEY"; do
+    [ ! -e "$path" ] || chown -hR umpire: "$path" || echo "Give $path to the user \"umpire\" yourself." >&2
+  done
+  [ ! -e "$TLS" ] || chgrp umpire "$TLS"
+}
+
 create_user_and_settings() {
-  id umpire >/dev/null 2>&1 || useradd --system --user-group --home-dir "$DATA" --shell /usr/sbin/nologin umpire
+  mark_earlier_account umpire "$DATA"
+  mark_earlier_account "$LISTENER" /nonexistent
+  has_account umpire || create_user
   install -d -o umpire -g umpire -m 0700 "$DATA" "$BACKUPS"
   if [ ! -e "$SETTINGS" ]; then
     token=$(head -c 32 /dev/urandom | sha256sum | cut -c1-64)
@@ -282,6 +310,7 @@ require_root 'umpire install'
 [ -d /run/systemd/system ] || fail 'This needs systemd. Without it, run "umpire serve", or use the container.'
 ! is_managed_by_apt || [ "$package" = "$DEB_RELEASE" ] ||
   fail "apt manages Umpire here. Upgrade it with apt, and run this as: sudo $DEB_COMMAND install"
+[ "${1:-}" = --rollback ] || require_usable_accounts
 lock_installation
 
 node=$(sh "$package/scripts/node.sh" --print process.execPath)
@@ -303,5 +332,6 @@ rm -f "$FAILED_UPGRADE"
 confirm_tunnel_address
 link_command
 remove_other_releases
+warn_of_shared_accounts
 add_arbiter
 echo 'To sign in to the dashboard, run: umpire open'

@@ -17,6 +17,8 @@ COMMAND=/usr/local/bin/umpire
 DEB_RELEASE=/usr/lib/umpire
 DEB_COMMAND=/usr/bin/umpire
 FAILED_UPGRADE=$BASE/failed-upgrade
+# The comment of the accounts that the installer creates. No other account is ever deleted.
+ACCOUNT_MARK='Created by umpire install'
 
 fail() {
   printf '%s\n' "$1" >&2
@@ -55,6 +57,67 @@ First run "sudo umpire install --rollback", which restores the backup from befor
   done
 }
 
+# Arguments: a name, and numbers of fields in /etc/passwd. Prints nothing if there is no such account.
+account_fields() { getent passwd "$1" | cut -d: -f"$2"; }
+
+has_account() { getent passwd "$1" >/dev/null; }
+
+is_own_account() { [ "$(account_fields "$1" 5)" = "$ACCOUNT_MARK" ]; }
+
+is_login_account() {
+  case $(account_fields "$1" 7) in
+    */nologin | */false) ;;
+    *) return 0 ;;
+  esac
+  uid=$(account_fields "$1" 3)
+  first_login_uid=$(awk '$1 == "UID_MIN" { print $2 }' /etc/login.defs 2>/dev/null) || :
+  [ "$uid" = 0 ] || [ "$uid" -ge "${first_login_uid:-1000}" ]
+}
+
+has_other_members() {
+  getent group "$1" | cut -d: -f4 | tr , '\n' | grep -v '^$' | grep -qvx "$1" ||
+    getent passwd | cut -d: -f1,4 | grep -v "^$1:" | grep -q ":$(getent group "$1" | cut -d: -f3)\$"
+}
+
+# Prints why a service must not run under this name, if there is a reason. Whoever shares its user or group can read its secrets.
+account_problem() {
+  if ! has_account "$1"; then
+    ! getent group "$1" >/dev/null || echo "A group named \"$1\" already exists, without a user of that name."
+  elif is_login_account "$1"; then
+    echo "The user \"$1\" is a login account."
+  elif ! is_own_account "$1" && has_other_members "$1"; then
+    echo "The group \"$1\" has other members."
+  fi
+}
+
+# Whether an existing installation runs as this user, or has left its data to it.
+is_account_in_use() {
+  has_account "$1" || return 1
+  [ -e "/etc/systemd/system/$1.service" ] || { [ "$1" = umpire ] && [ -e "$SETTINGS" ] && [ -e "$DATA" ]; }
+}
+
+require_usable_accounts() {
+  for account in umpire "$LISTENER"; do
+    problem=$(account_problem "$account")
+    [ -z "$problem" ] || is_account_in_use "$account" || fail "$problem Umpire needs this name for itself, so that nobody else can read its keys.
+Nothing was changed. Rename or delete what exists, and install again. To rename:
+$(! has_account "$account" || echo "  sudo usermod --login NEW-NAME $account")
+  sudo groupmod --new-name NEW-NAME $account"
+  done
+}
+
+# Arguments: its name and its home directory.
+create_account() { useradd --system --user-group --comment "$ACCOUNT_MARK" --home-dir "$2" --shell /usr/sbin/nologin "$1"; }
+
+# userdel deletes the group that was created with the user, unless it has other members.
+remove_account() {
+  if is_own_account "$1"; then
+    userdel "$1"
+  elif has_account "$1"; then
+    echo "The user \"$1\" and its group stay, because they are not marked as created by Umpire."
+  fi
+}
+
 lock_installation() {
   mkdir -p "$BASE"
   exec 9>"$BASE/.lock"
@@ -82,6 +145,8 @@ as_admin() { UMPIRE_URL=$url UMPIRE_TOKEN=$(admin_token) "$node" "$package/dist/
 # Prints a line for a path that exists.
 list() { [ ! -e "$1" ] || printf '  %-48s%s\n' "$1" "$2"; }
 
+list_account() { ! is_own_account "$1" || echo "  the user \"$1\""; }
+
 list_data() {
   list "$DATA" 'the data, with the keys of the CAs'
   list "$BACKUPS" 'the backups'
@@ -91,7 +156,7 @@ list_data() {
   list "$TRUSTED_CAS" 'the CAs of your receivers'
   list "$UNIT.d" 'your changes to the service'
   list "$LISTENER_UNIT.service.d" 'your changes to the tunnel listener'
-  if id umpire >/dev/null 2>&1; then echo '  the user "umpire"'; fi
+  list_account umpire
 }
 
 remove_data() {
@@ -103,5 +168,5 @@ remove_data() {
   done
   rm -rf "$KEY" "$SETTINGS" "$TLS" "$TRUSTED_CAS" "$UNIT.d" "$LISTENER_UNIT.service.d"
   rmdir "${TRUSTED_CAS%/*}" 2>/dev/null || :
-  if id umpire >/dev/null 2>&1; then userdel umpire; fi
+  remove_account umpire
 }

@@ -3,7 +3,7 @@
 # the service connects to its socket, so it runs only while tunnels are on. It needs installation.sh, and hardening.sh to write the units.
 
 write_listener_units() {
-  id "$LISTENER" >/dev/null 2>&1 || useradd --system --user-group --home-dir /nonexistent --shell /usr/sbin/nologin "$LISTENER" || return
+  has_account "$LISTENER" || create_account "$LISTENER" /nonexistent || return
   cat >"$LISTENER_UNIT.socket" <<TEXT || return
 # Written by "umpire install".
 [Unit]
@@ -47,5 +47,5 @@ remove_listener_units() {
     systemctl reset-failed "$LISTENER.socket" "$LISTENER.service" 2>/dev/null || :
   fi
   rm -f "$LISTENER_UNIT.socket" "$LISTENER_UNIT.service"
-  if id "$LISTENER" >/dev/null 2>&1; then userdel "$LISTENER"; fi
+  remove_account "$LISTENER"
 }

@@ -22,7 +22,8 @@ TEXT
 
 list_program() {
   list "$UNIT" 'the service'
-  list "$LISTENER_UNIT.service" 'its tunnel listener, with its socket and its user'
+  list "$LISTENER_UNIT.service" 'its tunnel listener, with its socket'
+  list_account "$LISTENER"
   list "$BASE/releases" 'its installed versions'
   if is_own_command; then list "$COMMAND" 'the command'; fi
 }

@@ -25,10 +25,31 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
   const umpire = async (args: string): Promise<string> => (await host.run(`/usr/local/bin/umpire ${args}`)).stdout;
   const running = async (): Promise<string> => JSON.parse(await umpire('api GET /healthz')).version;
 
+  it.each([
+    ['a login account', 'useradd --shell /bin/bash umpire', 'umpire'],
+    ['a system account with a shell', 'useradd --system --shell /bin/sh umpire', 'umpire'],
+    ['a login account with the name of the listener', 'useradd umpire-listener', 'umpire-listener'],
+    ['a group', 'groupadd umpire', 'umpire'],
+    ['a shared group', 'useradd --system --shell /bin/false umpire; usermod -aG umpire nosudo', 'umpire'],
+  ])('refuses %s, changes nothing, and says how to rename it', async (_, create, name) => {
+    await host.run(create);
+    const state = async () =>
+      (await run('cat /etc/passwd /etc/group; ls -d /etc/umpire* /opt/* /var/lib/umpire')).stdout;
+    const before = await state();
+    const { exitCode, stderr } = await install();
+    expect([exitCode, await state()]).toEqual([1, before]);
+    expect(stderr).toMatch(new RegExp(`"${name}"[^]*Nothing was changed`));
+    const advice = stderr.match(/(?<= sudo ).+/g) ?? [];
+    await host.run(advice.join(' && ').replaceAll('NEW-NAME', 'renamed'));
+    expect(await run(`getent passwd ${name} || getent group ${name}`)).toMatchObject({ stdout: '' });
+    await run('userdel renamed; groupdel renamed');
+  });
+
   it('creates the user, the directories, the key and the unit, and signs root in', async () => {
     expect(await install()).toMatchObject({
       exitCode: 0,
       stdout: expect.stringMatching(/Signed in as root \(admin token\)[^]*umpire open\n$/),
+      stderr: expect.not.stringContaining('Warning'),
     });
     const modes = await host.run(
       `stat -c '%a %U' /var/lib/umpire /etc/umpire-kek /etc/umpire.env; ps -o user= -p $(systemctl show -p MainPID --value umpire)`,
@@ -228,6 +249,19 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
         exitCode: 1,
         stderr: expect.stringContaining('not installed'),
       });
+    });
+
+    it('keeps system accounts that somebody has created for it, also if they look like its own', async () => {
+      const create = 'useradd --system --user-group --shell /usr/sbin/nologin --home-dir';
+      await host.run(`${create} /var/lib/umpire umpire; ${create} /nonexistent umpire-listener`);
+      const accounts = async () => (await host.run('grep ^umpire /etc/passwd /etc/group')).stdout;
+      const before = await accounts();
+      for (const _ of ['install', 'again']) expect(await install()).toMatchObject({ exitCode: 0 });
+      expect(await run('/usr/local/bin/umpire uninstall --purge --yes')).toMatchObject({
+        exitCode: 0,
+        stdout: expect.stringMatching(/"umpire-listener" and its group stay[^]*"umpire" and its group stay/),
+      });
+      expect([await existing(DATA), await accounts()]).toEqual([[], before]);
     });
   });
 });

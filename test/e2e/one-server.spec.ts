@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { hasVote, printedKeysOf } from './arbiter-life.ts';
-import { INSTALL, unpackPackage } from './unpacked-package.ts';
+import { deleteLoginAccount, INSTALL, unpackPackage } from './unpacked-package.ts';
 
 const NAME = 'votes.example';
 
@@ -89,6 +89,7 @@ describe.skipIf(labObstacle() !== null)('One server that is both Umpire and the 
       'umpire-kek': await succeeds('base64 /etc/umpire-kek'),
     };
     await lab.reset('arbiter');
+    await deleteLoginAccount(lab.arbiter);
     await setUpServer();
     await succeeds('cd /etc/ssh && rm ssh_host_* && ssh-keygen -A && systemctl restart ssh');
     for (const [name, text] of Object.entries(saved))

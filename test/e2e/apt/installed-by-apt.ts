@@ -1,11 +1,13 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../../src/platform/version.ts';
 import type { LabHost } from '../../lab/host.ts';
 import { Lab, labObstacle } from '../../lab/lab.ts';
+import { PROJECT } from '../../machine/build.ts';
 import { hasVote, printedKeysOf } from '../arbiter-life.ts';
 import { holdReload } from '../held-command.ts';
-import { copyDebianPackageTo } from '../unpacked-package.ts';
+import { copyDebianPackageTo, copyReleasedTreeTo, deleteLoginAccount, INSTALL } from '../unpacked-package.ts';
 import { STRICTNESS } from '../world.ts';
 import { ADD_MIGRATION, buildLaterPackage } from './later-package.ts';
 
@@ -53,10 +55,18 @@ export const describeApt = (release: 'Debian 12' | 'Debian 13'): void => {
       server = lab.arbiter;
       ({ nodes } = lab.cluster('duo'));
       file = await copyDebianPackageTo(server);
-      await run('userdel umpire; rm /etc/sudoers.d/umpire');
       for (const host of [server, ...nodes]) await host.run(`echo '${server.address} ${NAME}' >>/etc/hosts`);
       await server.writeFile('/root/.ssh/id_ed25519', readFileSync(lab.privateKey), 0o600);
       await server.writeFile('/root/keys', printedKeysOf(nodes));
+    });
+
+    it('is not unpacked while a login account has its name', async () => {
+      const before = await run('getent passwd umpire');
+      expect(await fails(apt(`install ${file}`))).toContain('The user "umpire" is a login account');
+      expect(await existing([...PROGRAM, ...DATA])).toEqual([]);
+      await run('echo umpire umpire/delete-data boolean true | debconf-set-selections; dpkg --purge umpire');
+      expect(await run('getent passwd umpire')).toBe(before);
+      await deleteLoginAccount(server);
     });
 
     it('says how to go on if its port is taken, and can be purged afterwards', async () => {
@@ -177,7 +187,50 @@ export const describeApt = (release: 'Debian 12' | 'Debian 13'): void => {
       await purge('yes');
       expect(await existing([...PROGRAM, ...DATA])).toEqual([]);
       await fails('getent passwd umpire umpire-listener | grep .');
+      await fails('getent group umpire umpire-listener | grep .');
       for (const node of nodes) expect(await hasVote(node), node.name).toBe(true);
+    });
+
+    describe('after version 1.1.0 has taken over a login account', () => {
+      const account = (name: string) => run(`getent passwd ${name}; getent group ${name}`);
+      const installEarlier = async (): Promise<void> => {
+        await run(`useradd --create-home --shell /bin/bash umpire && ${INSTALL} --tunnel-address ${NAME}`);
+        await run('/usr/local/bin/umpire api POST customers name=Earlier');
+      };
+      const purge = () =>
+        run(`echo umpire umpire/delete-data boolean true | debconf-set-selections; ${apt('purge umpire')}`);
+
+      beforeAll(async () => {
+        await run('rm -f /usr/sbin/policy-rc.d');
+        await copyReleasedTreeTo(server, '1.1.0');
+      });
+
+      it('warns at the upgrade, and a purge deletes only the account that was created for it', async () => {
+        await installEarlier();
+        const before = await account('umpire');
+        expect(await run(apt(`install ${file}`))).toMatch(/Upgraded from[^]*Warning: The user "umpire" is a login/);
+        expect(await purge()).toContain('The user "umpire" and its group stay');
+        expect([await existing([...PROGRAM, ...DATA]), await account('umpire')]).toEqual([[], before]);
+        await fails('getent passwd umpire-listener');
+        await run('userdel umpire');
+      });
+
+      it('gets an account of its own with the commands of the manual', async () => {
+        await installEarlier();
+        await run(apt(`install ${file}`));
+        const manual = readFileSync(join(PROJECT, 'docs/how-to/install.md'), 'utf8');
+        const lines = /^## Accounts$[^]*?```console\n([^]*?)\n```/m.exec(manual)?.[1] ?? 'false';
+        expect(await run(`set -e\n${lines.replaceAll('$ ', '').replaceAll('NEW-NAME', 'anna')}`)).not.toContain(
+          'Warning',
+        );
+        expect(await run('umpire customers -q; ss -Hltn sport = :443')).toMatch(/^Earlier\n.*:443/);
+        await run('umpire backup');
+        expect(await run(`find ${DATA.join(' ')} /run/umpire-listener.sock -user anna -o -group anna`)).toBe('');
+        const before = await account('anna');
+        await purge();
+        expect(await account('anna')).toBe(before);
+        await fails('getent passwd umpire');
+      });
     });
   });
 };

@@ -8,7 +8,7 @@ const ACME_PVE = 'pve=acme-pve:2:pve';
 
 const UNITS = { clusters: ['duo:2'], otherHosts: ['standby', 'shared', 'container'], minutes: 6 };
 
-const APT = { clusters: ['duo:2'], prepare: debianPackage, minutes: 6 };
+const APT = { clusters: ['duo:2'], prepare: () => releasedTree('1.1.0').then(debianPackage), minutes: 9 };
 
 export const MANUAL: Worlds = {
   'manual-clusters': {
