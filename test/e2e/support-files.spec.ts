@@ -22,7 +22,7 @@ const REMOVE_SUPPORT = `systemctl stop umpire-supervisor
   systemctl daemon-reload; systemctl restart ${DEVICE}`;
 
 interface Conformance {
-  readonly checks: readonly { code: string; result: string; mend: string | null }[];
+  readonly checks: readonly { code: string; result: string; due: boolean; mend: string | null }[];
 }
 
 const pidOn = async (node: LabHost): Promise<number> =>
@@ -98,12 +98,15 @@ describeWorld('The support files, on Debian 12 and 13', {}, (world) => {
 
   it('are missed by conformance, and installed by a campaign while the devices keep running', async () => {
     const { client } = world();
+    expect(await failedChecks()).toEqual([]);
     for (const node of nodes()) {
       await node.run(REMOVE_SUPPORT);
       await untilVoted([node]);
     }
     const failed = await failedChecks();
     expect(failed.map(({ code }) => code)).toEqual(nodes().flatMap(() => CHECKS));
+    // They were there, so they are not merely due.
+    expect(failed.filter(({ due }) => due)).toEqual([]);
     for (const { mend } of failed) expect(mend).toContain('Run "umpire reconcile');
 
     const pids = await Promise.all(nodes().map(pidOn));

@@ -1,20 +1,21 @@
-import { cpSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Conformance } from '../../client/umpire.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { CONTROLLER_ADDRESS } from '../lab/plan.ts';
-import { releasedTree } from '../package/released-tree.ts';
 import { startMailServer, type MailServer } from '../unit/platform/mail/mail-server.ts';
 import { selfSigned, startWebServer, type WebServer } from '../unit/platform/webhook/web-server.ts';
 import { hasVote, printedKeysOf } from './arbiter-life.ts';
-import { copyDebianPackageTo, INSTALL } from './unpacked-package.ts';
+import { copyDebianPackageTo, copyReleasedTreeTo, deleteLoginAccount, INSTALL } from './unpacked-package.ts';
 import { STRICTNESS } from './world.ts';
 
 const SLOW = { timeoutMs: 400_000 };
 const SOON = { timeout: 180_000, interval: 3_000 };
 const CLUSTERS = ['pve', 'dental'];
+const CONFORMANT = { exitCode: 0, state: 'conformant', others: [] };
+const WITHOUT_FILES = { ...CONFORMANT, due: ['device_restarts', 'can_run_alone', 'support_files_current'] };
 const NAMES = ['acme-pve', 'dental-pve'];
 /** Longer than a message about a line, a daemon or the arbiter waits. */
 const QUIET_MS = 200_000;
@@ -48,6 +49,30 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     expect([record.withoutDeviceVote(), await daemons()]).toEqual([[], before]);
   };
 
+  /** Checks now. The arbiter comes first, because a cluster's result includes the last check of its qnetd. */
+  const conformance = async () => {
+    const results = [];
+    for (const name of [server.address, ...NAMES]) {
+      const line = `/usr/local/bin/umpire conformance ${name} --now --json`;
+      const { exitCode, stdout } = await server.run(line, { ...SLOW, allowFailure: true });
+      const { state, checks } = JSON.parse(stdout) as Conformance;
+      const codes = (isDue: boolean) =>
+        checks.filter(({ result, due }) => result !== 'met' && due === isDue).map(({ code }) => code);
+      results.push({ exitCode, state, due: [...new Set(codes(true))], others: [...new Set(codes(false))] });
+    }
+    return results;
+  };
+  const metrics = (): Promise<string> =>
+    run(`python3 -c 'import urllib.request as r; print(r.urlopen("http://127.0.0.1:8750/metrics").read().decode())'`);
+  const expectNothingToCountAsFailed = async (): Promise<void> => {
+    const text = await metrics();
+    expect(text).not.toMatch(/state="not-conformant"|result="failed"\} [1-9]/);
+    expect(text).toMatch(/_checks_due\{.*dental-pve.*\} 6/);
+    const report = await umpire('report conformance --month $(date -u +%Y-%m) --format json -o - 2>/dev/null');
+    expect(JSON.parse(report).summary).toMatchObject({ notConformant: 0, failed: 0, deviations: 0 });
+    expect(JSON.parse(report).summary.due).toBeGreaterThanOrEqual(6);
+  };
+
   beforeAll(async () => {
     lab = await Lab.attach();
     server = lab.arbiter;
@@ -55,8 +80,8 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     const tls = selfSigned(CONTROLLER_ADDRESS);
     mail = await startMailServer({}, CONTROLLER_ADDRESS);
     webhook = await startWebServer(tls, { host: CONTROLLER_ADDRESS, port: 443 });
-    cpSync(await releasedTree('1.0.0'), join(server.shared, 'package'), { recursive: true, verbatimSymlinks: true });
-    await run('userdel umpire; rm /etc/sudoers.d/umpire');
+    await copyReleasedTreeTo(server, '1.0.0');
+    await deleteLoginAccount(server);
     await server.writeFile('/etc/webhook.pem', tls.cert);
     await server.writeFile('/root/.ssh/id_ed25519', readFileSync(lab.privateKey), 0o600);
     await server.writeFile('/root/keys', printedKeysOf(lab.cluster('pve').nodes));
@@ -100,6 +125,11 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     await umpire('status');
   });
 
+  it('counts nodes without support files as conformant, and shows those as due', async () => {
+    expect(await conformance()).toMatchObject([CONFORMANT, WITHOUT_FILES, WITHOUT_FILES]);
+    await expectNothingToCountAsFailed();
+  });
+
   it('can go back to 1.0.0, and forward again', async () => {
     const older = await run('readlink /opt/umpire/previous');
     await keepingEveryVote(async () => {
@@ -112,14 +142,49 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     });
   });
 
-  it('does what the changelog asks for, and renews the certificates, also through the tunnels', async () => {
+  it('does so too if it comes by way of 1.1.0, which has installed its own files on one cluster', async () => {
+    await umpire('install --rollback');
+    await copyReleasedTreeTo(server, '1.1.0');
+    // That installer refuses a server on which apt manages Umpire. The data stays.
+    expect(await run(`apt-get remove --yes umpire && ${INSTALL}`)).toContain('Umpire 1.1.0 is running');
+    await untilWatched();
+    await umpire('unfreeze --yes');
+    await umpire('reconcile acme-pve --yes');
+    expect(await conformance()).toMatchObject([CONFORMANT, { ...CONFORMANT, due: [] }, { state: 'not-conformant' }]);
+    expect(await metrics()).toMatch(/dental-pve.*state="not-conformant"/);
+
     await keepingEveryVote(async () => {
-      await umpire('campaign reconcile --all --reason "support files" --yes');
+      expect(await run(`apt-get install --yes ${await copyDebianPackageTo(server)}`)).toContain('Upgraded from 1.1.0');
+      // From the stored results, before any new check.
+      await expectNothingToCountAsFailed();
+      await untilWatched();
+    });
+    const withEarlierFiles = { ...CONFORMANT, due: ['support_files_current'] };
+    expect(await conformance()).toMatchObject([CONFORMANT, withEarlierFiles, WITHOUT_FILES]);
+    await expectNothingToCountAsFailed();
+  });
+
+  it.each([
+    ['edited', 'echo "# edited" >>/usr/local/sbin/umpire-alone'],
+    ['removed', 'rm /usr/local/sbin/umpire-alone'],
+  ])('fails the check if somebody has %s one of those files', async (_, change) => {
+    const node = lab.host('pve-1');
+    await node.run(`cp -p /usr/local/sbin/umpire-alone /root; ${change}`);
+    const others = expect.arrayContaining(['support_files_current']);
+    expect((await conformance())[1]).toMatchObject({ exitCode: 1, state: 'not-conformant', others });
+    expect(await metrics()).toMatch(/acme-pve.*state="not-conformant"/);
+    await node.run('cp -p /root/umpire-alone /usr/local/sbin');
+    expect((await conformance())[1]).toMatchObject(CONFORMANT);
+  });
+
+  it('gets the new files from the command that status prints, and renews the certificates, also through the tunnels', async () => {
+    const [command] = /(?<=umpire )campaign reconcile .*/.exec(await umpire('status || :')) ?? [];
+    await keepingEveryVote(async () => {
+      await umpire(`${command} --yes`);
     });
     for (const name of NAMES) await umpire(`rotate ${name} --yes`);
     for (const node of nodes) expect(await hasVote(node), node.name).toBe(true);
-    // The arbiter comes first: a cluster's result includes the last check of its qnetd, which may not have run yet.
-    for (const name of [server.address, ...NAMES]) await umpire(`conformance ${name} --now`);
+    expect(await conformance()).toMatchObject([CONFORMANT, ...NAMES.map(() => ({ ...CONFORMANT, due: [] }))]);
   });
 
   it('still reaches both receivers when something breaks', async () => {
@@ -133,5 +198,10 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
   it('leaves no command behind when the package is removed', async () => {
     await run('apt-get remove --yes umpire');
     expect(await run('find /usr/local/bin /usr/bin /opt -name umpire')).toBe('');
+  });
+
+  it('deletes the accounts that the earlier versions have created when it is purged', async () => {
+    await run('echo umpire umpire/delete-data boolean true | debconf-set-selections; dpkg --purge umpire');
+    expect(await run('grep ^umpire /etc/passwd /etc/group || :')).toBe('');
   });
 });
