@@ -68,6 +68,7 @@ import { WhoChoseAddresses1764000091000 } from './1764000091000-who-chose-addres
 import { TunnelKeyReplacement1764000092000 } from './1764000092000-tunnel-key-replacement.ts';
 import { LastingAlerts1764000093000 } from './1764000093000-lasting-alerts.ts';
 import { DueChecks1764000094000 } from './1764000094000-due-checks.ts';
+import { MonthlyTests1764000094500 } from './1764000094500-monthly-tests.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -141,4 +142,5 @@ export const MIGRATIONS = [
   TunnelKeyReplacement1764000092000,
   LastingAlerts1764000093000,
   DueChecks1764000094000,
+  MonthlyTests1764000094500,
 ];

@@ -496,6 +496,9 @@ export const operationsOn = (connection: Connection) => ({
     /** Send a test notice. It goes the same way as a real one. Needs the scope `admin`. */
     test: (id: Ref, options?: CallOptions) =>
       connection.json<T.Delivery>('POST', '/v1/mail-recipients/{id}/test', { ...options, refs: [id] }),
+    /** Change a mail recipient. Switches its monthly test message on or off. Needs the scope `admin`. */
+    update: (id: Ref, body: T.MailRecipientChange = {}, options?: CallOptions) =>
+      connection.json<T.MailRecipient>('PATCH', '/v1/mail-recipients/{id}', { ...options, refs: [id], body }),
   },
   maintenanceWindows: {
     /** Plan a maintenance window. Outages in it do not count against availability, and most alerts stay quiet. Needs the scope `operate`. */

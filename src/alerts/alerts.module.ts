@@ -33,6 +33,7 @@ import { UnwatchedSource } from './sources/unwatched.ts';
 import { VotesSource } from './sources/votes.ts';
 import { SendAlertNotice } from './send-alert-notice.ts';
 import { FindSilence } from './silence/find-silence.ts';
+import { TestReceivers } from './silence/test-receivers.ts';
 import { SilenceStore } from './silence/silence.store.ts';
 import { WatchAlerts } from './watch-alerts.ts';
 import { WatchedStore } from './watched.store.ts';
@@ -92,6 +93,7 @@ import { TicketsController } from './tickets/tickets.controller.ts';
     EvaluateSubject,
     WatchAlerts,
     SendHeartbeat,
+    TestReceivers,
     HearTickets,
     IncidentsStore,
     MembersStore,

@@ -16,16 +16,18 @@ import { isDatabaseFull } from '../platform/database/database-space.ts';
 import { beat, reportFailure } from '../platform/webhook/heartbeat.ts';
 import { PacesStore } from './delivery/paces.store.ts';
 import { afterAttempts, allowedAttempts } from './delivery/rules/pace.ts';
+import { FindSilence } from './silence/find-silence.ts';
 import { WatchAlerts } from './watch-alerts.ts';
 
 /** Longer than one batch of evaluations takes, even when every cluster has a problem. */
 const STALLED_MS = 30 * SECOND_MS;
 const DISK_FULL = 'the disk of the database is full, so no alert can be stored';
+const ALL_REFUSE = 'the receivers refuse messages, so nobody would hear of a lost vote; see "umpire notify list"';
 const PACE_ID = 'heartbeat';
 /** The shortest time between two pings, as a share of the usual one. By default 12 s: Healthchecks takes five a minute. */
 const SHORTEST_INTERVAL = 0.8;
 
-/** Tells a watcher that a lost vote would raise an alert. A process that runs but could not raise one stays silent too. */
+/** Tells a watcher that a lost vote would raise an alert. A process that runs but could not raise or deliver one stays silent too. */
 @Injectable()
 export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationShutdown {
   private readonly log = new Logger('heartbeat');
@@ -37,6 +39,7 @@ export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationS
     private readonly database: Database,
     private readonly paces: PacesStore,
     private readonly alerts: WatchAlerts,
+    private readonly silence: FindSilence,
     @Inject(CLOCK) private readonly clock: Clock,
     @Inject(CONFIG) private readonly config: Config,
     loops: Loops,
@@ -68,6 +71,10 @@ export class SendHeartbeat implements OnApplicationBootstrap, BeforeApplicationS
     if (this.alerts.msSinceVotesWereEvaluated > STALLED_MS) return 'the alert rules are not being evaluated';
     const hasTurn = await this.database.write((tx) => this.takeTurn(tx, heartbeat)).catch(() => null);
     if (hasTurn === null) return 'the database cannot be written to';
+    if ((await this.silence.refusingReceivers(this.database.read)).length > 0) {
+      if (hasTurn) await reportFailure(heartbeat, `Umpire: ${ALL_REFUSE}.`, this.clock.now(), signal);
+      return ALL_REFUSE;
+    }
     if (!hasTurn) return null;
     const problem = await beat(heartbeat, this.clock.now(), signal);
     // Another worker may be able to reach the watcher.

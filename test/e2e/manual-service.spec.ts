@@ -61,6 +61,7 @@ describeManual('manual-service', 'server', (manual) => {
     await reader.follows('alerts', 'umpire notify it');
     expect(receivers.ntfy.seen).toHaveLength(1);
     expect(receivers.mail.seen.map(({ to }) => to)).toEqual([['noc@msp.example'], ['it@acme.example']]);
+    expect(await reader.follows('alerts', 'umpire notify monthly-test')).toContain('is on');
     expect(await reader.follows('alerts', 'umpire rule')).toContain('off');
     expect(await reader.follows('alerts', 'umpire api PUT')).toContain('"afterSeconds": 10');
     await sendsHeartbeat(manual, receivers);

@@ -31,6 +31,7 @@ const IN_WORKERS = {
   'evaluate-alerts': 2,
   'update-incidents': 1,
   'repeat-incidents': 60,
+  'test-receivers': 60,
   'rotate-ssh-keys': 10,
   'revoke-deleted-nodes': 60,
   'compare-restored-hosts': 10,

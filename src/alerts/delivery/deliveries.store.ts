@@ -35,6 +35,10 @@ export class DeliveriesStore {
     return session.manager.findOneBy(Delivery, { id, targetId });
   }
 
+  latest(session: Session, targetId: string, event?: Delivery['event']): Promise<Delivery | null> {
+    return session.manager.findOne(Delivery, { where: { targetId, ...(event && { event }) }, order: { id: 'DESC' } });
+  }
+
   page(
     session: Session,
     targetId: string,
@@ -83,6 +87,11 @@ export class DeliveriesStore {
     const lessUrgent = { targetId, thread, dueAt: Not(IsNull()), urgency: MoreThan(urgency) };
     await tx.manager.update(Delivery, lessUrgent, { urgency });
     await tx.manager.update(Delivery, { targetId, thread, claim: IsNull(), dueAt: MoreThan(now) }, { dueAt: now });
+  }
+
+  /** Brings the later retries at a target forward to this time. */
+  async retryBy(tx: Transaction, targetId: string, dueAt: Instant): Promise<void> {
+    await tx.manager.update(Delivery, { targetId, claim: IsNull(), dueAt: MoreThan(dueAt) }, { dueAt });
   }
 
   /**

@@ -17,9 +17,8 @@ import { MailRecipients } from './mail-recipients.ts';
 import { paceIdOf } from './pace.entity.ts';
 import { PacesStore } from './paces.store.ts';
 import { earliestAttempt } from './rules/pace.ts';
-import type { Notice } from './rules/notice.ts';
 import { TRIED_FOR_MS } from './rules/retry.ts';
-import { TEST_WORDS } from './rules/test-words.ts';
+import { testNotice } from './rules/test-words.ts';
 import { auditOwnerOf, type WebhookWithUrl } from './webhook.entity.ts';
 import { auditedWebhook, Webhooks } from './webhooks.ts';
 
@@ -96,7 +95,7 @@ export class Deliveries {
           ? { kind: 'webhook.test-requested', data: auditedWebhook(subscriber) }
           : { kind: 'mail-recipient.test-requested', data: { recipientId: target.id, address: subscriber.address } };
       await this.audit.record(tx, caller.actor, ownerOf(subscriber), event);
-      return this.enqueue.to(tx, this.testNotice(subscriber.customerId), target);
+      return this.enqueue.to(tx, testNotice(subscriber.customerId, this.clock.now()), target);
     });
   }
 
@@ -107,12 +106,6 @@ export class Deliveries {
 
   private async countRequest(tx: Transaction, caller: Caller, { channel }: Target): Promise<void> {
     if (channel === 'mail') await this.mailLimits.countRequest(tx, caller, 'requests');
-  }
-
-  private testNotice(customerId: string | null): Notice {
-    const { subject, text } = TEST_WORDS.en;
-    const occurredAt = this.clock.now();
-    return { event: 'test', customerId, occurredAt, data: { message: text }, subject, text };
   }
 
   /** Also moves `dueAt` to when the pace of the receiver allows an attempt. */

@@ -1,4 +1,4 @@
-import { Body, Controller, Delete, Get, Headers, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
@@ -10,10 +10,12 @@ import { Requires } from '../../platform/http/requires.ts';
 import { LocatedIn } from '../../platform/http/resource-headers.ts';
 import { idParam } from '../../platform/http/schemas.ts';
 import {
+  mailRecipientChange,
   mailRecipientPageSchema,
   mailRecipientSchema,
   newMailRecipient,
   presentMailRecipient,
+  type MailRecipientChange,
   type NewMailRecipient,
 } from './mail-recipients.schema.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
@@ -54,6 +56,18 @@ export class MailRecipientsController {
   @Answers(200, 'The recipient.', mailRecipientSchema)
   async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     return presentMailRecipient(await this.recipients.get(caller, id));
+  }
+
+  @Patch(':id')
+  @Operation('mailRecipients.update', 'Change a mail recipient', 'Switches its monthly test message on or off.')
+  @Answers(200, 'The changed recipient.', mailRecipientSchema)
+  async change(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+    @Body({ schema: mailRecipientChange }) change: MailRecipientChange,
+  ) {
+    return presentMailRecipient(await this.recipients.change(caller, id, ifMatch, change));
   }
 
   @Delete(':id')

@@ -7,7 +7,7 @@ import { named } from '../../inventory/hosts/hosts.schema.ts';
 import { pageOf } from '../../platform/http/paging.ts';
 import { time, uuid } from '../../platform/http/schemas.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
-import { chosenEvents } from './webhooks.schema.ts';
+import { chosenEvents, monthlyTest } from './webhooks.schema.ts';
 import { resource } from '../../platform/http/resource.ts';
 
 export const newMailRecipient = z
@@ -16,9 +16,15 @@ export const newMailRecipient = z
     customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
     events: chosenEvents.optional().describe('Default: all events.'),
     language: z.enum(LANGUAGES).optional().describe('Of mails about incidents. Default: English.'),
+    monthlyTest: monthlyTest.optional(),
   })
   .meta({ id: 'NewMailRecipient' });
 export type NewMailRecipient = z.output<typeof newMailRecipient>;
+
+export const mailRecipientChange = z
+  .strictObject({ monthlyTest: monthlyTest.optional() })
+  .meta({ id: 'MailRecipientChange' });
+export type MailRecipientChange = z.output<typeof mailRecipientChange>;
 
 export const mailRecipientSchema = resource('MailRecipient', {
   id: uuid,
@@ -26,6 +32,7 @@ export const mailRecipientSchema = resource('MailRecipient', {
   customerId: uuid.nullable(),
   events: z.array(z.enum(CHOSEN_EVENTS)).nullable(),
   language: z.enum(LANGUAGES),
+  monthlyTest,
   version: z.int(),
   createdAt: time,
 });

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../../kernel/caller.ts';
-import { demandMatch } from '../../kernel/expected-version.ts';
+import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
@@ -12,7 +12,7 @@ import { Mailer } from '../../platform/mail/mailer.ts';
 import { DeliveriesStore } from './deliveries.store.ts';
 import { MailLimits } from './mail-limits.ts';
 import type { MailRecipient } from './mail-recipient.entity.ts';
-import type { NewMailRecipient } from './mail-recipients.schema.ts';
+import type { MailRecipientChange, NewMailRecipient } from './mail-recipients.schema.ts';
 import { MailRecipientsStore } from './mail-recipients.store.ts';
 import { MAX_RECIPIENTS } from './rules/mail-limits.ts';
 
@@ -39,7 +39,7 @@ export class MailRecipients {
   /** @throws Refusal when no mail server is configured, the customer does not exist, or it has reached a limit */
   async create(
     caller: Caller,
-    { address, events, language, customerId: asked }: NewMailRecipient,
+    { address, events, language, monthlyTest = false, customerId: asked }: NewMailRecipient,
   ): Promise<MailRecipient> {
     const before = await findFromEarlierAttempt(caller, (scope, id) =>
       this.recipients.find(this.database.read, scope, id),
@@ -54,6 +54,7 @@ export class MailRecipients {
       byCustomer: caller.scope.kind === 'customer',
       events: events ?? null,
       language: language ?? null,
+      monthlyTest,
       lastSequence: 0,
       version: 1,
       createdAt: this.clock.now(),
@@ -66,6 +67,19 @@ export class MailRecipients {
       await this.audit.record(tx, caller.actor, customerId, { kind: 'mail-recipient.created', data });
     });
     return recipient;
+  }
+
+  /** @throws Refusal when the recipient does not exist, or has changed since it was read */
+  change(caller: Caller, id: string, ifMatch: string | undefined, change: MailRecipientChange): Promise<MailRecipient> {
+    return this.database.write(async (tx) => {
+      const before = await this.get(caller, id, tx);
+      demandMatch(ifMatch, before.version);
+      const after = { ...before, ...change, version: before.version + 1 };
+      demandWritten(await this.recipients.update(tx, after, before.version));
+      const data = { recipientId: id, address: after.address };
+      await this.audit.record(tx, caller.actor, after.customerId, { kind: 'mail-recipient.changed', data });
+      return after;
+    });
   }
 
   /** Deletes a recipient with its deliveries. */

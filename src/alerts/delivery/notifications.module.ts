@@ -68,6 +68,8 @@ import { SentLabelsStore } from './sent-labels.store.ts';
     MembersStore,
   ],
   exports: [
+    DeliveriesStore,
+    MailRecipientsStore,
     EnqueueNotice,
     NoticeAttachments,
     WebhooksStore,

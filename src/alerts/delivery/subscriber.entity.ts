@@ -1,5 +1,5 @@
 import type { ChosenEvent } from './rules/notice.ts';
-import { count, id, instant, json } from '../../platform/database/columns.ts';
+import { count, flag, id, instant, json } from '../../platform/database/columns.ts';
 import type { Row } from '../../platform/database/table.ts';
 
 /** The columns that webhooks and mail recipients share. */
@@ -9,6 +9,8 @@ export const SUBSCRIBER_COLUMNS = {
   customerId: id().nullable().indexed(),
   /** null: all events, including ones added in later versions. */
   events: json<readonly ChosenEvent[]>().nullable(),
+  /** It gets a test message every 30 days. */
+  monthlyTest: flag().default(false),
   /** How many notices it was sent so far. */
   lastSequence: count(),
   version: count(),

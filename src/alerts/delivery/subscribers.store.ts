@@ -37,6 +37,16 @@ export abstract class SubscribersStore<T extends Subscriber> {
     return entityRows(session, this.entity, tail, [customerId]);
   }
 
+  testedMonthly(session: Session): Promise<Subscriber[]> {
+    return entityRows(session, this.entity, `WHERE ${this.active} AND monthly_test ORDER BY id`, []);
+  }
+
+  /** @returns false if it is not active, or was sent a notice since it was read */
+  async lockIfUnchanged(tx: Transaction, { id, lastSequence }: Subscriber): Promise<boolean> {
+    const update = tx.manager.createQueryBuilder().update<Subscriber>(this.entity).set({ lastSequence });
+    return (await update.where({ id, lastSequence }).andWhere(this.active).execute()).affected === 1;
+  }
+
   async insert(tx: Transaction, subscriber: T): Promise<void> {
     await insertRows(tx, this.entity, subscriber);
   }

@@ -13,6 +13,10 @@ export const chosenEvents = z
   .min(1)
   .refine((events) => new Set(events).size === events.length, 'names an event twice');
 
+export const monthlyTest = z
+  .boolean()
+  .describe('Send it a test message every 30 days, because some receivers switch themselves off when they get none.');
+
 const url = z.string().min(1).max(2_000).describe('An https:// URL with a public address. Redirects are not followed.');
 
 const format = z.enum(FORMAT_NAMES);
@@ -53,6 +57,7 @@ export const newWebhook = z
     options: options.optional(),
     customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
     events: chosenEvents.optional().describe('Default: all events; for pagers and ticket systems, all except reports.'),
+    monthlyTest: monthlyTest.optional(),
   })
   .meta({ id: 'NewWebhook' });
 export type NewWebhook = z.output<typeof newWebhook>;
@@ -69,6 +74,7 @@ export const webhookChange = z
     options: options.optional(),
     events: chosenEvents.nullable().optional().describe('null: all events.'),
     state: z.enum(['active', 'disabled']).optional(),
+    monthlyTest: monthlyTest.optional(),
   })
   .meta({ id: 'WebhookChange' });
 export type WebhookChange = z.output<typeof webhookChange>;
@@ -97,6 +103,7 @@ export const webhookSchema = resource('Webhook', {
   hasCredential: z.boolean(),
   rejection: findingSchema.nullable().describe('Why the receiver rejected the last message; null once it accepts one.'),
   events: z.array(z.enum(CHOSEN_EVENTS)).nullable(),
+  monthlyTest,
   state: z.enum(['active', 'disabled']),
   disabledBy: findingSchema.nullable().describe('Why the service disabled it; null if a user did.'),
   oldSecretUntil: time.nullable().describe('When the previous secret stops signing.'),
@@ -122,6 +129,7 @@ export const presentWebhook = ({ id, name, customerId, url, events, state, disab
   hasCredential: rest.sealedCredential !== null,
   rejection: rest.rejection,
   events,
+  monthlyTest: rest.monthlyTest,
   state,
   disabledBy,
   oldSecretUntil: rest.oldSecretUntil === null ? null : iso(rest.oldSecretUntil),

@@ -63,7 +63,7 @@ export class Webhooks {
     );
     // Nobody has seen its secret.
     if (before) return this.rotateSecret(caller, before.id, 0);
-    const { name, events, format, options = {}, credential = null } = asked;
+    const { name, events, format, options = {}, credential = null, monthlyTest = false } = asked;
     const customerId = ownerFor(caller, asked.customerId);
     // The MSP has allowed internal ranges for itself, not for its customers.
     const mayBeInside = caller.scope.kind === 'all';
@@ -83,6 +83,7 @@ export class Webhooks {
       sealedCredential: this.secrets.sealCredential(id, credential),
       rejection: null,
       events: events ?? (FORMATS[format].isForAlarms ? ALARMS : null),
+      monthlyTest,
       state: 'active',
       disabledBy: null,
       ...this.secrets.first(id, secret),
@@ -127,6 +128,7 @@ export class Webhooks {
         ...before,
         name,
         events,
+        monthlyTest: change.monthlyTest ?? before.monthlyTest,
         state,
         ...receiver,
         sealedUrl: this.secrets.sealUrl(id, receiver.url),

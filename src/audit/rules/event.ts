@@ -165,7 +165,12 @@ const EVENTS = [
     'webhook.test-requested',
   ).with<{ webhookId: string; name: string; host: string }>(),
   events('webhook.disabled').with<{ webhookId: string; name: string; finding: string }>(),
-  events('mail-recipient.created', 'mail-recipient.deleted', 'mail-recipient.test-requested').with<{
+  events(
+    'mail-recipient.created',
+    'mail-recipient.changed',
+    'mail-recipient.deleted',
+    'mail-recipient.test-requested',
+  ).with<{
     recipientId: string;
     address: string;
   }>(),

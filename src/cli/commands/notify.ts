@@ -28,6 +28,7 @@ const COLUMNS: Columns<Receiver> = {
   customer: ({ customerName }) => customerName ?? 'all',
   state: (one) => (isWebhook(one) ? one.state : 'active'),
   problem: (one) => (isWebhook(one) ? (one.disabledBy ?? one.rejection)?.message : ''),
+  'monthly test': ({ monthlyTest }) => (monthlyTest ? 'on' : ''),
 };
 
 const list = async (session: Session): Promise<void> => {
@@ -47,6 +48,12 @@ const enable = async (session: Session, name: string): Promise<ExitCode> => {
   const receiver = await findReceiver(session, name);
   if (isWebhook(receiver)) await session.umpire.webhooks.update(receiver, { state: 'active' });
   return test(session, receiver);
+};
+
+const switchMonthlyTest = async (session: Session, name: string, state: string): Promise<void> => {
+  const receiver = await findReceiver(session, name);
+  const changed = await routesOf(session, receiver).update(receiver, { monthlyTest: state === 'on' });
+  session.terminal.done(`The monthly test message to "${nameOf(receiver)}" is ${state}.`, changed);
 };
 
 const remove = async (session: Session, name: string): Promise<void> => {
@@ -117,6 +124,11 @@ export const addNotify = (program: Command): void => {
     .command('test <receiver>')
     .description('send a test, and show its result')
     .action(action(async (session, name: string) => test(session, await findReceiver(session, name))));
+  notify
+    .command('monthly-test <receiver>')
+    .addArgument(new Argument('<state>').choices(['on', 'off']))
+    .description('send it a test every 30 days, so that it does not switch itself off')
+    .action(action(switchMonthlyTest));
   notify.command('enable <receiver>').description('enable it again, and send a test').action(action(enable));
   notify.command('remove <receiver>').description('remove it').action(action(remove));
 

@@ -123,7 +123,7 @@ const compareWindow = (
 
 const compareWebhook = (
   fleet: Comparison,
-  { name, url, customer, enabled, options, credentialFile, ...wanted }: Fleet['webhooks'][number],
+  { name, url, customer, enabled, options, credentialFile, monthlyTest, ...wanted }: Fleet['webhooks'][number],
 ): void => {
   const { umpire, terminal } = fleet.session;
   if (fleet.state.webhooks === null) throw wrongUsage('Webhooks need a token with the scope admin.');
@@ -140,11 +140,19 @@ const compareWebhook = (
       : url;
   const format = wanted.format as NewWebhook['format'];
   const credential = credentialFile && savedText(readFileSync(resolve(fleet.directory, credentialFile))).trim();
-  const body = { url, events, format, options, credential };
+  const body = { url, events, format, options, credential, monthlyTest };
   if (present) {
     // The service never shows a credential, so only a missing one is noticed.
     const hasCredential = credential === undefined ? undefined : true;
-    const compared = { url: href, events, state, format, hasCredential, options: options && JSON.stringify(options) };
+    const compared = {
+      url: href,
+      events,
+      state,
+      format,
+      monthlyTest,
+      hasCredential,
+      options: options && JSON.stringify(options),
+    };
     const differing = differences(compared, { ...present, options: JSON.stringify(present.options) });
     return fleet.change(`webhook ${name}`, differing, () => umpire.webhooks.update(present, { ...body, state }));
   }

@@ -60,15 +60,18 @@ export const exportFleet = (state: FleetState): object => {
           : { customer: customerName };
       return { ...subject, from, to, reason };
     }),
-    webhooks: byName(webhooks ?? []).map(({ name, url, format, options, customerName, events, state: stage }) => ({
-      name,
-      url,
-      format: format === 'umpire' ? undefined : format,
-      options:
-        Object.keys(options).length === 0 ? undefined : { ...options, template: JSON.stringify(options.template) },
-      customer: customerName ?? undefined,
-      events: events ?? undefined,
-      enabled: stage === 'active',
-    })),
+    webhooks: byName(webhooks ?? []).map(
+      ({ name, url, format, options, customerName, events, state: stage, monthlyTest }) => ({
+        name,
+        url,
+        format: format === 'umpire' ? undefined : format,
+        options:
+          Object.keys(options).length === 0 ? undefined : { ...options, template: JSON.stringify(options.template) },
+        customer: customerName ?? undefined,
+        events: events ?? undefined,
+        enabled: stage === 'active',
+        monthlyTest: monthlyTest || undefined,
+      }),
+    ),
   };
 };

@@ -130,6 +130,7 @@ const fleet = entry({
       customer: text.optional(),
       events: list(text).optional(),
       enabled: flag.optional(),
+      monthlyTest: flag.optional(),
     }),
   ),
 });

@@ -1,4 +1,5 @@
 import { UmpireError } from '../../../client/umpire.ts';
+import { umpireCommand } from '../../kernel/action.ts';
 import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
 import { changeSettings, type Change } from '../installed/change-settings.ts';
 import { notOnServer } from '../installed/service.ts';
@@ -7,7 +8,7 @@ import type { Session } from '../session.ts';
 import { answersIn, type Ask } from '../terminal/answers.ts';
 import { askToAllow, mailSettings, settingsOfService, trusting } from './needed-settings.ts';
 import { prepareReceiver, type Prepared, type ReceiverFlags, type Stored } from './prepare-receiver.ts';
-import { routesOf, warnOfSilence } from './receivers.ts';
+import { isWebhook, routesOf, warnOfSilence } from './receivers.ts';
 import { sendTest, type TestResult } from './send-test.ts';
 
 /** The flags that change settings of the service. */
@@ -50,6 +51,12 @@ const report = async (session: Session, outcome: Outcome): Promise<ExitCode> => 
   }
   const secretLine = secret === undefined ? '' : `\nIts signing secret is shown only now: ${secret}`;
   session.terminal.done(`${isNew ? 'Saved. ' : ''}${text}${secretLine}`, { receiver, secret, delivery });
+  if (isWebhook(receiver) && receiver.format === 'teams' && !receiver.monthlyTest) {
+    const { command } = umpireCommand(['notify', 'monthly-test', receiver.name, 'on']);
+    session.terminal.say(
+      `Teams may switch off a workflow that gets no message for 90 days. To prevent that: ${command}`,
+    );
+  }
   await warnOfSilence(session);
   return exitCode;
 };

@@ -303,6 +303,9 @@ export const ROUTES: Readonly<Record<string, Row>> = {
     body: () => ({ address: 'boss@aurora.example' }),
     naming: (_, { customerId }) => [{ address: 'boss@aurora.example', customerId }],
   }),
+  'patch /v1/mail-recipients/{id}': admin(({ recipientId }) => `/v1/mail-recipients/${recipientId}`, {
+    body: () => ({ monthlyTest: false }),
+  }),
   'get /v1/mail-recipients': admin('/v1/mail-recipients'),
   ...targetRoutes(
     'mail-recipients',

@@ -51,6 +51,20 @@ describe('umpire notify', () => {
     expect(await user.run('notify', 'remove', 'gotify', '--yes')).toMatchObject({ exitCode: 0, err: WARNING });
   });
 
+  it('offers the monthly test for Teams, with a command that switches it on', async () => {
+    web.answer = (response) => void response.writeHead(202).end();
+    const { err } = await user.run('notify', `${url}/workflow`, '--format', 'teams');
+    const offered = /90 days.*: umpire (.*)/.exec(err)?.[1]?.split(' ') ?? [];
+    const isOn = async () => JSON.parse((await user.run('notify', 'list', '--json')).out).items[0].monthlyTest;
+    expect(await isOn()).toBe(false);
+    expect(await user.run(...offered)).toMatchObject({ exitCode: 0 });
+    expect(await isOn()).toBe(true);
+    expect((await user.run('export')).out).toContain('monthlyTest: true');
+    await user.run('notify', 'monthly-test', 'teams', 'off');
+    expect(await isOn()).toBe(false);
+    await user.run('notify', 'remove', 'teams', '--yes');
+  });
+
   it('asks for the URL without showing it, guesses the format, and does not add it twice', async () => {
     const secret = 'a1'.repeat(13);
     web.answer = (response) => void response.end('ok');

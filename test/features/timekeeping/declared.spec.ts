@@ -21,6 +21,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'alerts/incidents/repeat-incidents.ts': INTERVAL,
   'alerts/incidents/update-incidents.ts': COMPARED,
   'alerts/send-heartbeat.ts': INTERVAL,
+  'alerts/silence/test-receivers.ts': COMPARED,
   'alerts/watch-alerts.ts': COMPARED,
   'audit/keep-checkpoints.ts': COMPARED,
   'backups/compare-hosts.ts': INTERVAL,

@@ -7,7 +7,14 @@ import { Section, When } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import { List } from '../../parts/table.tsx';
 import { useFleet } from '../../service/fleet.tsx';
-import { umpire, type NewMailRecipient, type SecretRotation, type Webhook } from '../../service/umpire.ts';
+import {
+  umpire,
+  type MailRecipient,
+  type MailRecipientChange,
+  type NewMailRecipient,
+  type SecretRotation,
+  type Webhook,
+} from '../../service/umpire.ts';
 import { language, LANGUAGES, t } from '../../words/translate.ts';
 import { sendTest, type Receivers } from './receiver-test.tsx';
 import { receiverFields, RECEIVERS, requestOf, type ReceiverValues } from './receivers.ts';
@@ -40,6 +47,13 @@ const eventsField = (format: Webhook['format'] | 'mail', value?: readonly string
     value: getsAlerts ? value : value?.map((event) => event.replace('alert.', 'incident.')),
   };
 };
+
+const monthlyTestField = (value: boolean): Field => ({
+  name: 'monthlyTest',
+  label: t('Send a test every month, so that the receiver does not switch itself off'),
+  type: 'check',
+  value,
+});
 
 const showDeliveries = (receivers: Receivers, id: string, name: string): void =>
   show(
@@ -84,7 +98,8 @@ const NameAndProblem = ({ webhook: { name, format, disabledBy, rejection } }: { 
 
 const addWebhook = (format: Webhook['format']): void =>
   ask<ReceiverValues>(RECEIVERS[format].name, {
-    fields: [...receiverFields(format), customerField()],
+    // Teams may switch off a workflow that gets no message for 90 days.
+    fields: [...receiverFields(format), customerField(), monthlyTestField(format === 'teams')],
     rarely: [eventsField(format)],
     button: t('Save and send a test'),
     submit: async (values) => {
@@ -105,7 +120,7 @@ const addRecipient = (): void =>
       { name: 'language', label: t('Language'), options: LANGUAGES, value: language },
       customerField(),
     ],
-    rarely: [eventsField('mail')],
+    rarely: [eventsField('mail'), monthlyTestField(false)],
     button: t('Save and send a test'),
     submit: async (recipient) => sendTest(umpire.mailRecipients, (await umpire.mailRecipients.create(recipient)).id),
   });
@@ -141,9 +156,16 @@ const editWebhook = (webhook: Webhook): void =>
     fields: [
       ...receiverFields(webhook.format, webhook),
       eventsField(webhook.format, webhook.events),
+      monthlyTestField(webhook.monthlyTest),
       { name: 'state', label: t('State'), options: { active: t('on'), disabled: t('off') }, value: webhook.state },
     ],
     submit: (values) => umpire.webhooks.update(webhook, { events: null, ...requestOf(values) }),
+  });
+
+const editRecipient = (recipient: MailRecipient): void =>
+  ask<MailRecipientChange>(recipient.address, {
+    fields: [monthlyTestField(recipient.monthlyTest)],
+    submit: (change) => umpire.mailRecipients.update(recipient, change),
   });
 
 const replaceSecret = (webhook: Webhook): void =>
@@ -195,6 +217,7 @@ export const MailRecipients = () => (
               <Action opens={() => showDeliveries(umpire.mailRecipients, recipient.id, recipient.address)}>
                 {t('Deliveries')}
               </Action>
+              <Action opens={() => editRecipient(recipient)}>{t('Edit')}</Action>
               <Action opens={() => askToDelete(recipient.address, () => umpire.mailRecipients.delete(recipient))}>
                 {t('Delete')}
               </Action>

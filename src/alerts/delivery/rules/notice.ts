@@ -18,7 +18,7 @@ export type ChosenEvent = (typeof CHOSEN_EVENTS)[number];
 /** The default for receivers that wake people or open tickets. */
 export const ALARMS: readonly ChosenEvent[] = ['alert.opened', 'alert.updated', 'alert.resolved', 'audit.damaged'];
 
-/** `test` is sent only on request, and `report.failed` to subscribers of `report.ready`. */
+/** `test` is sent to one receiver at a time, and `report.failed` to subscribers of `report.ready`. */
 export const NOTICE_EVENTS = [...CHOSEN_EVENTS, 'report.failed', 'test'] as const;
 export type NoticeEvent = (typeof NOTICE_EVENTS)[number];
 

@@ -1,4 +1,5 @@
 import type { Language } from '../../../kernel/language.ts';
+import type { Instant } from '../../../kernel/time.ts';
 import type { Notice } from './notice.ts';
 
 /** The message with which a receiver is tested. */
@@ -12,4 +13,9 @@ export const TEST_WORDS: Readonly<Record<Language, Pick<Notice, 'subject' | 'tex
     subject: 'Umpire : message de test',
     text: 'Ceci est un test des notifications d’Umpire. Aucune action n’est requise.',
   },
+};
+
+export const testNotice = (customerId: string | null, occurredAt: Instant): Notice => {
+  const { subject, text } = TEST_WORDS.en;
+  return { event: 'test', customerId, occurredAt, data: { message: text }, subject, text };
 };

@@ -50,6 +50,7 @@ export const REQUESTS: Readonly<Record<string, object>> = {
   NewInvitation: { customerId, nodes: 2 },
   NewJob: { kind: 'onboard', clusterId, dryRun: true },
   NewJumpHost: { name: 'bastion', customerId, address: '198.51.100.20', credentialId, hostKeyFingerprint: fingerprint },
+  MailRecipientChange: { monthlyTest: true },
   NewMailRecipient: { address: 'noc@msp.example' },
   NewMaintenanceWindow: {
     clusterId,

@@ -107,6 +107,7 @@ export const DE_VOCABULARY = {
     'webhook.secret-rotated': 'Geheimnis eines Webhooks erneuert',
     'webhook.disabled': 'Webhook deaktiviert',
     'mail-recipient.created': 'E-Mail-Empfänger hinzugefügt',
+    'mail-recipient.changed': 'E-Mail-Empfänger geändert',
     'mail-recipient.deleted': 'E-Mail-Empfänger entfernt',
     'alert-rule.set': 'Alarmregel festgelegt',
     'alert-rule.reset': 'Alarmregel zurückgesetzt',

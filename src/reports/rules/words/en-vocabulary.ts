@@ -108,6 +108,7 @@ export const EN_VOCABULARY = {
     'webhook.secret-rotated': 'Webhook secret rotated',
     'webhook.disabled': 'Webhook disabled',
     'mail-recipient.created': 'Mail recipient added',
+    'mail-recipient.changed': 'Mail recipient changed',
     'mail-recipient.deleted': 'Mail recipient removed',
     'alert-rule.set': 'Alert rule set',
     'alert-rule.reset': 'Alert rule reset',

@@ -108,6 +108,7 @@ export const FR_VOCABULARY = {
     'webhook.secret-rotated': 'Secret de webhook renouvelé',
     'webhook.disabled': 'Webhook désactivé',
     'mail-recipient.created': 'Destinataire ajouté',
+    'mail-recipient.changed': 'Destinataire modifié',
     'mail-recipient.deleted': 'Destinataire retiré',
     'alert-rule.set': 'Règle d’alerte définie',
     'alert-rule.reset': 'Règle d’alerte rétablie',
