@@ -24,6 +24,7 @@ const IN_SUITES = Object.entries({
   '../features/records/tunnel-keys.spec.ts': 'tunnel_keys_not_proven tunnel_keys_still_needed',
   'tunnel-keys.spec.ts': 'tunnel_keys_not_written',
   '../unit/platform/tunnel/tunnel-server.spec.ts': 'tunnel_contested',
+  'backup.spec.ts': 'revocations_in_force',
   'bad-worlds.ts': 'same_node_id',
   'conformance.spec.ts': `port_open_to_nodes_only key_file_private no_foreign_ca client_certificate_valid tls_demanded
     server_certificate_valid client_certificates_demanded database_ours no_stock_certificate no_other_qnetd

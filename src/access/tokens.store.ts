@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { IsNull } from 'typeorm';
+import { IsNull, MoreThan } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { entityRows } from '../platform/database/entity-rows.ts';
@@ -29,6 +29,12 @@ export class TokensStore {
   /** The tokens of the MSP, and those of this customer. */
   ofMspAnd(session: Session, customerId: string | null): Promise<Token[]> {
     return session.manager.findBy(Token, [{ customerId: IsNull() }, ...(customerId === null ? [] : [{ customerId }])]);
+  }
+
+  /** Those of all customers too, oldest first. */
+  valid(session: Session, now: Instant): Promise<Token[]> {
+    const where = [{ expiresAt: IsNull() }, { expiresAt: MoreThan(now) }];
+    return session.manager.find(Token, { where, order: { id: 'ASC' } });
   }
 
   bootTokens(session: Session): Promise<Token[]> {

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { AccessModule } from '../access/access.module.ts';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { FreezeModule } from '../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
@@ -7,6 +8,7 @@ import { FailoverModule } from '../failover/failover.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
+import { RestrictionsModule } from '../inventory/permits/restrictions.module.ts';
 import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
 import { CampaignsModule } from '../renewal/campaigns/campaigns.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
@@ -27,6 +29,7 @@ import { HistoryMarks } from './history-marks.ts';
 import { NoticeRestore } from './notice-restore.ts';
 import { RegularBackups } from './regular-backups.ts';
 import { RestoreController } from './restore.controller.ts';
+import { RestoredAccess } from './restored-access.ts';
 import { RestoresStore } from './restores.store.ts';
 import { SurveyHosts } from './survey-hosts.ts';
 
@@ -37,6 +40,8 @@ import { SurveyHosts } from './survey-hosts.ts';
     TunnelsModule,
     ArbitersModule,
     ClustersModule,
+    RestrictionsModule,
+    AccessModule,
     CertificatesModule,
     VotesModule,
     FreezeModule,
@@ -63,6 +68,7 @@ import { SurveyHosts } from './survey-hosts.ts';
     AdoptRedirect,
     AdoptFirewall,
     AdoptDependencies,
+    RestoredAccess,
   ],
   exports: [RegularBackups],
 })

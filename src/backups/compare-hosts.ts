@@ -23,8 +23,9 @@ import type { SurveyedHost } from './adopt-promotion.ts';
 import { AdoptRestriction } from './adopt-restriction.ts';
 import { AdoptRevocations } from './adopt-revocations.ts';
 import type { Restore } from './restore.entity.ts';
+import { RestoredAccess } from './restored-access.ts';
 import { RestoresStore } from './restores.store.ts';
-import { aboutCluster, adopted, listed, NOT_ON_HOSTS, notCompared } from './rules/differences.ts';
+import { aboutCluster, adopted, listed, notCompared } from './rules/differences.ts';
 import { keysOf } from './rules/named-qnetds.ts';
 import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
@@ -50,6 +51,7 @@ export class CompareHosts implements OnApplicationBootstrap {
     private readonly restriction: AdoptRestriction,
     private readonly revocations: AdoptRevocations,
     private readonly firewalls: AdoptFirewall,
+    private readonly access: RestoredAccess,
     private readonly leases: Leases,
     private readonly votes: WatchVotes,
     private readonly audit: AuditStore,
@@ -175,11 +177,12 @@ export class CompareHosts implements OnApplicationBootstrap {
   }
 
   private finish(restore: Restore, findings: readonly Finding[]): Promise<void> {
-    const { info: changed = [], error: unresolved = [] } = Object.groupBy(findings, ({ severity }) => severity);
+    const changed = findings.filter(({ severity }) => severity !== 'error');
+    const unresolved = findings.filter(({ severity }) => severity === 'error');
     return this.database.write(async (tx) => {
       const lists = {
         adopted: listed([...restore.adopted, ...changed]),
-        unresolved: listed([NOT_ON_HOSTS, ...unresolved]),
+        unresolved: listed([await this.access.finding(tx), ...unresolved]),
       };
       await this.restores.put(tx, { ...restore, ...lists, comparedAt: this.clock.now() });
       const data = { restoreId: restore.id, adopted: changed.length, unresolved: unresolved.length };

@@ -58,6 +58,7 @@ import { WatchCertificates } from './watch-certificates.ts';
     Authorities,
     Generations,
     Revocations,
+    RevocationListsStore,
     ImportRevocations,
     RefusedClients,
     WatchCertificates,

@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
-import { theJob } from '../kernel/actor.ts';
+import { theJob, type Actor } from '../kernel/actor.ts';
 import { nextThisUpdate, revocationTime, type RevocationListOrder, type RevocationReason } from './rules/revocation.ts';
 import { parseSerialNumber } from './rules/serial.ts';
 import { instant, iso, type Clock, type Instant } from '../kernel/time.ts';
@@ -70,7 +70,7 @@ export class Revocations {
    * Signs the current list of a CA with the next number. Lists are cumulative, so the one with the highest number is complete.
    * @throws HostRefusal when it cannot be signed
    */
-  async sign(caId: string, jobId: string): Promise<PublishableList> {
+  async sign(caId: string, actor: Actor): Promise<PublishableList> {
     const issuer = await this.authorities.issuerOf(await this.authorities.get(caId));
     const order = await this.reserve(caId, issuer.validity.notAfter);
     const { der, pem, sha256 } = unwrap(await issuer.signList(order));
@@ -78,7 +78,7 @@ export class Revocations {
     await this.database.write(async (tx) => {
       await this.lists.updateList(tx, { caId, number }, { pem, sha256 });
       const data = { caId, number, entries: entries.length, sha256, nextUpdate: iso(nextUpdate) };
-      await this.audit.record(tx, theJob(jobId), null, { kind: 'revocation-list.signed', data });
+      await this.audit.record(tx, actor, null, { kind: 'revocation-list.signed', data });
     });
     return { number, serials: entries.map(({ serial }) => serial), base64: Buffer.from(der).toString('base64') };
   }

@@ -16,7 +16,7 @@ import type { RedirectSeen } from './rules/redirect-check.ts';
 import type { Found } from '../changes/rules/gates/situation.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import type { Clock } from '../kernel/time.ts';
-import type { HostSession } from '../inventory/hosts/host-session.ts';
+import { hostFailure, type HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
 import { gatherFacts } from '../changes/engine/hosts/gather-facts.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -25,6 +25,8 @@ import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { PortFirewalls } from '../votes/evaluate/port-firewalls.ts';
 import { NewestViews } from '../votes/store/newest-views.ts';
+import { CompareRevocations } from './compare-revocations.ts';
+import { REVOCATION_CHECK } from './rules/revocation-check.ts';
 import { ConformanceStore } from './conformance.store.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
 import { CheckOldHosts } from './old-hosts.ts';
@@ -43,6 +45,7 @@ export class CheckArbiter {
     private readonly installed: InstalledCertificates,
     private readonly tests: ArbiterTestsStore,
     private readonly oldHosts: CheckOldHosts,
+    private readonly revocations: CompareRevocations,
     private readonly views: NewestViews,
     private readonly firewalls: PortFirewalls,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -64,6 +67,7 @@ export class CheckArbiter {
       const subject = `${arbiter.name}:${instance.port}`;
       const checks = instanceChecks(instance);
       checked.push(...runChecks(checks, subject, await this.instanceSeen(arbiter, instance, host, session)));
+      checked.push(...(await this.checkRevocations(instance, subject, session)));
       checked.push(...(await this.oldHosts.run(arbiter, instance, subject)));
       for (const test of tests.filter(({ instanceId }) => instanceId === instance.id)) {
         const repeat = qnetdJob(test.kind, arbiter.id, instance.customerId);
@@ -71,6 +75,20 @@ export class CheckArbiter {
       }
     }
     return checked;
+  }
+
+  private async checkRevocations(
+    instance: QnetdInstance,
+    subject: string,
+    session: HostSession,
+  ): Promise<readonly CheckedNow[]> {
+    const revoked = await this.revocations.recorded(instance);
+    if (revoked.length === 0) return [];
+    const probed = await this.revocations.accepted(session, instance, revoked).then(
+      (accepted) => ({ seen: { revoked: revoked.length, accepted: accepted.map(({ serial }) => serial) } }),
+      (thrown: unknown) => ({ unreachable: hostFailure(thrown) }),
+    );
+    return runChecks([REVOCATION_CHECK], subject, probed);
   }
 
   private async hostSeen({ name }: Arbiter, host: Found<ArbiterProbe>, update: Action): Promise<Probed<ArbiterSeen>> {

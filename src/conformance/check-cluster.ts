@@ -11,7 +11,8 @@ import { instanceProbe } from './rules/instance-probe.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS, type NodeSeen } from './rules/node-checks.ts';
 import { nodeProbe } from './rules/node-probe.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
-import { DatabaseDirectory } from '../corosync/qnetd/nss.ts';
+import { DatabaseDirectory, TrustFlags } from '../corosync/qnetd/nss.ts';
+import { RefuseOldHosts } from '../failover/refuse-old-hosts.ts';
 import type { Clock } from '../kernel/time.ts';
 import type { HostSession } from '../inventory/hosts/host-session.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
@@ -38,6 +39,7 @@ export class CheckCluster {
     private readonly installed: InstalledCertificates,
     private readonly permits: CheckPermits,
     private readonly restriction: CheckRestriction,
+    private readonly oldHosts: RefuseOldHosts,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -79,7 +81,11 @@ export class CheckCluster {
     if (unsigned) return { unreachable: unsigned };
     const found = await gatherFacts(session, SCRIPTS.lookConformanceNode, this.clock, nodeProbe);
     if (!('facts' in found)) return found;
-    const database = { host: address, hostId: id, path: DatabaseDirectory.qdevice, instance, clusterId: cluster.id };
+    const location = { host: address, hostId: id, path: DatabaseDirectory.qdevice, instance, clusterId: cluster.id };
+    const database = await this.installed.read(session, location);
+    const blocked = database.certificates?.filter(({ trust }) => trust === TrustFlags.blockedCertificate);
+    const refused = blocked?.map(({ sha256 }) => sha256);
+    if (refused) await this.oldHosts.compare(cluster, instance, refused);
     return {
       seen: {
         address,
@@ -87,7 +93,7 @@ export class CheckCluster {
         arbiter,
         probe: found.facts,
         now: this.clock.now(),
-        database: await this.installed.read(session, database),
+        database,
         instance: { host: voteAddressOf(entry), port: votePortOf(instance) },
         supportDigest: SUPPORT_DIGEST,
         rotation: clusterJob('rotate', cluster.id),

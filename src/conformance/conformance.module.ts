@@ -13,6 +13,8 @@ import { CheckArbiter } from './check-arbiter.ts';
 import { CheckCluster } from './check-cluster.ts';
 import { CheckRestriction } from './check-restriction.ts';
 import { CheckOldHosts } from './old-hosts.ts';
+import { CompareRevocations } from './compare-revocations.ts';
+import { RestoreRevocations } from './restore-revocations.ts';
 import { ServingQnetd } from './serving-qnetd.ts';
 import { WatchConformance } from './watch-conformance.ts';
 import { FailoverModule } from '../failover/failover.module.ts';
@@ -30,6 +32,8 @@ import { FailoverModule } from '../failover/failover.module.ts';
     CheckOldHosts,
     ConformanceChecks,
     WatchConformance,
+    CompareRevocations,
+    RestoreRevocations,
   ],
   exports: [ConformanceStore, ServingQnetd],
 })

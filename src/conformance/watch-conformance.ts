@@ -2,13 +2,15 @@ import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import type { Job } from '../changes/engine/records/job.entity.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import { JobsStore } from '../changes/engine/records/jobs.store.ts';
-import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
 import { Loops } from '../platform/clock/loops.ts';
 import { Database } from '../platform/database/database.ts';
+import { ReadVotes } from '../votes/read/read-votes.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
 import { ConformanceStore, type ConformanceSubject } from './conformance.store.ts';
@@ -25,6 +27,8 @@ export class WatchConformance implements OnModuleInit {
   private readonly repeat: Repeat;
   /** The subjects of jobs that ended since the last run, by id. */
   private readonly soon = new Map<string, ConformanceSubject>();
+  /** The clusters with a node that has restarted since the last run, by id. */
+  private readonly restarted = new Map<string, Pick<ClusterWithNodes, 'instanceId' | 'restriction'>>();
 
   constructor(
     private readonly database: Database,
@@ -35,6 +39,8 @@ export class WatchConformance implements OnModuleInit {
     private readonly tests: TestResults,
     private readonly refusals: RefuseOldHosts,
     private readonly clusters: ClustersStore,
+    private readonly arbiters: ArbitersStore,
+    private readonly readings: ReadVotes,
     private readonly watchers: Watchers,
     @Inject(CLOCK) private readonly clock: Clock,
     loops: Loops,
@@ -43,12 +49,13 @@ export class WatchConformance implements OnModuleInit {
   }
 
   onModuleInit(): void {
-    this.ends.listen((job) => this.afterJob(job));
+    this.readings.onRestart((cluster) => this.restarted.set(cluster.id, cluster));
+    this.ends.listen((job) => this.checkSoon(job));
     for (const source of [this.tests, this.refusals])
-      source.listen((arbiterId) => this.afterJob({ arbiterId, clusterId: null }));
+      source.listen((arbiterId) => this.checkSoon({ arbiterId, clusterId: null }));
   }
 
-  private afterJob({ clusterId, arbiterId }: Pick<Job, 'clusterId' | 'arbiterId'>): void {
+  checkSoon({ clusterId, arbiterId }: Pick<Job, 'clusterId' | 'arbiterId'>): void {
     this.soon.set(arbiterId, { kind: 'arbiter', id: arbiterId });
     if (clusterId !== null) this.soon.set(clusterId, { kind: 'cluster', id: clusterId });
   }
@@ -56,9 +63,20 @@ export class WatchConformance implements OnModuleInit {
   /** A subject whose check failed stays due. */
   private async run(signal: AbortSignal): Promise<void> {
     await this.database.write((tx) => this.results.prune(tx));
+    await this.noteRestarts();
     await this.repeat.each(await this.due(), CONCURRENT, async (subject) => {
       await this.checks.run(subject, signal);
     });
+  }
+
+  /** A node that was restored may accept a removed signer or a former host of its arbiter again (invariant 43). */
+  private async noteRestarts(): Promise<void> {
+    for (const [id, { instanceId, restriction }] of this.restarted) {
+      const instance = await this.arbiters.findInstance(this.database.read, instanceId);
+      const hadTakeover = instance?.formerHosts.some(({ kind }) => kind === 'taken-over');
+      if (restriction || hadTakeover) this.soon.set(id, { kind: 'cluster', id });
+      this.restarted.delete(id);
+    }
   }
 
   private async due(): Promise<ConformanceSubject[]> {

@@ -165,6 +165,7 @@ export const SCRIPTS = {
     ...composed('look-revocations', 'without-change', 'standing-list', 'read-revocations'),
     maxOutputBytes: MAX_DATABASE_BYTES,
   },
+  lookRefusals: composed('look-refusals', 'without-change', 'standing-list', 'look-refusals'),
   publishRevocations: changing('publish-revocations', 'standing-list'),
   withdrawRevocations: changing('withdraw-revocations', 'standing-list'),
   trustCa: changing('trust-ca', 'standing-ca', 'keep-database'),

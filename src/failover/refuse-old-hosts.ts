@@ -3,8 +3,9 @@ import { refuseServers, ServerCertificates } from '../changes/steps/former-hosts
 import { HostWork, type Visit } from '../changes/engine/hosts/host-work.ts';
 import { JobEnds } from '../changes/engine/records/job-ends.ts';
 import { DatabaseDirectory } from '../corosync/qnetd/nss.ts';
+import type { QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
-import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
+import { DependenciesStore, newDependency } from '../inventory/arbiters/dependencies.store.ts';
 import { isNeeded, type Dependency } from '../inventory/arbiters/rules/dependency.ts';
 import { awaitsNewHost } from '../inventory/arbiters/rules/former-host.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
@@ -44,9 +45,35 @@ export class RefuseOldHosts implements OnApplicationBootstrap {
     });
   }
 
-  /** Listeners hear the arbiter of each cluster that this process has finished. */
+  /** Listeners hear the arbiter of each cluster that this process has begun again, or finished. */
   listen(listener: (arbiterId: string) => void): void {
     this.listeners.push(listener);
+  }
+
+  /**
+   * Begins again for a cluster whose node no longer refuses such a host, as after a restore (invariant 43).
+   * @param refused the fingerprints of the certificates that the node refuses
+   */
+  async compare(cluster: ClusterWithNodes, instance: QnetdInstance, refused: readonly string[]): Promise<void> {
+    const hosts = instance.formerHosts.filter(({ kind }) => kind === 'taken-over');
+    // A job may be replacing the node's database.
+    if (hosts.length === 0 || cluster.jobId !== null) return;
+    const trusted = await this.arbiters.trustedCaIds(this.database.read, instance.id);
+    const accepted = (await this.servers.ofFormerHosts(instance)).filter(
+      ({ caId, sha256 }) => trusted.includes(caId) && !refused.includes(sha256 ?? ''),
+    );
+    const lost = hosts.filter(({ certificateId }) => accepted.some(({ id }) => id === certificateId));
+    if (lost.length === 0) return;
+    await this.database.write((tx) =>
+      this.dependencies.change(tx, cluster.id, (before) => [
+        ...before,
+        ...lost
+          .filter((host) => !before.some(({ certificateId }) => certificateId === host.certificateId))
+          .map((host) => newDependency('taken-over', instance, host)),
+      ]),
+    );
+    for (const listener of this.listeners) listener(cluster.arbiterId);
+    void this.repeat.wake();
   }
 
   private async run(stop: AbortSignal): Promise<void> {

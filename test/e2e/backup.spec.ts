@@ -1,6 +1,7 @@
 import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import type { Conformance } from '../../client/umpire.ts';
 import { User } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
@@ -16,6 +17,10 @@ import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 const THOROUGH = { tags: 'thorough' };
 const NODE_DATABASE = '/etc/corosync/qdevice/net/nssdb';
 const STOLEN = '/root/stolen';
+const QNETD_HOME = '/etc/corosync/qnetd';
+const SNAPSHOT = '/root/snapshot';
+/** Marked as intended, so that the next job need not wait a minute. */
+const RESTART = 'systemctl restart corosync-qnetd; systemctl show -p MainPID --value corosync-qnetd >/run/umpire/qnetd';
 const GATEWAYS = '198.51.100.0/24';
 const REFUSED = expect.stringContaining('REVOKED_CERT_ALERT') as string;
 
@@ -43,10 +48,7 @@ describeWorld('A restored backup', PAUSING, (world) => {
       return publishing?.state === 'done' || !['queued', 'running'].includes(state);
     };
     await until('the list is published', publishedOrEnded, { withinMs: 60_000, everyMs: 200 });
-    // Marked as intended, so that the next job need not wait a minute.
-    await lab.arbiter.run(
-      'systemctl restart corosync-qnetd; systemctl show -p MainPID --value corosync-qnetd >/run/umpire/qnetd',
-    );
+    await lab.arbiter.run(RESTART);
     return client.jobEnd(id, { timeoutMs: 200_000 });
   };
 
@@ -55,6 +57,7 @@ describeWorld('A restored backup', PAUSING, (world) => {
     done(await inventory.prepareArbiter());
     [duo, pair] = [await inventory.register('duo'), await inventory.register('pair')];
     for (const job of await Promise.all([inventory.onboard(duo), inventory.onboard(pair)])) done(job);
+    await world().lab.arbiter.run(`cp -a ${QNETD_HOME} ${SNAPSHOT}`);
     pauses.set(service, 'issue-certificate');
     unfinished = (await client.post<JobView>('/v1/jobs', { kind: 'rotate', clusterId: pair })).id;
     await expect.poll(() => pauses.isPaused, { timeout: 60_000 }).toBe(true);
@@ -87,6 +90,26 @@ describeWorld('A restored backup', PAUSING, (world) => {
     expect(await client.job(unfinished)).toMatchObject({ state: 'cancelled', finding: { code: 'job_from_backup' } });
     expect(differences(before, await treesOf(lab.allHosts))).toEqual([]);
     await release(client);
+  });
+
+  it('of the arbiter gets its revocations back without a person (invariant 43)', async () => {
+    const { client, inventory, lab } = world();
+    const thief = lab.host('duo-1');
+    const failedChecks = async (): Promise<string[]> => {
+      const { checks } = await client.checked<Conformance>('arbiters', inventory.arbiterId);
+      return checks.filter(({ result }) => result === 'failed').map(({ code }) => code);
+    };
+    // Otherwise the repair could come before the test has seen the fault.
+    await client.post('/v1/freeze', { reason: 'a test' });
+    await lab.arbiter.run(`rm -r ${QNETD_HOME} && cp -a ${SNAPSHOT} ${QNETD_HOME}; ${RESTART}`);
+    expect(await tried(thief, STOLEN)).toBe('accepted');
+    const whileFrozen = await failedChecks();
+    await release(client);
+    await expect.poll(() => tried(thief, STOLEN), { timeout: 100_000, interval: 1_000 }).toMatch(/_ALERT/);
+    expect(whileFrozen).toContain('revocations_in_force');
+    expect(await failedChecks()).not.toContain('revocations_in_force');
+    expect((await lab.arbiter.run(`crlutil -L -n 'QNet CA' -d sql:${QNETD_HOME}/nssdb`)).stdout).toContain('Entry 1');
+    expect(await tried(lab.host('duo-2'), NODE_DATABASE)).toBe('accepted');
   });
 
   it(

@@ -110,6 +110,15 @@ export class Inventory {
     return (await this.#client.post<Row>('/v1/clusters', body)).id;
   }
 
+  /** The same with a key that Umpire has generated, as a restriction needs. */
+  async registerWithOwnKey(name: string): Promise<string> {
+    const order = { name, user: 'root', generate: true, customerId: this.#customerId };
+    const { id, publicKey } = await this.#client.post<Row & { publicKey: string }>('/v1/ssh-credentials', order);
+    const { nodes } = this.#lab.cluster(name);
+    for (const node of nodes) await node.run('cat >>/root/.ssh/authorized_keys', { input: `${publicKey}\n` });
+    return this.register(name, { nodes: nodes.map((node) => ({ ...this.nodeOf(node), credentialId: id })) });
+  }
+
   nodeOf({ address, fingerprint }: LabHost): Record<string, unknown> {
     return { address, credentialId: this.#mspCredentialId, hostKeyFingerprint: fingerprint };
   }

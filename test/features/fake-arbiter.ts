@@ -34,6 +34,10 @@ export const ARBITER_SCRIPTS: Readonly<Record<string, ArbiterScript>> = {
     cluster.distrusted.delete(nickname);
     return DONE;
   },
+  'look-refusals.sh': ({ cluster }) => {
+    const distrusted = [...cluster.distrusted].map((nickname) => nickname.replace('umpire-revoked-', ''));
+    return told([...distrusted, ...serialsOf(cluster.revocations)].map((serial) => `${serial}\n`).join(''));
+  },
   'read-revocations.sh': ({ cluster: { revocations }, args: [, , known] }) => {
     if (!revocations) return DONE;
     const { number, der } = revocations;

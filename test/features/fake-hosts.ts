@@ -54,7 +54,7 @@ const LOOKS = [
   'look-login.sh',
   'watch-port.sh',
 ];
-const WAITS = ['await-config.sh', 'try-certificate.sh', 'try-port.sh'];
+const WAITS = ['await-config.sh', 'try-certificate.sh', 'try-port.sh', 'look-refusals.sh'];
 /** Only changes the host's record of our jobs. */
 const REMEMBERED = ['raise-fence.sh', 'leave.sh'];
 /** Reads under the host's lock, so that nothing changes meanwhile. */

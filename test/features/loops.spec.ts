@@ -28,6 +28,7 @@ const IN_WORKERS = {
   'test-arbiters': 60,
   'refuse-old-hosts': 60,
   'check-conformance': 60,
+  'restore-revocations': 60,
   'evaluate-alerts': 2,
   'update-incidents': 1,
   'repeat-incidents': 60,

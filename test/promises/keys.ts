@@ -174,4 +174,40 @@ export const KEYS: readonly SafetyPromise[] = [
       },
     ],
   },
+  {
+    never:
+      '**Let a restore silently undo a revocation, or give a removed signer access again.** A [restored arbiter](../how-to/certificates.md#restore-a-node-or-an-arbiter) gets its revocations back. A [restored Umpire](../how-to/backups.md#restore) removes the signers that the nodes have dropped, and names the tokens that are valid.',
+    invariants: [43],
+    proofs: [
+      ['features/backups/removed-access.spec.ts', 'invariant 43'],
+      ['e2e/backup.spec.ts', 'of the arbiter gets its revocations back without a person'],
+    ],
+    more: [['e2e/restored-access.spec.ts', 'invariant 43']],
+    mutations: [
+      {
+        what: 'overlooks the revocations that an arbiter has lost',
+        file: 'src/conformance/compare-revocations.ts',
+        from: '!refused.has(serial)',
+        to: '!refused.has(serial) && refused.size > 1',
+      },
+      {
+        what: 'keeps a signer whom the nodes have dropped since the backup',
+        file: 'src/backups/adopt-restriction.ts',
+        from: 'for (const signer of dropped) await this.signers.delete(tx, THE_SERVICE, signer);',
+        to: '',
+      },
+      {
+        what: 'gives the nodes a signer whom they have dropped',
+        file: 'src/changes/kinds/restrict/restrict.ts',
+        from: 'if (dropped.length > 0) return refusal(dropped);',
+        to: '',
+      },
+      {
+        what: 'overlooks a restored node that accepts a former host',
+        file: 'src/conformance/check-cluster.ts',
+        from: 'if (refused) await this.oldHosts.compare(cluster, instance, refused);',
+        to: '',
+      },
+    ],
+  },
 ];

@@ -41,6 +41,7 @@ export const CERTIFICATE_EVENTS = [
   }>(),
   events('certificate.expired').with<Certificate & { state: string; notAfter: string }>(),
   events('certificate.seen').with<SeenCertificate>(),
+  events('revocation-list.outdated').with<{ arbiterId: string; port: number; serials: readonly string[] }>(),
   events('revocation-list.signed').with<{
     caId: string;
     number: number;

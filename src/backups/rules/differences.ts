@@ -79,8 +79,6 @@ export const jobFromBackup = (kind: string, jobId: string): Finding =>
 export const campaignFromBackup = (campaignId: string): Finding =>
   warning('campaign_from_backup', campaignId, { campaignId });
 
-export const NOT_ON_HOSTS: Finding = warning('restore_cannot_know', 'service');
-
 /** A longer list would not be read. */
 const MAX_LISTED = 2_000;
 

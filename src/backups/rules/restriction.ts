@@ -1,5 +1,5 @@
 import { hasGate, type AccessFacts } from '../../corosync/facts/access.ts';
-import type { Restriction } from '../../inventory/permits/rules/restriction.ts';
+import { outdatedParts, type Restriction } from '../../inventory/permits/rules/restriction.ts';
 
 interface Owner {
   readonly installation: string;
@@ -24,4 +24,20 @@ export const restrictionAmong = (
   const found = nodes.map((facts) => facts && restrictionOn(facts, owner)).find((one) => one !== null);
   if (found) return found;
   return nodes.every((facts) => facts?.lines && !facts.lines.some(hasGate)) ? null : undefined;
+};
+
+/**
+ * The signers that a node has dropped since the backup. It gets all signers at once, so any that its newer list lacks were removed.
+ * @param recorded the restriction as the backup has it
+ */
+export const droppedAmong = <Signer extends { readonly fingerprint: string }>(
+  signers: readonly Signer[],
+  nodes: readonly (AccessFacts | null)[],
+  recorded: Restriction | null,
+  owner: Owner,
+): Signer[] => {
+  const changed = nodes
+    .flatMap((facts) => (facts && restrictionOn(facts, owner)) ?? [])
+    .filter((found) => !recorded || outdatedParts(found, recorded).includes('signers'));
+  return signers.filter(({ fingerprint }) => changed.some((found) => !found.signers.includes(fingerprint)));
 };

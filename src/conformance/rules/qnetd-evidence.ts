@@ -19,6 +19,7 @@ const VISIBLE: Readonly<Record<string, Visibility>> = {
   database_ours: { whenShared: true, evidence: ['database'] },
   no_stock_certificate: { whenShared: true, evidence: ['database'] },
   server_certificate_valid: { whenShared: true, evidence: ['database', 'origin', 'ends', 'revoked'] },
+  revocations_in_force: { whenShared: false, evidence: ['revoked', 'accepted'] },
   room_left: { whenShared: false, evidence: ['clients', 'most'] },
   runs_steadily: { whenShared: true, evidence: ['restarts'] },
   qnetd_starts_at_boot: { whenShared: true, evidence: ['unit', 'obstacles'] },

@@ -15,6 +15,6 @@ import { StorePermit } from './store-permit.ts';
   imports: [CustomersModule, HostsModule, ClustersModule],
   controllers: [RestrictionsController],
   providers: [ReadRestrictions, Signers, StorePermit, CloseWindows, DeliverClosing, PruneWindows],
-  exports: [CloseWindows, StorePermit],
+  exports: [Signers, CloseWindows, StorePermit],
 })
 export class RestrictionsModule {}

@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
+import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { demandMatch } from '../../kernel/expected-version.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
@@ -9,7 +10,7 @@ import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { inspectPublicKey } from '../../platform/crypto/ssh-keygen.ts';
-import { Database } from '../../platform/database/database.ts';
+import { Database, type Transaction } from '../../platform/database/database.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
 import { CloseWindows } from './close-windows.ts';
 import type { Signer } from './permit.entity.ts';
@@ -73,17 +74,22 @@ export class Signers {
       const signer = (await this.store.holdSigners(tx)).find((one) => one.id === id);
       if (!signer) throw notFound('signer');
       demandMatch(ifMatch, VERSION);
-      const { name, fingerprint } = signer;
-      const { routine, windows } = await this.permits.stored(tx);
-      if (routine?.signerFingerprint === fingerprint) {
-        if ((await this.store.restrictedClusters(tx, EVERYTHING)).length > 0) throw conflict('signer_in_use', signer);
-        await this.store.deleteRoutine(tx);
-      }
-      for (const window of allOpenWindows(windows, this.clock.now()))
-        if (window.signerFingerprint === fingerprint) await this.closeWindows.one(tx, actor, window);
-      await this.store.deleteSigner(tx, id);
-      await this.audit.record(tx, actor, null, { kind: 'signer.removed', data: { signerId: id, name, fingerprint } });
-      tx.afterCommit(() => this.permits.forget());
+      const { routine } = await this.permits.stored(tx);
+      const hasSigned = routine?.signerFingerprint === signer.fingerprint;
+      if (hasSigned && (await this.store.restrictedClusters(tx, EVERYTHING)).length > 0)
+        throw conflict('signer_in_use', signer);
+      await this.delete(tx, actor, signer);
     });
+  }
+
+  /** Also ends all that this signer has signed. The caller holds the signers. */
+  async delete(tx: Transaction, actor: Actor, { id, name, fingerprint }: Signer): Promise<void> {
+    const { routine, windows } = await this.permits.stored(tx);
+    if (routine?.signerFingerprint === fingerprint) await this.store.deleteRoutine(tx);
+    for (const window of allOpenWindows(windows, this.clock.now()))
+      if (window.signerFingerprint === fingerprint) await this.closeWindows.one(tx, actor, window);
+    await this.store.deleteSigner(tx, id);
+    await this.audit.record(tx, actor, null, { kind: 'signer.removed', data: { signerId: id, name, fingerprint } });
+    tx.afterCommit(() => this.permits.forget());
   }
 }

@@ -68,6 +68,12 @@ export const CONFORMANCE = {
     remedy:
       'qnetd admits anybody who has a certificate from this CA. Find out who added it, then delete it on the arbiter: `umpire conformance` prints the `certutil -D` command.',
   },
+  revocations_in_force: {
+    title: 'qnetd refuses every revoked certificate',
+    remedy:
+      'The arbiter was probably restored from a backup. Umpire revokes the certificates again within a minute. If the check keeps failing, run `umpire unfreeze`, end the open job of that qnetd, or see the log of the service.',
+    see: ['how-to/certificates.md#restore-a-node-or-an-arbiter'],
+  },
   no_stock_certificate: {
     title: 'qnetd’s NSS database contains no certificates from the vendor’s tools',
     remedy:

@@ -20,6 +20,13 @@ export const RESTRICTION = {
       },
     },
   ),
+  signer_dropped: {
+    message: (subject: string, { signer, key }: { signer: string; key: string }) =>
+      `The nodes of ${subject} have dropped the signer "${signer}" (${key}), who is still on Umpire's list. This job would give that signer access again.`,
+    remedy:
+      'If the signer was removed, remove them again with `umpire restrict --remove-signer`. If they should have access, have root add their key on one of the nodes.',
+    see: ['how-to/restrict.md#if-the-only-key-is-lost'],
+  },
   key_supplied: {
     message: (subject: string) =>
       `Umpire logs in to ${subject} with a key that you supplied. You may use it for other things, so Umpire does not restrict it.`,

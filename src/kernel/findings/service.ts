@@ -116,9 +116,17 @@ export const SERVICE = {
     see: ['how-to/backups.md#on-a-new-server'],
   },
   restore_cannot_know: {
-    message: () =>
-      'Hosts know nothing of tokens, settings and erasures. Repeat such changes if they were made after the backup: a revoked token is valid again.',
-    remedy: 'Repeat the changes of tokens, settings and erasures that were made after the backup.',
+    message: (_subject: string, { tokens, signers }: { tokens: readonly string[]; signers: readonly string[] }) =>
+      `Hosts know nothing of tokens, lockouts, settings and erasures. Repeat such changes if they were made after the backup: a revoked token is valid again. Valid tokens: ${tokens.join(', ') || 'none'}. Signers: ${signers.join(', ') || 'none'}.`,
+    remedy:
+      'Repeat the changes of tokens, lockouts, settings and erasures that were made after the backup. Check that everybody who is named should still have access.',
+  },
+  restore_signer_removed: {
+    message: (_subject: string, { signer, key }: { signer: string; key: string }) =>
+      `Its nodes have dropped the signer "${signer}" (${key}) since the backup, so Umpire has removed that signer too. If this person has left, also revoke their token again.`,
+    remedy:
+      'Run `umpire restrict`, which says whether the routine scripts need a new signature. Only `umpire restrict --add-signer` brings the signer back.',
+    see: ['how-to/backups.md#restore'],
   },
   job_from_backup: {
     message: (_subject: string, { kind }: { jobId: string; kind: string }) =>

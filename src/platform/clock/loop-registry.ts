@@ -35,6 +35,7 @@ export const WORKER_LOOPS = {
   'test-arbiters': { every: MINUTE_MS, runsIn: workers, log: 'failover' },
   'refuse-old-hosts': { every: MINUTE_MS, runsIn: workers, log: 'failover' },
   'check-conformance': { every: MINUTE_MS, runsIn: workers, log: 'conformance' },
+  'restore-revocations': { every: MINUTE_MS, runsIn: workers, log: 'conformance' },
   // One for each source of alerts, which may ask to be evaluated less often.
   'evaluate-alerts': { every: 2 * SECOND_MS, runsIn: workers, log: 'alerts' },
   // With thousands of alerts a round takes seconds. Rounds without a pause would starve the readings that end those alerts.

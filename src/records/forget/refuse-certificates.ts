@@ -4,8 +4,6 @@ import type { Certificate } from '../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../certificates/certificates.store.ts';
 import { lifeEvent } from '../../certificates/life-event.ts';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
-import { revokedNickname } from '../../corosync/qnetd/nss.ts';
-import { SCRIPTS } from '../../corosync/scripts.ts';
 import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { THE_SERVICE, type Actor } from '../../kernel/actor.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
@@ -15,6 +13,7 @@ import type { Repeat } from '../../platform/clock/repeat.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { HostWork, type Visit } from '../../changes/engine/hosts/host-work.ts';
+import { distrustCertificate } from '../../changes/steps/certificates/distrust-certificates.ts';
 import { ForgetStore } from './forget.store.ts';
 
 const AT_ONCE = 8;
@@ -72,10 +71,8 @@ export class RefuseCertificates {
     if (instance?.jobId) return;
     const arbiter = instance && (await this.arbiters.find(session, EVERYTHING, instance.arbiterId));
     if (arbiter && instance.state === 'prepared') {
-      const { database, key } = placeOf(instance);
-      const args = [database, revokedNickname(certificate.serial), key];
-      const payload = { PAYLOAD_CERTIFICATE: certificate.pem ?? '' };
-      await visit(arbiter, (host) => host.change(SCRIPTS.distrustCertificate, { args, payload }));
+      const { serial, pem } = certificate;
+      await visit(arbiter, (host) => distrustCertificate(host, placeOf(instance), serial, pem ?? ''));
     }
     await this.database.write((tx) => this.turn(tx, THE_SERVICE, certificate, 'revoked'));
   }

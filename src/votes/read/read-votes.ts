@@ -51,6 +51,10 @@ interface AskedInstance {
 /** Reads arbiters and nodes over SSH, and stores what they print. */
 @Injectable()
 export class ReadVotes {
+  /** What `sshd-stamp.sh` last printed, by the id of the node. */
+  private readonly stamps = new Map<string, string>();
+  private readonly restartListeners: ((cluster: ClusterWithNodes) => void)[] = [];
+
   constructor(
     private readonly sessions: ReadingSessions,
     private readonly readings: ProcessReadings,
@@ -59,6 +63,11 @@ export class ReadVotes {
     private readonly storePermit: StorePermit,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
+
+  /** Listeners hear each cluster with a node whose sshd has started anew, as it does when the node was restored from a backup. */
+  onRestart(listener: (cluster: ClusterWithNodes) => void): void {
+    this.restartListeners.push(listener);
+  }
 
   /**
    * Reads some instances of an arbiter, with all their clusters.
@@ -93,6 +102,7 @@ export class ReadVotes {
       nodes.map(async (node) => {
         const reading = await this.probeNode(node, this.sessions.to(node));
         await this.readings.run([reading]);
+        this.noteStamp(cluster, node, reading);
         return wasReached(reading) ? [node] : [];
       }),
     );
@@ -113,6 +123,13 @@ export class ReadVotes {
     ]);
     await this.readings.run(readings.flat());
     return (await this.evaluate.run({ ...cluster, device })).vote;
+  }
+
+  private noteStamp(cluster: ClusterWithNodes, { id }: Node, { raw }: NewReading): void {
+    const stamp = 'tools' in raw ? raw.tools['sshd']?.stdout : undefined;
+    if (stamp === undefined) return;
+    if (stamp !== (this.stamps.get(id) ?? stamp)) for (const listener of this.restartListeners) listener(cluster);
+    this.stamps.set(id, stamp);
   }
 
   private async probeInstances(asked: readonly AskedInstance[], session: HostSession): Promise<NewReading[]> {

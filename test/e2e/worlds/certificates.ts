@@ -13,6 +13,7 @@ export const CERTIFICATES: Worlds = {
   restore: { clusters: ['duo:2', 'pve:2:pve', 'quad:4'], arbiter: 'fresh', minutes: 10 },
   backup: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 6, isQuick: true },
   'restored-hosts': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
+  'restored-access': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 7 },
   'regained-trust': { clusters: ['duo:2'], arbiter: 'fresh:trixie', minutes: 2 },
   'advice-certificates': { clusters: ['life:2'], arbiter: 'fresh', minutes: 7 },
   'advice-authorities': { clusters: ['life:2'], arbiter: 'fresh', minutes: 6 },

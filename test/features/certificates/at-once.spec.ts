@@ -7,6 +7,7 @@ import { RecordExpiry } from '../../../src/certificates/record-expiry.ts';
 import { Revocations } from '../../../src/certificates/revocations.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { DAY_MS } from '../../../src/kernel/time.ts';
+import { theJob } from '../../../src/kernel/actor.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { honest } from '../../unit/certificates/x509/hostile-requests.ts';
 import { request } from '../../unit/certificates/x509/request-builder.ts';
@@ -42,7 +43,7 @@ describe('concurrent writes of certificates on PostgreSQL', () => {
       const lists = await Promise.all(
         issued.map(async (id) => {
           await revocations.order(id, 'keyCompromise', randomUUIDv7());
-          return revocations.sign(caId, randomUUIDv7());
+          return revocations.sign(caId, theJob(randomUUIDv7()));
         }),
       );
       const byNumber = lists.toSorted((one, other) => one.number - other.number);

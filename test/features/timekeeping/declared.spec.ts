@@ -33,6 +33,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'changes/engine/run/resume-jobs.ts': INTERVAL,
   'changes/engine/run/run-job.ts': QUEUE,
   'changes/engine/run/sweep-jobs.ts': INTERVAL,
+  'conformance/restore-revocations.ts': INTERVAL,
   'conformance/watch-conformance.ts': STORED,
   'create-app.ts': INTERVAL,
   'failover/refuse-old-hosts.ts': INTERVAL,

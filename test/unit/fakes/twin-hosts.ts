@@ -73,7 +73,9 @@ export class TwinHosts {
 
   async change(side: Side, call: Call): Promise<ToolOutput> {
     const { script, args, payload, fence = 5, installation = 'ours' } = call;
-    const guard = script === SCRIPTS.awaitConfig ? [] : ['cluster-1', String(fence), installation];
+    const guard = [SCRIPTS.awaitConfig, SCRIPTS.lookRefusals].includes(script)
+      ? []
+      : ['cluster-1', String(fence), installation];
     const output = await this.run(side, script, [...guard, ...args], payload);
     this.last[side] = { previous: call, printed: output.stdout };
     return output;

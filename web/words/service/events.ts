@@ -61,6 +61,7 @@ export const MINOR_EVENTS = {
   'certificate.revocation-found': 'Revocation found on an arbiter',
   'certificate.expired': 'Certificate expired',
   'certificate.seen': 'Certificate seen on a host',
+  'revocation-list.outdated': 'Arbiter had lost revocations',
   'revocation-list.signed': 'Revocation list signed',
   'onboarding.created': 'Onboarding begun',
   'onboarding.changed': 'Onboarding changed',

@@ -9,7 +9,7 @@ import { deleteGate, installGate, testGate, updateGate } from './gate-steps.ts';
 import { liftRestriction, proveRestriction, restrictKey } from './key-steps.ts';
 import { recordRestriction } from './record-restriction.ts';
 import { decideLift } from './rules/decide-lift.ts';
-import { decideRestriction, usesGate } from './rules/decide.ts';
+import { decideRestriction, droppedSigners, usesGate } from './rules/decide.ts';
 import { seenAmong, type NodeAccess, type SeenAccess } from './rules/situation.ts';
 import { HostsStore } from '../../../inventory/hosts/hosts.store.ts';
 import { CustomersStore } from '../../../customers/customers.store.ts';
@@ -73,6 +73,8 @@ export class Restrict implements JobKind<Options> {
       ),
     });
     if (hasError(findings)) return refusal(findings);
+    const dropped = droppedSigners(signers, cluster, seen);
+    if (dropped.length > 0) return refusal(dropped);
     const gate = { customer: wanted.customer, signers: signersFile(signers) };
     const having = (step: typeof installGate, some: readonly SeenAccess[]) =>
       some.map(({ address, id, user }) => step(address, id, { ...gate, user }));

@@ -4,6 +4,7 @@ import type { HostStepWork } from '../../engine/step.ts';
 import type { InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
 import { revokedNickname } from '../../../corosync/qnetd/nss.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
+import type { HostSession } from '../../../inventory/hosts/host-session.ts';
 
 interface Input {
   readonly certificates: readonly { readonly id: string; readonly serial: string }[];
@@ -24,6 +25,17 @@ export const distrustCertificates = (
   return distrustCertificatesStep(subject, hostId, input);
 };
 
+export const distrustCertificate = (
+  host: HostSession,
+  { database, key }: Pick<InstancePlace, 'key' | 'database'>,
+  serial: string,
+  pem: string,
+): Promise<string> =>
+  host.change(SCRIPTS.distrustCertificate, {
+    args: [database, revokedNickname(serial), key],
+    payload: { PAYLOAD_CERTIFICATE: pem },
+  });
+
 /** Makes qnetd refuse certificates from the next handshake on. Its other clusters are not affected. */
 const distrustCertificatesStep = hostStep({
   name: 'distrust-certificates',
@@ -35,10 +47,7 @@ const distrustCertificatesStep = hostStep({
     const { qnetd = own } = input;
     for (const certificate of input.certificates) {
       const { pem } = await certificates.issued(certificate.id);
-      await host().change(SCRIPTS.distrustCertificate, {
-        args: [qnetd.database, revokedNickname(certificate.serial), qnetd.key],
-        payload: { PAYLOAD_CERTIFICATE: pem },
-      });
+      await distrustCertificate(host(), qnetd, certificate.serial, pem);
     }
   },
 

@@ -7,6 +7,7 @@ import { hostStep, type ServicesOf } from '../../engine/declare-step.ts';
 import type { HostStepWork } from '../../engine/step.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { HostRefusal } from '../../../inventory/hosts/host-session.ts';
+import { theJob, type Actor } from '../../../kernel/actor.ts';
 
 interface Input {
   readonly caId: string;
@@ -15,6 +16,14 @@ interface Input {
 }
 
 type Work = HostStepWork<Input>;
+
+/** Where a list is published, and by whom. */
+interface Publishing extends Pick<Work, 'host' | 'hostId' | 'subject' | 'qnetd'> {
+  readonly input: Pick<Input, 'caId'>;
+  readonly job: { readonly id: string };
+  /** If it is no job. */
+  readonly actor?: Actor;
+}
 
 /** How often to retry if another job publishes a list on the same arbiter at the same time. */
 const MAX_TRIES = 5;
@@ -66,16 +75,20 @@ export const publishRevocations = hostStep({
   },
 });
 
+/** Publishes a CA's list as the records have it, without a new revocation. */
+export const publishAgain = async (services: Services, work: Publishing): Promise<void> =>
+  publish(services, work, await readList(services, work));
+
 /** Reads the arbiter's current list, and saves what our database does not know yet. */
 const readList = async (
   { revocations, learning, authorities }: Services,
-  { host, hostId, input: { caId }, job, qnetd, subject }: Work,
+  { host, hostId, input: { caId }, job, actor, qnetd, subject }: Publishing,
 ): Promise<InstalledList> => {
   const { nickname } = await authorities.pemOf(caId);
   const known = await revocations.lastNumber(caId);
   const args = [qnetd.database, nickname, String(known)];
   const list = unwrap(readInstalledList(await host().change(SCRIPTS.readRevocations, { args }), subject));
-  await learning.run(list, { caId, arbiterId: hostId, jobId: job.id });
+  await learning.run(list, { caId, arbiterId: hostId, jobId: job.id, actor });
   return list;
 };
 
@@ -85,13 +98,13 @@ const readList = async (
  */
 const publish = async (
   services: Services,
-  work: Work,
+  work: Publishing,
   standing: InstalledList,
   triesLeft = MAX_TRIES - 1,
 ): Promise<void> => {
   const { revocations, authorities } = services;
-  const { host, input, job, qnetd } = work;
-  const { number, serials, base64 } = await revocations.sign(input.caId, job.id);
+  const { host, input, job, actor = theJob(job.id), qnetd } = work;
+  const { number, serials, base64 } = await revocations.sign(input.caId, actor);
   const { nickname } = await authorities.pemOf(input.caId);
   const listed = new Set(serials);
   const leftOut = standing.serials.filter((serial) => !listed.has(serial));

@@ -11,6 +11,7 @@ export const DE_CHECKS = {
   clients_known: 'Jeder verbundene Client ist ein registrierter Knoten mit seiner eigenen Adresse',
   database_ours: 'Die NSS-Datenbank von qnetd enthält nichts Fremdes',
   no_stock_certificate: 'Sie enthält kein Zertifikat der Standardwerkzeuge',
+  revocations_in_force: 'qnetd weist jedes widerrufene Zertifikat ab',
   server_certificate_valid: 'Das Zertifikat von qnetd stammt von Umpire und ist nicht abgelaufen',
   firewall_addresses_fixed: 'Die Firewall hängt von keiner öffentlichen Adresse ab, die sich ändern kann',
   port_open_to_nodes_only: 'Der Port ist für die Knoten erreichbar und für niemanden sonst',

@@ -12,6 +12,7 @@ export const FR_CHECKS = {
   clients_known: 'Chaque client connecté est un nœud enregistré, à une adresse qui est la sienne',
   database_ours: 'Rien d’étranger ne se trouve dans la base NSS de qnetd',
   no_stock_certificate: 'Aucun certificat des outils d’origine ne s’y trouve',
+  revocations_in_force: 'qnetd refuse chaque certificat révoqué',
   server_certificate_valid: 'Le certificat de qnetd est d’Umpire et n’a pas expiré',
   firewall_addresses_fixed: 'Le pare-feu ne dépend d’aucune adresse publique susceptible de changer',
   port_open_to_nodes_only: 'Le port est joignable par les nœuds, et par personne d’autre',

@@ -162,6 +162,10 @@ const WITH_NSS: readonly ArbiterCase[] = [
   ...onArbiter(call(SCRIPTS.trustCertificate, [QNETD_LIVE, NICKNAME]), {
     'removes the certificate': { earlier: [DISTRUST], changes: { distrusted: [] } },
   }),
+  ...onArbiter(call(SCRIPTS.lookRefusals, [QNETD_LIVE, Nickname.qnetCa]), {
+    'prints nothing if nothing is revoked': {},
+    'prints distrusted and listed serials': { earlier: [DISTRUST, ...earlier], prints: `${client.serial}\n${ONE}\n` },
+  }),
   ...onArbiter(call(SCRIPTS.readRevocations, ofList(1)), {
     'prints nothing without a list': {},
     'proves a newer list': { earlier, reads, prints: { number: 2, serials: [ONE], proofs: 1 } },

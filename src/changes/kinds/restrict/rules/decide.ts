@@ -38,6 +38,22 @@ export const decideRestriction = (situation: RestrictSituation): RestrictDecisio
   };
 };
 
+/**
+ * The signers that the cluster was given, and that none of its nodes has any more. The records may be older than their removal, so no job
+ * gives them back (invariant 43). If another node still has one, it is this node that was restored.
+ */
+export const droppedSigners = (
+  signers: readonly { readonly name: string; readonly fingerprint: string }[],
+  { name: cluster, restriction }: { readonly name: string; readonly restriction: Restriction | null },
+  nodes: readonly SeenAccess[],
+): Finding[] => {
+  const lists = nodes.filter(usesGate).map(({ facts }) => facts.signers);
+  return signers
+    .filter(({ fingerprint }) => restriction?.signers.includes(fingerprint))
+    .filter(({ fingerprint }) => lists.length > 0 && !lists.flat().includes(fingerprint))
+    .map(({ name, fingerprint }) => error('signer_dropped', cluster, { signer: name, key: fingerprint }));
+};
+
 const isCurrent = ({ facts: { gate, identity, signers } }: SeenAccess, { installation, wanted }: RestrictSituation) =>
   gate !== null &&
   identity?.installation === installation &&
