@@ -17,6 +17,7 @@ import { describeWorld, watched } from './world.ts';
 
 const PORT = 5410;
 const KEYS = '/etc/pve/priv/authorized_keys';
+const ROOT_KEYS = '/root/.ssh/authorized_keys';
 const HOLD = '/etc/corosync/qdevice/umpire-hold';
 
 /** Each command that an output tells root to run on a host. */
@@ -196,9 +197,15 @@ describeWorld('A site that is patched and repaired', { env: TUNNELS_ON, isolatio
     expect(commands).toHaveLength(3);
     await expectHarmless(commands);
 
-    // Its /etc/pve is read-only without quorum, so its copy of the key stays.
-    for (const line of commands) await former.host.run(line, { allowFailure: line.includes('authorized_keys') });
+    const keysOn = async ({ host }: typeof former) => (await host.run(`cat ${ROOT_KEYS}`)).stdout.trim().split('\n');
+    const others = (await keysOn(former)).filter((line) => !line.includes(' umpire-'));
+    expect(await keysOn(former)).not.toEqual(others);
+    for (const line of commands) await former.host.run(line);
     await former.host.run('[ ! -e /etc/corosync/qdevice ] && [ ! -e /etc/umpire-tunnel ]');
+    await former.host.powerOff();
+    await former.host.powerOn();
+    await former.host.run(`systemctl is-system-running --wait; [ -e ${KEYS} ]`);
+    expect(await keysOn(former)).toEqual(others);
     await expectHarmless([]);
   });
 

@@ -110,6 +110,13 @@ describeInOwnLab("a cluster in Proxmox VE's shape", { clusters: ['pve:2:pve'] },
     expect(await two().treeHash()).not.toBe(before);
   });
 
+  it('restores the link to authorized_keys when pveproxy starts, and keeps the lines of both files', async () => {
+    await one().run(`echo '# old' >>/root/.ssh/authorized_keys && sed -i 's/# old/# new/' /root/.ssh/authorized_keys`);
+    await one().run('[ ! -L /root/.ssh/authorized_keys ] && systemctl restart pveproxy');
+    await eventually(() => on(one(), 'readlink /root/.ssh/authorized_keys')).toBe('/etc/pve/priv/authorized_keys');
+    expect(await on(one(), "grep -E '^# (old|new)' /root/.ssh/authorized_keys")).toBe('# old\n# new');
+  });
+
   it('tells in .members what the running corosync knows, and what host names resolve to', async () => {
     await edit(one(), `${toVersion(1)}; s/name: pve-2/name: other/`);
     expect(await membersOn(two())).toMatchObject({

@@ -45,7 +45,8 @@ export const DEPARTURE = {
   key_left_on_node: {
     message: (subject: string, params: WhyLeft & { user: string; command?: string }) =>
       `Umpire's SSH key ${params.reason === 'failed' ? 'may still be' : 'stays'} in authorized_keys of ${params.user} on ${subject}. ${because(params)}`,
-    remedy: 'If nothing needs the key any more, remove it on the node. Proxmox VE needs quorum for that.',
+    remedy:
+      'If nothing needs the key any more, remove it on the node. A member of a Proxmox VE cluster needs quorum for that. If you turn a former member into a standalone host, run the command again afterwards, because Proxmox VE then restores its shared keys.',
     action: commandInParams,
     see: ['how-to/remove.md#remove-a-cluster'],
   },

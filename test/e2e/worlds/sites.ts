@@ -5,6 +5,7 @@ export const SITES: Worlds = {
   'site-upkeep': { clusters: ['acme:3:pve:nat'], arbiter: 'bare', minutes: 5, isQuick: true },
   'captured-server': { clusters: ['duo:2', 'acme:2:pve:nat'], arbiter: 'fresh', minutes: 5, isQuick: true },
   restrict: { clusters: ['duo:2', 'acme:2:pve:nat'], arbiter: 'fresh', minutes: 6 },
+  'for-customers': { clusters: ['duo:2', 'acme:2:pve:nat'], arbiter: 'fresh', minutes: 5 },
   listener: { clusters: ['acme:2:nat'], arbiter: 'fresh', minutes: 4 },
   'tunnel-keys': { clusters: ['acme:2:pve:nat'], arbiter: 'fresh', minutes: 4 },
   'restricted-life': { clusters: ['acme:2:pve:nat'], arbiter: 'fresh', minutes: 6, isQuick: true },

@@ -51,6 +51,25 @@ After=pve-cluster.service corosync.service
 Environment=ROUND_SECONDS=1
 ExecStart=/usr/lib/pve-lab ha daemon
 UNIT
-for unit in pve-cluster.service pve-ha.path; do
+# What `pvecm updatecerts` does to root's keys before pveproxy starts (setup_ssh_keys and ssh_merge_keys in PVE/Cluster/Setup.pm).
+cat >/usr/lib/pve-lab-keys <<'SCRIPT'
+#!/bin/sh -e
+own=/root/.ssh/authorized_keys
+shared=/etc/pve/priv/authorized_keys
+[ ! -L $own ] || exit 0
+timeout 80 sh -c "until find $shared -perm -200 2>/dev/null | grep -q .; do sleep 0.2; done" || exit 0
+[ ! -f $own ] || cat $own >>$shared
+ln -sf $shared $own
+SCRIPT
+chmod 755 /usr/lib/pve-lab-keys
+cat >pveproxy.service <<'UNIT'
+[Unit]
+Description=Lab: imitation of the start of pveproxy
+After=pve-cluster.service corosync.service
+
+[Service]
+ExecStart=/usr/lib/pve-lab-keys
+UNIT
+for unit in pve-cluster.service pve-ha.path pveproxy.service; do
   ln -s "/lib/systemd/system/$unit" /etc/systemd/system/multi-user.target.wants/
 done
