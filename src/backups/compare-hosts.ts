@@ -181,8 +181,8 @@ export class CompareHosts implements OnApplicationBootstrap {
     const unresolved = findings.filter(({ severity }) => severity === 'error');
     return this.database.write(async (tx) => {
       const lists = {
-        adopted: listed([...restore.adopted, ...changed]),
-        unresolved: listed([await this.access.finding(tx), ...unresolved]),
+        adopted: listed([...(await this.access.removedEarlier(tx)), ...restore.adopted, ...changed]),
+        unresolved: listed([await this.access.remaining(tx), ...unresolved]),
       };
       await this.restores.put(tx, { ...restore, ...lists, comparedAt: this.clock.now() });
       const data = { restoreId: restore.id, adopted: changed.length, unresolved: unresolved.length };

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { Between, IsNull, Not } from 'typeorm';
+import { Between, IsNull, MoreThanOrEqual, Not } from 'typeorm';
 import type { Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { Restore } from './restore.entity.ts';
@@ -26,6 +26,10 @@ export class RestoresStore {
   /** Whether a restore was noticed in this period. */
   anyBetween(session: Session, from: Instant, to: Instant): Promise<boolean> {
     return session.manager.existsBy(Restore, { noticedAt: Between(from, to) });
+  }
+
+  comparedSince(session: Session, from: Instant): Promise<Restore[]> {
+    return session.manager.find(Restore, { where: { comparedAt: MoreThanOrEqual(from) }, order: { id: 'ASC' } });
   }
 
   async put(tx: Transaction, restore: Restore): Promise<void> {

@@ -157,8 +157,11 @@ describe('a restored Umpire (invariant 43)', () => {
     app.hosts.before('gather-node.sh', ({ address }) => {
       throw new SshFailure('ssh_connect_timeout', address as never);
     });
-    await app.admin.post('/v1/restore').expect(202);
-    await app.tick('compare-restored-hosts');
+    // The advice of a comparison is often to repeat it.
+    for (let round = 0; round < 3; round++) {
+      await app.admin.post('/v1/restore').expect(202);
+      await app.tick('compare-restored-hosts');
+    }
     app.hosts.leave('gather-node.sh');
     await unfreeze(app);
     return shown(app.admin, '/v1/restore');
@@ -174,9 +177,7 @@ describe('a restored Umpire (invariant 43)', () => {
     setSigners(app, [SECOND], ANNA);
     const { adopted, unresolved } = await compare();
     expect(await signers()).toEqual(['anna']);
-    expect(adopted).toContainEqual(
-      expect.objectContaining({ severity: 'warning', params: { signer: 'ben', key: fingerprintOf(BEN) } }),
-    );
+    expect(adopted).toMatchObject([{ severity: 'warning', params: { signer: 'ben', key: fingerprintOf(BEN) } }]);
     expect(unresolved[0]?.message).toMatch(/Valid tokens: .*laptop of ben\. Signers: anna\.$/);
     expect((await shown(app.admin, '/v1/restrictions')).windows).toEqual([]);
     await cluster.openWindow(ANNA);
