@@ -13,6 +13,7 @@ import {
   all,
   base64,
   change,
+  command,
   corosync,
   DECLINES,
   fails,
@@ -154,6 +155,13 @@ const TABLES: readonly Table[] = [
       ['crlutil is missing', 'crl_not_read: not installed', uninstalled('crlutil')],
       ['the database cannot be sent as proof', 'crl_not_read: cert9.db', fails('base64', '-w *')],
     ],
+  },
+  {
+    title: 'look-refusals.sh',
+    given: listFive,
+    run: command(SCRIPTS.lookRefusals, [LIVE, `'${Nickname.qnetCa}'`]),
+    does: [],
+    cases: [DAMAGED, ['crlutil is missing', 'crl_not_read: not installed', uninstalled('crlutil')]],
   },
   {
     title: 'publish-revocations.sh',
