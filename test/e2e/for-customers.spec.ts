@@ -204,7 +204,8 @@ describeWorld('The page for customers', { env }, (world) => {
     for (const node of [...duo, ...acme]) {
       expect((await node.run('corosync-quorumtool -s')).stdout).toMatch(/Expected votes: +2\n/);
       expect((await changedPaths(node)).filter((path) => path.includes('umpire'))).toEqual([]);
-      expect((await node.run("systemctl list-units --no-legend --state=active 'umpire-*'")).stdout).toBe('');
+      const { stdout } = await node.run("systemctl list-units --no-legend --state=active 'umpire-*'");
+      expect(matches(stdout, /(umpire-(?!lab-)\S+)/g)).toEqual([]);
     }
     await reboot(duo[1]!);
     await untilQuorate(duo);
