@@ -59,6 +59,14 @@ describe('qnetd is started with its options', () => {
     expect(stderr).toContain(`qnetd_not_started: corosync-qnetd.service did not start: ${cause}\n`);
   });
 
+  it('or the job points to syslog if the journal has no cause', async () => {
+    await host.program(
+      'journalctl',
+      "echo 'Failed to start corosync-qnetd.service - Corosync Qdevice Network daemon.'",
+    );
+    expect((await start('skipped')).stderr).toContain('did not start: see its messages in syslog');
+  });
+
   it('by a restart if it is running without clients', async () => {
     await answers(0);
     expect(await start('active')).toMatchObject({ exitCode: 0, restarted: true });
