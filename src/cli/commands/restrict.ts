@@ -29,9 +29,15 @@ const show = async ({ umpire, terminal }: Session): Promise<void> => {
   terminal.show({ json: state, rows: state.clusters, columns: CLUSTER_COLUMNS, text: restrictionsText(state) });
 };
 
+const outdatedText = (clusters: Clusters): string =>
+  `These still have their earlier gate or signers: ${clusterNames(clusters)}\nTo update them: umpire restrict --update`;
+
 const sign = async (session: Session, { key }: RestrictFlags): Promise<void> => {
-  const permit = await signRoutine(session, await session.umpire.restrictions.get(), key);
+  const state = await session.umpire.restrictions.get();
+  const permit = await signRoutine(session, state, key);
   session.terminal.done('The routine scripts are signed. The nodes get the signature with their next reading.', permit);
+  // People sign after an upgrade, which may also have brought a new gate.
+  if (outdatedIn(state).length > 0) session.terminal.say(outdatedText(outdatedIn(state)));
 };
 
 const REASONS = {
@@ -58,9 +64,6 @@ const restrict = async (session: Session, selector: Selector, flags: RestrictFla
     throw wrongUsage(`${fullName(cluster)} belongs to another customer.`);
   return runJob(session, fullName(cluster), { kind: 'restrict', clusterId, options: { lift } }, flags);
 };
-
-const outdatedText = (clusters: Clusters): string =>
-  `These still have their earlier gate or signers: ${clusterNames(clusters)}\nTo update them: umpire restrict --update`;
 
 const update = async (session: Session, flags: RestrictFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;

@@ -117,6 +117,7 @@ describe('umpire restrict and umpire window', () => {
     await adding.answer(/Let "ben" sign.*\[y\/N/, 'y');
     await adding.answer(/Sign this window\? \[y\/N/, '');
     expect((await adding.ended()).out).toMatch(/still have their earlier[^]*umpire restrict --update/);
+    expect((await user.run('restrict', '--sign', '--yes')).err).toContain('To update them: umpire restrict --update');
     const updating = user.type('restrict', '--update');
     await updating.answer(/Sign this window\? \[y\/N/, 'y');
     await updating.answer(/Continue\? \[y\/N/, 'y');
