@@ -8,15 +8,20 @@ export const hasForcedVotes = ({ nodes }: Evidence): boolean => nodes.some(({ fo
 /** Such a node reserves the arbiter's vote with an algorithm of its own. */
 export const hasLoneNode = ({ nodes }: Evidence): boolean => nodes.some(({ forcedVotes }) => forcedVotes === 'alone');
 
-const reservationOf = ({ device }: NodeEvidence): { readonly device?: 'off' | 'disconnected' } => {
-  if (device.kind === 'down') return { device: 'off' };
-  const daemon = valueOf(device);
+/** With ffsplit, one node of more than two gets no vote, and a held device does not start. */
+const couldHaveVote = ({ nodes, inventory }: Evidence, { hold }: NodeEvidence): boolean =>
+  hold === null && (nodes.length === 2 || inventory.device?.algorithm === 'lms');
+
+/** `off` advises to stop running alone, which must not leave the node without quorum. */
+const reservationOf = (evidence: Evidence, node: NodeEvidence): { readonly device?: 'off' | 'disconnected' } => {
+  if (node.device.kind === 'down' && couldHaveVote(evidence, node)) return { device: 'off' };
+  const daemon = valueOf(node.device);
   return daemon && isConnected(daemon) ? {} : { device: 'disconnected' };
 };
 
 /** Nobody has overridden the node's votes. A node that joins one that runs alone takes over its expected votes, which is no fault of its own. */
 export const votesAreAsConfigured: NodeRule = (evidence, node) => {
-  if (node.forcedVotes === 'alone') return voteError('node_runs_alone', about(node), reservationOf(node));
+  if (node.forcedVotes === 'alone') return voteError('node_runs_alone', about(node), reservationOf(evidence, node));
   if (!node.forcedVotes || hasLoneNode(evidence)) return null;
   return voteError('votes_set_by_hand', about(node), node.forcedVotes);
 };

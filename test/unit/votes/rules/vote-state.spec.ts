@@ -23,6 +23,8 @@ import {
   withOwnRow,
   withoutArbiter,
   withForcedVotes,
+  withHold,
+  readingOfNode,
   withoutPveCluster,
   withoutView,
   withQuorum,
@@ -365,6 +367,15 @@ describe('a cluster whose votes a person has overridden', () => {
   it('does not blame a node that has joined one that runs alone', () => {
     const joined = faults(withForcedVotes(1, 'alone'), withForcedVotes(2, { expectedVotes: 3 }));
     expect(codes(voteState(joined(world({ nodeCount: 4 }))))).toEqual(['node_runs_alone']);
+  });
+
+  it.each([
+    ['of two nodes', world({ nodeCount: 2, down: [2] }), true],
+    ['of four, which gets no vote alone', world({ nodeCount: 4, down: [2, 3, 4] }), false],
+    ['whose device is held', withHold(1, 'lasting')(world({ nodeCount: 2, down: [2] })), false],
+  ])('is asked to stop running alone without a device only if it then gets the vote: one %s', (_, views, isAsked) => {
+    const state = voteState(faults(withForcedVotes(1, 'alone'), readingOfNode(1, 'device', 'down'))(views));
+    expect(found(state, 'node_runs_alone').message.includes('run that command as soon as')).toBe(isAsked);
   });
 
   it('has had a split brain if a node that runs alone shares the arbiter with one that it does not see', () => {
