@@ -117,6 +117,7 @@ export class LastNodeScene {
   async recover(): Promise<void> {
     await this.startArbiter();
     await this.startOthers();
+    await untilNotAlone(this.last);
     await untilVoted([this.last, ...this.others]);
     await this.untilVote({ state: 'ok' });
   }

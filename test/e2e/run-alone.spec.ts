@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
-import { expectAdvice } from './advice.ts';
+import { expectAdvice, untilAdvised } from './advice.ts';
 import { hasVote, untilVoted } from './arbiter-life.ts';
 import type { Finding } from './client.ts';
 import { eventually } from './eventually.ts';
@@ -52,7 +52,11 @@ describeWorld('The last node of two', {}, (world) => {
     until('/etc/pve is writable', async () =>
       (await last.run('touch /etc/pve/probe && echo yes', { allowFailure: true })).stdout.includes('yes'),
     );
-  const keepingQuorum = async (work: () => Promise<unknown>) => expect(await quorumLossesDuring(last, work)).toBe(0);
+  const keepingQuorum = async (work: () => Promise<unknown>): Promise<void> => {
+    const losses = await quorumLossesDuring(last, work);
+    const journal = 'journalctl -b -n 60 -o short-precise -t umpire-alone -t corosync -t corosync-qdevice';
+    expect(losses, (await last.run(journal)).stdout).toBe(0);
+  };
 
   beforeAll(async () => {
     await world().inventory.prepareArbiter();
@@ -104,6 +108,8 @@ describeWorld('The last node of two', {}, (world) => {
     await scene.startArbiter();
     await keepingQuorum(async () => {
       await scene.startOthers();
+      // Until then, its device shows the reservation as a vote.
+      await untilNotAlone(last);
       await untilVoted([last, peer]);
       await peer.powerOff();
       await untilItSees(last, 1);
@@ -189,8 +195,9 @@ describeWorld('The last node of two', {}, (world) => {
       await lab.rejoin(...connection);
       await until('the other node has lost quorum', async () => !(await isQuorate(peer)), { withinMs: 30_000 });
       await until('this one has the vote', () => hasVote(last));
-      const { findings } = await scene.untilVote({ diagnosis: { cause: 'runs_alone' } });
-      expectAdvice(findings, { peer_got_vote: /Switch that node off/ });
+      await untilAdvised(async () => (await world().client.vote(scene.id)).findings, {
+        peer_got_vote: /Switch that node off/,
+      });
       await scene.untilIncident({ cause: 'split_brain_unchecked' });
       expect((await type('umpire resolve pve')).err).toContain('The split brain is not over');
 

@@ -16,8 +16,8 @@ import {
   quorumLossesDuring,
   RECONNECT_MS,
   runAlone,
-  runsAlone,
   untilConnected,
+  untilNotAlone,
   waitsForLoneNode,
 } from './last-node.ts';
 import { expectQuorumWhileStopping, shutDown, withoutProxmoxUnits, withProxmoxUnits } from './shutdown.ts';
@@ -159,8 +159,8 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
 
     await lab.heal();
     await untilFormed(nodes);
+    await untilNotAlone(lone);
     await untilVoted(nodes);
-    expect(await runsAlone(lone)).toBe(false);
     await onServer('umpire wait pve && umpire verify pve');
   });
 

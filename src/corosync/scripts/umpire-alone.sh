@@ -295,7 +295,8 @@ check_lone_node() {
     give_up
   elif ! is_quorate; then
     force_quorum
-  elif is_reserving && can_have_vote_alone && was_refused 0 && ! is_connected; then
+  elif is_reserving && can_have_vote_alone && was_refused 0 && was_refused 4 && ! is_connected; then
+    # Not at the first refusal: a node that boots may reach the arbiter some seconds before it joins.
     compete
   fi
 }

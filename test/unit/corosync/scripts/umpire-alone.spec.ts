@@ -97,6 +97,10 @@ describe('a node that runs alone, and another at the arbiter (invariant 39)', ()
     });
   });
 
+  it('gives a node that has only just reached the arbiter time to join', async () => {
+    expect(await checkAfter(2, prints('journalctl', '*--until -0s', REFUSAL))).toEqual(STAYS);
+  });
+
   it('does not ask for a vote that one node of four cannot get', async () => {
     expect(await checkAfter(4, refused)).toEqual(STAYS);
   });
