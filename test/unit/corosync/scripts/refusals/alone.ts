@@ -46,6 +46,12 @@ const runsAlone = all(
   file(MARKER, `${COROSYNC_RUN} earlier joins\n`),
 );
 const withoutQuorum = corosync({ away: 1, arbiter: 'down', keys: keys(0) });
+const reserves = all(
+  corosync({ away: 1, keys: [...keys(0), 'quorum.device.net.tie_breaker (str) = 4294967295'] }),
+  enabled(DEVICE),
+  file(MARKER, `${COROSYNC_RUN} \n`),
+  file(SETTINGS, 'ffsplit \n'),
+);
 const rejectsVotes = fails('corosync-cmapctl', '-s * 1');
 const rejectsExpected = fails('corosync-quorumtool', '-e *');
 const alone = (args: Args, answer = 'yes'): Run => command(UMPIRE_ALONE, args, `${answer}\n`);
@@ -71,6 +77,16 @@ export const ALONE_TABLES: readonly Table[] = [
         ends(70, 'has quorum'),
         corosync({ away: 1 }),
         { run: alone([], 'no') },
+      ],
+      [
+        'corosync is stopped on a node that waits for another',
+        NO_COROSYNC,
+        all(file('/run/umpire-alone.waiting', 'a membership\n'), stopped('corosync.service')),
+      ],
+      [
+        'another node runs alone',
+        ends(70, 'to another node'),
+        prints('journalctl', '*', 'Configured tie-breaker differs in cluster.'),
       ],
       ['the node already runs alone', ends(70, 'already runs alone'), runsAlone],
       ['the node sees another', ends(70, 'sees another node'), corosync({ nodes: 4, away: 2, arbiter: 'down' })],
@@ -130,5 +146,38 @@ export const ALONE_TABLES: readonly Table[] = [
     run: alone(['check']),
     does: REJOINED,
     cases: [['corosync rejects the votes of the device', VOTES_REJECTED, rejectsVotes]],
+  },
+  {
+    title: 'umpire-alone check, after a restart of corosync',
+    given: all(runsAlone, file(MARKER, 'another run\n')),
+    run: alone(['check']),
+    does: REJOINED,
+    cases: [['corosync rejects the votes of the device', VOTES_REJECTED, rejectsVotes]],
+  },
+  {
+    title: 'umpire-alone check, when another node has a reservation too',
+    given: all(reserves, deviceShows('Connected', 'Yes')),
+    run: alone(['check']),
+    does: [...REJOINED, ...RESTORED],
+    cases: [['corosync rejects the votes of the device', VOTES_REJECTED, rejectsVotes, { after: [STOP] }]],
+  },
+  {
+    title: 'umpire-alone check, when another node was at the arbiter first',
+    given: all(reserves, prints('journalctl', '*', 'Configured tie-breaker differs in cluster.')),
+    run: alone(['check']),
+    does: [...RESTORED, ...REJOINED.slice(1)],
+    cases: [
+      ['corosync rejects the votes of the device', VOTES_REJECTED, rejectsVotes, { after: [STOP] }],
+      [
+        'the other node keeps the vote, and corosync has not taken the votes of the device',
+        VOTES_REJECTED,
+        on(
+          'corosync-cmapctl',
+          '-s * 1',
+          `sed -i '/^Quorate/s/Yes/No/' ${STATE}/quorum; mkdir ${STATE}/first-call 2>/dev/null; exit`,
+        ),
+        { after: [SETTINGS, STOP, ...RESTORED, '*heuristics*', `systemctl start * ${DEVICE}`] },
+      ],
+    ],
   },
 ];
