@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { until } from '../lab/waiting.ts';
 import { untilVoted } from './arbiter-life.ts';
 import type { Answered } from './refusal.ts';
-import { expectQuorumWhileStopping, shutDown, withSlowPacemaker } from './shutdown.ts';
+import { expectQuorumWhileStopping, PACEMAKER_RESULT, shutDown, withSlowPacemaker } from './shutdown.ts';
 import type { AlertView } from './watched-alerts.ts';
 import { describeWorld, stepsOf, watched } from './world.ts';
 
@@ -85,7 +85,7 @@ describeWorld('A Pacemaker cluster with diskless sbd', {}, (world) => {
     await shutDown(nodes());
     await Promise.all(nodes().map((node) => node.powerOn()));
     await expectQuorumWhileStopping(slow, 10);
-    expect((await slow.run('journalctl -b -1 -o cat -u pacemaker')).stdout).toContain('Shutdown complete');
+    expect(await slow.readFile(PACEMAKER_RESULT)).toBe('success\n');
     await untilVoted(nodes());
     await sbdGuards();
     booted = await boots();

@@ -4,6 +4,10 @@ import { until } from '../lab/waiting.ts';
 
 const SAMPLES = '/var/tmp/quorum-while-stopping';
 
+/** How Pacemaker's last stop has ended. A node that is reset before that does not write it. */
+export const PACEMAKER_RESULT = '/var/tmp/pacemaker-result';
+const NOTE_RESULT = `ExecStopPost=/bin/sh -c 'echo $$SERVICE_RESULT >${PACEMAKER_RESULT}'`;
+
 /** Takes this many seconds, and notes five times a second whether the node has quorum. */
 const STOP_SLOWLY = `#!/bin/sh
 for _ in $(seq $(($1 * 5))); do
@@ -47,7 +51,7 @@ export const withoutProxmoxUnits = async (node: LabHost): Promise<void> => {
 export const withSlowPacemaker = async (node: LabHost, seconds: number): Promise<void> => {
   await node.run('mkdir -p /etc/systemd/system/pacemaker.service.d');
   await install(node, {
-    'pacemaker.service.d/slow.conf': `[Service]\nExecStop=/usr/local/bin/stop-slowly ${seconds}\n`,
+    'pacemaker.service.d/slow.conf': `[Service]\nExecStop=/usr/local/bin/stop-slowly ${seconds}\n${NOTE_RESULT}\n`,
   });
 };
 
