@@ -30,8 +30,8 @@ export class ResolveAlert {
       const alert = await this.alerts.get(caller, id, tx);
       if (!ruleIs(alert.rule, 'endedByPerson')) throw conflict('alert_ends_by_itself');
       if (alert.state === 'resolved') return alert;
-      const signs = signsOfSplitBrain((await this.watched.vote(tx, alert.subjectId))?.findings ?? []);
-      if (signs.length > 0) throw conflict('split_brain_continues').withFindings(signs);
+      const vote = await this.watched.vote(tx, alert.subjectId);
+      if (vote && signsOfSplitBrain(vote.findings).length > 0) throw conflict('split_brain_continues');
       await this.audit.record(tx, caller.actor, alert.customerId, {
         kind: 'alert.guests-checked',
         data: { alertId: id },

@@ -7,9 +7,9 @@ export const INCIDENTS = {
       'Only the check after a split brain is resolved by hand. To hear less of another incident, use `umpire mute`.',
   },
   split_brain_continues: {
-    refusal: () => 'The split brain is not over.',
+    refusal: () => 'The split brain is not over: both sides still run, and do not see each other.',
     remedy:
-      'Switch off the nodes that the findings name, or repair the network between the nodes. Then check the guests.',
+      'Switch off the side that `umpire vote --findings` names, or repair the network between the nodes. Then check the guests.',
     see: ['how-to/incidents.md#split-brain'],
   },
 } satisfies Declarations;
