@@ -14,6 +14,7 @@ import { JOB_KINDS } from '../../../../src/changes/engine/records/job-requests.s
 import type { ReportDocument } from '../../../../src/reports/rules/document.ts';
 import { certificates, configuration, jobs, report, reports } from './world.ts';
 import { OLD_HOST_CHECK } from '../../../../src/conformance/rules/old-host-check.ts';
+import { REVOCATION_CHECK } from '../../../../src/conformance/rules/revocation-check.ts';
 import { TEST_CHECKS } from '../../../../src/conformance/rules/test-checks.ts';
 
 const figures = ({ summary }: ReportDocument): Record<string, unknown> =>
@@ -135,6 +136,7 @@ describe('a conformance report', () => {
       ...INSTANCE_CHECKS,
       ...Object.values(TEST_CHECKS),
       OLD_HOST_CHECK,
+      REVOCATION_CHECK,
       ...NODE_CHECKS,
       ...RESTRICTION_CHECKS,
       ...CLUSTER_CHECKS,
