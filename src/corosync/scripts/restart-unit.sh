@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # A function that starts or restarts the unit of a qnetd, and refuses with the errors that it has logged. Arguments: UNIT
 restart_unit() {
-  began=$(date +%s.%6N)
+  began=$(date +%s)
   # If systemd cannot set up a unit, it cannot run its ExecCondition either. It then skips the unit, and systemctl reports success.
   ! { systemctl restart "$1" && systemctl -q is-active "$1"; } || return 0
   timeout 5 journalctl --sync 2>/dev/null

@@ -93,7 +93,7 @@ prune_records() {
 run_in_window() {
   log "ran $name in a window of ${signer##* }: $asked"
   export UMPIRE_GATE=window
-  file=$state/windows/$(date -u +%FT%T.%6NZ)-$(printf %.64s "$name")
+  file=$state/windows/$(date -u +%FT%T.%NZ)-$(printf %.64s "$name")
   mkdir -m 700 "$state/windows" 2>/dev/null
   # A full disk must not stop the job that repairs the node.
   if ! printf '# Signer: %s\n# Command: %s\n' "${signer##* }" "$asked" 2>/dev/null >"$file"; then

@@ -35,6 +35,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'alerts.update',
     'fleet.exposure',
   ],
+  'the button of a diagnosis sends its request': ['alerts.resolve'],
   'called through a variable': ['webhooks', 'mailRecipients'].flatMap((noun) =>
     ['test', 'deliveries', 'redeliver'].map((verb) => `${noun}.${verb}`),
   ),

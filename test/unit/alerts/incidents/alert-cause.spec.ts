@@ -35,7 +35,7 @@ it.each([
   ['service_frozen', 'A job on cluster duo was stopped by "umpire freeze", and waits.'],
   ['job_frozen', 'A job on cluster duo has stopped halfway, and blocks other jobs.'],
 ])('a job that is frozen with %s says: %s', (code, what) => {
-  const alert = { rule: 'job_frozen', subjectId: 'j1', findings: [{ code }] } as unknown as Member;
+  const alert = { rule: 'job_frozen', subjectId: 'j1', findings: [{ code, params: {} }] } as unknown as Member;
   expect(diagnosisOf(assessAlert(alert, cluster, 'job:j1'), 'provider')).toMatchObject({
     what,
     action: { command: 'umpire retry Acme/duo' },
@@ -48,7 +48,7 @@ it.each([
   ['arbiter_accepts_plaintext', 'arbiter_misconfigured'],
   ['output_not_understood', 'arbiter_unreadable'],
 ])('an alert about %s on an arbiter that is well again has the cause %s', (code, cause) => {
-  const alert = { rule: 'arbiter_degraded', findings: [{ code }] } as unknown as Member;
+  const alert = { rule: 'arbiter_degraded', findings: [{ code, params: {} }] } as unknown as Member;
   const arbiter = { id: 'a1', name: 'fra-1', customer: null, nodes: [] };
   expect(diagnosisOf(assessAlert(alert, arbiter, 'arbiter:a1'), 'provider').cause).toBe(cause);
 });
