@@ -60,6 +60,7 @@ describeWorld('Alerts about two votes (invariant 32)', { env: { UMPIRE_LISTEN: `
     it('keep the incident open afterwards, until a person has checked the guests', async () => {
       const advice = /has had a split brain[^]*Stop one copy of any that runs twice[^]*\n +(umpire resolve .*)/;
       await vi.waitFor(async () => expect((await type('umpire status')).out).toMatch(advice), PATIENCE);
+      expect((await type('umpire status')).out).toMatch(/^The votes are ok, but guests may run twice/);
       const [, command = 'false'] = advice.exec((await type('umpire vote duo')).out) ?? [];
       expect(await type(command)).toMatchObject({ exitCode: 0 });
       await vi.waitFor(async () => expect((await type('umpire status')).out).not.toContain('split brain,'), PATIENCE);

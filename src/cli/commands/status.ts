@@ -34,9 +34,11 @@ const columnsFor = ({ terminal }: Session): Columns<ClusterWithVote> => {
   };
 };
 
-const headline = (troubled: number, { clusters: { onboarded } }: FleetSummary): string => {
+const headline = (troubled: number, { clusters: { onboarded } }: FleetSummary, open: readonly Incident[]): string => {
   if (onboarded === 0)
     return 'No cluster has its vote yet. Start with: umpire onboard --customer NAME --arbiter HOST root@NODE\nOr, if it is behind a router: umpire invite --customer NAME';
+  if (troubled === 0 && open.some(({ diagnosis }) => diagnosis.cause === 'split_brain_unchecked'))
+    return 'The votes are ok, but guests may run twice.';
   if (troubled === 0) return onboarded === 1 ? 'The cluster is ok.' : `All ${counted(onboarded, 'cluster')} are ok.`;
   return `${troubled.toLocaleString('en')} of ${counted(onboarded, 'cluster')} ${troubled === 1 ? 'needs' : 'need'} attention`;
 };
@@ -88,7 +90,12 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     taken: (cluster: ClusterWithVote) => handlingOf(lasting.get(keyOf(cluster)) ?? NOT_HANDLED),
     why: ({ vote }: ClusterWithVote) => vote?.diagnosis?.what,
   };
-  const blocks = [...unready, headline(clusters.length, summary), ...incidents.map(incidentText), ...withoutIncident];
+  const blocks = [
+    ...unready,
+    headline(clusters.length, summary, open),
+    ...incidents.map(incidentText),
+    ...withoutIncident,
+  ];
   const invitations = unfinishedInvitations(onboardings.items);
   const outdated = [...(summary.arbiters?.outdated ?? []), summary.supportFiles].flatMap((one) =>
     one?.finding ? findingsText([one.finding]) : [],

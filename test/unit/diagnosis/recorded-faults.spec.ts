@@ -51,7 +51,7 @@ describe('the diagnosis of findings from real daemons', () => {
   it('warns against switching a node on before it calls that node down', () => {
     expect(diagnose(found('node_offline', TWO), found('node_runs_alone', ONE))).toMatchObject({
       what: 'duo-1 runs alone: somebody gave it quorum with umpire-alone. duo-2 is down.',
-      next: expect.stringContaining('only when the network between the nodes works'),
+      next: expect.stringContaining('switched off until the network between the nodes works'),
     });
   });
 
