@@ -3,7 +3,7 @@ import { viewOf } from './node-view.ts';
 
 const DEVICE = '/etc/corosync/qdevice';
 /** It runs until the off-boarding. */
-const SUPERVISOR = 'umpire-supervisor.service';
+const SUPPORT_UNITS = ['umpire-supervisor.service', 'umpire-stop-order.service'];
 
 /** Prints what an unfinished job leaves on a node: a hold, a timer, saved texts, a second NSS database. */
 const LEFTOVERS = `live=$(readlink -f ${DEVICE}/net/nssdb)
@@ -20,7 +20,7 @@ export const hostProblems = async (nodes: readonly LabHost[], hasDevice: boolean
       config: await node.readFile('/etc/corosync/corosync.conf'),
       leftovers: (await node.run(LEFTOVERS, { allowFailure: true })).stdout
         .split('\n')
-        .filter((name) => name !== '' && !(hasDevice && name === SUPERVISOR)),
+        .filter((name) => name !== '' && !(hasDevice && SUPPORT_UNITS.includes(name))),
     })),
   );
   const problems = states.flatMap(({ view, config, leftovers }) => {

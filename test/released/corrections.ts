@@ -9,6 +9,16 @@ interface Correction {
 const CORRECTIONS: readonly Correction[] = [
   { difference: /^GET \/healthz: body\.version was /, reason: 'Each release has its own version.' },
   {
+    difference: /^GET \/v1\/restrictions\/draft: body\.scripts\[\d+\]\.sha256 was /,
+    reason: 'Each release has its own routine scripts.',
+  },
+  {
+    difference:
+      /^GET \/v1\/restrictions: body\.(signatureNeeded was false and is true|(routine\.unsigned|clusters\[0\]\.outdated) had 0 entries and has \d+)$/,
+    reason:
+      'A release with other routine scripts needs a signature, and one with another gate an update, as documented.',
+  },
+  {
     difference:
       /^GET \/v1\/clusters\/01a2b31b-2399-7fac-88bb-690e97a4e8c6\/what-if\S*: body\.(quorate|outcomes|reasons)\b/,
     reason: 'Node 2 of this cluster is down, and the answer said that it would stay quorate.',

@@ -85,7 +85,9 @@ onEachDatabase('the records of a cluster that is reconciled', (start) => {
     await app.database.write((tx) => tx.manager.update(Node, { address: SECOND }, { credentialId, name: 'former' }));
     await loseSecond(OTHER_KEY);
     const { body } = await ask({ hostKeys: [OTHER_KEY] }, app.admin, true).expect(200);
-    const command = expect.stringMatching(/^if .*Quorate.* else sed .*authorized_keys; fi$/);
+    const command = expect.stringMatching(
+      /^if .*Quorate.* else \{ sed -i --follow-symlinks .*authorized_keys; \}; fi$/,
+    );
     expect(body.findings.filter(({ code }: { code: string }) => code === 'key_left_on_node')).toMatchObject([
       { subject: '10.77.9.9', params: { command } },
     ]);
