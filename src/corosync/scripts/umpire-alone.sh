@@ -324,6 +324,8 @@ case $* in
 '') action=begin ;;
 end) action=end ;;
 check) action=check ;;
+# The supervisor of 1.1.0 calls this, and keeps running if an update of the files is interrupted.
+'end --if-due') action=check ;;
 -h | --help) usage && exit ;;
 *) usage >&2 && exit 64 ;;
 esac

@@ -46,6 +46,14 @@ const checkAfter = async (nodes: number, event: Step): Promise<{ isAlone: boolea
   return { isAlone: host.exists('/run/umpire-alone'), commands: host.commands().slice(earlier) };
 };
 
+it('the supervisor of 1.1.0 can still end the time alone', async () => {
+  using host = new Sandbox();
+  runCorosync(host, cluster(2, 2));
+  host.write('/run/umpire-alone', 'an earlier membership\n');
+  expect(await command(UMPIRE_ALONE, ['end', '--if-due'])(host)).toMatchObject({ exitCode: 0 });
+  expect(host.exists('/run/umpire-alone')).toBe(false);
+});
+
 describe('a node that runs alone and loses quorum', () => {
   const reloaded = corosync(cluster(4, 1));
 
