@@ -54,7 +54,7 @@ const addSigners = ({ subject, recorded, signers }: RestrictionOnRecord): Action
 const fixOfSigners = (seen: RestrictionSeen): Fix | null => {
   const action = addSigners(seen);
   if (!action || seen.signers.some(({ fingerprint }) => seen.facts.signers.includes(fingerprint))) return null;
-  const mend = `The node knows none of the signers, so it refuses every window. Have root run this on it: ${action.command}\nThen run "${seen.repair.command}".`;
+  const mend = `The node knows none of the signers, so it refuses every window. Run this there as root: ${action.command}\nThen run "${seen.repair.command}".`;
   return { mend, action };
 };
 
