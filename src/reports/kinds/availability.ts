@@ -9,7 +9,7 @@ import {
   type AvailabilityOfCluster,
   type ClusterInReport,
 } from '../rules/kinds/availability.ts';
-import { MAX_LISTED_INCIDENTS, withWorstIncidents } from '../rules/listed-incidents.ts';
+import { MAX_LISTED_INTERRUPTIONS, withWorstInterruptions } from '../rules/listed-interruptions.ts';
 import { DAY_MS, plus, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { readAll } from '../known-names.ts';
@@ -57,7 +57,7 @@ export class AvailabilitySource implements ReportSource {
         if (stretch.from !== null || stretch.to === null) own.add([stretch], until);
         isOnRecord ||= stretch.from !== null && stretch.from < until;
       });
-      const { inMaintenance, incidentCount, firstCheckAt, until } = account;
+      const { inMaintenance, interruptionCount, firstCheckAt, until } = account;
       const measuredSince = earlier(until, firstCheckAt ?? period.from);
       const times = { ...account.times, unknown: account.times.unknown - (measuredSince - period.from) };
       const isUnknown = times.unknown === sumOf(times);
@@ -77,20 +77,20 @@ export class AvailabilitySource implements ReportSource {
         measuredSince,
         times,
         inMaintenance,
-        incidentCount,
-        incidents: account.incidents.map(({ findings, ...incident }) => ({
-          ...incident,
+        interruptionCount,
+        interruptions: account.interruptions.map(({ findings, ...interruption }) => ({
+          ...interruption,
           causes: findings.filter(({ severity }) => severity !== 'info').map(({ code }) => code),
         })),
       });
-      listed += account.incidents.length;
+      listed += account.interruptions.length;
       // Also on the way, to limit the memory.
-      if (listed > 2 * MAX_LISTED_INCIDENTS) {
-        clusters = withWorstIncidents(clusters);
-        listed = MAX_LISTED_INCIDENTS;
+      if (listed > 2 * MAX_LISTED_INTERRUPTIONS) {
+        clusters = withWorstInterruptions(clusters);
+        listed = MAX_LISTED_INTERRUPTIONS;
       }
     }
-    if (listed > MAX_LISTED_INCIDENTS) clusters = withWorstIncidents(clusters);
+    if (listed > MAX_LISTED_INTERRUPTIONS) clusters = withWorstInterruptions(clusters);
     return { clusters, unaccounted, bars, isPartial, onboarded };
   }
 

@@ -53,9 +53,10 @@ export function* csvOf(report: ReportDocument): Generator<string> {
     [...fields, ...Array.from({ length: width - fields.length }, () => '')].join(',') + END;
   yield BYTE_ORDER_MARK;
   for (const fields of headOf(report)) yield line('report', ...fields);
-  for (const figure of report.summary) yield line('summary', ...figureOf(figure));
+  for (const figure of report.summary)
+    yield line('summary', titleOf(report, figure, figure.label), csvCell(figure.value, figure));
   for (const table of report.tables) {
-    yield line(table.key, ...table.columns.map(({ title, kind }) => csvText(`${title}${unitOf(kind)}`)));
+    yield line(table.key, ...table.columns.map((column) => titleOf(report, column, column.title)));
     for (const row of table.rows) yield line(table.key, ...fieldsOf(row, table));
   }
   const { headline, paragraphs = [] } = report.brief ?? {};
@@ -68,10 +69,11 @@ export function* csvOf(report: ReportDocument): Generator<string> {
 const fieldsOf = (row: Row, { columns }: Table): string[] =>
   columns.map((column, index) => csvCell(row[index] ?? null, column));
 
-const figureOf = ({ label, kind, value }: Figure): string[] => [
-  csvText(`${label}${unitOf(kind)}`),
-  csvCell(value, { kind }),
-];
+const titleOf = (report: ReportDocument, { key, kind }: Pick<Figure, 'key' | 'kind'>, shown: string): string => {
+  const isAboutVotes = report.kind === 'availability' || report.kind === 'summary';
+  const released: Readonly<Record<string, string>> = isAboutVotes ? wordsIn(report.language).csvTitles : {};
+  return csvText(`${released[key] ?? shown}${unitOf(kind)}`);
+};
 
 const headOf = ({ title, customer, period, madeAt, id, language }: ReportDocument): string[][] => {
   const words = wordsIn(language);

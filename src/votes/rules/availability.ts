@@ -1,6 +1,6 @@
 import { countsFor, coveredMs, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import type { Instant, Period } from '../../kernel/time.ts';
-import { Incidents, type Incident, type Part } from './incidents.ts';
+import { Interruptions, type Interruption, type Part } from './interruptions.ts';
 import type { Presence } from './presence.ts';
 import type { Stretch } from './stretches.ts';
 
@@ -12,19 +12,19 @@ export interface AvailabilityQuestion {
   readonly period: Period;
   /** The maintenance windows of the cluster, its customer and its arbiter. */
   readonly windows: readonly MaintenanceWindow[];
-  /** How many incidents to return; if there are more, the last ones. */
-  readonly mostIncidents: number;
+  /** How many interruptions to return; if there are more, the last ones. */
+  readonly mostInterruptions: number;
 }
 
 export interface Availability {
   /** Adds up to the period's length. */
   readonly times: PresenceTimes;
-  /** How much of these times was covered by maintenance windows that were created before the incident began; `present` is always 0. */
+  /** How much of these times was covered by maintenance windows that were created before the interruption began; `present` is always 0. */
   readonly inMaintenance: PresenceTimes;
-  /** Incidents that overlap the period, oldest first. */
-  readonly incidents: readonly Incident[];
-  /** The number of all incidents. */
-  readonly incidentCount: number;
+  /** Interruptions that overlap the period, oldest first. */
+  readonly interruptions: readonly Interruption[];
+  /** The number of all interruptions. */
+  readonly interruptionCount: number;
 }
 
 const partOf = (stretch: Stretch, { period: { from, to }, windows }: AvailabilityQuestion): Part => {
@@ -40,7 +40,7 @@ const partOf = (stretch: Stretch, { period: { from, to }, windows }: Availabilit
 };
 
 /**
- * Adds up how long the vote was present, degraded, absent or unknown in a period, and collects the incidents. It takes one stretch at a time,
+ * Adds up how long the vote was present, degraded, absent or unknown in a period, and collects the interruptions. It takes one stretch at a time,
  * because a flapping vote has millions of them.
  *
  * Unknown never counts as present, neither before the first change nor after the evidence expired. If a period is split, the times of its
@@ -49,25 +49,25 @@ const partOf = (stretch: Stretch, { period: { from, to }, windows }: Availabilit
 export class AvailabilityTally {
   private readonly times = { present: 0, degraded: 0, absent: 0, unknown: 0 };
   private readonly inMaintenance = { ...this.times };
-  private readonly incidents: Incidents;
+  private readonly interruptions: Interruptions;
   private readonly question: AvailabilityQuestion;
 
   constructor(question: AvailabilityQuestion) {
     this.question = question;
-    this.incidents = new Incidents(question.period, question.mostIncidents);
+    this.interruptions = new Interruptions(question.period, question.mostInterruptions);
   }
 
-  /** @param stretch the next one in time; an incident that began before the period must be added from its beginning */
+  /** @param stretch the next one in time; an interruption that began before the period must be added from its beginning */
   add(stretch: Stretch): void {
     const part = partOf(stretch, this.question);
     this.times[stretch.presence] += part.lengthMs;
     this.inMaintenance[stretch.presence] += part.maintenanceMs;
-    this.incidents.add(part);
+    this.interruptions.add(part);
   }
 
   /** Call this after the last stretch. */
   total(): Availability {
     const { times, inMaintenance } = this;
-    return { times, inMaintenance, ...this.incidents.end() };
+    return { times, inMaintenance, ...this.interruptions.end() };
   }
 }

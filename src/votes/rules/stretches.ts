@@ -24,7 +24,7 @@ export interface Stretch {
   readonly badSince: Instant | null;
 }
 
-/** Unknown is as bad as absent, so that an incident continues while the service does not watch. */
+/** Unknown is as bad as absent, so that an interruption continues while the service does not watch. */
 const BADNESS: Readonly<Record<Presence, number>> = { present: 0, degraded: 1, unknown: 2, absent: 2 };
 
 const NOTHING_KNOWN = { presence: 'unknown', state: 'unknown', changeId: null } as const;
@@ -32,7 +32,7 @@ const NOTHING_KNOWN = { presence: 'unknown', state: 'unknown', changeId: null } 
 /** Splits time at each change, and passes on each stretch as soon as it is complete. */
 export class Stretches {
   private last: PresenceChange | null = null;
-  /** Since when each badness has lasted. The time before the first change is no incident. */
+  /** Since when each badness has lasted. The time before the first change is no interruption. */
   private readonly since: (Instant | null)[] = [null, null, null];
   private readonly emit: (stretch: Stretch) => void;
 

@@ -1,13 +1,13 @@
 import type { Instant } from '../../../kernel/time.ts';
 import type { PresenceTimes } from '../../../votes/rules/availability.ts';
-import type { Incident } from '../../../votes/rules/incidents.ts';
+import type { Interruption } from '../../../votes/rules/interruptions.ts';
 import { PRESENCES, noTime, type PresenceBars } from '../chart-bars.ts';
 import type { Body, Chart, Figure, ReportFrame, Table } from '../document.ts';
 import { writtenCount } from '../formats.ts';
 import { customerField, fieldsOf, figuresOf, sortedByName, tableOf, type Field } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 
-export interface IncidentOfCluster extends Omit<Incident, 'changeId'> {
+export interface InterruptionOfCluster extends Omit<Interruption, 'changeId'> {
   /** The codes of the findings at its worst moment, most important first; empty if there were just no reports. */
   readonly causes: readonly string[];
 }
@@ -25,9 +25,9 @@ export interface AvailabilityOfCluster extends ClusterInReport {
   /** Milliseconds, which add up to the covered time. */
   readonly times: PresenceTimes;
   readonly inMaintenance: PresenceTimes;
-  /** Includes incidents that are not listed. */
-  readonly incidentCount: number;
-  readonly incidents: readonly IncidentOfCluster[];
+  /** Includes interruptions that are not listed. */
+  readonly interruptionCount: number;
+  readonly interruptions: readonly InterruptionOfCluster[];
 }
 
 export interface AvailabilityData {
@@ -73,7 +73,7 @@ export const availabilityBody = (
   const clusters = sortedByName(data.clusters, ({ customer, cluster }) => [customer, cluster]);
   const says = words.availability;
   const since = measuredSince(clusters);
-  const isCapped = clusters.some(({ incidentCount, incidents }) => incidentCount > incidents.length);
+  const isCapped = clusters.some(({ interruptionCount, interruptions }) => interruptionCount > interruptions.length);
   return {
     summary: [
       ...summaryOf(clusters, data.unaccounted.length, words),
@@ -82,7 +82,7 @@ export const availabilityBody = (
     chart: clusters.length === 0 ? null : chartOf(data, frame, words),
     tables: [
       clustersTable(clusters, frame, words),
-      incidentsTable(clusters, frame, words),
+      interruptionsTable(clusters, frame, words),
       unaccountedTable(data.unaccounted, frame, words),
     ],
     notes: [...says.notes, ...(isCapped ? [says.capped] : []), ...(data.isPartial ? [says.partial] : [])],
@@ -97,14 +97,14 @@ const summaryOf = (
   const figure = figuresOf(figures);
   const times = added(clusters.map((cluster) => cluster.times));
   const { present, outsideMaintenance } = sharesOf(times, added(clusters.map((cluster) => cluster.inMaintenance)));
-  const lengths = clusters.flatMap(({ incidents }) => incidents.map(({ lengthMs }) => lengthMs));
+  const lengths = clusters.flatMap(({ interruptions }) => interruptions.map(({ lengthMs }) => lengthMs));
   const longest = lengths.reduce((most, length) => Math.max(most, length), 0);
-  const incidents = clusters.reduce((sum, { incidentCount }) => sum + incidentCount, 0);
+  const interruptions = clusters.reduce((sum, { interruptionCount }) => sum + interruptionCount, 0);
   return [
     figure('clusters', clusters.length),
     figure('presentShare', present, 'share'),
     figure('shareOutsideMaintenance', outsideMaintenance, 'share'),
-    figure('incidents', incidents),
+    figure('incidents', interruptions),
     ...PRESENCES.map((presence) => figure(presence, times[presence], 'duration')),
     figure('longest', longest === 0 ? null : longest, 'duration'),
     figure('unaccounted', unaccounted),
@@ -148,7 +148,7 @@ const clustersTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame,
     field('shareOutsideMaintenance', 'share', (one) => shares(one).outsideMaintenance, { width: 14 }),
     ...PRESENCES.map((presence) => field(presence, 'duration', ({ times }) => times[presence])),
     field('maintenance', 'duration', ({ inMaintenance }) => sumOf(inMaintenance)),
-    field('incidents', 'count', ({ incidentCount }) => incidentCount),
+    field('incidents', 'count', ({ interruptionCount }) => interruptionCount),
     field('deletedAt', 'time', ({ deletedAt }) => deletedAt, { width: 13 }),
     field('measuredSince', 'time', (one) => (one.measuredSince > frame.period.from ? one.measuredSince : null), {
       width: 13,
@@ -156,25 +156,25 @@ const clustersTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame,
   ]);
 };
 
-type ListedIncident = IncidentOfCluster & Pick<ClusterInReport, 'cluster' | 'customer'>;
+type ListedInterruption = InterruptionOfCluster & Pick<ClusterInReport, 'cluster' | 'customer'>;
 
-const incidentsTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame, words: Words): Table => {
+const interruptionsTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame, words: Words): Table => {
   const { availability: says, yes, no, partly } = words;
   const names: Readonly<Record<string, string>> = words.causes;
-  const causesOf = ({ causes }: IncidentOfCluster): string =>
+  const causesOf = ({ causes }: InterruptionOfCluster): string =>
     causes.length === 0
       ? says.noReports
       : causes
           .slice(0, CAUSES_SHOWN)
           .map((code) => names[code] ?? code)
           .join(', ');
-  const incidents = clusters.flatMap(({ cluster, customer, incidents: own }) =>
-    own.map((incident): ListedIncident => ({ ...incident, cluster, customer })),
+  const interruptions = clusters.flatMap(({ cluster, customer, interruptions: own }) =>
+    own.map((interruption): ListedInterruption => ({ ...interruption, cluster, customer })),
   );
-  const empty = isAllPresent(clusters) ? says.allPresent : says.noIncidents;
-  const rows = incidents.toSorted((a, b) => a.from - b.from);
+  const empty = isAllPresent(clusters) ? says.allPresent : says.noInterruptions;
+  const rows = interruptions.toSorted((a, b) => a.from - b.from);
   return tableOf(
-    { key: 'incidents', title: says.incidents, about: says.incidentsAbout, empty },
+    { key: 'incidents', title: says.interruptions, about: says.interruptionsAbout, empty },
     rows,
     words,
     (field) => [
@@ -198,11 +198,11 @@ const unaccountedTable = (clusters: readonly ClusterInReport[], frame: Frame, wo
   ]);
 };
 
-/** No incidents does not mean always present: a cluster may never have been checked, and there may be no cluster at all. */
+/** No interruptions does not mean always present: a cluster may never have been checked, and there may be no cluster at all. */
 const isAllPresent = (clusters: readonly AvailabilityOfCluster[]): boolean => {
   const times = added(clusters.map((cluster) => cluster.times));
   return times.present > 0 && times.present === sumOf(times);
 };
 
-const maintenanceOf = ({ inMaintenance, maintenanceMs }: IncidentOfCluster): string =>
+const maintenanceOf = ({ inMaintenance, maintenanceMs }: InterruptionOfCluster): string =>
   inMaintenance ? 'yes' : maintenanceMs > 0 ? 'partly' : 'no';

@@ -1,4 +1,4 @@
-import { stoppedCluster } from '../listed-incidents.ts';
+import { stoppedCluster } from '../listed-interruptions.ts';
 import type { Fix } from '../../exposure/rules/exposure.ts';
 import type { Body, Brief, ReportFrame } from '../document.ts';
 import { writtenSpan } from '../../../kernel/written-span.ts';
@@ -6,7 +6,7 @@ import { writtenCount, writtenDay, writtenShare } from '../formats.ts';
 import type { ShortBreaks } from '../short-breaks.ts';
 import { figuresOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
-import { availabilityBody, measuredSince, type AvailabilityData, type IncidentOfCluster } from './availability.ts';
+import { availabilityBody, measuredSince, type AvailabilityData, type InterruptionOfCluster } from './availability.ts';
 import type { ExposedInReport } from './exposure.ts';
 
 const MOST_ADVICE = 3;
@@ -68,11 +68,11 @@ const verdictOf = (
 };
 
 /** While nobody could check the vote, for example because Umpire was down, it was not known to be interrupted. */
-const interruptionsIn = ({ clusters }: AvailabilityData): { count: number; listed: IncidentOfCluster[] } => {
-  const incidents = clusters.flatMap((cluster) => cluster.incidents);
-  const listed = incidents.filter(({ presence }) => presence !== 'unknown');
-  const all = clusters.reduce((sum, { incidentCount }) => sum + incidentCount, 0);
-  return { count: all - (incidents.length - listed.length), listed };
+const interruptionsIn = ({ clusters }: AvailabilityData): { count: number; listed: InterruptionOfCluster[] } => {
+  const interruptions = clusters.flatMap((cluster) => cluster.interruptions);
+  const listed = interruptions.filter(({ presence }) => presence !== 'unknown');
+  const all = clusters.reduce((sum, { interruptionCount }) => sum + interruptionCount, 0);
+  return { count: all - (interruptions.length - listed.length), listed };
 };
 
 const pastOf = (past: AvailabilityData, share: number, { language, period }: Frame, words: Words): string[] => {

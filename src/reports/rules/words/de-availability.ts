@@ -2,11 +2,11 @@ export const DE_AVAILABILITY = {
   clusters: 'Cluster',
   clustersAbout:
     'Die Verfügbarkeit ist der Anteil der Zeit, in der die Stimme vorhanden war; unbekannte Zeit zählt als nicht vorhanden. „Ohne Wartung“ lässt Wartung aus, die vor Beginn der Störung geplant war.',
-  incidents: 'Störungen',
-  incidentsAbout: 'Zusammenhängende Zeiträume, in denen die Stimme nicht vorhanden war.',
+  interruptions: 'Unterbrechungen',
+  interruptionsAbout: 'Zusammenhängende Zeiträume ohne vollen Schutz.',
   noClusters: 'Es gibt zu keinem Cluster Daten.',
   allPresent: 'Die Stimme war immer vorhanden.',
-  noIncidents: 'Es wurden keine Störungen aufgezeichnet.',
+  noInterruptions: 'Es wurden keine Unterbrechungen aufgezeichnet.',
   unaccounted: 'Cluster ohne Daten',
   unaccountedAbout:
     'Diese Cluster hatten im Zeitraum eine Stimme, doch ihr Verlauf wurde gelöscht, weil er zu alt war oder die Daten des Kunden gelöscht wurden. Sie sind in keiner anderen Zahl enthalten.',
@@ -19,12 +19,12 @@ export const DE_AVAILABILITY = {
     clusters: 'Cluster',
     presentShare: 'Verfügbarkeit',
     shareOutsideMaintenance: 'Ohne Wartung',
-    incidents: 'Störungen',
+    incidents: 'Unterbrechungen',
     present: 'Vorhanden, insgesamt',
     degraded: 'Eingeschränkt',
     absent: 'Fehlend',
     unknown: 'Unbekannt',
-    longest: 'Längste Störung',
+    longest: 'Längste Unterbrechung',
     unaccounted: 'Cluster ohne Daten',
     measuredSince: 'Gemessen seit',
   },
@@ -35,6 +35,6 @@ export const DE_AVAILABILITY = {
     'Jeder Cluster wird ab seiner ersten Prüfung nach der Anbindung gemessen. Gelöschte Cluster zählen bis zu ihrer Löschung.',
   ],
   capped:
-    'Nicht alle Störungen sind aufgeführt: höchstens die letzten 500 eines Clusters und insgesamt die 50.000 schwersten.',
+    'Nicht alle Unterbrechungen sind aufgeführt: höchstens die letzten 500 eines Clusters und insgesamt die 50.000 schwersten.',
   partial: 'Die Daten einiger Cluster enden wenige Sekunden vor dem Zeitraum, weil ihr Zustand gerade bewertet wurde.',
 } as const;

@@ -24,6 +24,7 @@ export const DE = {
   yes: 'ja',
   no: 'nein',
   partly: 'teilweise',
+  csvTitles: { incidents: 'Störungen', longest: 'Längste Störung' },
   mail: {
     attached: (name: string) => `Der Bericht ist mit seiner Signatur angehängt: ${name}`,
     tooLarge: (name: string) =>
@@ -75,7 +76,7 @@ export const DE = {
     presentShare: 'Verfügbarkeit',
     shareOutsideMaintenance: 'Ohne Wartung',
     maintenance: 'Wartung',
-    incidents: 'Störungen',
+    incidents: 'Unterbrechungen',
     from: 'Von',
     to: 'Bis',
     length: 'Dauer',

@@ -25,6 +25,8 @@ export const EN = {
   yes: 'yes',
   no: 'no',
   partly: 'partly',
+  /** Programs find values in a CSV file by their titles, so these keep the wording with which they were released. */
+  csvTitles: { incidents: 'Incidents', longest: 'Longest incident' },
   mail: {
     attached: (name: string) => `The report is attached, with its signature: ${name}`,
     tooLarge: (name: string) =>
@@ -72,7 +74,7 @@ export const EN = {
     presentShare: 'Availability',
     shareOutsideMaintenance: 'Without maintenance',
     maintenance: 'Maintenance',
-    incidents: 'Incidents',
+    incidents: 'Interruptions',
     from: 'From',
     to: 'To',
     length: 'Length',

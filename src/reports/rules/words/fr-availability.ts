@@ -2,11 +2,11 @@ export const FR_AVAILABILITY = {
   clusters: 'Clusters',
   clustersAbout:
     'La disponibilité est la part du temps pendant laquelle le vote était présent ; le temps inconnu compte comme non présent. « Hors maintenance » exclut la maintenance planifiée avant le début de la panne.',
-  incidents: 'Incidents',
-  incidentsAbout: 'Périodes ininterrompues pendant lesquelles le vote n’était pas présent.',
+  interruptions: 'Interruptions',
+  interruptionsAbout: 'Périodes continues sans protection complète.',
   noClusters: 'Il n’y a de données sur aucun cluster.',
   allPresent: 'Le vote a toujours été présent.',
-  noIncidents: 'Aucun incident n’a été consigné.',
+  noInterruptions: 'Aucune interruption n’a été consignée.',
   unaccounted: 'Clusters sans données',
   unaccountedAbout:
     'Ces clusters avaient un vote pendant la période, mais son historique a été supprimé, parce qu’il était trop ancien ou que le client a été effacé. Ils ne figurent dans aucun autre chiffre.',
@@ -19,12 +19,12 @@ export const FR_AVAILABILITY = {
     clusters: 'Clusters',
     presentShare: 'Disponibilité',
     shareOutsideMaintenance: 'Hors maintenance',
-    incidents: 'Incidents',
+    incidents: 'Interruptions',
     present: 'Présent, au total',
     degraded: 'Dégradé',
     absent: 'Absent',
     unknown: 'Inconnu',
-    longest: 'Plus long incident',
+    longest: 'Plus longue interruption',
     unaccounted: 'Clusters sans données',
     measuredSince: 'Mesuré depuis le',
   },
@@ -35,7 +35,7 @@ export const FR_AVAILABILITY = {
     'Chaque cluster est mesuré à partir de son premier contrôle après la mise en service. Les clusters supprimés comptent jusqu’à leur suppression.',
   ],
   capped:
-    'Tous les incidents ne sont pas listés : au plus les 500 derniers d’un cluster, et les 50 000 plus graves au total.',
+    'Toutes les interruptions ne sont pas listées : au plus les 500 dernières d’un cluster, et les 50 000 plus graves au total.',
   partial:
     'Les données de certains clusters s’arrêtent quelques secondes avant la fin de la période, parce que leur état était en cours d’évaluation.',
 } as const;

@@ -25,6 +25,7 @@ export const FR = {
   yes: 'oui',
   no: 'non',
   partly: 'en partie',
+  csvTitles: { incidents: 'Incidents', longest: 'Plus long incident' },
   mail: {
     attached: (name: string) => `Le rapport est joint, avec sa signature : ${name}`,
     tooLarge: (name: string) =>
@@ -76,7 +77,7 @@ export const FR = {
     presentShare: 'Disponibilité',
     shareOutsideMaintenance: 'Hors maintenance',
     maintenance: 'Maintenance',
-    incidents: 'Incidents',
+    incidents: 'Interruptions',
     from: 'Début',
     to: 'Fin',
     length: 'Durée',

@@ -25,7 +25,11 @@ export class AvailabilityController {
   @Get()
   @Operation('votes.availability', 'Get the availability of a vote', 'Give either `month`, or `from` and `to`.')
   @Requires('read')
-  @Answers(200, 'How long the vote was present in a month or another period, and the incidents.', availabilitySchema)
+  @Answers(
+    200,
+    'How long the vote was present in a month or another period, and the interruptions.',
+    availabilitySchema,
+  )
   async one(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },

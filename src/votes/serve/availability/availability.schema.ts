@@ -61,26 +61,28 @@ export const availabilitySchema = resource('Availability', {
     'The time for each presence of the vote. They add up to the time from `from` to `until`.',
   ),
   maintenanceSeconds: timesSchema.describe(
-    'How much of this time was covered by maintenance windows that were created before the incident began. Always 0 for `present`.',
+    'How much of this time was covered by maintenance windows that were created before the interruption began. Always 0 for `present`.',
   ),
-  incidentCount: z.int(),
+  incidentCount: z.int().describe('The number of interruptions. These are not the incidents of `/v1/incidents`.'),
   incidents: z
     .array(
       z.object({
         from: time.describe('When it began, even if that was before the period.'),
         to: time.nullable().describe('null if it did not end within the period.'),
-        presence: z.enum(['degraded', 'absent', 'unknown']).describe('The worst presence during the incident.'),
+        presence: z
+          .enum(['degraded', 'absent', 'unknown'])
+          .describe('The worst presence that was seen during it; `unknown` if no fault was seen.'),
         state: z.enum(['ok', 'at-risk', 'lost', 'unknown']).describe('The state at that time.'),
         findings: z.array(findingSchema).describe('The reasons at that time; empty if the views merely expired.'),
         inMaintenance: z
           .boolean()
-          .describe('True if maintenance that was planned before the incident covers all of it.'),
+          .describe('True if maintenance that was planned before the interruption covers all of it.'),
         seconds: seconds.describe('Within the period.'),
         maintenanceSeconds: seconds,
       }),
     )
     .describe(
-      'Continuous times in which the vote was not present, oldest first. If there are more than 500, only the last ones.',
+      'The interruptions: continuous times without full protection, oldest first. If there are more than 500, only the last ones.',
     ),
 });
 
@@ -102,9 +104,9 @@ export const presentAvailability = (report: AvailabilityReport) => ({
   complete: report.until === report.period.to,
   seconds: presentTimes(report.times),
   maintenanceSeconds: presentTimes(report.inMaintenance),
-  incidentCount: report.incidentCount,
-  incidents: report.incidents.map(({ from, to, lengthMs, maintenanceMs, ...incident }) => ({
-    ...incident,
+  incidentCount: report.interruptionCount,
+  incidents: report.interruptions.map(({ from, to, lengthMs, maintenanceMs, ...interruption }) => ({
+    ...interruption,
     from: iso(from),
     to: to === null ? null : iso(to),
     seconds: inSeconds(lengthMs),

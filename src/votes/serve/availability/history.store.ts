@@ -14,7 +14,7 @@ const BATCH = 2_000;
 export class HistoryStore {
   /**
    * The changes of a period in batches, oldest first. They begin with the last time the vote became present before the period, so that an
-   * incident that began earlier keeps its start, and end with the first change after the period.
+   * interruption that began earlier keeps its start, and end with the first change after the period.
    */
   async *changes(
     session: Session,

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import { AvailabilityTally, type Availability } from '../../rules/availability.ts';
-import type { Incident } from '../../rules/incidents.ts';
+import type { Interruption } from '../../rules/interruptions.ts';
 import { JUDGING_MS } from '../../rules/state-now.ts';
 import { Stretches, type Stretch } from '../../rules/stretches.ts';
 import { type Clock, type Instant, type Period } from '../../../kernel/time.ts';
@@ -16,10 +16,10 @@ import { EventLoopYielder } from '../../../platform/clock/event-loop-yielder.ts'
 import { VotesStore } from '../../store/votes.store.ts';
 import { HistoryStore } from './history.store.ts';
 
-/** The most incidents in a response. The vote history contains every change. */
-const MAX_INCIDENTS = 500;
+/** The most interruptions in a response. The vote history contains every change. */
+const MAX_INTERRUPTIONS = 500;
 
-export interface ShownIncident extends Incident {
+export interface ShownInterruption extends Interruption {
   readonly findings: readonly Finding[];
 }
 
@@ -37,7 +37,7 @@ export interface AvailabilityReport extends Availability {
   readonly until: Instant;
   /** When the cluster was first checked, if that was after the period began. */
   readonly firstCheckAt: Instant | null;
-  readonly incidents: readonly ShownIncident[];
+  readonly interruptions: readonly ShownInterruption[];
 }
 
 @Injectable()
@@ -80,7 +80,7 @@ export class ReportAvailability {
     const until = endOf(period, now, evidenceUntil);
     const reported = { from: period.from, to: until };
     const windows = await this.windows.over(session, cluster, reported);
-    const account = new AvailabilityTally({ period: reported, windows, mostIncidents: MAX_INCIDENTS });
+    const account = new AvailabilityTally({ period: reported, windows, mostInterruptions: MAX_INTERRUPTIONS });
     let firstCheckAt: Instant | null = null;
     const stretches = new Stretches((stretch) => {
       if (stretch.from === null && stretch.to !== null && stretch.to > period.from) firstCheckAt = stretch.to;
@@ -93,8 +93,8 @@ export class ReportAvailability {
       await yielder.yieldIfDue();
     }
     stretches.end(evidenceUntil);
-    const { incidents, ...total } = account.total();
-    const changeIds = incidents.flatMap(({ changeId }) => changeId ?? []);
+    const { interruptions, ...total } = account.total();
+    const changeIds = interruptions.flatMap(({ changeId }) => changeId ?? []);
     const findings = await this.history.findings(session, scope, changeIds);
     return {
       ...total,
@@ -102,7 +102,10 @@ export class ReportAvailability {
       period,
       until,
       firstCheckAt,
-      incidents: incidents.map((incident) => ({ ...incident, findings: findings.get(incident.changeId ?? '') ?? [] })),
+      interruptions: interruptions.map((interruption) => ({
+        ...interruption,
+        findings: findings.get(interruption.changeId ?? '') ?? [],
+      })),
     };
   }
 }

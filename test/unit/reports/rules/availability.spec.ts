@@ -9,7 +9,7 @@ import {
 } from '../../../../src/reports/rules/kinds/availability.ts';
 import { summaryBody } from '../../../../src/reports/rules/kinds/summary.ts';
 import { ShortBreaks } from '../../../../src/reports/rules/short-breaks.ts';
-import { stoppedCluster, withWorstIncidents } from '../../../../src/reports/rules/listed-incidents.ts';
+import { stoppedCluster, withWorstInterruptions } from '../../../../src/reports/rules/listed-interruptions.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import type { Presence } from '../../../../src/votes/rules/presence.ts';
 import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';
@@ -49,12 +49,12 @@ describe('an availability report', () => {
 
   it('is summarised for a customer without calling unchecked time an interruption', () => {
     const past = availabilityData();
-    const cluster = past.clusters.find(({ incidents }) => incidents.length > 0);
-    const [incident] = cluster?.incidents ?? [];
-    if (!cluster || !incident) throw new Error('nothing happened to any cluster');
+    const cluster = past.clusters.find(({ interruptions }) => interruptions.length > 0);
+    const [interruption] = cluster?.interruptions ?? [];
+    if (!cluster || !interruption) throw new Error('nothing happened to any cluster');
     const times = { present: 29 * DAY_MS, degraded: 0, absent: 0, unknown: DAY_MS };
-    const incidents = [{ ...incident, presence: 'unknown', state: 'unknown', lengthMs: DAY_MS } as const];
-    const clusters = [{ ...cluster, times, incidents, incidentCount: 1 }];
+    const interruptions = [{ ...interruption, presence: 'unknown', state: 'unknown', lengthMs: DAY_MS } as const];
+    const clusters = [{ ...cluster, times, interruptions, interruptionCount: 1 }];
     const frame = { customer: null, language: 'en', period: PERIOD } as const;
     const { brief, summary } = summaryBody(
       { past: { ...past, clusters }, breaks: new ShortBreaks(), exposed: [] },
@@ -79,7 +79,7 @@ describe('an availability report', () => {
     expect(keys({ id: 'c', name: 'C' })).not.toContain('customer');
   });
 
-  it('says whether there were no clusters or no incidents', () => {
+  it('says whether there were no clusters or no interruptions', () => {
     const empty = { clusters: [], unaccounted: [], bars: new PresenceBars(PERIOD), isPartial: false, onboarded: 0 };
     const { summary, chart } = availabilityBody(
       empty,
@@ -91,7 +91,7 @@ describe('an availability report', () => {
   });
 
   it('says that the vote was always present only if that is known for the whole period', () => {
-    const [quiet] = availabilityData().clusters.filter(({ incidents }) => incidents.length === 0);
+    const [quiet] = availabilityData().clusters.filter(({ interruptions }) => interruptions.length === 0);
     if (!quiet) throw new Error('something happened to every cluster');
     const said = (...clusters: AvailabilityOfCluster[]) =>
       availabilityBody(
@@ -101,8 +101,8 @@ describe('an availability report', () => {
       ).tables[1]?.empty;
     const firstSeenLater = { ...quiet, times: { ...quiet.times, present: DAY_MS, unknown: 29 * DAY_MS } };
     expect(said(quiet)).toBe('The vote was always present.');
-    expect(said(quiet, firstSeenLater)).toBe('No incidents were recorded.');
-    expect(said()).toBe('No incidents were recorded.');
+    expect(said(quiet, firstSeenLater)).toBe('No interruptions were recorded.');
+    expect(said()).toBe('No interruptions were recorded.');
   });
 
   it('lists clusters whose history was deleted, and includes them in no other figure', () => {
@@ -115,22 +115,22 @@ describe('an availability report', () => {
     expect(without.summary.slice(0, -1)).toEqual(summary.slice(0, -1));
   });
 
-  it('lists those that stopped a cluster and then the longest if there are too many incidents, and still counts all', () => {
+  it('lists those that stopped a cluster and then the longest if there are too many interruptions, and still counts all', () => {
     const { clusters } = availabilityData();
-    const all = clusters.flatMap(({ incidents }) => incidents);
+    const all = clusters.flatMap(({ interruptions }) => interruptions);
     const stopped = all.filter(stoppedCluster);
     const [longest, ...shorter] = all.filter((one) => !stopped.includes(one)).sort((a, b) => b.lengthMs - a.lengthMs);
     expect(Math.min(stopped.length, shorter.length)).toBeGreaterThan(0);
-    const listed = withWorstIncidents(clusters, stopped.length + 1);
-    expect(new Set(listed.flatMap(({ incidents }) => incidents))).toEqual(new Set([...stopped, longest]));
-    expect(listed.map(({ incidentCount }) => incidentCount)).toEqual(
-      clusters.map(({ incidentCount }) => incidentCount),
+    const listed = withWorstInterruptions(clusters, stopped.length + 1);
+    expect(new Set(listed.flatMap(({ interruptions }) => interruptions))).toEqual(new Set([...stopped, longest]));
+    expect(listed.map(({ interruptionCount }) => interruptionCount)).toEqual(
+      clusters.map(({ interruptionCount }) => interruptionCount),
     );
   });
 
-  it('says if incidents are left out or the data ends early', () => {
+  it('says if interruptions are left out or the data ends early', () => {
     const data = availabilityData();
-    const many = data.clusters.map((cluster) => ({ ...cluster, incidentCount: cluster.incidents.length + 1 }));
+    const many = data.clusters.map((cluster) => ({ ...cluster, interruptionCount: cluster.interruptions.length + 1 }));
     const { notes } = availabilityBody(
       { ...data, clusters: many, isPartial: true },
       { customer: null, language: 'en', period: PERIOD },

@@ -123,8 +123,11 @@ export const availabilityData = (): AvailabilityData => {
       measuredSince: PERIOD.from,
       times: account.times,
       inMaintenance: account.inMaintenance,
-      incidentCount: account.incidents.length,
-      incidents: account.incidents.map((incident) => ({ ...incident, causes: CAUSES[incident.presence] })),
+      interruptionCount: account.interruptions.length,
+      interruptions: account.interruptions.map((interruption) => ({
+        ...interruption,
+        causes: CAUSES[interruption.presence],
+      })),
     };
   });
   const unaccounted = [{ cluster: 'pve-ancien', customer: CUSTOMERS[1] ?? '', deletedAt: at(11.3) }];

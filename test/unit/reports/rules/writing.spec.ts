@@ -101,6 +101,20 @@ describe('a share in CSV', () => {
   });
 });
 
+it.each([
+  ['en', 'Interruptions', 'Incidents', 'Longest incident'],
+  ['de', 'Unterbrechungen', 'Störungen', 'Längste Störung'],
+  ['fr', 'Interruptions', 'Incidents', 'Plus long incident'],
+] as const)('people read %s "%s", and CSV keeps its released titles', (language, shown, released, longest) => {
+  const one = report('availability', language);
+  expect(one.summary.find(({ key }) => key === 'incidents')?.label).toBe(shown);
+  const lines = text(csvOf(one)).split('\r\n');
+  expect(lines.find((line) => line.startsWith('clusters,'))?.split(',')[10]).toBe(released);
+  for (const start of [`summary,${released},`, `summary,${longest} (s),`])
+    expect(lines.filter((line) => line.startsWith(start))).toHaveLength(1);
+  expect(text(csvOf(report('summary', language)))).toContain(`summary,${released},`);
+});
+
 describe('JSON', () => {
   it.each(reports())('of $kind in $language is read back with every row', (one) => {
     const read = JSON.parse(text(jsonOf(one))) as Record<string, unknown> & { tables: Record<string, object[]> };

@@ -25,10 +25,11 @@ export const stretchesOf = (changes: readonly PresenceChange[], evidenceUntil: I
 export const availability = ({
   changes,
   evidenceUntil,
-  mostIncidents = Infinity,
+  mostInterruptions = Infinity,
   ...question
-}: History & Omit<AvailabilityQuestion, 'mostIncidents'> & { readonly mostIncidents?: number }): Availability => {
-  const account = new AvailabilityTally({ ...question, mostIncidents });
+}: History &
+  Omit<AvailabilityQuestion, 'mostInterruptions'> & { readonly mostInterruptions?: number }): Availability => {
+  const account = new AvailabilityTally({ ...question, mostInterruptions });
   for (const stretch of stretchesOf(changes, evidenceUntil)) account.add(stretch);
   return account.total();
 };

@@ -62,11 +62,11 @@ describe('the availability of a vote', () => {
   });
 });
 
-describe('an incident', () => {
+describe('an interruption', () => {
   const outage = [change(0, 'present'), change(100, 'degraded'), change(300, 'absent'), change(600, 'present')];
 
   it('spans consecutive faults, and reports the worst with its reasons', () => {
-    expect(asked({ changes: outage }).incidents).toEqual([
+    expect(asked({ changes: outage }).interruptions).toEqual([
       {
         from: 100,
         to: 600,
@@ -80,32 +80,42 @@ describe('an incident', () => {
     ]);
   });
 
+  it.each([
+    ['degraded', 'at-risk'],
+    ['absent', 'lost'],
+  ] as const)('that was seen to be %s is not hidden by unknown time before or after that', (presence, state) => {
+    const changes = [change(98, 'unknown'), change(100, presence), change(244, 'unknown'), change(246, 'present')];
+    expect(asked({ changes }).interruptions).toMatchObject([
+      { from: 98, to: 246, presence, state, changeId: 'change at 100' },
+    ]);
+  });
+
   it('keeps a start before the period, and has no end while it is ongoing', () => {
-    const [incident] = asked({ changes: outage, period: between(400, 500) }).incidents;
-    expect(incident).toMatchObject({ from: 100, to: null, lengthMs: 100 });
+    const [interruption] = asked({ changes: outage, period: between(400, 500) }).interruptions;
+    expect(interruption).toMatchObject({ from: 100, to: null, lengthMs: 100 });
   });
 
   it('reports only what lies within the period', () => {
-    const [incident] = asked({ changes: outage, period: between(100, 200) }).incidents;
-    expect(incident).toMatchObject({ presence: 'degraded', state: 'at-risk', changeId: 'change at 100' });
+    const [interruption] = asked({ changes: outage, period: between(100, 200) }).interruptions;
+    expect(interruption).toMatchObject({ presence: 'degraded', state: 'at-risk', changeId: 'change at 100' });
   });
 
   it('begins when the evidence expires, with no change to give reasons', () => {
-    const { incidents } = asked({ changes: [change(0, 'present')], evidenceUntil: instant(300) });
-    expect(incidents).toMatchObject([{ from: 300, to: null, presence: 'unknown', changeId: null }]);
+    const { interruptions } = asked({ changes: [change(0, 'present')], evidenceUntil: instant(300) });
+    expect(interruptions).toMatchObject([{ from: 300, to: null, presence: 'unknown', changeId: null }]);
   });
 
   it('is always counted, but only the latest ones are listed', () => {
     const changes = Array.from({ length: 10 }, (_, index) =>
       change(index * 10, index % 2 === 0 ? 'absent' : 'present'),
     );
-    const { incidents, incidentCount } = asked({ changes, mostIncidents: 2 });
-    expect([incidents.map(({ from }) => from), incidentCount]).toEqual([[60, 80], 5]);
+    const { interruptions, interruptionCount } = asked({ changes, mostInterruptions: 2 });
+    expect([interruptions.map(({ from }) => from), interruptionCount]).toEqual([[60, 80], 5]);
   });
 
   it('does not include the time before the first reading', () => {
-    expect(asked({ changes: [change(400, 'present')] }).incidents).toEqual([]);
-    expect(asked({ changes: [change(400, 'absent')] }).incidents).toMatchObject([{ from: 400, lengthMs: 600 }]);
+    expect(asked({ changes: [change(400, 'present')] }).interruptions).toEqual([]);
+    expect(asked({ changes: [change(400, 'absent')] }).interruptions).toMatchObject([{ from: 400, lengthMs: 600 }]);
   });
 });
 
@@ -113,21 +123,21 @@ describe('maintenance', () => {
   const outage = [change(0, 'present'), change(100, 'absent'), change(600, 'present')];
 
   it('counts if it was created before the outage began', () => {
-    const { inMaintenance, incidents } = asked({ changes: outage, windows: [window(50, 700, 100)] });
+    const { inMaintenance, interruptions } = asked({ changes: outage, windows: [window(50, 700, 100)] });
     expect(inMaintenance).toEqual({ present: 0, degraded: 0, absent: 500, unknown: 0 });
-    expect(incidents).toMatchObject([{ maintenanceMs: 500, inMaintenance: true }]);
+    expect(interruptions).toMatchObject([{ maintenanceMs: 500, inMaintenance: true }]);
   });
 
   it('does not count if it was created afterwards, however far it is backdated', () => {
-    const { inMaintenance, incidents } = asked({ changes: outage, windows: [window(50, 700, 101)] });
+    const { inMaintenance, interruptions } = asked({ changes: outage, windows: [window(50, 700, 101)] });
     expect(total(inMaintenance)).toBe(0);
-    expect(incidents).toMatchObject([{ inMaintenance: false }]);
+    expect(interruptions).toMatchObject([{ inMaintenance: false }]);
   });
 
   it('excuses no more than it covers', () => {
-    const { inMaintenance, incidents } = asked({ changes: outage, windows: [window(50, 200, 0)] });
+    const { inMaintenance, interruptions } = asked({ changes: outage, windows: [window(50, 200, 0)] });
     expect(inMaintenance.absent).toBe(100);
-    expect(incidents).toMatchObject([{ maintenanceMs: 100, inMaintenance: false }]);
+    expect(interruptions).toMatchObject([{ maintenanceMs: 100, inMaintenance: false }]);
   });
 
   it('planned while the vote was degraded counts for its absence, and not for the degradation', () => {
@@ -211,25 +221,25 @@ describe('any history', () => {
   it('counts maintenance only for time in which the vote was not present', () => {
     fc.assert(
       fc.property(histories, periods, (history, period) => {
-        const { times, inMaintenance, incidents } = availability({ ...history, period });
+        const { times, inMaintenance, interruptions } = availability({ ...history, period });
         expect(inMaintenance.present).toBe(0);
         for (const what of ['degraded', 'absent', 'unknown'] as const)
           expect(inMaintenance[what]).toBeLessThanOrEqual(times[what]);
-        expect(incidents.reduce((ms, one) => ms + one.maintenanceMs, 0)).toBe(total(inMaintenance));
+        expect(interruptions.reduce((ms, one) => ms + one.maintenanceMs, 0)).toBe(total(inMaintenance));
       }),
     );
   });
 
-  it('has disjoint, ordered incidents that add up to the time without presence since the first reading', () => {
+  it('has disjoint, ordered interruptions that add up to the time without presence since the first reading', () => {
     fc.assert(
       fc.property(histories, periods, (history, period) => {
-        const { times, incidents } = availability({ ...history, period });
+        const { times, interruptions } = availability({ ...history, period });
         const [first] = history.changes;
         const before = Math.max(0, Math.min(period.to, first?.at ?? period.to) - period.from);
         const away = times.degraded + times.absent + times.unknown - before;
-        expect(incidents.reduce((ms, one) => ms + one.lengthMs, 0)).toBe(away);
-        incidents.slice(1).forEach((one, index) => {
-          expect(incidents[index]?.to ?? Infinity).toBeLessThanOrEqual(one.from);
+        expect(interruptions.reduce((ms, one) => ms + one.lengthMs, 0)).toBe(away);
+        interruptions.slice(1).forEach((one, index) => {
+          expect(interruptions[index]?.to ?? Infinity).toBeLessThanOrEqual(one.from);
         });
       }),
     );

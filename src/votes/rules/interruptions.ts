@@ -10,13 +10,13 @@ export interface Part {
   readonly maintenanceMs: number;
 }
 
-/** A continuous time in which the vote was not present. */
-export interface Incident {
+/** A continuous time without full protection. */
+export interface Interruption {
   /** When it began, even if that was before the period. */
   readonly from: Instant;
   /** When it ended; null if it did not end within the period. */
   readonly to: Instant | null;
-  /** The worst presence during the incident, and the state at that time. */
+  /** The worst presence during the interruption, and the state at that time. */
   readonly presence: Exclude<Presence, 'present'>;
   readonly state: State;
   /** The change that led to the worst presence; null if the evidence merely expired. */
@@ -24,19 +24,19 @@ export interface Incident {
   /** Its length within the period, in milliseconds. */
   readonly lengthMs: number;
   readonly maintenanceMs: number;
-  /** Maintenance that was planned before the incident covers all of it within the period. */
+  /** Maintenance that was planned before the interruption covers all of it within the period. */
   readonly inMaintenance: boolean;
 }
 
-/** From best to worst. Of two equal parts the earlier one counts. */
-const WORSE: readonly Presence[] = ['present', 'degraded', 'unknown', 'absent'];
-const STATES: readonly State[] = ['ok', 'at-risk', 'unknown', 'lost'];
+/** From best to worst. Unknown time never hides a fault that was seen. Of two equal parts the earlier one counts. */
+const WORSE: readonly Presence[] = ['present', 'unknown', 'degraded', 'absent'];
+const STATES: readonly State[] = ['ok', 'unknown', 'at-risk', 'lost'];
 
 const rank = ({ stretch }: Part): number =>
   WORSE.indexOf(stretch.presence) * STATES.length + STATES.indexOf(stretch.state);
 
-/** An incident that may still continue. */
-interface OpenIncident extends Pick<Incident, 'from' | 'lengthMs' | 'maintenanceMs'> {
+/** An interruption that may still continue. */
+interface OpenInterruption extends Pick<Interruption, 'from' | 'lengthMs' | 'maintenanceMs'> {
   /** Null while no part of it lies in the period. */
   readonly worst: Part | null;
   readonly end: Instant | null;
@@ -47,11 +47,11 @@ const worseOf = (worst: Part | null, part: Part): Part | null => {
   return worst === null || rank(part) > rank(worst) ? part : worst;
 };
 
-/** Joins consecutive parts into incidents. Only parts within the period count towards the worst presence. */
-export class Incidents {
-  private readonly last: Incident[] = [];
+/** Joins consecutive parts into interruptions. Only parts within the period count towards the worst presence. */
+export class Interruptions {
+  private readonly last: Interruption[] = [];
   private count = 0;
-  private open: OpenIncident | null = null;
+  private open: OpenInterruption | null = null;
   private readonly period: Period;
   private readonly most: number;
 
@@ -73,9 +73,9 @@ export class Incidents {
     };
   }
 
-  end(): { readonly incidents: readonly Incident[]; readonly incidentCount: number } {
+  end(): { readonly interruptions: readonly Interruption[]; readonly interruptionCount: number } {
     this.close();
-    return { incidents: this.last, incidentCount: this.count };
+    return { interruptions: this.last, interruptionCount: this.count };
   }
 
   private close(): void {

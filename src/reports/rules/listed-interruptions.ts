@@ -1,0 +1,24 @@
+import { hasStopped } from '../../votes/rules/split-brain.ts';
+import type { AvailabilityOfCluster, InterruptionOfCluster } from './kinds/availability.ts';
+
+/** A large fleet has more in a year than a report can hold. */
+export const MAX_LISTED_INTERRUPTIONS = 50_000;
+
+export const stoppedCluster = ({ state, causes }: InterruptionOfCluster): boolean =>
+  hasStopped({ state, findings: causes.map((code) => ({ code })) });
+
+/** Lists only the interruptions that stopped a cluster, and then the longest. The counts still include all. */
+export const withWorstInterruptions = (
+  clusters: readonly AvailabilityOfCluster[],
+  most = MAX_LISTED_INTERRUPTIONS,
+): AvailabilityOfCluster[] => {
+  const longestFirst = clusters.flatMap(({ interruptions }) => interruptions).sort((a, b) => b.lengthMs - a.lengthMs);
+  const { stopped = [], others = [] } = Object.groupBy(longestFirst, (one) =>
+    stoppedCluster(one) ? 'stopped' : 'others',
+  );
+  const listed = new Set([...stopped, ...others].slice(0, most));
+  return clusters.map((cluster) => ({
+    ...cluster,
+    interruptions: cluster.interruptions.filter((one) => listed.has(one)),
+  }));
+};
