@@ -2,6 +2,7 @@ import { Module, type DynamicModule } from '@nestjs/common';
 import { AccessModule } from './access/access.module.ts';
 import { AlertsModule } from './alerts/alerts.module.ts';
 import { ApprovalsModule } from './access/approvals/approvals.module.ts';
+import { IncidentsModule } from './incidents/incidents.module.ts';
 import { JumpHostsModule } from './inventory/jump-hosts/jump-hosts.module.ts';
 import { ArbitersModule } from './inventory/arbiters/arbiters.module.ts';
 import { AuditModule } from './audit/audit.module.ts';
@@ -18,7 +19,7 @@ import { FreezeModule } from './changes/freeze/freeze.module.ts';
 import { HealthModule } from './health/health.module.ts';
 import { HostsModule } from './inventory/hosts/hosts.module.ts';
 import { JobsModule } from './changes/jobs.module.ts';
-import { NotificationsModule } from './alerts/delivery/notifications.module.ts';
+import { DeliveryModule } from './delivery/delivery.module.ts';
 import { MaintenanceModule } from './inventory/maintenance/maintenance.module.ts';
 import { PlatformModule, type PlatformDependencies } from './platform/platform.module.ts';
 import { QueueModule } from './platform/queue/queue.module.ts';
@@ -62,8 +63,9 @@ const ROOMS = [
   FailoverModule,
   ConformanceModule,
   DiagnosisModule,
-  NotificationsModule,
   AlertsModule,
+  IncidentsModule,
+  DeliveryModule,
   RecordsModule,
   BackupsModule,
   FleetModule,

@@ -10,18 +10,19 @@ import type { Alert } from './alert.entity.ts';
 import type { AlertNotes } from './alerts.schema.ts';
 import { AlertsStore } from './alerts.store.ts';
 import type { AuditEvent } from '../audit/rules/event.ts';
-import { IncidentsStore } from './incidents/incidents.store.ts';
 import { notesOf, type Notes } from './rules/notes.ts';
-import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 
+type NotesListener = (tx: Transaction, alert: Alert, notes: Partial<Notes>) => Promise<void>;
+
 @Injectable()
 export class Alerts implements OnModuleInit {
+  private readonly listeners: NotesListener[] = [];
+
   constructor(
     private readonly database: Database,
     private readonly alerts: AlertsStore,
-    private readonly incidents: IncidentsStore,
     private readonly audit: AuditStore,
     private readonly history: PruneHistory,
     @Inject(CONFIG) private readonly config: Config,
@@ -32,6 +33,11 @@ export class Alerts implements OnModuleInit {
   onModuleInit(): void {
     const { transitionsDays } = this.config;
     this.history.register(transitionsDays, (tx, before, limit) => this.alerts.pruneResolved(tx, before, limit));
+  }
+
+  /** The listener runs in the transaction that changes the notes. */
+  onNotes(listener: NotesListener): void {
+    this.listeners.push(listener);
   }
 
   /** @throws Refusal when there is no such alert within the caller's scope */
@@ -49,20 +55,11 @@ export class Alerts implements OnModuleInit {
       const notes = notesOf(change, caller.actor, this.clock.now());
       const after = { ...before, ...notes, version: before.version + 1 };
       demandWritten(await this.alerts.update(tx, after, before.version));
-      await this.annotateIncident(tx, before, notes);
+      for (const listener of this.listeners) await listener(tx, before, notes);
       const events = eventsOf(id, change).map((event) => ({ customerId: before.customerId, event }));
       await this.audit.recordAll(tx, caller.actor, events);
       return after;
     });
-  }
-
-  /** Programs that mute an alert expect people to hear no more of it. An incident of many clusters stays as it is. */
-  private async annotateIncident(tx: Transaction, alert: Alert, notes: Partial<Notes>): Promise<void> {
-    const incident = alert.incidentId === null ? null : await this.incidents.find(tx, EVERYTHING, alert.incidentId);
-    if (incident?.state !== 'open' || incident.clusterId !== alert.clusterId || incident.arbiterId !== alert.arbiterId)
-      return;
-    const { version } = incident;
-    demandWritten(await this.incidents.update(tx, { ...incident, ...notes, version: version + 1 }, version));
   }
 }
 

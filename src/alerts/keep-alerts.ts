@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { AlertChange, AlertUpdate, Resolution } from './rules/judge.ts';
+import { mayReopen } from './rules/reopening.ts';
 import type { AlertSubject, Symptom } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
@@ -10,7 +11,6 @@ import { AlertsStore } from './alerts.store.ts';
 import type { RuleInForce } from './rules/settings.ts';
 import { SendAlertNotice } from './send-alert-notice.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import { mayReopen } from './tickets/rules/ticket.ts';
 
 /** The alert has changed since it was read, by another worker or by a user who linked a ticket. */
 export class Overtaken extends Error {}

@@ -4,14 +4,14 @@ import { UseNames } from '../changes/advice/use-names.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
+import type { Notice } from '../kernel/notice.ts';
+import { Outbox } from './outbox.ts';
 import { noticeData, noticeWords, urgencyOf, type AlertAction, type Names, type NoticeAlert } from './rules/notice.ts';
 import type { Instant } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
-import { EnqueueNotice } from './delivery/enqueue-notice.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { EVERYTHING, onlyCustomer, type Scope } from '../kernel/scope.ts';
 import type { Alert } from './alert.entity.ts';
-import type { Notice } from './delivery/rules/notice.ts';
 
 const EVENTS = { open: 'alert.opened', update: 'alert.updated', resolve: 'alert.resolved' } as const;
 
@@ -24,7 +24,7 @@ export class SendAlertNotice {
     private readonly arbiters: ArbitersStore,
     private readonly useNames: UseNames,
     private readonly audit: AuditStore,
-    private readonly outbox: EnqueueNotice,
+    private readonly outbox: Outbox,
   ) {}
 
   async run(tx: Transaction, action: AlertAction, alert: Alert, occurredAt: Instant): Promise<void> {

@@ -8,8 +8,6 @@ import { Database } from '../platform/database/database.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { AlertSource } from './alert-source.ts';
 import { EvaluateSubject } from './evaluate-subject.ts';
-import { UpdateIncidents } from './incidents/update-incidents.ts';
-import { BreaksSource } from './sources/breaks.ts';
 import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
 import { DisksSource } from './sources/disks.ts';
@@ -25,7 +23,7 @@ const BATCH = 500;
 /** On SQLite, subjects evaluated side by side share a commit. On PostgreSQL each takes a connection from everyone else. */
 const SIDE_BY_SIDE = 8;
 
-/** Evaluates the alert rules for every subject that is due, and groups the alerts into incidents, in each worker process. */
+/** Evaluates the alert rules for every subject that is due, in each worker process. */
 @Injectable()
 export class WatchAlerts {
   private votesEvaluatedAt = performance.now();
@@ -40,11 +38,9 @@ export class WatchAlerts {
     disks: DisksSource,
     ownTls: OwnTlsSource,
     signature: SignatureSource,
-    breaks: BreaksSource,
     unwatched: UnwatchedSource,
     private readonly database: Database,
     private readonly evaluate: EvaluateSubject,
-    incidents: UpdateIncidents,
     @Inject(CLOCK) private readonly clock: Clock,
     private readonly loops: Loops,
   ) {
@@ -58,19 +54,17 @@ export class WatchAlerts {
       disks,
       ownTls,
       signature,
-      breaks,
       unwatched,
     ];
-    // One loop for each source, so that a slow source does not hold up the others.
-    for (const source of sources) this.loopOver(source);
-    loops.add('update-incidents', () => incidents.run());
+    for (const source of sources) this.watch(source);
   }
 
   get msSinceVotesWereEvaluated(): number {
     return performance.now() - this.votesEvaluatedAt;
   }
 
-  private loopOver(source: AlertSource): void {
+  /** One loop for each source, so that a slow source does not hold up the others. */
+  watch(source: AlertSource): void {
     let last: Instant | null = null;
     const loop: Repeat = this.loops.add('evaluate-alerts', async () => {
       const now = this.clock.now();

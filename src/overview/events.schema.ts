@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { approvalSchema } from '../access/approvals/approvals.schema.ts';
 import { alertSchema } from '../alerts/alerts.schema.ts';
-import { incidentSchema } from '../alerts/incidents/incidents.schema.ts';
+import { incidentSchema } from '../incidents/incidents.schema.ts';
 import { auditEventSchema } from '../audit/audit.schema.ts';
 import { freezeSchema } from '../changes/freeze/freeze.schema.ts';
 import { jobSchema } from '../changes/engine/records/jobs.schema.ts';

@@ -6,7 +6,9 @@ import { AdviceModule } from '../changes/advice/advice.module.ts';
 import { FreezeModule } from '../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
+import { DeliveryModule } from '../delivery/delivery.module.ts';
 import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
+import { IncidentsModule } from '../incidents/incidents.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
@@ -42,6 +44,8 @@ import { StatusController } from './status/status.controller.ts';
     FreezeModule,
     JobsModule,
     AlertsModule,
+    IncidentsModule,
+    DeliveryModule,
     BackupsModule,
     DiagnosisModule,
     VotesModule,

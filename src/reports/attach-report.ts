@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { MEDIA_TYPES } from './rules/report-kind.ts';
-import { NoticeAttachments, type Attachment } from '../alerts/delivery/notice-attachments.ts';
+import { NoticeAttachments, type Attachment } from '../delivery/notice-attachments.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { presentSignature } from './reports.schema.ts';
 import { Reports } from './reports.ts';

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { And, Equal, In, MoreThan, type ObjectLiteral, type SelectQueryBuilder } from 'typeorm';
 import { Token } from '../access/token.entity.ts';
 import { Alert } from '../alerts/alert.entity.ts';
-import { Incident } from '../alerts/incidents/incident.entity.ts';
+import { Incident } from '../incidents/incident.entity.ts';
 import { Approval } from '../access/approvals/approval.entity.ts';
 import { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { AuditEventRow } from '../audit/audit-event.entity.ts';

@@ -6,7 +6,7 @@ import { AdviceModule } from '../changes/advice/advice.module.ts';
 import { JobsModule } from '../changes/jobs.module.ts';
 import { ConformanceModule } from '../conformance/conformance.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
-import { NotificationsModule } from '../alerts/delivery/notifications.module.ts';
+import { DeliveryModule } from '../delivery/delivery.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { AttachReport } from './attach-report.ts';
 import { JobsOnRecord } from './jobs-on-record.ts';
@@ -35,7 +35,7 @@ import { FindExposed } from './exposure/find-exposed.ts';
     CustomersModule,
     AdviceModule,
     JobsModule,
-    NotificationsModule,
+    DeliveryModule,
     VotesModule,
   ],
   controllers: [ReportsController, ReportSchedulesController, ExposureController],

@@ -3,7 +3,7 @@ import { writtenDays } from './rules/formats.ts';
 import { wordsIn, type Words } from './rules/words/words.ts';
 import { iso, type Instant } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
-import { EnqueueNotice } from '../alerts/delivery/enqueue-notice.ts';
+import { EnqueueNotice } from '../delivery/enqueue-notice.ts';
 import type { Transaction } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { MAX_ATTACHED_BYTES } from './attach-report.ts';

@@ -1,7 +1,7 @@
 import { EXPIRES_MS as APPROVAL_MS } from '../access/approvals/request-approval.ts';
 import { LINK_MS, LONGEST_MS as SESSION_MS } from '../access/sessions/sessions.ts';
-import { LEASE_MS as ATTEMPT_LEASE_MS } from '../alerts/delivery/claim-deliveries.ts';
-import { LONGEST_PAUSE_MS as DELIVERY_PAUSE_MS } from '../alerts/delivery/rules/retry.ts';
+import { LEASE_MS as ATTEMPT_LEASE_MS } from '../delivery/claim-deliveries.ts';
+import { LONGEST_PAUSE_MS as DELIVERY_PAUSE_MS } from '../delivery/rules/retry.ts';
 import { AGAIN_MS as SCAN_MS } from '../certificates/scan-host.ts';
 import { LEASE_MS as JOB_LEASE_MS } from '../changes/engine/hosts/leases.ts';
 import { EVERY_MS as CONFORMANCE_MS } from '../conformance/rules/judge.ts';
@@ -174,14 +174,14 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
     changed_at: past(OPEN),
     cleared_at: past(OPEN),
     update_sent_at: past(OPEN),
-    resolved_at: handled('alerts/incidents/incidents.store.ts'),
+    resolved_at: handled('incidents/incidents.store.ts'),
     taken_at: RECORD,
     muted_until: GIVEN,
   },
   tickets: { since: RECORD },
   webhooks: { created_at: RECORD, updated_at: RECORD, old_secret_until: GIVEN },
   mail_recipients: { created_at: RECORD },
-  mail_usage: { since: handled('alerts/delivery/rules/mail-limits.ts') },
+  mail_usage: { since: handled('delivery/rules/mail-limits.ts') },
   // A receiver that is still busy asks for a pause again.
   paces: { next_at: past(), paused_until: past() },
   notices: { created_at: RECORD, occurred_at: RECORD },

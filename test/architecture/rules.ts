@@ -46,6 +46,8 @@ const ORDER: readonly string[] = [
   'conformance',
   'diagnosis',
   'alerts',
+  'incidents',
+  'delivery',
   'records',
   'backups',
   'reports',

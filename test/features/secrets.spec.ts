@@ -20,7 +20,7 @@ import { TestIssuer } from './access/issuer.ts';
 import { ADMIN_TOKEN, startApp, TestClock } from './app.ts';
 import { onEachDatabase } from './each-database.ts';
 import { startJobsApp, type JobsApp } from './changes/jobs-app.ts';
-import { ALLOWED, registerAt } from './alerts/delivery/receiver.ts';
+import { ALLOWED, registerAt } from './delivery/receiver.ts';
 import { loopsOf } from './manual-loops.ts';
 import { ask, ended, fileOf } from './reports/reports-app.ts';
 

@@ -1,7 +1,7 @@
-import { DAILY_LIMITS } from '../../src/alerts/delivery/rules/mail-limits.ts';
-import type { Rate } from '../../src/alerts/delivery/rules/pace.ts';
-import { FORMATS } from '../../src/alerts/delivery/rules/receivers/formats.ts';
-import { PAUSES_MS } from '../../src/alerts/delivery/rules/retry.ts';
+import { DAILY_LIMITS } from '../../src/delivery/rules/mail-limits.ts';
+import type { Rate } from '../../src/delivery/rules/pace.ts';
+import { FORMATS } from '../../src/delivery/rules/receivers/formats.ts';
+import { PAUSES_MS } from '../../src/delivery/rules/retry.ts';
 import { constant, count, formatTime, size, time } from './constants.ts';
 import { page, table } from './markdown.ts';
 

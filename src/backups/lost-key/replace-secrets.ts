@@ -1,6 +1,6 @@
-import { DeliveriesStore } from '../../alerts/delivery/deliveries.store.ts';
-import { WebhookSecrets } from '../../alerts/delivery/webhook-secrets.ts';
-import { WebhooksStore } from '../../alerts/delivery/webhooks.store.ts';
+import { DeliveriesStore } from '../../delivery/deliveries.store.ts';
+import { WebhookSecrets } from '../../delivery/webhook-secrets.ts';
+import { WebhooksStore } from '../../delivery/webhooks.store.ts';
 import { AuditTreeStore } from '../../audit/audit-tree.store.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CheckpointsStore } from '../../audit/checkpoints.store.ts';

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { Alert } from '../../alerts/alert.entity.ts';
 import { AlertsStore } from '../../alerts/alerts.store.ts';
-import type { Incident } from '../../alerts/incidents/incident.entity.ts';
-import { IncidentsStore } from '../../alerts/incidents/incidents.store.ts';
+import type { Incident } from '../../incidents/incident.entity.ts';
+import { IncidentsStore } from '../../incidents/incidents.store.ts';
 import type { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import { presentAuditEvent } from '../../audit/audit.schema.ts';
 import { AuditStore } from '../../audit/audit.store.ts';

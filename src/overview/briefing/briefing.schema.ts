@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { incidentSchema } from '../../alerts/incidents/incidents.schema.ts';
+import { incidentSchema } from '../../incidents/incidents.schema.ts';
 import { backupsSchema } from '../../backups/backups.schema.ts';
 import { windowSchema } from '../../inventory/maintenance/maintenance.schema.ts';
 import { resource } from '../../platform/http/resource.ts';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { Incident } from '../../alerts/incidents/incident.entity.ts';
+import { Incident } from '../../incidents/incident.entity.ts';
 import { MaintenanceWindowRow } from '../../inventory/maintenance/maintenance-window.entity.ts';
 import { customerOf, type Scope } from '../../kernel/scope.ts';
 import type { Instant, Period } from '../../kernel/time.ts';

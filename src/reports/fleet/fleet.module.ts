@@ -2,6 +2,8 @@ import { Module } from '@nestjs/common';
 import { AlertsModule } from '../../alerts/alerts.module.ts';
 import { FreezeModule } from '../../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../../changes/jobs.module.ts';
+import { DeliveryModule } from '../../delivery/delivery.module.ts';
+import { IncidentsModule } from '../../incidents/incidents.module.ts';
 import { FleetController } from './fleet.controller.ts';
 import { FleetMetrics } from './fleet-metrics.ts';
 import { FleetStore } from './fleet.store.ts';
@@ -10,7 +12,7 @@ import { SummariseFleet } from './summarise-fleet.ts';
 import { WorkMetrics } from './work-metrics.ts';
 
 @Module({
-  imports: [JobsModule, FreezeModule, AlertsModule],
+  imports: [JobsModule, FreezeModule, AlertsModule, IncidentsModule, DeliveryModule],
   controllers: [FleetController],
   providers: [FleetStore, SeriesStore, SummariseFleet, FleetMetrics, WorkMetrics],
 })

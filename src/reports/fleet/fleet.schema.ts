@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ALERT_SEVERITIES } from '../../alerts/rules/rule.ts';
-import { notificationsStateSchema } from '../../alerts/silence/silence.schema.ts';
+import { notificationsStateSchema } from '../../delivery/silence/silence.schema.ts';
 import { warning } from '../../kernel/finding.ts';
 import { iso, isoOrNull } from '../../kernel/time.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';

@@ -1,7 +1,7 @@
 /** @module-tag thorough */
 import { expect, it } from 'vitest';
 import { MailLimits1764000047200 } from '../../../migrations/1764000047200-mail-limits.ts';
-import { MailRecipient } from '../../../src/alerts/delivery/mail-recipient.entity.ts';
+import { MailRecipient } from '../../../src/delivery/mail-recipient.entity.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { shown } from '../records/requests.ts';
 import { onEachEarlierDatabase, type Insert } from './earlier-data.ts';

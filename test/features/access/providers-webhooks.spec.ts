@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { LOST, startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
-import { ALLOWED, registerAt, settled } from '../alerts/delivery/receiver.ts';
+import { ALLOWED, registerAt, settled } from '../delivery/receiver.ts';
 import { startApp, type Agent } from '../app.ts';
 import { ROUTES } from './route-table.ts';
 import type { Things } from './world.ts';

@@ -1,4 +1,4 @@
-import { Incident } from '../../../src/alerts/incidents/incident.entity.ts';
+import { Incident } from '../../../src/incidents/incident.entity.ts';
 import { Alert } from '../../../src/alerts/alert.entity.ts';
 import type { Transaction } from '../../../src/platform/database/database.ts';
 import { insertRows } from '../../../src/platform/database/rows.ts';

@@ -6,7 +6,7 @@ import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { InvitationLine, Tunnel } from '../../../src/inventory/tunnels/tunnel.entity.ts';
 import { DAY_MS, HOUR_MS, plus } from '../../../src/kernel/time.ts';
 import { Job, JobEvent, JobStep, TranscriptEntry } from '../../../src/changes/engine/records/job.entity.ts';
-import { Delivery, NoticeRow } from '../../../src/alerts/delivery/delivery.entity.ts';
+import { Delivery, NoticeRow } from '../../../src/delivery/delivery.entity.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../src/platform/database/rows.ts';
 import type { Transaction } from '../../../src/platform/database/database.ts';

@@ -1,7 +1,7 @@
 import { vi } from 'vitest';
 import { GrantAgentToken } from '../../../src/access/grant-agent-token.ts';
 import { mintToken } from '../../../src/access/token-text.ts';
-import { Webhook } from '../../../src/alerts/delivery/webhook.entity.ts';
+import { Webhook } from '../../../src/delivery/webhook.entity.ts';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
 import { HOUR_MS, iso, plus } from '../../../src/kernel/time.ts';

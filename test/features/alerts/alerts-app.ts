@@ -4,9 +4,9 @@ import { ArbitersStore } from '../../../src/inventory/arbiters/arbiters.store.ts
 import { ClustersStore } from '../../../src/inventory/clusters/clusters.store.ts';
 import type { MaintenanceWindow } from '../../../src/inventory/maintenance/rules/window.ts';
 import type { Finding } from '../../../src/kernel/finding.ts';
+import type { Notice } from '../../../src/kernel/notice.ts';
 import { DAY_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
-import type { Notice } from '../../../src/alerts/delivery/rules/notice.ts';
-import { EnqueueNotice } from '../../../src/alerts/delivery/enqueue-notice.ts';
+import { EnqueueNotice } from '../../../src/delivery/enqueue-notice.ts';
 import { alertRule } from '../../../src/alerts/rules/rule.ts';
 import { settingsOf } from '../../../src/alerts/rules/settings.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { CertificatesSource } from '../../../src/alerts/sources/certificates.ts';
 import { ConformanceSource } from '../../../src/alerts/sources/conformance.ts';
 import { InstancesSource } from '../../../src/alerts/sources/instances.ts';
-import { EnqueueNotice } from '../../../src/alerts/delivery/enqueue-notice.ts';
+import { EnqueueNotice } from '../../../src/delivery/enqueue-notice.ts';
 import { DAY_MS, plus, SECOND_MS } from '../../../src/kernel/time.ts';
 import { PruneHistory } from '../../../src/votes/store/prune-history.ts';
 import { VotesStore } from '../../../src/votes/store/votes.store.ts';

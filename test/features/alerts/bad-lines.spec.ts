@@ -5,7 +5,7 @@ import type { ClusterLines, Extent } from '../../../src/votes/rules/lines/line.t
 import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp } from '../app.ts';
 import { ABSENT, found, startAlertsApp, type AlertsApp } from './alerts-app.ts';
-import { ALLOWED, registerAt, settled } from './delivery/receiver.ts';
+import { ALLOWED, registerAt, settled } from '../delivery/receiver.ts';
 
 const lines = (extent: Extent, ...roundTrips: (number | null)[]): { lines: ClusterLines } => {
   const rest = { retransmittedPercent: 0, reconnections: 0 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Incident } from '../../../src/alerts/incidents/incident.entity.ts';
+import { Incident } from '../../../src/incidents/incident.entity.ts';
 import { Cluster, Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
@@ -7,7 +7,7 @@ import { insertRows } from '../../../src/platform/database/rows.ts';
 import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp } from '../app.ts';
 import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
-import { ALLOWED, registerAt, settled } from './delivery/receiver.ts';
+import { ALLOWED, registerAt, settled } from '../delivery/receiver.ts';
 import { ARBITER_DOWN } from './timeline.ts';
 import { disconnected, reconnecting, withoutArbiter, type Vote } from './troubled-votes.ts';
 

@@ -8,7 +8,7 @@ import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-
 import { seeded, type Chance } from '../audit/seeded.ts';
 import { startApp } from '../app.ts';
 import { startAlertsApp, type AlertsApp } from './alerts-app.ts';
-import { ALLOWED, registerAt, settled } from './delivery/receiver.ts';
+import { ALLOWED, registerAt, settled } from '../delivery/receiver.ts';
 import { Playback } from './playback.ts';
 import { Replay } from './replay.ts';
 

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { NoticeRow } from '../../../src/alerts/delivery/delivery.entity.ts';
+import { NoticeRow } from '../../../src/delivery/delivery.entity.ts';
 import { DAY_MS, HOUR_MS } from '../../../src/kernel/time.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startApp, type TestApp } from '../app.ts';
-import { ALLOWED } from '../alerts/delivery/receiver.ts';
+import { ALLOWED } from '../delivery/receiver.ts';
 
 describe('a stored checkpoint of the audit log', () => {
   let app: TestApp;

@@ -4,8 +4,8 @@ import { User } from '../../cli/user.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
-import { ALLOWED } from '../alerts/delivery/receiver.ts';
-import { answering, KEY, SERVICES } from '../alerts/delivery/services.ts';
+import { ALLOWED } from '../delivery/receiver.ts';
+import { answering, KEY, SERVICES } from '../delivery/services.ts';
 import { ADMIN_TOKEN, startApp } from '../app.ts';
 import { putInstanceState, putState } from '../vote-rows.ts';
 

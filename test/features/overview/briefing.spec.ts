@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Briefing, ClusterWithVote, Field } from '../../../client/umpire.ts';
 import { Alert } from '../../../src/alerts/alert.entity.ts';
-import { Incident } from '../../../src/alerts/incidents/incident.entity.ts';
+import { Incident } from '../../../src/incidents/incident.entity.ts';
 import { DAY_MS, HOUR_MS, iso, plus, SECOND_MS } from '../../../src/kernel/time.ts';
 import { heartbeatOf } from '../../../src/platform/config/heartbeat-config.ts';
 import { User } from '../../cli/user.ts';

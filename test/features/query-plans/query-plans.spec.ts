@@ -1,7 +1,7 @@
 /** @module-tag thorough */
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { SendToMailbox } from '../../../src/alerts/delivery/send-to-mailbox.ts';
-import { SendToWebhook } from '../../../src/alerts/delivery/send-to-webhook.ts';
+import { SendToMailbox } from '../../../src/delivery/send-to-mailbox.ts';
+import { SendToWebhook } from '../../../src/delivery/send-to-webhook.ts';
 import { JobArchive } from '../../../src/changes/engine/archive/job-archive.entity.ts';
 import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';

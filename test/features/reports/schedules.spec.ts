@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS, instant, iso } from '../../../src/kernel/time.ts';
 import { lastPeriod } from '../../../src/reports/rules/periods.ts';
-import { NoticeRow } from '../../../src/alerts/delivery/delivery.entity.ts';
+import { NoticeRow } from '../../../src/delivery/delivery.entity.ts';
 import { ReportFailure, tooLarge } from '../../../src/reports/report-source.ts';
 import { startMailServer, type MailServer } from '../../unit/platform/mail/mail-server.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import type { Agent, TestApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { ALLOWED, registerAt } from '../alerts/delivery/receiver.ts';
+import { ALLOWED, registerAt } from '../delivery/receiver.ts';
 import { ended, fileOf, instead, isSigned, PATH, type ShownReport, type Signature } from './reports-app.ts';
 
 const SCHEDULES = '/v1/report-schedules';

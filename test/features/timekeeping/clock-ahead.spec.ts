@@ -19,7 +19,7 @@ import { Reading } from '../../../src/votes/store/vote.entity.ts';
 import { startWebServer, type WebServer } from '../../unit/platform/webhook/web-server.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
 import { AT_RISK, handsOn, HEALTHY, LOST, startAlertsApp } from '../alerts/alerts-app.ts';
-import { ALLOWED, deliveriesOf, enqueue, registerAt } from '../alerts/delivery/receiver.ts';
+import { ALLOWED, deliveriesOf, enqueue, registerAt } from '../delivery/receiver.ts';
 import { ARBITER_DOWN, Timeline } from '../alerts/timeline.ts';
 import { withoutArbiter } from '../alerts/troubled-votes.ts';
 import { startApp, type TestApp, type TestOptions } from '../app.ts';

@@ -16,12 +16,12 @@ const COMPARED = 'it compares the times that it holds with hasElapsed or isInFut
 /** Each file that repeats or delays work, or holds a time in memory, and why a clock that was ahead puts nothing off there. */
 const SCHEDULES: Readonly<Record<string, string>> = {
   'access/sealing/shared-keys.ts': STORED,
-  'alerts/delivery/deliver-notices.ts': STORED,
-  'alerts/delivery/prune-notices.ts': COMPARED,
-  'alerts/incidents/repeat-incidents.ts': INTERVAL,
-  'alerts/incidents/update-incidents.ts': COMPARED,
-  'alerts/send-heartbeat.ts': INTERVAL,
-  'alerts/silence/test-receivers.ts': COMPARED,
+  'delivery/deliver-notices.ts': STORED,
+  'delivery/prune-notices.ts': COMPARED,
+  'delivery/repeat-incidents.ts': INTERVAL,
+  'incidents/update-incidents.ts': COMPARED,
+  'delivery/send-heartbeat.ts': INTERVAL,
+  'delivery/silence/test-receivers.ts': COMPARED,
   'alerts/watch-alerts.ts': COMPARED,
   'audit/keep-checkpoints.ts': COMPARED,
   'backups/compare-hosts.ts': INTERVAL,

@@ -1,4 +1,4 @@
-import { withoutCredential } from '../../../src/alerts/delivery/rules/echoes.ts';
+import { withoutCredential } from '../../../src/delivery/rules/echoes.ts';
 import { mutatedText, textSeeds } from '../mutate-text.ts';
 import { below, firstViolation, pick, type Target } from '../target.ts';
 

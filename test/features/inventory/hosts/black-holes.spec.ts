@@ -253,7 +253,7 @@ describe('outgoing connections', () => {
       // These only forward. The wait for a rate limit is bounded: test/unit/platform/ssh/paced-ssh.spec.ts.
       'platform/ssh/paced-ssh.ts',
       'platform/ssh/spare-logins.ts',
-      // Connects to one configured address, with its own deadline: test/features/alerts/watchers.spec.ts.
+      // Connects to one configured address, with its own deadline: test/features/delivery/watchers.spec.ts.
       'platform/webhook/heartbeat.ts',
     ]);
   });

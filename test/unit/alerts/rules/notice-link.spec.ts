@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { withLink, type Notice } from '../../../../src/alerts/delivery/rules/notice.ts';
+import { withLink } from '../../../../src/delivery/rules/notice.ts';
+import type { Notice } from '../../../../src/kernel/notice.ts';
 import { instant } from '../../../../src/kernel/time.ts';
 
 const NOTICE: Notice = {

@@ -6,7 +6,7 @@ import {
   type Names,
   type NoticeAlert,
 } from '../../../../src/alerts/rules/notice.ts';
-import { NOT_URGENT } from '../../../../src/alerts/delivery/rules/notice.ts';
+import { NOT_URGENT } from '../../../../src/delivery/rules/notice.ts';
 import { anyError } from '../../any-finding.ts';
 import { at } from './alert-world.ts';
 

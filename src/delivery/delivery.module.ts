@@ -1,0 +1,87 @@
+import { Module } from '@nestjs/common';
+import { AlertsModule } from '../alerts/alerts.module.ts';
+import { CustomersModule } from '../customers/customers.module.ts';
+import { IncidentsModule } from '../incidents/incidents.module.ts';
+import { AttemptDelivery } from './attempt-delivery.ts';
+import { CallWebhook } from './call-webhook.ts';
+import { ClaimDeliveries } from './claim-deliveries.ts';
+import { DeliverNotices } from './deliver-notices.ts';
+import { MailDeliveriesController, WebhookDeliveriesController } from './deliveries.controller.ts';
+import { DeliveriesStore } from './deliveries.store.ts';
+import { Deliveries } from './deliveries.ts';
+import { DeliveryMetrics } from './delivery-metrics.ts';
+import { EnqueueNotice } from './enqueue-notice.ts';
+import { ForgetReceiver } from './forget-receiver.ts';
+import { MailLimits } from './mail-limits.ts';
+import { MailRecipientsController } from './mail-recipients.controller.ts';
+import { MailRecipientsStore } from './mail-recipients.store.ts';
+import { MailRecipients } from './mail-recipients.ts';
+import { MailUsageStore } from './mail-usage.store.ts';
+import { NoticeAttachments } from './notice-attachments.ts';
+import { PacesStore } from './paces.store.ts';
+import { PruneNotices } from './prune-notices.ts';
+import { RepeatIncidents } from './repeat-incidents.ts';
+import { SealClearUrls } from './seal-clear-urls.ts';
+import { SendCheckpoints } from './send-checkpoints.ts';
+import { SendHeartbeat } from './send-heartbeat.ts';
+import { SendToMailbox } from './send-to-mailbox.ts';
+import { SendToWebhook } from './send-to-webhook.ts';
+import { SentLabelsStore } from './sent-labels.store.ts';
+import { FindSilence } from './silence/find-silence.ts';
+import { SilenceStore } from './silence/silence.store.ts';
+import { TestReceivers } from './silence/test-receivers.ts';
+import { HearTickets } from './tickets/hear-tickets.ts';
+import { KeepTickets } from './tickets/keep-tickets.ts';
+import { TicketsController } from './tickets/tickets.controller.ts';
+import { TicketsStore } from './tickets/tickets.store.ts';
+import { WebhookSecrets } from './webhook-secrets.ts';
+import { WebhooksController } from './webhooks.controller.ts';
+import { WebhooksStore } from './webhooks.store.ts';
+import { Webhooks } from './webhooks.ts';
+
+@Module({
+  imports: [CustomersModule, AlertsModule, IncidentsModule],
+  controllers: [
+    WebhooksController,
+    WebhookDeliveriesController,
+    MailRecipientsController,
+    MailDeliveriesController,
+    TicketsController,
+  ],
+  providers: [
+    WebhooksStore,
+    WebhookSecrets,
+    SealClearUrls,
+    Webhooks,
+    MailRecipientsStore,
+    MailRecipients,
+    MailUsageStore,
+    MailLimits,
+    PacesStore,
+    ClaimDeliveries,
+    SentLabelsStore,
+    ForgetReceiver,
+    DeliveriesStore,
+    Deliveries,
+    EnqueueNotice,
+    DeliverNotices,
+    AttemptDelivery,
+    SendToWebhook,
+    SendToMailbox,
+    DeliveryMetrics,
+    PruneNotices,
+    SendCheckpoints,
+    NoticeAttachments,
+    CallWebhook,
+    TicketsStore,
+    KeepTickets,
+    SilenceStore,
+    FindSilence,
+    SendHeartbeat,
+    TestReceivers,
+    HearTickets,
+    RepeatIncidents,
+  ],
+  exports: [EnqueueNotice, NoticeAttachments, FindSilence, SendHeartbeat],
+})
+export class DeliveryModule {}

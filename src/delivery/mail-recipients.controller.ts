@@ -1,0 +1,83 @@
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
+import type { z } from 'zod';
+import { Database } from '../platform/database/database.ts';
+import { mapPage } from '../platform/database/page.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
+import { TheCaller } from '../platform/http/caller.ts';
+import { type Caller } from '../kernel/caller.ts';
+import { pageQuery, pageRequest, presentPage } from '../platform/http/paging.ts';
+import { Requires } from '../platform/http/requires.ts';
+import { LocatedIn } from '../platform/http/resource-headers.ts';
+import { idParam } from '../platform/http/schemas.ts';
+import {
+  mailRecipientChange,
+  mailRecipientPageSchema,
+  mailRecipientSchema,
+  newMailRecipient,
+  presentMailRecipient,
+  type MailRecipientChange,
+  type NewMailRecipient,
+} from './mail-recipients.schema.ts';
+import { MailRecipientsStore } from './mail-recipients.store.ts';
+import { MailRecipients } from './mail-recipients.ts';
+
+@Controller('v1/mail-recipients')
+@Requires('admin')
+export class MailRecipientsController {
+  constructor(
+    private readonly database: Database,
+    private readonly store: MailRecipientsStore,
+    private readonly recipients: MailRecipients,
+  ) {}
+
+  @Post()
+  @Operation('mailRecipients.create', 'Add a mail recipient', 'Needs a mail server in `UMPIRE_SMTP_URL`.')
+  @Answers(201, 'The recipient.', mailRecipientSchema)
+  @LocatedIn('/v1/mail-recipients')
+  async add(@TheCaller() caller: Caller, @Body({ schema: newMailRecipient }) body: NewMailRecipient) {
+    const recipient = await this.recipients.create(caller, body);
+    return presentMailRecipient(recipient);
+  }
+
+  @Get()
+  @Operation(
+    'mailRecipients.list',
+    'List mail recipients',
+    'A recipient without a customer gets the notices of all customers.',
+  )
+  @Answers(200, 'The recipients, newest first.', mailRecipientPageSchema)
+  async list(@TheCaller() { scope }: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
+    const page = await this.store.page(this.database.read, scope, pageRequest(query));
+    return presentPage(mapPage(page, presentMailRecipient));
+  }
+
+  @Get(':id')
+  @Operation('mailRecipients.get', 'Get a mail recipient', 'Shows which events are sent to it.')
+  @Answers(200, 'The recipient.', mailRecipientSchema)
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return presentMailRecipient(await this.recipients.get(caller, id));
+  }
+
+  @Patch(':id')
+  @Operation('mailRecipients.update', 'Change a mail recipient', 'Switches its monthly test message on or off.')
+  @Answers(200, 'The changed recipient.', mailRecipientSchema)
+  async change(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+    @Body({ schema: mailRecipientChange }) change: MailRecipientChange,
+  ) {
+    return presentMailRecipient(await this.recipients.change(caller, id, ifMatch, change));
+  }
+
+  @Delete(':id')
+  @Operation('mailRecipients.delete', 'Delete a mail recipient', 'Pending mails are not sent.')
+  @Answers(204, 'The recipient and its deliveries are deleted.')
+  async remove(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+  ): Promise<void> {
+    await this.recipients.delete(caller, id, ifMatch);
+  }
+}

@@ -1,0 +1,45 @@
+import { z } from 'zod';
+import { LANGUAGES } from '../kernel/language.ts';
+import { mailAddress } from '../kernel/mail-text.ts';
+import { CHOSEN_EVENTS } from '../kernel/notice.ts';
+import { iso } from '../kernel/time.ts';
+import { named } from '../inventory/hosts/hosts.schema.ts';
+import { pageOf } from '../platform/http/paging.ts';
+import { time, uuid } from '../platform/http/schemas.ts';
+import type { MailRecipient } from './mail-recipient.entity.ts';
+import { chosenEvents, monthlyTest } from './webhooks.schema.ts';
+import { resource } from '../platform/http/resource.ts';
+
+export const newMailRecipient = z
+  .strictObject({
+    address: named(mailAddress, 'name@domain.example'),
+    customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
+    events: chosenEvents.optional().describe('Default: all events.'),
+    language: z.enum(LANGUAGES).optional().describe('Of mails about incidents. Default: English.'),
+    monthlyTest: monthlyTest.optional(),
+  })
+  .meta({ id: 'NewMailRecipient' });
+export type NewMailRecipient = z.output<typeof newMailRecipient>;
+
+export const mailRecipientChange = z
+  .strictObject({ monthlyTest: monthlyTest.optional() })
+  .meta({ id: 'MailRecipientChange' });
+export type MailRecipientChange = z.output<typeof mailRecipientChange>;
+
+export const mailRecipientSchema = resource('MailRecipient', {
+  id: uuid,
+  address: z.string(),
+  customerId: uuid.nullable(),
+  events: z.array(z.enum(CHOSEN_EVENTS)).nullable(),
+  language: z.enum(LANGUAGES),
+  monthlyTest,
+  version: z.int(),
+  createdAt: time,
+});
+export const mailRecipientPageSchema = pageOf(mailRecipientSchema);
+
+export const presentMailRecipient = (recipient: MailRecipient) => ({
+  ...recipient,
+  language: recipient.language ?? 'en',
+  createdAt: iso(recipient.createdAt),
+});

@@ -1,0 +1,22 @@
+import { Injectable } from '@nestjs/common';
+import type { Transaction } from '../platform/database/database.ts';
+import { MailRecipient } from './mail-recipient.entity.ts';
+import { SubscribersStore } from './subscribers.store.ts';
+
+@Injectable()
+export class MailRecipientsStore extends SubscribersStore<MailRecipient> {
+  protected readonly entity = MailRecipient;
+  protected readonly active = 'TRUE';
+
+  /** @returns false when the row no longer has the expected version */
+  async update(
+    tx: Transaction,
+    { id, monthlyTest, version }: MailRecipient,
+    expectedVersion: number,
+  ): Promise<boolean> {
+    return (
+      (await tx.manager.update(MailRecipient, { id, version: expectedVersion }, { monthlyTest, version })).affected ===
+      1
+    );
+  }
+}

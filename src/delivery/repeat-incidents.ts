@@ -1,0 +1,86 @@
+import { Inject, Injectable, Logger } from '@nestjs/common';
+import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
+import { Loops } from '../platform/clock/loops.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Database } from '../platform/database/database.ts';
+import { PacesStore } from './paces.store.ts';
+import { isFor, withLink } from './rules/notice.ts';
+import { messageOf, type Message } from './rules/receivers/message.ts';
+import { SendToWebhook } from './send-to-webhook.ts';
+import type { Webhook } from './webhook.entity.ts';
+import { WebhooksStore } from './webhooks.store.ts';
+import { wasSentTo, type Incident } from '../incidents/incident.entity.ts';
+import { IncidentsStore } from '../incidents/incidents.store.ts';
+import { SendIncidentNotice } from '../incidents/send-incident-notice.ts';
+
+const RESOLVED_FOR_MS = 5 * MINUTE_MS;
+const BATCH = 100;
+
+/** Alertmanager forgets its alerts at a restart. It expects clients to repeat them, resolved ones for five minutes. */
+@Injectable()
+export class RepeatIncidents {
+  private readonly log = new Logger('notifications');
+  private readonly loop: Repeat;
+
+  constructor(
+    private readonly database: Database,
+    private readonly incidents: IncidentsStore,
+    private readonly notices: SendIncidentNotice,
+    private readonly webhooks: WebhooksStore,
+    private readonly send: SendToWebhook,
+    private readonly paces: PacesStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+    @Inject(CONFIG) private readonly config: Config,
+    loops: Loops,
+  ) {
+    this.loop = loops.add('repeat-incidents', async (signal) => {
+      const webhooks = await this.webhooks.activeIn(this.database.read, 'alertmanager');
+      await this.loop.each(webhooks, 8, (webhook) => this.repeatTo(webhook, signal));
+    });
+  }
+
+  private async repeatTo(webhook: Webhook, signal: AbortSignal): Promise<void> {
+    if (!isFor({ event: 'incident.opened', customerId: webhook.customerId }, webhook)) return;
+    if (this.clock.now() < (await this.paces.find(this.database.read, webhook.id)).pausedUntil) return;
+    const incidents = await this.recentFor(webhook);
+    for (let first = 0; first < incidents.length && !signal.aborted; first += BATCH) {
+      const messages = await this.messagesOf(incidents.slice(first, first + BATCH), webhook);
+      const outcome = await this.send.repeat(webhook, messages, signal);
+      if (!outcome.finding) continue;
+      await this.database.write((tx) => this.paces.recordOutcome(tx, webhook.id, outcome, this.clock.now()));
+      return this.log.warn(`incidents could not be repeated for webhook ${webhook.id}: ${outcome.finding.code}`);
+    }
+  }
+
+  /** Leaves out a resolved incident whose cause has returned, because Alertmanager would take the two for one. */
+  private async recentFor({ customerId }: Webhook): Promise<Incident[]> {
+    const now = this.clock.now();
+    const period = { from: plus(now, -RESOLVED_FOR_MS), to: plus(now, MINUTE_MS) };
+    const open = await this.incidents.open(this.database.read);
+    const resolved = await this.incidents.resolvedIn(this.database.read, period);
+    const sent = [...resolved, ...open].filter((incident) => wasSentTo(incident, customerId));
+    return [...new Map(sent.map((incident) => [incident.key, incident])).values()];
+  }
+
+  private async messagesOf(incidents: readonly Incident[], webhook: Webhook): Promise<Message[]> {
+    const yielder = new EventLoopYielder();
+    const messages: Message[] = [];
+    for (const incident of incidents) {
+      await yielder.yieldIfDue();
+      const { id, resolvedAt } = incident;
+      const action = resolvedAt === null ? 'open' : 'resolve';
+      const notice = await this.notices.noticeFor(
+        this.database.read,
+        action,
+        incident,
+        webhook,
+        resolvedAt ?? this.clock.now(),
+      );
+      messages.push(messageOf({ id, ...withLink(notice, this.config.publicUrl) }));
+    }
+    return messages;
+  }
+}

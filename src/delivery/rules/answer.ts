@@ -1,0 +1,31 @@
+import { error, type Finding } from '../../kernel/finding.ts';
+import type { FormatName } from './receivers/format.ts';
+import { fitted } from './receivers/text.ts';
+import type { Retry } from './retry.ts';
+
+/** Permanent according to RFC 9110, section 15.5.11. Standard Webhooks says to stop sending. */
+const GONE = 410;
+const TOO_MANY_REQUESTS = 429;
+const UNAVAILABLE = 503;
+/** The message itself is at fault, so the same one would be rejected again. */
+const REJECTED = [400, 413, 415, 422];
+
+/** What the answer of a webhook's receiver means for the delivery. */
+export const meaningOf = (
+  {
+    status,
+    answer,
+    retryAfterMs,
+  }: { readonly status: number; readonly answer: string; readonly retryAfterMs: number | null },
+  { name, format }: { readonly name: string; readonly format: FormatName },
+): { readonly finding: Finding | null; readonly retry: Retry } => {
+  if (status >= 200 && status <= 299) return { finding: null, retry: 'later' };
+  if (status === GONE) return { finding: error('webhook_gone', name, { status }), retry: 'gone' };
+  if (REJECTED.includes(status)) {
+    const detail = fitted(answer.replace(/[\s\p{Cc}]+/gu, ' ').trim(), 200);
+    return { finding: error('webhook_rejected', name, { status, format, detail }), retry: 'never' };
+  }
+  if (status === TOO_MANY_REQUESTS || (status === UNAVAILABLE && retryAfterMs !== null))
+    return { finding: error('webhook_answered', name, { status, isBusy: true }), retry: 'after-pause' };
+  return { finding: error('webhook_answered', name, { status }), retry: 'later' };
+};

@@ -1,0 +1,63 @@
+import { withManualAt } from '../../kernel/manual.ts';
+import type { ChosenEvent, Notice, NoticeEvent } from '../../kernel/notice.ts';
+
+/** The default for receivers that wake people or open tickets. */
+export const ALARMS: readonly ChosenEvent[] = ['alert.opened', 'alert.updated', 'alert.resolved', 'audit.damaged'];
+
+/** The data has the same sentences as the text, in every language. */
+const withAbsoluteManual = (notice: Notice, publicUrl: string): Notice => ({
+  ...notice,
+  data: JSON.parse(withManualAt(publicUrl, JSON.stringify(notice.data))) as Notice['data'],
+  text: withManualAt(publicUrl, notice.text),
+});
+
+/** Adds the link to its page, and completes those to the manual, if the service knows its own address. */
+export const withLink = (plain: Notice, publicUrl: string | null): Notice => {
+  if (publicUrl === null) return plain;
+  const notice = withAbsoluteManual(plain, publicUrl);
+  if (notice.isForCustomerOnly) return notice;
+  const { data, text, page: path = '/' } = notice;
+  const page = `${publicUrl}${path}`;
+  return {
+    ...notice,
+    data: { ...data, links: { ...(data['links'] as object | undefined), page } },
+    // The text of a checkpoint is signed, and must stay as it is.
+    text: notice.event === 'audit.checkpoint' ? text : `${text.trimEnd()}\n\n${page}\n`,
+  };
+};
+
+export const NOT_URGENT = 1_000;
+
+/** null stands for all customers, or all events. */
+export interface Listener {
+  readonly customerId: string | null;
+  readonly events: readonly ChosenEvent[] | null;
+  /** Of a webhook. */
+  readonly format?: string;
+}
+
+/** Interests every customer, but goes only to those who have subscribed to it explicitly. */
+export const concernsAll = (event: NoticeEvent): boolean => event === 'audit.checkpoint';
+
+type Addressed = Pick<Notice, 'event' | 'customerId' | 'isForCustomerOnly' | 'isForProviderOnly' | 'isForPeopleToo'>;
+
+const includes = (events: readonly ChosenEvent[] | null, ...wanted: readonly string[]): boolean | undefined =>
+  events?.some((event) => wanted.includes(event));
+
+/** Programs get every alert, and incidents only on request. People get incidents, whichever of the two they have chosen. */
+const isSubscribed = ({ event, isForPeopleToo = false }: Addressed, { events, format }: Listener): boolean => {
+  const [kind, action] = event.split('.');
+  if (kind !== 'alert' && kind !== 'incident')
+    return includes(events, event === 'report.failed' ? 'report.ready' : event) ?? !concernsAll(event);
+  if (format === 'umpire') return includes(events, event) ?? kind === 'alert';
+  return (kind === 'incident' || isForPeopleToo) && (includes(events, `alert.${action}`, `incident.${action}`) ?? true);
+};
+
+/** A notice about no customer is for those who listen to all customers. */
+export const isFor = (notice: Addressed, listener: Listener): boolean => {
+  const isOwn =
+    listener.customerId === null
+      ? !notice.isForCustomerOnly
+      : listener.customerId === notice.customerId && !notice.isForProviderOnly;
+  return (isOwn || concernsAll(notice.event)) && isSubscribed(notice, listener);
+};

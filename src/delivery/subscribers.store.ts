@@ -1,0 +1,64 @@
+import type { FindOptionsWhere } from 'typeorm';
+import type { Session, Transaction } from '../platform/database/database.ts';
+import { entityRows } from '../platform/database/entity-rows.ts';
+import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import { insertRows } from '../platform/database/rows.ts';
+import type { Table } from '../platform/database/table.ts';
+import { ownedBy, type Scope } from '../kernel/scope.ts';
+import type { Subscriber } from './subscriber.entity.ts';
+
+/** The queries that webhooks and mail recipients share. */
+export abstract class SubscribersStore<T extends Subscriber> {
+  protected abstract readonly entity: Table<T>;
+  /** The SQL condition for the rows that receive notices. */
+  protected abstract readonly active: string;
+
+  /** Selects the rows that exist for a caller. Every route finds its subscriber through this. */
+  protected visibleIn(scope: Scope): FindOptionsWhere<T> {
+    return ownedBy(scope) as FindOptionsWhere<T>;
+  }
+
+  find(session: Session, scope: Scope, id: string): Promise<T | null> {
+    return session.manager.findOneBy(this.entity, { id, ...this.visibleIn(scope) });
+  }
+
+  page(session: Session, scope: Scope, request: PageRequest): Promise<Page<T>> {
+    return findPage(session.manager, this.entity, this.visibleIn(scope), request);
+  }
+
+  countOf(session: Session, customerId: string): Promise<number> {
+    return session.manager.countBy<Subscriber>(this.entity, { customerId });
+  }
+
+  /** Active subscribers to notices about this customer (null: about none, `anybody`: about all), oldest first. */
+  listeningTo(session: Session, customerId: string | null): Promise<Subscriber[]> {
+    if (customerId === 'anybody') return entityRows(session, this.entity, `WHERE ${this.active} ORDER BY id`, []);
+    const tail = `WHERE ${this.active} AND (customer_id IS NULL OR customer_id IN (?)) ORDER BY id`;
+    return entityRows(session, this.entity, tail, [customerId]);
+  }
+
+  testedMonthly(session: Session): Promise<Subscriber[]> {
+    return entityRows(session, this.entity, `WHERE ${this.active} AND monthly_test ORDER BY id`, []);
+  }
+
+  /** @returns false if it is not active, or was sent a notice since it was read */
+  async lockIfUnchanged(tx: Transaction, { id, lastSequence }: Subscriber): Promise<boolean> {
+    const update = tx.manager.createQueryBuilder().update<Subscriber>(this.entity).set({ lastSequence });
+    return (await update.where({ id, lastSequence }).andWhere(this.active).execute()).affected === 1;
+  }
+
+  async insert(tx: Transaction, subscriber: T): Promise<void> {
+    await insertRows(tx, this.entity, subscriber);
+  }
+
+  /** Leaves the version alone, because the user has changed nothing. */
+  async nextSequence(tx: Transaction, id: string): Promise<number> {
+    await tx.manager.increment<Subscriber>(this.entity, { id }, 'lastSequence', 1);
+    return (await tx.manager.findOneByOrFail<Subscriber>(this.entity, { id })).lastSequence;
+  }
+
+  /** @returns false when the row no longer has the expected version */
+  async delete(tx: Transaction, id: string, expectedVersion: number): Promise<boolean> {
+    return (await tx.manager.delete(this.entity, { id, version: expectedVersion })).affected === 1;
+  }
+}

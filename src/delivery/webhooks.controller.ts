@@ -1,0 +1,92 @@
+import { Body, Controller, Delete, Get, Headers, Param, Patch, Post, Query } from '@nestjs/common';
+import type { z } from 'zod';
+import { mapPage } from '../platform/database/page.ts';
+import { Answers, Operation } from '../platform/http/answers.ts';
+import { TheCaller } from '../platform/http/caller.ts';
+import { type Caller } from '../kernel/caller.ts';
+import { pageQuery, pageRequest, presentPage } from '../platform/http/paging.ts';
+import { Requires } from '../platform/http/requires.ts';
+import { LocatedIn } from '../platform/http/resource-headers.ts';
+import { idParam } from '../platform/http/schemas.ts';
+import {
+  newWebhook,
+  presentWebhook,
+  secretRotation,
+  webhookChange,
+  webhookPageSchema,
+  webhookSchema,
+  webhookWithSecretSchema,
+  type NewWebhook,
+  type SecretRotation,
+  type WebhookChange,
+} from './webhooks.schema.ts';
+import { Webhooks } from './webhooks.ts';
+
+/** Reading needs admin too, because a webhook's URL is often a secret. */
+@Controller('v1/webhooks')
+@Requires('admin')
+export class WebhooksController {
+  constructor(private readonly webhooks: Webhooks) {}
+
+  @Post()
+  @Operation('webhooks.create', 'Add a webhook', 'Its requests are signed as Standard Webhooks describes.')
+  @Answers(201, 'The webhook with its signing secret, which is shown only once.', webhookWithSecretSchema)
+  @LocatedIn('/v1/webhooks')
+  async create(@TheCaller() caller: Caller, @Body({ schema: newWebhook }) body: NewWebhook) {
+    const { webhook, secret } = await this.webhooks.create(caller, body);
+    return { ...presentWebhook(webhook), secret: secret.reveal() };
+  }
+
+  @Get()
+  @Operation('webhooks.list', 'List webhooks', 'A webhook without a customer gets the notices of all customers.')
+  @Answers(200, 'The webhooks, newest first.', webhookPageSchema)
+  async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
+    return presentPage(mapPage(await this.webhooks.page(caller, pageRequest(query)), presentWebhook));
+  }
+
+  @Get(':id')
+  @Operation('webhooks.get', 'Get a webhook', 'If it was disabled automatically, `disabledBy` says why.')
+  @Answers(200, 'The webhook, without its secret.', webhookSchema)
+  async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
+    return presentWebhook(await this.webhooks.get(caller, id));
+  }
+
+  @Patch(':id')
+  @Operation('webhooks.update', 'Change a webhook', 'Set `state` to disable it, or to enable it again.')
+  @Answers(200, 'The changed webhook.', webhookSchema)
+  async change(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+    @Body({ schema: webhookChange }) change: WebhookChange,
+  ) {
+    return presentWebhook(await this.webhooks.change(caller, id, ifMatch, change));
+  }
+
+  @Delete(':id')
+  @Operation('webhooks.delete', 'Delete a webhook', 'Pending deliveries are not sent.')
+  @Answers(204, 'The webhook and its deliveries are deleted.')
+  async remove(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Headers('if-match') ifMatch: string | undefined,
+  ): Promise<void> {
+    await this.webhooks.delete(caller, id, ifMatch);
+  }
+
+  @Post(':id/rotate-secret')
+  @Operation(
+    'webhooks.rotateSecret',
+    'Give a webhook a new secret',
+    'For a while, requests are signed with both secrets.',
+  )
+  @Answers(200, 'The webhook with its new secret, which is shown only once.', webhookWithSecretSchema)
+  async rotate(
+    @TheCaller() caller: Caller,
+    @Param({ schema: idParam }) { id }: { id: string },
+    @Body({ schema: secretRotation }) { overlapHours }: SecretRotation,
+  ) {
+    const { webhook, secret } = await this.webhooks.rotateSecret(caller, id, overlapHours);
+    return { ...presentWebhook(webhook), secret: secret.reveal() };
+  }
+}

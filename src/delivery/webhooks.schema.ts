@@ -1,0 +1,139 @@
+import { z } from 'zod';
+import { CHOSEN_EVENTS } from '../kernel/notice.ts';
+import { iso } from '../kernel/time.ts';
+import { pageOf } from '../platform/http/paging.ts';
+import { findingSchema, label, time, uuid } from '../platform/http/schemas.ts';
+import type { WebhookWithUrl } from './webhook.entity.ts';
+import { resource } from '../platform/http/resource.ts';
+import { FORMAT_NAMES } from './rules/receivers/format.ts';
+import { isTemplate } from './rules/receivers/template.ts';
+
+export const chosenEvents = z
+  .array(z.enum(CHOSEN_EVENTS))
+  .min(1)
+  .refine((events) => new Set(events).size === events.length, 'names an event twice');
+
+export const monthlyTest = z
+  .boolean()
+  .describe('Send it a test message every 30 days, because some receivers switch themselves off when they get none.');
+
+const url = z.string().min(1).max(2_000).describe('An https:// URL with a public address. Redirects are not followed.');
+
+const format = z.enum(FORMAT_NAMES);
+
+const credential = z
+  .string()
+  .trim()
+  .regex(/^[ -~]{1,4000}$/, 'must be printable ASCII')
+  .describe('The key or token that the receiver demands. It is encrypted, and never shown again.');
+
+const options = z
+  .strictObject({
+    template: z
+      .unknown()
+      .refine(isTemplate, 'must be a JSON object or list of at most 20,000 characters and 20 levels')
+      .describe('For `template`: the JSON to send, with `{{placeholders}}` in its strings.'),
+    header: z
+      .string()
+      .regex(
+        /^(?!host$|connection$|transfer-|content-|expect$|upgrade$|trailer$|webhook-)[a-z][a-z0-9-]{0,62}$/i,
+        'must be a header such as X-Api-Key',
+      )
+      .describe('For `umpire` and `template`: the header that carries the credential. Default: Authorization.'),
+    group: label.describe('For `zammad`: the group of new tickets.'),
+    requester: z
+      .email()
+      .describe('For `zammad`: the user whom tickets belong to, unless the customer has a reference `zammad`.'),
+  })
+  .partial()
+  .meta({ id: 'WebhookOptions' });
+
+export const newWebhook = z
+  .strictObject({
+    name: label,
+    url,
+    format: format.default('umpire').describe('What the receiver understands. `jira` is Jira Service Management.'),
+    credential: credential.optional(),
+    options: options.optional(),
+    customerId: uuid.optional().describe('Only notices about this customer. Default: notices about all customers.'),
+    events: chosenEvents.optional().describe('Default: all events; for pagers and ticket systems, all except reports.'),
+    monthlyTest: monthlyTest.optional(),
+  })
+  .meta({ id: 'NewWebhook' });
+export type NewWebhook = z.output<typeof newWebhook>;
+
+export const webhookChange = z
+  .strictObject({
+    name: label.optional(),
+    url: url.optional(),
+    format: format.optional(),
+    credential: credential
+      .nullable()
+      .optional()
+      .describe('Needed again if the host, the format or the template changes. null removes it.'),
+    options: options.optional(),
+    events: chosenEvents.nullable().optional().describe('null: all events.'),
+    state: z.enum(['active', 'disabled']).optional(),
+    monthlyTest: monthlyTest.optional(),
+  })
+  .meta({ id: 'WebhookChange' });
+export type WebhookChange = z.output<typeof webhookChange>;
+
+const LONGEST_OVERLAP_HOURS = 30 * 24;
+
+export const secretRotation = z
+  .strictObject({
+    overlapHours: z
+      .int()
+      .min(0)
+      .max(LONGEST_OVERLAP_HOURS)
+      .default(24)
+      .describe('How long the previous secret keeps signing too; 0 stops it at once.'),
+  })
+  .meta({ id: 'SecretRotation' });
+export type SecretRotation = z.output<typeof secretRotation>;
+
+export const webhookSchema = resource('Webhook', {
+  id: uuid,
+  name: z.string(),
+  customerId: uuid.nullable(),
+  url: z.string(),
+  format,
+  options,
+  hasCredential: z.boolean(),
+  rejection: findingSchema.nullable().describe('Why the receiver rejected the last message; null once it accepts one.'),
+  events: z.array(z.enum(CHOSEN_EVENTS)).nullable(),
+  monthlyTest,
+  state: z.enum(['active', 'disabled']),
+  disabledBy: findingSchema.nullable().describe('Why the service disabled it; null if a user did.'),
+  oldSecretUntil: time.nullable().describe('When the previous secret stops signing.'),
+  version: z.int(),
+  createdAt: time,
+  updatedAt: time,
+});
+export const webhookWithSecretSchema = webhookSchema
+  .extend({
+    secret: z.string().describe('whsec_…, for checking signatures. Shown only once.'),
+  })
+  .meta({ id: 'WebhookWithSecret' });
+export const webhookPageSchema = pageOf(webhookSchema);
+
+/** Leaves out the sealed secrets. */
+export const presentWebhook = ({ id, name, customerId, url, events, state, disabledBy, ...rest }: WebhookWithUrl) => ({
+  id,
+  name,
+  customerId,
+  url,
+  format: rest.format,
+  options: rest.options,
+  hasCredential: rest.sealedCredential !== null,
+  rejection: rest.rejection,
+  events,
+  monthlyTest: rest.monthlyTest,
+  state,
+  disabledBy,
+  oldSecretUntil: rest.oldSecretUntil === null ? null : iso(rest.oldSecretUntil),
+  version: rest.version,
+  createdAt: iso(rest.createdAt),
+  updatedAt: iso(rest.updatedAt),
+});

@@ -1,0 +1,55 @@
+import { Injectable } from '@nestjs/common';
+import type { FindOptionsWhere } from 'typeorm';
+import type { Scope } from '../kernel/scope.ts';
+import type { Session, Transaction } from '../platform/database/database.ts';
+import { lockIfShared, updateRow } from '../platform/database/rows.ts';
+import { SubscribersStore } from './subscribers.store.ts';
+import { ClearWebhookUrl, Webhook } from './webhook.entity.ts';
+
+@Injectable()
+export class WebhooksStore extends SubscribersStore<Webhook> {
+  protected readonly entity = Webhook;
+  protected readonly active = `state = 'active'`;
+
+  /** A webhook that the provider has created may lead into its network, or carry its credentials, even if it is about one customer. */
+  protected override visibleIn(scope: Scope): FindOptionsWhere<Webhook> {
+    return scope.kind === 'all' ? {} : { customerId: scope.customerId, mayBeInside: false };
+  }
+
+  clearUrls(session: Session): Promise<ClearWebhookUrl[]> {
+    return session.manager.find(ClearWebhookUrl);
+  }
+
+  /** Empties their table. Of several processes that start at once, only the first gets them. */
+  async takeClearUrls(tx: Transaction): Promise<ClearWebhookUrl[]> {
+    const urls = await tx.manager.find(ClearWebhookUrl, { order: { webhookId: 'ASC' }, ...lockIfShared(tx) });
+    await tx.manager.deleteAll(ClearWebhookUrl);
+    return urls;
+  }
+
+  activeIn(session: Session, format: Webhook['format']): Promise<Webhook[]> {
+    return session.manager.findBy(Webhook, { format, state: 'active' });
+  }
+
+  /** Leaves the version alone, because the user has changed nothing. */
+  async noteRejection(tx: Transaction, id: string, rejection: Webhook['rejection']): Promise<void> {
+    await tx.manager.update(Webhook, { id }, { rejection });
+  }
+
+  /** @returns false when the row no longer has the expected version */
+  async update(tx: Transaction, webhook: Webhook, expectedVersion: number): Promise<boolean> {
+    // Notices advance `lastSequence` without changing the version, so the value that was read may be outdated.
+    const { id, lastSequence: _, ...change } = webhook;
+    return (await tx.manager.update(Webhook, { id, version: expectedVersion }, change as object)).affected === 1;
+  }
+
+  /** @returns false when it was not active */
+  async disable(tx: Transaction, webhook: Webhook): Promise<boolean> {
+    const { id, disabledBy, updatedAt } = webhook;
+    const known = await tx.manager.findOneBy(Webhook, { id, state: 'active' });
+    if (!known) return false;
+    const version = known.version + 1;
+    await updateRow(tx, Webhook, { id, version: known.version }, { state: 'disabled', disabledBy, updatedAt, version });
+    return true;
+  }
+}

@@ -1,0 +1,232 @@
+import { isDeepStrictEqual } from 'node:util';
+import { Inject, Injectable } from '@nestjs/common';
+import { AuditStore } from '../audit/audit.store.ts';
+import { CustomersStore } from '../customers/customers.store.ts';
+import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
+import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
+import { conflict, invalid, notFound } from '../kernel/refusal.ts';
+import type { Clock } from '../kernel/time.ts';
+import { webhookUrl } from '../kernel/webhook-url.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { randomUUIDv7, randomWebhookSecret } from '../platform/crypto/random.ts';
+import type { Secret } from '../platform/crypto/secret.ts';
+import { Database, type Session, type Transaction } from '../platform/database/database.ts';
+import { mapPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import { WebhookTargets } from '../platform/webhook/webhook-target.ts';
+import { DeliveriesStore } from './deliveries.store.ts';
+import { auditOwnerOf, type Webhook, type WebhookWithUrl } from './webhook.entity.ts';
+import { WebhookSecrets } from './webhook-secrets.ts';
+import type { NewWebhook, WebhookChange } from './webhooks.schema.ts';
+import { WebhooksStore } from './webhooks.store.ts';
+import { ForgetReceiver } from './forget-receiver.ts';
+import { ALARMS } from './rules/notice.ts';
+import { flawIn, FORMATS } from './rules/receivers/formats.ts';
+
+export interface WebhookWithSecret {
+  readonly webhook: WebhookWithUrl;
+  /** Returned to the caller once and never shown again. */
+  readonly secret: Secret;
+}
+
+/** Every notice for a customer is sent to each of its webhooks, and a receiver that hangs blocks an attempt for 15 s. */
+const MAX_PER_CUSTOMER = 10;
+
+@Injectable()
+export class Webhooks {
+  constructor(
+    private readonly database: Database,
+    private readonly webhooks: WebhooksStore,
+    private readonly deliveries: DeliveriesStore,
+    private readonly customers: CustomersStore,
+    private readonly targets: WebhookTargets,
+    private readonly secrets: WebhookSecrets,
+    private readonly forgetReceiver: ForgetReceiver,
+    private readonly audit: AuditStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** @throws Refusal when there is no such webhook within the caller's scope */
+  async get({ scope }: Caller, id: string, session: Session = this.database.read): Promise<WebhookWithUrl> {
+    const webhook = await this.webhooks.find(session, scope, id);
+    if (!webhook) throw notFound('webhook');
+    return this.withUrl(webhook);
+  }
+
+  async page({ scope }: Caller, request: PageRequest): Promise<Page<WebhookWithUrl>> {
+    return mapPage(await this.webhooks.page(this.database.read, scope, request), (webhook) => this.withUrl(webhook));
+  }
+
+  /** @throws Refusal when the URL cannot be used, the customer does not exist, or it has too many webhooks */
+  async create(caller: Caller, asked: NewWebhook): Promise<WebhookWithSecret> {
+    const before = await findFromEarlierAttempt(caller, (scope, id) =>
+      this.webhooks.find(this.database.read, scope, id),
+    );
+    // Nobody has seen its secret.
+    if (before) return this.rotateSecret(caller, before.id, 0);
+    const { name, events, format, options = {}, credential = null, monthlyTest = false } = asked;
+    const customerId = ownerFor(caller, asked.customerId);
+    // The MSP has allowed internal ranges for itself, not for its customers.
+    const mayBeInside = caller.scope.kind === 'all';
+    const url = await this.checkUrl(asked.url, mayBeInside);
+    demandWorkable({ url, format, options }, credential);
+    const id = caller.newResourceId ?? randomUUIDv7();
+    const secret = randomWebhookSecret();
+    const now = this.clock.now();
+    const webhook: Webhook = {
+      id,
+      name,
+      customerId,
+      sealedUrl: this.secrets.sealUrl(id, url),
+      mayBeInside,
+      format,
+      options,
+      sealedCredential: this.secrets.sealCredential(id, credential),
+      rejection: null,
+      events: events ?? (FORMATS[format].isForAlarms ? ALARMS : null),
+      monthlyTest,
+      state: 'active',
+      disabledBy: null,
+      ...this.secrets.first(id, secret),
+      lastSequence: 0,
+      version: 1,
+      createdAt: now,
+      updatedAt: now,
+    };
+    await this.database.write(async (tx) => {
+      if (customerId !== null) await this.demandRoom(tx, caller, customerId);
+      await this.webhooks.insert(tx, webhook);
+      await this.record(tx, caller, 'webhook.created', { ...webhook, url });
+    });
+    return { webhook: { ...webhook, url }, secret };
+  }
+
+  /**
+   * Disabling a webhook cancels its pending deliveries.
+   * @throws Refusal when the webhook does not exist or has changed since it was read, or when the new URL cannot be used
+   */
+  async change(
+    caller: Caller,
+    id: string,
+    ifMatch: string | undefined,
+    change: WebhookChange,
+  ): Promise<WebhookWithUrl> {
+    // First of all, so that callers without access to this webhook get a 404, whatever the URL.
+    const { mayBeInside } = await this.get(caller, id);
+    // Outside the transaction, because it waits for DNS.
+    const newUrl = change.url === undefined ? null : await this.checkUrl(change.url, mayBeInside);
+    return this.database.write(async (tx) => {
+      const before = await this.get(caller, id, tx);
+      demandMatch(ifMatch, before.version);
+      const { name = before.name, events = before.events, state = before.state } = change;
+      const { format = before.format, options = format === before.format ? before.options : {} } = change;
+      const receiver = { url: newUrl ?? before.url, format, options };
+      if (receiver.url === '') throw invalid('invalid_webhook_url');
+      const credential = change.credential === undefined ? this.keptCredential(before, receiver) : change.credential;
+      demandWorkable(receiver, credential);
+      if (!isSameReceiver(before, receiver)) await this.forgetReceiver.run(tx, id);
+      const after: WebhookWithUrl = {
+        ...before,
+        name,
+        events,
+        monthlyTest: change.monthlyTest ?? before.monthlyTest,
+        state,
+        ...receiver,
+        sealedUrl: this.secrets.sealUrl(id, receiver.url),
+        sealedCredential: this.secrets.sealCredential(id, credential),
+        rejection: isSameReceiver(before, receiver) ? before.rejection : null,
+        disabledBy: change.state === undefined ? before.disabledBy : null,
+        version: before.version + 1,
+        updatedAt: this.clock.now(),
+      };
+      demandWritten(await this.webhooks.update(tx, rowOf(after), before.version));
+      if (before.state === 'active' && state === 'disabled')
+        await this.deliveries.cancelPending(tx, id, after.updatedAt);
+      await this.record(tx, caller, 'webhook.changed', after);
+      return after;
+    });
+  }
+
+  /** Deletes a webhook with its secrets and deliveries. */
+  async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
+    await this.database.write(async (tx) => {
+      const webhook = await this.get(caller, id, tx);
+      demandMatch(ifMatch, webhook.version);
+      demandWritten(await this.webhooks.delete(tx, id, webhook.version));
+      await this.forgetReceiver.run(tx, id);
+      await this.deliveries.deleteOf(tx, id);
+      await this.record(tx, caller, 'webhook.deleted', webhook);
+    });
+  }
+
+  /** The current secret keeps signing beside the new one for `overlapHours`; an older one stops at once. */
+  async rotateSecret(caller: Caller, id: string, overlapHours: number): Promise<WebhookWithSecret> {
+    const secret = randomWebhookSecret();
+    const webhook = await this.database.write(async (tx) => {
+      const before = await this.get(caller, id, tx);
+      const columns = this.secrets.replaced(before, secret, overlapHours);
+      if (!columns.ok) throw conflict('webhook_secret_unreadable').withFindings(columns.findings);
+      const after = { ...before, ...columns.value, version: before.version + 1, updatedAt: this.clock.now() };
+      if (!(await this.webhooks.update(tx, rowOf(after), before.version)))
+        throw conflict('changed_meanwhile', { reason: 'webhook-changed' });
+      await this.record(tx, caller, 'webhook.secret-rotated', after);
+      return after;
+    });
+    return { webhook, secret };
+  }
+
+  private withUrl(webhook: Webhook): WebhookWithUrl {
+    const url = this.secrets.urlOf(webhook);
+    return { ...webhook, url: url.ok ? url.value.reveal() : '' };
+  }
+
+  /** Otherwise an administrator could learn a stored credential by changing the URL or the template. */
+  private keptCredential(before: WebhookWithUrl, after: Receiver): string | null {
+    const kept = this.secrets.credentialOf(before);
+    const isSame = isSameReceiver(before, after) && isDeepStrictEqual(before.options.template, after.options.template);
+    if (kept.ok && (kept.value === null || isSame)) return kept.value?.reveal() ?? null;
+    throw invalid('invalid_webhook_format', { detail: 'Send the credential again, or null to remove it.' });
+  }
+
+  /** Reports at once what would fail at the first delivery. Each delivery checks again, because DNS answers change. */
+  private async checkUrl(text: string, mayBeInside: boolean): Promise<string> {
+    const read = webhookUrl(text);
+    if (!read.ok) throw invalid(read.findings);
+    const found = await this.targets.find(read.value, mayBeInside);
+    if (!found.ok) throw invalid(found.findings);
+    return read.value.href;
+  }
+
+  private async demandRoom(tx: Transaction, { scope }: Caller, customerId: string): Promise<void> {
+    if (!(await this.customers.find(tx, scope, customerId))) throw notFound('customer');
+    if ((await this.webhooks.countOf(tx, customerId)) >= MAX_PER_CUSTOMER)
+      throw conflict('too_many_webhooks', { max: MAX_PER_CUSTOMER });
+  }
+
+  private record(
+    tx: Transaction,
+    { actor }: Caller,
+    kind: 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated',
+    webhook: WebhookWithUrl,
+  ): Promise<void> {
+    return this.audit.record(tx, actor, auditOwnerOf(webhook), { kind, data: auditedWebhook(webhook) });
+  }
+}
+
+const rowOf = ({ url: _, ...row }: WebhookWithUrl): Webhook => row;
+
+type Receiver = Pick<WebhookWithUrl, 'url' | 'format' | 'options'>;
+
+const isSameReceiver = (a: Receiver, b: Receiver): boolean =>
+  a.format === b.format && URL.parse(a.url)?.origin === URL.parse(b.url)?.origin;
+
+const demandWorkable = ({ format, ...receiver }: Receiver, credential: string | null): void => {
+  const flaw = flawIn(format, { ...receiver, credential });
+  if (flaw !== null) throw invalid('invalid_webhook_format', { detail: flaw });
+};
+
+/** The host alone: the path of a webhook's URL is often a secret. */
+export const auditedWebhook = ({ id: webhookId, name, url }: WebhookWithUrl) => ({
+  webhookId,
+  name,
+  host: URL.parse(url)?.hostname ?? '',
+});

@@ -1,0 +1,67 @@
+import type { Assessment } from '../diagnosis/rules/cause.ts';
+import type { Actor } from '../kernel/actor.ts';
+import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
+import { optional } from '../platform/database/index-choice.ts';
+import type { Ticket } from '../alerts/rules/notice.ts';
+import type { AlertSeverity } from '../alerts/rules/rule.ts';
+import type { Progress } from './rules/progress.ts';
+import type { IncidentResolution, Notified } from './rules/review.ts';
+import type { Waiting } from './rules/waiting.ts';
+
+/** The alerts that have one cause. People hear of incidents, and not of alerts. */
+export const Incident = table('incidents', {
+  id: id().primary(),
+  /** That of its cause. */
+  key: word().named('cause_key').indexed(),
+  /** The key while it is open, null afterwards. Its unique index prevents a second open incident. */
+  openKey: word().nullable().indexed({ unique: true }),
+  state: word<'open' | 'resolved'>(),
+  severity: word<AlertSeverity>(),
+  /** The last one that showed its cause, with what has become of that. */
+  assessment: json<Assessment & Pick<Progress, 'remaining'>>(),
+  /** null if the cause is the provider's. It can then affect many customers. */
+  customerId: id().nullable().indexed(),
+  clusterId: id().nullable(),
+  arbiterId: id().nullable(),
+  since: instant(),
+  openedAt: instant(),
+  /** When its severity or its causes last changed. */
+  changedAt: instant(),
+  /** Since when its cause is gone; null while it is not, or while that is unknown. */
+  clearedAt: instant().nullable(),
+  resolvedAt: instant().nullable().indexed(),
+  resolution: word<IncidentResolution>().nullable(),
+  /** null once its first notice was sent. */
+  waiting: json<Waiting>().nullable().optional(),
+  /** null before the first notice, and for good if it ends within its allowance. */
+  notified: json<Notified>().nullable(),
+  /** When the last update was sent; null before the first. */
+  updateSentAt: instant().nullable(),
+  /** The customers that were told of their part in an incident of the provider. */
+  notifiedCustomerIds: json<readonly string[]>(),
+  ticket: json<Ticket>().nullable(),
+  takenBy: json<Actor>().nullable(),
+  takenAt: instant().nullable(),
+  note: text().nullable(),
+  /** No update is sent before this, unless the severity rises. */
+  mutedUntil: instant().nullable(),
+  version: count(),
+})
+  .index(['clusterId'], { name: 'incidents_by_cluster' })
+  .index(['arbiterId', 'id'], { name: 'incidents_by_arbiter', where: optional('arbiter_id') })
+  .index(['state', 'id']);
+export type Incident = Row<typeof Incident>;
+
+/** It was inserted in this transaction, and has not been reviewed yet. */
+export const isNew = ({ version }: Incident): boolean => version === 0;
+
+/** Whether those who listen to this customer, or with null to all, were sent its first notice. */
+export const wasSentTo = (
+  { notified, customerId, notifiedCustomerIds }: Incident,
+  listensTo: string | null,
+): boolean => {
+  if (notified === null) return false;
+  if (listensTo === null) return true;
+  return !notified.isForProviderOnly && (listensTo === customerId || notifiedCustomerIds.includes(listensTo));
+};

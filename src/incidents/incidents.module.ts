@@ -1,0 +1,33 @@
+import { Module } from '@nestjs/common';
+import { AlertsModule } from '../alerts/alerts.module.ts';
+import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
+import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
+import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { NamesModule } from '../inventory/names/names.module.ts';
+import { VotesModule } from '../votes/votes.module.ts';
+import { BreaksSource } from './breaks-source.ts';
+import { GatherEvidence } from './gather-evidence.ts';
+import { IncidentsController } from './incidents.controller.ts';
+import { IncidentsStore } from './incidents.store.ts';
+import { Incidents } from './incidents.ts';
+import { MembersStore } from './members.store.ts';
+import { PlanRound } from './plan-round.ts';
+import { SendIncidentNotice } from './send-incident-notice.ts';
+import { UpdateIncidents } from './update-incidents.ts';
+
+@Module({
+  imports: [ArbitersModule, ClustersModule, NamesModule, VotesModule, DiagnosisModule, AlertsModule],
+  controllers: [IncidentsController],
+  providers: [
+    BreaksSource,
+    IncidentsStore,
+    MembersStore,
+    Incidents,
+    GatherEvidence,
+    PlanRound,
+    UpdateIncidents,
+    SendIncidentNotice,
+  ],
+  exports: [IncidentsStore, MembersStore, Incidents, SendIncidentNotice],
+})
+export class IncidentsModule {}

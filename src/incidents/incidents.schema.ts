@@ -1,0 +1,69 @@
+import { z } from 'zod';
+import { diagnosisSchema } from '../diagnosis/diagnosis.schema.ts';
+import { pageOf, pageQuery } from '../platform/http/paging.ts';
+import { resource } from '../platform/http/resource.ts';
+import { time, uuid } from '../platform/http/schemas.ts';
+import { alertSchema, severity } from '../alerts/alerts.schema.ts';
+
+const { state, ticket, takenBy, takenAt, note, mutedUntil } = alertSchema.shape;
+
+export const incidentQuery = pageQuery.extend({
+  state: state.optional(),
+  customerId: uuid.optional().describe('Those that affect this customer.'),
+  clusterId: uuid.optional().describe('Those that affect this cluster.'),
+  arbiterId: uuid.optional().describe('Those about this arbiter or one of its clusters.'),
+});
+
+const affectedCluster = z
+  .object({
+    customerId: uuid,
+    customerName: z.string(),
+    clusterId: uuid,
+    clusterName: z.string(),
+    survivesAnotherFailure: z
+      .boolean()
+      .nullable()
+      .describe('Whether it keeps quorum if a node fails now. null if unknown.'),
+  })
+  .meta({ id: 'AffectedCluster' });
+
+export const incidentSchema = resource('Incident', {
+  id: uuid,
+  key: z.string().describe('What its cause belongs to. At most one incident with the same key is open.'),
+  state,
+  severity: severity.describe('That of its worst alert.'),
+  diagnosis: diagnosisSchema.describe(
+    'The last one that showed its cause. If that has ended but another fault remains, that of this fault.',
+  ),
+  customerId: uuid.nullable().describe('null if the cause is the provider’s, such as an arbiter.'),
+  clusterId: uuid.nullable(),
+  arbiterId: uuid.nullable(),
+  affected: z.object({
+    customers: z.int(),
+    clusters: z.int(),
+    first: z
+      .array(affectedCluster)
+      .describe('At most 50, beginning with those that would not survive another failure.'),
+  }),
+  since: time.describe('When the problem began.'),
+  openedAt: time,
+  clearedAt: time
+    .nullable()
+    .describe('Since when its cause is gone; null while another fault remains. It is resolved a little later.'),
+  resolvedAt: time.nullable(),
+  resolution: z
+    .enum(['healthy', 'disabled', 'gone', 'merged'])
+    .nullable()
+    .describe('As for alerts. merged: the problem is not over, and its alerts have moved to another incident.'),
+  notified: z.boolean().describe('Whether its first message was sent. One that ends within its allowance sends none.'),
+  notifyAt: time
+    .nullable()
+    .describe('When the first message is due if the problem lasts. null if it was sent, or the problem is over.'),
+  ticket,
+  takenBy,
+  takenAt,
+  note,
+  mutedUntil,
+  version: z.int(),
+});
+export const incidentPageSchema = pageOf(incidentSchema);

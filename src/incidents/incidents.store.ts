@@ -1,0 +1,105 @@
+import { Injectable } from '@nestjs/common';
+import { In, IsNull, LessThan, Raw, type FindOptionsWhere } from 'typeorm';
+import { narrowed, type Scope } from '../kernel/scope.ts';
+import type { Instant, Period } from '../kernel/time.ts';
+import type { Session, Transaction } from '../platform/database/database.ts';
+import { entityRows, rowsWhere } from '../platform/database/entity-rows.ts';
+import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import { insertRows, replaceRow } from '../platform/database/rows.ts';
+import { broadFilters } from '../platform/database/index-choice.ts';
+import { Incident } from './incident.entity.ts';
+
+export type IncidentFilter = Partial<
+  Pick<Incident, 'state'> & Record<'customerId' | 'clusterId' | 'arbiterId', string>
+>;
+
+/**
+ * An incident concerns its own customer and cluster, and those of its alerts. The condition is attached to `key`, because paging sets the
+ * one on `id`.
+ */
+const concerning = (customerId: string | null, clusterId: string | null): FindOptionsWhere<Incident> => {
+  const terms = [customerId && 'customer_id = :customerId', clusterId && 'cluster_id = :clusterId'].filter(Boolean);
+  const matches = terms.join(' AND ');
+  const ids = `SELECT id FROM incidents WHERE ${matches} UNION SELECT incident_id FROM alerts WHERE ${matches}`;
+  return terms.length === 0 ? {} : { key: Raw(() => `"incidents"."id" IN (${ids})`, { customerId, clusterId }) };
+};
+
+const visibleIn = (scope: Scope): FindOptionsWhere<Incident> =>
+  concerning(scope.kind === 'all' ? null : scope.customerId, null);
+
+@Injectable()
+export class IncidentsStore {
+  find(session: Session, scope: Scope, id: string): Promise<Incident | null> {
+    return session.manager.findOneBy(Incident, { id, ...visibleIn(scope) });
+  }
+
+  async page(session: Session, scope: Scope, filter: IncidentFilter, request: PageRequest): Promise<Page<Incident>> {
+    const { state, customerId, clusterId = null, arbiterId } = filter;
+    const visible = narrowed(scope, customerId);
+    if (visible === null) return { items: [], next: null };
+    const where = concerning(visible.kind === 'all' ? null : visible.customerId, clusterId);
+    const broad = broadFilters({ state, arbiterId }, { isNarrowed: 'key' in where, common: ['resolved'] });
+    return findPage(session.manager, Incident, { ...broad, ...where }, request);
+  }
+
+  open(session: Session): Promise<Incident[]> {
+    return rowsWhere(session, Incident, { state: 'open' }, 'ORDER BY id');
+  }
+
+  /** Whether the cause of some incident is still there. */
+  hasLasting(session: Session, scope: Scope): Promise<boolean> {
+    return session.manager.existsBy(Incident, { state: 'open', clearedAt: IsNull(), ...visibleIn(scope) });
+  }
+
+  /** The open incident with this key, or else the last one. */
+  async latest(session: Session, scope: Scope, key: string): Promise<Incident | null> {
+    const [latest] = await rowsWhere(session, Incident, { key }, 'ORDER BY open_key IS NULL, id DESC LIMIT 1');
+    return latest && scope.kind !== 'all' ? this.find(session, scope, latest.id) : (latest ?? null);
+  }
+
+  /** The last incident with this key that people were told about. */
+  async lastNotified(session: Session, key: string): Promise<Incident | null> {
+    const where = 'WHERE cause_key = ? AND notified IS NOT NULL ORDER BY id DESC LIMIT 1';
+    return (await entityRows(session, Incident, where, [key]))[0] ?? null;
+  }
+
+  /** Those that have sent no message, and are open or were resolved since then. @param key null for all */
+  async silentSince(session: Session, since: Instant, key: string | null): Promise<Incident[]> {
+    const silent = `WHERE notified IS NULL ${key === null ? '' : 'AND cause_key = ?'}`;
+    const keys = key === null ? [] : [key];
+    return [
+      ...(await entityRows(session, Incident, `${silent} AND resolved_at > ?`, [...keys, since])),
+      ...(await entityRows(session, Incident, `${silent} AND state = 'open'`, keys)),
+    ];
+  }
+
+  /** Not those resolved later, while the clock was ahead: to Alertmanager, they would still be firing. */
+  resolvedIn(session: Session, { from, to }: Period): Promise<Incident[]> {
+    return entityRows(session, Incident, 'WHERE resolved_at > ? AND resolved_at < ? ORDER BY id', [from, to]);
+  }
+
+  async insert(tx: Transaction, incident: Incident): Promise<void> {
+    await insertRows(tx, Incident, incident);
+  }
+
+  /** @returns false when the row no longer has the expected version */
+  update(tx: Transaction, incident: Incident, expectedVersion: number): Promise<boolean> {
+    return replaceRow(tx, Incident, incident, expectedVersion);
+  }
+
+  async linkTicket(tx: Transaction, id: string, ticket: Incident['ticket']): Promise<void> {
+    await tx.manager.update(Incident, { id }, { ticket, version: () => 'version + 1' });
+  }
+
+  /** @returns how many */
+  async pruneResolved(tx: Transaction, before: Instant, limit: number): Promise<number> {
+    const old = await tx.manager.find(Incident, {
+      select: { id: true },
+      where: { resolvedAt: LessThan(before) },
+      order: { resolvedAt: 'ASC' },
+      take: limit,
+    });
+    if (old.length > 0) await tx.manager.delete(Incident, { id: In(old.map(({ id }) => id)) });
+    return old.length;
+  }
+}

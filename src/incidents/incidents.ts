@@ -1,0 +1,117 @@
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import type { Alert } from '../alerts/alert.entity.ts';
+import { Alerts } from '../alerts/alerts.ts';
+import { AuditStore } from '../audit/audit.store.ts';
+import type { AuditEvent } from '../audit/rules/event.ts';
+import { readerIn } from '../diagnosis/diagnosis.schema.ts';
+import { diagnosisOf } from '../diagnosis/rules/diagnosis.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
+import { withIsoTimes } from '../kernel/iso-times.ts';
+import { forbidden, notFound } from '../kernel/refusal.ts';
+import { covers, customerOf, EVERYTHING, type Scope } from '../kernel/scope.ts';
+import { isoOrNull, type Clock } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { CONFIG, type Config } from '../platform/config/config.ts';
+import { Database, type Session, type Transaction } from '../platform/database/database.ts';
+import { PruneHistory } from '../votes/store/prune-history.ts';
+import type { AlertNotes } from '../alerts/alerts.schema.ts';
+import { notesOf, type Notes } from '../alerts/rules/notes.ts';
+import type { Incident } from './incident.entity.ts';
+import { IncidentsStore } from './incidents.store.ts';
+import { MembersStore } from './members.store.ts';
+import { summarise } from './rules/affected.ts';
+import { dueAt } from './rules/allowance.ts';
+
+/** What the provider has noted on its own incident is not for the customers that it affects. */
+const NO_NOTES = { ticket: null, takenBy: null, takenAt: null, note: null, mutedUntil: null };
+
+@Injectable()
+export class Incidents implements OnModuleInit {
+  constructor(
+    private readonly database: Database,
+    private readonly incidents: IncidentsStore,
+    private readonly members: MembersStore,
+    private readonly alerts: Alerts,
+    private readonly audit: AuditStore,
+    private readonly history: PruneHistory,
+    @Inject(CONFIG) private readonly config: Config,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** Resolved incidents are deleted together with their alerts. */
+  onModuleInit(): void {
+    const { transitionsDays } = this.config;
+    this.history.register(transitionsDays, (tx, before, limit) => this.incidents.pruneResolved(tx, before, limit));
+    this.alerts.onNotes((tx, alert, notes) => this.copyNotes(tx, alert, notes));
+  }
+
+  /** @throws Refusal when there is no such incident within the caller's scope */
+  async get({ scope }: Caller, id: string, session: Session = this.database.read): Promise<Incident> {
+    const incident = await this.incidents.find(session, scope, id);
+    if (!incident) throw notFound('incident');
+    return incident;
+  }
+
+  /** A customer sees only their own part. */
+  async present(scope: Scope, incident: Incident) {
+    const affected = await this.members.affected(this.database.read, incident, customerOf(scope), this.clock.now());
+    const { remaining } = incident.assessment;
+    const shown = {
+      ...incident,
+      ...(remaining && { clearedAt: null }),
+      ...(!covers(scope, incident.customerId) && NO_NOTES),
+    };
+    return {
+      ...withIsoTimes(shown, 'since', 'openedAt', 'clearedAt', 'resolvedAt', 'takenAt', 'mutedUntil'),
+      diagnosis: diagnosisOf(remaining ?? incident.assessment, readerIn(scope)),
+      affected: summarise(affected),
+      notified: incident.notified !== null,
+      notifyAt: isoOrNull(dueAt(incident.waiting?.timers ?? [])),
+    };
+  }
+
+  /** Changes what people note on an incident. Sends no notice, because they already know. */
+  async change(caller: Caller, id: string, ifMatch: string | undefined, change: AlertNotes): Promise<Incident> {
+    return this.database.write(async (tx) => {
+      const before = await this.get(caller, id, tx);
+      if (!covers(caller.scope, before.customerId))
+        throw forbidden('forbidden', {
+          detail: 'This incident is the provider’s, so only the provider can change it.',
+        });
+      demandMatch(ifMatch, before.version);
+      const notes = notesOf(change, caller.actor, this.clock.now());
+      const after = { ...before, ...notes, version: before.version + 1 };
+      demandWritten(await this.incidents.update(tx, after, before.version));
+      // Customers see their alerts, so those of the provider's incidents get only the mute.
+      await this.members.annotate(tx, id, before.customerId === null ? { mutedUntil: after.mutedUntil } : notes);
+      const events = eventsOf(id, change).map((event) => ({ customerId: before.customerId, event }));
+      await this.audit.recordAll(tx, caller.actor, events);
+      return after;
+    });
+  }
+
+  /** Programs that mute an alert expect people to hear no more of it. An incident of many clusters stays as it is. */
+  private async copyNotes(tx: Transaction, alert: Alert, notes: Partial<Notes>): Promise<void> {
+    const incident = alert.incidentId === null ? null : await this.incidents.find(tx, EVERYTHING, alert.incidentId);
+    if (incident?.state !== 'open' || incident.clusterId !== alert.clusterId || incident.arbiterId !== alert.arbiterId)
+      return;
+    const { version } = incident;
+    demandWritten(await this.incidents.update(tx, { ...incident, ...notes, version: version + 1 }, version));
+  }
+}
+
+/** The text of a note stays out of the audit log, from which it could never be erased. */
+const eventsOf = (incidentId: string, { ticket, taken, note, mutedUntil: until }: AlertNotes): AuditEvent[] => {
+  const events: AuditEvent[] = [];
+  if (ticket !== undefined)
+    events.push({
+      kind: 'incident.ticket-changed',
+      data: { incidentId, ticket: ticket && `${ticket.system} ${ticket.id}` },
+    });
+  if (taken !== undefined)
+    events.push({ kind: taken ? 'incident.taken' : 'incident.given-back', data: { incidentId } });
+  if (note !== undefined) events.push({ kind: 'incident.note-changed', data: { incidentId } });
+  if (until !== undefined) events.push({ kind: 'incident.muted', data: { incidentId, until } });
+  return events;
+};

@@ -1,0 +1,234 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { Assess } from '../diagnosis/assess.ts';
+import { CUT_OFF } from '../diagnosis/rules/access.ts';
+import { causeIs, KEYS, narrowTo, type Assessment } from '../diagnosis/rules/cause.ts';
+import type { Clock, Instant } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { Database } from '../platform/database/database.ts';
+import type { Alert } from '../alerts/alert.entity.ts';
+import { ruleIs } from '../alerts/rules/rule.ts';
+import { GatherEvidence, subjectIdOf, type Evidence } from './gather-evidence.ts';
+import type { Incident } from './incident.entity.ts';
+import { IncidentsStore } from './incidents.store.ts';
+import { MembersStore } from './members.store.ts';
+import { assessAlert, isQuorumRule, ownKeyOf, UMPIRE, type Subject } from './rules/alert-cause.ts';
+import { statusIn, statusOfAll } from './rules/cause-status.ts';
+import { placeAlert } from './rules/placement.ts';
+import { progressOf, type Progress } from './rules/progress.ts';
+import { phaseOf, SETTLING_MS, type OpenIncident } from './rules/recovery.ts';
+import type { CauseStatus } from './rules/review.ts';
+import { isTooEarly, opensNoIncident } from './rules/too-early.ts';
+
+/** Alerts that go to the incident with one key. */
+export interface Move {
+  readonly key: string;
+  readonly alerts: readonly [Alert, ...Alert[]];
+  /** For the incident, if it has to be opened. */
+  readonly assessment: Assessment;
+}
+
+export interface Round {
+  readonly now: Instant;
+  readonly open: readonly Incident[];
+  readonly moves: readonly Move[];
+  /** By the key of the incident. */
+  readonly statuses: ReadonlyMap<string, CauseStatus>;
+  /** By the key of the incident; only for those of one customer. */
+  readonly progress: ReadonlyMap<string, Progress>;
+}
+
+/** Its cause is known without a look at its alerts, of which it may have thousands. */
+const isFleetWide = ({ key, arbiterId }: Pick<Incident, 'key' | 'arbiterId'>): boolean =>
+  key === KEYS.umpire || key === KEYS.arbiter(arbiterId ?? '');
+
+const isAboutArbiterLine = (alert: Alert): boolean => ownKeyOf(alert) === KEYS.arbiterLine(alert.arbiterId ?? '');
+
+/** What the alert blames if it is a cause by itself. */
+const subjectOf = (alert: Alert, subjects: Evidence['subjects']): Subject | undefined =>
+  alert.subjectKind === 'service'
+    ? UMPIRE
+    : subjects.get(isAboutArbiterLine(alert) ? (alert.arbiterId ?? '') : subjectIdOf(alert));
+
+/** Decides which incident each alert belongs to, and whether the cause of each incident lasts. Changes nothing. */
+@Injectable()
+export class PlanRound {
+  constructor(
+    private readonly database: Database,
+    private readonly incidents: IncidentsStore,
+    private readonly members: MembersStore,
+    private readonly gather: GatherEvidence,
+    private readonly assess: Assess,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** @returns null if nothing is open */
+  async run(): Promise<Round | null> {
+    const now = this.clock.now();
+    const open = await this.incidents.open(this.database.read);
+    const isCutOff = open.some(isFleetWide) && (await this.assess.isUmpireCutOff());
+    const settled = open.filter(
+      (incident) =>
+        isFleetWide(incident) && keepsAllAlerts(incident, now) && (!isCutOff || incident.key === KEYS.umpire),
+    );
+    const alerts = await this.alertsToPlace(open, settled);
+    if (open.length + alerts.length === 0) return null;
+
+    const evidence = await this.evidenceFor(alerts, open);
+    const before = Map.groupBy(alerts, ({ incidentId }) => incidentId);
+    const statusWith = (incident: Incident, members: readonly Alert[] = []): CauseStatus =>
+      isFleetWide(incident)
+        ? fleetWideStatus(incident, isCutOff, evidence)
+        : statusOfMembers(incident.key, members, evidence);
+    // Clusters begin to recover in the very round in which a cause ends.
+    const current = new Map(open.map((one) => [one.id, asOfNow(one, statusWith(one, before.get(one.id)), now)]));
+    const placed = placeAll(await this.withoutEarly(alerts, open, evidence, now), current, evidence, now);
+    const statuses = new Map([...placed].map(([key, own]) => [key, statusOfMembers(key, own, evidence)]));
+    for (const incident of open.filter(isFleetWide)) statuses.set(incident.key, statusWith(incident));
+    const lastingKeys = new Set([...statuses].flatMap(([key, status]) => (typeof status === 'object' ? [key] : [])));
+    const progress = new Map<string, Progress>();
+    for (const incident of open.filter(({ customerId }) => customerId !== null)) {
+      const { id, key, assessment } = incident;
+      const members = placed.get(key) ?? [];
+      const leaving = (before.get(id) ?? []).filter((alert) => !members.includes(alert));
+      const own = statusWith(incident, [...members, ...leaving]);
+      const status = own === 'unknown' && current.get(id)?.clearedAt !== null ? 'over' : own;
+      const membership = { key, status, members, leaving, lastingKeys, remained: assessment.remaining };
+      progress.set(
+        key,
+        progressOf(membership, (alert) => faultOf(alert, evidence)),
+      );
+    }
+    const idOf = new Map(open.map(({ key, id }) => [key, id]));
+    const moves = [...placed].flatMap(([key, own]): Move[] => {
+      if (!idOf.has(key) && own.every((alert) => opensNoIncident(alert, now))) return [];
+      const [first, ...others] = own.filter(({ incidentId }) => incidentId === null || incidentId !== idOf.get(key));
+      const assessment = first && openingAssessment(key, first, statuses.get(key), evidence);
+      return first && assessment ? [{ key, alerts: [first, ...others], assessment }] : [];
+    });
+    return { now, open, moves, statuses, progress };
+  }
+
+  /** Without the cleared alerts of incidents that have not waited for them. */
+  private async alertsToPlace(open: readonly Incident[], settled: readonly Incident[]): Promise<Alert[]> {
+    const openIds = new Set(open.map(({ id }) => id));
+    const alerts = await this.members.openOutside(
+      this.database.read,
+      settled.map(({ id }) => id),
+    );
+    return alerts.filter(
+      ({ incidentId, clearedAt }) => incidentId === null || openIds.has(incidentId) || clearedAt === null,
+    );
+  }
+
+  private async withoutEarly(
+    alerts: readonly Alert[],
+    open: readonly Incident[],
+    { assessments }: Evidence,
+    now: Instant,
+  ): Promise<Alert[]> {
+    const isArbiterNew = alerts.some(({ rule, incidentId }) => rule === 'arbiter_unreachable' && incidentId === null);
+    const isFallingSilent = isArbiterNew && (await this.assess.isFleetFallingSilent());
+    const blocked = new Set(open.filter(isStillBlocked).map(({ key }) => key));
+    return alerts.filter(
+      (alert) => !isTooEarly(alert, { assessment: assessments.get(subjectIdOf(alert)), isFallingSilent, blocked, now }),
+    );
+  }
+
+  private async evidenceFor(alerts: readonly Alert[], open: readonly Incident[]): Promise<Evidence> {
+    const clusters = await this.gather.ofClusters(alerts);
+    const ofArbiters = [...alerts, ...open.filter(isFleetWide)].filter(
+      ({ clusterId }) => clusterId === null || clusters.assessments.get(clusterId)?.causes[0]?.isAboutArbiter,
+    );
+    const ofLines = alerts.filter(isAboutArbiterLine);
+    const arbiters = await this.gather.ofArbiters(
+      [...ofArbiters, ...ofLines].flatMap(({ arbiterId }) => arbiterId ?? []),
+    );
+    return {
+      subjects: new Map([...clusters.subjects, ...arbiters.subjects]),
+      assessments: new Map([...clusters.assessments, ...arbiters.assessments]),
+    };
+  }
+}
+
+const isStillBlocked = ({ clearedAt, assessment }: Incident): boolean =>
+  clearedAt === null && causeIs(assessment.causes[0]?.code, 'unconnected');
+
+/** Its alerts are not even loaded meanwhile. Among thousands of clusters that reconnect, some always seem to have another fault. */
+const keepsAllAlerts = (incident: Incident, now: Instant): boolean =>
+  ['lasting', 'settling'].includes(phaseOf(incident, now));
+
+const fleetWideStatus = ({ key, arbiterId }: Incident, isCutOff: boolean, { assessments }: Evidence): CauseStatus =>
+  statusIn(key, key === KEYS.umpire ? (isCutOff ? CUT_OFF : null) : (assessments.get(arbiterId ?? '') ?? null));
+
+const asOfNow = (
+  { key, clearedAt, changedAt, notified, assessment }: Incident,
+  status: CauseStatus,
+  now: Instant,
+): OpenIncident => ({
+  key,
+  clearedAt: status === 'over' ? (clearedAt ?? now) : status === 'unknown' ? clearedAt : null,
+  isKnown: notified !== null,
+  cause: assessment.causes[0]?.code,
+  awaitsPerson: assessment.meaning === 'ran_twice' && now - changedAt >= SETTLING_MS,
+});
+
+/** @param incidents by their ids */
+const placeAll = (
+  alerts: readonly Alert[],
+  incidents: ReadonlyMap<string, OpenIncident>,
+  { assessments }: Evidence,
+  now: Instant,
+): Map<string, Alert[]> => {
+  const opening = alerts
+    .filter(({ rule }) => isQuorumRule(rule))
+    .map(({ subjectId }): OpenIncident => ({ key: KEYS.quorum(subjectId), clearedAt: null, isKnown: true }));
+  const open = new Map([...opening, ...incidents.values()].map((incident) => [incident.key, incident]));
+  return Map.groupBy(alerts, (alert) => {
+    const assessment = assessments.get(subjectIdOf(alert)) ?? null;
+    return placeAlert(alert, { assessment, current: incidents.get(alert.incidentId ?? '') ?? null, open, now });
+  });
+};
+
+/** A job stays frozen when its cluster is well again. */
+const faultOf = (alert: Alert, { subjects, assessments }: Evidence): Assessment | null => {
+  const subject = subjectOf(alert, subjects);
+  const own = subject && ruleIs(alert.rule, 'failedWork') ? assessAlert(alert, subject, ownKeyOf(alert) ?? '') : null;
+  return assessments.get(subjectIdOf(alert)) ?? own;
+};
+
+/** Stopping one side of a split brain comes before checking its guests. */
+const statusOfMembers = (key: string, members: readonly Alert[], evidence: Evidence): CauseStatus => {
+  const statusOfThose = (isForPerson: boolean): CauseStatus =>
+    statusOfAll(
+      members
+        .filter(({ rule }) => ruleIs(rule, 'endedByPerson') === isForPerson)
+        .map((alert) => statusOf(key, alert, evidence)),
+    );
+  const status = statusOfThose(false);
+  return status === 'over' ? statusOfThose(true) : status;
+};
+
+/** What one alert says about the cause of its incident. */
+const statusOf = (key: string, alert: Alert, { subjects, assessments }: Evidence): CauseStatus => {
+  const assessment = assessments.get(subjectIdOf(alert)) ?? null;
+  const status = statusIn(key, assessment);
+  const subject = subjectOf(alert, subjects);
+  if (typeof status !== 'string' || ownKeyOf(alert) !== key || alert.clearedAt !== null || !subject) return status;
+  if (!isQuorumRule(alert.rule)) return assessAlert(alert, subject, key);
+  // An alert about the quorum is not cleared while a report is missing, but one quorate node shows that the cluster runs again.
+  const isRunningAgain = alert.rule === 'vote_lost' && assessment?.meaning === 'vote_unconfirmed';
+  return isRunningAgain ? { ...assessment, key } : 'unknown';
+};
+
+/** @returns null if the subject of the alert was deleted, which resolves the alert */
+const openingAssessment = (
+  key: string,
+  alert: Alert,
+  status: CauseStatus | undefined,
+  { subjects, assessments }: Evidence,
+): Assessment | null => {
+  const ofArbiter = key === KEYS.arbiter(alert.arbiterId ?? '') ? assessments.get(alert.arbiterId ?? '') : undefined;
+  const known = (ofArbiter && narrowTo(key, ofArbiter)) ?? (typeof status === 'object' ? status : null);
+  const subject = subjectOf(alert, subjects);
+  return known ?? (subject ? assessAlert(alert, subject, key) : null);
+};

@@ -1,0 +1,161 @@
+import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
+import { arbiterCauses, ofArbiter, unknownClientAt } from '../../diagnosis/rules/arbiter-causes.ts';
+import { KEYS, type Assessment, type Cause, type CauseCode } from '../../diagnosis/rules/cause.ts';
+import { causeOfFrozenJob, pathOf, retry } from '../../diagnosis/rules/cluster-facts.ts';
+import { rotate } from '../../diagnosis/rules/connection-causes.ts';
+import { sidesIn } from '../../diagnosis/rules/node-causes.ts';
+import { forbiddenWindows, signForJob, withWindow } from '../../diagnosis/rules/restricted.ts';
+import { jobRequest, onHosts, umpireCommand, type Action } from '../../kernel/action.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import { SIGN_SCRIPTS } from '../../kernel/findings/actions.ts';
+import type { Instant } from '../../kernel/time.ts';
+import type { Extent } from '../../votes/rules/lines/line.ts';
+import { HA_RULES } from '../../alerts/rules/ha-symptoms.ts';
+import { alertRule, ruleIs, type AlertRuleName, type AlertSeverity } from '../../alerts/rules/rule.ts';
+
+/** What incidents need to know about an open alert. */
+export interface Member {
+  readonly id: string;
+  readonly dedupKey: string;
+  readonly rule: AlertRuleName;
+  readonly severity: AlertSeverity;
+  readonly subjectId: string;
+  readonly customerId: string | null;
+  readonly clusterId: string | null;
+  readonly arbiterId: string | null;
+  readonly findings: readonly Finding[];
+  /** `fix` is what repairs a failed conformance check. */
+  readonly details?: {
+    readonly fix?: Action;
+    readonly line?: { readonly extent: Extent };
+    readonly disk?: { readonly directories: readonly string[]; readonly usage: string; readonly free?: string };
+    readonly tls?: { readonly notAfter: string };
+  };
+  readonly since: Instant;
+  readonly openedAt: Instant;
+  readonly clearedAt: Instant | null;
+  readonly incidentId: string | null;
+}
+
+/** The cluster or the arbiter that an alert is about. */
+export interface Subject {
+  readonly id: string;
+  readonly name: string;
+  /** null for an arbiter. */
+  readonly customer: { readonly id: string; readonly name: string } | null;
+  readonly nodes: readonly { readonly address: string; readonly name: string | null }[];
+  readonly isRestricted?: boolean;
+}
+
+/** For alerts about the service itself. */
+export const UMPIRE: Subject = { id: '', name: 'Umpire', customer: null, nodes: [] };
+
+export const isQuorumRule = (rule: AlertRuleName): boolean => ruleIs(rule, 'aboutQuorum');
+
+const lineKeyOf = ({ dedupKey, customerId, arbiterId, details }: Member): string => {
+  if (details?.line?.extent === 'arbiter') return KEYS.arbiterLine(arbiterId ?? '');
+  return details?.line?.extent === 'site' ? KEYS.siteLine(customerId ?? '') : dedupKey;
+};
+
+/** The key that an alert has whatever else is wrong. @returns null if it has that of the cause behind it */
+export const ownKeyOf = (alert: Member): string | null => {
+  const { rule, dedupKey, subjectId, clusterId, arbiterId } = alert;
+  if (isQuorumRule(rule) || ruleIs(rule, 'endedByPerson')) return KEYS.quorum(subjectId);
+  if (rule === 'imposter') return KEYS.clients(clusterId ?? arbiterId ?? subjectId);
+  if (rule === 'certificate_expired') return KEYS.certificate(subjectId);
+  if (rule === 'job_frozen') return KEYS.job(subjectId);
+  if (alertRule(rule).cause === 'signature_needed') return KEYS.signature;
+  if (rule === 'bad_line') return lineKeyOf(alert);
+  return ruleIs(rule, 'ownCause') ? dedupKey : null;
+};
+
+const adjustSbd = (path: string, clusterId: string): Action =>
+  umpireCommand(
+    ['reconcile', path, '--adjust-sbd'],
+    jobRequest('reconcile', { clusterId, options: { adjustSbd: true } }),
+  );
+
+const resolve = (path: string, alertId: string): Action =>
+  umpireCommand(['resolve', path], { method: 'POST', path: `/v1/alerts/${alertId}/resolve`, body: {} });
+
+const actionFor = (alert: Member, { id, name, customer }: Subject): Action | null => {
+  const { rule, subjectId, details, findings } = alert;
+  const path = customer ? pathOf({ name, customer }) : name;
+  if (ruleIs(rule, 'endedByPerson')) return resolve(path, alert.id);
+  if (rule === 'job_frozen') return signForJob(findings[0], customer?.name ?? null) ?? retry(path, subjectId);
+  if (rule === 'sbd_resets_nodes') return adjustSbd(path, id);
+  if (rule !== 'certificate_expired' && rule !== 'certificate_ends_soon') return details?.fix ?? null;
+  // Only the findings know which qnetd of an arbiter it is.
+  return customer ? rotate({ id, name, customer }) : umpireCommand(['certificates', name]);
+};
+
+/** A node with frozen guests may no longer be on record, so only the finding knows it. */
+const haRemedyIn = ({ params: { nodes = [], host, command } }: Finding): Pick<Cause, 'culprits' | 'action'> => ({
+  culprits: [nodes].flat().map(String),
+  action: typeof command === 'string' ? onHosts([String(host)], command) : null,
+});
+
+/** The arbiter may be well again, as when Umpire starts after a reboot and last saw its qnetds stop. */
+const causeOfDegradedQnetd = (findings: readonly Finding[], subject: Subject): CauseCode | undefined => {
+  const failures = findings.map(({ code }) => ({ reason: code, unit: 'qnetd' }));
+  return arbiterCauses({ ...subject, login: null }, failures)[0]?.code;
+};
+
+const causeCodeOf = ({ rule, findings }: Member, subject: Subject): CauseCode => {
+  if (rule === 'arbiter_degraded') return causeOfDegradedQnetd(findings, subject) ?? alertRule(rule).cause;
+  if (rule === 'job_frozen') return causeOfFrozenJob(findings[0]);
+  const isHalfPatched = findings.length === 1 && findings[0]?.code === 'qdevice_versions_alike';
+  return isHalfPatched ? 'versions_differ' : alertRule(rule).cause;
+};
+
+const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
+  const code = causeCodeOf(alert, subject);
+  const disk = alert.details?.disk;
+  if (disk)
+    return {
+      code,
+      key,
+      culprits: disk.directories,
+      subject: subject.name,
+      isAboutArbiter: false,
+      action: null,
+      detail: disk.usage,
+      amount: disk.free,
+    };
+  if (code === 'umpire_tls_ends_soon') {
+    const day = alert.details?.tls?.notAfter.slice(0, 10);
+    return { code, key, culprits: [], subject: subject.name, isAboutArbiter: false, action: null, detail: day };
+  }
+  if (code === 'signature_needed')
+    return { code, key, culprits: [], subject: subject.name, isAboutArbiter: false, action: SIGN_SCRIPTS };
+  const forbidden = alert.rule === 'job_frozen' && forbiddenWindows(alert.findings[0], subject.nodes);
+  if (forbidden) return { ...forbidden, key, subject: subject.name, isAboutArbiter: subject.customer === null };
+  const action = actionFor(alert, subject);
+  if (subject.customer === null) {
+    if (code === 'unknown_client') return unknownClientAt(subject);
+    return ofArbiter(subject, code === 'bad_line' ? 'arbiter_line_bad' : code, { key, action });
+  }
+  const named = subject.nodes.filter((node) =>
+    alert.findings.some((finding) => finding.subject === subjectOf(node, subject.nodes)),
+  );
+  const culprits = named.map(({ name, address }) => name ?? address);
+  const split = code === 'split_brain' && alert.findings.find((one) => one.code === 'two_quorate_partitions');
+  const ha = HA_RULES.includes(alert.rule) && alert.findings[0];
+  return {
+    code,
+    key,
+    culprits,
+    subject: subject.name,
+    isAboutArbiter: false,
+    action,
+    ...(split && sidesIn(split)),
+    ...(ha && haRemedyIn(ha)),
+  };
+};
+
+/** For an alert that the assessment of its cluster or arbiter does not explain. */
+export const assessAlert = (alert: Member, subject: Subject, key: string): Assessment => {
+  const cause = causeOf(alert, subject, key);
+  const advised = subject.isRestricted && subject.customer ? withWindow(cause, subject.customer.name) : cause;
+  return { key, causes: [advised], meaning: alertRule(alert.rule).meaning };
+};

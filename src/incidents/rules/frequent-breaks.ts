@@ -1,0 +1,62 @@
+import type { Assessment, CauseCode } from '../../diagnosis/rules/cause.ts';
+import { hasElapsed } from '../../kernel/clock-change.ts';
+import { HOUR_MS, type Instant } from '../../kernel/time.ts';
+import type { Member } from './alert-cause.ts';
+import type { Timer } from './allowance.ts';
+
+/** An outage of one host that ended within its allowance. An incident has several if they follow each other closely. */
+export interface Break {
+  readonly host: string;
+  readonly endedAt: Instant;
+}
+
+export const BREAKS_PERIOD_MS = HOUR_MS;
+/** As many as a line may have reconnections. */
+const MOST_BREAKS = 5;
+
+/** The rule `bad_line` counts the breaks of lines and devices, also those that are too short to be seen. */
+const COUNTED: readonly CauseCode[] = [
+  'node_down',
+  'node_shut_down',
+  'link_cut',
+  'corosync_stopped',
+  'corosync_hung',
+  'pve_cluster_stopped',
+  'arbiter_down',
+  'qnetd_stopped',
+  'qnetd_hung',
+];
+
+const recent = (breaks: readonly Break[], now: Instant): Break[] =>
+  breaks.filter(({ endedAt }) => !hasElapsed(endedAt, BREAKS_PERIOD_MS, now));
+
+/** @param ended the timers of a cause that has just ended */
+export const withBreaks = (breaks: readonly Break[], ended: readonly Timer[], now: Instant): readonly Break[] => {
+  const hosts = [...new Set(ended.flatMap(({ host }) => host ?? []))];
+  return hosts.length === 0 ? breaks : [...recent(breaks, now), ...hosts.map((host) => ({ host, endedAt: now }))];
+};
+
+interface SilentIncident {
+  readonly assessment: Assessment;
+  readonly waiting?:
+    | { readonly breaks: readonly Break[]; readonly longest: { assessment: Assessment } | null }
+    | null
+    | undefined;
+}
+
+/**
+ * Counts each host by itself, and on an arbiter each qnetd, which its command names. So a round of patches is no reason to warn.
+ * @param incidents those of one cluster or arbiter
+ */
+export const hasFrequentBreaks = (incidents: readonly SilentIncident[], now: Instant): boolean => {
+  const places = incidents.flatMap(({ assessment, waiting }) => {
+    const [cause] = (waiting?.longest?.assessment ?? assessment).causes;
+    if (!waiting || !cause || !COUNTED.includes(cause.code)) return [];
+    return recent(waiting.breaks, now).map(({ host }) => (cause.isAboutArbiter ? cause.action?.command : null) ?? host);
+  });
+  return [...Map.groupBy(places, (place) => place).values()].some(({ length }) => length > MOST_BREAKS);
+};
+
+/** Whether an alert warns only of breaks that are over, and of no lasting fault. */
+export const warnsOfShortBreaks = ({ rule, findings }: Pick<Member, 'rule' | 'findings'>): boolean =>
+  rule === 'frequent_breaks' || (rule === 'bad_line' && findings.every(({ code }) => code === 'line_reconnects'));

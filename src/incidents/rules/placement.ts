@@ -1,0 +1,101 @@
+import { causeIs, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
+import { ruleIs } from '../../alerts/rules/rule.ts';
+import { isQuorumRule, ownKeyOf, type Member } from './alert-cause.ts';
+import { explainsAlerts, isPartOfRecovery, keysOfCluster, recoveryOf, type OpenIncident } from './recovery.ts';
+
+export interface Surroundings {
+  /** Of the alert's cluster or arbiter; null if nothing is wrong with it now. */
+  readonly assessment: Assessment | null;
+  /** The incident that the alert is in. */
+  readonly current: OpenIncident | null;
+  /** The open incidents by their keys, including those that are opened in this round. */
+  readonly open: ReadonlyMap<string, OpenIncident>;
+  readonly now: Instant;
+}
+
+/** @returns the key of an incident, or nothing if it does not apply */
+type PlacementRule = (alert: Member, surroundings: Surroundings) => string | null | undefined;
+
+/** It takes this long at most to find that no host answers. */
+const FINDING_CUT_OFF_MS = 3 * MINUTE_MS;
+
+/** A lost quorum pages by itself, even beside an incident that somebody has muted. A bad line moves from a node to its site, and back. */
+const alwaysHasItsOwn: PlacementRule = (alert) =>
+  isQuorumRule(alert.rule) || ruleIs(alert.rule, 'endedByPerson') || alert.rule === 'bad_line' ? ownKeyOf(alert) : null;
+
+/** The incident of a cluster that has stopped replaces the one about its nodes. */
+const joinsLostQuorum: PlacementRule = (alert, { assessment, current, open }) => {
+  const quorum = KEYS.quorum(alert.clusterId ?? '');
+  const isAboutNodes = ownKeyOf(alert) === null && (!current || current.key === KEYS.cluster(alert.clusterId ?? ''));
+  return isAboutNodes && assessment?.key === quorum && open.has(quorum) ? quorum : null;
+};
+
+/** The first hosts to time out may have got an incident before the fault turned out to be Umpire's. */
+const turnsOutToBeUmpires: PlacementRule = ({ rule, openedAt }, { assessment, current, now }) => {
+  const isUmpires = assessment?.key === KEYS.umpire || assessment?.key === KEYS.tunnels;
+  const isAboutSilence = rule === 'arbiter_unreachable' || rule === 'vote_unknown';
+  return current && isUmpires && isAboutSilence && now - openedAt < FINDING_CUT_OFF_MS ? assessment.key : null;
+};
+
+/** A site that goes dark must not disappear in the incident of the tunnel server. */
+const leavesTunnelServer: PlacementRule = (_, { assessment, current }) => {
+  const cause = assessment?.causes[0];
+  return current?.key === KEYS.tunnels && causeIs(cause?.code, 'notTheTunnelServer') ? cause?.key : null;
+};
+
+/** After a late reading, this may be the only alert of a site that goes dark. It must not stay where nobody hears of that. */
+const leavesForDarkSite: PlacementRule = ({ rule, clusterId }, { assessment, current }) => {
+  const cause = assessment?.causes[0];
+  const mayHideIt = current !== null && [KEYS.checks, ...keysOfCluster(clusterId ?? '')].includes(current.key);
+  return rule === 'vote_unknown' && mayHideIt && cause?.code === 'site_dark' ? cause.key : null;
+};
+
+/** The arbiter may miss one device of a site that goes dark a moment before the others. That needs no message of its own. */
+const turnsOutToBeDarkSite: PlacementRule = (_, { assessment, current, open }) => {
+  const cause = assessment?.causes[0];
+  const isUnexplained = current?.isKnown === false && causeIs(current.cause, 'passing');
+  return isUnexplained && cause?.code === 'site_dark' && open.has(cause.key) ? cause.key : null;
+};
+
+/** An alert stays while the cause of its incident lasts, while its cluster recovers from that, and when it is about to be resolved. */
+const staysWhereItIs: PlacementRule = (alert, { assessment, current, now }) => {
+  if (!current) return null;
+  const isAboutToResolve = alert.clearedAt !== null || (assessment === null && ownKeyOf(alert) === null);
+  const stays = explainsAlerts(current) || isPartOfRecovery(current, assessment?.causes[0], now) || isAboutToResolve;
+  return stays ? current.key : null;
+};
+
+/** An alert that is not about the vote is a cause by itself, unless a host that is away explains why a job or a test has failed. */
+const isACauseByItself: PlacementRule = (alert, { assessment }) => {
+  const cause = assessment?.causes[0];
+  return ruleIs(alert.rule, 'failedWork') && causeIs(cause?.code, 'hostAway') ? cause?.key : ownKeyOf(alert);
+};
+
+const joinsRecovery: PlacementRule = (alert, { assessment, open, now }) =>
+  recoveryOf(alert, assessment?.causes[0], open, now);
+
+const goesToItsCause: PlacementRule = (_, { assessment }) => assessment?.causes[0]?.key;
+
+/** The first one that applies decides. */
+const RULES: readonly PlacementRule[] = [
+  alwaysHasItsOwn,
+  joinsLostQuorum,
+  turnsOutToBeUmpires,
+  leavesTunnelServer,
+  leavesForDarkSite,
+  turnsOutToBeDarkSite,
+  staysWhereItIs,
+  isACauseByItself,
+  joinsRecovery,
+  goesToItsCause,
+];
+
+/** @returns the key of the incident that an open alert belongs to */
+export const placeAlert = (alert: Member, surroundings: Surroundings): string => {
+  for (const rule of RULES) {
+    const key = rule(alert, surroundings);
+    if (key) return key;
+  }
+  return alert.clusterId === null ? KEYS.arbiter(alert.arbiterId ?? '') : KEYS.cluster(alert.clusterId);
+};

@@ -1,0 +1,127 @@
+import { Injectable } from '@nestjs/common';
+import { Outbox } from '../alerts/outbox.ts';
+import { AuditStore } from '../audit/audit.store.ts';
+import { diagnosisOf, type Reader } from '../diagnosis/rules/diagnosis.ts';
+import { THE_SERVICE } from '../kernel/actor.ts';
+import { noticeFor, type Notice } from '../kernel/notice.ts';
+import { EVERYTHING, onlyCustomer } from '../kernel/scope.ts';
+import { iso, isoOrNull, type Instant } from '../kernel/time.ts';
+import type { Session, Transaction } from '../platform/database/database.ts';
+import { noticeData, urgencyOf, type AlertAction } from '../alerts/rules/notice.ts';
+import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
+import { isNew, type Incident } from './incident.entity.ts';
+import { MembersStore } from './members.store.ts';
+import { summarise } from './rules/affected.ts';
+import { incidentText, type IncidentNews } from './rules/notice-text.ts';
+
+const EVENTS = { open: 'incident.opened', update: 'incident.updated', resolve: 'incident.resolved' } as const;
+
+const looksOf = ({ changedAt, clearedAt, assessment: { remaining, isUnseen } }: Incident): string =>
+  JSON.stringify([changedAt, clearedAt, remaining?.causes[0]?.code, isUnseen]);
+
+/** Records the change of an incident in the audit log, and tells the provider and each affected customer. */
+@Injectable()
+export class SendIncidentNotice {
+  constructor(
+    private readonly members: MembersStore,
+    private readonly alerts: SendAlertNotice,
+    private readonly audit: AuditStore,
+    private readonly outbox: Outbox,
+  ) {}
+
+  /** @param action null if the change is not worth a notice, or that still waits. Customers that have joined get their first one even then */
+  async run(
+    tx: Transaction,
+    action: AlertAction | null,
+    before: Incident,
+    after: Incident,
+    now: Instant,
+  ): Promise<void> {
+    const { id: incidentId, customerId, key, severity, resolution, assessment } = after;
+    const cause = assessment.causes[0]?.code ?? '';
+    const data = { incidentId, dedupKey: key, severity, resolution, cause, notified: after.notified !== null };
+    const happened = isNew(before) ? 'open' : after.state === 'resolved' ? 'resolve' : 'update';
+    // Open pages follow the audit log, and need every change of the diagnosis.
+    if (happened !== 'update' || action !== null || looksOf(after) !== looksOf(before))
+      await this.audit.record(tx, THE_SERVICE, customerId, { kind: EVENTS[happened], data });
+    if (action !== null) await this.outbox.run(tx, await this.noticeOf(tx, action, after, null, now));
+    for (const affectedId of after.notifiedCustomerIds) {
+      const own = before.notifiedCustomerIds.includes(affectedId) ? action : 'open';
+      if (own !== null && (await this.outbox.hasListenerOf(tx, affectedId)))
+        await this.outbox.run(tx, await this.noticeOf(tx, own, after, affectedId, now));
+    }
+  }
+
+  /** The notice as one listener may see it. */
+  async noticeFor(
+    session: Session,
+    action: AlertAction,
+    incident: Incident,
+    listener: Pick<Notice, 'customerId'>,
+    now: Instant,
+  ): Promise<Notice> {
+    const partOf = incident.customerId === null ? listener.customerId : null;
+    return noticeFor(await this.noticeOf(session, action, incident, partOf, now), listener);
+  }
+
+  /** @param partOf the customer who gets only their part of an incident of the provider; null for the whole incident */
+  private async noticeOf(
+    session: Session,
+    action: AlertAction,
+    incident: Incident,
+    partOf: string | null,
+    now: Instant,
+  ): Promise<Notice> {
+    const { id, key, severity, assessment, resolution } = incident;
+    const customerId = partOf ?? incident.customerId;
+    const names = await this.alerts.namesOf(session, { ...incident, customerId });
+    const affected = summarise(await this.members.affected(session, incident, customerId, now));
+    const lead = await this.members.lead(session, id, customerId);
+    const contentFor = async (reader: Reader): Promise<Pick<Notice, 'data' | 'subject' | 'text'>> => {
+      const shown = reader === 'provider' ? names : { ...names, arbiter: null };
+      const ticket = partOf === null ? incident.ticket : null;
+      const diagnosis = diagnosisOf(assessment, reader);
+      const news: IncidentNews = {
+        ...shown,
+        action,
+        severity,
+        diagnosis,
+        affected,
+        since: iso(incident.since),
+        clearedAt: isoOrNull(incident.clearedAt ?? incident.resolvedAt),
+        resolution,
+        ticket,
+      };
+      const { title, whole } = incidentText(news, 'en');
+      const scope = reader === 'provider' ? EVERYTHING : onlyCustomer(customerId ?? '');
+      // Templates that were written for alerts keep their values.
+      const ofAlert = lead && noticeData(action, await this.alerts.asNoticed(session, scope, lead), shown);
+      const data = {
+        rule: 'vote_at_risk',
+        findings: [],
+        ...ofAlert,
+        ...news,
+        incidentId: id,
+        dedupKey: key,
+        summary: diagnosis.what,
+        description: whole,
+        openedAt: iso(incident.openedAt),
+        resolvedAt: isoOrNull(incident.resolvedAt),
+        links: { ...(ofAlert?.['links'] as object | undefined), incident: `/v1/incidents/${id}` },
+      };
+      return { data, subject: title, text: whole };
+    };
+    return {
+      event: EVENTS[action],
+      customerId,
+      occurredAt: now,
+      urgency: urgencyOf({ severity, rule: lead?.rule ?? 'vote_at_risk' }),
+      page: `/incidents/${id}`,
+      thread: key,
+      isForProviderOnly: incident.notified?.isForProviderOnly ?? false,
+      ...(partOf === null
+        ? { ...(await contentFor('provider')), forCustomer: await contentFor('customer') }
+        : { ...(await contentFor('customer')), isForCustomerOnly: true }),
+    };
+  }
+}
