@@ -102,8 +102,9 @@ describeWorld('Offboarding', { main: DYING_MAIN }, (world) => {
     await sampler.start();
     await back.powerOn();
     const exits = async () =>
-      (await back.run('journalctl -u corosync -o cat --no-pager')).stdout.match(/Received config version .* Exiting/g)
-        ?.length ?? 0;
+      (await back.run('journalctl -b -u corosync -o cat --no-pager')).stdout.match(
+        /Received config version .* Exiting/g,
+      )?.length ?? 0;
     await expect.poll(exits, PATIENTLY).toBeGreaterThan(1);
     await back.run('systemctl stop corosync-qdevice corosync', { allowFailure: true });
     await untilVotes(

@@ -54,6 +54,13 @@ for path in sysrq-trigger sys/kernel/sysrq; do
   if [ -e "$root/proc/$path" ]; then mount --bind "$root/dev/null" "$root/proc/$path"; fi
 done
 
+# The kernel's boot id is the machine's, so each boot gets its own, as in systemd-nspawn.
+cat /proc/sys/kernel/random/uuid >"$root/run/boot_id"
+mount --bind "$root/run/boot_id" "$root/proc/sys/kernel/random/boot_id"
+# The disk is writable from the start, so journald need not wait for a flush.
+mkdir -p "$root/run/systemd/journal"
+: >"$root/run/systemd/journal/flushed"
+
 mount --bind "$directory/shared" "$root/run/umpire-lab"
 echo "$name" >/proc/sys/kernel/hostname
 

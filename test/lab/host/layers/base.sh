@@ -29,9 +29,9 @@ ln -sf /lib/systemd/system/multi-user.target /etc/systemd/system/default.target
 install -d /etc/systemd/journald.conf.d /etc/systemd/system.conf.d
 cat >/etc/systemd/journald.conf.d/lab.conf <<'CONF'
 [Journal]
-Storage=volatile
+Storage=persistent
 RateLimitIntervalSec=0
-RuntimeMaxUse=32M
+SystemMaxUse=32M
 CONF
 
 # corosync spins for up to a millisecond before each timer, because libqb rounds its waits down. With dozens of nodes on one
