@@ -69,6 +69,7 @@ import { TunnelKeyReplacement1764000092000 } from './1764000092000-tunnel-key-re
 import { LastingAlerts1764000093000 } from './1764000093000-lasting-alerts.ts';
 import { DueChecks1764000094000 } from './1764000094000-due-checks.ts';
 import { MonthlyTests1764000094500 } from './1764000094500-monthly-tests.ts';
+import { ClusterEvents1764000095000 } from './1764000095000-cluster-events.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -143,4 +144,5 @@ export const MIGRATIONS = [
   LastingAlerts1764000093000,
   DueChecks1764000094000,
   MonthlyTests1764000094500,
+  ClusterEvents1764000095000,
 ];

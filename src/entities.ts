@@ -35,7 +35,8 @@ import { RotationSchedule } from './renewal/rotation-schedule.entity.ts';
 import { Report, ReportPart, ReportSchedule } from './reports/report.entity.ts';
 import { SealingProcess } from './access/sealing/sealing-process.entity.ts';
 import { CheckRequest, WatchLease } from './votes/store/watchers/watchers.entity.ts';
-import { NodeOutage } from './votes/store/outages/node-outage.entity.ts';
+import { ClusterEventRow } from './votes/store/events/cluster-event.entity.ts';
+import { JournalCursor } from './votes/store/events/journal-cursor.entity.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from './votes/store/vote.entity.ts';
 import { Delivery, DeliveryAttempt, NoticeRow } from './delivery/delivery.entity.ts';
 import { MailRecipient } from './delivery/mail-recipient.entity.ts';
@@ -88,7 +89,8 @@ export const ENTITIES = [
   VoteStateRow,
   InstanceStateRow,
   VoteTransition,
-  NodeOutage,
+  ClusterEventRow,
+  JournalCursor,
   MaintenanceWindowRow,
   WatchLease,
   CheckRequest,

@@ -201,6 +201,14 @@ export const operationsOn = (connection: Connection) => ({
     revoke: (id: Ref, body: T.NewRevocation = {}, options?: CallOptions) =>
       connection.json<T.Plan | T.Job>('POST', '/v1/certificates/{id}/revoke', { ...options, refs: [id], body }),
   },
+  clusterEvents: {
+    /** List what happened to clusters. Each loss of quorum, absent node and absence of the arbiter’s vote, also from times in which Umpire could not see the cluster. Needs the scope `read`. */
+    list: (query?: T.ClusterEventsListData['query'], options?: CallOptions) =>
+      connection.json<T.ClusterEventPage>('GET', '/v1/cluster-events', { ...options, query }),
+    /** The items of all pages of `list`. */
+    all: (query?: T.ClusterEventsListData['query'], options?: CallOptions) =>
+      connection.all<T.ClusterEventPage['items'][number]>('/v1/cluster-events', { ...options, query }),
+  },
   clusters: {
     /** Add a node to the record. A `reconcile` job finds new nodes by itself. Use this if it cannot guess the address. Needs the scope `operate`. */
     addNode: (id: Ref, body: T.NewNode, options?: CallOptions) =>
@@ -787,7 +795,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the vote of a cluster. The state is `ok` only if the nodes and the arbiter have both confirmed it recently. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.Vote>('GET', '/v1/clusters/{id}/vote', { ...options, refs: [id] }),
-    /** List the changes of a vote. Time in which the service was not watching appears as `unknown`. Needs the scope `read`. */
+    /** List the changes of a vote. Time in which the service was not watching appears as `unknown`, until the journals of the nodes tell what happened. Needs the scope `read`. */
     history: (id: Ref, query?: T.VotesHistoryData['query'], options?: CallOptions) =>
       connection.json<T.VoteChangePage>('GET', '/v1/clusters/{id}/vote-history', { ...options, refs: [id], query }),
     /** The items of all pages of `history`. */

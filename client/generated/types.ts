@@ -1701,6 +1701,11 @@ export type VoteChange = {
      * The reasons for the new state.
      */
     findings: Array<Finding>;
+    /**
+     * check: Umpire saw it. journal: the nodes logged it.
+     */
+    source: 'check' | 'journal';
+    learnedAt: string;
 };
 
 export type VoteState = 'ok' | 'at-risk' | 'lost' | 'unknown';
@@ -1721,6 +1726,62 @@ export type NodeOutage = {
      * null while it lasts.
      */
     to: string | null;
+};
+
+export type ClusterEventPage = {
+    items: Array<ClusterEvent>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type ClusterEvent = {
+    id: string;
+    clusterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    /**
+     * no_quorum: no node had quorum. node_down: the corosync of a node did not run, or was outside the quorate partition. no_vote: a running node lacked the arbiter’s vote. unchecked: nothing is known about the quorum.
+     */
+    kind: 'no_quorum' | 'node_down' | 'no_vote' | 'unchecked';
+    /**
+     * Of the node that was down; null for the other kinds.
+     */
+    address: string | null;
+    nodeName: string | null;
+    /**
+     * Why the node was down; null if unknown. crashed also stands for a power cut and a reset.
+     */
+    cause: 'crashed' | 'shut_down' | 'corosync_stopped' | 'cut_off' | null;
+    from: string;
+    /**
+     * null if the start is known. Otherwise it lies between `from` and this.
+     */
+    fromLatest: string | null;
+    /**
+     * null while it lasts.
+     */
+    to: string | null;
+    /**
+     * The other nodes had quorum all the time, and would have had none without the arbiter’s vote.
+     */
+    savedByVote: boolean;
+    /**
+     * check: Umpire saw it, up to a minute late. journal: the nodes logged it.
+     */
+    source: 'check' | 'journal';
+    /**
+     * When it last changed. The nodes’ journals can correct or remove an event.
+     */
+    learnedAt: string;
 };
 
 export type AgentReport = {
@@ -6169,6 +6230,10 @@ export type VotesHistoryData = {
         cursor?: string;
         from?: string;
         to?: string;
+        /**
+         * true: what Umpire saw at the time, without the corrections from the journals.
+         */
+        asSeen?: 'true' | 'false';
     };
     url: '/v1/clusters/{id}/vote-history';
 };
@@ -6191,6 +6256,37 @@ export type VotesOutagesData = {
         from?: string;
     };
     url: '/v1/clusters/{id}/outages';
+};
+
+export type ClusterEventsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        customerId?: string;
+        clusterId?: string;
+        /**
+         * Those of the clusters that this arbiter serves now.
+         */
+        arbiterId?: string;
+        kind?: 'no_quorum' | 'node_down' | 'no_vote' | 'unchecked';
+        /**
+         * Leaves out those that had ended by then.
+         */
+        from?: string;
+        /**
+         * Leaves out those that had not begun by then.
+         */
+        to?: string;
+    };
+    url: '/v1/cluster-events';
 };
 
 export type MaintenanceWindowsListData = {

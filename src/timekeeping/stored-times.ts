@@ -112,10 +112,11 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
     evaluate_at: EVALUATED_AGAIN,
   },
   instance_states: { since: BY_NEXT_INSTANCE_STATE, judged_at: BY_NEXT_INSTANCE_STATE, evaluate_at: EVALUATED_AGAIN },
-  vote_transitions: { at: BY_NEXT_STATE },
+  vote_transitions: { at: BY_NEXT_STATE, learned_at: RECORD, corrected_at: RECORD },
   shared_times: { at: BY_NEXT_READING },
   watch_leases: { expires_at: handled('votes/rules/leases.ts') },
-  node_outages: { from_at: RECORD, to_at: RECORD },
+  cluster_events: { from_at: past('to_at IS NULL'), from_latest: RECORD, to_at: RECORD, learned_at: RECORD },
+  journal_cursors: { at: past() },
 
   jobs: {
     created_at: RECORD,

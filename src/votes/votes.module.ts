@@ -19,7 +19,9 @@ import { LinesStore } from './store/lines.store.ts';
 import { MeasureLines } from './watch/measure-lines.ts';
 import { ReadLines } from './read/read-lines.ts';
 import { NewestViews } from './store/newest-views.ts';
-import { OutagesStore } from './store/outages/outages.store.ts';
+import { ClusterEventsStore } from './store/events/cluster-events.store.ts';
+import { ClusterEventsController } from './serve/events/cluster-events.controller.ts';
+import { RecordEvents } from './evaluate/record-events.ts';
 import { PruneHistory } from './store/prune-history.ts';
 import { ReadVotes } from './read/read-votes.ts';
 import { ReadingSessions } from './read/reading-sessions.ts';
@@ -45,14 +47,15 @@ import { Watchers } from './store/watchers/watchers.ts';
 
 @Module({
   imports: [AccessModule, CustomersModule, HostsModule, ArbitersModule, ClustersModule, RestrictionsModule],
-  controllers: [VotesController, ReportsController],
+  controllers: [VotesController, ClusterEventsController, ReportsController],
   providers: [
     StoppedUnits,
     WatchersStore,
     Watchers,
     VotesStore,
     FreshnessStore,
-    OutagesStore,
+    ClusterEventsStore,
+    RecordEvents,
     NewestViews,
     EvaluatedClusters,
     EvaluateVotes,
@@ -90,6 +93,7 @@ import { Watchers } from './store/watchers/watchers.ts';
     WatchRegistered,
     WatchClosely,
     VotesStore,
+    ClusterEventsStore,
     PruneHistory,
     ProcessReadings,
     StoreStates,

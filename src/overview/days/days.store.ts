@@ -10,15 +10,16 @@ import { BY_SEVERITY, worstDays } from './rules/worst-days.ts';
 const SEVERITY = `CASE to_state ${BY_SEVERITY.map((state, rank) => `WHEN '${state}' THEN ${rank}`).join(' ')} END`;
 
 const statesBefore = (ids: readonly string[]): string => `SELECT c.id,
-    (SELECT to_state FROM vote_transitions t WHERE t.cluster_id = c.id AND t.at < ? ORDER BY t.at DESC, t.id DESC LIMIT 1) AS state
+    (SELECT to_state FROM vote_transitions t WHERE t.cluster_id = c.id AND t.at < ? AND t.corrected_at IS NULL
+      ORDER BY t.at DESC, t.id DESC LIMIT 1) AS state
   FROM clusters c WHERE c.id IN (${marks(ids)}) AND c.customer_id = COALESCE(?, c.customer_id) ORDER BY c.id`;
 
-/** A flapping vote changes thousands of times a day, so the database condenses them. The greatest id is the last change. */
+/** A flapping vote changes thousands of times a day, so the database condenses them. Times have 13 digits, and ids 36. */
 const changesByDay = (
   ids: readonly string[],
 ): string => `SELECT cluster_id, (at - CAST(? AS bigint)) / ${DAY_MS} AS day,
-    MAX(${SEVERITY}) AS worst, SUBSTR(MAX(id || to_state), 37) AS last
-  FROM vote_transitions WHERE cluster_id IN (${marks(ids)}) AND at >= ? GROUP BY 1, 2`;
+    MAX(${SEVERITY}) AS worst, SUBSTR(MAX(at || id || to_state), 50) AS last
+  FROM vote_transitions WHERE cluster_id IN (${marks(ids)}) AND at >= ? AND corrected_at IS NULL GROUP BY 1, 2`;
 
 /** PostgreSQL returns 64-bit numbers as text. */
 type DayRow = { cluster_id: string; day: number | string; worst: number; last: State };

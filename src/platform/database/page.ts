@@ -43,6 +43,28 @@ export const findPage = async <T extends ObjectLiteral & { id: string }>(
   return pageFrom(rows, request.limit);
 };
 
+/** One page of rows that are not always created in the order of their time, latest first. */
+export const findPageByTime = async <T extends ObjectLiteral & { id: string }>(
+  manager: EntityManager,
+  entity: EntityTarget<T>,
+  time: keyof T & string,
+  where: FindOptionsWhere<T>,
+  { limit, after }: PageRequest,
+): Promise<Page<T>> => {
+  const query = manager.createQueryBuilder(entity, 'r').where(where);
+  if (after !== null) {
+    // If that row has been deleted since, the time in its id is the next best thing.
+    const last = await manager.findOneBy(entity, { id: after } as FindOptionsWhere<T>);
+    const at: unknown = last?.[time] ?? Number.parseInt(after.replace('-', '').slice(0, 12), 16);
+    query.andWhere(`r.${time} <= :at AND (r.${time} < :at OR r.id < :after)`, { at: at || 0, after });
+  }
+  const rows = await query
+    .orderBy({ [`r.${time}`]: 'DESC', 'r.id': 'DESC' })
+    .limit(limit + 1)
+    .getMany();
+  return pageFrom(rows, limit);
+};
+
 /** Merges the same page of two lists, newest first. */
 export const mergedPage = <T extends { id: string }>(one: Page<T>, other: Page<T>, { limit }: PageRequest): Page<T> => {
   const all = [...one.items, ...other.items].toSorted((a, b) => (a.id < b.id ? 1 : -1));

@@ -112,7 +112,7 @@ export class CampaignsStore {
     if (arbiterIds.length === 0) return [];
     const sql = `SELECT t.cluster_id, c.name, c.arbiter_id, c.customer_id, t.at, t.presence
       FROM clusters c JOIN vote_transitions t ON t.cluster_id = c.id
-      WHERE c.arbiter_id IN (${marks(arbiterIds)}) AND t.at >= ? ORDER BY t.at`;
+      WHERE c.arbiter_id IN (${marks(arbiterIds)}) AND t.at >= ? AND t.corrected_at IS NULL ORDER BY t.at`;
     const rows = await plainRows<ChangeRow>(session, sql, [...arbiterIds, since]);
     return rows.map(({ cluster_id, name, arbiter_id, customer_id, at, presence }) => ({
       clusterId: cluster_id,

@@ -23,10 +23,11 @@ export const stateChange = (
   evaluation: Evaluation,
   gap: NewTransition | null,
 ): StateChange => {
-  const known = gap && before ? { ...before, state: gap.to, presence: gap.presence, since: gap.at } : before;
+  const isGapNews = gap && before && before.presence !== 'unknown';
+  const known = isGapNews ? { ...before, state: gap.to, presence: gap.presence, since: gap.at } : before;
   const row = rowOf(known, evaluation);
   const { clusterId, customerId, state, presence, findings, judgedAt: at } = row;
-  const transitions = gap ? [gap] : [];
+  const transitions = isGapNews ? [gap] : [];
   if (known?.state !== state || known.presence !== presence)
     transitions.push({ clusterId, customerId, at, from: known?.state ?? null, to: state, presence, findings });
   const isUnchanged = before && !gap && !isInFuture(before.judgedAt, at) && !differs(before, row);
@@ -77,8 +78,8 @@ const toUnknown = ({ clusterId, customerId, state }: VoteStateRow, at: Instant, 
  * Null if the evaluation came on time.
  */
 export const gapBetween = (before: VoteStateRow, now: Instant): NewTransition | null => {
-  const { freshUntil, presence } = before;
-  if (freshUntil === null || now - freshUntil <= UNWATCHED_MS || presence === 'unknown') return null;
+  const { freshUntil } = before;
+  if (freshUntil === null || now - freshUntil <= UNWATCHED_MS) return null;
   const finding = warning('vote_not_watched', 'service', { from: iso(freshUntil), to: iso(now) });
   return toUnknown(before, freshUntil, finding);
 };

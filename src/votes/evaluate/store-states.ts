@@ -9,12 +9,13 @@ import type { Transaction } from '../../platform/database/database.ts';
 import { ExtendStates } from '../store/extend-states.ts';
 import { FreshnessStore } from '../store/freshness.store.ts';
 import { sourcesOf, type Evaluation } from './evaluate-votes.ts';
-import { OutagesStore } from '../store/outages/outages.store.ts';
+import { conditionsIn } from '../rules/events/checked-events.ts';
 import { countedThroughout, limitsOf, type Heard } from '../rules/cadence.ts';
 import type { ClusterViews } from '../rules/views.ts';
 import type { Source } from '../store/source.ts';
 import { closing, gapBetween, stateChange, type StateChange } from './state-change.ts';
 import { EvaluatedClusters } from './evaluated-clusters.ts';
+import { RecordEvents, type Checked } from './record-events.ts';
 import { RecordHistory } from './record-history.ts';
 import type { VoteStateRow } from '../store/vote.entity.ts';
 import { VotesStore } from '../store/votes.store.ts';
@@ -23,6 +24,7 @@ import { Watchers } from '../store/watchers/watchers.ts';
 interface Change extends StateChange {
   readonly evaluation: Evaluation;
   readonly known: VoteStateRow | undefined;
+  readonly unwatchedSince: Instant | undefined;
 }
 
 /** Stores evaluations that differ from the last one, with a transition for each change of state or presence. */
@@ -32,7 +34,7 @@ export class StoreStates {
     private readonly votes: VotesStore,
     private readonly history: RecordHistory,
     private readonly freshness: FreshnessStore,
-    private readonly outages: OutagesStore,
+    private readonly events: RecordEvents,
     private readonly audit: AuditStore,
     private readonly evaluated: EvaluatedClusters,
     private readonly extend: ExtendStates,
@@ -61,11 +63,7 @@ export class StoreStates {
     const events = changes.flatMap(({ row, known }) =>
       row && row.state !== known?.state && !flapping.has(row.clusterId) ? auditOf(row, known) : [],
     );
-    await this.outages.note(
-      tx,
-      changes.filter(({ row }) => row !== null),
-      this.clock.now(),
-    );
+    await this.events.run(tx, changes.flatMap(checkedIn), this.clock.now());
     await this.audit.recordAll(tx, THE_SERVICE, events);
     tx.afterCommit(() => {
       for (const { evaluation, row, known } of changes) this.evaluated.note(evaluation, (row ?? known)?.since);
@@ -79,11 +77,8 @@ export class StoreStates {
     const now = this.clock.now();
     const transitions = [...known.values()].flatMap((state) => closing(state, now) ?? []);
     await this.history.run(tx, transitions, now);
-    await this.outages.note(
-      tx,
-      [...known.values()].map((state) => ({ known: state, row: null })),
-      now,
-    );
+    const ends = [...known.values()].map((state) => lastCheckOf(state, now));
+    await this.events.run(tx, ends, now);
     for (const clusterId of clusterIds) {
       await this.votes.forgetCluster(tx, clusterId);
       this.evaluated.forget(clusterId);
@@ -101,7 +96,8 @@ export class StoreStates {
       if (known && known.judgedAt > at && !isInFuture(known.judgedAt, at)) continue;
       const gap = known && gapBetween(known, at);
       const isUnwatched = gap && !(await this.wasWatched(tx, evaluation, gap.at));
-      changes.push({ evaluation, known, ...stateChange(known, evaluation, isUnwatched ? gap : null) });
+      const unwatchedSince = isUnwatched ? gap.at : undefined;
+      changes.push({ evaluation, known, unwatchedSince, ...stateChange(known, evaluation, isUnwatched ? gap : null) });
     }
     return changes;
   }
@@ -129,6 +125,19 @@ const newestHeard = ({ arbiter, nodes }: ClusterViews, source: Source): Heard[] 
     source.kind === 'arbiter' ? arbiter : nodes.find((one) => one.id === source.nodeId && one.source === source.kind);
   return view?.unchanged ? [{ from: view.unchanged.from, to: view.at }] : [];
 };
+
+const checkedIn = ({ row, evaluation: { cluster, vote, views, at }, unwatchedSince }: Change): Checked[] => {
+  const { nodes } = views.inventory;
+  return row ? [{ cluster, nodeCount: nodes.length, conditions: conditionsIn(vote, nodes), at, unwatchedSince }] : [];
+};
+
+/** Events end when their evidence expires at the latest, so that they do not cover time in which nobody watched. */
+const lastCheckOf = ({ clusterId: id, customerId, freshUntil }: VoteStateRow, now: Instant): Checked => ({
+  cluster: { id, customerId },
+  nodeCount: null,
+  conditions: [],
+  at: Math.min(freshUntil ?? now, now) as Instant,
+});
 
 const auditOf = ({ clusterId, customerId, state: to, findings }: VoteStateRow, before: VoteStateRow | undefined) => ({
   customerId,

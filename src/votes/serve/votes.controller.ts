@@ -2,7 +2,6 @@ import { Controller, Get, Param, Query } from '@nestjs/common';
 import type { z } from 'zod';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
-import { parseInstant } from '../../kernel/time.ts';
 import { Database } from '../../platform/database/database.ts';
 import { mapPage } from '../../platform/database/page.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
@@ -12,8 +11,15 @@ import { pageRequest, presentPage } from '../../platform/http/paging.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import { Requires } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
-import { OutagesStore } from '../store/outages/outages.store.ts';
-import { historyQuery, historySchema, outageQuery, outagesSchema, presentTransition } from './votes.schema.ts';
+import { ClusterEventsStore } from '../store/events/cluster-events.store.ts';
+import {
+  historyQuery,
+  historySchema,
+  instantOf,
+  outageQuery,
+  outagesSchema,
+  presentTransition,
+} from './votes.schema.ts';
 import { VotesStore } from '../store/votes.store.ts';
 
 @Controller('v1/clusters/:id')
@@ -22,14 +28,14 @@ export class VotesController {
     private readonly database: Database,
     private readonly clusters: ClustersStore,
     private readonly votes: VotesStore,
-    private readonly outages: OutagesStore,
+    private readonly events: ClusterEventsStore,
   ) {}
 
   @Get('vote-history')
   @Operation(
     'votes.history',
     'List the changes of a vote',
-    'Time in which the service was not watching appears as `unknown`.',
+    'Time in which the service was not watching appears as `unknown`, until the journals of the nodes tell what happened.',
   )
   @Requires('read')
   @Answers(200, 'The changes of the vote state with their reasons, newest first.', historySchema)
@@ -39,8 +45,8 @@ export class VotesController {
     @Query({ schema: historyQuery }) query: z.output<typeof historyQuery>,
   ) {
     await this.demand(caller, id);
-    const period = { from: instantOf(query.from), to: instantOf(query.to) };
-    const page = await this.votes.transitions(this.database.read, caller.scope, id, period, pageRequest(query));
+    const filter = { from: instantOf(query.from), to: instantOf(query.to), asSeen: query.asSeen === 'true' };
+    const page = await this.votes.transitions(this.database.read, caller.scope, id, filter, pageRequest(query));
     return presentPage(mapPage(page, presentTransition));
   }
 
@@ -54,13 +60,8 @@ export class VotesController {
     @Query({ schema: outageQuery }) query: z.output<typeof outageQuery>,
   ) {
     await this.demand(caller, id);
-    const page = await this.outages.page(
-      this.database.read,
-      caller.scope,
-      id,
-      instantOf(query.from),
-      pageRequest(query),
-    );
+    const filter = { clusterId: id, kind: 'node_down', from: instantOf(query.from) } as const;
+    const page = await this.events.page(this.database.read, caller.scope, filter, pageRequest(query));
     return presentPage(mapPage(page, (outage) => withIsoTimes(outage, 'from', 'to')));
   }
 
@@ -70,5 +71,3 @@ export class VotesController {
     return cluster;
   }
 }
-
-const instantOf = (text: string | undefined) => (text === undefined ? undefined : (parseInstant(text) ?? undefined));

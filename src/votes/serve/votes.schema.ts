@@ -1,6 +1,7 @@
 import { z } from 'zod';
+import { EVENT_SOURCES } from '../rules/events/event.ts';
 import type { VoteState } from '../rules/vote-state.ts';
-import { iso, type Instant } from '../../kernel/time.ts';
+import { iso, parseInstant, type Instant } from '../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { VoteTransition } from '../store/vote.entity.ts';
@@ -45,7 +46,17 @@ export const presentVote = ({ sources, ...vote }: VoteState, since: Instant | nu
   sources: sources.map((source) => ({ ...source, at: iso(source.at) })),
 });
 
-export const historyQuery = pageQuery.extend({ from: time.optional(), to: time.optional() });
+export const instantOf = (text: string | undefined): Instant | undefined =>
+  text === undefined ? undefined : (parseInstant(text) ?? undefined);
+
+export const historyQuery = pageQuery.extend({
+  from: time.optional(),
+  to: time.optional(),
+  asSeen: z
+    .enum(['true', 'false'])
+    .optional()
+    .describe('true: what Umpire saw at the time, without the corrections from the journals.'),
+});
 
 export const historySchema = pageOf(
   resource('VoteChange', {
@@ -57,10 +68,17 @@ export const historySchema = pageOf(
       'Whether the external vote was present from then on. It can change while the state stays the same.',
     ),
     findings: z.array(findingSchema).describe('The reasons for the new state.'),
+    source: z.enum(EVENT_SOURCES).describe('check: Umpire saw it. journal: the nodes logged it.'),
+    learnedAt: time,
   }),
 );
 
-export const presentTransition = (transition: VoteTransition) => ({ ...transition, at: iso(transition.at) });
+export const presentTransition = ({ at, learnedAt, ...transition }: VoteTransition) => ({
+  ...transition,
+  at: iso(at),
+  source: learnedAt ? 'journal' : 'check',
+  learnedAt: iso(learnedAt ?? at),
+});
 
 export const outageQuery = pageQuery.extend({ from: time.optional().describe('Leaves out those that ended earlier.') });
 

@@ -5,7 +5,7 @@ import { DAY_MS, plus, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
-import { OutagesStore } from './outages/outages.store.ts';
+import { ClusterEventsStore } from './events/cluster-events.store.ts';
 import { SharedTimesStore } from './shared-times/shared-times.store.ts';
 import { VotesStore } from './votes.store.ts';
 
@@ -19,7 +19,7 @@ const MAX_BATCHES = 200;
 /** Deletes at most `limit` rows that are older than `before`. @returns the number of deleted rows */
 type DeleteOld = (tx: Transaction, before: Instant, limit: number) => Promise<number>;
 
-/** Deletes old readings, transitions, outages and the old rows of other rooms, in the background and in small batches. */
+/** Deletes old readings, transitions, events and the old rows of other rooms, in the background and in small batches. */
 @Injectable()
 export class PruneHistory implements BeforeApplicationShutdown {
   private readonly stopping = new AbortController();
@@ -28,7 +28,7 @@ export class PruneHistory implements BeforeApplicationShutdown {
   constructor(
     private readonly database: Database,
     private readonly votes: VotesStore,
-    private readonly outages: OutagesStore,
+    private readonly events: ClusterEventsStore,
     private readonly sharedTimes: SharedTimesStore,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -45,7 +45,7 @@ export class PruneHistory implements BeforeApplicationShutdown {
     await this.prune(readingsDays, (tx, before, limit) => this.votes.pruneReadings(tx, before, limit));
     await this.prune(readingsDays, (tx, before) => this.sharedTimes.prune(tx, before));
     await this.prune(transitionsDays, (tx, before, limit) => this.votes.pruneTransitions(tx, before, limit));
-    await this.prune(transitionsDays, (tx, before, limit) => this.outages.prune(tx, before, limit));
+    await this.prune(transitionsDays, (tx, before, limit) => this.events.prune(tx, before, limit));
     for (const { days, deleteOld } of this.others) await this.prune(days, deleteOld);
   }
 

@@ -12,13 +12,14 @@ export class RecentHistoryStore {
   async withAtLeast(session: Session, clusterIds: readonly string[], count: number, since: Instant): Promise<string[]> {
     if (clusterIds.length === 0) return [];
     const sql = `SELECT cluster_id AS id FROM vote_transitions WHERE cluster_id IN (${marks(clusterIds)}) AND at > ?
-      GROUP BY cluster_id HAVING COUNT(*) >= ?`;
+      AND corrected_at IS NULL GROUP BY cluster_id HAVING COUNT(*) >= ?`;
     return (await plainRows<{ id: string }>(session, sql, [...clusterIds, since, count])).map(({ id }) => id);
   }
 
   /** Newest first. */
   lastTwo(session: Session, clusterId: string): Promise<VoteTransition[]> {
-    return entityRows(session, VoteTransition, 'WHERE cluster_id = ? ORDER BY at DESC, id DESC LIMIT 2', [clusterId]);
+    const tail = 'WHERE cluster_id = ? AND corrected_at IS NULL ORDER BY at DESC, id DESC LIMIT 2';
+    return entityRows(session, VoteTransition, tail, [clusterId]);
   }
 
   async delete(tx: Transaction, id: string): Promise<void> {

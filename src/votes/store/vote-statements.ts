@@ -40,6 +40,7 @@ export const TRANSITION_COLUMNS = [
   ['to', 'to_state'],
   ['presence', 'presence'],
   ['findings', 'findings'],
+  ['learnedAt', 'learned_at'],
 ] as const;
 
 const insertInto = (columns: readonly (readonly [string, string])[], table: string): string =>

@@ -94,5 +94,9 @@ export const VoteTransition = table('vote_transitions', {
   /** The vote's presence from then on. */
   presence: word<Presence>().default('unknown'),
   findings: json<readonly Finding[]>(),
+  /** When it was derived from the journals of the nodes; null if Umpire saw it. */
+  learnedAt: instant().nullable().optional(),
+  /** When the journals showed it to be wrong or late. It then counts for nothing, and only shows what Umpire saw. */
+  correctedAt: instant().nullable().optional(),
 }).index(['clusterId', 'at']);
 export type VoteTransition = Row<typeof VoteTransition>;

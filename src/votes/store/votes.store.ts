@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { Between, In, Like, Not } from 'typeorm';
+import { Between, In, IsNull, Like, Not } from 'typeorm';
 import { instant, type Instant, type Period } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { changeRows, eachRow, type Bound } from '../../platform/database/each-row.ts';
-import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
+import { findPageByTime, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { plainRows } from '../../platform/database/plain-rows.ts';
 import { forUpdateIfShared } from '../../platform/database/rows.ts';
 import { ownedBy, type Scope } from '../../kernel/scope.ts';
@@ -131,11 +131,13 @@ export class VotesStore {
     session: Session,
     scope: Scope,
     clusterId: string,
-    period: Partial<Period>,
+    { from, to, asSeen }: Partial<Period> & { readonly asSeen: boolean },
     request: PageRequest,
   ): Promise<Page<VoteTransition>> {
-    const at = Between(period.from ?? instant(0), period.to ?? instant(Number.MAX_SAFE_INTEGER));
-    return findPage(session.manager, VoteTransition, { clusterId, at, ...ownedBy(scope) }, request);
+    const at = Between(from ?? instant(0), to ?? instant(Number.MAX_SAFE_INTEGER));
+    const version = asSeen ? { learnedAt: IsNull() } : { correctedAt: IsNull() };
+    const where = { clusterId, at, ...version, ...ownedBy(scope) };
+    return findPageByTime(session.manager, VoteTransition, 'at', where, request);
   }
 
   /** @returns the number of deleted rows */
@@ -152,7 +154,7 @@ export class VotesStore {
       .andWhere((query) => {
         const later = query.subQuery().select('1').from(VoteTransition, 'later');
         const isFollowed = later
-          .where('later.clusterId = t.clusterId AND later.at <= :before')
+          .where('later.clusterId = t.clusterId AND later.at <= :before AND later.correctedAt IS NULL')
           .andWhere('(later.at > t.at OR (later.at = t.at AND later.id > t.id))');
         return `EXISTS ${isFollowed.getQuery()}`;
       })

@@ -20,7 +20,7 @@ const KEPT_DAYS: Readonly<Record<string, number>> = {
   deliveries: 30,
   delivery_attempts: 30,
   vote_transitions: 1826,
-  node_outages: 1826,
+  cluster_events: 1826,
   alerts: 1826,
   incidents: 1826,
 };

@@ -15,7 +15,7 @@ export const HISTORY_TABLES = [
   'certificates',
   'readings',
   'vote_transitions',
-  'node_outages',
+  'cluster_events',
   'incidents',
   'alerts',
   'notices',

@@ -181,6 +181,7 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   }),
   'delete /v1/clusters/{id}': operate(({ clusterId }) => `/v1/clusters/${clusterId}`, { own: 409 }),
   'get /v1/clusters/{id}/vote': read(({ clusterId }) => `/v1/clusters/${clusterId}/vote`),
+  'get /v1/cluster-events': read('/v1/cluster-events'),
   'get /v1/clusters/{id}/outages': read(({ clusterId }) => `/v1/clusters/${clusterId}/outages`),
   'get /v1/clusters/{id}/vote-history': read(({ clusterId }) => `/v1/clusters/${clusterId}/vote-history`),
   'get /v1/clusters/{id}/certificates': read(({ clusterId }) => `/v1/clusters/${clusterId}/certificates`),

@@ -5,11 +5,11 @@ import { TranscriptEntry } from '../../../src/changes/engine/records/job.entity.
 import { Transcriber } from '../../../src/changes/engine/records/transcriber.ts';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
-import { NodeOutage } from '../../../src/votes/store/outages/node-outage.entity.ts';
-import { OutagesStore } from '../../../src/votes/store/outages/outages.store.ts';
+import { RecordEvents } from '../../../src/votes/evaluate/record-events.ts';
+import { ofCluster } from '../../../src/votes/rules/events/event.ts';
+import { ClusterEventRow } from '../../../src/votes/store/events/cluster-event.entity.ts';
 import type { NewReading } from '../../../src/votes/store/source.ts';
 import { Reading, VoteTransition } from '../../../src/votes/store/vote.entity.ts';
-import { anyError } from '../../unit/any-finding.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { addressOf } from '../fake-cluster.ts';
@@ -103,20 +103,25 @@ onEachDatabase('a node that prints too much, or keeps changing', (start) => {
     expect((await history()).slice(-4).map(({ to }) => to)).toEqual(['unknown', 'at-risk', 'unknown', 'ok']);
   });
 
-  it('has its first hundred outages of a day on record, and the last', async () => {
-    const up = (await state()) ?? expect.fail();
-    const outages = app.umpire.app.get(OutagesStore, { strict: false });
+  it('has its first hundred outages of a day on record, the last, and a loss of quorum after them', async () => {
+    const { clusterId: id, customerId } = (await state()) ?? expect.fail();
+    const events = app.umpire.app.get(RecordEvents, { strict: false });
+    const down = { ...ofCluster('node_down'), address: addressOf(1) };
     await app.database.write(async (tx) => {
       for (let round = 0; round < 120; round += 1) {
         app.clock.advance(SECOND_MS);
-        const now = app.clock.now();
-        const down = { ...up, judgedAt: now, findings: [anyError('node_offline', addressOf(1), 'It is away.')] };
-        await outages.note(tx, [{ known: up, row: down }], now);
-        await outages.note(tx, [{ known: down, row: up }], now);
+        const check = { cluster: { id, customerId }, nodeCount: 2, at: app.clock.now() };
+        const conditions = round === 110 ? [down, ofCluster('no_quorum')] : [down];
+        await events.run(tx, [{ ...check, conditions }], check.at);
+        await events.run(tx, [{ ...check, conditions: [] }], check.at);
       }
     });
-    const begun = (await rows(NodeOutage)).map(({ from }) => from);
-    expect([begun.length, Math.max(...begun)]).toEqual([101, app.clock.now()]);
+    const { node_down: outages = [], no_quorum: stops } = Object.groupBy(
+      await rows(ClusterEventRow),
+      (one) => one.kind,
+    );
+    expect([outages.length, Math.max(...outages.map(({ from }) => from))]).toEqual([101, app.clock.now()]);
+    expect(stops).toHaveLength(1);
   });
 
   it('cannot fill the transcript of a job, which keeps the digests and the output of other hosts', async () => {

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { In, type SelectQueryBuilder } from 'typeorm';
+import { In, IsNull, type SelectQueryBuilder } from 'typeorm';
 import type { Finding } from '../../../kernel/finding.ts';
 import type { PresenceChange } from '../../rules/stretches.ts';
 import { instant, type Instant, type Period } from '../../../kernel/time.ts';
@@ -65,7 +65,7 @@ export class HistoryStore {
     return session.manager
       .createQueryBuilder(VoteTransition, 't')
       .select(['t.id', 't.at', 't.presence', 't.to'])
-      .where({ clusterId, ...ownedBy(scope) })
+      .where({ clusterId, correctedAt: IsNull(), ...ownedBy(scope) })
       .orderBy({ 't.at': 'ASC', 't.id': 'ASC' });
   }
 }

@@ -1,0 +1,3 @@
+export interface NodeCursor {
+  readonly bootId: string;
+}

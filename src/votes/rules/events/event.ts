@@ -1,0 +1,57 @@
+import type { Instant } from '../../../kernel/time.ts';
+
+/**
+ * `no_quorum`: no node had quorum. `node_down`: the corosync of one node did not run, or was outside the quorate partition. `no_vote`: a
+ * running node lacked the arbiter's vote, and was quorate itself, or no node was. `unchecked`: nothing is known about the quorum.
+ */
+export const EVENT_KINDS = ['no_quorum', 'node_down', 'no_vote', 'unchecked'] as const;
+export type EventKind = (typeof EVENT_KINDS)[number];
+
+/** `crashed` also stands for a power cut and for a reset: a node cannot tell them apart afterwards. */
+export const DOWN_CAUSES = ['crashed', 'shut_down', 'corosync_stopped', 'cut_off'] as const;
+export type DownCause = (typeof DOWN_CAUSES)[number];
+
+/** `check`: Umpire saw it, up to a minute late. `journal`: the nodes have logged it. */
+export const EVENT_SOURCES = ['check', 'journal'] as const;
+export type EventSource = (typeof EVENT_SOURCES)[number];
+
+/** What is wrong with a cluster at one moment. Only `node_down` has a node and a cause. */
+export interface Condition {
+  readonly kind: EventKind;
+  readonly address: string | null;
+  readonly nodeName: string | null;
+  readonly cause: DownCause | null;
+}
+
+/** An event that may not be stored yet. */
+export interface EventDraft extends Condition {
+  readonly id?: string;
+  readonly from: Instant;
+  /** Null if the start is known. Otherwise it lies between `from` and this. */
+  readonly fromLatest: Instant | null;
+  /** Null while it lasts. */
+  readonly to: Instant | null;
+  /** The other nodes had quorum all the time, and would have had none without the arbiter's vote. */
+  readonly savedByVote: boolean;
+  readonly source: EventSource;
+}
+
+/** A continuous time in which one condition held. Events of different kinds or nodes can overlap. */
+export interface ClusterEvent extends EventDraft {
+  readonly id: string;
+  readonly clusterId: string;
+  readonly customerId: string;
+  /** When anything above last changed. */
+  readonly learnedAt: Instant;
+}
+
+type Times = Pick<EventDraft, 'from' | 'to'>;
+
+export const ofCluster = (kind: EventKind): Condition => ({ kind, address: null, nodeName: null, cause: null });
+
+export const isSameCondition = (one: Condition, other: Condition): boolean =>
+  one.kind === other.kind && one.address === other.address;
+
+export const endOf = ({ to }: Times): number => to ?? Infinity;
+
+export const overlap = (one: Times, other: Times): boolean => one.from < endOf(other) && other.from < endOf(one);

@@ -1,0 +1,44 @@
+import { z } from 'zod';
+import { withIsoTimes } from '../../../kernel/iso-times.ts';
+import { pageOf, pageQuery } from '../../../platform/http/paging.ts';
+import { resource } from '../../../platform/http/resource.ts';
+import { time, uuid } from '../../../platform/http/schemas.ts';
+import { DOWN_CAUSES, EVENT_KINDS, EVENT_SOURCES, type ClusterEvent } from '../../rules/events/event.ts';
+
+const kind = z.enum(EVENT_KINDS);
+
+export const clusterEventQuery = pageQuery.extend({
+  customerId: uuid.optional(),
+  clusterId: uuid.optional(),
+  arbiterId: uuid.optional().describe('Those of the clusters that this arbiter serves now.'),
+  kind: kind.optional(),
+  from: time.optional().describe('Leaves out those that had ended by then.'),
+  to: time.optional().describe('Leaves out those that had not begun by then.'),
+});
+
+export const clusterEventSchema = resource('ClusterEvent', {
+  id: uuid,
+  clusterId: uuid,
+  customerId: uuid,
+  kind: kind.describe(
+    'no_quorum: no node had quorum. node_down: the corosync of a node did not run, or was outside the quorate partition. no_vote: a running node lacked the arbiter’s vote. unchecked: nothing is known about the quorum.',
+  ),
+  address: z.string().nullable().describe('Of the node that was down; null for the other kinds.'),
+  nodeName: z.string().nullable(),
+  cause: z
+    .enum(DOWN_CAUSES)
+    .nullable()
+    .describe('Why the node was down; null if unknown. crashed also stands for a power cut and a reset.'),
+  from: time,
+  fromLatest: time.nullable().describe('null if the start is known. Otherwise it lies between `from` and this.'),
+  to: time.nullable().describe('null while it lasts.'),
+  savedByVote: z
+    .boolean()
+    .describe('The other nodes had quorum all the time, and would have had none without the arbiter’s vote.'),
+  source: z.enum(EVENT_SOURCES).describe('check: Umpire saw it, up to a minute late. journal: the nodes logged it.'),
+  learnedAt: time.describe('When it last changed. The nodes’ journals can correct or remove an event.'),
+});
+export const clusterEventPageSchema = pageOf(clusterEventSchema);
+
+export const presentClusterEvent = (event: ClusterEvent) =>
+  withIsoTimes(event, 'from', 'fromLatest', 'to', 'learnedAt');

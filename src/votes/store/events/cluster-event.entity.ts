@@ -1,0 +1,22 @@
+import { flag, id, instant, word } from '../../../platform/database/columns.ts';
+import { table } from '../../../platform/database/table.ts';
+import type { DownCause, EventKind, EventSource } from '../../rules/events/event.ts';
+
+/** The one account of what happened to each cluster. `ClusterEvent` explains the columns. */
+export const ClusterEventRow = table('cluster_events', {
+  id: id().primary(),
+  clusterId: id(),
+  customerId: id(),
+  kind: word<EventKind>(),
+  address: word().nullable(),
+  nodeName: word().nullable(),
+  cause: word<DownCause>().nullable(),
+  from: instant().named('from_at').indexed(),
+  fromLatest: instant().nullable(),
+  to: instant().named('to_at').nullable(),
+  savedByVote: flag(),
+  source: word<EventSource>(),
+  learnedAt: instant().indexed(),
+})
+  .index(['clusterId', 'to'])
+  .index(['customerId', 'from']);

@@ -1,0 +1,123 @@
+import { Injectable } from '@nestjs/common';
+import { In, IsNull, LessThan, MoreThan, Or, Raw } from 'typeorm';
+import { narrowed, ownedBy, type Scope } from '../../../kernel/scope.ts';
+import { DAY_MS, type Instant } from '../../../kernel/time.ts';
+import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
+import type { Session, Transaction } from '../../../platform/database/database.ts';
+import { eachRow } from '../../../platform/database/each-row.ts';
+import { entityRows, rowsWhere } from '../../../platform/database/entity-rows.ts';
+import { definedOnly } from '../../../platform/database/filters.ts';
+import { findPageByTime, type Page, type PageRequest } from '../../../platform/database/page.ts';
+import type { ClusterEvent, EventDraft, EventKind } from '../../rules/events/event.ts';
+import { ClusterEventRow } from './cluster-event.entity.ts';
+
+export interface EventFilter {
+  readonly clusterId?: string;
+  readonly customerId?: string;
+  readonly arbiterId?: string;
+  readonly kind?: EventKind;
+  /** Leaves out those that had ended by then. */
+  readonly from?: Instant;
+  /** Leaves out those that had not begun by then. */
+  readonly to?: Instant;
+}
+
+/** What the events of a cluster were, and what they are to be. */
+export interface Revision {
+  readonly cluster: { readonly id: string; readonly customerId: string };
+  readonly before: readonly ClusterEvent[];
+  readonly after: readonly EventDraft[];
+}
+
+/** Of the events of one kind that a cluster has ended in a day, the first ones and the last one stay. */
+const DAILY_EVENTS = 100;
+const MAKE_ROOM = `DELETE FROM cluster_events WHERE id IN (SELECT id FROM cluster_events
+  WHERE cluster_id = ? AND to_at > ? AND kind = ? AND id <> ? ORDER BY from_at LIMIT 100000 OFFSET ${DAILY_EVENTS})`;
+
+const FIELDS = ['nodeName', 'cause', 'from', 'fromLatest', 'to', 'savedByVote', 'source'] as const;
+const PUT = `INSERT INTO cluster_events
+    (id, cluster_id, customer_id, kind, address, learned_at, node_name, cause, from_at, from_latest, to_at, saved_by_vote, source)
+  VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? = 1, ?)
+  ON CONFLICT (id) DO UPDATE SET learned_at = excluded.learned_at, node_name = excluded.node_name, cause = excluded.cause,
+    from_at = excluded.from_at, from_latest = excluded.from_latest, to_at = excluded.to_at,
+    saved_by_vote = excluded.saved_by_vote, source = excluded.source`;
+
+const changedIn = ({ cluster, before, after }: Revision, now: Instant): ClusterEvent[] => {
+  const stored = new Map<string | undefined, ClusterEvent>(before.map((event) => [event.id, event]));
+  return after
+    .filter((event) => FIELDS.some((field) => event[field] !== stored.get(event.id)?.[field]))
+    .map(({ id = randomUUIDv7(), ...event }) => ({
+      ...event,
+      id,
+      clusterId: cluster.id,
+      customerId: cluster.customerId,
+      learnedAt: now,
+    }));
+};
+
+const removedIn = ({ before, after }: Revision): string[][] => {
+  const ids = new Set(after.map(({ id }) => id));
+  return before.filter(({ id }) => !ids.has(id)).map(({ id }) => [id]);
+};
+
+@Injectable()
+export class ClusterEventsStore {
+  /** Writes only what differs. */
+  async revise(tx: Transaction, revisions: readonly Revision[], now: Instant): Promise<void> {
+    const changed = revisions.flatMap((revision) => changedIn(revision, now));
+    const rows = changed.map((event) => [
+      event.id,
+      event.clusterId,
+      event.customerId,
+      event.kind,
+      event.address,
+      event.learnedAt,
+      ...FIELDS.map((field) => (field === 'savedByVote' ? Number(event[field]) : event[field])),
+    ]);
+    const ended = changed.filter(({ to }) => to !== null).toSorted((a, b) => a.from - b.from);
+    const lastOfKind = new Map(
+      ended.map(({ clusterId, kind, id }) => [clusterId + kind, [clusterId, now - DAY_MS, kind, id]]),
+    );
+    await eachRow(tx, 'DELETE FROM cluster_events WHERE id = ?', revisions.flatMap(removedIn));
+    await eachRow(tx, PUT, rows);
+    await eachRow(tx, MAKE_ROOM, [...lastOfKind.values()]);
+  }
+
+  /** The events of these clusters that have not ended. */
+  open(session: Session, clusterIds: readonly string[]): Promise<ClusterEvent[]> {
+    return rowsWhere(session, ClusterEventRow, { clusterId: clusterIds }, 'AND to_at IS NULL');
+  }
+
+  /** The events of a cluster that had not ended before this time, oldest first. */
+  async since(session: Session, clusterId: string, at: Instant): Promise<ClusterEvent[]> {
+    const ended = await entityRows(session, ClusterEventRow, 'WHERE cluster_id = ? AND to_at >= ?', [clusterId, at]);
+    return [...ended, ...(await this.open(session, [clusterId]))].toSorted((a, b) => a.from - b.from);
+  }
+
+  /** The latest to begin come first. */
+  async page(session: Session, scope: Scope, filter: EventFilter, request: PageRequest): Promise<Page<ClusterEvent>> {
+    const { clusterId, arbiterId, kind, from, to } = filter;
+    const visible = narrowed(scope, filter.customerId);
+    if (visible === null) return { items: [], next: null };
+    const atArbiter = (column: string): string =>
+      `${column} IN (SELECT id FROM clusters WHERE arbiter_id = :arbiterId${clusterId ? ' AND id = :clusterId' : ''})`;
+    const where = definedOnly({
+      clusterId: arbiterId === undefined ? clusterId : Raw(atArbiter, { arbiterId, clusterId }),
+      kind,
+      from: to === undefined ? undefined : LessThan(to),
+      to: from === undefined ? undefined : Or(IsNull(), MoreThan(from)),
+    });
+    return findPageByTime(session.manager, ClusterEventRow, 'from', { ...where, ...ownedBy(visible) }, request);
+  }
+
+  /** @returns the number of deleted rows */
+  async prune(tx: Transaction, before: Instant, limit: number): Promise<number> {
+    const old = await tx.manager.find(ClusterEventRow, {
+      select: { id: true },
+      where: { from: LessThan(before), to: LessThan(before) },
+      take: limit,
+    });
+    if (old.length > 0) await tx.manager.delete(ClusterEventRow, { id: In(old.map(({ id }) => id)) });
+    return old.length;
+  }
+}
