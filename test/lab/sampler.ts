@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { appendFile, stat } from 'node:fs/promises';
+import { appendFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 
@@ -29,9 +29,12 @@ export class Sampler {
     this.clusters = clusters;
   }
 
-  /** Starts watching; returns once every running node has been sampled. */
-  async start(): Promise<void> {
-    await Promise.all(this.clusters.flatMap(({ nodes }) => nodes.map((node) => this.startOn(node))));
+  /**
+   * Starts watching; returns once every running node has been sampled.
+   * @param everyMs for a long watch of many nodes. Only the first watch of a node can set it
+   */
+  async start(everyMs?: number): Promise<void> {
+    await Promise.all(this.clusters.flatMap(({ nodes }) => nodes.map((node) => this.startOn(node, everyMs))));
     this.startedAt = Date.now();
   }
 
@@ -52,7 +55,8 @@ export class Sampler {
     return record;
   }
 
-  private async startOn(node: LabHost): Promise<void> {
+  private async startOn(node: LabHost, everyMs: number | undefined): Promise<void> {
+    if (everyMs !== undefined) await writeFile(`${samplesOf(node)}.interval`, String(everyMs));
     await appendFile(samplesOf(node), '');
     const offset = await sizeOf(node);
     this.offsets.set(node, offset);

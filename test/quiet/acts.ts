@@ -7,6 +7,7 @@ import {
   arbiterOff,
   cleanShutdown,
   crash,
+  darkSite,
   holdFor,
   lineAway,
   lostQuorum,
@@ -15,11 +16,13 @@ import {
   stoppedCorosync,
   stoppedDevice,
   stoppedQnetd,
+  switchAway,
+  unseen,
   upgraded,
   type Hold,
 } from './disturbances.ts';
 import { untilWhole, type Arbiter, type Fleet, type Site } from './fleet.ts';
-import { BREAKS_IN_A_ROW, SECONDS_BETWEEN_BREAKS, type KindName } from './kinds.ts';
+import { BREAKS_IN_A_ROW, RETURN_APART_SECONDS, SECONDS_BETWEEN_BREAKS, type KindName } from './kinds.ts';
 import type { PlayedEvent } from './record.ts';
 
 export interface Scene {
@@ -37,6 +40,9 @@ type Act = (scene: Scene) => Promise<unknown>;
 
 /** How long a first event has lasted when a second fault strikes. */
 const HEAD_START_SECONDS = 40;
+
+/** Long enough for the devices to have lost their vote. */
+const OFFLINE_SECONDS = 30;
 
 const cutLine: Act = ({ fleet, site, hold, seconds }) => hold(lineAway(fleet, site), seconds);
 const switchNodeOff: Act = ({ node, hold, seconds }) => hold(cleanShutdown(node), seconds);
@@ -66,6 +72,13 @@ const breakLine = async (scene: Scene, times: number): Promise<void> => {
     await cutLine(scene);
     await pause(SECONDS_BETWEEN_BREAKS * 1_000);
   }
+};
+
+const cutPower: Act = async ({ site, node, peer, hold, seconds }) => {
+  await Promise.all([
+    hold(darkSite(site), 0, () => hold(unseen(crash(node)), seconds)),
+    hold(unseen(crash(peer)), seconds + RETURN_APART_SECONDS),
+  ]);
 };
 
 /** Nothing here is announced to Umpire. */
@@ -137,4 +150,17 @@ export const ACTS: Readonly<Record<KindName, Act>> = {
       breakLine(scene, BREAKS_IN_A_ROW - harmless),
     );
   },
+
+  'switch restarts': ({ site, hold, seconds }) => hold(switchAway(site), seconds),
+  'power is cut': cutPower,
+  'power stays away': cutPower,
+  'UPS shuts both nodes down': ({ site, hold, seconds }) =>
+    hold(darkSite(site), 0, () => Promise.all(site.nodes.map((node) => hold(unseen(cleanShutdown(node)), seconds)))),
+  'node dies while the site is offline': ({ fleet, site, node, hold, seconds }) =>
+    hold(lineAway(fleet, site), 0, async () => {
+      await pause(OFFLINE_SECONDS * 1_000);
+      await hold(unseen(crash(node)), seconds);
+      await pause(10_000);
+    }),
+  'node is reset': ({ node, hold, seconds }) => hold(unseen(crash(node)), seconds),
 };

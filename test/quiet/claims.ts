@@ -9,7 +9,7 @@ export interface Claim {
   readonly isAboutCluster?: true;
 }
 
-const AWAY: readonly State[] = ['crashed', 'shut-down', 'line-away'];
+const AWAY: readonly State[] = ['crashed', 'shut-down', 'line-away', 'site-dark'];
 
 /** The first that matches counts. A first sentence that is not here blames something that the run never does. */
 const CLAIMS: readonly Claim[] = [
@@ -19,11 +19,12 @@ const CLAIMS: readonly Claim[] = [
     states: ['repeated-breaks'],
     isAboutCluster: true,
   },
+  { words: /no longer configured as it must be/, states: ['wrong-clock'], isAboutCluster: true },
   { words: /lost its quorum|has probably stopped|has too few votes/, states: ['no-quorum'] },
   { words: /shut down/, states: ['shut-down'] },
   { words: /\b(is|are) down\b/, states: ['crashed', 'shut-down'] },
-  { words: /reach neither Umpire nor the arbiter/, states: ['line-away'] },
-  { words: /not connected to qnetd|cannot connect to qnetd/, states: ['line-away'] },
+  { words: /reach neither Umpire nor the arbiter/, states: ['line-away', 'site-dark'] },
+  { words: /not connected to qnetd|cannot connect to qnetd/, states: ['line-away', 'site-dark'] },
   { words: /Umpire cannot reach [^,]*(\.$|, because .* tunnels? (is|are) not connected)/, states: AWAY },
   { words: /Corosync is not running/, states: ['corosync-stopped'] },
   { words: /quorum device is not running/, states: ['device-stopped'] },
@@ -35,3 +36,29 @@ export const claimOf = (sentence: string): Claim | undefined => CLAIMS.find(({ w
 
 export const saysClusterRuns = (sentence: string): boolean =>
   /cluster (is running|(still )?has its quorum)/.test(sentence);
+
+/** What a sentence says about a stop or a crash that is over. */
+export interface PastClaim {
+  readonly sentence: string;
+  readonly kind: 'no_quorum' | 'node_down';
+  readonly nodes: readonly string[];
+  readonly shortestMs: number;
+  readonly longestMs: number;
+}
+
+const NO_QUORUM = /^The cluster had no quorum for (?<count>\d+) (?<unit>second|minute)s?\.$/;
+const CRASHED = /^(?<nodes>.+) was down for (?<count>\d+) (?<unit>second|minute)s? after a crash or a reset\.$/;
+
+export const pastClaimOf = (sentence: string): PastClaim | undefined => {
+  const words = (NO_QUORUM.exec(sentence) ?? CRASHED.exec(sentence))?.groups;
+  if (words === undefined) return undefined;
+  const unitMs = words['unit'] === 'minute' ? 60_000 : 1_000;
+  const count = Number(words['count']);
+  return {
+    sentence,
+    kind: words['nodes'] === undefined ? 'no_quorum' : 'node_down',
+    nodes: words['nodes']?.split(/, | and /) ?? [],
+    shortestMs: (count - 0.5) * unitMs,
+    longestMs: (count + 0.5) * unitMs,
+  };
+};

@@ -10,6 +10,7 @@ import type { Condition, PlayedEvent } from './record.ts';
 export interface Disturbance {
   readonly state: State;
   readonly hosts: readonly { readonly name: string }[];
+  readonly isUnseen?: true;
   readonly begin?: () => Promise<unknown>;
   readonly end?: () => Promise<unknown>;
 }
@@ -19,9 +20,9 @@ export type Hold = (disturbance: Disturbance, seconds: number, meanwhile?: () =>
 
 export const holdFor =
   (event: PlayedEvent, sites: readonly Site[]): Hold =>
-  async ({ state, hosts, begin, end }, seconds, meanwhile) => {
+  async ({ hosts, begin, end, ...what }, seconds, meanwhile) => {
     const condition: Condition = {
-      state,
+      ...what,
       hosts: hosts.map(({ name }) => name),
       customers: sites.map(({ customer }) => customer),
       from: Date.now(),
@@ -106,6 +107,17 @@ export const lineAway = ({ lab, server, second }: Fleet, { name, isDirect, nodes
     end: () => (isDirect ? lab.rejoin(...sides) : lab.network.setPort(`${name}-gw`, 'up')),
   };
 };
+
+export const unseen = (disturbance: Disturbance): Disturbance => ({ ...disturbance, isUnseen: true });
+
+/** It does nothing itself, and lasts while no node of the site can answer. */
+export const darkSite = ({ nodes }: Site): Disturbance => ({ state: 'site-dark', hosts: nodes });
+
+export const switchAway = (site: Site): Disturbance => ({
+  ...darkSite(site),
+  begin: () => Promise.all(site.nodes.map((node) => node.cut())),
+  end: () => Promise.all(site.nodes.map((node) => node.plug())),
+});
 
 export const newAddress = ({ lab }: Fleet, { name, nodes }: Site): Disturbance => ({
   state: 'line-away',

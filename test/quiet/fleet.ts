@@ -1,15 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { printedKeysOf } from '../e2e/arbiter-life.ts';
-import { INSTALL, unpackPackage } from '../e2e/unpacked-package.ts';
+import { copyReleasedTreeTo, deleteLoginAccount, INSTALL, unpackPackage } from '../e2e/unpacked-package.ts';
 import type { LabHost } from '../lab/host.ts';
 import type { Lab, LabOptions } from '../lab/lab.ts';
 import { CONTROLLER_ADDRESS, SITE_CLUSTER_NAME } from '../lab/plan.ts';
 import { eachOf, until } from '../lab/waiting.ts';
+import type { ReleasedVersion } from '../package/released-tree.ts';
 import { addressOf } from './mailbox.ts';
 import type { Plan, PlannedSite } from './plan.ts';
 
 const SERVER_NAME = 'votes.msp.example';
-const SITES_AT_ONCE = 5;
+const SITES_AT_ONCE = 6;
 const TRUSTING = ['--host-keys', '/root/keys', '--yes'];
 
 export interface Arbiter {
@@ -80,10 +81,16 @@ export class Fleet {
     return stdout;
   }
 
+  /** Sends a request with the installed command. */
+  async api<Answer>(...args: readonly string[]): Promise<Answer> {
+    return JSON.parse(await this.umpire('api', ...args)) as Answer;
+  }
+
   /** As in the README. The only settings are those that name the mail server. */
-  async install(mailPort: number): Promise<void> {
+  async install(mailPort: number, release: ReleasedVersion | undefined): Promise<void> {
     const { lab, server, second } = this;
-    await unpackPackage(server.host);
+    if (release === undefined) await unpackPackage(server.host);
+    else await Promise.all([deleteLoginAccount(server.host), copyReleasedTreeTo(server.host, release)]);
     for (const host of lab.allHosts) await host.run(`echo '${server.host.address} ${SERVER_NAME}' >>/etc/hosts`);
     await server.host.writeFile('/root/.ssh/id_ed25519', readFileSync(lab.privateKey), 0o600);
     await server.host.writeFile('/root/keys', printedKeysOf(lab.allHosts));
@@ -97,7 +104,13 @@ export class Fleet {
     await eachOf(this.sites, SITES_AT_ONCE, (site) => this.#onboard(site));
   }
 
-  async #onboard({ customer, isDirect, nodes, arbiter }: Site): Promise<void> {
+  async #restrict({ cluster }: Site): Promise<void> {
+    await this.server.host.run("ssh-keygen -q -t ed25519 -N '' -C signer -f /root/signer");
+    await this.umpire('restrict', cluster, '--key', '/root/signer', '--yes');
+  }
+
+  async #onboard(site: Site): Promise<void> {
+    const { customer, isDirect, nodes, arbiter } = site;
     const whose = ['--customer', customer, '--arbiter', arbiter.name];
     if (isDirect) await this.umpire('onboard', ...whose, `root@${nodes[0].address}`, ...TRUSTING);
     else {
@@ -106,5 +119,6 @@ export class Fleet {
       await this.umpire('invite', ...whose, '--yes');
     }
     await this.umpire('notify', addressOf(customer), '--customer', customer);
+    if (site.isRestricted) await this.#restrict(site);
   }
 }

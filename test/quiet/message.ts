@@ -1,14 +1,17 @@
-import { claimOf, saysClusterRuns } from './claims.ts';
+import { describesPast, stopsAndCrashesOf } from './afterwards.ts';
+import { claimOf, pastClaimOf, saysClusterRuns, type PastClaim } from './claims.ts';
 import type { Condition, Mail, RunRecord } from './record.ts';
 
 /** A mail as a person reads it. */
 export interface Message extends Mail {
-  /** Whether it ends an earlier message. */
+  /** Whether it says that something is over. */
   readonly isClosing: boolean;
   readonly isUpdate: boolean;
   readonly isQuiet: boolean;
   /** Those that say what is wrong, or for a closing what was. */
   readonly sentences: readonly string[];
+  /** What it says about a stop or a crash that is over. */
+  readonly past: readonly PastClaim[];
   /** Those whom it names, or is sent to. */
   readonly customers: readonly string[];
 }
@@ -20,9 +23,11 @@ const namedIn = (text: string, names: readonly string[]): string[] => names.filt
 
 export const messageOf = (mail: Mail, { customers }: RunRecord): Message => {
   const [firstLine = ''] = mail.text.split('\n');
+  const past = firstLine.split(/(?<=[.:]) /).flatMap((sentence) => pastClaimOf(sentence) ?? []);
   return {
     ...mail,
-    isClosing: /Resolved:|Continued in another incident:/.test(mail.subject),
+    past,
+    isClosing: past.length > 0 || /Resolved:|Continued in another incident:/.test(mail.subject),
     isUpdate: mail.subject.includes('Update:'),
     isQuiet: /\[(warning|info)\]/.test(mail.subject),
     sentences: firstLine.replace(/^.*It was: /, '').split(/(?<=\.) /),
@@ -78,10 +83,22 @@ const wrongSentence = (message: Message, conditions: readonly Condition[], recor
   return wrong === undefined ? undefined : `"${wrong}" is not so`;
 };
 
+const wrongPast = ({ at, past, customers }: Message, record: RunRecord): string | undefined => {
+  const [customer, other] = customers;
+  if (past.length === 0) return undefined;
+  if (customer === undefined || other !== undefined) return 'it does not name one customer';
+  const latest = record.events.findLast((event) => event.customer === customer && event.startedAt <= at);
+  const events = latest ? stopsAndCrashesOf(latest, record) : [];
+  const wrong = past.find((claim) => !events.some((event) => event.to <= at && describesPast(claim, event)));
+  return wrong && `"${wrong.sentence}" is not so`;
+};
+
 /** @returns why it is false; undefined if it is true */
 export const falsehoodOf = (message: Message, record: RunRecord): string | undefined => {
   const conditions = record.events.flatMap((event) => event.conditions).filter((one) => concerns(message, one));
   if (!message.isClosing) return wrongName(message, conditions, record) ?? wrongSentence(message, conditions, record);
   const lasts = (one: Condition): boolean => message.at < (one.until ?? Infinity) && tellsOf(message, one, record);
-  return message.subject.includes('Resolved:') && conditions.some(lasts) ? 'it is not over' : undefined;
+  return message.subject.includes('Resolved:') && conditions.some(lasts)
+    ? 'it is not over'
+    : wrongPast(message, record);
 };

@@ -1,16 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { BUDGET, TOO_MANY_BREAKS } from './budget.ts';
-import { KINDS, QUICK_KINDS, type KindName } from './kinds.ts';
-import { breaksOf, minutesOf, planOf, type Plan, type PlannedEvent } from './plan.ts';
+import { KINDS, SELECTIONS, type KindName } from './kinds.ts';
+import { breaksOf, eventsAt, minutesOf, planOf, type Plan, type PlannedEvent } from './plan.ts';
 
-const fullPlan = (seed: number): Plan => planOf({ seed, events: 100, isQuick: false });
+const fullPlan = (seed: number): Plan => planOf({ seed, events: 100, selection: 'all' });
 const plans = Array.from({ length: 30 }, (_, index) => fullPlan(index + 1));
 
-const eventsOf = ({ before, sites, after }: Plan): PlannedEvent[] => [
-  ...before,
-  ...sites.flatMap(({ events }) => events),
-  ...after,
-];
+const eventsOf = ({ before, sites, after }: Plan): PlannedEvent[] => [...before, ...sites.flatMap(eventsAt), ...after];
 const kindsOf = (events: readonly PlannedEvent[]): KindName[] => events.map(({ kind }) => kind);
 
 describe('The plan of a quiet run', () => {
@@ -45,8 +41,8 @@ describe('The plan of a quiet run', () => {
 
   it('has too many breaks at one site, where no other event adds to them', () => {
     for (const { sites } of plans) {
-      const troubled = sites.filter(({ events }) => breaksOf(events) >= TOO_MANY_BREAKS);
-      const breaking = troubled.flatMap(({ events }) => kindsOf(events).filter((kind) => KINDS[kind].breaks > 0));
+      const troubled = sites.filter((site) => breaksOf(eventsAt(site)) >= TOO_MANY_BREAKS);
+      const breaking = troubled.flatMap((site) => kindsOf(eventsAt(site)).filter((kind) => KINDS[kind].breaks > 0));
       expect(breaking).toEqual(['breaks keep coming']);
     }
   });
@@ -56,9 +52,30 @@ describe('The plan of a quiet run', () => {
       expect(kindsOf(events)).not.toContain(isDirect ? 'new address' : 'cluster moves with a firewall');
   });
 
+  it('has a restricted site and one with a wrong clock, and runs no job there', () => {
+    for (const { sites } of plans) {
+      const special = sites.filter(({ isRestricted, hasWrongClock }) => isRestricted !== hasWrongClock);
+      expect(special.map(({ isRestricted }) => isRestricted)).toEqual([true, false]);
+      expect(kindsOf(special.flatMap(eventsAt)).filter((kind) => KINDS[kind].isJob)).toEqual([]);
+    }
+  });
+
   it('has each quick kind once in a quick run, within seven minutes', () => {
-    const plan = planOf({ seed: 1, events: QUICK_KINDS.length, isQuick: true });
-    expect(kindsOf(eventsOf(plan)).toSorted()).toEqual(QUICK_KINDS.toSorted());
+    const { events, kinds, whileStopped } = SELECTIONS.quick;
+    const plan = planOf({ seed: 1, events, selection: 'quick' });
+    expect(kindsOf(eventsOf(plan)).toSorted()).toEqual([...kinds, ...whileStopped].toSorted());
     expect(minutesOf(plan)).toBeLessThan(7);
+  });
+
+  it('has every unseen kind among 30 events for the record, also while Umpire is stopped, within 17 minutes', () => {
+    const unseen = (Object.keys(KINDS) as KindName[]).filter((kind) => KINDS[kind].isUnseen);
+    for (let seed = 1; seed <= 30; seed += 1) {
+      const plan = planOf({ seed, events: 30, selection: 'record' });
+      const whileStopped = kindsOf(plan.sites.flatMap((site) => site.whileStopped ?? []));
+      expect(eventsOf(plan)).toHaveLength(30);
+      expect(kindsOf(plan.sites.flatMap(({ events }) => events))).toEqual(expect.arrayContaining(unseen));
+      expect(whileStopped).toEqual(expect.arrayContaining(unseen.filter((kind) => kind !== 'power stays away')));
+      expect(minutesOf(plan)).toBeLessThan(17);
+    }
   });
 });

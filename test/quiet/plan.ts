@@ -1,6 +1,6 @@
 import { chanceOf, shuffled, type Chance } from '../faults/chance.ts';
 import { TOO_MANY_BREAKS } from './budget.ts';
-import { KINDS, LONGEST_QUICK_SECONDS, QUICK_KINDS, type KindName } from './kinds.ts';
+import { KINDS, SELECTIONS, type KindName, type Selection, type SelectionName } from './kinds.ts';
 
 export interface PlannedEvent {
   readonly kind: KindName;
@@ -16,6 +16,10 @@ export interface PlannedSite {
   readonly isProxmox: boolean;
   /** The others get their vote from Umpire's own server. */
   readonly usesSecondArbiter: boolean;
+  readonly isRestricted: boolean;
+  readonly hasWrongClock: boolean;
+  /** Its first event, which plays while the service is stopped. */
+  readonly whileStopped: PlannedEvent | null;
   readonly events: readonly PlannedEvent[];
 }
 
@@ -31,14 +35,13 @@ export interface Plan {
 export interface Request {
   readonly seed: number;
   readonly events: number;
-  readonly isQuick: boolean;
+  readonly selection: SelectionName;
 }
 
 const SITE_NAMES = 'acme bakery clinic dental estate florist garage hotel inn joiner kiosk library mill nursery'.split(
   ' ',
 );
-const FEWEST_SITES = 5;
-const EVENTS_PER_SITE = 7;
+const FEWEST_SITES = 6;
 export const MOST_EVENTS = 100;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((one, other) => one + other, 0);
@@ -46,50 +49,66 @@ const secondsOf = (events: readonly PlannedEvent[]): number =>
   sum(events.map(({ kind, seconds }) => seconds + KINDS[kind].overhead));
 export const breaksOf = (events: readonly PlannedEvent[]): number => sum(events.map(({ kind }) => KINDS[kind].breaks));
 
+export const eventsAt = ({ whileStopped, events }: PlannedSite): readonly PlannedEvent[] =>
+  whileStopped ? [whileStopped, ...events] : events;
+
+/** The service starts again when the last site has played. Only those that have played then need a rest. */
+const busySecondsOf = (site: PlannedSite, sites: readonly PlannedSite[]): number =>
+  Math.max(...sites.map(({ whileStopped }) => whileStopped?.seconds ?? 0)) -
+  (site.whileStopped?.seconds ?? 0) +
+  secondsOf(eventsAt(site));
+
 /** Roughly, without the installation. */
 export const minutesOf = ({ sites, before, after }: Plan): number =>
-  (secondsOf([...before, ...after]) + Math.max(...sites.map(({ events }) => secondsOf(events)))) / 60;
+  (secondsOf([...before, ...after]) + Math.max(...sites.map((site) => busySecondsOf(site, sites)))) / 60;
 
 /** Every kind comes once before any comes twice. */
-const drawKinds = ({ events, isQuick }: Request, chance: Chance): KindName[] => {
-  const kinds = isQuick ? QUICK_KINDS : (Object.keys(KINDS) as KindName[]);
+const drawKinds = (count: number, { kinds }: Selection, chance: Chance): KindName[] => {
   const repeats = kinds.flatMap((kind) => Array.from({ length: KINDS[kind].share - 1 }, () => kind));
   const all = [...shuffled(kinds, chance), ...shuffled(repeats, chance)];
-  if (events > all.length) throw new Error(`there are only ${all.length} such events`);
-  return all.slice(0, events);
+  if (count > all.length) throw new Error(`there are only ${all.length} such events`);
+  return all.slice(0, count);
 };
 
-/** The first event of a kind lasts nearly as long as it may. */
-const drawEvents = (request: Request, chance: Chance): PlannedEvent[] =>
-  drawKinds(request, chance).map((kind, index, kinds) => {
-    const [least, most] = KINDS[kind].seconds;
-    const share = kinds.indexOf(kind) === index ? 1 - chance() / 20 : chance();
-    const seconds = Math.round(least + share * (most - least));
-    return {
-      kind,
-      seconds: request.isQuick ? Math.min(seconds, LONGEST_QUICK_SECONDS) : seconds,
-      node: chance() < 0.5 ? 0 : 1,
-    };
-  });
+/** @param isLong whether it lasts nearly as long as it may */
+const drawEvent = (kind: KindName, isLong: boolean, { longestSeconds }: Selection, chance: Chance): PlannedEvent => {
+  const [least, limit] = KINDS[kind].seconds;
+  const most = Math.min(limit, longestSeconds(KINDS[kind]));
+  const share = isLong ? 1 - chance() / 20 : chance();
+  return { kind, seconds: Math.round(least + share * (most - least)), node: chance() < 0.5 ? 0 : 1 };
+};
 
 /** Only the event that is meant to may take a site to the number of breaks that is worth a warning. */
-const fits = (event: PlannedEvent, { isDirect, events }: PlannedSite): boolean => {
-  const { where, breaks } = KINDS[event.kind];
-  if (where === (isDirect ? 'nat' : 'direct')) return false;
-  if (breaks >= TOO_MANY_BREAKS) return breaksOf(events) === 0;
-  return breaks === 0 || breaksOf(events) + breaks < TOO_MANY_BREAKS;
+const fits = (event: PlannedEvent, site: PlannedSite): boolean => {
+  const { where, breaks, isJob } = KINDS[event.kind];
+  const earlier = breaksOf(eventsAt(site));
+  if (where === (site.isDirect ? 'nat' : 'direct')) return false;
+  if (isJob && (site.isRestricted || site.hasWrongClock)) return false;
+  if (breaks >= TOO_MANY_BREAKS) return earlier === 0;
+  return breaks === 0 || earlier + breaks < TOO_MANY_BREAKS;
 };
 
 /** @throws Error if there are not so many events, or the sites cannot take them */
 export const planOf = (request: Request): Plan => {
   const chance = chanceOf(request.seed);
-  const drawn = drawEvents(request, chance);
-  const count = Math.max(FEWEST_SITES, Math.floor(request.events / EVENTS_PER_SITE));
-  const sites = SITE_NAMES.slice(0, count).map((name, index) => ({
+  const selection: Selection = SELECTIONS[request.selection];
+  const unwatched = shuffled(selection.whileStopped, chance)
+    .slice(0, Math.floor(request.events / 5))
+    .map((kind) => drawEvent(kind, false, selection, chance));
+  const drawn = drawKinds(request.events - unwatched.length, selection, chance).map((kind, index, kinds) =>
+    drawEvent(kind, kinds.indexOf(kind) === index, selection, chance),
+  );
+  const count = Math.max(FEWEST_SITES, Math.floor(request.events / selection.eventsPerSite));
+  const names = SITE_NAMES.slice(0, count);
+  const stoppedAt = shuffled(names, chance);
+  const sites = names.map((name, index) => ({
     name,
     isDirect: index === 0,
     isProxmox: index % 3 === 1,
     usesSecondArbiter: index % 4 >= 2,
+    isRestricted: index === 1,
+    hasWrongClock: index === 5,
+    whileStopped: unwatched[stoppedAt.indexOf(name)] ?? null,
     events: [] as PlannedEvent[],
   }));
   const isWide = ({ kind }: PlannedEvent): boolean => KINDS[kind].where === 'all';
@@ -97,7 +116,7 @@ export const planOf = (request: Request): Plan => {
   const longestFirst = drawn.filter((event) => !isWide(event)).toSorted((a, b) => secondsOf([b]) - secondsOf([a]));
   for (const event of longestFirst) {
     const candidates = shuffled(sites, chance).filter((site) => fits(event, site));
-    const [site] = candidates.toSorted((one, other) => secondsOf(one.events) - secondsOf(other.events));
+    const [site] = candidates.toSorted((one, other) => busySecondsOf(one, sites) - busySecondsOf(other, sites));
     if (!site) throw new Error(`no site can take "${event.kind}"`);
     site.events.push(event);
   }

@@ -1,3 +1,4 @@
+import type { Answers } from './answers.ts';
 import type { State } from './budget.ts';
 
 /* What a run did and what arrived. Times are epoch milliseconds, and a site goes by the name of its customer. */
@@ -12,6 +13,8 @@ export interface Condition {
   readonly from: number;
   /** When the commands that bring it about had ended. */
   begunAt?: number;
+  /** Umpire cannot see it in time, so its message may come after its end. */
+  readonly isUnseen?: true;
   /** null while it lasts. */
   until: number | null;
 }
@@ -34,7 +37,25 @@ export interface Mail {
   readonly text: string;
 }
 
+/** What a node was from a moment on. */
+export interface NodeChange {
+  readonly at: number;
+  /** `down`: it has no power, or its corosync does not run. */
+  readonly state: 'down' | 'inquorate' | 'quorate';
+  readonly hasVote: boolean;
+  /** Whether it would have too few votes without the arbiter's. */
+  readonly needsVote: boolean;
+}
+
+export interface SampledSite {
+  readonly until: number;
+  /** By the name of the node, oldest first. */
+  readonly nodes: Readonly<Record<string, readonly NodeChange[]>>;
+}
+
 export interface RunRecord {
+  /** The earlier version that was installed instead of this one. */
+  readonly release?: string | undefined;
   readonly customers: readonly string[];
   readonly nodes: readonly string[];
   readonly arbiters: readonly string[];
@@ -42,4 +63,8 @@ export interface RunRecord {
   readonly events: PlayedEvent[];
   /** In the order of their arrival. */
   readonly mails: Mail[];
+  /** What the nodes themselves said since the installation, by site. */
+  readonly samples: Record<string, SampledSite>;
+  /** What Umpire said about that time at the end of the run, by site. */
+  readonly answers: Record<string, Answers>;
 }

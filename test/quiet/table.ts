@@ -21,18 +21,19 @@ const missedLine = ({ state, from, begunAt }: Condition): string => {
 
 /** An event, and below it its messages with their delay. */
 export const rowOf = (verdict: Verdict): string => {
-  const { event, messages, missed, unclosed } = verdict;
+  const { event, messages, missed, unclosed, untold } = verdict;
   const cells = [
     (hasPassed([verdict]) ? 'ok' : 'FAILED').padEnd(6),
     new Date(event.startedAt).toISOString().slice(11, 19),
     (event.customer ?? 'all sites').padEnd(11),
-    event.name.padEnd(40),
+    event.name.padEnd(54),
     String(messages.length).padStart(2),
     event.conditions.map(conditionText).join(', '),
   ];
   const details = [
     ...messages.flatMap(messageLines),
     ...missed.map(missedLine),
+    ...untold.map((to) => `MISSED: ${to ?? 'the provider'} was not told afterwards what had happened`),
     ...unclosed.map((to) => `FALSE: ${to ?? 'the provider'} was not told that it is over`),
     ...(event.error === undefined ? [] : [`NOT PLAYED: ${event.error}`]),
   ];
@@ -44,7 +45,7 @@ export const tableOf = (verdicts: readonly Verdict[]): string => {
   const messages = verdicts.flatMap((verdict) => verdict.messages).length;
   const broken = verdicts.filter(({ event }) => event.error !== undefined).length;
   return [
-    `RESULT  UTC       SITE         ${'EVENT'.padEnd(34)}  MESSAGES  WHAT THE RUN DID`,
+    `RESULT  UTC       SITE         ${'EVENT'.padEnd(48)}  MESSAGES  WHAT THE RUN DID`,
     ...verdicts.map(rowOf),
     '',
     `${verdicts.length - 1} events after the installation, ${messages} messages${broken > 0 ? `, ${broken} not played` : ''}`,

@@ -47,6 +47,8 @@ const verdicts = (conditions: Condition[], mails: Mail[], more: Partial<PlayedEv
         { name: 'event', customer: ACME, startedAt: 0, conditions, ...more },
       ],
       mails,
+      samples: {},
+      answers: {},
     },
     Infinity,
   );

@@ -1,6 +1,8 @@
-import { BUDGET } from './budget.ts';
+import { needsMessage, stopsAndCrashesOf, withUnseenStops } from './afterwards.ts';
+import { BUDGET, WARNINGS } from './budget.ts';
 import { concerns, falsehoodOf, messageOf, tellsOf, type Message } from './message.ts';
 import type { Condition, Mail, PlayedEvent, RunRecord } from './record.ts';
+import { overlap, spanOf, type TrueEvent } from './truth.ts';
 
 export interface CheckedMessage extends Message {
   /** Since the start of the last fault that it tells of, or else of its event. */
@@ -17,6 +19,8 @@ export interface Verdict {
   readonly missed: readonly Condition[];
   /** The recipients who were never told that it is over. */
   readonly unclosed: readonly Mail['to'][];
+  /** The recipients who never heard of a stop or a crash that nobody was told of while it lasted. */
+  readonly untold: readonly Mail['to'][];
 }
 
 export interface Counts {
@@ -57,25 +61,49 @@ const messagesByEvent = (record: RunRecord): Map<PlayedEvent | undefined, Messag
   return Map.groupBy(events.keys(), (message) => events.get(message));
 };
 
+/** A message about the past may come without an alarm before it, and then ends no later one. */
 const isOpen = (messages: readonly Message[]): boolean =>
-  messages.filter((one) => !one.isClosing && !one.isUpdate).length > messages.filter((one) => one.isClosing).length;
+  messages.reduce((open, one) => (one.isClosing ? Math.max(0, open - 1) : open + (one.isUpdate ? 0 : 1)), 0) > 0;
+
+/** The stops and crashes of an event that none of these messages told of while they lasted. */
+const unknownTo = (messages: readonly CheckedMessage[], event: PlayedEvent, record: RunRecord): TrueEvent[] => {
+  const alarms = messages.filter((one) => !one.isClosing && one.false === undefined);
+  const told = event.conditions.filter((one) => alarms.some((alarm) => tellsOf(alarm, one, record)));
+  const isAbout = ({ state, hosts }: Condition, { node }: TrueEvent): boolean =>
+    state === 'no-quorum' || (state === 'crashed' && node !== undefined && hosts.includes(node));
+  return stopsAndCrashesOf(event, record).filter(
+    (happened) => !told.some((one) => isAbout(one, happened) && overlap(spanOf(one), happened)),
+  );
+};
+
+const whyClosingIsNeedless = (
+  { past }: Message,
+  needed: readonly CheckedMessage[],
+  event: PlayedEvent,
+  record: RunRecord,
+): string | undefined => {
+  if (past.length > 0 && needed.some((one) => one.past.length > 0)) return 'that has been said';
+  if (isOpen(needed)) return undefined;
+  if (past.length > 0 && needed.length === 0 && stopsAndCrashesOf(event, record).length > 0) return undefined;
+  return 'it ends nothing that needed a message';
+};
 
 /** Each fault is worth one true message to each recipient, and one more that ends it. */
 const whyNeedless = (
   message: Message,
   earlier: readonly CheckedMessage[],
-  { conditions }: PlayedEvent,
+  event: PlayedEvent,
   record: RunRecord,
 ): string | undefined => {
   const needed = earlier.filter(({ to, needless }) => to === message.to && needless === undefined);
-  if (message.isClosing) return isOpen(needed) ? undefined : 'it ends nothing that needed a message';
-  const faults = conditions.filter((one) => isFault(one, message.at));
+  if (message.isClosing) return whyClosingIsNeedless(message, needed, event, record);
+  const faults = event.conditions.filter((one) => isFault(one, message.at));
   const isFalse = falsehoodOf(message, record) !== undefined;
   const meant = faults.filter((one) => (isFalse ? concerns(message, one) : tellsOf(message, one, record)));
   if (meant.length === 0) return 'that is no fault';
   const known = needed.filter((one) => !one.isClosing && one.false === undefined);
   if (known.length >= faults.length) return 'the fault is already known';
-  if (meant.some(({ state }) => state !== 'repeated-breaks')) return undefined;
+  if (meant.some(({ state }) => !WARNINGS.includes(state))) return undefined;
   if (message.to !== null) return 'nothing has lasted';
   return message.isQuiet ? undefined : 'it is not quiet';
 };
@@ -90,14 +118,25 @@ const missedIn = (
   return event.conditions.filter((condition) => {
     const { due } = BUDGET[condition.state];
     const isInTime = (alarm: Message): boolean => alarm.at <= condition.from + due * 1_000;
+    if (condition.isUnseen) return false;
     return hasLasted(condition, due, now) && !alarms.some((one) => isInTime(one) && tellsOf(one, condition, record));
   });
 };
 
 const unclosedIn = ({ conditions }: PlayedEvent, messages: readonly Message[]): Mail['to'][] => {
-  // Only a long time without a break ends that warning.
-  if (conditions.some(({ state }) => state === 'repeated-breaks')) return [];
+  if (conditions.some(({ state }) => WARNINGS.includes(state))) return [];
   return [...Map.groupBy(messages, ({ to }) => to)].filter(([, own]) => isOpen(own)).map(([to]) => to);
+};
+
+/** One message is enough for a whole event. If the cluster had stopped, it must say that. */
+const untoldIn = (event: PlayedEvent, messages: readonly CheckedMessage[], record: RunRecord): Mail['to'][] => {
+  const unknown = unknownTo(messages, event, record).filter(needsMessage);
+  if (unknown.length === 0) return [];
+  const hadStopped = unknown.some(({ kind }) => kind === 'no_quorum');
+  const told = messages.filter(
+    (one) => one.false === undefined && one.past.some(({ kind }) => kind === 'no_quorum' || !hadStopped),
+  );
+  return [null, event.customer].filter((recipient) => !told.some(({ to }) => to === recipient));
 };
 
 const verdictOf = (event: PlayedEvent, arrived: readonly Message[], record: RunRecord, now: number): Verdict => {
@@ -111,11 +150,18 @@ const verdictOf = (event: PlayedEvent, arrived: readonly Message[], record: RunR
       false: falsehoodOf(message, record),
     });
   }
-  return { event, messages, missed: missedIn(event, messages, record, now), unclosed: unclosedIn(event, messages) };
+  return {
+    event,
+    messages,
+    missed: missedIn(event, messages, record, now),
+    unclosed: unclosedIn(event, messages),
+    untold: untoldIn(event, messages, record),
+  };
 };
 
 /** Compares what arrived with what the run did, and asks Umpire nothing. */
-export const verdictsOf = (record: RunRecord, now: number): Verdict[] => {
+export const verdictsOf = (played: RunRecord, now: number): Verdict[] => {
+  const record = withUnseenStops(played);
   const arrived = messagesByEvent(record);
   return record.events.map((event) => verdictOf(event, arrived.get(event) ?? [], record, now));
 };
@@ -125,7 +171,7 @@ export const countsOf = (verdicts: readonly Verdict[]): Counts => {
   const messages = verdicts.flatMap((verdict) => verdict.messages);
   return {
     needless: messages.filter((message) => message.needless !== undefined).length,
-    missed: verdicts.flatMap(({ missed }) => missed).length,
+    missed: verdicts.reduce((sum, { missed, untold }) => sum + missed.length + untold.length, 0),
     false:
       messages.filter((message) => message.false !== undefined).length +
       verdicts.flatMap(({ unclosed }) => unclosed).length,

@@ -1,6 +1,6 @@
 """Records this node's quorum about every 50 ms.
 
-Argument: the file to append to. One line per sample, fields separated by spaces:
+Argument: the file to append to. If FILE.interval exists, it has another interval, in ms. One line per sample, fields separated by spaces:
 epoch in ms, monotonic time in ms, quorate (1 or 0), expected votes, total votes, quorum, votes cast by the device, flags of votequorum.h;
 or both times and the word "down" where corosync does not answer.
 """
@@ -29,8 +29,17 @@ def look(corosync, previous):
     return f"{int(quorate)} {votes}"
 
 
+def interval_of(target):
+    """In seconds."""
+    try:
+        with open(f"{target}.interval", encoding="ascii") as setting:
+            return int(setting.read()) / 1000
+    except FileNotFoundError:
+        return INTERVAL_SECONDS
+
+
 def main(target):
-    corosync = Corosync()
+    corosync, interval = Corosync(), interval_of(target)
     due, fields = time.monotonic(), None
     with open(target, "ab", buffering=0) as samples:
         # A power cut may have truncated the previous sampler's last line. End it here, so that it is recognised as incomplete.
@@ -41,7 +50,7 @@ def main(target):
             epoch, steady = time.time_ns() // 1_000_000, time.monotonic_ns() // 1_000_000
             samples.write(f"{epoch} {steady} {fields}\n".encode("ascii"))
             # Samples missed while corosync blocked are not made up for: the gap must be visible.
-            due = max(due + INTERVAL_SECONDS, time.monotonic())
+            due = max(due + interval, time.monotonic())
             time.sleep(due - time.monotonic() if due > time.monotonic() else 0)
 
 

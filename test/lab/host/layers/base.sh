@@ -54,6 +54,8 @@ cat >/usr/lib/systemd/system/umpire-lab-sampler.service <<'UNIT'
 [Unit]
 Description=Lab: records the quorum of this node
 ConditionPathExists=/run/umpire-lab/sampling
+# In a shutdown it then ends after corosync, and sees it stop.
+Before=corosync.service
 StartLimitIntervalSec=0
 
 [Service]

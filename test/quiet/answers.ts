@@ -1,0 +1,99 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Fleet, Site } from './fleet.ts';
+
+/* What Umpire says about the past of a site. The types have only the fields that are scored; the record has all. */
+
+export interface Timed {
+  readonly from: string;
+  readonly to: string | null;
+}
+
+export interface AnsweredEvent extends Timed {
+  readonly kind: string;
+  readonly nodeName?: string | null;
+  readonly fromLatest?: string | null;
+  readonly cause?: string | null;
+  readonly savedByVote?: boolean | null;
+}
+
+export interface Transition {
+  readonly at: string;
+  readonly to: string;
+  readonly presence: string;
+}
+
+/** A row of a report. */
+export interface ListedEvent extends Omit<AnsweredEvent, 'nodeName' | 'savedByVote'> {
+  readonly node: string | null;
+  readonly savedByVote: 'yes' | 'no';
+}
+
+interface Report<Tables> {
+  readonly summary: { readonly incidents: number };
+  readonly tables: Partial<Tables>;
+}
+
+export interface Answers {
+  readonly from: number;
+  readonly to: number;
+  readonly nodes: readonly { readonly name: string; readonly address: string }[];
+  /** An earlier release has none. */
+  readonly events?: readonly AnsweredEvent[] | undefined;
+  readonly history: { readonly events?: readonly AnsweredEvent[] };
+  readonly voteHistory: readonly Transition[];
+  readonly outages: readonly (Timed & { readonly address: string })[];
+  readonly availability: {
+    readonly incidentCount: number;
+    readonly incidents: readonly (Timed & { readonly presence: string })[];
+  };
+  /** The worst state of each day, oldest first. */
+  readonly days: readonly (string | null)[];
+  readonly summaryReport: Report<{ events: readonly ListedEvent[] }>;
+  readonly availabilityReport: Report<{ incidents: readonly (Timed & { readonly worst: string })[] }>;
+}
+
+interface Cluster extends Pick<Answers, 'nodes'> {
+  readonly id: string;
+  readonly customerId: string;
+  readonly customerName: string;
+}
+
+const listOf = async <Item>(fleet: Fleet, path: string, ...fields: readonly string[]): Promise<Item[]> =>
+  (await fleet.api<{ items: Item[] }>('--all', 'GET', path, ...fields)).items;
+
+const reportOf = async <File>(fleet: Fleet, kind: string, fields: readonly string[]): Promise<File> => {
+  type Made = { readonly id: string; readonly state: string };
+  let made = await fleet.api<Made>('POST', 'reports', `kind=${kind}`, 'format=json', ...fields);
+  while (made.state === 'queued' || made.state === 'running') {
+    await pause(1_000);
+    made = await fleet.api<Made>('GET', `reports/${made.id}`);
+  }
+  return fleet.api<File>('GET', `reports/${made.id}/file`);
+};
+
+/** Asks everything for the same period, where the route takes one. */
+export const collectAnswers = async (
+  fleet: Fleet,
+  site: Site,
+  { from, to }: Pick<Answers, 'from' | 'to'>,
+  hasEvents: boolean,
+): Promise<Answers> => {
+  const clusters = await listOf<Cluster>(fleet, 'clusters');
+  const { id, customerId, nodes } = clusters.find(({ customerName }) => customerName === site.customer) as Cluster;
+  const period = [`from=${new Date(from).toISOString()}`, `to=${new Date(to).toISOString()}`];
+  const ofCustomer = [`customerId=${customerId}`, ...period];
+  const days = await fleet.api<{ clusters: [Pick<Answers, 'days'>] }>('GET', 'fleet/days', `clusterIds=${id}`);
+  return {
+    from,
+    to,
+    nodes: nodes.map(({ name, address }) => ({ name, address })),
+    events: hasEvents ? await listOf(fleet, 'cluster-events', `clusterId=${id}`, ...period) : undefined,
+    history: JSON.parse(await fleet.umpire('history', site.cluster, '--since', '1d', '--json')) as Answers['history'],
+    voteHistory: await listOf(fleet, `clusters/${id}/vote-history`),
+    outages: await listOf(fleet, `clusters/${id}/outages`),
+    availability: await fleet.api('GET', `clusters/${id}/availability`, ...period),
+    days: days.clusters[0].days,
+    summaryReport: await reportOf(fleet, 'summary', ofCustomer),
+    availabilityReport: await reportOf(fleet, 'availability', ofCustomer),
+  };
+};
