@@ -44,12 +44,22 @@ export const findPreferring = async (
       'not_found',
       `No ${kinds.join(' or ')} is called "${text}".${await suggestion(session, text, kinds, hits)}`,
     );
-  const paths = [one, ...others].map(pathOf);
-  const lines = [one, ...others].map(
-    (hit, at) =>
-      `  ${pathOf(hit)}${paths.some((path, i) => i !== at && path === paths[at]) ? `  ${hit.type} ${hit.id}` : ''}`,
-  );
+  const all = [one, ...others];
+  // Typing such a path would be refused again, so only its id chooses it.
+  const needsId = (hit: Hit): boolean =>
+    all.some((other) => other !== hit && [pathOf(other), other.name].map(folded).includes(folded(pathOf(hit))));
+  const lines = all.map((hit) => `  ${pathOf(hit)}${needsId(hit) ? `  ${hit.type} ${hit.id}` : ''}`);
   throw new Stop(EXIT.usage, 'ambiguous', `"${text}" fits several:\n${lines.join('\n')}`);
+};
+
+/**
+ * For a command that changes nothing. A cluster is often named after its customer: "Bakery" is then the customer, and "bakery" or
+ * "Bakery/bakery" the cluster.
+ */
+export const findToShow = async (session: Session, text: string): Promise<Hit> => {
+  const hits = text.trim() === '' ? [] : await search(session, text, ['arbiter', 'customer']);
+  const [one, ...others] = hits.filter(({ name }) => name === text);
+  return one && others.length === 0 ? one : findPreferring(session, text, ['cluster'], ['arbiter', 'customer']);
 };
 
 const suggestion = async (

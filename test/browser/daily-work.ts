@@ -10,7 +10,7 @@ export const startDeviceByButton = async (admin: Visitor, clusterPage: string): 
   await admin.sees('does not reach every node');
   await admin.open('/clusters');
   await admin.page
-    .getByRole('row', { name: /Bäckerei Hansen \/ hansen-pve at risk/ })
+    .getByRole('row', { name: /Bäckerei Hansen \/ hansen-pve (at risk|error)/ })
     .locator('.tally .weak')
     .waitFor();
   await admin.open(clusterPage);

@@ -28,7 +28,7 @@ export const seeIncidentEnd = async (admin: Visitor): Promise<void> => {
   await admin.open('/incidents');
   await admin.page
     .getByRole('row', {
-      name: /^Bäckerei Hansen \/ hansen-pve: hansen-pve-2 is down\..*taken by night shift.* (over|resolved)$/,
+      name: /^Bäckerei Hansen \/ hansen-pve: hansen-pve-2 is down\..*taken by night shift.* resolved$/,
     })
     .waitFor();
   await admin.open('/');

@@ -270,7 +270,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await Promise.all([admin.page, ...tabs].map((tab) => tab.locator('h1 .state:not(.ok)').waitFor()));
     console.log(`seven tabs showed the power cut after ${Math.round(performance.now() - cutAt)} ms`);
     await Promise.all(tabs.map((tab) => tab.close()));
-    await admin.heading('at risk: hansen-pve-2 is down.');
+    await admin.heading('error: hansen-pve-2 is down.');
     await admin.sees('2 of 3 votes, 2 needed');
     await admin.sees('Check the power and the network of hansen-pve-2.');
     await admin.page.locator('span:text-is("hansen-pve-2") + .lane .risk').waitFor();
@@ -334,7 +334,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
   it('prints a cluster on one page, speaks German and French, and works by keyboard', THOROUGH, async () => {
     await admin.page.keyboard.press('/');
     await admin.page.keyboard.type('hansen-pve\n');
-    await admin.heading('at risk');
+    await admin.heading('error');
     await admin.settled();
     const pdf = await admin.page.pdf({ preferCSSPageSize: true, path: join(SCREENSHOTS, 'cluster.pdf') });
     expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);

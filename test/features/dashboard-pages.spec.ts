@@ -99,8 +99,8 @@ describe('the pages about a fleet', () => {
     const shapes = await admin.page.locator('figure .shape').evaluateAll((all) => all.map((one) => one.innerHTML));
     expect(new Set(shapes).size).toBe(3);
     expect(await admin.page.locator('figure title').allTextContents()).toEqual([
-      'Zahnarztpraxis Dr. Müller / office: critical, unknown',
-      'ACME / pve: error, at risk',
+      'Zahnarztpraxis Dr. Müller / office: critical',
+      'ACME / pve: error',
       'Shop 3 / shop3: unknown',
     ]);
     expect([...(await admin.inspect('now-trouble')), ...admin.faults]).toEqual([]);

@@ -37,10 +37,9 @@ export const STATES = {
   error: ['serious', t('error')],
   warning: ['risk', t('warning')],
   info: ['unknown', t('note')],
-  cleared: ['ok', t('over')],
-  closed: ['unknown', t('closed')],
-  merged: ['unknown', t('continued in another')],
   resolved: ['ok', t('resolved')],
+  /** Its problem may still be there, so it is not green. */
+  closed: ['unknown', t('resolved')],
   muted: ['unknown', t('muted')],
   met: ['ok', t('passed')],
   delivered: ['ok', t('delivered')],

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { Alert, AlertChange, Incident } from '../../../client/umpire.ts';
 import { action, collect, milliseconds } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf } from '../exit.ts';
-import { find, findCluster, quoted, subjectOf } from '../find.ts';
+import { find, findCluster, findToShow, quoted, subjectOf } from '../find.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 import { handlingOf, subjectText } from '../terminal/incidents.ts';
@@ -12,7 +12,7 @@ import { age, counted, duration, fullName } from '../terminal/text.ts';
 const SEVERITIES: readonly Alert['severity'][] = ['critical', 'error', 'warning', 'info'];
 
 const list = async (session: Session, name: string | undefined) => {
-  const subject = name === undefined ? {} : subjectOf(await find(session, name, 'cluster', 'arbiter', 'customer'));
+  const subject = name === undefined ? {} : subjectOf(await findToShow(session, name));
   const open = await collect(session.umpire.alerts.all({ ...subject, state: 'open', limit: 500 }));
   const items = open.toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
   session.terminal.show({
@@ -24,7 +24,7 @@ const list = async (session: Session, name: string | undefined) => {
       customer: ({ customerName }) => customerName,
       since: ({ since }) => (session.terminal.format === 'csv' ? since : age(since)),
       taken: handlingOf,
-      what: ({ summary, clearedAt }) => (clearedAt === null ? summary : `Over: ${summary}`),
+      what: ({ summary, clearedAt }) => (clearedAt === null ? summary : `Resolved: ${summary}`),
     },
     isCustomerFirst: true,
     none: 'No alert is open.',

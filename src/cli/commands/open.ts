@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { action } from '../command.ts';
-import { find } from '../find.ts';
+import { findToShow } from '../find.ts';
 import type { Session } from '../session.ts';
 import { addressForPeople, forwardingLine, isLoopback } from '../sign-in/address-for-people.ts';
 import { openBrowser } from '../sign-in/open-browser.ts';
@@ -8,7 +8,7 @@ import { ownName } from '../sign-in/own-name.ts';
 
 const open = async (session: Session, name: string | undefined): Promise<void> => {
   const { umpire, terminal, target } = session;
-  const hit = name === undefined ? null : await find(session, name, 'cluster', 'arbiter', 'customer');
+  const hit = name === undefined ? null : await findToShow(session, name);
   const address = addressForPeople(target.url, await umpire.me.get());
   const url = `${address}/${hit ? `${hit.type}s/${hit.id}` : ''}`;
   // Scripts put this address into tickets, where it must not sign anybody in.

@@ -37,7 +37,7 @@ const waitingText = ({ notifyAt }: Incident): string[] =>
 export const incidentText = (incident: Incident): string => {
   const { severity, diagnosis, takenBy, since, clearedAt, note } = incident;
   const subject = subjectText(incident);
-  if (clearedAt !== null) return `${subject}  over, ended ${age(clearedAt)} ago. It was: ${diagnosis.what}`;
+  if (clearedAt !== null) return `${subject}  resolved ${age(clearedAt)} ago. It was: ${diagnosis.what}`;
   const handling = `${takenBy?.kind === 'token' ? 'taken by ' : ''}${handlingOf(incident)}`;
   const body = [
     diagnosisText(diagnosis),

@@ -17,6 +17,7 @@ import { umpire, type Diagnosis } from '../../service/umpire.ts';
 import { STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { DoNow } from '../incidents/do-now.tsx';
+import { useIncidentOf } from '../incidents/incident-state.ts';
 import { JobList } from '../jobs/job-list.tsx';
 import { chooseArbiterChange, chooseInstanceChange } from './arbiter-changes.tsx';
 import { useInstanceStates } from './arbiter-state.ts';
@@ -101,6 +102,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
     { on: ['arbiter', 'vote', 'incident'], whenStale: () => null },
   );
   const windows = useOpenWindows(async () => (await umpire.maintenanceWindows.list({ arbiterId: id })).items, id);
+  const incident = useIncidentOf(diagnosis);
   if (!arbiter) return <Waiting error={error} />;
   const { state, findings } = stateOf(arbiter.instances);
   const standby = arbiter.standbyForName && `${t('Standby for')} ${arbiter.standbyForName}`;
@@ -112,7 +114,7 @@ export const ArbiterPage = ({ id }: { id: string }) => {
       <Heading
         above={<a href="/arbiters">{t('Arbiters')}</a>}
         name={sentences ? `${arbiter.name} · ${place}` : undefined}
-        state={diagnosis && state === 'ok' ? 'degraded' : state}
+        state={incident?.severity ?? (diagnosis && state === 'ok' ? 'degraded' : state)}
         title={sentences?.what ?? arbiter.name}
         lead={sentences?.meaning ?? place}
       >

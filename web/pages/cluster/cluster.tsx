@@ -16,13 +16,13 @@ import { useOpenIncidents } from '../../service/fleet.tsx';
 import { useLive } from '../../service/live.ts';
 import { isMsp } from '../../service/session.ts';
 import { staleVote } from '../../service/stale.ts';
-import { umpire, type Cluster, type Diagnosis, type Incident, type Vote } from '../../service/umpire.ts';
+import { umpire, type Cluster, type Diagnosis, type Vote } from '../../service/umpire.ts';
 import { age, day, dayAndTime } from '../../words/format.ts';
 import type { StateName } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { survives } from '../../words/vote-words.ts';
 import { DoNow } from '../incidents/do-now.tsx';
-import { seriousAmong } from '../incidents/incident-state.ts';
+import { seriousAmong, useIncidentOf } from '../incidents/incident-state.ts';
 import { JobList } from '../jobs/job-list.tsx';
 import { History } from './history.tsx';
 import { Lines } from './lines.tsx';
@@ -38,13 +38,14 @@ interface Condition {
   readonly diagnosis: Diagnosis | null;
 }
 
-/** `ok` and `unknown` look calm, so a serious incident comes before them. */
+/** `ok` and `unknown` look calm, so any serious incident of the cluster comes before them. */
 const useCondition = (id: string, vote: Vote | undefined): Condition | undefined => {
   const { value, isStale } = useOpenIncidents();
-  if (isStale || (vote?.state !== 'ok' && vote?.state !== 'unknown')) return vote;
-  const explainsVote = ({ diagnosis }: Incident): boolean => diagnosis.key === vote.diagnosis?.key;
-  const incident = seriousAmong(value).find((one) => explainsVote(one) || one.clusterId === id);
-  return incident ? { ...(explainsVote(incident) ? vote : incident), state: incident.severity } : vote;
+  const own = useIncidentOf(vote?.diagnosis);
+  if (!vote || isStale) return vote;
+  const looksCalm = vote.state === 'ok' || vote.state === 'unknown';
+  const incident = looksCalm ? seriousAmong(value).find((one) => one === own || one.clusterId === id) : own;
+  return incident ? { ...(incident === own ? vote : incident), state: incident.severity } : vote;
 };
 
 const headingOf = (

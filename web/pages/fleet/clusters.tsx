@@ -15,6 +15,7 @@ import { staleCluster } from '../../service/stale.ts';
 import { firstOf, umpire, type ClustersListData, type ClusterWithVote, type Page } from '../../service/umpire.ts';
 import { CHANGE_KINDS, STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
+import { useIncidentOf } from '../incidents/incident-state.ts';
 import { Days } from './days.tsx';
 import { NoMatch } from './no-match.tsx';
 
@@ -39,15 +40,17 @@ const filterInAddress = (): Filter => {
 };
 
 /** `ok` and `unknown` look calm, so a serious alert comes before them. */
-const ClusterState = ({ of: vote }: { of: ClusterWithVote['vote'] }) =>
-  vote?.alertSeverity && (vote.state === 'ok' || vote.state === 'unknown') ? (
+const ClusterState = ({ of: vote }: { of: ClusterWithVote['vote'] }) => {
+  const incident = useIncidentOf(vote?.diagnosis);
+  if (!vote) return <State is="registered" />;
+  if (vote.state !== 'ok' && vote.state !== 'unknown') return <State is={incident?.severity ?? vote.state} />;
+  return (
     <>
-      <State is={vote.alertSeverity} />
-      <small>{t('vote: {state}', { state: STATES[vote.state][1] })}</small>
+      <State is={vote.alertSeverity ?? vote.state} />
+      {vote.alertSeverity && <small>{t('vote: {state}', { state: STATES[vote.state][1] })}</small>}
     </>
-  ) : (
-    <State is={vote?.state ?? 'registered'} />
   );
+};
 
 const mainColumns = (only: Filter = {}): Column<ClusterWithVote>[] => [
   [

@@ -22,10 +22,8 @@ const kindOf = ({ state, alertSeverity }: FieldMark): Kind => {
   return state === 'unknown' ? state : 'at-risk';
 };
 
-const titleOf = (mark: FieldMark): string => {
-  const words = [mark.alertSeverity, mark.state !== 'ok' && mark.state].flatMap((is) => (is ? [STATES[is][1]] : []));
-  return `${withCustomer(mark, mark.name)}: ${words.join(', ')}`;
-};
+const titleOf = (mark: FieldMark): string =>
+  `${withCustomer(mark, mark.name)}: ${STATES[mark.alertSeverity ?? mark.state][1]}`;
 
 const Shape = ({ of: kind }: { of: Kind }) => (
   <g class={`shape ${STATES[kind][0]}`}>

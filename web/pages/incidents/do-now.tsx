@@ -2,10 +2,10 @@ import { Advice, sentencesOf } from '../../parts/diagnosis.tsx';
 import { Section } from '../../parts/section.tsx';
 import { useOpenIncidents } from '../../service/fleet.tsx';
 import type { Diagnosis, Incident } from '../../service/umpire.ts';
-import type { Tone } from '../../words/terms.ts';
+import { STATES, type Tone } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { IncidentActions } from './incident-actions.tsx';
-import { isOpen, silenceOf, whoHas } from './incident-state.ts';
+import { isOpen, silenceOf, useIncidentOf, whoHas } from './incident-state.ts';
 
 interface DoNowProps {
   /** Chooses the incidents that belong on this page. */
@@ -17,11 +17,11 @@ interface DoNowProps {
 /** On the page of a cluster or an arbiter: what to do, who is doing it, and its other incidents. */
 export const DoNow = ({ isAbout, diagnosis, tone }: DoNowProps) => {
   const open = useOpenIncidents().value?.filter(isOpen) ?? [];
-  const own = open.find((one) => one.diagnosis.key === diagnosis?.key);
+  const own = useIncidentOf(diagnosis);
   const others = open.filter((one) => one !== own && isAbout(one));
   if (!diagnosis && others.length === 0) return null;
   return (
-    <Section title={t('Do now')} tone={own?.severity === 'critical' ? 'lost' : tone} class="first">
+    <Section title={t('Do now')} tone={own ? STATES[own.severity][0] : tone} class="first">
       {diagnosis && <Advice of={diagnosis} />}
       {own && (
         <>

@@ -43,7 +43,7 @@ export const ClearedLine = ({ of: incident }: { of: Incident }) => (
       {headlineOf(incident, t('Was: {what}', { what: sentencesOf(incident.diagnosis).what }))}
     </a>
     <span class="end">
-      <State is="cleared" /> {incident.clearedAt && t('{age} ago', { age: age(incident.clearedAt) })}
+      <State is="resolved" /> {incident.clearedAt && t('{age} ago', { age: age(incident.clearedAt) })}
     </span>
   </p>
 );

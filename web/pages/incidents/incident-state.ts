@@ -1,5 +1,6 @@
+import { useOpenIncidents } from '../../service/fleet.tsx';
 import { serviceNow } from '../../service/time.ts';
-import type { Incident } from '../../service/umpire.ts';
+import type { Diagnosis, Incident } from '../../service/umpire.ts';
 import { clock, dayAndTime, nameOf } from '../../words/format.ts';
 import type { StateName } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
@@ -8,9 +9,14 @@ import { t } from '../../words/translate.ts';
 export const isOpen = ({ state, clearedAt }: Incident): boolean => state === 'open' && clearedAt === null;
 
 export const stateOf = (incident: Incident): StateName => {
-  if (incident.resolution === 'merged') return 'merged';
-  if (incident.state === 'resolved') return incident.resolution === 'healthy' ? 'resolved' : 'closed';
-  return isOpen(incident) ? incident.severity : 'cleared';
+  if (isOpen(incident)) return incident.severity;
+  return (incident.resolution ?? 'healthy') === 'healthy' ? 'resolved' : 'closed';
+};
+
+/** The open incident that has this diagnosis. A page shows its severity in place of a state, so that one fault has one word. */
+export const useIncidentOf = (diagnosis: Diagnosis | null | undefined): Incident | undefined => {
+  const { value, isStale } = useOpenIncidents();
+  return isStale ? undefined : value?.find((one) => isOpen(one) && one.diagnosis.key === diagnosis?.key);
 };
 
 export const isMuted = ({ mutedUntil }: Incident): boolean =>

@@ -17,15 +17,15 @@ import { isOpen, silenceOf, stateOf, whoHas } from './incident-state.ts';
 
 const RESOLUTIONS = {
   healthy: (time: string) => t('Resolved on {time}.', { time }),
-  merged: (time: string) => t('Closed on {time}, because its alerts moved to another incident.', { time }),
-  disabled: (time: string) => t('Closed on {time}, because its alert rule was switched off.', { time }),
-  gone: (time: string) => t('Closed on {time}, because Umpire no longer watches what it was about.', { time }),
+  merged: (time: string) => t('Resolved on {time}, because its alerts moved to another incident.', { time }),
+  disabled: (time: string) => t('Resolved on {time}, because its alert rule was switched off.', { time }),
+  gone: (time: string) => t('Resolved on {time}, because Umpire no longer watches what it was about.', { time }),
 };
 
 const leadOf = ({ diagnosis, clearedAt, resolvedAt, resolution }: Incident): string => {
-  if (resolvedAt && resolution) return RESOLUTIONS[resolution](dayAndTime(resolvedAt));
+  if (resolvedAt && resolution) return RESOLUTIONS[resolution](dayAndTime(clearedAt ?? resolvedAt));
   return clearedAt
-    ? t('The cause ended on {time}. The incident closes soon, unless the cause returns.', {
+    ? t('Resolved on {time}. It reopens if its cause returns in the next few minutes.', {
         time: dayAndTime(clearedAt),
       })
     : sentencesOf(diagnosis).meaning;

@@ -16,6 +16,6 @@ export const IncidentsPage = () => (
         columns={incidentColumns()}
       />
     </div>
-    <Terminal args={['alerts']} />
+    <Terminal args={['history']} />
   </>
 );
