@@ -17,9 +17,9 @@ import { isOpen, silenceOf, stateOf, whoHas } from './incident-state.ts';
 
 const RESOLUTIONS = {
   healthy: (time: string) => t('Resolved on {time}.', { time }),
-  merged: (time: string) => t('Resolved on {time}, because its alerts moved to another incident.', { time }),
-  disabled: (time: string) => t('Resolved on {time}, because its alert rule was switched off.', { time }),
-  gone: (time: string) => t('Resolved on {time}, because Umpire no longer watches what it was about.', { time }),
+  merged: (time: string) => t('Marked as resolved on {time}, because its alerts moved to another incident.', { time }),
+  disabled: (time: string) => t('Marked as resolved on {time}, because its alert rule was switched off.', { time }),
+  gone: (time: string) => t('Marked as resolved on {time}, because Umpire no longer watches what it was about.', { time }),
 };
 
 const leadOf = ({ diagnosis, clearedAt, resolvedAt, resolution }: Incident): string => {
