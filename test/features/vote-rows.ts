@@ -5,6 +5,8 @@ import { plus, type Instant } from '../../src/kernel/time.ts';
 import { Cluster } from '../../src/inventory/clusters/cluster.entity.ts';
 import { randomUUIDv7 } from '../../src/platform/crypto/random.ts';
 import { insertRows } from '../../src/platform/database/rows.ts';
+import { ofCluster, type ClusterEvent } from '../../src/votes/rules/events/event.ts';
+import { ClusterEventRow } from '../../src/votes/store/events/cluster-event.entity.ts';
 import { InstanceStateRow, Reading, VoteStateRow, VoteTransition } from '../../src/votes/store/vote.entity.ts';
 import type { TestApp } from './app.ts';
 
@@ -38,6 +40,28 @@ export const putTransition = (
       to,
       presence,
       findings,
+    }),
+  );
+
+/** Writes an event of a cluster as the watch would. */
+export const putEvent = (
+  { database, clock }: TestApp,
+  { clusterId, customerId }: Whose,
+  event: Partial<ClusterEvent>,
+): Promise<void> =>
+  database.write((tx) =>
+    insertRows(tx, ClusterEventRow, {
+      id: randomUUIDv7(),
+      clusterId,
+      customerId,
+      ...ofCluster('no_vote'),
+      from: clock.now(),
+      fromLatest: null,
+      to: null,
+      savedByVote: false,
+      source: 'check',
+      learnedAt: clock.now(),
+      ...event,
     }),
   );
 

@@ -4,7 +4,7 @@ import { DAY_MS, iso, plus } from '../../../src/kernel/time.ts';
 import { VERSION } from '../../../src/platform/version.ts';
 import type { Agent } from '../app.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
-import { putTransition } from '../vote-rows.ts';
+import { putEvent, putTransition } from '../vote-rows.ts';
 import { startFleetApp, type FleetApp } from './fleet-app.ts';
 
 onEachDatabasePreferringPostgres('lists and search', (start) => {
@@ -80,6 +80,20 @@ onEachDatabasePreferringPostgres('lists and search', (start) => {
     ]);
     await hansen.get(path).expect(404);
     await app.admin.get(`/v1/fleet/days?clusterIds=${Array(101).fill(whose.clusterId).join()}`).expect(400);
+  });
+
+  it('GET /v1/fleet/days has the events that a condensed history calls unknown', async () => {
+    const whose = { clusterId: app.id('Bäckerei Hansen/hansen-pve'), customerId: app.id('Bäckerei Hansen') };
+    const ago = (days: number) => plus(app.clock.now(), -Math.round(days * DAY_MS));
+    await putTransition(app, whose, ago(40), 'unknown');
+    await putEvent(app, whose, { kind: 'no_quorum', from: ago(35), to: ago(29.5) });
+    await putEvent(app, whose, { kind: 'no_quorum', from: ago(4.1), to: ago(3.9) });
+    await putEvent(app, whose, { kind: 'no_vote', from: ago(3.5), to: ago(2.5) });
+    await putEvent(app, whose, { kind: 'unchecked', from: ago(1.5), to: ago(1.4) });
+    await putEvent(app, whose, { kind: 'node_down', from: ago(0.5) });
+    const { body } = await app.admin.get(`/v1/fleet/days?clusterIds=${whose.clusterId}`).expect(200);
+    const quiet = Array(24).fill('unknown');
+    expect(body.clusters[0].days).toEqual(['lost', ...quiet, 'lost', 'lost', 'at-risk', 'unknown', 'at-risk']);
   });
 
   describe('GET /v1/clusters', () => {

@@ -1,3 +1,4 @@
+import type { EventKind } from '../../../votes/rules/events/event.ts';
 import type { State } from '../../../votes/rules/vote-state.ts';
 
 export const DAYS = 30;
@@ -12,6 +13,13 @@ export interface DayOfChanges {
   readonly last: State;
 }
 
+/** An event, by the days on which it began and ended. */
+export interface DaysOfEvent {
+  readonly kind: EventKind;
+  readonly first: number;
+  readonly last: number;
+}
+
 const worse = (one: State | null, other: State): State =>
   one !== null && BY_SEVERITY.indexOf(one) > BY_SEVERITY.indexOf(other) ? one : other;
 
@@ -19,12 +27,19 @@ const worse = (one: State | null, other: State): State =>
  * The worst state of each day. A day begins in the state in which the previous one ended.
  * @param before the state before the first day; null if there is no record
  */
-export const worstDays = (before: State | null, changes: readonly DayOfChanges[]): (State | null)[] => {
+export const worstDays = (
+  before: State | null,
+  changes: readonly DayOfChanges[],
+  events: readonly DaysOfEvent[],
+): (State | null)[] => {
   let carried = before;
   return Array.from({ length: DAYS }, (_, day) => {
     const atFirst = carried;
     const changed = changes.find((one) => one.day === day);
     carried = changed?.last ?? carried;
-    return changed ? worse(atFirst, changed.worst) : atFirst;
+    return events
+      .filter(({ first, last }) => first <= day && day <= last)
+      .map(({ kind }): State => (kind === 'no_quorum' ? 'lost' : 'at-risk'))
+      .reduce(worse, changed ? worse(atFirst, changed.worst) : atFirst);
   });
 };
