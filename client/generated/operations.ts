@@ -394,6 +394,9 @@ export const operationsOn = (connection: Connection) => ({
     /** The items of all pages of `list`. */
     all: (query?: T.IncidentsListData['query'], options?: CallOptions) =>
       connection.all<T.IncidentPage['items'][number]>('/v1/incidents', { ...options, query }),
+    /** Get the timeline of an incident. A customer’s token sees only that customer’s part. Messages are deleted after 30 days, or with their receiver. Needs the scope `read`. */
+    timeline: (id: Ref, options?: CallOptions) =>
+      connection.json<T.Timeline>('GET', '/v1/incidents/{id}/timeline', { ...options, refs: [id] }),
     /** Take, mute or annotate an incident. Fields that you leave out keep their values. No notice is sent for this change. Needs the scope `operate`. */
     update: (id: Ref, body: T.AlertChange = {}, options?: CallOptions) =>
       connection.json<T.Incident>('PATCH', '/v1/incidents/{id}', { ...options, refs: [id], body }),

@@ -2097,7 +2097,7 @@ export type Availability = {
         unknown: number;
     };
     /**
-     * How much of this time was covered by maintenance windows that were created before the incident began. Always 0 for `present`.
+     * How much of this time was covered by maintenance windows that were created before the interruption began. Always 0 for `present`.
      */
     maintenanceSeconds: {
         present: number;
@@ -2105,9 +2105,12 @@ export type Availability = {
         absent: number;
         unknown: number;
     };
+    /**
+     * The number of interruptions. These are not the incidents of `/v1/incidents`.
+     */
     incidentCount: number;
     /**
-     * Continuous times in which the vote was not present, oldest first. If there are more than 500, only the last ones.
+     * The interruptions: continuous times without full protection, oldest first. If there are more than 500, only the last ones.
      */
     incidents: Array<{
         /**
@@ -2119,7 +2122,7 @@ export type Availability = {
          */
         to: string | null;
         /**
-         * The worst presence during the incident.
+         * The worst presence that was seen during it; `unknown` if no fault was seen.
          */
         presence: 'degraded' | 'absent' | 'unknown';
         /**
@@ -2131,7 +2134,7 @@ export type Availability = {
          */
         findings: Array<Finding>;
         /**
-         * True if maintenance that was planned before the incident covers all of it.
+         * True if maintenance that was planned before the interruption covers all of it.
          */
         inMaintenance: boolean;
         /**
@@ -4288,6 +4291,289 @@ export type ArbiterDiagnosis = {
     diagnosis: Diagnosis | null;
 };
 
+export type AlertPage = {
+    items: Array<Alert>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Alert = {
+    id: string;
+    /**
+     * Identifies the rule and the subject. At most one alert with the same key is open.
+     */
+    dedupKey: string;
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'vote_at_risk' | 'ha_disarmed' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    severity: 'critical' | 'error' | 'warning' | 'info';
+    state: 'open' | 'resolved';
+    subject: {
+        kind: 'cluster' | 'instance' | 'arbiter' | 'job' | 'service';
+        id: string;
+    };
+    /**
+     * null for an arbiter or a job on one, which belong to the MSP.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    arbiterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    jobId: string | null;
+    /**
+     * null in its first seconds, and for alerts that were resolved before Umpire had incidents.
+     */
+    incidentId: string | null;
+    summary: string;
+    findings: Array<Finding>;
+    /**
+     * Data about the vote, qnetd, certificates or job, depending on the rule.
+     */
+    details: {
+        [key: string]: unknown;
+    };
+    /**
+     * When the problem began. The alert was opened after the delay of its rule.
+     */
+    since: string;
+    openedAt: string;
+    updatedAt: string;
+    /**
+     * Since when everything is healthy again.
+     */
+    clearedAt: string | null;
+    resolvedAt: string | null;
+    /**
+     * healthy: the problem is over; disabled: the rule was disabled; gone: the subject is no longer monitored.
+     */
+    resolution: 'healthy' | 'disabled' | 'gone' | null;
+    /**
+     * How many updates were sent.
+     */
+    updates: number;
+    /**
+     * How often the problem returned before the alert was resolved.
+     */
+    recurrences: number;
+    ticket: {
+        system: string;
+        id: string;
+        /**
+         * As the ticket system has last reported it.
+         */
+        state?: 'open' | 'closed';
+        url?: string;
+    } | null;
+    /**
+     * Who is working on it.
+     */
+    takenBy: Actor | null;
+    takenAt: string | null;
+    note: string | null;
+    mutedUntil: string | null;
+    version: number;
+};
+
+export type AlertChange = {
+    /**
+     * The ticket for this alert; null removes the link.
+     */
+    ticket?: {
+        system: string;
+        id: string;
+        /**
+         * As the ticket system has last reported it.
+         */
+        state?: 'open' | 'closed';
+        url?: string;
+    } | null;
+    /**
+     * true: you are working on it; false: nobody is.
+     */
+    taken?: boolean;
+    /**
+     * Visible to everybody who can see the alert.
+     */
+    note?: string | null;
+    /**
+     * No update is sent before this. The notice that it is resolved is always sent.
+     */
+    mutedUntil?: string | null;
+};
+
+export type AlertRulePage = {
+    items: Array<AlertRule>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type AlertRule = {
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'vote_at_risk' | 'ha_disarmed' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    title: string;
+    about: Array<'cluster' | 'instance' | 'arbiter' | 'job' | 'service'>;
+    why: string;
+    remedy: string;
+    quietInMaintenance: boolean;
+    enabled: boolean;
+    severity: 'critical' | 'error' | 'warning' | 'info';
+    /**
+     * How long the problem must last before an alert is opened; 0 opens it at once. With a stored rule, the message waits no longer than that.
+     */
+    afterSeconds: number;
+    /**
+     * How long everything must be healthy before the alert is resolved; 0 resolves it at once.
+     */
+    resolveAfterSeconds: number;
+    /**
+     * Where these settings come from.
+     */
+    source: 'default' | 'everybody' | 'customer';
+    default: {
+        enabled: boolean;
+        severity: 'critical' | 'error' | 'warning' | 'info';
+        /**
+         * How long the problem must last before an alert is opened; 0 opens it at once. With a stored rule, the message waits no longer than that.
+         */
+        afterSeconds: number;
+        /**
+         * How long everything must be healthy before the alert is resolved; 0 resolves it at once.
+         */
+        resolveAfterSeconds: number;
+    };
+    /**
+     * 0 if nothing is set here.
+     */
+    version: number;
+    updatedAt: string | null;
+};
+
+export type AlertRuleSettings = {
+    enabled: boolean;
+    severity: 'critical' | 'error' | 'warning' | 'info';
+    /**
+     * How long the problem must last before an alert is opened; 0 opens it at once. With a stored rule, the message waits no longer than that.
+     */
+    afterSeconds: number;
+    /**
+     * How long everything must be healthy before the alert is resolved; 0 resolves it at once.
+     */
+    resolveAfterSeconds: number;
+};
+
+export type IncidentPage = {
+    items: Array<Incident>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+};
+
+export type Incident = {
+    id: string;
+    /**
+     * What its cause belongs to. At most one incident with the same key is open.
+     */
+    key: string;
+    state: 'open' | 'resolved';
+    /**
+     * That of its worst alert.
+     */
+    severity: 'critical' | 'error' | 'warning' | 'info';
+    /**
+     * The last one that showed its cause. If that has ended but another fault remains, that of this fault.
+     */
+    diagnosis: Diagnosis;
+    /**
+     * null if the cause is the provider’s, such as an arbiter.
+     */
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    arbiterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    affected: {
+        customers: number;
+        clusters: number;
+        /**
+         * At most 50, beginning with those that would not survive another failure.
+         */
+        first: Array<AffectedCluster>;
+    };
+    /**
+     * When the problem began.
+     */
+    since: string;
+    openedAt: string;
+    /**
+     * Since when its cause is gone; null while another fault remains. It is resolved a little later.
+     */
+    clearedAt: string | null;
+    resolvedAt: string | null;
+    /**
+     * As for alerts. merged: the problem is not over, and its alerts have moved to another incident.
+     */
+    resolution: 'healthy' | 'disabled' | 'gone' | 'merged' | null;
+    /**
+     * Whether its first message was sent. One that ends within its allowance sends none.
+     */
+    notified: boolean;
+    /**
+     * When the first message is due if the problem lasts. null if it was sent, or the problem is over.
+     */
+    notifyAt: string | null;
+    ticket: {
+        system: string;
+        id: string;
+        /**
+         * As the ticket system has last reported it.
+         */
+        state?: 'open' | 'closed';
+        url?: string;
+    } | null;
+    /**
+     * Who is working on it.
+     */
+    takenBy: Actor | null;
+    takenAt: string | null;
+    note: string | null;
+    mutedUntil: string | null;
+    version: number;
+};
+
+export type AffectedCluster = {
+    customerId: string;
+    customerName: string;
+    clusterId: string;
+    clusterName: string;
+    /**
+     * Whether it keeps quorum if a node fails now. null if unknown.
+     */
+    survivesAnotherFailure: boolean | null;
+};
+
 export type NewWebhook = {
     name: string;
     /**
@@ -4550,289 +4836,6 @@ export type MailRecipientChange = {
      * Send it a test message every 30 days, because some receivers switch themselves off when they get none.
      */
     monthlyTest?: boolean;
-};
-
-export type AlertPage = {
-    items: Array<Alert>;
-    /**
-     * Pass it as `cursor` to get the next page; null on the last page.
-     */
-    nextCursor: string | null;
-};
-
-export type Alert = {
-    id: string;
-    /**
-     * Identifies the rule and the subject. At most one alert with the same key is open.
-     */
-    dedupKey: string;
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'vote_at_risk' | 'ha_disarmed' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
-    severity: 'critical' | 'error' | 'warning' | 'info';
-    state: 'open' | 'resolved';
-    subject: {
-        kind: 'cluster' | 'instance' | 'arbiter' | 'job' | 'service';
-        id: string;
-    };
-    /**
-     * null for an arbiter or a job on one, which belong to the MSP.
-     */
-    customerId: string | null;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    customerName: string | null;
-    clusterId: string | null;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    clusterName: string | null;
-    arbiterId: string | null;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    arbiterName: string | null;
-    jobId: string | null;
-    /**
-     * null in its first seconds, and for alerts that were resolved before Umpire had incidents.
-     */
-    incidentId: string | null;
-    summary: string;
-    findings: Array<Finding>;
-    /**
-     * Data about the vote, qnetd, certificates or job, depending on the rule.
-     */
-    details: {
-        [key: string]: unknown;
-    };
-    /**
-     * When the problem began. The alert was opened after the delay of its rule.
-     */
-    since: string;
-    openedAt: string;
-    updatedAt: string;
-    /**
-     * Since when everything is healthy again.
-     */
-    clearedAt: string | null;
-    resolvedAt: string | null;
-    /**
-     * healthy: the problem is over; disabled: the rule was disabled; gone: the subject is no longer monitored.
-     */
-    resolution: 'healthy' | 'disabled' | 'gone' | null;
-    /**
-     * How many updates were sent.
-     */
-    updates: number;
-    /**
-     * How often the problem returned before the alert was resolved.
-     */
-    recurrences: number;
-    ticket: {
-        system: string;
-        id: string;
-        /**
-         * As the ticket system has last reported it.
-         */
-        state?: 'open' | 'closed';
-        url?: string;
-    } | null;
-    /**
-     * Who is working on it.
-     */
-    takenBy: Actor | null;
-    takenAt: string | null;
-    note: string | null;
-    mutedUntil: string | null;
-    version: number;
-};
-
-export type AlertChange = {
-    /**
-     * The ticket for this alert; null removes the link.
-     */
-    ticket?: {
-        system: string;
-        id: string;
-        /**
-         * As the ticket system has last reported it.
-         */
-        state?: 'open' | 'closed';
-        url?: string;
-    } | null;
-    /**
-     * true: you are working on it; false: nobody is.
-     */
-    taken?: boolean;
-    /**
-     * Visible to everybody who can see the alert.
-     */
-    note?: string | null;
-    /**
-     * No update is sent before this. The notice that it is resolved is always sent.
-     */
-    mutedUntil?: string | null;
-};
-
-export type IncidentPage = {
-    items: Array<Incident>;
-    /**
-     * Pass it as `cursor` to get the next page; null on the last page.
-     */
-    nextCursor: string | null;
-};
-
-export type Incident = {
-    id: string;
-    /**
-     * What its cause belongs to. At most one incident with the same key is open.
-     */
-    key: string;
-    state: 'open' | 'resolved';
-    /**
-     * That of its worst alert.
-     */
-    severity: 'critical' | 'error' | 'warning' | 'info';
-    /**
-     * The last one that showed its cause. If that has ended but another fault remains, that of this fault.
-     */
-    diagnosis: Diagnosis;
-    /**
-     * null if the cause is the provider’s, such as an arbiter.
-     */
-    customerId: string | null;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    customerName: string | null;
-    clusterId: string | null;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    clusterName: string | null;
-    arbiterId: string | null;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    arbiterName: string | null;
-    affected: {
-        customers: number;
-        clusters: number;
-        /**
-         * At most 50, beginning with those that would not survive another failure.
-         */
-        first: Array<AffectedCluster>;
-    };
-    /**
-     * When the problem began.
-     */
-    since: string;
-    openedAt: string;
-    /**
-     * Since when its cause is gone; null while another fault remains. It is resolved a little later.
-     */
-    clearedAt: string | null;
-    resolvedAt: string | null;
-    /**
-     * As for alerts. merged: the problem is not over, and its alerts have moved to another incident.
-     */
-    resolution: 'healthy' | 'disabled' | 'gone' | 'merged' | null;
-    /**
-     * Whether its first message was sent. One that ends within its allowance sends none.
-     */
-    notified: boolean;
-    /**
-     * When the first message is due if the problem lasts. null if it was sent, or the problem is over.
-     */
-    notifyAt: string | null;
-    ticket: {
-        system: string;
-        id: string;
-        /**
-         * As the ticket system has last reported it.
-         */
-        state?: 'open' | 'closed';
-        url?: string;
-    } | null;
-    /**
-     * Who is working on it.
-     */
-    takenBy: Actor | null;
-    takenAt: string | null;
-    note: string | null;
-    mutedUntil: string | null;
-    version: number;
-};
-
-export type AffectedCluster = {
-    customerId: string;
-    customerName: string;
-    clusterId: string;
-    clusterName: string;
-    /**
-     * Whether it keeps quorum if a node fails now. null if unknown.
-     */
-    survivesAnotherFailure: boolean | null;
-};
-
-export type AlertRulePage = {
-    items: Array<AlertRule>;
-    /**
-     * Pass it as `cursor` to get the next page; null on the last page.
-     */
-    nextCursor: string | null;
-};
-
-export type AlertRule = {
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'vote_at_risk' | 'ha_disarmed' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
-    title: string;
-    about: Array<'cluster' | 'instance' | 'arbiter' | 'job' | 'service'>;
-    why: string;
-    remedy: string;
-    quietInMaintenance: boolean;
-    enabled: boolean;
-    severity: 'critical' | 'error' | 'warning' | 'info';
-    /**
-     * How long the problem must last before an alert is opened; 0 opens it at once. With a stored rule, the message waits no longer than that.
-     */
-    afterSeconds: number;
-    /**
-     * How long everything must be healthy before the alert is resolved; 0 resolves it at once.
-     */
-    resolveAfterSeconds: number;
-    /**
-     * Where these settings come from.
-     */
-    source: 'default' | 'everybody' | 'customer';
-    default: {
-        enabled: boolean;
-        severity: 'critical' | 'error' | 'warning' | 'info';
-        /**
-         * How long the problem must last before an alert is opened; 0 opens it at once. With a stored rule, the message waits no longer than that.
-         */
-        afterSeconds: number;
-        /**
-         * How long everything must be healthy before the alert is resolved; 0 resolves it at once.
-         */
-        resolveAfterSeconds: number;
-    };
-    /**
-     * 0 if nothing is set here.
-     */
-    version: number;
-    updatedAt: string | null;
-};
-
-export type AlertRuleSettings = {
-    enabled: boolean;
-    severity: 'critical' | 'error' | 'warning' | 'info';
-    /**
-     * How long the problem must last before an alert is opened; 0 opens it at once. With a stored rule, the message waits no longer than that.
-     */
-    afterSeconds: number;
-    /**
-     * How long everything must be healthy before the alert is resolved; 0 resolves it at once.
-     */
-    resolveAfterSeconds: number;
 };
 
 export type TicketReport = {
@@ -5787,6 +5790,85 @@ export type Watcher = {
     problem: string | null;
 };
 
+export type Timeline = {
+    /**
+     * Oldest first.
+     */
+    items: Array<TimelineEntry>;
+    /**
+     * False if there were too many entries of one kind, and some are left out.
+     */
+    complete: boolean;
+};
+
+export type TimelineEntry = {
+    at: string;
+    /**
+     * Later versions may add more.
+     */
+    kind: 'job.began' | 'event.began' | 'alert.began' | 'vote.changed' | 'incident.opened' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.ticket-changed' | 'incident.muted' | 'alert.guests-checked' | 'event.ended' | 'alert.ended' | 'vote.ok' | 'job.ended' | 'incident.resolved' | 'message';
+    /**
+     * check: Umpire saw it on a host. journal: a node logged it. umpire: it was done in or by Umpire.
+     */
+    source: 'check' | 'journal' | 'umpire';
+    customerId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    /**
+     * For `event.began` and `event.ended`.
+     */
+    event?: ClusterEvent;
+    /**
+     * For `vote.changed`: what is new since the last change.
+     */
+    findings?: Array<Finding>;
+    alert?: {
+        id: string;
+        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'vote_at_risk' | 'ha_disarmed' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        summary: string;
+    };
+    message?: {
+        event: 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'audit.checkpoint' | 'audit.damaged' | 'report.ready' | 'report.failed' | 'test';
+        state: 'pending' | 'delivered' | 'failed' | 'cancelled';
+        channel: 'webhook' | 'mail';
+        /**
+         * The mail address, or the webhook’s name. null without the scope `admin`.
+         */
+        recipient: string | null;
+    };
+    job?: {
+        id: string;
+        kind: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby' | 'redirect' | 'start-device' | 'restrict';
+        options: {
+            [key: string]: unknown;
+        };
+        state: 'queued' | 'running' | 'done' | 'undone' | 'frozen' | 'cancelled';
+    };
+    /**
+     * Who did it, or requested the job.
+     */
+    actor?: Actor | null;
+    /**
+     * As for alerts. merged: the problem is not over, and its alerts have moved to another incident.
+     */
+    resolution?: 'healthy' | 'disabled' | 'gone' | 'merged' | null;
+    /**
+     * For `incident.ticket-changed`; null if the link was removed.
+     */
+    ticket?: string | null;
+    /**
+     * For `incident.muted`; null if muting was ended.
+     */
+    until?: string | null;
+};
+
 export type RenewalPolicyPage = {
     items: Array<RenewalPolicy>;
     /**
@@ -6549,6 +6631,118 @@ export type ArbitersProofsData = {
     url: '/v1/arbiters/{id}/proofs';
 };
 
+export type AlertsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        state?: 'open' | 'resolved';
+        rule?: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'vote_at_risk' | 'ha_disarmed' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        severity?: 'critical' | 'error' | 'warning' | 'info';
+        clusterId?: string;
+        /**
+         * Up to 100 ids, separated by commas.
+         */
+        clusterIds?: string;
+        arbiterId?: string;
+        customerId?: string;
+        incidentId?: string;
+    };
+    url: '/v1/alerts';
+};
+
+export type AlertRulesListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        /**
+         * Only for this customer. Default: for everybody.
+         */
+        customerId?: string;
+    };
+    url: '/v1/alert-rules';
+};
+
+export type AlertRulesResetData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Only for this customer. Default: for everybody.
+         */
+        customerId?: string;
+    };
+    url: '/v1/alert-rules/{rule}';
+};
+
+export type AlertRulesGetData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Only for this customer. Default: for everybody.
+         */
+        customerId?: string;
+    };
+    url: '/v1/alert-rules/{rule}';
+};
+
+export type AlertRulesSetData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * Only for this customer. Default: for everybody.
+         */
+        customerId?: string;
+    };
+    url: '/v1/alert-rules/{rule}';
+};
+
+export type IncidentsListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        state?: 'open' | 'resolved';
+        /**
+         * Those that affect this customer.
+         */
+        customerId?: string;
+        /**
+         * Those that affect this cluster.
+         */
+        clusterId?: string;
+        /**
+         * Those about this arbiter or one of its clusters.
+         */
+        arbiterId?: string;
+    };
+    url: '/v1/incidents';
+};
+
 export type WebhooksListData = {
     body?: never;
     path?: never;
@@ -6613,118 +6807,6 @@ export type MailRecipientsDeliveriesData = {
         state?: 'pending' | 'delivered' | 'failed' | 'cancelled';
     };
     url: '/v1/mail-recipients/{id}/deliveries';
-};
-
-export type AlertsListData = {
-    body?: never;
-    path?: never;
-    query?: {
-        /**
-         * How many items, at most 500.
-         */
-        limit?: number;
-        /**
-         * `nextCursor` from the previous page.
-         */
-        cursor?: string;
-        state?: 'open' | 'resolved';
-        rule?: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'vote_at_risk' | 'ha_disarmed' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
-        severity?: 'critical' | 'error' | 'warning' | 'info';
-        clusterId?: string;
-        /**
-         * Up to 100 ids, separated by commas.
-         */
-        clusterIds?: string;
-        arbiterId?: string;
-        customerId?: string;
-        incidentId?: string;
-    };
-    url: '/v1/alerts';
-};
-
-export type IncidentsListData = {
-    body?: never;
-    path?: never;
-    query?: {
-        /**
-         * How many items, at most 500.
-         */
-        limit?: number;
-        /**
-         * `nextCursor` from the previous page.
-         */
-        cursor?: string;
-        state?: 'open' | 'resolved';
-        /**
-         * Those that affect this customer.
-         */
-        customerId?: string;
-        /**
-         * Those that affect this cluster.
-         */
-        clusterId?: string;
-        /**
-         * Those about this arbiter or one of its clusters.
-         */
-        arbiterId?: string;
-    };
-    url: '/v1/incidents';
-};
-
-export type AlertRulesListData = {
-    body?: never;
-    path?: never;
-    query?: {
-        /**
-         * How many items, at most 500.
-         */
-        limit?: number;
-        /**
-         * `nextCursor` from the previous page.
-         */
-        cursor?: string;
-        /**
-         * Only for this customer. Default: for everybody.
-         */
-        customerId?: string;
-    };
-    url: '/v1/alert-rules';
-};
-
-export type AlertRulesResetData = {
-    body?: never;
-    path?: never;
-    query?: {
-        /**
-         * Only for this customer. Default: for everybody.
-         */
-        customerId?: string;
-    };
-    url: '/v1/alert-rules/{rule}';
-};
-
-export type AlertRulesGetData = {
-    body?: never;
-    path?: never;
-    query?: {
-        /**
-         * Only for this customer. Default: for everybody.
-         */
-        customerId?: string;
-    };
-    url: '/v1/alert-rules/{rule}';
-};
-
-export type AlertRulesSetData = {
-    body?: never;
-    path?: never;
-    query?: {
-        /**
-         * Only for this customer. Default: for everybody.
-         */
-        customerId?: string;
-    };
-    url: '/v1/alert-rules/{rule}';
 };
 
 export type ReportsListData = {

@@ -32,6 +32,9 @@ import { SearchStore } from './search.store.ts';
 import { StatusPagesStore } from './status/status-pages.store.ts';
 import { StatusPages } from './status/status-pages.ts';
 import { StatusController } from './status/status.controller.ts';
+import { MakeTimeline } from './timeline/make-timeline.ts';
+import { TimelineController } from './timeline/timeline.controller.ts';
+import { TimelineStore } from './timeline/timeline.store.ts';
 
 @Module({
   imports: [
@@ -58,6 +61,7 @@ import { StatusController } from './status/status.controller.ts';
     CustomerCountsController,
     ActivityController,
     BriefingController,
+    TimelineController,
   ],
   providers: [
     ClusterListStore,
@@ -72,6 +76,8 @@ import { StatusController } from './status/status.controller.ts';
     FollowChanges,
     StatusPagesStore,
     StatusPages,
+    TimelineStore,
+    MakeTimeline,
   ],
 })
 export class OverviewModule {}

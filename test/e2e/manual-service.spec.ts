@@ -90,6 +90,7 @@ describeManual('manual-service', 'server', (manual) => {
     await reader.follows('incidents', 'umpire ticket');
     await reader.follows('incidents', 'umpire mute');
     expect(await reader.follows('incidents', 'umpire history')).toContain(cause);
+    expect(await reader.follows('incidents', 'umpire history')).toMatch(/Message to .*took the incident/s);
     expect(await reader.types('umpire status', { exitCode: 1 })).toMatch(/on my way/);
     await node.run('systemctl enable --now corosync-qdevice');
     await reader.types('umpire wait acme-pve');

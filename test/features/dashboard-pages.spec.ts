@@ -3,11 +3,13 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../../src/inventory/clusters/cluster.entity.ts';
+import { HOUR_MS, plus } from '../../src/kernel/time.ts';
 import { launchBrowser, PHONE, Visitor } from '../browser/browser.ts';
 import { HEALTHY, startAlertsApp, type AlertsApp } from './alerts/alerts-app.ts';
 import { found, nodeDown, reconnecting, silent, type Vote } from './alerts/troubled-votes.ts';
 import { ADMIN_TOKEN } from './app.ts';
-import { putInstanceState } from './vote-rows.ts';
+import { playEventfulDay, type EventfulDay } from './overview/eventful-day.ts';
+import { putEvent, putInstanceState } from './vote-rows.ts';
 
 const dark = (name: string): Vote => ({
   ...silent(name, found('cluster_absent_at_arbiter', name)),
@@ -78,7 +80,13 @@ describe('the pages about a fleet', () => {
       expect.stringMatching(/^ACME \/ pve: /),
       expect.stringMatching(/^Zahnarztpraxis Dr. Müller \/ office: /),
     ]);
+    await admin.page.getByRole('row', { name: /^ACME \/ pve error/ }).waitFor();
+    await admin.open(`/clusters/${owners.get('pve')?.clusterId}`);
+    await admin.heading(/^ACME \/ pve error: /);
+    expect(await admin.page.locator('main').innerText()).not.toContain('at risk');
+    await admin.open('/');
     await admin.page.locator('.incident h2 a', { hasText: 'ACME' }).click();
+    await admin.sees('Timeline');
     await admin.heading(/^ACME \/ pve error: /);
     await expect.poll(() => admin.page.title()).toMatch(/^ACME · pve · /);
     expect(await admin.inspect('incident')).toEqual([]);
@@ -104,5 +112,86 @@ describe('the pages about a fleet', () => {
       'Shop 3 / shop3: unknown',
     ]);
     expect([...(await admin.inspect('now-trouble')), ...admin.faults]).toEqual([]);
+  });
+});
+
+describe('the pages about the past', () => {
+  let app: EventfulDay, browser: Browser, admin: Visitor;
+  beforeAll(async () => {
+    [app, browser] = await Promise.all([playEventfulDay(), launchBrowser()]);
+    admin = await Visitor.of(browser, app.url);
+    await admin.signIn(ADMIN_TOKEN);
+  });
+  afterAll(() => Promise.all([browser.close(), app.close()]));
+
+  const history = () => admin.page.locator('section', { has: admin.page.locator('.lanes') });
+  const period = (): Promise<string> => history().locator('[aria-current]').innerText();
+  const marksIn = (lane: string, tone: string): Promise<number> =>
+    history().locator(`span:text-is("${lane}") + .lane .${tone}`).count();
+
+  it('open a history on the shortest period that shows its latest event', async () => {
+    await admin.open(`/clusters/${app.mill.clusterId}`);
+    expect(await period()).toBe('6 hours');
+    await admin.open(`/clusters/${app.clusterId}`);
+    await admin.sees('The cluster lost quorum.');
+    expect([await period(), await marksIn('Quorum', 'lost'), await marksIn('duo-2.example', 'risk')]).toEqual([
+      '1 hour',
+      1,
+      0,
+    ]);
+  });
+
+  it('draw and list each event once, with the number of interruptions of the API', async () => {
+    await admin.click('6 hours');
+    await admin.sees('duo-2 crashed');
+    expect(await history().locator('tbody tr').allInnerTexts()).toEqual([
+      expect.stringMatching(/^The cluster lost quorum\.\s.* journals · no message was sent\s+68 sec/),
+      expect.stringMatching(/^The arbiter’s vote was missing\. The arbiter north .*\s.* a message was sent\s+300 sec/),
+      expect.stringMatching(/^duo-2 crashed.* kept the cluster running\.\s.*\s+204 secs? to 212 sec/),
+    ]);
+    const lanes = [
+      ['Arbiter’s vote', 'risk'],
+      ['duo-1.example', 'risk'],
+      ['duo-2.example', 'risk'],
+    ] as const;
+    expect(await Promise.all(lanes.map(([lane, tone]) => marksIn(lane, tone)))).toEqual([1, 0, 1]);
+    const from = new Date(Date.now() - 6 * HOUR_MS).toISOString();
+    const { body } = await app.admin
+      .get(`/v1/clusters/${app.clusterId}/availability`)
+      .query({ from, to: new Date().toISOString() });
+    await admin.sees(`Interruptions: ${body.incidentCount}.`);
+    expect(await admin.inspect('history')).toEqual([]);
+  });
+
+  it('lead from an event to the timeline of its incident, in each language', async () => {
+    await admin.click(/^duo-2 crashed/);
+    await admin.heading('resolved');
+    for (const text of [
+      'Message to NOC chat: delivered.',
+      'boot took the incident.',
+      'anna started the job “Verify the vote”.',
+    ])
+      await admin.sees(text);
+    await admin.sees(`umpire history ${app.crashId}`);
+    expect(await admin.inspect('timeline')).toEqual([]);
+    for (const [locale, text] of [
+      ['de-DE', 'Nachricht an NOC chat: zugestellt.'],
+      ['fr-FR', 'La voix de l’arbitre est revenue.'],
+    ] as const) {
+      const visitor = await Visitor.of(browser, app.url, { locale });
+      await visitor.signIn(ADMIN_TOKEN, `/incidents/${app.arbiterOutageId}`);
+      await visitor.sees(text);
+      expect([...(await visitor.inspect(`timeline-${locale}`)), ...visitor.faults]).toEqual([]);
+    }
+  });
+
+  it('still show a loss of quorum behind more events than one request returns', async () => {
+    const at = (seconds: number) => plus(app.clock.now(), -1_000 * seconds);
+    await putEvent(app, app.mill, { kind: 'no_quorum', from: at(1_500), to: at(1_400) });
+    for (let number = 1; number <= 510; number += 1)
+      await putEvent(app, app.mill, { from: at(2 * number), to: at(2 * number - 1) });
+    await admin.open(`/clusters/${app.mill.clusterId}`);
+    await expect.poll(() => marksIn('Quorum', 'lost'), { timeout: 30_000 }).toBe(1);
+    expect(admin.faults).toEqual([]);
   });
 });

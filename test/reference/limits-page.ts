@@ -69,8 +69,8 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'days in a report': count('periods.ts', 'LONGEST_REPORT_DAYS'),
     'a report': `${size('make-report.ts', 'MAX_BYTES')}, ${count('report-document.ts', 'MAX_ROWS')} rows`,
     'one that is attached to a mail': size('attach-report.ts', 'MAX_ATTACHED_BYTES'),
-    'outages listed for a cluster': count('report-availability.ts', 'MAX_INCIDENTS'),
-    'outages listed in all': count('listed-incidents.ts', 'MAX_LISTED_INCIDENTS'),
+    'outages listed for a cluster': count('report-availability.ts', 'MAX_INTERRUPTIONS'),
+    'outages listed in all': count('listed-interruptions.ts', 'MAX_LISTED_INTERRUPTIONS'),
     'report schedules of a customer': count('report-schedules.ts', 'MAX_PER_CUSTOMER'),
   },
   'What is kept': {

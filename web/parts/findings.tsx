@@ -25,7 +25,7 @@ export const Said = ({ text, code }: { text: string | null | undefined; code?: s
 };
 
 /** A message has the details, but only in English. Where there is a short translation, that comes first. */
-const Message = ({ code, message }: Pick<Finding, 'code' | 'message'>) => {
+export const Message = ({ code, message }: Pick<Finding, 'code' | 'message'>) => {
   const cause = say('', code);
   return (
     <>

@@ -39,11 +39,18 @@ export const Facts = ({ rows }: { rows: readonly (readonly [string, ComponentChi
   </dl>
 );
 
+interface ChipsProps {
+  readonly name: string;
+  readonly options: Readonly<Record<string, string>>;
+  /** By default the one in the address. */
+  readonly chosen?: string;
+}
+
 /** Links that choose one value in the address. */
-export const Chips = ({ name, options }: { name: string; options: Readonly<Record<string, string>> }) => (
+export const Chips = ({ name, options, chosen = query()[name] ?? '' }: ChipsProps) => (
   <span class="chips">
     {Object.entries(options).map(([value, label]) => (
-      <a href={linkHere({ [name]: value })} aria-current={(query()[name] ?? '') === value ? 'true' : undefined}>
+      <a href={linkHere({ [name]: value })} aria-current={chosen === value ? 'true' : undefined}>
         {label}
       </a>
     ))}

@@ -19,20 +19,29 @@ export const month = dates({ month: 'short' });
 export const clock = dates({ timeStyle: 'short' });
 export const exactClock = dates({ timeStyle: 'medium' });
 export const dayAndTime = dates({ dateStyle: 'medium', timeStyle: 'short' });
+export const dayAndSecond = dates({ dateStyle: 'medium', timeStyle: 'medium' });
 
 export const iso = (time: Time): string => new Date(time).toISOString();
 
 const UNITS = { day: DAY_MS, hour: HOUR_MS, minute: 60_000, second: 1_000 };
 const formats = new Map<string, Intl.NumberFormat>();
 
-/** In one unit: "12 min", "0.4 sec". */
-export const duration = (ms: number, decimals = 0): string => {
-  const [unit, size] = Object.entries(UNITS).find(([, one]) => ms >= 1.5 * one) ?? ['second', 1_000];
+const inUnit = (ms: number, unit: string, size: number, decimals: number): string => {
   const options = { style: 'unit', unit, maximumFractionDigits: decimals } as const;
   const format = formats.get(unit + decimals) ?? new Intl.NumberFormat(locale, options);
   formats.set(unit + decimals, format);
   return format.format(Math.max(0, ms) / size);
 };
+
+/** In one unit: "12 min", "0.4 sec". */
+export const duration = (ms: number, decimals = 0): string => {
+  const [unit, size] = Object.entries(UNITS).find(([, one]) => ms >= 1.5 * one) ?? ['second', 1_000];
+  return inUnit(ms, unit, size, decimals);
+};
+
+/** Below ten minutes in seconds, which decide whether HA has reset the nodes. */
+export const exactDuration = (ms: number): string =>
+  ms < 10 * UNITS.minute ? inUnit(ms, 'second', UNITS.second, 0) : duration(ms);
 
 export const age = (time: Time): string => duration(serviceNow() - new Date(time).getTime());
 

@@ -1,4 +1,4 @@
-import type { Alert, JobSummary } from '../service/umpire.ts';
+import type { Alert, ClusterEvent, JobSummary } from '../service/umpire.ts';
 import { t } from './translate.ts';
 
 /** The shape and colour of a state. */
@@ -57,6 +57,18 @@ export const STATES = {
 } as const satisfies Record<string, readonly [Tone, string]>;
 
 export type StateName = keyof typeof STATES;
+
+export const EVENT_TONES: Readonly<Record<ClusterEvent['kind'], Tone>> = {
+  no_quorum: 'lost',
+  node_down: 'risk',
+  no_vote: 'risk',
+  unchecked: 'unknown',
+};
+
+export const SOURCES: Readonly<Record<ClusterEvent['source'], string>> = {
+  check: t('seen by Umpire'),
+  journal: t('from the nodes’ journals'),
+};
 
 export const JOB_KINDS: Readonly<Record<JobSummary['kind'], string>> = {
   onboard: t('Onboard'),

@@ -1,47 +1,117 @@
 import type { Command } from 'commander';
-import type { Incident } from '../../../client/umpire.ts';
+import { eventText } from '../../../client/history-text.ts';
+import { endOf, readEvents, readHistory, startOf, type HistoryRow, type Subject } from '../../../client/history.ts';
+import { UmpireError, type Incident, type Timeline } from '../../../client/umpire.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
 import { action, milliseconds } from '../command.ts';
-import { find, subjectOf } from '../find.ts';
+import { findToShow, pathOf, subjectOf } from '../find.ts';
 import type { Session } from '../session.ts';
 import { subjectText } from '../terminal/incidents.ts';
+import type { Columns } from '../terminal/terminal.ts';
 import { duration } from '../terminal/text.ts';
+import { inEnglish, TIMELINE_COLUMNS, timelineText, toSecond } from '../terminal/timeline.ts';
 
-const MOST_INCIDENTS = 50;
+const MOST_ROWS = 50;
+const ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
 
-const lengthOf = ({ since, clearedAt, resolvedAt, resolution }: Incident): string => {
-  const end = resolution === 'merged' ? resolvedAt : (clearedAt ?? resolvedAt);
-  if (end === null) return 'not over';
-  return `${duration(Date.parse(end) - Date.parse(since))}${resolution === 'merged' ? ', then continued' : ''}`;
+interface Flags {
+  readonly since?: number;
+  readonly timeline?: boolean;
+}
+
+/** "1 min 8 s": whether HA has reset the nodes is a matter of seconds. */
+const spanText = (from: string, to: string): string => {
+  const ms = Math.round((Date.parse(to) - Date.parse(from)) / SECOND_MS) * SECOND_MS;
+  const seconds = ms > MINUTE_MS && ms < HOUR_MS ? ms % MINUTE_MS : 0;
+  return seconds > 0 ? `${duration(ms)} ${duration(seconds)}` : duration(ms);
 };
 
-const COLUMNS = {
-  name: subjectText,
-  since: ({ since }: Incident) => `${since.slice(0, 19)}Z`,
-  lasted: lengthOf,
-  message: ({ notified, state }: Incident) => (notified ? 'sent' : state === 'open' ? 'not yet' : 'none'),
-  what: ({ diagnosis }: Incident) => diagnosis.what,
+const lengthOf = (row: HistoryRow, isCsv: boolean): string => {
+  const end = endOf(row);
+  if (end === null) return isCsv ? 'not over' : 'ongoing';
+  const longest = spanText(startOf(row), end);
+  return row.event?.fromLatest ? `${spanText(row.event.fromLatest, end)} to ${longest}` : longest;
 };
 
-const show = async (session: Session, name: string | undefined, { since }: { since?: number }): Promise<void> => {
-  const subject = name === undefined ? {} : subjectOf(await find(session, name, 'cluster', 'arbiter', 'customer'));
-  const items: Incident[] = [];
-  const limit = since === undefined ? MOST_INCIDENTS : 500;
-  for await (const incident of session.umpire.incidents.all({ ...subject, limit })) {
-    if (since !== undefined && Date.parse(incident.openedAt) < Date.now() - since) break;
-    items.push(incident);
-    if (since === undefined && items.length === MOST_INCIDENTS) break;
+/** An event does not say why the vote was missing, but its incident does. */
+const whatOf = ({ event, incident }: HistoryRow): string => {
+  if (!event) return incident.diagnosis.what;
+  const text = eventText(event, inEnglish);
+  return event.kind === 'no_vote' && incident ? `${text} ${incident.diagnosis.what}` : text;
+};
+
+/** In CSV, later columns follow the released ones. */
+const columnsFor = (isCsv: boolean): Columns<HistoryRow> => {
+  const source = ({ event }: HistoryRow): string => event?.source ?? 'check';
+  const latest = ({ event }: HistoryRow): string => (event?.fromLatest ? toSecond(event.fromLatest) : '');
+  const first: Columns<HistoryRow> = {
+    name: ({ event, incident }) =>
+      event ? pathOf({ ...event, name: event.clusterName ?? event.clusterId }) : subjectText(incident),
+    since: (row) => [toSecond(startOf(row)), !isCsv && latest(row).slice(11)].filter(Boolean).join(' to '),
+    lasted: (row) => lengthOf(row, isCsv),
+    message: ({ incident }) => (incident?.notified ? 'sent' : incident?.state === 'open' ? 'not yet' : 'none'),
+  };
+  return isCsv
+    ? { ...first, what: whatOf, source, 'since at the latest': latest, incident: ({ incident }) => incident?.id }
+    : { ...first, source, what: whatOf };
+};
+
+const showTimelines = async ({ umpire, terminal }: Session, items: readonly Incident[], more = {}): Promise<void> => {
+  const timelines: Record<string, Timeline> = {};
+  const texts: string[] = [];
+  for (const incident of items) {
+    const timeline = await umpire.incidents.timeline(incident.id);
+    timelines[incident.id] = timeline;
+    texts.push(timelineText(incident, timeline));
   }
-  items.reverse();
-  session.terminal.show({ json: { items }, rows: items, columns: COLUMNS, none: 'There was no incident.' });
+  terminal.show({
+    json: { items, ...more, timelines },
+    rows: items.flatMap(({ id }) => timelines[id]?.items.map((entry) => ({ ...entry, id })) ?? []),
+    columns: { ...TIMELINE_COLUMNS, incident: ({ id }) => id },
+    text: texts.join('\n\n') || undefined,
+    none: 'There was no incident.',
+  });
+};
+
+/** @returns null for a name, or for the id of something else */
+const incidentCalled = async ({ umpire }: Session, name: string): Promise<Incident | null> => {
+  if (!ID.test(name)) return null;
+  return umpire.incidents.get(name).catch((thrown: unknown) => {
+    if (thrown instanceof UmpireError && thrown.status === 404) return null;
+    throw thrown;
+  });
+};
+
+/** Where to begin without `--since`: far enough back for the latest incidents, and for the latest events. */
+const startOfLatest = async ({ umpire }: Session, subject: Subject): Promise<number> => {
+  const incidents = await umpire.incidents.list({ ...subject, limit: MOST_ROWS });
+  const events = await readEvents(umpire, subject, MOST_ROWS);
+  const times = [...incidents.items.map(({ openedAt }) => openedAt), ...events.map(({ from }) => from)];
+  return Math.min(Date.now(), ...times.map(Date.parse));
+};
+
+const show = async (session: Session, name: string | undefined, { since, timeline }: Flags): Promise<void> => {
+  const incident = await incidentCalled(session, name ?? '');
+  if (incident) return showTimelines(session, [incident]);
+  const subject = name === undefined ? {} : subjectOf(await findToShow(session, name));
+  const from = since === undefined ? await startOfLatest(session, subject) : Date.now() - since;
+  const past = await readHistory(session.umpire, subject, from);
+  const most = since === undefined ? MOST_ROWS : Infinity;
+  const items = past.incidents.filter(({ openedAt }) => Date.parse(openedAt) >= from).slice(0, most);
+  const json = { items: items.reverse(), events: past.events.reverse() };
+  if (timeline) return showTimelines(session, items, json);
+  const columns = columnsFor(session.terminal.format === 'csv');
+  session.terminal.show({ json, rows: past.rows.slice(-most), columns, none: 'Nothing has happened.' });
 };
 
 export const addHistory = (program: Command): void => {
   program
     .command('history [name]')
-    .summary('past incidents, including those that sent no message')
+    .summary('what has happened, including what sent no message')
     .description(
-      `Lists the latest ${MOST_INCIDENTS} incidents of a cluster, an arbiter, a customer or the fleet, oldest first.`,
+      `Lists the latest ${MOST_ROWS} events and incidents of a cluster, an arbiter, a customer or the fleet, oldest first. With the id of an incident, shows its timeline.`,
     )
-    .option('--since <duration>', 'all that were opened in this last period, such as 7d', milliseconds)
+    .option('--since <duration>', 'all of this last period, such as 7d', milliseconds)
+    .option('--timeline', 'show the timeline of each incident instead')
     .action(action(show));
 };

@@ -274,6 +274,7 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   'post /v1/alerts/{id}/resolve': operate(({ alertId }) => `/v1/alerts/${alertId}/resolve`, { own: 409 }),
   'get /v1/incidents': read('/v1/incidents'),
   'get /v1/incidents/{id}': read(({ incidentId }) => `/v1/incidents/${incidentId}`),
+  'get /v1/incidents/{id}/timeline': read(({ incidentId }) => `/v1/incidents/${incidentId}/timeline`),
   'patch /v1/incidents/{id}': operate(({ incidentId }) => `/v1/incidents/${incidentId}`, {
     body: () => ({ ticket: { system: 'psa', id: '1' } }),
   }),

@@ -3,7 +3,8 @@ import { operationsOn } from '../../../client/generated/operations.ts';
 import type { Connection } from '../../../client/connection.ts';
 import { pathsIn, read } from '../../architecture/house.ts';
 
-const source = [...pathsIn('web', '.ts'), ...pathsIn('web', '.tsx')].map(read).join('\n');
+const SHARED_WITH_COMMAND = ['client/history.ts', 'client/history-text.ts'];
+const source = [...pathsIn('web', '.ts'), ...pathsIn('web', '.tsx'), ...SHARED_WITH_COMMAND].map(read).join('\n');
 
 /** The operations that need no place in the dashboard, and why. */
 const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
@@ -34,6 +35,8 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'customers.getByRef',
     'alerts.update',
     'fleet.exposure',
+    'votes.history',
+    'votes.outages',
   ],
   'the button of a diagnosis sends its request': ['alerts.resolve'],
   'called through a variable': ['webhooks', 'mailRecipients'].flatMap((noun) =>

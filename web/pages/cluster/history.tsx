@@ -1,101 +1,129 @@
+import { eventText } from '../../../client/history-text.ts';
+import { endOf, readHistory, startOf, type HistoryRow } from '../../../client/history.ts';
 import { query } from '../../frame/address.ts';
+import { sentencesOf } from '../../parts/diagnosis.tsx';
 import { Waiting } from '../../parts/findings.tsx';
 import { Lanes, type Span } from '../../parts/lanes.tsx';
 import { windowsOf } from '../../parts/maintenance.tsx';
 import { Chips, Section } from '../../parts/section.tsx';
-import { List } from '../../parts/table.tsx';
+import { useOpenIncidents } from '../../service/fleet.tsx';
 import { useLive } from '../../service/live.ts';
 import { serviceNow } from '../../service/time.ts';
-import { umpire, type Cluster, type Node, type Vote, type VoteChange } from '../../service/umpire.ts';
-import { clock, DAY_MS, dayAndTime, duration, iso, percent, shortDay } from '../../words/format.ts';
-import { STATES, type StateName } from '../../words/terms.ts';
+import { umpire, type Availability, type Cluster, type ClusterEvent, type Vote } from '../../service/umpire.ts';
+import { clock, DAY_MS, dayAndTime, duration, HOUR_MS, iso, number, percent, shortDay } from '../../words/format.ts';
+import { EVENT_TONES, STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
-import { incidentColumns } from '../incidents/incident-columns.tsx';
+import { HistoryList } from './history-list.tsx';
 
-const PERIODS = { '': t('24 hours'), '30d': t('30 days') };
+const PERIODS = [
+  { key: '1h', ms: HOUR_MS, label: t('1 hour') },
+  { key: '6h', ms: 6 * HOUR_MS, label: t('6 hours') },
+  { key: '24h', ms: DAY_MS, label: t('24 hours') },
+  { key: '7d', ms: 7 * DAY_MS, label: t('7 days') },
+  { key: '30d', ms: 30 * DAY_MS, label: t('30 days') },
+  { key: '1y', ms: 365 * DAY_MS, label: t('1 year') },
+] as const;
+type Period = (typeof PERIODS)[number];
 
-const PRESENCE = { present: 'ok', degraded: 'degraded', absent: 'lost', unknown: 'unknown' } as const;
+const WITHOUT_EVENTS: Period = PERIODS[4];
 
 /** In a larger cluster, only nodes with something to show get a lane. */
 const MOST_LANES = 5;
 
+/** The shortest that shows the latest event. */
+const periodFor = async (clusterId: string): Promise<Period> => {
+  const [latest] = (await umpire.clusterEvents.list({ clusterId, limit: 1 })).items;
+  if (!latest) return WITHOUT_EVENTS;
+  return PERIODS.find(({ ms }) => serviceNow() - ms < Date.parse(latest.from)) ?? PERIODS[5];
+};
+
+const readPast = async (cluster: Cluster, asked: string | undefined) => {
+  const period = PERIODS.find(({ key }) => key === asked) ?? (await periodFor(cluster.id));
+  const to = serviceNow();
+  const from = to - period.ms;
+  const [{ rows, events }, windows, availability] = await Promise.all([
+    readHistory(umpire, { clusterId: cluster.id }, from),
+    windowsOf(cluster),
+    umpire.votes.availability(cluster.id, { from: iso(from), to: iso(to) }),
+  ]);
+  return { period, from, to, rows, events, windows, availability };
+};
+
 const spanOf = (from: string, to: string | null, kind: Span['kind'], what: string): Span => {
   const start = Date.parse(from);
   const end = to === null ? serviceNow() : Date.parse(to);
-  return { from: start, to: end, kind, title: `${what}: ${dayAndTime(start)}, ${duration(end - start)}` };
+  return { from: start, to: end, kind, title: `${what} (${dayAndTime(start)}, ${duration(end - start)})` };
 };
 
-const readPast = async (cluster: Cluster, days: number) => {
-  const { id } = cluster;
-  const to = serviceNow();
-  const from = to - days * DAY_MS;
-  const [recent, before, { items: outages }, windows] = await Promise.all([
-    umpire.votes.history(id, { from: iso(from), limit: 500 }),
-    umpire.votes.history(id, { to: iso(from), limit: 1 }),
-    umpire.votes.outages(id, { from: iso(from), limit: 500 }),
-    windowsOf(cluster),
-  ]);
-  const isCut = recent.nextCursor !== null;
-  const changes = [...recent.items, ...(isCut ? [] : before.items)];
-  // Time before the first record, or beyond the limit, must not look like time in which all was well.
-  const knownFrom = Math.max(from, Date.parse(changes.at(-1)?.at ?? iso(to)));
-  const availability =
-    knownFrom < to - 2_000 ? await umpire.votes.availability(id, { from: iso(knownFrom), to: iso(to) }) : null;
-  return { from, to, knownFrom, changes, outages, windows, availability };
+const spansOf = (events: readonly ClusterEvent[]): Span[] =>
+  events.map((event) => spanOf(event.from, event.to, EVENT_TONES[event.kind], eventText(event, t)));
+
+/** A split brain, for example, is no event, but its time must not look like one in which all was well. */
+const incidentSpans = (rows: readonly HistoryRow[]): Span[] =>
+  rows.flatMap((row) => {
+    if (row.event) return [];
+    const { severity, diagnosis } = row.incident;
+    return spanOf(startOf(row), endOf(row), STATES[severity][0], sentencesOf(diagnosis).what);
+  });
+
+const Figures = ({ of: { from, firstCheckAt, until, seconds, incidentCount } }: { of: Availability }) => {
+  const since = firstCheckAt ?? from;
+  const watchedMs = Date.parse(until) - Date.parse(since);
+  if (watchedMs < 2_000) return null;
+  const share = percent(Math.min(1, Math.round(1_000 * seconds.present) / watchedMs));
+  return (
+    <p class="soft">
+      {t('Interruptions: {count}. Availability since {time}: {share}.', {
+        count: number(incidentCount),
+        share,
+        time: dayAndTime(since),
+      })}
+    </p>
+  );
 };
 
 export const History = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
-  const days = query()['period'] === '30d' ? 30 : 1;
+  const asked = query()['period'];
+  const incidents = (useOpenIncidents().value ?? []).filter(
+    ({ clusterId }) => (clusterId ?? cluster.id) === cluster.id,
+  );
   const { value: past, error } = useLive(
-    () => readPast(cluster, days),
-    [days, vote.state, vote.findings.map(({ code }) => code)],
+    () => readPast(cluster, asked),
+    [asked, vote.state, vote.findings.map(({ code }) => code), incidents.map(({ version }) => version)],
     { everyMs: 60_000 },
   );
   if (!past) return <Waiting error={error} />;
-  const { from, to, knownFrom, changes, outages, windows, availability } = past;
-  const lane = (stateOf: (change: VoteChange) => StateName): Span[] =>
-    changes.map((change, at) => {
-      const [tone, word] = STATES[stateOf(change)];
-      return spanOf(change.at, changes[at - 1]?.at ?? null, tone === 'ok' ? 'plain' : tone, word);
-    });
-  const laneOf = ({ name, address }: Node) => {
-    const own = outages.filter((outage) => outage.address === address || outage.address === name);
-    return [name ?? address, own.map((outage) => spanOf(outage.from, outage.to, 'risk', t('down')))] as const;
-  };
+  const { period, from, to, rows, events, windows, availability } = past;
+  // Time before the first check must not look like time in which all was well.
+  const watched = spanOf(availability.firstCheckAt ?? iso(from), null, 'plain', t('On record'));
+  const laneOf = (kind: ClusterEvent['kind']): Span[] => [
+    watched,
+    ...spansOf(events.filter((event) => event.kind === kind || event.kind === 'unchecked')),
+  ];
   const ofNodes = cluster.nodes
-    .map(laneOf)
+    .map(({ name, address }) => {
+      const own = events.filter((event) => event.address === address || (name !== null && event.nodeName === name));
+      return [name ?? address, spansOf(own)] as const;
+    })
     .filter(([, spans]) => cluster.nodes.length <= MOST_LANES || spans.length > 0);
-  const seconds = Object.values(availability?.seconds ?? {}).reduce((sum, part) => sum + part, 0);
+  const others = incidentSpans(rows);
+  const options = Object.fromEntries(PERIODS.map(({ key, label }) => [key, label]));
   return (
-    <Section title={t('History')} actions={<Chips name="period" options={PERIODS} />}>
+    <Section title={t('History')} actions={<Chips name="period" options={options} chosen={period.key} />}>
       <Lanes
         from={from}
         to={to}
-        tick={days === 1 ? clock : shortDay}
+        tick={period.ms <= DAY_MS ? clock : shortDay}
         lanes={[
-          [t('Cluster'), lane((change) => change.to)],
-          [t('Arbiter’s vote'), lane((change) => PRESENCE[change.presence])],
+          [t('Quorum'), laneOf('no_quorum')],
+          [t('Arbiter’s vote'), laneOf('no_vote')],
           ...ofNodes,
+          ...(others.length > 0 ? [[t('Other incidents'), others] as const] : []),
           [t('Maintenance'), windows.map((window) => spanOf(window.from, window.to, 'hatched', window.reason))],
         ]}
       />
-      {availability && seconds > 0 && (
-        <p class="soft">
-          {t('Every node had the arbiter’s vote {share} of the time since {time}.', {
-            share: percent(availability.seconds.present / seconds),
-            time: dayAndTime(knownFrom),
-          })}
-        </p>
-      )}
-      <div class="stack screen">
-        <List
-          read={(page) => umpire.incidents.list({ clusterId: cluster.id, ...page })}
-          step={3}
-          on={['incident']}
-          empty={t('There has been no incident.')}
-          columns={incidentColumns(true)}
-        />
-      </div>
+      <Figures of={availability} />
+      <HistoryList key={period.key} rows={rows} />
     </Section>
   );
 };

@@ -1,4 +1,3 @@
-import { sentencesOf } from '../../parts/diagnosis.tsx';
 import { When } from '../../parts/section.tsx';
 import { State } from '../../parts/state.tsx';
 import type { Column } from '../../parts/table.tsx';
@@ -13,10 +12,10 @@ const durationOf = ({ since, clearedAt, resolvedAt }: Incident): string | null =
   return endedAt && duration(Date.parse(endedAt) - Date.parse(since));
 };
 
-const Summary = ({ of: incident, title }: { of: Incident; title: string }) => (
+const Summary = ({ of: incident }: { of: Incident }) => (
   <>
     <a class={isOpen(incident) ? '' : 'ended'} href={`/incidents/${incident.id}`}>
-      {title}
+      {headlineOf(incident)}
     </a>
     <small>
       <When at={incident.since} />
@@ -25,11 +24,7 @@ const Summary = ({ of: incident, title }: { of: Incident; title: string }) => (
   </>
 );
 
-/** @param isOfOneCluster whether the page already says whose incidents they are */
-export const incidentColumns = (isOfOneCluster = false): Column<Incident>[] => [
-  [
-    t('Incident'),
-    (one) => <Summary of={one} title={isOfOneCluster ? sentencesOf(one.diagnosis).what : headlineOf(one)} />,
-  ],
+export const incidentColumns = (): Column<Incident>[] => [
+  [t('Incident'), (one) => <Summary of={one} />],
   [t('State'), (one) => <State is={stateOf(one)} />],
 ];

@@ -1,4 +1,5 @@
 import { AboutCustomer } from '../../parts/about-customer.tsx';
+import { Terminal } from '../../parts/command.tsx';
 import { Advice, sentencesOf } from '../../parts/diagnosis.tsx';
 import { Waiting } from '../../parts/findings.tsx';
 import { Heading } from '../../parts/heading.tsx';
@@ -14,12 +15,14 @@ import { FoldedAlerts } from './alerts.tsx';
 import { placeOf } from './headline.ts';
 import { IncidentActions } from './incident-actions.tsx';
 import { isOpen, silenceOf, stateOf, whoHas } from './incident-state.ts';
+import { Timeline } from './timeline.tsx';
 
 const RESOLUTIONS = {
   healthy: (time: string) => t('Resolved on {time}.', { time }),
   merged: (time: string) => t('Marked as resolved on {time}, because its alerts moved to another incident.', { time }),
   disabled: (time: string) => t('Marked as resolved on {time}, because its alert rule was switched off.', { time }),
-  gone: (time: string) => t('Marked as resolved on {time}, because Umpire no longer watches what it was about.', { time }),
+  gone: (time: string) =>
+    t('Marked as resolved on {time}, because Umpire no longer watches what it was about.', { time }),
 };
 
 const leadOf = ({ diagnosis, clearedAt, resolvedAt, resolution }: Incident): string => {
@@ -83,6 +86,7 @@ export const IncidentPage = ({ id }: { id: string }) => {
             </Section>
           )}
           <AffectedClusters of={incident} />
+          <Timeline of={incident} />
           <FoldedAlerts incidentId={id} />
         </div>
         <div>
@@ -90,6 +94,7 @@ export const IncidentPage = ({ id }: { id: string }) => {
           <AboutCustomer id={incident.customerId} />
         </div>
       </div>
+      <Terminal args={['history', id]} />
     </>
   );
 };

@@ -1,0 +1,90 @@
+/* The sentences about the past, for the command and the dashboard. Their translations are in web/words. */
+
+import type { Actor, ClusterEvent, TimelineEntry } from './generated/types.ts';
+
+/** Translates a text, and fills in its `{values}`. */
+export type Translate = (english: string, values?: Readonly<Record<string, string>>) => string;
+
+const nodeOf = ({ nodeName, address }: ClusterEvent): { node: string } => ({ node: nodeName ?? address ?? '' });
+
+const nodeDownText = (event: ClusterEvent, t: Translate): string => {
+  if (event.cause === 'crashed') return t('{node} crashed, was reset or lost power.', nodeOf(event));
+  if (event.cause === 'shut_down') return t('{node} was shut down.', nodeOf(event));
+  if (event.cause === 'corosync_stopped') return t('Corosync stopped on {node}.', nodeOf(event));
+  if (event.cause === 'cut_off') return t('{node} was cut off from the cluster.', nodeOf(event));
+  return t('{node} dropped out of the cluster.', nodeOf(event));
+};
+
+export const eventText = (event: ClusterEvent, t: Translate): string => {
+  if (event.kind === 'no_quorum') return t('The cluster lost quorum.');
+  if (event.kind === 'no_vote') return t('The arbiter’s vote was missing.');
+  if (event.kind === 'unchecked') return t('Umpire could not check the cluster.');
+  const saved = event.savedByVote ? ` ${t('The arbiter’s vote kept the cluster running.')}` : '';
+  return `${nodeDownText(event, t)}${saved}`;
+};
+
+const eventEndText = (event: ClusterEvent, t: Translate): string => {
+  if (event.kind === 'no_quorum') return t('The cluster had quorum again.');
+  if (event.kind === 'no_vote') return t('The arbiter’s vote was back.');
+  if (event.kind === 'unchecked') return t('Umpire could check the cluster again.');
+  return t('{node} was back in the cluster.', nodeOf(event));
+};
+
+const messageText = (
+  { event, channel, recipient, state }: Required<TimelineEntry>['message'],
+  t: Translate,
+): string => {
+  const values = {
+    to: recipient ?? (channel === 'mail' ? t('a mail recipient') : t('a webhook')),
+    state: {
+      pending: t('not delivered yet'),
+      delivered: t('delivered'),
+      failed: t('not delivered'),
+      cancelled: t('not delivered'),
+    }[state],
+  };
+  if (event.endsWith('.opened')) return t('Message to {to}: {state}.', values);
+  if (event.endsWith('.updated')) return t('Update to {to}: {state}.', values);
+  return t('“Resolved” message to {to}: {state}.', values);
+};
+
+/** What the command and the dashboard write in their own ways. */
+export interface TimelineWords {
+  readonly t: Translate;
+  actor(actor: Actor | null): string;
+  time(time: string): string;
+  alert(alert: Required<TimelineEntry>['alert']): string;
+  job(job: Required<TimelineEntry>['job']): { job: string; state: string };
+}
+
+/** Without the findings of the entry, which follow it. */
+export const entryText = (entry: TimelineEntry, words: TimelineWords): string => {
+  const { kind, event, alert, job, message, ticket, until } = entry;
+  const { t } = words;
+  const name = words.actor(entry.actor ?? null);
+  if (event) return kind === 'event.began' ? eventText(event, t) : eventEndText(event, t);
+  if (alert) return kind === 'alert.began' ? words.alert(alert) : t('Resolved: {what}', { what: words.alert(alert) });
+  if (job && kind === 'job.began') return t('{name} started the job “{job}”.', { name, ...words.job(job) });
+  if (job) return t('The job “{job}” ended: {state}.', words.job(job));
+  if (message) return messageText(message, t);
+  const texts: Partial<Record<TimelineEntry['kind'], string>> = {
+    'vote.changed': t('Umpire found:'),
+    'vote.ok': t('Umpire found the vote ok.'),
+    'incident.opened': t('The incident was opened.'),
+    'incident.resolved':
+      entry.resolution === 'merged'
+        ? t('The incident was resolved, but the problem continued in another one.')
+        : t('The incident was resolved.'),
+    'incident.taken': t('{name} took the incident.', { name }),
+    'incident.given-back': t('{name} released the incident.', { name }),
+    'incident.note-changed': t('{name} changed the note.', { name }),
+    'incident.ticket-changed': ticket
+      ? t('{name} linked the ticket {ticket}.', { name, ticket })
+      : t('{name} removed the link to the ticket.', { name }),
+    'incident.muted': until
+      ? t('{name} muted the incident until {time}.', { name, time: words.time(until) })
+      : t('{name} unmuted the incident.', { name }),
+    'alert.guests-checked': t('{name} checked the guests.', { name }),
+  };
+  return texts[kind] ?? kind;
+};

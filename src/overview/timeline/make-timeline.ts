@@ -1,0 +1,78 @@
+import { Inject, Injectable } from '@nestjs/common';
+import type { Incident } from '../../incidents/incident.entity.ts';
+import type { Caller } from '../../kernel/caller.ts';
+import { covers, customerOf } from '../../kernel/scope.ts';
+import { instant, iso, MINUTE_MS, plus, type Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { Database } from '../../platform/database/database.ts';
+import { presentClusterEvent } from '../../votes/serve/events/cluster-events.schema.ts';
+import { incidentEntries, inOrder, startAndEnd, voteEntries, type Entry } from './rules/entries.ts';
+import { TimelineStore } from './timeline.store.ts';
+
+/** Of each kind of record. */
+const MOST_ROWS = 50;
+/** When an arbiter fails, hundreds of clusters have the same event. */
+const MOST_EVENTS_OF_FLEET = 10;
+
+/** Puts together what is stored about the time of an incident. */
+@Injectable()
+export class MakeTimeline {
+  constructor(
+    private readonly database: Database,
+    private readonly store: TimelineStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  async run({ scope, scopes }: Caller, incident: Incident) {
+    const session = this.database.read;
+    const { since, openedAt, clearedAt, resolvedAt, resolution, assessment } = incident;
+    const now = this.clock.now();
+    const endedAt = (assessment.remaining ? null : clearedAt) ?? resolvedAt;
+    const query = { incident, customerId: customerOf(scope), from: since, to: resolvedAt ?? now, limit: MOST_ROWS + 1 };
+    const isOfFleet = (incident.customerId ?? query.customerId) === null;
+    let complete = true;
+    const limited = <Row>(rows: readonly Row[], most = MOST_ROWS): Row[] => {
+      complete &&= rows.length <= most;
+      return rows.slice(0, most);
+    };
+
+    const mostEvents = isOfFleet ? MOST_EVENTS_OF_FLEET : MOST_ROWS;
+    const events = limited(await this.store.events(session, { ...query, to: endedAt ?? now }), mostEvents);
+    // What led to the incident can be a little older than its first alert.
+    const fromStart = { ...query, from: instant(Math.min(since, ...events.map(({ from }) => from))) };
+    const transitions = isOfFleet ? [] : limited(await this.store.transitions(session, fromStart));
+    const alerts = limited(await this.store.alerts(session, query));
+    const jobs = limited(await this.store.jobs(session, fromStart));
+    const actions = covers(scope, incident.customerId) ? limited(await this.store.actions(session, query)) : [];
+    // The last message is stored a moment after the time of the resolution.
+    const messages = limited(await this.store.messages(session, { ...query, to: plus(query.to, MINUTE_MS) }));
+
+    const entries: Entry[] = [
+      ...incidentEntries(openedAt, endedAt, resolution),
+      ...events.flatMap((event) => {
+        const { from, to, source, clusterId, customerId } = event;
+        return startAndEnd('event', from, to, { source, clusterId, customerId, event: presentClusterEvent(event) });
+      }),
+      ...voteEntries(transitions.toReversed()),
+      ...alerts.flatMap((alert) => {
+        const details = { source: 'check', clusterId: alert.clusterId, customerId: alert.customerId, alert } as const;
+        return startAndEnd('alert', alert.since, alert.clearedAt ?? alert.resolvedAt, details);
+      }),
+      ...jobs.flatMap((job) => {
+        const { createdAt, endedAt: to, askedBy: actor, clusterId, customerId } = job;
+        return startAndEnd('job', createdAt, to, { source: 'umpire', clusterId, customerId, actor, job });
+      }),
+      ...actions
+        .toReversed()
+        .map(({ at, kind, actor, data }) => ({ ...data, at, kind, source: 'umpire', actor }) as Entry),
+      ...messages.map(({ at, recipient, ...message }): Entry => ({
+        at: instant(Number(at)),
+        kind: 'message',
+        source: 'umpire',
+        // Only that scope may list the receivers.
+        message: { ...message, recipient: scopes.includes('admin') ? recipient : null },
+      })),
+    ];
+    return { items: entries.toSorted(inOrder).map((entry) => ({ ...entry, at: iso(entry.at) })), complete };
+  }
+}

@@ -1,0 +1,61 @@
+import { useState } from 'preact/hooks';
+import { eventText } from '../../../client/history-text.ts';
+import { endOf, startOf, type HistoryRow } from '../../../client/history.ts';
+import { sentencesOf } from '../../parts/diagnosis.tsx';
+import { When } from '../../parts/section.tsx';
+import { Table } from '../../parts/table.tsx';
+import { dayAndSecond, exactClock, exactDuration } from '../../words/format.ts';
+import { SOURCES } from '../../words/terms.ts';
+import { t } from '../../words/translate.ts';
+import { silenceOf } from '../incidents/incident-state.ts';
+
+const FIRST_ROWS = 5;
+const MORE_ROWS = 50;
+
+const lengthOf = (row: HistoryRow): string => {
+  const end = endOf(row);
+  if (end === null) return t('ongoing');
+  const after = (start: string): string => exactDuration(Date.parse(end) - Date.parse(start));
+  const longest = after(startOf(row));
+  const latest = row.event?.fromLatest;
+  return latest ? t('{shortest} to {longest}', { shortest: after(latest), longest }) : longest;
+};
+
+const Summary = ({ of: row }: { of: HistoryRow }) => {
+  const { event, incident } = row;
+  const what = event ? eventText(event, t) : sentencesOf(incident.diagnosis).what;
+  const messages = incident ? (silenceOf(incident) ?? t('a message was sent')) : t('no message was sent');
+  return (
+    <>
+      {incident ? <a href={`/incidents/${incident.id}`}>{what}</a> : what}
+      {event?.kind === 'no_vote' && incident && ` ${sentencesOf(incident.diagnosis).what}`}
+      <small>
+        <When at={startOf(row)} as={dayAndSecond} />
+        {event?.fromLatest && ` – ${exactClock(event.fromLatest)}`}
+        {[event && SOURCES[event.source], messages].map((part) => part && ` · ${part}`)}
+      </small>
+    </>
+  );
+};
+
+/** Newest first. @param rows oldest first */
+export const HistoryList = ({ rows }: { rows: readonly HistoryRow[] }) => {
+  const [count, setCount] = useState(FIRST_ROWS);
+  return (
+    <div class="stack screen">
+      <Table
+        items={rows.slice(-count).toReversed()}
+        empty={t('Nothing happened in this period.')}
+        columns={[
+          [t('What happened'), (row) => <Summary of={row} />],
+          [t('Duration'), lengthOf],
+        ]}
+      />
+      {rows.length > count && (
+        <div class="acts">
+          <button onClick={() => setCount(count + MORE_ROWS)}>{t('Show more')}</button>
+        </div>
+      )}
+    </div>
+  );
+};
