@@ -2106,6 +2106,18 @@ export type Availability = {
         unknown: number;
     };
     /**
+     * The time in which the cluster had quorum, had none, or may have had either, from its events. They add up like `seconds`, and `unknown` includes the time before `firstCheckAt`.
+     */
+    clusterSeconds: {
+        ran: number;
+        stopped: number;
+        unknown: number;
+    };
+    /**
+     * True if a node has not answered since something happened in the period, so the figures may still change.
+     */
+    provisional: boolean;
+    /**
      * The number of interruptions. These are not the incidents of `/v1/incidents`.
      */
     incidentCount: number;
@@ -2130,7 +2142,7 @@ export type Availability = {
          */
         state: 'ok' | 'at-risk' | 'lost' | 'unknown';
         /**
-         * The reasons at that time; empty if the views merely expired.
+         * The reasons at that time; empty if the views merely expired, or only its events show it.
          */
         findings: Array<Finding>;
         /**
@@ -2142,6 +2154,15 @@ export type Availability = {
          */
         seconds: number;
         maintenanceSeconds: number;
+        /**
+         * How much of this time the cluster had no quorum.
+         */
+        stoppedSeconds: number;
+        eventCount: number;
+        /**
+         * What happened, oldest first. If there are more than 20 events, only the worst.
+         */
+        events: Array<ClusterEvent>;
     }>;
 };
 

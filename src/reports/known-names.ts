@@ -1,5 +1,5 @@
 import type { Session } from '../platform/database/database.ts';
-import { labelOf } from '../inventory/clusters/rules/node-subject.ts';
+import { labelOf, subjectOf } from '../inventory/clusters/rules/node-subject.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
 import type { Names } from './report-source.ts';
@@ -20,6 +20,11 @@ export const readNames = async (sources: ReportSourcesStore, session: Session, s
     customer: (id) => (id === null ? '' : (customers.get(id) ?? id)),
     subject: ({ clusterId, arbiterId }) => (clusterId === null ? arbiter(arbiterId) : cluster(clusterId)),
     host: (id) => (id === null ? '' : (nodes.get(id) ?? arbiters.get(id) ?? '')),
+    peer: (clusterId, address) => {
+      const all = byCluster.get(clusterId) ?? [];
+      const [peer, ...more] = all.filter((node) => subjectOf(node, all) !== address);
+      return peer && all.length === 2 && more.length === 0 ? (peer.name ?? peer.address) : null;
+    },
   };
 };
 

@@ -9,6 +9,7 @@ import { wordsIn } from './rules/words/words.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
+import { localTimeZone } from '../platform/clock/cron.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING, onlyCustomer } from '../kernel/scope.ts';
@@ -16,6 +17,7 @@ import { drawInThread } from './pdf/pdf-thread.ts';
 import { error } from '../kernel/finding.ts';
 import { AuditCheckpoints } from '../audit/checkpoints.ts';
 import type { Report } from './report.entity.ts';
+import { ReportSchedulesStore } from './report-schedules.store.ts';
 import { Pace, ReportFailure, tooLarge } from './report-source.ts';
 import { Sources } from './sources.ts';
 
@@ -37,6 +39,7 @@ export class MakeReport {
     private readonly sources: Sources,
     private readonly store: ReportSourcesStore,
     private readonly customers: CustomersStore,
+    private readonly schedules: ReportSchedulesStore,
     private readonly checkpoints: AuditCheckpoints,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -56,6 +59,7 @@ export class MakeReport {
       issuer: this.config.reportsIssuer,
       brand: this.config.brand,
       period: { from, to },
+      timeZone: await this.timeZoneOf(report),
       madeAt: this.clock.now(),
     };
     const scope = customerId === null ? EVERYTHING : onlyCustomer(customerId);
@@ -68,6 +72,12 @@ export class MakeReport {
     const bytes = await (format === 'pdf' ? drawInThread(document, signal) : encoded(WRITERS[format](document), pace));
     if (bytes.length > MAX_BYTES) throw new ReportFailure(tooLarge(`${MAX_BYTES / MEBIBYTE} MiB`));
     return { bytes, document };
+  }
+
+  /** The command makes its schedules in UTC, which says nothing about where their readers are. */
+  private async timeZoneOf({ scheduleId }: Report): Promise<string> {
+    const schedule = scheduleId === null ? null : await this.schedules.find(this.database.read, EVERYTHING, scheduleId);
+    return schedule && schedule.timeZone !== 'UTC' ? schedule.timeZone : localTimeZone();
   }
 
   private async customerOf({ customerId }: Report): Promise<{ readonly id: string; readonly name: string } | null> {

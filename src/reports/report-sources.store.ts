@@ -2,7 +2,6 @@ import { Injectable } from '@nestjs/common';
 import { And, Equal, In, MoreThan, type ObjectLiteral, type SelectQueryBuilder } from 'typeorm';
 import { Token } from '../access/token.entity.ts';
 import { Alert } from '../alerts/alert.entity.ts';
-import { Incident } from '../incidents/incident.entity.ts';
 import { Approval } from '../access/approvals/approval.entity.ts';
 import { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
 import { AuditEventRow } from '../audit/audit-event.entity.ts';
@@ -67,19 +66,6 @@ export class ReportSourcesStore {
     if (kinds === 'of tokens') query.andWhere('row.actor LIKE :tokens', { tokens: '%"kind":"token"%' });
     else query.andWhere('row.kind IN (:...kinds)', { kinds });
     return walkOwned(question, 'at', period, query);
-  }
-
-  /** Those that ended by themselves without a message. A customer also has those of the provider that affected it. */
-  silentIncidents({ session, scope, frame, pace }: ReportQuestion): AsyncGenerator<Incident> {
-    const query = session.manager
-      .createQueryBuilder(Incident, 'row')
-      .where("row.notified IS NULL AND row.resolution = 'healthy'");
-    if (scope.kind === 'customer')
-      query.andWhere(
-        '(row.customerId = :customerId OR row.id IN (SELECT incident_id FROM alerts WHERE customer_id = :customerId))',
-        { customerId: scope.customerId },
-      );
-    return walkByTime(pace, 'resolvedAt', frame.period, query);
   }
 
   certificates({ session, scope, frame, pace }: ReportQuestion): AsyncGenerator<Certificate> {

@@ -81,7 +81,7 @@ export class RunReport {
     };
     const isKept = await this.database.write(async (tx) => {
       const isOurs = await this.reports.end(tx, report, outcome);
-      if (isOurs) await this.sendNotice.run(tx, { ...report, ...outcome }, document.brief);
+      if (isOurs) await this.sendNotice.run(tx, { ...report, ...outcome }, document);
       else await this.reports.dropParts(tx, [report.run ?? '']);
       return isOurs;
     });

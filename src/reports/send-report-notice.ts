@@ -9,9 +9,11 @@ import { EVERYTHING } from '../kernel/scope.ts';
 import { MAX_ATTACHED_BYTES } from './attach-report.ts';
 import type { Report } from './report.entity.ts';
 import { ReportSchedulesStore } from './report-schedules.store.ts';
-import type { Brief } from './rules/document.ts';
+import type { Body, Brief } from './rules/document.ts';
 
 export type EndedReport = Report & { readonly endedAt: Instant };
+
+type Content = Pick<Body, 'brief' | 'caveat'>;
 
 /** Delivers a scheduled report, or says why it failed. Users fetch the reports that they requested themselves. */
 @Injectable()
@@ -22,13 +24,13 @@ export class SendReportNotice {
     private readonly outbox: EnqueueNotice,
   ) {}
 
-  async run(tx: Transaction, report: EndedReport, brief?: Brief): Promise<void> {
+  async run(tx: Transaction, report: EndedReport, content: Content = {}): Promise<void> {
     const { id: reportId, scheduleId, customerId, kind, format, from, to, endedAt: occurredAt } = report;
     const schedule = scheduleId === null ? null : await this.schedules.find(tx, EVERYTHING, scheduleId);
     if (!schedule) return;
     const { byWebhook, byMail, forEachCustomer } = schedule;
     const customer = customerId === null ? null : await this.customers.find(tx, EVERYTHING, customerId);
-    const { data, ...notice } = noticeOf(report, customer?.name ?? null, brief);
+    const { data, ...notice } = noticeOf(report, customer?.name ?? null, content);
     await this.outbox.run(tx, {
       ...notice,
       customerId,
@@ -41,7 +43,7 @@ export class SendReportNotice {
   }
 }
 
-const noticeOf = (report: Report, customer: string | null, brief?: Brief) => {
+const noticeOf = (report: Report, customer: string | null, { brief, caveat }: Content) => {
   const { id, kind, language, from, to, state, finding } = report;
   const words = wordsIn(language);
   const { title } = words.kinds[kind];
@@ -62,12 +64,19 @@ const noticeOf = (report: Report, customer: string | null, brief?: Brief) => {
     event: 'report.ready' as const,
     data,
     subject: subjectOf(title),
-    text: text(...(brief ? linesOf(brief) : []), whereToFind(report, words), `SHA-256: ${sha256}`),
+    text: text(
+      ...(caveat ? [caveat, ''] : []),
+      ...(brief ? linesOf(brief, words) : []),
+      whereToFind(report, words),
+      `SHA-256: ${sha256}`,
+    ),
   };
 };
 
-const linesOf = ({ headline, paragraphs }: Brief): string[] => [
+const linesOf = ({ headline, figures, paragraphs }: Brief, { summary: says }: Words): string[] => [
   headline,
+  '',
+  ...figures.map(({ label, text }) => says.about(label, text)),
   '',
   ...paragraphs.flatMap(({ title, lines }) => [title, ...lines, '']),
 ];

@@ -28,9 +28,15 @@ export const readRecurrence = (settings: Moments): Result<Recurrence> => {
   return findings.length > 0 ? fail(...findings) : recurrenceOf(settings);
 };
 
+/** That of this machine, or of `TZ`. UTC if that names no zone. */
+export const localTimeZone = (): string => {
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+  return timeZone && isZone(timeZone) ? timeZone : 'UTC';
+};
+
 /** A cron expression in the time zone of this machine; null if it is invalid. */
 export const localRecurrence = (cron: string): Recurrence | null => {
-  const read = readRecurrence({ cron, timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone });
+  const read = readRecurrence({ cron, timeZone: localTimeZone() });
   return read.ok ? read.value : null;
 };
 

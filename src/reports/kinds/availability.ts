@@ -1,7 +1,14 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { ReportAvailability, type ClusterWithHistory } from '../../votes/serve/availability/report-availability.ts';
+import { rankOfEvent, type Interruption } from '../../votes/rules/interruptions.ts';
+import type { Stretch } from '../../votes/rules/stretches.ts';
+import {
+  ReportAvailability,
+  type AvailabilityReport,
+  type ClusterWithHistory,
+} from '../../votes/serve/availability/report-availability.ts';
 import { PresenceBars } from '../rules/chart-bars.ts';
 import type { Body } from '../rules/document.ts';
+import { MAX_LISTED_EVENTS, type EventInReport } from '../rules/events-table.ts';
 import {
   availabilityBody,
   sumOf,
@@ -10,6 +17,8 @@ import {
   type ClusterInReport,
 } from '../rules/kinds/availability.ts';
 import { MAX_LISTED_INTERRUPTIONS, withWorstInterruptions } from '../rules/listed-interruptions.ts';
+import type { Story } from '../rules/stories.ts';
+import { Worst } from '../rules/worst.ts';
 import { DAY_MS, plus, type Instant } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { readAll } from '../known-names.ts';
@@ -36,11 +45,15 @@ export class AvailabilitySource implements ReportSource {
     return availabilityBody(await this.read(question), question.frame, question.words);
   }
 
-  /** Covers clusters that had a device in the period, including deleted ones, each from its first check on. */
-  async read(question: ReportQuestion): Promise<AvailabilityData> {
+  /**
+   * Covers clusters that had a device in the period, including deleted ones, each from its first check on.
+   * @param onStory receives every interruption, including those that are not listed
+   */
+  async read(question: ReportQuestion, onStory?: (story: Story) => void): Promise<AvailabilityData> {
     const { names, frame, pace } = question;
     const isPruned = frame.period.from < plus(frame.madeAt, -this.config.transitionsDays * DAY_MS);
     const bars = new PresenceBars(frame.period);
+    const events = new Worst<EventInReport>(MAX_LISTED_EVENTS, rankOfEvent);
     let clusters: AvailabilityOfCluster[] = [];
     const unaccounted: ClusterInReport[] = [];
     let isPartial = false;
@@ -48,41 +61,33 @@ export class AvailabilitySource implements ReportSource {
     let listed = 0;
     for await (const subject of this.subjects(question)) {
       await pace.between();
-      const { deletedAt, hasDevice, hadDevice } = subject;
+      const { clusterId, deletedAt, hasDevice, hadDevice } = subject;
       if (hasDevice) onboarded += 1;
+      const named = { cluster: subject.name, customer: names.customer(subject.customerId) };
+      const tell = (interruption: Interruption): void => onStory?.({ ...interruption, ...named, clusterId });
       const period = { ...frame.period, to: earlier(frame.period.to, deletedAt) };
       const own = new PresenceBars(frame.period);
       let isOnRecord = false;
-      const account = await this.accounts.of(subject, period, (stretch, until) => {
+      const onStretch = (stretch: Stretch, until: Instant): void => {
         if (stretch.from !== null || stretch.to === null) own.add([stretch], until);
         isOnRecord ||= stretch.from !== null && stretch.from < until;
-      });
-      const { inMaintenance, interruptionCount, firstCheckAt, until } = account;
-      const measuredSince = earlier(until, firstCheckAt ?? period.from);
-      const times = { ...account.times, unknown: account.times.unknown - (measuredSince - period.from) };
-      const isUnknown = times.unknown === sumOf(times);
-      const isLater = firstCheckAt !== null && firstCheckAt >= until;
+      };
+      const account = await this.accounts.of(subject, period, { onStretch, onUnlisted: tell });
+      const measured = measuredPartOf(account);
+      const isUnknown = measured.times.unknown === sumOf(measured.times);
+      const isLater = account.firstCheckAt !== null && account.firstCheckAt >= account.until;
       if (isUnknown && (!hasDevice || isLater) && !hadDevice) continue;
       pace.take(1);
-      const cluster = { cluster: subject.name, customer: names.customer(subject.customerId), deletedAt };
       // Unknown time counts as not present. That would be wrong for clusters whose history was deleted, so they are listed separately.
       if (isUnknown && (!hasDevice || isLater) && (isPruned || !isOnRecord)) {
-        unaccounted.push(cluster);
+        unaccounted.push({ ...named, deletedAt });
         continue;
       }
       bars.addAll(own);
-      isPartial ||= until < period.to;
-      clusters.push({
-        ...cluster,
-        measuredSince,
-        times,
-        inMaintenance,
-        interruptionCount,
-        interruptions: account.interruptions.map(({ findings, ...interruption }) => ({
-          ...interruption,
-          causes: findings.filter(({ severity }) => severity !== 'info').map(({ code }) => code),
-        })),
-      });
+      isPartial ||= account.until < period.to;
+      clusters.push({ ...named, deletedAt, ...measured });
+      for (const interruption of account.interruptions) tell(interruption);
+      for (const event of account.events) events.add({ ...event, ...named });
       listed += account.interruptions.length;
       // Also on the way, to limit the memory.
       if (listed > 2 * MAX_LISTED_INTERRUPTIONS) {
@@ -91,7 +96,7 @@ export class AvailabilitySource implements ReportSource {
       }
     }
     if (listed > MAX_LISTED_INTERRUPTIONS) clusters = withWorstInterruptions(clusters);
-    return { clusters, unaccounted, bars, isPartial, onboarded };
+    return { clusters, unaccounted, events, bars, isPartial, onboarded };
   }
 
   private async *subjects({ session, scope, frame }: ReportQuestion): AsyncGenerator<Subject> {
@@ -116,5 +121,26 @@ export class AvailabilitySource implements ReportSource {
     }
   }
 }
+
+/** Leaves out the time before the cluster's first check. */
+const measuredPartOf = (account: AvailabilityReport): Omit<AvailabilityOfCluster, keyof ClusterInReport> => {
+  const { period, times, running, inMaintenance, interruptionCount, isProvisional } = account;
+  const measuredSince = earlier(account.until, account.firstCheckAt ?? period.from);
+  const before = measuredSince - period.from;
+  return {
+    measuredSince,
+    times: { ...times, unknown: times.unknown - before },
+    running: { ...running, unknown: running.unknown - before },
+    inMaintenance,
+    isProvisional,
+    stops: account.events.filter(({ kind }) => kind === 'no_quorum').length,
+    interruptionCount,
+    interruptions: account.interruptions.map(({ findings, events, ...interruption }) => ({
+      ...interruption,
+      causes: findings.filter(({ severity }) => severity !== 'info').map(({ code }) => code),
+      eventKinds: [...new Set(events.map(({ kind }) => kind))],
+    })),
+  };
+};
 
 const earlier = (end: Instant, other: Instant | null): Instant => (other !== null && other < end ? other : end);

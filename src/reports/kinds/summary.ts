@@ -1,9 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import type { ReportQuestion, ReportSource } from '../report-source.ts';
-import { ReportSourcesStore } from '../report-sources.store.ts';
 import type { Body } from '../rules/document.ts';
 import { summaryBody } from '../rules/kinds/summary.ts';
-import { ShortBreaks } from '../rules/short-breaks.ts';
+import { Stories } from '../rules/stories.ts';
 import { AvailabilitySource } from './availability.ts';
 import { ExposureSource } from './exposure.ts';
 
@@ -12,24 +11,14 @@ export class SummarySource implements ReportSource {
   constructor(
     private readonly availability: AvailabilitySource,
     private readonly exposure: ExposureSource,
-    private readonly sources: ReportSourcesStore,
   ) {}
 
   async gather(question: ReportQuestion): Promise<Body> {
-    const past = await this.availability.read(question);
+    const { frame, names, words } = question;
+    const stories = new Stories(frame.period, frame.timeZone);
+    const past = await this.availability.read(question, (story) => stories.add(story));
     const exposed = await this.exposure.read(question);
-    const breaks = await this.shortBreaks(question);
-    return summaryBody({ past, breaks, exposed }, question.frame, question.words);
-  }
-
-  private async shortBreaks(question: ReportQuestion): Promise<ShortBreaks> {
-    const breaks = new ShortBreaks();
-    for await (const { assessment, customerId, since, clearedAt, resolvedAt } of this.sources.silentIncidents(question))
-      breaks.add({
-        assessment,
-        lengthMs: (clearedAt ?? resolvedAt ?? since) - since,
-        customer: question.names.customer(customerId),
-      });
-    return breaks;
+    const peerOf = (clusterId: string, address: string | null): string | null => names.peer(clusterId, address);
+    return summaryBody({ past, stories, exposed, peerOf }, frame, words);
   }
 }

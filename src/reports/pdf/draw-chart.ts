@@ -1,4 +1,4 @@
-import type { Chart, Tone } from '../rules/document.ts';
+import type { Chart } from '../rules/document.ts';
 import { writtenDayOfYear, writtenShare } from '../rules/formats.ts';
 import type { ReportLanguage } from '../rules/report-kind.ts';
 import { HAIRLINE, QUIET_INK, SHADE, TONES } from './palette.ts';
@@ -11,7 +11,6 @@ const SCALE = 34;
 /** Keeps small values visible. */
 const MIN_HEIGHT = 1.1;
 const LABEL_WIDTH = 48;
-const WORST_FIRST: readonly Tone[] = ['bad', 'middling', 'nothing', 'good'];
 
 export const drawChart = (sheet: Sheet, chart: Chart, language: ReportLanguage): void => {
   sheet.section(chart.title, chart.about, HEIGHT + 50);
@@ -28,17 +27,17 @@ export const drawChart = (sheet: Sheet, chart: Chart, language: ReportLanguage):
   drawLegend(sheet, chart, left);
 };
 
-/** One box for each day or week, in the colour of its worst moment. */
-export const drawStrip = (sheet: Sheet, chart: Chart, language: ReportLanguage): void => {
+/** One box for each day or week, in the colour of the series for which it has a value. */
+export const drawStrip = (sheet: Sheet, chart: Pick<Chart, 'series' | 'bars'>, language: ReportLanguage): void => {
   const top = sheet.y;
   const left = sheet.left;
   const slot = sheet.width / Math.max(1, chart.bars.length);
   for (const [index, { values }] of chart.bars.entries()) {
-    const tone = WORST_FIRST.find((one) => chart.series.some(({ tone: own }, at) => own === one && values[at]));
-    sheet.doc.rect(left + index * slot, top, slot - 2, 24).fill(tone ? TONES[tone] : SHADE);
+    const tone = chart.series.find((_, at) => values[at])?.tone;
+    sheet.doc.rect(left + index * slot, top, slot - 2, 16).fill(tone ? TONES[tone] : SHADE);
   }
-  drawDays(sheet, chart, { left, top: top + 24, slot, language });
-  sheet.y = top + 48;
+  drawDays(sheet, chart, { left, top: top + 16, slot, language });
+  sheet.y = top + 35;
   drawLegend(sheet, chart, left);
 };
 
@@ -75,7 +74,7 @@ const drawBar = (
 
 const drawDays = (
   sheet: Sheet,
-  { bars }: Chart,
+  { bars }: Pick<Chart, 'bars'>,
   { left, top, slot, language }: { left: number; top: number; slot: number; language: ReportLanguage },
 ): void => {
   const each = Math.max(1, Math.ceil(LABEL_WIDTH / slot));
@@ -88,7 +87,7 @@ const drawDays = (
   }
 };
 
-const drawLegend = (sheet: Sheet, { series }: Chart, left: number): void => {
+const drawLegend = (sheet: Sheet, { series }: Pick<Chart, 'series'>, left: number): void => {
   let x = left;
   for (const { label, tone } of series) {
     sheet.doc.rect(x, sheet.y + 2.2, 7, 7).fill(TONES[tone]);

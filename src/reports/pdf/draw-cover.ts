@@ -2,7 +2,7 @@ import type { ReportDocument } from '../rules/document.ts';
 import { writtenCell, writtenCount, writtenDay, writtenTime } from '../rules/formats.ts';
 import type { Words } from '../rules/words/words.ts';
 import { INK, legible, QUIET_INK } from './palette.ts';
-import { PAGE, type Sheet } from './sheet.ts';
+import type { Sheet } from './sheet.ts';
 import type { Style } from './type-setter.ts';
 import type { Instant } from '../../kernel/time.ts';
 
@@ -11,6 +11,7 @@ const ABOUT: Style = { face: 'regular', size: 12, color: QUIET_INK };
 const CUSTOMER: Style = { face: 'bold', size: 17, color: INK };
 const PERIOD: Style = { face: 'regular', size: 12, color: INK };
 const LABEL: Style = { face: 'regular', size: 9, color: QUIET_INK };
+export const CAVEAT: Style = { face: 'bold', size: 9.5, color: INK };
 const SMALL: Style = { face: 'regular', size: 8, color: QUIET_INK };
 const HASH: Style = { face: 'mono', size: 7, color: QUIET_INK };
 const LOGO: [width: number, height: number] = [160, 48];
@@ -27,6 +28,7 @@ export const drawCover = (sheet: Sheet, report: ReportDocument, words: Words): v
   y = type.draw(type.lines(periodOf(report, words), PERIOD, width, 1), PERIOD, { x, y }) + 20;
   sheet.rule(y);
   drawFigures(sheet, report, y + 18);
+  if (report.caveat) type.draw(type.lines(report.caveat, CAVEAT, width, 2), CAVEAT, { x, y: footOf(sheet) - 32 });
   drawFoot(sheet, report, words);
 };
 
@@ -43,7 +45,7 @@ export const drawBrand = (sheet: Sheet, { issuer, brand }: ReportDocument, { rep
 export const periodOf = ({ period: { from, to }, language }: ReportDocument, words: Words): string =>
   words.until(writtenTime(from, language), writtenTime(to, language));
 
-export const drawFigures = (sheet: Sheet, { summary, language }: ReportDocument, top: number): void => {
+const drawFigures = (sheet: Sheet, { summary, language }: ReportDocument, top: number): void => {
   const { type, width } = sheet;
   const slot = width / FIGURES_PER_LINE;
   for (const [index, figure] of summary.entries()) {
@@ -59,10 +61,12 @@ export const drawFigures = (sheet: Sheet, { summary, language }: ReportDocument,
   }
 };
 
+export const footOf = ({ doc }: Sheet): number => doc.page.height - 72;
+
 export const drawFoot = (sheet: Sheet, report: ReportDocument, words: Words): void => {
   const { type, left: x, width } = sheet;
   const { madeAt, language, id, checkpoint } = report;
-  const y = PAGE.height - 72;
+  const y = footOf(sheet);
   sheet.rule(y);
   const half = width / 2 - 12;
   const made = words.madeOn(writtenTime(madeAt, language, { seconds: true }));

@@ -8,7 +8,7 @@ import { drawChart } from './draw-chart.ts';
 import { drawCover, periodOf } from './draw-cover.ts';
 import { drawTable } from './draw-table.ts';
 import { INK, QUIET_INK } from './palette.ts';
-import { PAGE, Sheet } from './sheet.ts';
+import { PAGE, Sheet, UPRIGHT_PAGE } from './sheet.ts';
 import type { Style } from './type-setter.ts';
 
 const NOTE: Style = { face: 'regular', size: 9, color: INK };
@@ -56,9 +56,12 @@ const drawInFull = async (sheet: Sheet, report: ReportDocument, words: Words): P
   drawEnd(sheet, report, words);
 };
 
-const documentFor = ({ title, issuer, madeAt, language, customer }: ReportDocument, words: Words): PDFKit.PDFDocument =>
+const documentFor = (
+  { title, issuer, madeAt, language, customer, brief }: ReportDocument,
+  words: Words,
+): PDFKit.PDFDocument =>
   new PDFDocument({
-    size: [PAGE.width, PAGE.height],
+    size: brief ? [UPRIGHT_PAGE.width, UPRIGHT_PAGE.height] : [PAGE.width, PAGE.height],
     margin: 0,
     pdfVersion: '1.7',
     lang: language,

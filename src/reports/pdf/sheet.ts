@@ -3,6 +3,8 @@ import { TypeSetter, type Style } from './type-setter.ts';
 
 /** A4 landscape, so that tables with ten columns stay legible. */
 export const PAGE = { width: 841.89, height: 595.28 };
+/** The summary is read like a letter. */
+export const UPRIGHT_PAGE = { width: PAGE.height, height: PAGE.width };
 const SIDE = 52;
 const TOP = 62;
 const BOTTOM = 54;
@@ -27,8 +29,8 @@ export class Sheet {
   readonly type: TypeSetter;
   readonly accent: string;
   readonly left = SIDE;
-  readonly width = PAGE.width - 2 * SIDE;
-  readonly bottom = PAGE.height - BOTTOM;
+  readonly width: number;
+  readonly bottom: number;
   y = TOP;
   pages = 1;
   readonly #running: Running;
@@ -36,6 +38,8 @@ export class Sheet {
   constructor(doc: PDFKit.PDFDocument, running: Running, accent: string) {
     this.accent = accent;
     this.doc = doc;
+    this.width = doc.page.width - 2 * SIDE;
+    this.bottom = doc.page.height - BOTTOM;
     this.type = new TypeSetter(doc);
     this.#running = running;
   }

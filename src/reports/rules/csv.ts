@@ -62,7 +62,7 @@ export function* csvOf(report: ReportDocument): Generator<string> {
   const { headline, paragraphs = [] } = report.brief ?? {};
   for (const text of headline ? [headline, ...paragraphs.flatMap(({ lines }) => lines)] : [])
     yield line('brief', csvText(text));
-  for (const note of report.notes) yield line('note', csvText(note));
+  for (const note of [...report.notes, ...(report.caveat ? [report.caveat] : [])]) yield line('note', csvText(note));
   for (const fields of checkpointOf(report)) yield line('checkpoint', ...fields);
 }
 

@@ -54,11 +54,25 @@ export interface Chart {
 /** The renderer chooses the colours. */
 export type Tone = 'good' | 'middling' | 'bad' | 'nothing';
 
+export interface BriefRow {
+  readonly when: string;
+  readonly what: string;
+  readonly length: string;
+}
+
+export interface BriefParagraph {
+  readonly title: string;
+  readonly lines: readonly string[];
+  /** The same as the lines, in columns. */
+  readonly rows?: readonly BriefRow[];
+}
+
 /** A report in a few plain sentences. */
 export interface Brief {
   readonly tone: Tone;
   readonly headline: string;
-  readonly paragraphs: readonly { readonly title: string; readonly lines: readonly string[] }[];
+  readonly figures: readonly { readonly label: string; readonly text: string }[];
+  readonly paragraphs: readonly BriefParagraph[];
 }
 
 /** The part of a report that depends on its kind. */
@@ -67,6 +81,10 @@ export interface Body {
   readonly chart: Chart | null;
   readonly tables: readonly Table[];
   readonly notes: readonly string[];
+  /** Why the figures may still change. It is on the first page and in the mail. */
+  readonly caveat?: string;
+  /** Drawn with the brief: each day has a value only for the tone of its worst moment. */
+  readonly days?: Pick<Chart, 'series' | 'bars'>;
   /** If there is one, the PDF is a single page, and the mail says the same. */
   readonly brief?: Brief;
 }
@@ -92,6 +110,8 @@ export interface ReportFrame {
   /** The MSP's colour as `#rrggbb`, and its logo as PNG or JPEG. */
   readonly brand: { readonly color: string; readonly logo: Uint8Array | null };
   readonly period: Period;
+  /** In which the sentences of the summary give dates and times. All else is in UTC. */
+  readonly timeZone: string;
   readonly madeAt: Instant;
   readonly checkpoint: CheckpointInReport;
 }

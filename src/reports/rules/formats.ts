@@ -1,4 +1,4 @@
-import { plus, utcTime, type Instant, type Period } from '../../kernel/time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS, utcTime, type Instant, type Period } from '../../kernel/time.ts';
 import type { Cell, CellKind } from './document.ts';
 import type { ReportLanguage } from './report-kind.ts';
 
@@ -77,6 +77,28 @@ export const writtenDuration = (ms: number, language: ReportLanguage): string =>
   return days === 0 ? time : `${writtenCount(days, language)}${NO_BREAK}${CONVENTIONS[language].day}${NO_BREAK}${time}`;
 };
 
+const UNITS = [
+  ['day', DAY_MS],
+  ['hour', HOUR_MS],
+  ['minute', MINUTE_MS],
+  ['second', SECOND_MS],
+] as const;
+
+/** `2 hours 5 minutes`, `68 seconds`. With two units, the lengths in a list still add up to their total. */
+export const writtenLength = (ms: number, language: ReportLanguage, unitDisplay: 'long' | 'short' = 'long'): string => {
+  const first = ms < 2 * MINUTE_MS ? UNITS.length - 1 : UNITS.findIndex(([, length]) => ms >= length);
+  const units = UNITS.slice(first, first + 2);
+  const smallest = units.at(-1)?.[1] ?? SECOND_MS;
+  let rest = ms === 0 ? 0 : Math.max(1, Math.round(ms / smallest)) * smallest;
+  const parts = units.flatMap(([unit, length]) => {
+    const count = Math.floor(rest / length);
+    rest -= count * length;
+    const format = new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay });
+    return count > 0 || ms === 0 ? format.format(count).replaceAll('\u202f', NO_BREAK) : [];
+  });
+  return parts.join(' ');
+};
+
 /** `5 Nov 2026`, `5 nov. 2026`, in UTC. */
 export const writtenDay = (at: Instant, language: ReportLanguage): string => {
   return `${writtenDayOfYear(at, language)}${NO_BREAK}${utcTime(at).year}`;
@@ -88,16 +110,42 @@ export const writtenDays = ({ from, to }: Period, language: ReportLanguage): str
 
 /** `5 Nov`, for charts. */
 export const writtenDayOfYear = (at: Instant, language: ReportLanguage): string => {
-  const { month, day } = utcTime(at);
-  const { first, ordinal = '', months } = CONVENTIONS[language];
-  return `${day === 1 ? first : `${day}${ordinal}`}${NO_BREAK}${months[month - 1] ?? ''}`;
+  return `${dayOfMonth(at, language)}${NO_BREAK}${CONVENTIONS[language].months[utcTime(at).month - 1] ?? ''}`;
+};
+
+/** `5 November`, for sentences. */
+export const writtenLongDay = (at: Instant, language: ReportLanguage): string => {
+  const month = new Intl.DateTimeFormat(language, { month: 'long', timeZone: 'UTC' }).format(at);
+  return `${dayOfMonth(at, language)}${NO_BREAK}${month}`;
+};
+
+const dayOfMonth = (at: Instant, language: ReportLanguage): string => {
+  const { day } = utcTime(at);
+  const { first, ordinal = '' } = CONVENTIONS[language];
+  return day === 1 ? first : `${day}${ordinal}`;
+};
+
+/** `14:05`, in UTC. */
+export const writtenClock = (at: Instant, { seconds = false } = {}): string => {
+  const { hour, minute, second } = utcTime(at);
+  return [hour, minute, ...(seconds ? [second] : [])].map(two).join(':');
+};
+
+/** Creating one takes much longer than using it. */
+const OFFSET_FORMATS = new Map<string, Intl.DateTimeFormat>();
+
+/** Shifts a moment by the offset of a time zone, so that the functions here write its local date and time. */
+export const inZone = (at: Instant, timeZone: string): Instant => {
+  const format =
+    OFFSET_FORMATS.get(timeZone) ?? new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
+  OFFSET_FORMATS.set(timeZone, format);
+  const [, sign = '+', hours = '0', minutes = '0'] = /GMT([+-])(\d\d):(\d\d)/.exec(format.format(at)) ?? [];
+  return plus(at, Number(`${sign}1`) * (Number(hours) * HOUR_MS + Number(minutes) * MINUTE_MS));
 };
 
 /** `5 Nov 2026 14:05`, in UTC. */
 export const writtenTime = (at: Instant, language: ReportLanguage, { seconds = false } = {}): string => {
-  const { hour, minute, second } = utcTime(at);
-  const clock = [hour, minute, ...(seconds ? [second] : [])].map(two).join(':');
-  return `${writtenDay(at, language)} ${clock}`;
+  return `${writtenDay(at, language)} ${writtenClock(at, { seconds })}`;
 };
 
 export const NOTHING = '–';

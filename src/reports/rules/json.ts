@@ -53,6 +53,7 @@ const headOf = (report: ReportDocument) => {
       })),
     },
     notes,
+    ...(report.caveat && { caveat: report.caveat }),
     ...(report.brief && { brief: report.brief }),
   };
 };

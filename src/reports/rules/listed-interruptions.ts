@@ -1,11 +1,7 @@
-import { hasStopped } from '../../votes/rules/split-brain.ts';
-import type { AvailabilityOfCluster, InterruptionOfCluster } from './kinds/availability.ts';
+import type { AvailabilityOfCluster } from './kinds/availability.ts';
 
 /** A large fleet has more in a year than a report can hold. */
 export const MAX_LISTED_INTERRUPTIONS = 50_000;
-
-export const stoppedCluster = ({ state, causes }: InterruptionOfCluster): boolean =>
-  hasStopped({ state, findings: causes.map((code) => ({ code })) });
 
 /** Lists only the interruptions that stopped a cluster, and then the longest. The counts still include all. */
 export const withWorstInterruptions = (
@@ -14,7 +10,7 @@ export const withWorstInterruptions = (
 ): AvailabilityOfCluster[] => {
   const longestFirst = clusters.flatMap(({ interruptions }) => interruptions).sort((a, b) => b.lengthMs - a.lengthMs);
   const { stopped = [], others = [] } = Object.groupBy(longestFirst, (one) =>
-    stoppedCluster(one) ? 'stopped' : 'others',
+    one.eventKinds.includes('no_quorum') ? 'stopped' : 'others',
   );
   const listed = new Set([...stopped, ...others].slice(0, most));
   return clusters.map((cluster) => ({

@@ -1,11 +1,15 @@
 import { countsFor, coveredMs, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
 import type { Instant, Period } from '../../kernel/time.ts';
 import { Interruptions, type Interruption, type Part } from './interruptions.ts';
+import type { Running } from './phases.ts';
 import type { Presence } from './presence.ts';
 import type { Stretch } from './stretches.ts';
 
 /** Milliseconds for each presence of the vote. */
 export type PresenceTimes = Readonly<Record<Presence, number>>;
+
+/** Milliseconds in which a cluster ran, had stopped, or may have done either. */
+export type RunningTimes = Readonly<Record<Running, number>>;
 
 export interface AvailabilityQuestion {
   /** `to` is exclusive, and not in the future. */
@@ -14,11 +18,15 @@ export interface AvailabilityQuestion {
   readonly windows: readonly MaintenanceWindow[];
   /** How many interruptions to return; if there are more, the last ones. */
   readonly mostInterruptions: number;
+  /** Receives the earlier ones, oldest first. */
+  readonly onUnlisted?: (interruption: Interruption) => void;
 }
 
 export interface Availability {
   /** Adds up to the period's length. */
   readonly times: PresenceTimes;
+  /** These add up to it too. */
+  readonly running: RunningTimes;
   /** How much of these times was covered by maintenance windows that were created before the interruption began; `present` is always 0. */
   readonly inMaintenance: PresenceTimes;
   /** Interruptions that overlap the period, oldest first. */
@@ -49,12 +57,13 @@ const partOf = (stretch: Stretch, { period: { from, to }, windows }: Availabilit
 export class AvailabilityTally {
   private readonly times = { present: 0, degraded: 0, absent: 0, unknown: 0 };
   private readonly inMaintenance = { ...this.times };
+  private readonly running = { ran: 0, stopped: 0, unknown: 0 };
   private readonly interruptions: Interruptions;
   private readonly question: AvailabilityQuestion;
 
   constructor(question: AvailabilityQuestion) {
     this.question = question;
-    this.interruptions = new Interruptions(question.period, question.mostInterruptions);
+    this.interruptions = new Interruptions(question.period, question.mostInterruptions, question.onUnlisted);
   }
 
   /** @param stretch the next one in time; an interruption that began before the period must be added from its beginning */
@@ -62,12 +71,13 @@ export class AvailabilityTally {
     const part = partOf(stretch, this.question);
     this.times[stretch.presence] += part.lengthMs;
     this.inMaintenance[stretch.presence] += part.maintenanceMs;
+    this.running[stretch.running] += part.lengthMs;
     this.interruptions.add(part);
   }
 
   /** Call this after the last stretch. */
   total(): Availability {
-    const { times, inMaintenance } = this;
-    return { times, inMaintenance, ...this.interruptions.end() };
+    const { times, running, inMaintenance } = this;
+    return { times, running, inMaintenance, ...this.interruptions.end() };
   }
 }

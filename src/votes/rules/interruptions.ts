@@ -1,4 +1,5 @@
-import type { Instant, Period } from '../../kernel/time.ts';
+import { DAY_MS, type Instant, type Period } from '../../kernel/time.ts';
+import { endOf, type ClusterEvent } from './events/event.ts';
 import type { Presence } from './presence.ts';
 import type { Stretch } from './stretches.ts';
 import type { State } from './vote-state.ts';
@@ -19,14 +20,27 @@ export interface Interruption {
   /** The worst presence during the interruption, and the state at that time. */
   readonly presence: Exclude<Presence, 'present'>;
   readonly state: State;
-  /** The change that led to the worst presence; null if the evidence merely expired. */
+  /** The change that led to the worst presence; null if the evidence merely expired, or only events show it. */
   readonly changeId: string | null;
   /** Its length within the period, in milliseconds. */
   readonly lengthMs: number;
   readonly maintenanceMs: number;
   /** Maintenance that was planned before the interruption covers all of it within the period. */
   readonly inMaintenance: boolean;
+  /** For how much of its length the cluster had stopped, and for how much that is not known. */
+  readonly stoppedMs: number;
+  readonly uncheckedMs: number;
+  /** Those within the period, oldest first. A fault that takes no node and no vote away has none. */
+  readonly events: readonly ClusterEvent[];
 }
+
+const LONGEST_RANKED_MS = 400 * DAY_MS;
+
+/** Higher is worse: a stop, then a failed node, then the others, each by its length. */
+export const rankOfEvent = (event: ClusterEvent): number => {
+  const level = event.kind === 'no_quorum' ? 2 : Number(event.cause === 'crashed');
+  return level * LONGEST_RANKED_MS + Math.min(endOf(event) - event.from, LONGEST_RANKED_MS - 1);
+};
 
 /** From best to worst. Unknown time never hides a fault that was seen. Of two equal parts the earlier one counts. */
 const WORSE: readonly Presence[] = ['present', 'unknown', 'degraded', 'absent'];
@@ -36,11 +50,17 @@ const rank = ({ stretch }: Part): number =>
   WORSE.indexOf(stretch.presence) * STATES.length + STATES.indexOf(stretch.state);
 
 /** An interruption that may still continue. */
-interface OpenInterruption extends Pick<Interruption, 'from' | 'lengthMs' | 'maintenanceMs'> {
+interface OpenInterruption extends Pick<
+  Interruption,
+  'from' | 'lengthMs' | 'maintenanceMs' | 'stoppedMs' | 'uncheckedMs'
+> {
+  readonly events: Set<ClusterEvent>;
   /** Null while no part of it lies in the period. */
   readonly worst: Part | null;
   readonly end: Instant | null;
 }
+
+const NO_TIME = { lengthMs: 0, maintenanceMs: 0, stoppedMs: 0, uncheckedMs: 0 };
 
 const worseOf = (worst: Part | null, part: Part): Part | null => {
   if (part.lengthMs === 0) return worst;
@@ -54,22 +74,28 @@ export class Interruptions {
   private open: OpenInterruption | null = null;
   private readonly period: Period;
   private readonly most: number;
+  private readonly onUnlisted: ((interruption: Interruption) => void) | undefined;
 
-  constructor(period: Period, most: number) {
+  constructor(period: Period, most: number, onUnlisted?: (interruption: Interruption) => void) {
+    this.onUnlisted = onUnlisted;
     this.period = period;
     this.most = most;
   }
 
   add(part: Part): void {
-    const { from, to: end, badSince } = part.stretch;
+    const { from, to: end, badSince, running, events } = part.stretch;
     if (badSince === null || from === null) return this.close();
-    const before = this.open ?? { from, worst: null, lengthMs: 0, maintenanceMs: 0 };
+    const before = this.open ?? { from, worst: null, events: new Set<ClusterEvent>(), ...NO_TIME };
+    if (part.lengthMs > 0) for (const event of events) before.events.add(event);
     this.open = {
       from: before.from,
       worst: worseOf(before.worst, part),
       end,
+      events: before.events,
       lengthMs: before.lengthMs + part.lengthMs,
       maintenanceMs: before.maintenanceMs + part.maintenanceMs,
+      stoppedMs: before.stoppedMs + (running === 'stopped' ? part.lengthMs : 0),
+      uncheckedMs: before.uncheckedMs + (running === 'unknown' ? part.lengthMs : 0),
     };
   }
 
@@ -83,11 +109,12 @@ export class Interruptions {
     this.open = null;
     if (!open?.worst || open.worst.stretch.presence === 'present') return;
     const { presence, state, changeId } = open.worst.stretch;
-    const { from, end, lengthMs, maintenanceMs } = open;
+    const { end, events, worst: _, ...times } = open;
     const to = end === null || end > this.period.to ? null : end;
-    const inMaintenance = maintenanceMs === lengthMs;
+    const inMaintenance = times.maintenanceMs === times.lengthMs;
     this.count += 1;
-    this.last.push({ from, to, presence, state, changeId, lengthMs, maintenanceMs, inMaintenance });
-    if (this.last.length > this.most) this.last.shift();
+    this.last.push({ ...times, to, presence, state, changeId, inMaintenance, events: [...events] });
+    const unlisted = this.last.length > this.most ? this.last.shift() : undefined;
+    if (unlisted) this.onUnlisted?.(unlisted);
   }
 }

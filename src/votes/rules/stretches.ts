@@ -1,4 +1,6 @@
 import type { Instant } from '../../kernel/time.ts';
+import type { ClusterEvent } from './events/event.ts';
+import { phasesOf, type Phase, type Running } from './phases.ts';
 import type { Presence } from './presence.ts';
 import type { State } from './vote-state.ts';
 
@@ -8,6 +10,8 @@ export interface PresenceChange {
   readonly at: Instant;
   readonly presence: Presence;
   readonly state: State;
+  /** The cluster was offboarded. It has no events after that, which does not mean that it ran. */
+  readonly endsWatch?: boolean;
 }
 
 /** A time in which nothing changed. */
@@ -18,25 +22,41 @@ export interface Stretch {
   readonly to: Instant | null;
   readonly presence: Presence;
   readonly state: State;
-  /** The change with which it began; null before the first change and after the evidence expired. */
+  /** The change that led to its presence; null before the first change, after the evidence expired, and if only events show it. */
   readonly changeId: string | null;
+  readonly running: Running;
+  readonly events: readonly ClusterEvent[];
   /** Since when the vote has been at least this bad without interruption; null while it is present, and before the first change. */
   readonly badSince: Instant | null;
 }
+
+type Recorded = Pick<Stretch, 'presence' | 'state' | 'changeId'>;
 
 /** Unknown is as bad as absent, so that an interruption continues while the service does not watch. */
 const BADNESS: Readonly<Record<Presence, number>> = { present: 0, degraded: 1, unknown: 2, absent: 2 };
 
 const NOTHING_KNOWN = { presence: 'unknown', state: 'unknown', changeId: null } as const;
+const NO_EVENTS = { events: [], running: 'ran', presence: 'present' } as const;
 
-/** Splits time at each change, and passes on each stretch as soon as it is complete. */
+/** The vote history can miss an event, and says only `unknown` while a vote keeps changing. Then the events decide. */
+const withEvents = (recorded: Recorded, { presence, running }: Omit<Phase, 'at'>): Recorded => {
+  const isFaultRecorded = recorded.presence === 'degraded' || recorded.presence === 'absent';
+  if (running === 'stopped' && recorded.state !== 'lost') return { presence, state: 'lost', changeId: null };
+  if (isFaultRecorded || presence === 'present' || presence === recorded.presence) return recorded;
+  return { presence, state: presence === 'unknown' ? 'unknown' : 'at-risk', changeId: null };
+};
+
+/** Splits time at each change and each event, and passes on each stretch as soon as it is complete. */
 export class Stretches {
   private last: PresenceChange | null = null;
   /** Since when each badness has lasted. The time before the first change is no interruption. */
   private readonly since: (Instant | null)[] = [null, null, null];
+  private readonly phases: readonly Phase[];
+  private nextPhase = 0;
   private readonly emit: (stretch: Stretch) => void;
 
-  constructor(emit: (stretch: Stretch) => void) {
+  constructor(events: readonly ClusterEvent[], emit: (stretch: Stretch) => void) {
+    this.phases = phasesOf(events);
     this.emit = emit;
   }
 
@@ -52,17 +72,28 @@ export class Stretches {
    */
   end(evidenceUntil: Instant | null): void {
     const { last } = this;
-    if (last === null || last.presence === 'unknown') return this.cut(null);
+    if (last === null) return this.cut(null);
     const end = Math.max(last.at, evidenceUntil ?? last.at) as Instant;
     this.cut(end);
-    this.stretch({ from: end, to: null, ...NOTHING_KNOWN });
+    const changeId = last.presence === 'unknown' ? last.id : null;
+    this.stretch({ from: end, to: null, ...NOTHING_KNOWN, changeId, running: 'unknown', events: [] });
   }
 
-  /** Ends the stretch that began with the last change. */
+  /** Ends the time that began with the last change. */
   private cut(to: Instant | null): void {
-    if (this.last === null) return this.stretch({ from: null, to, ...NOTHING_KNOWN });
-    const { at: from, presence, state, id: changeId } = this.last;
-    this.stretch({ from, to, presence, state, changeId });
+    if (this.last === null || to === null)
+      return this.stretch({ from: null, to, ...NOTHING_KNOWN, running: 'unknown', events: [] });
+    const { at, presence, state, id: changeId, endsWatch } = this.last;
+    let from = at;
+    do {
+      while ((this.phases[this.nextPhase]?.at ?? Infinity) <= from) this.nextPhase += 1;
+      const phase = this.phases[this.nextPhase - 1] ?? NO_EVENTS;
+      const end = Math.min(to, this.phases[this.nextPhase]?.at ?? to) as Instant;
+      const running = endsWatch ? 'unknown' : phase.running;
+      const { events } = phase;
+      this.stretch({ from, to: end, ...withEvents({ presence, state, changeId }, phase), running, events });
+      from = end;
+    } while (from < to);
   }
 
   private stretch(bare: Omit<Stretch, 'badSince'>): void {

@@ -1,20 +1,16 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
-import { iso, type Instant } from '../../../src/kernel/time.ts';
 import { User } from '../../cli/user.ts';
 import { onEachDatabasePreferringPostgres } from '../each-database.ts';
-import { readJson } from '../reports/reports-app.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 import { absent, found, nodeDown, onBoth, withoutArbiter, type Vote } from '../alerts/troubled-votes.ts';
 
 onEachDatabasePreferringPostgres('what stayed silent', (start) => {
   let app: AlertsApp;
   let millId: string;
-  let from: Instant;
 
   beforeAll(async () => {
     app = await startAlertsApp(start);
-    from = app.clock.now();
     millId = await app.customer('Mill');
     const mill = await app.cluster('mill');
     await app.database.write((tx) => tx.manager.update(Cluster, { id: mill }, { customerId: millId }));
@@ -36,12 +32,6 @@ onEachDatabasePreferringPostgres('what stayed silent', (start) => {
   });
   afterAll(() => app.close());
 
-  const summaryOf = async (customerId?: string) => {
-    const period = { from: iso(from), to: iso(app.clock.now()) };
-    const { summary, brief } = await readJson(app.admin, { kind: 'summary', customerId, ...period });
-    return [summary['shortBreaks'], brief?.paragraphs[1]];
-  };
-
   it('is in the history of its cluster, beside what was told', async () => {
     using user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: (await app.tokenFor({ scopes: ['read'] })).token });
     const { out, exitCode } = await user.run('history', 'duo');
@@ -51,23 +41,6 @@ onEachDatabasePreferringPostgres('what stayed silent', (start) => {
       expect.stringMatching(/^Bakery\/duo .* 42 s +none +The quorum device is not running/),
       expect.stringMatching(/^north .* none +The arbiter north does not answer/),
       expect.stringMatching(/^Bakery\/duo .* 10 min +sent +duo-2.example is down/),
-    ]);
-  });
-
-  it('is counted in the summary', async () => {
-    const lines = [
-      'Service restarted: 3 times, up to 42 seconds.',
-      'Arbiter away: once, for 62 seconds.',
-      'Most often: Bakery (2), Mill (1).',
-    ];
-    expect(await summaryOf()).toEqual([4, { title: 'What ended by itself', lines }]);
-  });
-
-  it('is in the summary of a customer only if it affected that customer', async () => {
-    expect(await summaryOf(millId)).toMatchObject([1, { lines: ['Service restarted: once, for 32 seconds.'] }]);
-    expect(await summaryOf(app.customerId)).toMatchObject([
-      3,
-      { lines: ['Service restarted: 2 times, up to 42 seconds.', 'Arbiter away: once, for 62 seconds.'] },
     ]);
   });
 });

@@ -189,9 +189,9 @@ onEachDatabasePreferringPostgres('what customers get to see', (start) => {
     expect(mails).toEqual([
       expect.stringMatching(/^noc@.*Mill/s),
       expect.stringMatching(
-        /^owner@bakery.*Your systems would survive.*complete for 100.000% of the time.*measured since 20.*umpire-summary-bakery/s,
+        /^owner@bakery.*ran without stopping.*Known to have run: 100%.*Measured since 20.*umpire-summary-bakery/s,
       ),
-      expect.stringMatching(/^owner@mill.*3 Cluster w=C3=BCrden/s),
+      expect.stringMatching(/^owner@mill.*w=C3=BCrden 3 Cluster/s),
     ]);
     expect(mails[1]).not.toMatch(/Mill|umpire\.example/);
   });

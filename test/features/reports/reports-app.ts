@@ -44,7 +44,8 @@ export interface JsonReport {
   readonly summary: Readonly<Record<string, number | null>>;
   readonly tables: Readonly<Record<string, readonly Readonly<Record<string, unknown>>[]>>;
   readonly notes: readonly string[];
-  readonly brief?: { readonly paragraphs: readonly object[] };
+  readonly caveat?: string;
+  readonly brief?: { readonly headline: string; readonly paragraphs: readonly { readonly lines: readonly string[] }[] };
 }
 
 /** Requests a report. @returns its path */

@@ -1,15 +1,20 @@
 import type { Instant } from '../../../kernel/time.ts';
-import type { PresenceTimes } from '../../../votes/rules/availability.ts';
+import type { PresenceTimes, RunningTimes } from '../../../votes/rules/availability.ts';
+import type { EventKind } from '../../../votes/rules/events/event.ts';
 import type { Interruption } from '../../../votes/rules/interruptions.ts';
 import { PRESENCES, noTime, type PresenceBars } from '../chart-bars.ts';
 import type { Body, Chart, Figure, ReportFrame, Table } from '../document.ts';
+import { eventsTable, MAX_LISTED_EVENTS, type EventInReport } from '../events-table.ts';
 import { writtenCount } from '../formats.ts';
 import { customerField, fieldsOf, figuresOf, sortedByName, tableOf, type Field } from '../tables.ts';
 import type { Words } from '../words/words.ts';
+import type { Worst } from '../worst.ts';
+import { caveatOf, runningFigures, runningTable } from './running.ts';
 
-export interface InterruptionOfCluster extends Omit<Interruption, 'changeId'> {
+export interface InterruptionOfCluster extends Omit<Interruption, 'changeId' | 'events'> {
   /** The codes of the findings at its worst moment, most important first; empty if there were just no reports. */
   readonly causes: readonly string[];
+  readonly eventKinds: readonly EventKind[];
 }
 
 export interface ClusterInReport {
@@ -24,7 +29,11 @@ export interface AvailabilityOfCluster extends ClusterInReport {
   readonly measuredSince: Instant;
   /** Milliseconds, which add up to the covered time. */
   readonly times: PresenceTimes;
+  readonly running: RunningTimes;
   readonly inMaintenance: PresenceTimes;
+  /** How often it lost quorum. */
+  readonly stops: number;
+  readonly isProvisional: boolean;
   /** Includes interruptions that are not listed. */
   readonly interruptionCount: number;
   readonly interruptions: readonly InterruptionOfCluster[];
@@ -34,6 +43,7 @@ export interface AvailabilityData {
   readonly clusters: readonly AvailabilityOfCluster[];
   /** Clusters that had a vote in the period, but whose history was deleted. They are listed, because no figure includes them. */
   readonly unaccounted: readonly ClusterInReport[];
+  readonly events: Worst<EventInReport>;
   readonly bars: PresenceBars;
   /** Whether the data of some cluster ends before the period does. */
   readonly isPartial: boolean;
@@ -75,7 +85,9 @@ export const availabilityBody = (
   const since = measuredSince(clusters);
   const isCapped = clusters.some(({ interruptionCount, interruptions }) => interruptionCount > interruptions.length);
   return {
+    ...caveatOf(clusters, frame, words),
     summary: [
+      ...runningFigures(clusters, words),
       ...summaryOf(clusters, data.unaccounted.length, words),
       ...(since !== null && since > frame.period.from ? [figuresOf(says.figures)('measuredSince', since, 'time')] : []),
     ],
@@ -83,9 +95,16 @@ export const availabilityBody = (
     tables: [
       clustersTable(clusters, frame, words),
       interruptionsTable(clusters, frame, words),
+      runningTable(clusters, frame, words),
+      eventsTable(data.events, frame, words),
       unaccountedTable(data.unaccounted, frame, words),
     ],
-    notes: [...says.notes, ...(isCapped ? [says.capped] : []), ...(data.isPartial ? [says.partial] : [])],
+    notes: [
+      ...says.notes,
+      ...(isCapped ? [says.capped] : []),
+      ...(data.events.count > MAX_LISTED_EVENTS ? [says.eventsCapped] : []),
+      ...(data.isPartial ? [says.partial] : []),
+    ],
   };
 };
 
@@ -161,13 +180,11 @@ type ListedInterruption = InterruptionOfCluster & Pick<ClusterInReport, 'cluster
 const interruptionsTable = (clusters: readonly AvailabilityOfCluster[], frame: Frame, words: Words): Table => {
   const { availability: says, yes, no, partly } = words;
   const names: Readonly<Record<string, string>> = words.causes;
-  const causesOf = ({ causes }: InterruptionOfCluster): string =>
-    causes.length === 0
-      ? says.noReports
-      : causes
-          .slice(0, CAUSES_SHOWN)
-          .map((code) => names[code] ?? code)
-          .join(', ');
+  const causesOf = ({ causes, eventKinds }: InterruptionOfCluster): string => {
+    const found = causes.slice(0, CAUSES_SHOWN).map((code) => names[code] ?? code);
+    const seen = eventKinds.filter((kind) => kind !== 'unchecked').map((kind) => says.eventKinds[kind]);
+    return (found.length > 0 ? found : seen).join(', ') || says.noReports;
+  };
   const interruptions = clusters.flatMap(({ cluster, customer, interruptions: own }) =>
     own.map((interruption): ListedInterruption => ({ ...interruption, cluster, customer })),
   );

@@ -1,16 +1,28 @@
-import { stoppedCluster } from '../listed-interruptions.ts';
 import type { Fix } from '../../exposure/rules/exposure.ts';
-import type { Body, Brief, ReportFrame } from '../document.ts';
-import { writtenSpan } from '../../../kernel/written-span.ts';
-import { writtenCount, writtenDay, writtenShare } from '../formats.ts';
-import type { ShortBreaks } from '../short-breaks.ts';
+import type { Body, Brief, BriefParagraph, Figure, ReportFrame, Tone } from '../document.ts';
+import { eventsTable, MAX_LISTED_EVENTS } from '../events-table.ts';
+import { inZone, NOTHING, writtenCount, writtenDay, writtenLength, writtenShare } from '../formats.ts';
+import { BEST_FIRST, type Stories } from '../stories.ts';
+import { labelOf, saveSentence, storyRows, type Telling } from '../story-sentences.ts';
 import { figuresOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
-import { availabilityBody, measuredSince, type AvailabilityData, type InterruptionOfCluster } from './availability.ts';
+import { availabilityBody, measuredSince, type AvailabilityData } from './availability.ts';
 import type { ExposedInReport } from './exposure.ts';
+import { ranShareOf, runningOf } from './running.ts';
 
 const MOST_ADVICE = 3;
-const FIGURES = ['clusters', 'presentShare'];
+/** Taken from the availability report, so that the two always agree. */
+const FIGURES = [
+  'ranShare',
+  'stopped',
+  'unchecked',
+  'clusters',
+  'presentShare',
+  'shareOutsideMaintenance',
+  'incidents',
+];
+/** With more unknown time than this, the headline is not shown as good news. */
+const WELL_KNOWN_SHARE = 0.99;
 
 /** An owner wants to know what kind of work is due, not the command. */
 const TASKS: Partial<Record<Fix, keyof Words['summary']['tasks']>> = {
@@ -21,87 +33,147 @@ const TASKS: Partial<Record<Fix, keyof Words['summary']['tasks']>> = {
   onboard: 'setUp',
 };
 
-export interface SummaryData {
+export interface SummaryData extends Pick<Telling, 'peerOf'> {
   readonly past: AvailabilityData;
-  readonly breaks: ShortBreaks;
+  readonly stories: Stories;
   readonly exposed: readonly ExposedInReport[];
 }
 
-type Frame = Pick<ReportFrame, 'customer' | 'language' | 'period'>;
+type Frame = Pick<ReportFrame, 'customer' | 'language' | 'period' | 'timeZone'>;
+type Verdict = Pick<Brief, 'tone' | 'headline'>;
 
-/** One page for the owner of a business, who wants to know whether everything is fine, and whether to do anything. */
-export const summaryBody = ({ past, breaks, exposed }: SummaryData, frame: Frame, words: Words): Body => {
-  const { summary, chart } = availabilityBody(past, frame, words);
-  const share = summary.find(({ key }) => key === 'presentShare')?.value;
+/** One page for the owner of a business: did the cluster run, what happened, what did the vote do, and what needs doing? */
+export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body => {
+  const { past, stories, exposed, peerOf } = data;
+  const { summary, chart, caveat } = availabilityBody(past, frame, words);
   const says = words.summary;
+  const telling = { ...frame, peerOf, namesClusters: frame.customer === null || past.clusters.length > 1 };
   const paragraphs = [
-    { title: says.past, lines: typeof share === 'number' ? pastOf(past, share, frame, words) : [says.notMeasured] },
-    ...(breaks.count > 0 ? [{ title: says.breaks, lines: breaks.lines(frame, words) }] : []),
+    happenedIn(data, telling, words),
+    { title: says.vote, lines: savesIn(data, telling, words) },
     { title: says.next, lines: exposed.length === 0 ? [says.nothingToDo] : nextOf(exposed, frame, words) },
-    { title: says.background, lines: [says.explanation] },
+    { title: says.background, lines: backgroundOf(past, frame, words) },
   ];
   return {
     summary: [
       ...summary.filter(({ key }) => FIGURES.includes(key)),
-      figuresOf(words.availability.figures)('incidents', interruptionsIn(past).count),
-      figuresOf(says.figures)('shortBreaks', breaks.count),
+      figuresOf(says.figures)('shortBreaks', stories.shortBreaks),
       figuresOf(says.figures)('exposed', exposed.length),
     ],
     chart,
-    tables: [],
-    notes: [],
-    brief: { ...verdictOf(past, exposed, frame, words), paragraphs },
+    days: past.clusters.length === 0 ? undefined : daysOf(data, frame, words),
+    tables: [eventsTable(past.events, frame, words)],
+    notes: past.events.count > MAX_LISTED_EVENTS ? [words.availability.eventsCapped] : [],
+    caveat,
+    brief: { ...verdictOf(data, frame, words), figures: shownFigures(summary, frame, words), paragraphs },
   };
 };
 
-const verdictOf = (
-  { onboarded }: AvailabilityData,
-  exposed: readonly ExposedInReport[],
+/** Both the period and today, in the tone of the worse. A cluster that is down now comes first. */
+const verdictOf = (data: SummaryData, frame: Frame, words: Words): Verdict => {
+  const today = todayOf(data, frame, words);
+  const period = periodOf(data, frame, words);
+  const both = today.tone === 'bad' ? [today, period] : [period, today];
+  const tone = BEST_FIRST.findLast((one) => one === today.tone || one === period.tone) ?? today.tone;
+  return { tone, headline: both.map(({ headline }) => headline).join(' ') };
+};
+
+const periodOf = (
+  { past: { clusters }, stories }: SummaryData,
   { language }: Frame,
   { summary: says }: Words,
-): Pick<Brief, 'tone' | 'headline'> => {
+): Verdict => {
+  const running = runningOf(clusters);
+  const share = ranShareOf(running);
+  const shown = (count: number): string => writtenCount(count, language);
+  const stopped = clusters.filter(({ stops }) => stops > 0);
+  if (stopped[0]) {
+    const certain = writtenLength(running.stopped, language);
+    const length = stories.hasUncertainStop ? says.atLeast(certain) : certain;
+    const { stops } = stopped[0];
+    const headline =
+      clusters.length > 1
+        ? says.someStopped(stopped.length, shown(stopped.length), shown(clusters.length), length)
+        : says.hadStopped(stops === 1 ? says.once(length) : says.often(stops, shown(stops), length));
+    if (stories.hasUnplannedStop) return { tone: 'bad', headline };
+    return { tone: 'middling', headline: `${headline} ${says.maintenance}` };
+  }
+  if (share === null || share === 0) return { tone: 'nothing', headline: says.notMeasured };
+  if (share === 1) return { tone: 'good', headline: says.ran(clusters.length, shown(clusters.length)) };
+  const headline = says.noStopSeen(writtenLength(running.unknown, language));
+  return { tone: share >= WELL_KNOWN_SHARE ? 'good' : 'nothing', headline };
+};
+
+const todayOf = ({ past, exposed }: SummaryData, { language }: Frame, { summary: says }: Words): Verdict => {
   const known = exposed.filter(({ exposure }) => exposure !== 'unknown').length;
   if (exposed.some(({ exposure }) => exposure === 'stopped')) return { tone: 'bad', headline: says.stopped };
   if (known > 0) return { tone: 'middling', headline: says.exposed(known, writtenCount(known, language)) };
   if (exposed.length > 0) return { tone: 'nothing', headline: says.unknown };
-  return onboarded > 0 ? { tone: 'good', headline: says.safe } : { tone: 'nothing', headline: says.noClusters };
+  return past.onboarded > 0 ? { tone: 'good', headline: says.safe } : { tone: 'nothing', headline: says.noClusters };
 };
 
-/** While nobody could check the vote, for example because Umpire was down, it was not known to be interrupted. */
-const interruptionsIn = ({ clusters }: AvailabilityData): { count: number; listed: InterruptionOfCluster[] } => {
-  const interruptions = clusters.flatMap((cluster) => cluster.interruptions);
-  const listed = interruptions.filter(({ presence }) => presence !== 'unknown');
-  const all = clusters.reduce((sum, { interruptionCount }) => sum + interruptionCount, 0);
-  return { count: all - (interruptions.length - listed.length), listed };
+const shownFigures = (summary: readonly Figure[], { language }: Frame, { summary: says }: Words): Brief['figures'] =>
+  (['ranShare', 'shareOutsideMaintenance', 'stopped', 'unchecked', 'incidents'] as const).map((key) => {
+    const { kind, value } = summary.find((figure) => figure.key === key) ?? {};
+    const written = (number: number): string => {
+      if (kind === 'share') return writtenShare(number, language).replace(/(?<=^100)\D0+/, '');
+      return kind === 'duration' && number > 0
+        ? writtenLength(number, language, 'short')
+        : writtenCount(number, language);
+    };
+    return { label: says.shownFigures[key], text: typeof value === 'number' ? written(value) : NOTHING };
+  });
+
+const daysOf = ({ past, stories }: SummaryData, { period, timeZone }: Frame, words: Words): Body['days'] => {
+  const since = inZone(measuredSince(past.clusters) ?? period.from, timeZone);
+  const tones: readonly Tone[] = ['good', 'middling', 'bad', 'nothing'];
+  return {
+    series: tones.map((tone) => ({ key: tone, tone, label: words.summary.days[tone] })),
+    bars: stories.days.map(({ from, to, tone: own }) => ({
+      from,
+      to,
+      values: tones.map((tone) => (tone === own && (to > since || to === period.to) ? to - from : 0)),
+    })),
+  };
 };
 
-const pastOf = (past: AvailabilityData, share: number, { language, period }: Frame, words: Words): string[] => {
-  const { clusters } = past;
-  const says = words.summary;
-  const since = measuredSince(clusters) ?? period.from;
-  const { count, listed } = interruptionsIn(past);
-  const [longest] = listed.toSorted((a, b) => b.lengthMs - a.lengthMs);
-  const uncheckedMs = clusters.reduce((most, { times }) => Math.max(most, times.unknown), 0);
-  const wasNeverWeakened = clusters.every(({ times }) => times.degraded === 0);
+const happenedIn = ({ past, stories }: SummaryData, telling: Telling, { summary: says }: Words): BriefParagraph => {
+  const rows = storyRows(stories, telling);
+  if (rows.length > 0)
+    return {
+      title: says.past,
+      lines: rows.map(({ when, what, length }) => says.about(`${when} (${length})`, what)),
+      rows,
+    };
+  return { title: says.past, lines: [ranShareOf(runningOf(past.clusters)) ? says.noInterruptions : says.notMeasured] };
+};
+
+const savesIn = ({ past, stories }: SummaryData, telling: Telling, { summary: says }: Words): string[] => {
+  const saves = stories.saves.items().sort((a, b) => a.event.from - b.event.from);
+  const more = stories.saves.count - saves.length;
+  if (saves.length === 0)
+    return [ranShareOf(runningOf(past.clusters)) === 1 && stories.count === 0 ? says.notNeeded : says.noSaves];
   return [
-    says.share(writtenShare(share, language)),
-    since > period.from && says.measuredSince(writtenDay(since, language)),
-    longest
-      ? says.incidents(
-          count,
-          writtenCount(count, language),
-          writtenDay(longest.from, language),
-          writtenSpan(longest.lengthMs, language),
-        )
-      : wasNeverWeakened && (uncheckedMs > 0 ? says.noneSeen : says.noIncidents),
-    listed.some(stoppedCluster) && says.hadStopped,
-    uncheckedMs > 0 && says.unchecked(writtenSpan(uncheckedMs, language)),
-  ].filter((line) => line !== false);
+    ...saves.map((save) => saveSentence(save, telling)),
+    ...(more > 0 ? [says.moreSaves(more, writtenCount(more, telling.language))] : []),
+  ];
 };
 
-const nextOf = (exposed: readonly ExposedInReport[], { language }: Frame, words: Words): string[] => [
+const nextOf = (exposed: readonly ExposedInReport[], frame: Frame, { summary: says }: Words): string[] => [
   ...exposed
     .slice(0, MOST_ADVICE)
-    .map((one) => words.summary.advice(one.cluster, words.summary.tasks[TASKS[one.fix] ?? 'repair'])),
-  ...(exposed.length > MOST_ADVICE ? [words.summary.more(writtenCount(exposed.length - MOST_ADVICE, language))] : []),
+    .map((one) => says.about(labelOf(one, frame), says.tasks[TASKS[one.fix] ?? 'repair'])),
+  ...(exposed.length > MOST_ADVICE ? [says.more(writtenCount(exposed.length - MOST_ADVICE, frame.language))] : []),
 ];
+
+const backgroundOf = ({ clusters }: AvailabilityData, frame: Frame, { summary: says }: Words): string[] => {
+  const { period, language, timeZone } = frame;
+  const since = measuredSince(clusters) ?? period.from;
+  const measuring = [
+    says.protection,
+    ...(clusters.length > 1 ? [says.added] : []),
+    ...(since > period.from ? [says.measuredSince(writtenDay(inZone(since, timeZone), language))] : []),
+    says.timeZone(timeZone),
+  ];
+  return [says.explanation, measuring.join(' ')];
+};

@@ -7,6 +7,29 @@ export const DE_AVAILABILITY = {
   noClusters: 'Es gibt zu keinem Cluster Daten.',
   allPresent: 'Die Stimme war immer vorhanden.',
   noInterruptions: 'Es wurden keine Unterbrechungen aufgezeichnet.',
+  running: 'Ob die Cluster liefen',
+  runningAbout:
+    'Ein Cluster läuft, solange einer seiner Knoten das Quorum hat. Unbekannte Zeit zählt weder als Betrieb noch als Stillstand.',
+  events: 'Ereignisse',
+  eventsAbout:
+    'Was während der Unterbrechungen geschah. Ist der Beginn nicht genau bekannt, liegt er zwischen den ersten beiden Zeiten, und die Dauer zählt ab der zweiten.',
+  noEvents: 'Es wurden keine Ereignisse aufgezeichnet.',
+  eventKinds: {
+    no_quorum: 'Cluster stand still',
+    node_down: 'Knoten fehlte',
+    no_vote: 'Stimme fehlte',
+    unchecked: 'Quorum unbekannt',
+  },
+  downCauses: {
+    crashed: 'Stromausfall, Absturz oder Reset',
+    shut_down: 'heruntergefahren',
+    corosync_stopped: 'corosync gestoppt',
+    cut_off: 'abgeschnitten',
+  },
+  eventsCapped: 'Nur die 20.000 schwersten Ereignisse sind aufgeführt. Die Zahlen enthalten alle.',
+  provisional: (clusters: string) =>
+    `Von ${clusters} haben noch nicht alle Server geantwortet. Die Zahlen können sich deshalb noch ändern.`,
+  others: (shown: string) => `${shown} weiteren`,
   unaccounted: 'Cluster ohne Daten',
   unaccountedAbout:
     'Diese Cluster hatten im Zeitraum eine Stimme, doch ihr Verlauf wurde gelöscht, weil er zu alt war oder die Daten des Kunden gelöscht wurden. Sie sind in keiner anderen Zahl enthalten.',

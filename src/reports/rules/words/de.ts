@@ -1,5 +1,6 @@
 import { DE_AVAILABILITY } from './de-availability.ts';
 import { DE_OUTLOOK } from './de-outlook.ts';
+import { DE_SUMMARY } from './de-summary.ts';
 import { DE_VOCABULARY } from './de-vocabulary.ts';
 
 export const DE = {
@@ -80,6 +81,15 @@ export const DE = {
     from: 'Von',
     to: 'Bis',
     length: 'Dauer',
+    ranShare: 'Nachweislich gelaufen',
+    stops: 'Stillstände',
+    stopped: 'Stillstand',
+    unchecked: 'Quorum unbekannt',
+    provisional: 'Vorläufig',
+    node: 'Knoten',
+    cause: 'Ursache',
+    fromLatest: 'Beginn spätestens',
+    savedByVote: 'Dank der Stimme weitergelaufen',
     worst: 'Tiefpunkt',
     causes: 'Ursachen',
     purpose: 'Zweck',
@@ -123,6 +133,7 @@ export const DE = {
   },
   availability: DE_AVAILABILITY,
   ...DE_OUTLOOK,
+  summary: DE_SUMMARY,
   conformance: {
     subjects: 'Cluster und Arbiter',
     subjectsAbout: 'Das jeweils letzte Ergebnis.',

@@ -7,6 +7,29 @@ export const EN_AVAILABILITY = {
   noClusters: 'There is no data about any cluster.',
   allPresent: 'The vote was always present.',
   noInterruptions: 'No interruptions were recorded.',
+  running: 'Whether the clusters ran',
+  runningAbout:
+    'A cluster runs while one of its nodes has quorum. Unknown time counts neither as running nor as stopped.',
+  events: 'Events',
+  eventsAbout:
+    'What happened during the interruptions. If the start is not exact, it lies between the first two times, and the length counts from the second.',
+  noEvents: 'No events were recorded.',
+  eventKinds: {
+    no_quorum: 'cluster stopped',
+    node_down: 'node down',
+    no_vote: 'vote missing',
+    unchecked: 'quorum unknown',
+  },
+  downCauses: {
+    crashed: 'power cut, crash or reset',
+    shut_down: 'shut down',
+    corosync_stopped: 'corosync stopped',
+    cut_off: 'cut off',
+  },
+  eventsCapped: 'Only the 20,000 most serious events are listed. The figures include all.',
+  provisional: (clusters: string) =>
+    `Not all servers of ${clusters} have answered yet, so the figures may still change.`,
+  others: (shown: string) => `${shown} more`,
   unaccounted: 'Clusters without data',
   unaccountedAbout:
     'These clusters had a vote in the period, but its history has been deleted, because it was too old or the customer was erased. No other figure includes them.',

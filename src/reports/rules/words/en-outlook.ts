@@ -1,4 +1,4 @@
-/** The texts of the exposure report, and of the summary, whose readers are not technical. */
+/** The texts of the exposure report. */
 export const EN_OUTLOOK = {
   exposure: {
     clusters: 'Clusters',
@@ -26,51 +26,5 @@ export const EN_OUTLOOK = {
       'This is the state at the time when the report was created, whatever its period.',
       'A cluster that is not onboarded may have a vote from another tool. Umpire does not watch that vote.',
     ],
-  },
-  summary: {
-    safe: 'Your systems would survive the failure of a server.',
-    exposed: (count: number, shown: string) =>
-      `${count === 1 ? 'One cluster' : `${shown} clusters`} would not survive the next failure.`,
-    stopped: 'A cluster has stopped.',
-    unknown: 'We cannot confirm at the moment that you are protected.',
-    noClusters: 'No cluster is protected at the moment.',
-    past: 'What happened',
-    share: (share: string) => `The protection was complete for ${share} of the time.`,
-    measuredSince: (day: string) => `This is measured since ${day}, when it was set up.`,
-    notMeasured: 'Nothing was measured in this period.',
-    noIncidents: 'There was no interruption.',
-    noneSeen: 'We saw no interruption.',
-    unchecked: (length: string) =>
-      `For ${length} we could not check the protection, so that time does not count as complete.`,
-    incidents: (count: number, shown: string, day: string, length: string) =>
-      count === 1
-        ? `It was interrupted once, on ${day}, for ${length}.`
-        : `It was interrupted ${shown} times. The longest interruption began on ${day} and lasted ${length}.`,
-    hadStopped: 'A cluster stopped during that time.',
-    breaks: 'What ended by itself',
-    breakKinds: {
-      connection: 'Connection lost',
-      server: 'Server away',
-      service: 'Service restarted',
-      arbiter: 'Arbiter away',
-      unchecked: 'No check possible',
-    },
-    breaksOfKind: (kind: string, count: number, shown: string, longest: string) =>
-      count === 1 ? `${kind}: once, for ${longest}.` : `${kind}: ${shown} times, up to ${longest}.`,
-    mostBreaks: (customers: string) => `Most often: ${customers}.`,
-    next: 'What needs doing',
-    nothingToDo: 'Nothing.',
-    tasks: {
-      repair: 'We need to repair the protection.',
-      server: 'A server must be brought back.',
-      connection: 'The connection must be checked.',
-      setUp: 'The protection is not set up yet.',
-    },
-    advice: (cluster: string, advice: string) => `${cluster}: ${advice}`,
-    more: (shown: string) => `And ${shown} more.`,
-    background: 'What this is about',
-    explanation:
-      'Your servers work as a group, called a cluster. If one fails, the others may carry on only if they have a majority. A machine outside your premises, the arbiter, gives them the deciding vote. We provide this vote, and check it around the clock.',
-    figures: { shortBreaks: 'Ended without an alarm', exposed: 'Need attention today' },
   },
 } as const;

@@ -1,5 +1,6 @@
 import { EN_AVAILABILITY } from './en-availability.ts';
 import { EN_OUTLOOK } from './en-outlook.ts';
+import { EN_SUMMARY } from './en-summary.ts';
 import { EN_VOCABULARY } from './en-vocabulary.ts';
 
 /** The English texts of reports. Every other language must have the same keys (`words.ts`). */
@@ -78,6 +79,15 @@ export const EN = {
     from: 'From',
     to: 'To',
     length: 'Length',
+    ranShare: 'Known to have run',
+    stops: 'Stops',
+    stopped: 'Stopped',
+    unchecked: 'Quorum unknown',
+    provisional: 'May still change',
+    node: 'Node',
+    cause: 'Cause',
+    fromLatest: 'Start at the latest',
+    savedByVote: 'Saved by the vote',
     worst: 'Worst',
     causes: 'Causes',
     purpose: 'Purpose',
@@ -121,6 +131,7 @@ export const EN = {
   },
   availability: EN_AVAILABILITY,
   ...EN_OUTLOOK,
+  summary: EN_SUMMARY,
   conformance: {
     subjects: 'Clusters and arbiters',
     subjectsAbout: 'The latest result for each.',

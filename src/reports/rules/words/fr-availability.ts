@@ -7,6 +7,29 @@ export const FR_AVAILABILITY = {
   noClusters: 'Il n’y a de données sur aucun cluster.',
   allPresent: 'Le vote a toujours été présent.',
   noInterruptions: 'Aucune interruption n’a été consignée.',
+  running: 'Fonctionnement des clusters',
+  runningAbout:
+    'Un cluster fonctionne tant qu’un de ses nœuds a le quorum. Le temps inconnu ne compte ni comme fonctionnement ni comme arrêt.',
+  events: 'Événements',
+  eventsAbout:
+    'Ce qui s’est passé pendant les interruptions. Un début inexact se situe entre les deux premières heures indiquées, et la durée compte à partir de la seconde.',
+  noEvents: 'Aucun événement n’a été consigné.',
+  eventKinds: {
+    no_quorum: 'cluster arrêté',
+    node_down: 'nœud absent',
+    no_vote: 'vote manquant',
+    unchecked: 'quorum inconnu',
+  },
+  downCauses: {
+    crashed: 'coupure, plantage ou réinitialisation',
+    shut_down: 'éteint',
+    corosync_stopped: 'corosync arrêté',
+    cut_off: 'isolé',
+  },
+  eventsCapped: 'Seuls les 20 000 événements les plus graves sont listés. Les chiffres les comprennent tous.',
+  provisional: (clusters: string) =>
+    `Les serveurs de ${clusters} n’ont pas encore tous répondu. Les chiffres peuvent donc encore changer.`,
+  others: (shown: string) => `${shown} de plus`,
   unaccounted: 'Clusters sans données',
   unaccountedAbout:
     'Ces clusters avaient un vote pendant la période, mais son historique a été supprimé, parce qu’il était trop ancien ou que le client a été effacé. Ils ne figurent dans aucun autre chiffre.',

@@ -1,5 +1,6 @@
 import { FR_AVAILABILITY } from './fr-availability.ts';
 import { FR_OUTLOOK } from './fr-outlook.ts';
+import { FR_SUMMARY } from './fr-summary.ts';
 import { FR_VOCABULARY } from './fr-vocabulary.ts';
 
 /** The French texts of reports, with a no-break space before colons and semicolons. */
@@ -81,6 +82,15 @@ export const FR = {
     from: 'Début',
     to: 'Fin',
     length: 'Durée',
+    ranShare: 'Fonctionnement confirmé',
+    stops: 'Arrêts',
+    stopped: 'À l’arrêt',
+    unchecked: 'Quorum inconnu',
+    provisional: 'Provisoire',
+    node: 'Nœud',
+    cause: 'Cause',
+    fromLatest: 'Début au plus tard',
+    savedByVote: 'Sauvé par le vote',
     worst: 'Au pire',
     causes: 'Causes',
     purpose: 'Usage',
@@ -124,6 +134,7 @@ export const FR = {
   },
   availability: FR_AVAILABILITY,
   ...FR_OUTLOOK,
+  summary: FR_SUMMARY,
   conformance: {
     subjects: 'Clusters et arbitres',
     subjectsAbout: 'Le dernier résultat de chacun.',

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { PresenceTimes } from '../../rules/availability.ts';
+import { rankOfEvent } from '../../rules/interruptions.ts';
 import {
   DAY_MS,
   iso,
@@ -13,10 +14,12 @@ import {
 } from '../../../kernel/time.ts';
 import { invalid } from '../../../kernel/refusal.ts';
 import { findingSchema, time, uuid } from '../../../platform/http/schemas.ts';
-import type { AvailabilityReport } from './report-availability.ts';
+import { clusterEventSchema, presentClusterEvent } from '../events/cluster-events.schema.ts';
+import type { AvailabilityReport, ShownInterruption } from './report-availability.ts';
 import { resource } from '../../../platform/http/resource.ts';
 
 const LONGEST_PERIOD_MS = 366 * DAY_MS;
+const MAX_EVENTS = 20;
 
 export const availabilityQuery = z.strictObject({
   month: z.string().optional().describe('`2026-11`, in UTC. The default is the current month.'),
@@ -63,6 +66,16 @@ export const availabilitySchema = resource('Availability', {
   maintenanceSeconds: timesSchema.describe(
     'How much of this time was covered by maintenance windows that were created before the interruption began. Always 0 for `present`.',
   ),
+  clusterSeconds: z
+    .object({ ran: seconds, stopped: seconds, unknown: seconds })
+    .describe(
+      'The time in which the cluster had quorum, had none, or may have had either, from its events. They add up like `seconds`, and `unknown` includes the time before `firstCheckAt`.',
+    ),
+  provisional: z
+    .boolean()
+    .describe(
+      'True if a node has not answered since something happened in the period, so the figures may still change.',
+    ),
   incidentCount: z.int().describe('The number of interruptions. These are not the incidents of `/v1/incidents`.'),
   incidents: z
     .array(
@@ -73,12 +86,19 @@ export const availabilitySchema = resource('Availability', {
           .enum(['degraded', 'absent', 'unknown'])
           .describe('The worst presence that was seen during it; `unknown` if no fault was seen.'),
         state: z.enum(['ok', 'at-risk', 'lost', 'unknown']).describe('The state at that time.'),
-        findings: z.array(findingSchema).describe('The reasons at that time; empty if the views merely expired.'),
+        findings: z
+          .array(findingSchema)
+          .describe('The reasons at that time; empty if the views merely expired, or only its events show it.'),
         inMaintenance: z
           .boolean()
           .describe('True if maintenance that was planned before the interruption covers all of it.'),
         seconds: seconds.describe('Within the period.'),
         maintenanceSeconds: seconds,
+        stoppedSeconds: seconds.describe('How much of this time the cluster had no quorum.'),
+        eventCount: z.int(),
+        events: z
+          .array(clusterEventSchema)
+          .describe(`What happened, oldest first. If there are more than ${MAX_EVENTS} events, only the worst.`),
       }),
     )
     .describe(
@@ -95,6 +115,21 @@ const presentTimes = ({ present, degraded, absent, unknown }: PresenceTimes) => 
   unknown: inSeconds(unknown),
 });
 
+const presentInterruption = ({ from, to, lengthMs, maintenanceMs, stoppedMs, events, ...rest }: ShownInterruption) => ({
+  ...rest,
+  from: iso(from),
+  to: isoOrNull(to),
+  seconds: inSeconds(lengthMs),
+  maintenanceSeconds: inSeconds(maintenanceMs),
+  stoppedSeconds: inSeconds(stoppedMs),
+  eventCount: events.length,
+  events: events
+    .toSorted((a, b) => rankOfEvent(b) - rankOfEvent(a))
+    .slice(0, MAX_EVENTS)
+    .sort((a, b) => a.from - b.from)
+    .map(presentClusterEvent),
+});
+
 export const presentAvailability = (report: AvailabilityReport) => ({
   clusterId: report.clusterId,
   from: iso(report.period.from),
@@ -104,12 +139,12 @@ export const presentAvailability = (report: AvailabilityReport) => ({
   complete: report.until === report.period.to,
   seconds: presentTimes(report.times),
   maintenanceSeconds: presentTimes(report.inMaintenance),
+  clusterSeconds: {
+    ran: inSeconds(report.running.ran),
+    stopped: inSeconds(report.running.stopped),
+    unknown: inSeconds(report.running.unknown),
+  },
+  provisional: report.isProvisional,
   incidentCount: report.interruptionCount,
-  incidents: report.interruptions.map(({ from, to, lengthMs, maintenanceMs, ...interruption }) => ({
-    ...interruption,
-    from: iso(from),
-    to: to === null ? null : iso(to),
-    seconds: inSeconds(lengthMs),
-    maintenanceSeconds: inSeconds(maintenanceMs),
-  })),
+  incidents: report.interruptions.map(presentInterruption),
 });

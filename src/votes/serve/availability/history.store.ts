@@ -32,7 +32,8 @@ export class HistoryStore {
         .andWhere('(t.at > :at OR (t.at = :at AND t.id > :id))', last)
         .limit(BATCH)
         .getMany();
-      const batch = changesOf(rows);
+      const ends = await this.endsOfWatch(session, rows);
+      const batch = changesOf(rows).map((change) => (ends.has(change.id) ? { ...change, endsWatch: true } : change));
       yield batch;
       last = batch.length < BATCH ? undefined : batch.at(-1);
     }
@@ -50,6 +51,17 @@ export class HistoryStore {
       where: { id: In(ids), ...ownedBy(scope) },
     });
     return new Map(rows.map(({ id, findings }) => [id, findings]));
+  }
+
+  private async endsOfWatch(session: Session, rows: readonly VoteTransition[]): Promise<ReadonlySet<string>> {
+    const ids = rows.filter(({ to }) => to === 'unknown').map(({ id }) => id);
+    if (ids.length === 0) return new Set();
+    const ends = await session.manager
+      .createQueryBuilder(VoteTransition, 't')
+      .select('t.id')
+      .where('t.id IN (:...ids) AND t.findings LIKE :code', { ids, code: '%"vote_watched_no_more"%' })
+      .getMany();
+    return new Set(ends.map(({ id }) => id));
   }
 
   private async lastPresent(session: Session, scope: Scope, clusterId: string, before: Instant): Promise<Instant> {

@@ -1,7 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { Finding } from '../../../kernel/finding.ts';
-import { AvailabilityTally, type Availability } from '../../rules/availability.ts';
+import { AvailabilityTally, type Availability, type AvailabilityQuestion } from '../../rules/availability.ts';
+import type { ClusterEvent } from '../../rules/events/event.ts';
 import type { Interruption } from '../../rules/interruptions.ts';
 import { JUDGING_MS } from '../../rules/state-now.ts';
 import { Stretches, type Stretch } from '../../rules/stretches.ts';
@@ -13,6 +14,7 @@ import { onlyCustomer } from '../../../kernel/scope.ts';
 import type { Caller } from '../../../kernel/caller.ts';
 import { notFound } from '../../../kernel/refusal.ts';
 import { EventLoopYielder } from '../../../platform/clock/event-loop-yielder.ts';
+import { ClusterEventsStore } from '../../store/events/cluster-events.store.ts';
 import { VotesStore } from '../../store/votes.store.ts';
 import { HistoryStore } from './history.store.ts';
 
@@ -38,6 +40,16 @@ export interface AvailabilityReport extends Availability {
   /** When the cluster was first checked, if that was after the period began. */
   readonly firstCheckAt: Instant | null;
   readonly interruptions: readonly ShownInterruption[];
+  /** All that overlap the reported time, oldest first. */
+  readonly events: readonly ClusterEvent[];
+  /** A node has not told yet what happened in the period, so the figures may still change. */
+  readonly isProvisional: boolean;
+}
+
+/** For reports that need more than the totals. */
+export interface AvailabilityListener extends Pick<AvailabilityQuestion, 'onUnlisted'> {
+  /** Receives each stretch, oldest first, with the end of the reported time. */
+  readonly onStretch?: (stretch: Stretch, until: Instant) => void;
 }
 
 @Injectable()
@@ -47,6 +59,7 @@ export class ReportAvailability {
     private readonly clusters: ClustersStore,
     private readonly votes: VotesStore,
     private readonly history: HistoryStore,
+    private readonly events: ClusterEventsStore,
     private readonly windows: MaintenanceStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -62,14 +75,11 @@ export class ReportAvailability {
     return this.of({ clusterId, customerId, arbiterId }, period);
   }
 
-  /**
-   * The same from the stored history, even if the cluster was deleted.
-   * @param onStretch receives each stretch, oldest first, with the end of the reported time, for reports that split the period
-   */
+  /** The same from the stored history, even if the cluster was deleted. */
   async of(
     cluster: ClusterWithHistory,
     period: Period,
-    onStretch: (stretch: Stretch, until: Instant) => void = () => undefined,
+    { onStretch, onUnlisted }: AvailabilityListener = {},
   ): Promise<AvailabilityReport> {
     const session = this.database.read;
     const { clusterId } = cluster;
@@ -80,12 +90,18 @@ export class ReportAvailability {
     const until = endOf(period, now, evidenceUntil);
     const reported = { from: period.from, to: until };
     const windows = await this.windows.over(session, cluster, reported);
-    const account = new AvailabilityTally({ period: reported, windows, mostInterruptions: MAX_INTERRUPTIONS });
+    const account = new AvailabilityTally({
+      period: reported,
+      windows,
+      mostInterruptions: MAX_INTERRUPTIONS,
+      onUnlisted,
+    });
+    const events = await this.events.during(session, clusterId, reported);
     let firstCheckAt: Instant | null = null;
-    const stretches = new Stretches((stretch) => {
+    const stretches = new Stretches(events, (stretch) => {
       if (stretch.from === null && stretch.to !== null && stretch.to > period.from) firstCheckAt = stretch.to;
       account.add(stretch);
-      onStretch(stretch, until);
+      onStretch?.(stretch, until);
     });
     const yielder = new EventLoopYielder();
     for await (const piece of this.history.changes(session, scope, clusterId, reported)) {
@@ -102,6 +118,8 @@ export class ReportAvailability {
       period,
       until,
       firstCheckAt,
+      events,
+      isProvisional: evidenceUntil !== null && (evidenceUntil < until || events.some(isUnanswered)),
       interruptions: interruptions.map((interruption) => ({
         ...interruption,
         findings: findings.get(interruption.changeId ?? '') ?? [],
@@ -109,6 +127,9 @@ export class ReportAvailability {
     };
   }
 }
+
+const isUnanswered = ({ kind, to }: ClusterEvent): boolean =>
+  to === null && (kind === 'unchecked' || kind === 'node_down');
 
 /** If the views have just expired, the cluster is about to be evaluated again, so the report ends at that moment. */
 const endOf = ({ from, to }: Period, now: Instant, evidenceUntil: Instant | null): Instant => {

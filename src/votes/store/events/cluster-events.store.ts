@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThan, MoreThan, Or, Raw } from 'typeorm';
 import { narrowed, ownedBy, type Scope } from '../../../kernel/scope.ts';
-import { DAY_MS, type Instant } from '../../../kernel/time.ts';
+import { DAY_MS, type Instant, type Period } from '../../../kernel/time.ts';
 import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
 import { eachRow } from '../../../platform/database/each-row.ts';
@@ -92,6 +92,14 @@ export class ClusterEventsStore {
   async since(session: Session, clusterId: string, at: Instant): Promise<ClusterEvent[]> {
     const ended = await entityRows(session, ClusterEventRow, 'WHERE cluster_id = ? AND to_at >= ?', [clusterId, at]);
     return [...ended, ...(await this.open(session, [clusterId]))].toSorted((a, b) => a.from - b.from);
+  }
+
+  /** The events of a cluster that overlap a period, oldest first. */
+  async during(session: Session, clusterId: string, { from, to }: Period): Promise<ClusterEvent[]> {
+    const where = 'WHERE cluster_id = ? AND to_at > ? AND +from_at < ?';
+    const ended = await entityRows(session, ClusterEventRow, where, [clusterId, from, to]);
+    const open = (await this.open(session, [clusterId])).filter((event) => event.from < to);
+    return from < to ? [...ended, ...open].sort((a, b) => a.from - b.from) : [];
   }
 
   /** The latest to begin come first. */

@@ -4,9 +4,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ReportDocument } from '../../../../src/reports/rules/document.ts';
+import type { Brief, ReportDocument } from '../../../../src/reports/rules/document.ts';
 import { writtenCell } from '../../../../src/reports/rules/formats.ts';
+import { drawReport } from '../../../../src/reports/pdf/draw-report.ts';
 import { drawInThread } from '../../../../src/reports/pdf/pdf-thread.ts';
+import { summaries } from '../rules/months.ts';
 import { LONG_NAME, report, reports } from '../rules/world.ts';
 import { runsEverything } from '../../../runner/selection.ts';
 
@@ -46,6 +48,12 @@ const longer = (one: ReportDocument, rows: number): ReportDocument => ({
     rows: Array.from({ length: rows }, (_, index) => table.rows[index % table.rows.length] ?? []),
   })),
 });
+
+const textsOf = ({ headline, figures, paragraphs }: Brief): string[] => [
+  headline,
+  ...figures.flatMap(({ label, text }) => [label, text]),
+  ...paragraphs.flatMap(({ lines, rows }) => rows?.flatMap(({ when, what, length }) => [when, what, length]) ?? lines),
+];
 
 describe('The pages of a report', { tags: 'viewers' }, () => {
   let directory: string;
@@ -114,19 +122,33 @@ describe('The pages of a report', { tags: 'viewers' }, () => {
 
   it.each(drawnReports)('$kind in $language: all content can be selected as text', async (one) => {
     const text = pack(run('pdftotext', '-raw', await kept(one), '-'));
-    for (const { value, kind, label } of one.summary) {
+    for (const { value, kind, label } of one.brief ? [] : one.summary) {
       expect(text).toContain(pack(label));
       expect(text).toContain(pack(writtenCell(value, { kind }, one.language)));
     }
-    for (const { rows, columns } of one.tables)
+    for (const { rows, columns } of one.brief ? [] : one.tables)
       for (const row of rows)
         for (const [index, column] of columns.entries())
           expect(text).toContain(pack(writtenCell(row[index] ?? null, column, one.language)));
     const { brief, checkpoint } = one;
-    const rest = brief
-      ? [brief.headline, checkpoint.rootHash, ...brief.paragraphs.flatMap(({ lines }) => lines)]
-      : [checkpoint.text, LONG_NAME];
+    const rest = brief ? [checkpoint.rootHash, ...textsOf(brief)] : [checkpoint.text, LONG_NAME];
     for (const part of rest) expect(text).toContain(pack(part));
+  });
+
+  it.each(summaries())('are one for the summary of the $name month in $language', async ({ name, summary }) => {
+    const file = join(directory, `${name}-${summary.language}.pdf`);
+    writeFileSync(file, await drawReport(summary));
+    const [page, ...more] = wordsOf(file);
+    expect(more).toEqual([]);
+    const aboveFoot = ['-x', '45', '-y', '0', '-W', '505', '-H', String(Math.floor((page?.height ?? 0) - 72))];
+    const text = pack(run('pdftotext', '-raw', ...aboveFoot, file, '-'));
+    for (const part of [summary.caveat ?? '', ...(summary.brief ? textsOf(summary.brief) : ['no brief'])])
+      expect(text).toContain(pack(part));
+    // Text of 9 points is this high. Only the longest names in every sentence may need less.
+    const heights = page?.words
+      .filter(({ text: word }) => word.startsWith('pve-'))
+      .map(({ box }) => (box[3] ?? 0) - (box[1] ?? 0));
+    if (name !== 'crowded') expect(Math.min(...(heights ?? []))).toBeGreaterThan(12);
   });
 
   it('have page numbers, and repeat the column titles of long tables', async () => {

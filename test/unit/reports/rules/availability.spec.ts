@@ -7,14 +7,13 @@ import {
   sumOf,
   type AvailabilityOfCluster,
 } from '../../../../src/reports/rules/kinds/availability.ts';
-import { summaryBody } from '../../../../src/reports/rules/kinds/summary.ts';
-import { ShortBreaks } from '../../../../src/reports/rules/short-breaks.ts';
-import { stoppedCluster, withWorstInterruptions } from '../../../../src/reports/rules/listed-interruptions.ts';
+import { withWorstInterruptions } from '../../../../src/reports/rules/listed-interruptions.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import type { Presence } from '../../../../src/votes/rules/presence.ts';
 import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';
 import { DAY_MS, instant, plus } from '../../../../src/kernel/time.ts';
 import { availability, stretchesOf } from '../../votes/rules/accounts.ts';
+import { pastOf } from './past.ts';
 import { availabilityData, CLUSTERS, DECEMBER, NOVEMBER, PERIOD, report } from './world.ts';
 import { repeats } from '../../../runner/selection.ts';
 
@@ -47,27 +46,6 @@ describe('an availability report', () => {
     expect(sharesOf(none, none)).toEqual({ present: null, outsideMaintenance: null });
   });
 
-  it('is summarised for a customer without calling unchecked time an interruption', () => {
-    const past = availabilityData();
-    const cluster = past.clusters.find(({ interruptions }) => interruptions.length > 0);
-    const [interruption] = cluster?.interruptions ?? [];
-    if (!cluster || !interruption) throw new Error('nothing happened to any cluster');
-    const times = { present: 29 * DAY_MS, degraded: 0, absent: 0, unknown: DAY_MS };
-    const interruptions = [{ ...interruption, presence: 'unknown', state: 'unknown', lengthMs: DAY_MS } as const];
-    const clusters = [{ ...cluster, times, interruptions, interruptionCount: 1 }];
-    const frame = { customer: null, language: 'en', period: PERIOD } as const;
-    const { brief, summary } = summaryBody(
-      { past: { ...past, clusters }, breaks: new ShortBreaks(), exposed: [] },
-      frame,
-      wordsIn('en'),
-    );
-    expect(brief?.paragraphs[0]?.lines.slice(-2)).toEqual([
-      'We saw no interruption.',
-      expect.stringMatching(/^For .* we could not check the protection/),
-    ]);
-    expect(summary.find(({ key }) => key === 'incidents')?.value).toBe(0);
-  });
-
   it('has no customer column if it is about one customer', () => {
     const keys = (customer: { id: string; name: string } | null) =>
       availabilityBody(
@@ -80,7 +58,7 @@ describe('an availability report', () => {
   });
 
   it('says whether there were no clusters or no interruptions', () => {
-    const empty = { clusters: [], unaccounted: [], bars: new PresenceBars(PERIOD), isPartial: false, onboarded: 0 };
+    const empty = pastOf([], 'UTC').past;
     const { summary, chart } = availabilityBody(
       empty,
       { customer: null, language: 'en', period: PERIOD },
@@ -118,7 +96,7 @@ describe('an availability report', () => {
   it('lists those that stopped a cluster and then the longest if there are too many interruptions, and still counts all', () => {
     const { clusters } = availabilityData();
     const all = clusters.flatMap(({ interruptions }) => interruptions);
-    const stopped = all.filter(stoppedCluster);
+    const stopped = all.filter(({ stoppedMs }) => stoppedMs > 0);
     const [longest, ...shorter] = all.filter((one) => !stopped.includes(one)).sort((a, b) => b.lengthMs - a.lengthMs);
     expect(Math.min(stopped.length, shorter.length)).toBeGreaterThan(0);
     const listed = withWorstInterruptions(clusters, stopped.length + 1);

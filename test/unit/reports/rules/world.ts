@@ -1,13 +1,8 @@
 import type { CheckResult } from '../../../../src/conformance/rules/check.ts';
 import type { FindingCode } from '../../../../src/kernel/findings/catalogue.ts';
-import { PresenceBars } from '../../../../src/reports/rules/chart-bars.ts';
 import type { Body, ReportDocument, ReportFrame } from '../../../../src/reports/rules/document.ts';
 import { accessBody } from '../../../../src/reports/rules/kinds/access.ts';
-import {
-  availabilityBody,
-  type AvailabilityData,
-  type AvailabilityOfCluster,
-} from '../../../../src/reports/rules/kinds/availability.ts';
+import { availabilityBody, type AvailabilityData } from '../../../../src/reports/rules/kinds/availability.ts';
 import { certificatesBody, type CertificateInReport } from '../../../../src/reports/rules/kinds/certificates.ts';
 import {
   conformanceBody,
@@ -28,16 +23,15 @@ import {
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
 import type { Presence } from '../../../../src/votes/rules/presence.ts';
 import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';
-import { availability, stretchesOf } from '../../votes/rules/accounts.ts';
-import { DAY_MS, HOUR_MS, instant, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
+import type { ClusterEvent, EventKind } from '../../../../src/votes/rules/events/event.ts';
+import { event } from '../../votes/rules/accounts.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, plus, type Instant } from '../../../../src/kernel/time.ts';
 import { FIXES } from '../../../../src/reports/exposure/rules/exposure.ts';
 import { exposureBody, type ExposedInReport } from '../../../../src/reports/rules/kinds/exposure.ts';
 import { summaryBody } from '../../../../src/reports/rules/kinds/summary.ts';
-import { breaksOfAMonth } from './short-breaks.ts';
+import { DECEMBER, NOVEMBER, pastOf, PERIOD, type Past } from './past.ts';
 
-export const NOVEMBER = instant(Date.UTC(2026, 10, 1));
-export const DECEMBER = instant(Date.UTC(2026, 11, 1));
-export const PERIOD = { from: NOVEMBER, to: DECEMBER };
+export { DECEMBER, NOVEMBER, PERIOD };
 export const LONG_NAME = 'production-hyperviseurs-bâtiment-île-de-france-étage-08-baie';
 
 const at = (days: number, ms = 0): Instant => plus(NOVEMBER, days * DAY_MS + ms);
@@ -89,12 +83,6 @@ const STORIES: Readonly<Record<number, readonly Change[]>> = {
     [12, 'present'],
   ],
 };
-const CAUSES: Readonly<Record<Presence, readonly string[]>> = {
-  present: [],
-  degraded: ['node_offline', 'one_failure_from_loss'],
-  absent: ['quorum_lost', 'qnetd_down', 'vote_not_cast', 'client_absent'],
-  unknown: [],
-};
 
 const changesOf = (index: number): PresenceChange[] =>
   [[-20, 'present'] as Change, ...(STORIES[index] ?? [])].map(([days, presence], place) => ({
@@ -108,31 +96,36 @@ const changesOf = (index: number): PresenceChange[] =>
 /** One maintenance window for the third cluster, planned before its outage on the tenth. */
 const WINDOWS = { 2: [{ from: at(9), to: at(9.1), createdAt: at(8) }] };
 
-export const availabilityData = (): AvailabilityData => {
-  const bars = new PresenceBars(PERIOD);
-  const clusters = CLUSTERS.map((cluster, index): AvailabilityOfCluster => {
-    const changes = changesOf(index);
-    const evidenceUntil = DECEMBER;
-    const windows = index === 2 ? WINDOWS[2] : [];
-    const account = availability({ period: PERIOD, changes, evidenceUntil, windows });
-    bars.add(stretchesOf(changes, evidenceUntil), PERIOD.to);
-    return {
+const EVENT_OF: Readonly<Partial<Record<Presence, EventKind>>> = {
+  degraded: 'node_down',
+  absent: 'no_quorum',
+  unknown: 'unchecked',
+};
+
+const eventsIn = (changes: readonly PresenceChange[]): ClusterEvent[] =>
+  changes.flatMap(({ at: from, presence }, place) => {
+    const kind = EVENT_OF[presence];
+    const node = kind === 'node_down' ? ({ nodeName: 'pve-2', cause: 'crashed', savedByVote: true } as const) : {};
+    return kind ? event(kind, from, changes[place + 1]?.at ?? null, node) : [];
+  });
+
+const twelveClusters = (): Past => {
+  const { past, stories } = pastOf(
+    CLUSTERS.map((cluster, index) => ({
       cluster,
       customer: CUSTOMERS[index % CUSTOMERS.length] ?? '',
       deletedAt: index === 9 ? at(33.4) : null,
-      measuredSince: PERIOD.from,
-      times: account.times,
-      inMaintenance: account.inMaintenance,
-      interruptionCount: account.interruptions.length,
-      interruptions: account.interruptions.map((interruption) => ({
-        ...interruption,
-        causes: CAUSES[interruption.presence],
-      })),
-    };
-  });
+      changes: changesOf(index),
+      events: eventsIn(changesOf(index)),
+      windows: index === 2 ? WINDOWS[2] : [],
+    })),
+    'UTC',
+  );
   const unaccounted = [{ cluster: 'pve-ancien', customer: CUSTOMERS[1] ?? '', deletedAt: at(11.3) }];
-  return { clusters, unaccounted, bars, isPartial: false, onboarded: 11 };
+  return { past: { ...past, unaccounted, onboarded: 11 }, stories };
 };
+
+export const availabilityData = (): AvailabilityData => twelveClusters().past;
 
 export const certificates = (): CertificateInReport[] =>
   CLUSTERS.flatMap((about, index) =>
@@ -249,7 +242,7 @@ const bodyOf = (kind: ReportKind, frame: ReportFrame): Body => {
     case 'exposure':
       return exposureBody(exposed(), frame, words);
     case 'summary':
-      return summaryBody({ past: availabilityData(), breaks: breaksOfAMonth(), exposed: exposed() }, frame, words);
+      return summaryBody({ ...twelveClusters(), exposed: exposed(), peerOf: () => 'pve-1' }, frame, words);
     case 'certificates':
       return certificatesBody(certificates(), frame, words);
     case 'rotations': {
@@ -301,6 +294,7 @@ export const report = (
   kind: ReportKind,
   language: ReportLanguage = 'en',
   frame: Partial<ReportFrame> = {},
+  body = bodyOf,
 ): ReportDocument => {
   const whole: ReportFrame = {
     id: '019d3c6e-5d4f-7c3a-9a55-0d6a4d3c1b2a',
@@ -311,11 +305,12 @@ export const report = (
     issuer: 'Infogérance du Midi',
     brand: { color: '#1d5c7c', logo: null },
     period: PERIOD,
+    timeZone: 'UTC',
     madeAt: plus(DECEMBER, 7 * HOUR_MS),
     checkpoint: CHECKPOINT,
     ...frame,
   };
-  return reportDocument(whole, bodyOf(kind, whole));
+  return reportDocument(whole, body(kind, whole));
 };
 
 export const reports = (): ReportDocument[] =>

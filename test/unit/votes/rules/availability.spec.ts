@@ -2,11 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MaintenanceWindow } from '../../../../src/inventory/maintenance/rules/window.ts';
 import type { PresenceTimes } from '../../../../src/votes/rules/availability.ts';
+import { EVENT_KINDS } from '../../../../src/votes/rules/events/event.ts';
 import type { Presence } from '../../../../src/votes/rules/presence.ts';
 import type { PresenceChange } from '../../../../src/votes/rules/stretches.ts';
 import type { State } from '../../../../src/votes/rules/vote-state.ts';
 import { instant } from '../../../../src/kernel/time.ts';
-import { availability } from './accounts.ts';
+import { availability, event } from './accounts.ts';
 
 const STATE_OF: Readonly<Record<Presence, State>> = {
   present: 'ok',
@@ -76,6 +77,9 @@ describe('an interruption', () => {
         lengthMs: 500,
         maintenanceMs: 0,
         inMaintenance: false,
+        stoppedMs: 0,
+        uncheckedMs: 0,
+        events: [],
       },
     ]);
   });
@@ -116,6 +120,42 @@ describe('an interruption', () => {
   it('does not include the time before the first reading', () => {
     expect(asked({ changes: [change(400, 'present')] }).interruptions).toEqual([]);
     expect(asked({ changes: [change(400, 'absent')] }).interruptions).toMatchObject([{ from: 400, lengthMs: 600 }]);
+  });
+});
+
+describe('whether a cluster ran', () => {
+  const fine = [change(0, 'present')];
+
+  it('follows from its events: a node that is down does not stop it', () => {
+    const events = [event('node_down', 100, 400), event('no_quorum', 200, 300), event('unchecked', 600, 650)];
+    expect(asked({ changes: fine, events }).running).toEqual({ ran: 850, stopped: 100, unknown: 50 });
+  });
+
+  it('is unknown between the bounds of the start of a stop', () => {
+    const events = [event('no_quorum', 100, 400, { fromLatest: instant(150) })];
+    expect(asked({ changes: fine, events }).running).toEqual({ ran: 700, stopped: 250, unknown: 50 });
+  });
+
+  it('is unknown before the first check, after the evidence expired and while it was offboarded', () => {
+    const offboarded = { ...change(300, 'unknown'), endsWatch: true };
+    const changes = [change(100, 'present'), offboarded, change(500, 'present'), change(700, 'unknown')];
+    expect(asked({ changes, evidenceUntil: instant(800) }).running).toEqual({ ran: 500, stopped: 0, unknown: 500 });
+  });
+
+  it('is not called stopped after the evidence of a stop expired', () => {
+    const history = { changes: [change(0, 'absent')], events: [event('no_quorum', 0, null)] };
+    expect(asked({ ...history, evidenceUntil: instant(100) }).running).toEqual({ ran: 0, stopped: 100, unknown: 900 });
+  });
+
+  it.each([
+    ['has missed', fine],
+    ['hides, because it was capped', [...fine, change(200, 'unknown'), change(300, 'present')]],
+  ])('shows a stop that the vote history %s', (_, changes) => {
+    const events = [event('no_quorum', 200, 300)];
+    expect(asked({ changes, events })).toMatchObject({
+      times: { present: 900, absent: 100 },
+      interruptions: [{ from: 200, to: 300, presence: 'absent', state: 'lost', stoppedMs: 100, events }],
+    });
   });
 });
 
@@ -169,6 +209,13 @@ describe('any history', () => {
       .array(fc.tuple(moment, presence), { maxLength: 20 })
       .map((pairs) => pairs.toSorted(([a], [b]) => a - b).map(([at, what]) => change(at, what))),
     evidenceUntil: fc.option(moment.map(instant)),
+    events: fc.array(
+      fc.tuple(fc.constantFrom(...EVENT_KINDS), moment, moment, moment).map(([kind, ...times]) => {
+        const [from = 0, latest = 0, to = 0] = times.toSorted((a, b) => a - b);
+        return event(kind, from, to, { fromLatest: latest % 2 === 0 ? instant(latest) : null });
+      }),
+      { maxLength: 4 },
+    ),
     windows: fc.array(
       fc.tuple(moment, moment, moment).map(([a, b, made]) => window(a, b, made)),
       { maxLength: 5 },
@@ -179,7 +226,9 @@ describe('any history', () => {
   it('accounts for every millisecond of the period once', () => {
     fc.assert(
       fc.property(histories, periods, (history, period) => {
-        expect(total(availability({ ...history, period }).times)).toBe(period.to - period.from);
+        const { times, running } = availability({ ...history, period });
+        expect(total(times)).toBe(period.to - period.from);
+        expect(running.ran + running.stopped + running.unknown).toBe(period.to - period.from);
       }),
     );
   });
@@ -205,15 +254,29 @@ describe('any history', () => {
   it('is present only if a change recorded that and fresh views backed it (invariant 21)', () => {
     fc.assert(
       fc.property(histories, periods, (history, period) => {
-        const { changes, evidenceUntil } = history;
+        const { changes, evidenceUntil, events } = history;
         const backed = Array.from({ length: period.to - period.from }, (_, index) => period.from + index).filter(
           (at) => {
+            if (events.some(({ from, to }) => from <= at && at < (to ?? Infinity))) return false;
             const last = changes.findLast((one) => one.at <= at);
             const isNewest = last === changes.at(-1);
             return last?.presence === 'present' && (!isNewest || (evidenceUntil !== null && at < evidenceUntil));
           },
         );
         expect(availability({ ...history, period }).times.present).toBe(backed.length);
+      }),
+    );
+  });
+
+  it('has each event in exactly one interruption, which together hold all the time in which the cluster had stopped', () => {
+    fc.assert(
+      fc.property(histories, ({ changes, events }) => {
+        const watched = { changes: [change(-300, 'present'), ...changes], events, period: between(-200, 1200) };
+        const { interruptions, running } = asked(watched);
+        for (const one of events.filter(({ from, to }) => from !== to))
+          expect(interruptions.filter((interruption) => interruption.events.includes(one))).toHaveLength(1);
+        expect(interruptions.reduce((ms, one) => ms + one.stoppedMs, 0)).toBe(running.stopped);
+        expect(interruptions.reduce((ms, one) => ms + one.uncheckedMs, 0)).toBe(running.unknown);
       }),
     );
   });

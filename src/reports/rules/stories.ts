@@ -1,0 +1,131 @@
+import { ALLOWANCE_MS } from '../../incidents/rules/allowance.ts';
+import type { ClusterEvent, EventKind } from '../../votes/rules/events/event.ts';
+import { rankOfEvent, type Interruption } from '../../votes/rules/interruptions.ts';
+import { MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
+import type { Tone } from './document.ts';
+import { barsOf } from './chart-bars.ts';
+import { inZone } from './formats.ts';
+import { Worst } from './worst.ts';
+
+/** As many as fit on the page. */
+const MAX_STORIES = 8;
+const MAX_SAVES = 3;
+
+/** An interruption as the summary tells it: all events that overlap, such as those of a power cut, together. */
+export interface Story extends Interruption {
+  readonly clusterId: string;
+  readonly cluster: string;
+  readonly customer: string;
+}
+
+/** A node whose absence the cluster survived only because of the vote. */
+export interface Save {
+  readonly story: Story;
+  readonly event: ClusterEvent;
+}
+
+const STORY_KINDS = ['stopped', 'server', 'vote', 'reduced', 'unchecked', 'maintenance'] as const;
+type StoryKind = (typeof STORY_KINDS)[number];
+
+const SUMMED = ['lengthMs', 'maintenanceMs', 'stoppedMs', 'uncheckedMs'] as const;
+export type Total = Record<(typeof SUMMED)[number] | 'count', number>;
+
+const has = ({ events }: Story, kind: EventKind): boolean => events.some((event) => event.kind === kind);
+
+export const kindOf = (story: Story): StoryKind => {
+  if (has(story, 'no_quorum')) return 'stopped';
+  if (story.inMaintenance) return 'maintenance';
+  if (has(story, 'node_down')) return 'server';
+  if (has(story, 'no_vote')) return 'vote';
+  return story.presence === 'unknown' ? 'unchecked' : 'reduced';
+};
+
+/** Stops come first, then failed servers, then whatever took the most from the figures. */
+const rankOf = (story: Story): number => {
+  const serious = story.events.filter(({ kind, cause }) => kind === 'no_quorum' || cause === 'crashed');
+  return serious.reduce((rank, event) => Math.max(rank, rankOfEvent(event)), story.lengthMs - story.maintenanceMs);
+};
+
+/** It ended within the time for which Umpire waits before it sends a message. */
+const isShortBreak = (story: Story): boolean => {
+  if (story.to === null || has(story, 'no_quorum')) return false;
+  const causes = story.events.filter(({ kind }) => kind === 'node_down').map(({ cause }) => cause);
+  const isCrash = causes.some((cause) => cause !== 'shut_down' && cause !== 'corosync_stopped');
+  const allowance = isCrash ? 'crash' : causes.includes('shut_down') ? 'shutdown' : 'interruption';
+  return story.to - story.from <= ALLOWANCE_MS[allowance];
+};
+
+export const BEST_FIRST: readonly Tone[] = ['good', 'nothing', 'middling', 'bad'];
+
+/** Takes one story at a time and holds only the worst, because a large fleet has a million in a year. */
+export class Stories {
+  private readonly worst = new Worst<Story>(MAX_STORIES, rankOf);
+  readonly saves = new Worst<Save>(MAX_SAVES, ({ event }) => rankOfEvent(event));
+  /** Each day or week with the tone of its worst moment. Its bounds are local times. */
+  readonly days: (Period & { tone: Tone })[];
+  shortBreaks = 0;
+  hasUnplannedStop = false;
+  hasUncertainStop = false;
+  private readonly totals = new Map<StoryKind, Total>();
+  private readonly period: Period;
+  private readonly timeZone: string;
+
+  constructor(period: Period, timeZone: string) {
+    this.period = period;
+    this.timeZone = timeZone;
+    this.days = barsOf(period).map((day) => ({ ...day, tone: 'good' }));
+  }
+
+  get count(): number {
+    return this.worst.count;
+  }
+
+  add(story: Story): void {
+    const kind = kindOf(story);
+    const total = this.totals.get(kind) ?? { count: 0, lengthMs: 0, maintenanceMs: 0, stoppedMs: 0, uncheckedMs: 0 };
+    this.totals.set(kind, withStory(total, story, 1));
+    this.worst.add(story);
+    if (isShortBreak(story)) this.shortBreaks += 1;
+    this.hasUnplannedStop ||= kind === 'stopped' && !story.inMaintenance;
+    const isUnknown = story.presence === 'unknown';
+    if (kind !== 'maintenance') this.mark(story, isUnknown ? 'nothing' : 'middling');
+    for (const event of story.events) {
+      if (event.kind === 'no_quorum') this.mark({ from: event.fromLatest ?? event.from, to: event.to }, 'bad');
+      this.hasUncertainStop ||= event.kind === 'no_quorum' && event.fromLatest !== null;
+      if (event.savedByVote) this.saves.add({ story, event });
+    }
+  }
+
+  /** The worst first. If there are too many, the briefest are left out, so that they do not distract from the others. */
+  notable(): Story[] {
+    return this.worst.items().filter((story) => this.count <= MAX_STORIES || rankOf(story) >= MINUTE_MS);
+  }
+
+  /** All other stories, summed by kind. */
+  rest(stories: readonly Story[]): [StoryKind, Total][] {
+    const listed = Map.groupBy(stories, kindOf);
+    return STORY_KINDS.flatMap((kind): [StoryKind, Total][] => {
+      const total = this.totals.get(kind);
+      const rest = total && (listed.get(kind) ?? []).reduce((sum, story) => withStory(sum, story, -1), total);
+      return rest && rest.count > 0 ? [[kind, rest]] : [];
+    });
+  }
+
+  /** The period is one of UTC, so its first or last hours can lie on another local day. They count for the nearest one. */
+  private mark({ from, to }: Pick<Story, 'from' | 'to'>, tone: Tone): void {
+    const { period, timeZone } = this;
+    const local = (at: number): number =>
+      Math.min(Math.max(inZone(at as Instant, timeZone), period.from), period.to - 1);
+    const first = local(from);
+    const last = local(Math.max(from, (to ?? period.to) - 1));
+    for (const day of this.days)
+      if (day.from <= last && first < day.to && BEST_FIRST.indexOf(tone) > BEST_FIRST.indexOf(day.tone))
+        day.tone = tone;
+  }
+}
+
+const withStory = (total: Total, story: Story, sign: 1 | -1): Total => {
+  const sum = { ...total, count: total.count + sign };
+  for (const key of SUMMED) sum[key] += sign * story[key];
+  return sum;
+};
