@@ -11,6 +11,7 @@ import {
   reading,
   readingQnetd,
 } from './compose-scripts.ts';
+import { JOURNAL_LIMIT } from './tools/journal.ts';
 import { LIST_OUTPUT_LIMIT } from './tools/qnetd-tool.ts';
 import { CONNECTIONS_LIMIT } from './tools/ss.ts';
 import { OUTPUT_LIMIT } from './tools/strict-tool.ts';
@@ -82,6 +83,7 @@ export const SCRIPTS = {
       'sshd-stamp',
     ),
   ),
+  lookJournal: { ...reading('look-journal'), maxOutputBytes: JOURNAL_LIMIT },
   lookArbiter: readingQnetd('look-arbiter', 'sshd-stamp', 'missing-rules'),
   lookClients: readingQnetd('look-clients'),
   lookLines: {

@@ -21,6 +21,10 @@ import { ReadLines } from './read/read-lines.ts';
 import { NewestViews } from './store/newest-views.ts';
 import { ClusterEventsStore } from './store/events/cluster-events.store.ts';
 import { ClusterEventsController } from './serve/events/cluster-events.controller.ts';
+import { CorrectHistory } from './evaluate/correct-history.ts';
+import { CorrectRecord } from './evaluate/correct-record.ts';
+import { ReadJournals } from './read/read-journals.ts';
+import { JournalCursorsStore } from './store/events/journal-cursors.store.ts';
 import { RecordEvents } from './evaluate/record-events.ts';
 import { PruneHistory } from './store/prune-history.ts';
 import { ReadVotes } from './read/read-votes.ts';
@@ -56,6 +60,10 @@ import { Watchers } from './store/watchers/watchers.ts';
     FreshnessStore,
     ClusterEventsStore,
     RecordEvents,
+    JournalCursorsStore,
+    CorrectHistory,
+    CorrectRecord,
+    ReadJournals,
     NewestViews,
     EvaluatedClusters,
     EvaluateVotes,

@@ -1,5 +1,7 @@
 # shellcheck shell=sh
 # A node's own view of the vote. Changes nothing. Arguments: NONCE (see report.sh). A hung daemon blocks its tool forever.
+boot_and_uptime() { read -r id </proc/sys/kernel/random/boot_id && read -r up _ </proc/uptime && echo "$id $up"; }
+
 section quorum timeout -s KILL 3 corosync-quorumtool -s
 # shellcheck disable=SC2154
 case $code in 0 | 2) section voteSettings vote_settings ;; esac
@@ -30,3 +32,5 @@ section sshd sshd_stamp
 if [ -z "${UMPIRE_GATE:-}" ] && [ -e /etc/umpire-gate/identity ]; then section ungated :; fi
 # After a restore, the node may have a later permit than the service.
 if [ "${UMPIRE_GATE:-}" = routine ]; then section permit cat /var/lib/umpire-gate/routine; fi
+# It comes last, because it tells the service when the node has booted, by the service's clock.
+section boot boot_and_uptime

@@ -23,8 +23,9 @@ interface NotRead extends Detail {
 export type AbsenceReason = 'shut_down' | 'cut_off';
 
 interface Absence {
-  readonly seenBy: number;
-  readonly members: readonly number[];
+  /** Both are missing in an entry of the history that comes from the journals. */
+  readonly seenBy?: number;
+  readonly members?: readonly number[];
   readonly address: string;
   readonly reason?: AbsenceReason;
   /** Its corosync has only just started. */

@@ -8,7 +8,7 @@ import { VotesStore } from '../store/votes.store.ts';
 import type { NewTransition } from './state-change.ts';
 
 /** For each cluster. An outage takes about four. */
-const DAILY_TRANSITIONS = 200;
+export const DAILY_TRANSITIONS = 200;
 /** Beyond that number, a state stays in the history only if it has lasted this long. */
 const LASTING_MS = 10 * MINUTE_MS;
 /** Larger findings lose their parameters, and the end of their messages. */

@@ -7,6 +7,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import type { Transaction } from '../../platform/database/database.ts';
 import { ExtendStates } from '../store/extend-states.ts';
+import { JournalCursorsStore } from '../store/events/journal-cursors.store.ts';
 import { FreshnessStore } from '../store/freshness.store.ts';
 import { sourcesOf, type Evaluation } from './evaluate-votes.ts';
 import { conditionsIn } from '../rules/events/checked-events.ts';
@@ -35,6 +36,7 @@ export class StoreStates {
     private readonly history: RecordHistory,
     private readonly freshness: FreshnessStore,
     private readonly events: RecordEvents,
+    private readonly cursors: JournalCursorsStore,
     private readonly audit: AuditStore,
     private readonly evaluated: EvaluatedClusters,
     private readonly extend: ExtendStates,
@@ -81,6 +83,7 @@ export class StoreStates {
     await this.events.run(tx, ends, now);
     for (const clusterId of clusterIds) {
       await this.votes.forgetCluster(tx, clusterId);
+      await this.cursors.delete(tx, clusterId);
       this.evaluated.forget(clusterId);
     }
   }

@@ -24,6 +24,7 @@ import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
 import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
 import { ProcessReadings } from '../evaluate/process-readings.ts';
 import type { RawReading } from '../store/raw-reading.ts';
+import type { Answered } from './read-journals.ts';
 import { ReadingSessions } from './reading-sessions.ts';
 import { nodeSource, stockSource, type InstanceSource, type NewReading } from '../store/source.ts';
 
@@ -96,14 +97,14 @@ export class ReadVotes {
    * Reads some nodes of a cluster.
    * @returns those that answered
    */
-  async ofNodes(cluster: ClusterWithNodes, nodes: readonly Node[]): Promise<Node[]> {
+  async ofNodes(cluster: ClusterWithNodes, nodes: readonly Node[]): Promise<Answered[]> {
     // Each reading is stored as soon as it arrives, so that it does not wait for a node that does not answer.
     const reached = await Promise.all(
       nodes.map(async (node) => {
-        const reading = await this.probeNode(node, this.sessions.to(node));
+        const { reading, boot } = await this.probeNode(node, this.sessions.to(node));
         await this.readings.run([reading]);
         this.noteStamp(cluster, node, reading);
-        return wasReached(reading) ? [node] : [];
+        return wasReached(reading) ? [{ node, boot, from: reading.askedAt ?? reading.at, to: reading.at }] : [];
       }),
     );
     if (!this.evaluated.isEvaluated(cluster)) await this.readings.reevaluate([cluster.id]);
@@ -119,7 +120,7 @@ export class ReadVotes {
     const asked = { source: sourceOf({ id: instanceId, arbiterId }), key: qnetd.key };
     const readings = await Promise.all([
       this.probeInstances([asked], hostOf(arbiterId)),
-      ...cluster.nodes.map((node) => this.probeNode(node, hostOf(node.id))),
+      ...cluster.nodes.map(async (node) => (await this.probeNode(node, hostOf(node.id))).reading),
     ]);
     await this.readings.run(readings.flat());
     return (await this.evaluate.run({ ...cluster, device })).vote;
@@ -144,14 +145,15 @@ export class ReadVotes {
     return asked.map(({ source, key }) => ({ source, at, askedAt, raw: { tools: outputOf(key, sections), ...clock } }));
   }
 
-  private async probeNode(node: Node, session: HostSession): Promise<NewReading> {
+  /** The uptime is not stored with the reading, which would then never repeat. */
+  private async probeNode(node: Node, session: HostSession): Promise<{ reading: NewReading; boot?: string }> {
     const askedAt = this.clock.now();
     const raw = await rawOf(session, SCRIPTS.lookNode, { timeoutMs: NODE_LOOK_MS });
     const reading = { source: nodeSource(node), at: this.clock.now(), askedAt, raw };
-    if ('unreachable' in raw) return reading;
-    const { permit, ...tools } = raw.tools;
+    if ('unreachable' in raw) return { reading };
+    const { permit, boot, ...tools } = raw.tools;
     if (permit) await this.storePermit.adopt(permit.stdout);
-    return { ...reading, raw: { tools } };
+    return { reading: { ...reading, raw: { tools } }, boot: boot?.stdout };
   }
 }
 

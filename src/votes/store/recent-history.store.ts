@@ -22,6 +22,20 @@ export class RecentHistoryStore {
     return entityRows(session, VoteTransition, tail, [clusterId]);
   }
 
+  /** Oldest first, with the corrected ones. They begin with the one that was in force at that time. */
+  async since(session: Session, clusterId: string, at: Instant): Promise<VoteTransition[]> {
+    const inForce = 'WHERE cluster_id = ? AND at <= ? AND corrected_at IS NULL ORDER BY at DESC, id DESC LIMIT 1';
+    const later = 'WHERE cluster_id = ? AND at > ? ORDER BY at, id';
+    return [
+      ...(await entityRows(session, VoteTransition, inForce, [clusterId, at])),
+      ...(await entityRows(session, VoteTransition, later, [clusterId, at])),
+    ];
+  }
+
+  async markCorrected(tx: Transaction, id: string, correctedAt: Instant): Promise<void> {
+    await tx.manager.update(VoteTransition, { id }, { correctedAt });
+  }
+
   async delete(tx: Transaction, id: string): Promise<void> {
     await tx.manager.delete(VoteTransition, { id });
   }

@@ -67,6 +67,9 @@ const newestWhere = (condition: string): string => `SELECT id, digest, at, ${las
 export const NEWEST_OF_INSTANCE = newestWhere('instance_id = ?');
 export const NEWEST_OF_NODE = newestWhere('node_id = ? AND source = ? AND customer_id = ?');
 
+export const ANSWER_TIMES = `SELECT ${lastAtOf('r')} AS last_at FROM readings r
+  WHERE node_id = ? AND raw NOT LIKE '{"unreachable":%' ORDER BY at DESC LIMIT 100`;
+
 /** An old row that was extended since is still the newest reading of its source. */
 export const PRUNE_READINGS = `DELETE FROM readings WHERE id IN (
   SELECT id FROM readings r WHERE at < ? AND ${lastAtOf('r')} < ? ORDER BY at LIMIT ?)`;

@@ -11,6 +11,7 @@ import { needsSecondReading } from '../rules/split-brain.ts';
 import type { Extension } from './shared-times/shared-times.store.ts';
 import type { NodeSource, Source } from './source.ts';
 import {
+  ANSWER_TIMES,
   CLAMP_INSTANCE,
   CLAMP_NODE,
   INSERT_READING,
@@ -85,6 +86,18 @@ export class VotesStore {
       order: { at: 'DESC', id: 'DESC' },
     });
     return reading?.raw ?? null;
+  }
+
+  /** When a node has last shown each of its readings since then; at most the latest hundred. */
+  async answerTimes(session: Session, nodeId: string, since: Instant): Promise<number[]> {
+    const rows = await plainRows(session, ANSWER_TIMES, [nodeId]);
+    return rows.map((row) => Number(row['last_at'])).filter((at) => at >= since);
+  }
+
+  /** When anything in the state of a cluster last changed. */
+  async lastChangeOf(session: Session, clusterId: string): Promise<number> {
+    const [row] = await plainRows(session, 'SELECT judged_at FROM vote_states WHERE cluster_id = ?', [clusterId]);
+    return Number(row?.['judged_at'] ?? 0);
   }
 
   findState(session: Session, scope: Scope, clusterId: string): Promise<VoteStateRow | null> {

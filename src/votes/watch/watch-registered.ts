@@ -128,7 +128,7 @@ export class WatchRegistered implements OnModuleInit {
       jobId !== null && (await this.clusters.idsInAdoption(this.database.read, EVERYTHING)).includes(id);
     // A device that an onboarding is just setting up is not another tool's.
     if (jobId !== null && !isBeingAdopted) return this.watched.has(id);
-    const answering = await this.votes.ofNodes(cluster, nodes);
+    const answering = (await this.votes.ofNodes(cluster, nodes)).map(({ node }) => node);
     if (needsSecondReading(voteState(await this.evaluate.asFound(cluster))))
       await this.votes.ofNodes(cluster, answering);
     await this.sessions.release(nodes);

@@ -8,6 +8,7 @@ import { LocalQueue } from '../../platform/queue/local-queue.ts';
 import type { WorkContext, WorkOutcome } from '../../platform/queue/queue.ts';
 import { WatchFirewalls } from './watch-firewalls.ts';
 import { MeasureLines } from './measure-lines.ts';
+import { ReadJournals } from '../read/read-journals.ts';
 import { ReadVotes } from '../read/read-votes.ts';
 import { ReadingSessions } from '../read/reading-sessions.ts';
 import { UnreachableHosts } from './unreachable-hosts.ts';
@@ -40,6 +41,7 @@ export class WatchVotes implements OnModuleInit {
     private readonly clusters: ClustersStore,
     private readonly sessions: ReadingSessions,
     private readonly votes: ReadVotes,
+    private readonly journals: ReadJournals,
     private readonly states: VotesStore,
     private readonly registered: WatchRegistered,
     private readonly firewalls: WatchFirewalls,
@@ -129,17 +131,20 @@ export class WatchVotes implements OnModuleInit {
   private async readNodes(clusterId: string, { beat }: WorkContext): Promise<WorkOutcome> {
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, clusterId);
     if (cluster?.state !== 'onboarded' || !this.watchers.owns(cluster.arbiterId)) {
+      this.journals.forget(clusterId);
       await this.queue.cancel(LOOK_AT_NODES, clusterId);
       return 'done';
     }
     const nodes = cluster.nodes.filter((node) => !beat || this.unreachable.isDue(node.id));
-    const answering = await this.votes.ofNodes(cluster, nodes);
+    let answered = await this.votes.ofNodes(cluster, nodes);
+    const answering = answered.map(({ node }) => node);
     for (const node of nodes) this.unreachable.record(node.id, answering.includes(node));
     if ((await this.states.awaitingSecondReading(this.database.read, [clusterId])).length > 0) {
       await this.arbiterNow(cluster.arbiterId);
       // Waiting for a node that did not answer would only delay the alert about a split brain.
-      await this.votes.ofNodes(cluster, answering);
+      answered = await this.votes.ofNodes(cluster, answering);
     }
+    await this.journals.run(cluster, answered);
     await this.sessions.release(nodes);
     await this.firewalls.traceIfNeeded(cluster);
     return 'done';

@@ -98,7 +98,7 @@ export class Restrictable {
   /** Reads the nodes over the logins that stay open. @returns those that answered */
   async watch(): Promise<string[]> {
     const cluster = await this.cluster();
-    return (await this.part(ReadVotes).ofNodes(cluster, cluster.nodes)).map(({ address }) => address);
+    return (await this.part(ReadVotes).ofNodes(cluster, cluster.nodes)).map(({ node }) => node.address);
   }
 
   /** The nodes whose key is restricted, those that have a gate, and whether the record says so. */

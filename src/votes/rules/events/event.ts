@@ -45,13 +45,7 @@ export interface ClusterEvent extends EventDraft {
   readonly learnedAt: Instant;
 }
 
-type Times = Pick<EventDraft, 'from' | 'to'>;
-
 export const ofCluster = (kind: EventKind): Condition => ({ kind, address: null, nodeName: null, cause: null });
 
 export const isSameCondition = (one: Condition, other: Condition): boolean =>
   one.kind === other.kind && one.address === other.address;
-
-export const endOf = ({ to }: Times): number => to ?? Infinity;
-
-export const overlap = (one: Times, other: Times): boolean => one.from < endOf(other) && other.from < endOf(one);

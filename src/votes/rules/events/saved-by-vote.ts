@@ -1,10 +1,11 @@
-import { endOf, overlap, type EventDraft } from './event.ts';
+import type { EventDraft } from './event.ts';
+import { overlap, spanOf } from './spans.ts';
 
 /** More than half of the nodes would have had a majority in a cluster without an arbiter too. */
 const isSaved = (event: EventDraft, events: readonly EventDraft[], nodeCount: number): boolean => {
-  const meanwhile = events.filter((other) => other === event || overlap(event, other));
+  const meanwhile = events.filter((other) => other === event || overlap(spanOf(event), spanOf(other)));
   if (event.kind !== 'node_down' || meanwhile.some(({ kind }) => kind !== 'node_down')) return false;
-  const downAt = (at: number): number => meanwhile.filter((one) => one.from <= at && at <= endOf(one)).length;
+  const downAt = (at: number): number => meanwhile.filter((one) => one.from <= at && at <= spanOf(one).to).length;
   return meanwhile.some(({ from }) => 2 * downAt(Math.max(from, event.from)) >= nodeCount);
 };
 

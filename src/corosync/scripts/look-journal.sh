@@ -1,0 +1,68 @@
+# shellcheck shell=sh
+# What corosync and its device have logged about members, quorum and the vote since a moment of some boot. Changes nothing. No text of
+# the journal leaves the node, only fixed words and numbers (see journal.ts). Arguments: NONCE BOOT-ID SECONDS-SINCE-THAT-BOOT
+since_boot=$1
+since=$2
+most_boots=10
+most_lines=1000
+
+journal() { timeout -s KILL 4 journalctl -q "$@"; }
+
+# The boots from that one on, or only this one if the journal no longer has the other.
+boots() {
+  this=$(tr -d - </proc/sys/kernel/random/boot_id)
+  [ "$this" = "$since_boot" ] || journal --list-boots |
+    awk -v first="$since_boot" -v this="$this" '$2 == first { found = 1 } found && $2 != this { print $2 }' |
+    tail -n $((most_boots - 1))
+  echo "$this"
+}
+
+times_of_entry() { awk -F = '/^__REALTIME_T/ { wall = $2 } /^__MONOTONIC_T/ { printf " %.3f %.3f", $2 / 1e6, wall / 1e6; exit }'; }
+
+# Reads backwards, so that it costs only as much as there is news. Selecting by unit leaves out what other users log under these names.
+# A device fails to connect every 8 to 13 seconds, so a series of failures becomes one line. Arguments: BOOT-ID SECONDS
+entries() {
+  { journal -b "$1" -r -o short-monotonic -u corosync.service -u corosync-qdevice.service && echo '[0]'; } |
+    awk -v since="$2" -v most="$most_lines" '
+      function end_series() { if (last) printf "%.3f unconnected %d\n", last, (last - first) * 1000; last = 0; lines++ }
+      function say(word) { printf "%.3f %s\n", at, word; lines++ }
+      function part(pattern, skip) { match($0, pattern); return substr($0, RSTART + skip, RLENGTH - skip) }
+      lines > most { exit }
+      !/^\[ *[0-9.]+\]/ { next }
+      { at = substr($0, 2, index($0, "]") - 2) + 0 }
+      at <= since { end_series(); print "complete"; exit }
+      /Connect timeout|Can.t connect to qnetd|Server didn.t send|Unhandled error .* server|Received init reply|POLL_ERR/ {
+        if (last && first - at > 15) end_series()
+        if (!last) last = at
+        first = at
+      }
+      /A new membership \([0-9a-f]+\.[0-9a-f]+\)/ { say("ring " part("membership \\([0-9a-f.]+", 12)) }
+      /\[QUORUM\] Members\[[0-9]+\]:( [0-9]+)+$/ { say("members" part("( [0-9]+)+$", 0)) }
+      /within the primary component/ { say("quorate") }
+      /within the non-primary component/ { say("inquorate") }
+      /A processor failed.*timed out \([0-9]+ms/ { say("silence " part("timed out \\([0-9]+", 11)) }
+      /process was not scheduled.* for [0-9]+/ { say("hang " part(" for [0-9]+", 5)) }
+      /systemd\[1\]: corosync.service: (Main process exited|Deactivated|Succeeded)/ { say("stop") }
+      /systemd\[1\]: corosync-qdevice.service: (Main process exited|Deactivated|Succeeded)/ { say("device_stop") }
+      /systemd\[1\]: Started .*[Qq]device/ { say("device_start") }'
+}
+
+# Without syslog and stderr, the journal has only the lines of systemd, and would seem to prove that nothing has happened.
+logs_only_to_file() {
+  logging=$(timeout -s KILL 1 corosync-cmapctl logging. 2>/dev/null)
+  echo "$logging" | grep -q '^logging.to_syslog .* = no$' && ! echo "$logging" | grep -q '^logging.to_stderr .* = yes$'
+}
+
+read_journal() {
+  ! logs_only_to_file || return
+  for id in $(boots); do
+    printf 'boot %s' "$id"
+    journal -b "$id" -o export --output-fields=_PID | times_of_entry
+    journal -b "$id" -o export --output-fields=_PID -n 1 | times_of_entry
+    echo
+    [ -z "$(journal -b "$id" -o cat -n 1 _PID=1 UNIT=multi-user.target JOB_TYPE=stop)" ] || echo shutdown
+    if [ "$id" = "$since_boot" ]; then entries "$id" "$since"; else entries "$id" 0; fi
+  done
+}
+
+section journal read_journal

@@ -1,0 +1,97 @@
+import type { JournalEntry } from '../../../corosync/tools/journal.ts';
+import { SECOND_MS } from '../../../kernel/time.ts';
+import type { DownCause } from './event.ts';
+import { covers, inOrder, joined, stepAt, type Span } from './spans.ts';
+
+/** What a node was doing from some moment on. `latest` is set if it went down between that moment and this one. */
+export type NodeState = { readonly from: number } & (
+  | {
+      readonly kind: 'running';
+      readonly members: readonly number[];
+      readonly isQuorate: boolean;
+      readonly hasVote: boolean;
+    }
+  | { readonly kind: 'down'; readonly cause: DownCause | null; readonly latest?: number }
+  | { readonly kind: 'unknown' }
+);
+
+/** The part of one boot that is to be told. All times are Umpire's. */
+export interface BootPart {
+  readonly from: number;
+  /** The members at that time, with quorum and the vote; null if corosync had not started. */
+  readonly members: readonly number[] | null;
+  readonly entries: readonly JournalEntry[];
+  /** What a reading has shown of the vote at the end of the present boot. */
+  readonly end?: { readonly at: number; readonly hasVote: boolean };
+}
+
+interface Step<Value> {
+  readonly from: number;
+  readonly value: Value;
+}
+
+/** After a failure, the device pauses for up to 4.5 s, and its next attempt takes up to 8 s. Measured: 0.2 to 4.3 s until the vote. */
+const RECONNECT_MS = 4 * SECOND_MS;
+/** If no failure follows within this time, the attempt has succeeded. */
+const ATTEMPT_MS = 11 * SECOND_MS;
+/** After a shorter pause of corosync, the other nodes have not given it up yet. */
+const HANG_MS = 10 * SECOND_MS;
+
+/** The members, or null while corosync does not run. A member that has vanished counts as gone from its last token on. */
+const membersIn = ({ from, members, entries }: BootPart): Step<readonly number[] | null>[] => {
+  const steps = [{ from, value: members }];
+  let silentSince = Infinity;
+  for (const entry of entries) {
+    const last = steps.at(-1) ?? { from, value: null };
+    const notBefore = (at: number): number => Math.max(at, last.from);
+    if (entry.kind === 'silence') silentSince = Math.min(silentSince, entry.atMs - entry.forMs);
+    if (entry.kind === 'stop') steps.push({ from: notBefore(entry.atMs), value: null });
+    if (entry.kind === 'hang' && entry.forMs > HANG_MS)
+      steps.push({ from: notBefore(entry.atMs - entry.forMs), value: null }, { ...last, from: notBefore(entry.atMs) });
+    if (entry.kind !== 'members') continue;
+    const hasShrunk = entry.nodeIds.length < (last.value?.length ?? 0);
+    steps.push({ from: notBefore(hasShrunk ? Math.min(silentSince, entry.atMs) : entry.atMs), value: entry.nodeIds });
+    silentSince = Infinity;
+  }
+  return steps;
+};
+
+const quorumIn = ({ from, members, entries }: BootPart): Step<boolean>[] => [
+  { from: Math.min(from, entries[0]?.atMs ?? from), value: members !== null },
+  ...entries
+    .filter(({ kind }) => kind === 'quorate' || kind === 'inquorate' || kind === 'stop')
+    .map(({ atMs, kind }) => ({ from: atMs, value: kind === 'quorate' })),
+];
+
+const withoutVoteIn = ({ from, members, entries, end }: BootPart): Span[] => {
+  const failures = entries.flatMap((entry) =>
+    entry.kind === 'unconnected' ? { from: entry.atMs - entry.forMs, to: entry.atMs + RECONNECT_MS } : [],
+  );
+  const untilConnected = (stop: number): Span => {
+    const start = entries.find(({ kind, atMs }) => kind === 'device_start' && atMs >= stop)?.atMs ?? Infinity;
+    const firstFailure = failures.find((one) => one.from >= start && one.from <= start + ATTEMPT_MS);
+    return { from: stop, to: firstFailure?.from ?? start };
+  };
+  const stops = entries.flatMap(({ kind, atMs }) => (kind === 'device_stop' ? atMs : []));
+  const spans = joined([...failures, ...[...(members ? [] : [from]), ...stops].map(untilConnected)]);
+  return spans.map((span) => {
+    if (!end || span.from > end.at || span.to + ATTEMPT_MS < end.at) return span;
+    return { from: span.from, to: end.hasVote ? Math.min(span.to, end.at) : Infinity };
+  });
+};
+
+/** @returns oldest first */
+export const statesInBoot = (boot: BootPart): NodeState[] => {
+  const [members, quorum, withoutVote] = [membersIn(boot), quorumIn(boot), withoutVoteIn(boot)];
+  const changes = [...members, ...quorum].map(({ from }) => from);
+  const moments = inOrder([...changes, ...withoutVote.flatMap(({ from, to }) => [from, to])]);
+  return moments
+    .filter((from) => from >= boot.from && from < Infinity)
+    .map((from): NodeState => {
+      const step = stepAt(members, from);
+      const hasNotStarted = step === members[0];
+      if (!step?.value) return { from, kind: 'down', cause: hasNotStarted ? null : 'corosync_stopped' };
+      const isQuorate = stepAt(quorum, from)?.value ?? false;
+      return { from, kind: 'running', members: step.value, isQuorate, hasVote: !covers(withoutVote, from) };
+    });
+};

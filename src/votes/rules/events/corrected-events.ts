@@ -1,0 +1,149 @@
+import { SECOND_MS, type Instant } from '../../../kernel/time.ts';
+import type { NodeState } from './boot-states.ts';
+import { DOWN_CAUSES, isSameCondition, ofCluster, type Condition, type EventDraft } from './event.ts';
+import { isQuorate, LAG_MS, type Moment } from './moments.ts';
+import { joined, overlap, spanOf, without, type Span } from './spans.ts';
+
+/** What the journals say about one condition. */
+interface Question {
+  readonly condition: Condition;
+  /** Whether it held at a moment; null if the journals do not say. */
+  readonly holds: (states: readonly NodeState[], moment: Moment) => boolean | null;
+  /** The states that explain it. */
+  readonly about: (moment: Moment) => readonly NodeState[];
+  /** Anything shorter is part of how corosync forms a membership, or within the error of the times. */
+  readonly shortestMs: (cause: Condition['cause']) => number;
+}
+
+/** A node as its events name it. */
+export interface NamedNode extends Pick<Condition, 'address' | 'nodeName'> {
+  readonly nodeId: number;
+}
+
+/** A member that has vanished is noticed by some nodes before others have lost anything. */
+const LEAD_MS = 30 * SECOND_MS;
+
+/** The time in which Umpire's checks may show what happened in these spans. */
+export const asSeenLate = (spans: readonly Span[]): Span[] =>
+  joined(spans.map(({ from, to }) => ({ from: from - LEAD_MS, to: to + LAG_MS })));
+
+const statesAt = ({ nodes }: Moment): NodeState[] => [...nodes.values()];
+const isUnknown = ({ kind }: NodeState): boolean => kind === 'unknown';
+
+const NO_QUORUM: Question = {
+  condition: ofCluster('no_quorum'),
+  holds: (states) => (states.some(isQuorate) ? false : states.some(isUnknown) ? null : true),
+  about: statesAt,
+  shortestMs: () => 2 * SECOND_MS,
+};
+
+const NO_VOTE: Question = {
+  condition: ofCluster('no_vote'),
+  holds: (states) =>
+    states.some((state) => state.kind === 'running' && !state.hasVote) ? true : states.some(isUnknown) ? null : false,
+  about: () => [],
+  shortestMs: () => 5 * SECOND_MS,
+};
+
+const isDown = ({ nodeId, address, nodeName }: NamedNode): Question => ({
+  condition: { ...ofCluster('node_down'), address, nodeName },
+  holds: (states, { nodes }) => {
+    const { kind } = nodes.get(nodeId) ?? { kind: 'unknown' };
+    const isListed = states.some((peer) => peer.kind === 'running' && peer.members.includes(nodeId));
+    return kind === 'unknown' && !isListed ? null : kind === 'down';
+  },
+  about: ({ nodes }) => [nodes.get(nodeId) ?? []].flat(),
+  shortestMs: (cause) => (cause === 'cut_off' ? 10 * SECOND_MS : 0),
+});
+
+const answerAt = ({ holds }: Question, moment: Moment): boolean | null => holds(statesAt(moment), moment);
+
+const spansWhere = (moments: readonly Moment[], matches: (moment: Moment) => boolean): Span[] =>
+  joined(moments.filter(matches));
+
+const knownTo = (question: Question, moments: readonly Moment[]): Span[] =>
+  spansWhere(moments, (moment) => answerAt(question, moment) !== null);
+
+interface Found extends Span, Pick<Condition, 'cause'> {
+  readonly latest: number | null;
+}
+
+/** If it already holds when the journals begin to speak, it may have begun at any time before at which Umpire could not see either. */
+const earliestStart = (from: number, known: readonly Span[], unchecked: readonly Span[]): number => {
+  const unknown = unchecked.flatMap((span) => without(span, known));
+  return unknown.find((span) => span.to === from)?.from ?? from;
+};
+
+const foundBy = (question: Question, moments: readonly Moment[], unchecked: readonly Span[]): Found[] =>
+  spansWhere(moments, (moment) => answerAt(question, moment) === true).map(({ from, to }) => {
+    const own = moments.filter((moment) => overlap(moment, { from, to }));
+    const downIn = (some: readonly Moment[]) => some.flatMap(question.about).filter((state) => state.kind === 'down');
+    const causes = question.condition.kind === 'node_down' ? downIn(own).map(({ cause }) => cause) : [];
+    const cause = DOWN_CAUSES.find((one) => causes.includes(one)) ?? null;
+    const latest = Math.min(to, Math.max(from, ...downIn(own.slice(0, 1)).map((state) => state.latest ?? from)));
+    const earliest = earliestStart(from, knownTo(question, moments), unchecked);
+    return { from: earliest, to, cause, latest: latest > earliest ? latest : null };
+  });
+
+/** The journals decide where they know. Elsewhere the record stays. An event keeps its id if any of its time remains. */
+const merged = (
+  condition: Condition,
+  recorded: readonly EventDraft[],
+  found: readonly Found[],
+  known: readonly Span[],
+): EventDraft[] => {
+  const remains = recorded.flatMap((event) => without(spanOf(event), known));
+  const unused = new Set(recorded);
+  return joined([...found, ...remains]).map((span) => {
+    const earlier = recorded.filter((event) => event.from === span.from || overlap(spanOf(event), span));
+    const reused = earlier.find((event) => unused.delete(event));
+    const own = found.filter((one) => overlap(one, span));
+    const [first] = earlier;
+    const latest = own[0]?.from === span.from ? own[0].latest : first?.from === span.from ? first.fromLatest : null;
+    return {
+      ...condition,
+      id: reused?.id,
+      cause: own.find(({ cause }) => cause)?.cause ?? first?.cause ?? null,
+      from: span.from as Instant,
+      fromLatest: latest as Instant | null,
+      to: span.to === Infinity ? null : (span.to as Instant),
+      savedByVote: first?.savedByVote ?? false,
+      source: own.length > 0 ? 'journal' : (first?.source ?? 'check'),
+    };
+  });
+};
+
+/**
+ * Corrects the events of a cluster with what the journals of its nodes say.
+ * @param recorded all that had not ended when the moments begin
+ */
+export const correctedEvents = (
+  recorded: readonly EventDraft[],
+  moments: readonly Moment[],
+  nodes: readonly NamedNode[],
+): EventDraft[] => {
+  const now = moments.at(-1)?.to;
+  const recordOf = (condition: Condition): EventDraft[] => recorded.filter((one) => isSameCondition(one, condition));
+  const unchecked = recordOf(ofCluster('unchecked'));
+  const questions = [NO_QUORUM, NO_VOTE, ...nodes.map(isDown)];
+  const answers = questions.map((question) => ({ question, all: foundBy(question, moments, unchecked.map(spanOf)) }));
+  // A device that hangs, or that qnetd turns down, logs nothing.
+  const explained = asSeenLate(answers.flatMap(({ all }) => all));
+  const unlogged = recordOf(NO_VOTE.condition)
+    .map(spanOf)
+    .filter((span) => !explained.some(({ from, to }) => from <= span.from && span.to <= to));
+  const events = answers.flatMap(({ question, all }) => {
+    const found = all
+      .map((one) => (one.to === now ? { ...one, to: Infinity } : one))
+      .filter(({ from, to, cause }) => to - from >= question.shortestMs(cause));
+    const known = knownTo(question, moments).flatMap((span) => without(span, question === NO_VOTE ? unlogged : []));
+    return merged(question.condition, recordOf(question.condition), found, known);
+  });
+  const stops = events.filter(({ kind }) => kind === 'no_quorum').map(spanOf);
+  const conditions = [ofCluster('unchecked'), ...questions.map(({ condition }) => condition)];
+  return [
+    ...events,
+    ...merged(ofCluster('unchecked'), unchecked, [], [...knownTo(NO_QUORUM, moments), ...stops]),
+    ...recorded.filter((event) => !conditions.some((condition) => isSameCondition(event, condition))),
+  ];
+};

@@ -1,0 +1,97 @@
+import type { Finding } from '../../../kernel/finding.ts';
+import type { Instant } from '../../../kernel/time.ts';
+import type { Presence } from '../presence.ts';
+import { hasTwoVotes } from '../split-brain.ts';
+import { voteError } from '../vote-finding.ts';
+import type { State } from '../vote-state.ts';
+import { asSeenLate, type NamedNode } from './corrected-events.ts';
+import type { EventKind } from './event.ts';
+import type { Moment } from './moments.ts';
+import type { Reconstruction } from './reconstruct.ts';
+import { covers, inOrder, spanOf, stepAt } from './spans.ts';
+
+/** An entry of the vote history. */
+export interface Change {
+  readonly from: Instant;
+  readonly state: State;
+  readonly presence: Presence;
+  readonly findings: readonly Finding[];
+}
+
+type Standing = Omit<Change, 'from'>;
+
+export interface Corrections extends Reconstruction {
+  readonly nodes: readonly NamedNode[];
+  readonly clusterName: string;
+  /** The votes that it needs. */
+  readonly quorum: number;
+}
+
+const WELL: Standing = { state: 'ok', presence: 'present', findings: [] };
+
+const isSame = (one: Standing, other: Standing): boolean =>
+  one.state === other.state && one.presence === other.presence;
+
+/** @returns null if the journals show no event at that time */
+const loggedAt = (at: number, moment: Moment, { events, nodes, clusterName, quorum }: Corrections): Standing | null => {
+  const own = events.filter((event) => event.source === 'journal' && covers([spanOf(event)], at));
+  const has = (kind: EventKind): boolean => own.some((event) => event.kind === kind);
+  if (own.length === 0) return null;
+  const subjectOf = ({ address, nodeName }: Omit<NamedNode, 'nodeId'>) => ({
+    subject: address ?? '',
+    called: nodeName ?? address ?? '',
+  });
+  const withVote = (hasVote: boolean): NamedNode[] =>
+    nodes.filter(({ nodeId }) => {
+      const state = moment.nodes.get(nodeId);
+      return state?.kind === 'running' && state.hasVote === hasVote;
+    });
+  const findings = [
+    ...(has('no_quorum') ? [voteError('quorum_lost', clusterName, { quorum })] : []),
+    ...own
+      .filter(({ kind }) => kind === 'node_down')
+      .map((event) => voteError('node_offline', subjectOf(event), { address: event.address ?? '' })),
+    ...(has('no_vote') ? withVote(false).map((node) => voteError('client_absent', subjectOf(node))) : []),
+  ];
+  if (has('no_quorum')) return { state: 'lost', presence: 'absent', findings };
+  const isAbsent = has('no_vote') && withVote(true).length === 0;
+  return { state: 'at-risk', presence: isAbsent ? 'absent' : 'degraded', findings };
+};
+
+/**
+ * The vote history as it really was. What Umpire saw stays, unless it saw nothing, or saw an event of the journals late. Faults that no
+ * journal shows, such as two votes or differing configurations, always stay. So does the present state.
+ * @param seen what Umpire saw, oldest first, from the last change before the moments on
+ */
+export const correctedHistory = (seen: readonly Change[], corrections: Corrections): Change[] => {
+  const { events, moments } = corrections;
+  const [first, last] = [seen[0], seen.at(-1)];
+  if (!first || !last) return [];
+  const late = asSeenLate(events.filter(({ source }) => source === 'journal').map(spanOf));
+  const isRefutable = (change: Change, index: number): boolean =>
+    change.presence === 'unknown' ||
+    late.some(({ from, to }) => from <= change.from && (seen[index + 1]?.from ?? Infinity) <= to);
+  const lasting = seen.filter((one, index) => one.state === 'ok' || (!hasTwoVotes(one) && !isRefutable(one, index)));
+  const recorded = events.map(spanOf);
+
+  const standingAt = (at: number): Standing => {
+    const shown = stepAt(seen, at) ?? first;
+    const moment = stepAt(moments, at);
+    if (!moment || at >= last.from || hasTwoVotes(shown)) return shown;
+    const logged = loggedAt(at, moment, corrections);
+    if (logged) return isSame(logged, shown) ? shown : logged;
+    const isAllKnown = [...moment.nodes.values()].every(({ kind }) => kind !== 'unknown');
+    if (!isAllKnown || lasting.includes(shown) || covers(recorded, at)) return shown;
+    return stepAt(lasting, at) ?? WELL;
+  };
+
+  const edges = [...seen, ...moments, ...recorded].map(({ from }) => from).concat(recorded.map(({ to }) => to));
+  const changes: Change[] = [];
+  for (const from of inOrder(edges).filter((at) => at >= first.from && at <= last.from)) {
+    const { state, presence, findings } = standingAt(from);
+    const previous = changes.at(-1);
+    const change = { from: from as Instant, state, presence, findings };
+    if (!previous || !isSame(previous, change) || hasTwoVotes(previous) !== hasTwoVotes(change)) changes.push(change);
+  }
+  return changes;
+};

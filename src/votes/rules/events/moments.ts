@@ -1,0 +1,91 @@
+import { MINUTE_MS, SECOND_MS } from '../../../kernel/time.ts';
+import type { NodeState } from './boot-states.ts';
+import type { EventDraft } from './event.ts';
+import { inOrder, overlap, spanOf, stepAt, type Span } from './spans.ts';
+
+/** The states of each node, oldest first, by its id in corosync. */
+export type StatesByNode = ReadonlyMap<number, readonly NodeState[]>;
+
+/** A time in which no node changed. A node that runs outside the quorate partition is down here. */
+export interface Moment extends Span {
+  readonly nodes: ReadonlyMap<number, NodeState>;
+}
+
+/** How much later than the nodes Umpire can see something begin or end. */
+export const LAG_MS = 3 * MINUTE_MS;
+/** corosync needs about 7 s to give up a member. */
+const DETECTION_MS = 10 * SECOND_MS;
+
+const lists = (state: NodeState | undefined, nodeId: number): boolean =>
+  state?.kind === 'running' && state.members.includes(nodeId);
+
+/** A peer that has outlived a node knows when that died. One that died with it only knows that it lived nearly as long. */
+const datedByPeer = (state: NodeState, nodeId: number, peer: readonly NodeState[]): NodeState => {
+  if (state.kind !== 'down' || state.latest === undefined) return state;
+  const lastListed = peer.findLastIndex((one) => one.from <= state.from && lists(one, nodeId));
+  const change = lastListed === -1 ? undefined : peer.slice(lastListed).find((one) => !lists(one, nodeId));
+  if (!change || change.from < state.from - DETECTION_MS || change.from > state.latest) return state;
+  return change.kind === 'running'
+    ? { from: Math.max(state.from, change.from), kind: 'down', cause: state.cause }
+    : { ...state, from: Math.max(state.from, change.from - DETECTION_MS) };
+};
+
+const withDatedCrashes = (all: StatesByNode): StatesByNode =>
+  new Map(
+    [...all].map(([nodeId, states]) => {
+      const peers = [...all].flatMap(([id, own]) => (id === nodeId ? [] : [own]));
+      return [nodeId, states.map((state) => peers.reduce((one, peer) => datedByPeer(one, nodeId, peer), state))];
+    }),
+  );
+
+export const isQuorate = (state: NodeState): boolean => state.kind === 'running' && state.isQuorate;
+
+const asPeersSeeIt = (nodeId: number, state: NodeState, peers: readonly NodeState[]): NodeState => {
+  const quorate = peers.filter(isQuorate);
+  if (state.kind === 'running' && !state.isQuorate && quorate.length > 0)
+    return { from: state.from, kind: 'down', cause: 'cut_off' };
+  const isLeftOut = quorate.length > 0 && !quorate.some((peer) => lists(peer, nodeId));
+  return state.kind === 'unknown' && isLeftOut ? { from: state.from, kind: 'down', cause: null } : state;
+};
+
+/**
+ * A node that does not answer cannot say whether it ran on alone. If the others have since got quorum without it, it is taken to have been
+ * down from when they last saw it, unless Umpire has seen the cluster run meanwhile. Its own journal corrects that when it returns.
+ * @param blind when Umpire knew of no quorum
+ */
+const withAbsenceExtended = (moments: readonly Moment[], nodeId: number, blind: readonly Span[]): Moment[] => {
+  const result: Moment[] = [];
+  for (const moment of moments.toReversed()) {
+    const states = [...moment.nodes.values()];
+    const later = result.at(-1)?.nodes.get(nodeId);
+    const isOpen = moment.nodes.get(nodeId)?.kind === 'unknown' && blind.some((span) => overlap(span, moment));
+    const isWitnessed = states.some(({ kind }) => kind !== 'unknown') && !states.some((one) => lists(one, nodeId));
+    if (later?.kind === 'down' && isOpen && isWitnessed) {
+      // While the others were down too, it may have gone at any time.
+      const latest = states.some(({ kind }) => kind === 'running') ? undefined : (later.latest ?? moment.to);
+      result.push({ ...moment, nodes: new Map(moment.nodes).set(nodeId, { ...later, latest }) });
+    } else result.push(moment);
+  }
+  return result.toReversed();
+};
+
+/** Puts the accounts of all nodes side by side. */
+export const momentsOf = (states: StatesByNode, period: Span, recorded: readonly EventDraft[]): Moment[] => {
+  const dated = [...withDatedCrashes(states)];
+  const changes = dated.flatMap(([, own]) => own.map(({ from }) => from));
+  const starts = inOrder([period.from, ...changes.filter((at) => at > period.from && at < period.to)]);
+  const moments = starts.map((from, index): Moment => {
+    const own = dated.map(([nodeId, all]): [number, NodeState] => [
+      nodeId,
+      stepAt(all, from) ?? { from, kind: 'unknown' },
+    ]);
+    const peersOf = (nodeId: number): NodeState[] => own.flatMap(([id, state]) => (id === nodeId ? [] : state));
+    const nodes = new Map(own.map(([nodeId, state]) => [nodeId, asPeersSeeIt(nodeId, state, peersOf(nodeId))]));
+    return { from, to: starts[index + 1] ?? period.to, nodes };
+  });
+  const blind = recorded
+    .filter(({ kind }) => kind === 'unchecked' || kind === 'no_quorum')
+    .map((event) => ({ ...spanOf(event), from: event.from - LAG_MS }));
+  const unheard = dated.flatMap(([nodeId, own]) => (own.length === 0 ? nodeId : []));
+  return unheard.reduce((all, nodeId) => withAbsenceExtended(all, nodeId, blind), moments);
+};

@@ -1,0 +1,114 @@
+import type { JournalBoot } from '../../../corosync/tools/journal.ts';
+import { SECOND_MS } from '../../../kernel/time.ts';
+import { isSameRing } from '../rings.ts';
+import { statesInBoot, type NodeState } from './boot-states.ts';
+import type { NodeCursor, NodeStatus } from './cursor.ts';
+import { covers, type Span } from './spans.ts';
+
+/** What a node that answers has to say about the time since the cursor. */
+export interface NodeAccount {
+  /** With the start of the present boot. */
+  readonly cursor: NodeCursor;
+  readonly status: NodeStatus;
+  readonly boots: readonly JournalBoot[];
+  /** Times at which Umpire has read the node. A node that merely runs logs nothing. */
+  readonly readAt: readonly number[];
+}
+
+export interface Surroundings {
+  /** The time of the cursor. */
+  readonly since: number;
+  readonly nodeIds: readonly number[];
+  /** The events that are on record. */
+  readonly troubled: readonly Span[];
+}
+
+/** A boot whose times are Umpire's. */
+interface PlacedBoot extends JournalBoot {
+  readonly start: number;
+}
+
+const UNKNOWN = { kind: 'unknown' } as const;
+
+/** A boot that Umpire has never seen is placed by the node's clock, corrected by how wrong that is now, if it then fits between the others. */
+const placed = ({ cursor: { bootStarts }, status, boots }: NodeAccount, since: number): (PlacedBoot | null)[] => {
+  const present = boots.find(({ id }) => id === status.bootId);
+  const clockErrorMs = present ? present.startByNodeMs - (bootStarts[present.id] ?? NaN) : NaN;
+  const all = boots.map((boot) => {
+    const start = bootStarts[boot.id] ?? boot.startByNodeMs - clockErrorMs;
+    const entries = boot.entries?.map((entry) => ({ ...entry, atMs: start + entry.atMs })) ?? null;
+    return { ...boot, start, entries, firstMs: start + boot.firstMs, lastMs: start + boot.lastMs };
+  });
+  return all.map((boot, index) => {
+    const [earlier, later] = [all.slice(0, index), all.slice(index + 1)];
+    const fits =
+      boot.firstMs >= since &&
+      earlier.every(({ id, lastMs }) => !(id in bootStarts) || lastMs <= boot.firstMs) &&
+      later.every(({ firstMs }) => boot.lastMs <= firstMs);
+    return boot.id in bootStarts || fits ? boot : null;
+  });
+};
+
+/** A journal that lacks the node's present ring, or a stop of its corosync, has lost lines or never had them. */
+const agreesWithReading = (
+  { id, entries }: PlacedBoot,
+  states: readonly NodeState[],
+  account: NodeAccount,
+): boolean => {
+  const { cursor, status } = account;
+  if (id !== status.bootId) return true;
+  const { ringId } = status;
+  if (ringId === null) return states.some(({ kind }) => kind === 'down');
+  const rings = (entries ?? []).flatMap((entry) => (entry.kind === 'ring' ? entry.ringId : []));
+  return [...(id === cursor.bootId ? [cursor.ringId] : []), ...rings].some(
+    (ring) => ring !== null && isSameRing(ring, ringId),
+  );
+};
+
+const statesOf = (boot: PlacedBoot, account: NodeAccount, { since, nodeIds, troubled }: Surroundings): NodeState[] => {
+  const { cursor, status } = account;
+  const isFirst = boot.id === cursor.bootId;
+  const from = Math.max(since, boot.firstMs);
+  // The journal has been rotated since the cursor. What remains can be used only if all was well when it begins.
+  const hasLostItsStart = isFirst && from > since && covers(troubled, from);
+  if (boot.entries === null || hasLostItsStart) return [{ from, ...UNKNOWN }];
+  const end = boot.id === status.bootId ? { at: boot.start + status.uptimeMs, hasVote: status.hasVote } : undefined;
+  const states = statesInBoot({ from, members: isFirst ? nodeIds : null, entries: boot.entries, end });
+  return agreesWithReading(boot, states, account) ? states : [{ from, ...UNKNOWN }];
+};
+
+/** The last lines before a power cut may never reach the disk, so only the next boot is a sure limit. */
+const afterBoot = (boot: PlacedBoot, last: NodeState, next: PlacedBoot | null, { readAt }: NodeAccount): NodeState => {
+  const from = Math.max(boot.lastMs, last.from);
+  if (next === null || last.kind === 'unknown') return { from, ...UNKNOWN };
+  if (boot.wasShutDown && last.kind === 'down') return { from, kind: 'down', cause: 'shut_down' };
+  const lastSign = Math.max(from, ...readAt.filter((at) => at < next.firstMs));
+  return { from: lastSign, kind: 'down', cause: 'crashed', latest: next.firstMs };
+};
+
+/** Without a journal, a new boot id still proves that the node was down just before that boot. */
+const provenByBootId = ({ cursor, status }: NodeAccount, since: number): NodeState[] => {
+  const start = cursor.bootStarts[status.bootId] ?? since;
+  if (status.bootId === cursor.bootId || start - SECOND_MS <= since) return [];
+  return [
+    { from: start - SECOND_MS, kind: 'down', cause: null },
+    { from: start, ...UNKNOWN },
+  ];
+};
+
+/** What a node has been doing since the cursor, oldest first. The time before the first state is unknown. */
+export const statesOfNode = (account: NodeAccount, surroundings: Surroundings): NodeState[] => {
+  const { since, nodeIds } = surroundings;
+  if (account.status.mark === account.cursor.mark)
+    return [{ from: since, kind: 'running', members: nodeIds, isQuorate: true, hasVote: true }];
+  const boots = placed(account, since);
+  if (boots.at(-1)?.id !== account.status.bootId) return provenByBootId(account, since);
+  return boots.flatMap((boot, index) => {
+    const states = boot ? statesOf(boot, account, surroundings) : [];
+    const [last, next] = [states.at(-1), boots[index + 1]];
+    if (!boot || !last || next === undefined) return states;
+    // An estimate of when the vote came back can lie after the end of the boot.
+    const own = states.filter(({ from }, at) => at === 0 || from <= boot.lastMs);
+    return [...own, afterBoot(boot, own.at(-1) ?? last, next, account)];
+  });
+};
