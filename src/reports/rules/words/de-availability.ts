@@ -38,6 +38,17 @@ export const DE_AVAILABILITY = {
   chartAbout: (clusters: string) =>
     `Die Stimmen von ${clusters}, nach Tagen oder Wochen. Auch der kleinste Anteil erscheint als dünne Linie.`,
   clusterCount: (count: number, shown: string) => (count === 1 ? 'einem Cluster' : `${shown} Clustern`),
+  columns: {
+    ranShare: 'Nachweislich gelaufen',
+    stops: 'Stillstände',
+    stopped: 'Stillstand',
+    unchecked: 'Quorum unbekannt',
+    provisional: 'Vorläufig',
+    node: 'Knoten',
+    cause: 'Ursache',
+    fromLatest: 'Beginn spätestens',
+    savedByVote: 'Dank der Stimme weitergelaufen',
+  },
   figures: {
     clusters: 'Cluster',
     presentShare: 'Verfügbarkeit',

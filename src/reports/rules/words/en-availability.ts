@@ -38,6 +38,17 @@ export const EN_AVAILABILITY = {
   chartAbout: (clusters: string) =>
     `The votes of ${clusters}, by day or week. Even the smallest share is drawn as a thin line.`,
   clusterCount: (count: number, shown: string) => (count === 1 ? 'one cluster' : `${shown} clusters`),
+  columns: {
+    ranShare: 'Known to have run',
+    stops: 'Stops',
+    stopped: 'Stopped',
+    unchecked: 'Quorum unknown',
+    provisional: 'May still change',
+    node: 'Node',
+    cause: 'Cause',
+    fromLatest: 'Start at the latest',
+    savedByVote: 'Saved by the vote',
+  },
   figures: {
     clusters: 'Clusters',
     presentShare: 'Availability',

@@ -38,6 +38,17 @@ export const FR_AVAILABILITY = {
   chartAbout: (clusters: string) =>
     `Les votes de ${clusters}, par jour ou par semaine. Même la plus petite part est tracée d’un trait fin.`,
   clusterCount: (count: number, shown: string) => (count === 1 ? 'un cluster' : `${shown} clusters`),
+  columns: {
+    ranShare: 'Fonctionnement confirmé',
+    stops: 'Arrêts',
+    stopped: 'À l’arrêt',
+    unchecked: 'Quorum inconnu',
+    provisional: 'Provisoire',
+    node: 'Nœud',
+    cause: 'Cause',
+    fromLatest: 'Début au plus tard',
+    savedByVote: 'Sauvé par le vote',
+  },
   figures: {
     clusters: 'Clusters',
     presentShare: 'Disponibilité',
