@@ -1,5 +1,5 @@
 import { DAY_MS, type Instant, type Period } from '../../kernel/time.ts';
-import { endOf, type ClusterEvent } from './events/event.ts';
+import type { ClusterEvent } from './events/event.ts';
 import type { Presence } from './presence.ts';
 import type { Stretch } from './stretches.ts';
 import type { State } from './vote-state.ts';
@@ -39,7 +39,7 @@ const LONGEST_RANKED_MS = 400 * DAY_MS;
 /** Higher is worse: a stop, then a failed node, then the others, each by its length. */
 export const rankOfEvent = (event: ClusterEvent): number => {
   const level = event.kind === 'no_quorum' ? 2 : Number(event.cause === 'crashed');
-  return level * LONGEST_RANKED_MS + Math.min(endOf(event) - event.from, LONGEST_RANKED_MS - 1);
+  return level * LONGEST_RANKED_MS + Math.min((event.to ?? Infinity) - event.from, LONGEST_RANKED_MS - 1);
 };
 
 /** From best to worst. Unknown time never hides a fault that was seen. Of two equal parts the earlier one counts. */

@@ -1,5 +1,5 @@
 import type { Instant } from '../../kernel/time.ts';
-import { endOf, type ClusterEvent, type EventKind } from './events/event.ts';
+import type { ClusterEvent, EventKind } from './events/event.ts';
 import type { Presence } from './presence.ts';
 
 /** Whether some node of a cluster had quorum. */
@@ -34,7 +34,7 @@ export const phasesOf = (events: readonly ClusterEvent[]): Phase[] => {
   return [...cuts]
     .sort((a, b) => a - b)
     .map((at) => {
-      current = [...current, ...(begun.get(at) ?? [])].filter((event) => endOf(event) > at);
+      current = [...current, ...(begun.get(at) ?? [])].filter(({ to }) => to === null || to > at);
       return phaseOf(at, current);
     });
 };

@@ -1,5 +1,5 @@
 import type { Instant } from '../../../kernel/time.ts';
-import type { PresenceTimes, RunningTimes } from '../../../votes/rules/availability.ts';
+import type { PresenceTimes } from '../../../votes/rules/availability.ts';
 import type { EventKind } from '../../../votes/rules/events/event.ts';
 import type { Interruption } from '../../../votes/rules/interruptions.ts';
 import { PRESENCES, noTime, type PresenceBars } from '../chart-bars.ts';
@@ -9,7 +9,7 @@ import { writtenCount } from '../formats.ts';
 import { customerField, fieldsOf, figuresOf, sortedByName, tableOf, type Field } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import type { Worst } from '../worst.ts';
-import { caveatOf, runningFigures, runningTable } from './running.ts';
+import { caveatOf, runningFigures, runningTable, type RunningOfCluster } from './running.ts';
 
 export interface InterruptionOfCluster extends Omit<Interruption, 'changeId' | 'events'> {
   /** The codes of the findings at its worst moment, most important first; empty if there were just no reports. */
@@ -24,16 +24,12 @@ export interface ClusterInReport {
 }
 
 /** For a deleted cluster it ends with the deletion. */
-export interface AvailabilityOfCluster extends ClusterInReport {
+export interface AvailabilityOfCluster extends ClusterInReport, RunningOfCluster {
   /** The beginning of the period, or its first check if that was later. */
   readonly measuredSince: Instant;
   /** Milliseconds, which add up to the covered time. */
   readonly times: PresenceTimes;
-  readonly running: RunningTimes;
   readonly inMaintenance: PresenceTimes;
-  /** How often it lost quorum. */
-  readonly stops: number;
-  readonly isProvisional: boolean;
   /** Includes interruptions that are not listed. */
   readonly interruptionCount: number;
   readonly interruptions: readonly InterruptionOfCluster[];

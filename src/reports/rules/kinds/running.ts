@@ -4,11 +4,19 @@ import { writtenCount } from '../formats.ts';
 import { labelOf } from '../story-sentences.ts';
 import { customerField, figuresOf, tableOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
-import type { AvailabilityOfCluster } from './availability.ts';
 
 /* Whether the clusters ran, as both the availability report and the summary say it. */
 
-type Clusters = readonly AvailabilityOfCluster[];
+export interface RunningOfCluster {
+  readonly cluster: string;
+  readonly customer: string;
+  readonly running: RunningTimes;
+  /** How often it lost quorum. */
+  readonly stops: number;
+  readonly isProvisional: boolean;
+}
+
+type Clusters = readonly RunningOfCluster[];
 
 const MAX_NAMED = 3;
 
