@@ -39,6 +39,7 @@ const LOOKS = [
   'discover-cluster.sh',
   'prove-membership.sh',
   'look-node.sh',
+  'look-journal.sh',
   'look-arbiter.sh',
   'config-state.sh',
   'look-access.sh',

@@ -6,6 +6,7 @@ import { factTargets } from './targets/facts.ts';
 import { firewallTargets } from './targets/firewall.ts';
 import { handOverTargets } from './targets/hand-over.ts';
 import { inventoryTargets } from './targets/inventory.ts';
+import { journalTargets } from './targets/journals.ts';
 import { lineTargets } from './targets/lines.ts';
 import { permitTargets } from './targets/permits.ts';
 import { probeTargets } from './targets/probe.ts';
@@ -22,6 +23,7 @@ export const TARGETS: readonly Target[] = [
   ...probeTargets,
   ...firewallTargets,
   ...lineTargets,
+  ...journalTargets,
   ...handOverTargets,
   ...certificateTargets,
   ...voteStateTargets,

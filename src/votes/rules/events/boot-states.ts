@@ -21,8 +21,8 @@ export interface BootPart {
   /** The members at that time, with quorum and the vote; null if corosync had not started. */
   readonly members: readonly number[] | null;
   readonly entries: readonly JournalEntry[];
-  /** What a reading has shown of the vote at the end of the present boot. */
-  readonly end?: { readonly at: number; readonly hasVote: boolean };
+  /** Its last entry, or for the present boot the reading, with what that has shown of the vote. */
+  readonly end: { readonly at: number; readonly hasVote?: boolean };
 }
 
 interface Step<Value> {
@@ -65,7 +65,9 @@ const quorumIn = ({ from, members, entries }: BootPart): Step<boolean>[] => [
 
 const withoutVoteIn = ({ from, members, entries, end }: BootPart): Span[] => {
   const failures = entries.flatMap((entry) =>
-    entry.kind === 'unconnected' ? { from: entry.atMs - entry.forMs, to: entry.atMs + RECONNECT_MS } : [],
+    entry.kind === 'unconnected'
+      ? { from: entry.atMs - entry.forMs, to: Math.max(entry.atMs, Math.min(entry.atMs + RECONNECT_MS, end.at)) }
+      : [],
   );
   const untilConnected = (stop: number): Span => {
     const start = entries.find(({ kind, atMs }) => kind === 'device_start' && atMs >= stop)?.atMs ?? Infinity;
@@ -74,10 +76,9 @@ const withoutVoteIn = ({ from, members, entries, end }: BootPart): Span[] => {
   };
   const stops = entries.flatMap(({ kind, atMs }) => (kind === 'device_stop' ? atMs : []));
   const spans = joined([...failures, ...[...(members ? [] : [from]), ...stops].map(untilConnected)]);
-  return spans.map((span) => {
-    if (!end || span.from > end.at || span.to + ATTEMPT_MS < end.at) return span;
-    return { from: span.from, to: end.hasVote ? Math.min(span.to, end.at) : Infinity };
-  });
+  // The next failure may not be logged yet.
+  const isStillFailing = (span: Span): boolean => end.hasVote === false && span.to + ATTEMPT_MS >= end.at;
+  return spans.map((span) => (isStillFailing(span) ? { ...span, to: Infinity } : span));
 };
 
 /** @returns oldest first */

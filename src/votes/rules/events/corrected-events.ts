@@ -74,16 +74,26 @@ const earliestStart = (from: number, known: readonly Span[], unchecked: readonly
   return unknown.find((span) => span.to === from)?.from ?? from;
 };
 
-const foundBy = (question: Question, moments: readonly Moment[], unchecked: readonly Span[]): Found[] =>
-  spansWhere(moments, (moment) => answerAt(question, moment) === true).map(({ from, to }) => {
+const downIn = (question: Question, moments: readonly Moment[]) =>
+  moments.flatMap(question.about).filter((state) => state.kind === 'down');
+
+/** The gravest one. A node that has just started is cut off for a moment, whatever had happened to it. */
+const causeOf = (states: readonly Pick<Condition, 'cause'>[]): Condition['cause'] => {
+  const causes = states.map(({ cause }, index) => (cause === 'cut_off' && index > 0 ? null : cause));
+  return DOWN_CAUSES.find((cause) => causes.includes(cause)) ?? null;
+};
+
+const foundBy = (question: Question, moments: readonly Moment[], unchecked: readonly Span[]): Found[] => {
+  const known = knownTo(question, moments);
+  return spansWhere(moments, (moment) => answerAt(question, moment) === true).map(({ from, to }) => {
     const own = moments.filter((moment) => overlap(moment, { from, to }));
-    const downIn = (some: readonly Moment[]) => some.flatMap(question.about).filter((state) => state.kind === 'down');
-    const causes = question.condition.kind === 'node_down' ? downIn(own).map(({ cause }) => cause) : [];
-    const cause = DOWN_CAUSES.find((one) => causes.includes(one)) ?? null;
-    const latest = Math.min(to, Math.max(from, ...downIn(own.slice(0, 1)).map((state) => state.latest ?? from)));
-    const earliest = earliestStart(from, knownTo(question, moments), unchecked);
+    const atStart = downIn(question, own.slice(0, 1));
+    const earliest = atStart.length > 0 ? earliestStart(from, known, unchecked) : from;
+    const latest = Math.min(to, Math.max(from, ...atStart.map((state) => state.latest ?? from)));
+    const cause = question.condition.kind === 'node_down' ? causeOf(downIn(question, own)) : null;
     return { from: earliest, to, cause, latest: latest > earliest ? latest : null };
   });
+};
 
 /** The journals decide where they know. Elsewhere the record stays. An event keeps its id if any of its time remains. */
 const merged = (

@@ -30,7 +30,7 @@ export interface Corrections extends Reconstruction {
 const WELL: Standing = { state: 'ok', presence: 'present', findings: [] };
 
 const isSame = (one: Standing, other: Standing): boolean =>
-  one.state === other.state && one.presence === other.presence;
+  one.state === other.state && one.presence === other.presence && hasTwoVotes(one) === hasTwoVotes(other);
 
 /** @returns null if the journals show no event at that time */
 const loggedAt = (at: number, moment: Moment, { events, nodes, clusterName, quorum }: Corrections): Standing | null => {
@@ -56,6 +56,20 @@ const loggedAt = (at: number, moment: Moment, { events, nodes, clusterName, quor
   if (has('no_quorum')) return { state: 'lost', presence: 'absent', findings };
   const isAbsent = has('no_vote') && withVote(true).length === 0;
   return { state: 'at-risk', presence: isAbsent ? 'absent' : 'degraded', findings };
+};
+
+/** A state keeps its true start, and the reasons that Umpire saw for it, which say more than a journal. */
+const withoutRepeats = (
+  steps: readonly { from: Instant; standing: Standing }[],
+  seen: readonly Standing[],
+): Change[] => {
+  const kept: { from: Instant; standing: Standing }[] = [];
+  for (const { from, standing } of steps) {
+    const previous = kept.at(-1);
+    if (!previous || !isSame(previous.standing, standing)) kept.push({ from, standing });
+    else if (!seen.includes(previous.standing) && seen.includes(standing)) previous.standing = standing;
+  }
+  return kept.map(({ from, standing }) => ({ ...standing, from }));
 };
 
 /**
@@ -86,12 +100,9 @@ export const correctedHistory = (seen: readonly Change[], corrections: Correctio
   };
 
   const edges = [...seen, ...moments, ...recorded].map(({ from }) => from).concat(recorded.map(({ to }) => to));
-  const changes: Change[] = [];
-  for (const from of inOrder(edges).filter((at) => at >= first.from && at <= last.from)) {
-    const { state, presence, findings } = standingAt(from);
-    const previous = changes.at(-1);
-    const change = { from: from as Instant, state, presence, findings };
-    if (!previous || !isSame(previous, change) || hasTwoVotes(previous) !== hasTwoVotes(change)) changes.push(change);
-  }
-  return changes;
+  const times = inOrder(edges).filter((at) => at >= first.from && at <= last.from);
+  return withoutRepeats(
+    times.map((from) => ({ from: from as Instant, standing: standingAt(from) })),
+    seen,
+  );
 };

@@ -72,7 +72,8 @@ const statesOf = (boot: PlacedBoot, account: NodeAccount, { since, nodeIds, trou
   // The journal has been rotated since the cursor. What remains can be used only if all was well when it begins.
   const hasLostItsStart = isFirst && from > since && covers(troubled, from);
   if (boot.entries === null || hasLostItsStart) return [{ from, ...UNKNOWN }];
-  const end = boot.id === status.bootId ? { at: boot.start + status.uptimeMs, hasVote: status.hasVote } : undefined;
+  const end =
+    boot.id === status.bootId ? { at: boot.start + status.uptimeMs, hasVote: status.hasVote } : { at: boot.lastMs };
   const states = statesInBoot({ from, members: isFirst ? nodeIds : null, entries: boot.entries, end });
   return agreesWithReading(boot, states, account) ? states : [{ from, ...UNKNOWN }];
 };
@@ -83,7 +84,8 @@ const afterBoot = (boot: PlacedBoot, last: NodeState, next: PlacedBoot | null, {
   if (next === null || last.kind === 'unknown') return { from, ...UNKNOWN };
   if (boot.wasShutDown && last.kind === 'down') return { from, kind: 'down', cause: 'shut_down' };
   const lastSign = Math.max(from, ...readAt.filter((at) => at < next.firstMs));
-  return { from: lastSign, kind: 'down', cause: 'crashed', latest: next.firstMs };
+  // What it logged last has held for a moment at least, so an absence that had just ended stays an event of its own.
+  return { from: lastSign + 1, kind: 'down', cause: 'crashed', latest: next.firstMs };
 };
 
 /** Without a journal, a new boot id still proves that the node was down just before that boot. */
@@ -106,9 +108,6 @@ export const statesOfNode = (account: NodeAccount, surroundings: Surroundings): 
   return boots.flatMap((boot, index) => {
     const states = boot ? statesOf(boot, account, surroundings) : [];
     const [last, next] = [states.at(-1), boots[index + 1]];
-    if (!boot || !last || next === undefined) return states;
-    // An estimate of when the vote came back can lie after the end of the boot.
-    const own = states.filter(({ from }, at) => at === 0 || from <= boot.lastMs);
-    return [...own, afterBoot(boot, own.at(-1) ?? last, next, account)];
+    return boot && last && next !== undefined ? [...states, afterBoot(boot, last, next, account)] : states;
   });
 };

@@ -73,7 +73,7 @@ const seconds = (at: number | null): string => (at === null ? '' : String(Math.r
 /** Such as `100~130-160 pve-2 crashed, saved`, where the start lies between 100 and 130. */
 export const linesOf = (events: readonly EventDraft[]): string[] =>
   events
-    .toSorted((a, b) => a.from - b.from)
+    .toSorted((a, b) => Math.round(a.from / 1000) - Math.round(b.from / 1000))
     .map(({ from, fromLatest, to, kind, nodeName, cause, savedByVote }) => {
       const start = fromLatest === null ? seconds(from) : `${seconds(from)}~${seconds(fromLatest)}`;
       const what = nodeName ? `${nodeName} ${cause ?? 'down'}` : kind;

@@ -1,0 +1,119 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { ClusterEvent, VoteChange } from '../../../client/umpire.ts';
+import { HOUR_MS, iso, plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
+import { JournalCursor } from '../../../src/votes/store/events/journal-cursor.entity.ts';
+import { WatchVotes } from '../../../src/votes/watch/watch-votes.ts';
+import type { JobsApp } from '../changes/jobs-app.ts';
+import { onEachDatabase } from '../each-database.ts';
+import { refusing, told } from '../fake-cluster.ts';
+import { sourcesOf, startWellApp } from './sources.ts';
+
+const BOOT = '215c192a-f621-428a-bf1c-848dee905409';
+const UPTIME = 1000;
+
+onEachDatabase('the journals of the nodes', (start) => {
+  let app: JobsApp;
+  let begin: Instant;
+  const { rows } = sourcesOf(() => app);
+  const at = (seconds: number): string => iso(plus(begin, seconds * SECOND_MS));
+  const list = async <T>(path: string): Promise<T[]> => (await app.admin.get(`/v1/${path}`).expect(200)).body.items;
+  const events = () => list<ClusterEvent>(`cluster-events?clusterId=${app.clusterId}`);
+  const history = async (query = '') =>
+    (await list<VoteChange>(`clusters/${app.clusterId}/vote-history?from=${at(1)}&${query}`)).toReversed();
+  const asked = (): number => app.hosts.calls.filter(({ script }) => script === 'look-journal.sh').length;
+
+  /** @param lines what each node has logged, newest first, with seconds since the start of the test. The device has then reconnected */
+  const read = async (...lines: readonly string[]): Promise<void> => {
+    const uptime = UPTIME + (app.clock.now() - begin) / SECOND_MS;
+    for (const node of app.hosts.cluster.nodes) {
+      const entries = lines.map((line) => line.replace(/^\d+/, (time) => `${UPTIME + Number(time)}.000`));
+      const head = `boot ${BOOT.replaceAll('-', '')} 1.000 1.000 ${uptime}.000 ${uptime}.000`;
+      const { stdout } = app.hosts.cluster.viewOf(node).device;
+      app.hosts.printed.set(node.address, {
+        boot: told(`${BOOT} ${uptime}.00\n`),
+        journal: told([head, ...entries, 'complete\n'].join('\n')),
+        ...(lines.length > 0 && { device: told(stdout.replace(/(Connected since:\s+)\d{4}/, '$12099')) }),
+      });
+    }
+    const watch = app.umpire.app.get(WatchVotes, { strict: false });
+    await watch.soon(app.clusterId);
+    await app.tick('read-after-job');
+  };
+  const SWITCH = ['168 quorate', '160 unconnected 60000', '100 inquorate'];
+  const leaveUnwatched = (): void => app.clock.advance(6 * HOUR_MS);
+
+  beforeEach(async () => {
+    app = await startWellApp(start);
+    begin = app.clock.now();
+    await read();
+  });
+  afterEach(() => app.close());
+
+  it('are not read on a quiet day, and nothing is stored for them', async () => {
+    const cursors = await rows(JournalCursor);
+    for (let round = 0; round < 3; round += 1) {
+      app.clock.advance(60 * SECOND_MS);
+      await read();
+    }
+    expect([asked(), cursors.length, await rows(JournalCursor), await events()]).toEqual([0, 1, cursors, []]);
+  });
+
+  it('are not needed to know that nothing happened while Umpire was stopped', async () => {
+    leaveUnwatched();
+    await read();
+    await read();
+    expect([asked(), await events(), await history()]).toEqual([0, [], []]);
+    expect((await history('asSeen=true')).map(({ to }) => to)).toEqual(['unknown', 'ok']);
+  });
+
+  it('add a loss of quorum to the events, the vote history and the availability, once (invariant 44)', async () => {
+    leaveUnwatched();
+    for (let round = 0; round < 3; round += 1) await read(...SWITCH);
+    const learned = { source: 'journal', learnedAt: iso(app.clock.now()) };
+    expect((await events()).toSorted((a, b) => a.kind.localeCompare(b.kind))).toMatchObject([
+      { kind: 'no_quorum', from: at(100), to: at(168), ...learned },
+      { kind: 'no_vote', from: at(100), to: at(164), ...learned },
+    ]);
+    expect(await history()).toMatchObject([
+      {
+        at: at(100),
+        from: 'ok',
+        to: 'lost',
+        findings: expect.arrayContaining([expect.objectContaining({ code: 'quorum_lost' })]),
+        ...learned,
+      },
+      { at: at(168), from: 'lost', to: 'ok', ...learned },
+    ]);
+    const { body } = await app.admin.get(`/v1/clusters/${app.clusterId}/availability?from=${at(1)}&to=${at(20_000)}`);
+    expect(body).toMatchObject({ seconds: { absent: 68, unknown: 0 }, incidentCount: 1 });
+    const before = asked();
+    await read(...SWITCH);
+    expect(asked()).toBe(before);
+  });
+
+  it('leave the time unknown if they cannot be read, and are not asked for ever', async () => {
+    app.hosts.before('look-journal.sh', () => refusing('gate_refused'));
+    leaveUnwatched();
+    for (let round = 0; round < 4; round += 1) await read(...SWITCH);
+    expect(await events()).toMatchObject([{ kind: 'unchecked', source: 'check', to: iso(app.clock.now()) }]);
+    expect((await history()).map(({ to }) => to)).toEqual(['unknown', 'ok']);
+    const before = asked();
+    await read(...SWITCH);
+    expect(asked()).toBe(before);
+  });
+
+  it('are listed page by page in the order in which things happened', async () => {
+    leaveUnwatched();
+    await read('560 unconnected 60000', ...SWITCH);
+    const pages: string[] = [];
+    for (let cursor = ''; pages.length < 5;) {
+      const { body } = await app.admin
+        .get(`/v1/cluster-events?arbiterId=${app.arbiterId}&limit=1${cursor}`)
+        .expect(200);
+      pages.push(body.items[0].from);
+      if (body.nextCursor === null) break;
+      cursor = `&cursor=${body.nextCursor}`;
+    }
+    expect(pages).toEqual([at(500), at(100), at(100)]);
+  });
+});

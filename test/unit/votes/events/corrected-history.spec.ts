@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import { instant } from '../../../../src/kernel/time.ts';
+import { correctedHistory, type Change } from '../../../../src/votes/rules/events/corrected-history.ts';
+import { anyError } from '../../any-finding.ts';
+import { NODES, reconstructed } from './accounts.ts';
+import { ModelSite } from './site-model.ts';
+
+/** @param seen such as `118 at-risk degraded node_offline` */
+const corrected = (act: (site: ModelSite) => void, ...seen: readonly string[]): string[] => {
+  const site = new ModelSite();
+  act(site);
+  const changes = ['-50 ok present', ...seen].map((line) => {
+    const [from, state, presence, ...codes] = line.split(' ');
+    const findings = codes.map((code) => anyError(code, 'pve-1', 'It is so.'));
+    return { from: instant(0) + Number(from) * 1000, state, presence, findings } as Change;
+  });
+  const by = { ...reconstructed(site.told, [0, 2000]), nodes: NODES, clusterName: 'acme', quorum: 2 };
+  return correctedHistory(changes, by)
+    .slice(1)
+    .map(({ from, state, presence, findings }) =>
+      [from / 1000, state, presence, ...findings.map(({ code }) => code)].join(' '),
+    );
+};
+const crash = (site: ModelSite): void => site.crash(100, 300, 0);
+const nothing = (): void => undefined;
+
+it('replaces unknown time with a loss of quorum', () => {
+  expect(corrected((site) => site.switchRestarts(100, 168), '130 unknown unknown', '200 ok present')).toEqual([
+    '100 lost absent quorum_lost client_absent client_absent',
+    '168 at-risk absent client_absent client_absent',
+    '169 ok present',
+  ]);
+});
+
+it('gives a crash its true times and the reasons that Umpire saw, without the unknown seconds at its end', () => {
+  expect(
+    corrected(crash, '118 at-risk degraded one_failure_from_loss', '305 unknown unknown', '325 ok present'),
+  ).toEqual(['100 at-risk degraded one_failure_from_loss', '300 ok present']);
+});
+
+it('fills a time in which nobody watched and nothing happened with the state before', () => {
+  expect(corrected(nothing, '100 unknown unknown', '900 ok present')).toEqual([]);
+  const differing = '50 at-risk degraded config_versions_differ';
+  expect(corrected(nothing, differing, '100 unknown unknown', '900 ok present')).toEqual([differing, '900 ok present']);
+});
+
+it('keeps a fault that outlasts the event', () => {
+  expect(corrected(crash, '118 at-risk degraded node_offline', '1500 ok present')).toEqual([
+    '100 at-risk degraded node_offline',
+    '1500 ok present',
+  ]);
+});
+
+it('keeps two votes, and the present state', () => {
+  const seen = ['150 lost absent two_quorate_partitions', '310 unknown unknown'];
+  expect(corrected(crash, ...seen)).toEqual(['100 at-risk degraded node_offline', ...seen]);
+});
