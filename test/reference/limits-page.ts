@@ -79,7 +79,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'newest readings that are kept beyond that': count('reading-budgets.ts', 'NEWEST_ROWS'),
     'changes of a vote in a day': count('record-history.ts', 'DAILY_TRANSITIONS'),
     'beyond that, states that last at least': time('record-history.ts', 'LASTING_MS'),
-    'outages of a cluster’s nodes in a day': count('outages.store.ts', 'DAILY_OUTAGES'),
+    'events of one kind for a cluster in a day': count('cluster-events.store.ts', 'DAILY_EVENTS'),
     'messages and their deliveries': time('prune-notices.ts', 'KEPT_MS'),
     'the record of an onboarding; its cluster and jobs stay': time('prune-onboardings.ts', 'RETENTION_MS'),
     'a tunnel that no node uses': time('enrolment.ts', 'UNUSED_MS'),

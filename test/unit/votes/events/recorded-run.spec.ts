@@ -18,8 +18,8 @@ it('tells from two real journals what was done to the nodes while Umpire saw not
   // The comments have the times at which the lab's samples changed, or the power went.
   expect(linesOf(events)).toEqual([
     '23969-23999 no_vote', // line cut: 23968.7 to 23999.4
-    '24031-24077 no_vote', // switch off: 24030.3 to 24073.6
     '24031-24072 no_quorum', // 24031.3 to 24071.6
+    '24031-24077 no_vote', // switch off: 24030.3 to 24073.6
     '24094-24114 no_vote', // qnetd stopped: 24093.4 to 24110.7
     '24118-24127 no_vote', // a device stopped: 24118.5 to 24126.9. One that was killed at 24134.7 lost no vote
     '24145-24175 pve-2 crashed, saved', // 24145.8 to 24174.6
