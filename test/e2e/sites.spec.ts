@@ -103,6 +103,31 @@ describeWorld('Customers behind routers', { env }, (world) => {
     await allAreOk();
   });
 
+  it('have a loss of quorum on record that Umpire could not see (invariant 44)', async () => {
+    const { client, lab } = world();
+    const { nodes, clusterId } = customers.bank;
+    const sampler = lab.sampler(['bank']);
+    await sampler.start();
+    const inquorate = async () => (await sampler.record()).inquorate();
+    await Promise.all(nodes.map((node) => node.cut()));
+    const secondsWithout = async () => (await inquorate()).map(({ start, end }) => (end - start) / 1000 > 10);
+    await expect.poll(secondsWithout, PATIENTLY).toEqual([true, true]);
+    await Promise.all(nodes.map((node) => node.plug()));
+    await allAreOk();
+    const near = (at: number) => expect.toSatisfy((time: string) => Math.abs(Date.parse(time) - at) < 3000);
+    const losses = await inquorate();
+    const [from, to] = [Math.max(...losses.map(({ start }) => start)), Math.min(...losses.map(({ end }) => end))];
+    const recorded = (path: string) => async () => (await client.get<{ items: object[] }>(path)).items;
+    await expect
+      .poll(recorded(`/v1/cluster-events?clusterId=${clusterId}&kind=no_quorum`), PATIENTLY)
+      .toMatchObject([{ from: near(from), to: near(to), source: 'journal' }]);
+    expect(await recorded(`/v1/clusters/${clusterId}/vote-history`)()).toContainEqual(
+      expect.objectContaining({ at: near(from), to: 'lost' }),
+    );
+    // Losing the routes was harmless, and is known to have been.
+    await expect.poll(recorded(`/v1/cluster-events?clusterId=${customers.acme.clusterId}`), PATIENTLY).toEqual([]);
+  });
+
   it('are reached again after kill -9 of Umpire, and keep their votes meanwhile (invariant 30)', async () => {
     await keepingVotes(async () => {
       await world().service.restart();

@@ -19,6 +19,42 @@ export const VOTES: readonly SafetyPromise[] = [
     ],
   },
   {
+    never:
+      '**Show a time as fine that it could neither see nor reconstruct, or leave out a loss of quorum that the nodes have logged**. [The record](../explanation/record.md) and every report follow the journals of the nodes.',
+    invariants: [44],
+    proofs: [
+      ['unit/votes/events/reconstruct.spec.ts', 'invariant 44'],
+      ['features/votes/journals.spec.ts', 'invariant 44'],
+      ['e2e/sites.spec.ts', 'have a loss of quorum on record that Umpire could not see'],
+    ],
+    mutations: [
+      {
+        what: 'overlooks that a node has lost quorum',
+        file: 'src/votes/rules/events/boot-states.ts',
+        from: "value: kind === 'quorate'",
+        to: "value: kind !== 'stop'",
+      },
+      {
+        what: 'takes a journal without the lines of corosync for proof that nothing happened',
+        file: 'src/votes/rules/events/node-states.ts',
+        from: 'if (id !== status.bootId) return true;',
+        to: 'if (id) return true;',
+      },
+      {
+        what: 'thanks the vote although the cluster had stopped',
+        file: 'src/votes/rules/events/saved-by-vote.ts',
+        from: " || meanwhile.some(({ kind }) => kind !== 'node_down')",
+        to: '',
+      },
+      {
+        what: 'leaves the vote history as Umpire saw it',
+        file: 'src/votes/rules/events/corrected-history.ts',
+        from: 'if (logged) return isSame(logged, shown) ? shown : logged;',
+        to: 'if (logged) return shown;',
+      },
+    ],
+  },
+  {
     never: "**Let a node's own report improve the state of its vote**.",
     invariants: [21],
     proofs: [
