@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Cell, Column, Row, Table } from '../rules/document.ts';
-import { writtenCell, writtenCount } from '../rules/formats.ts';
+import { writtenCell, writtenCount, writtenDuration } from '../rules/formats.ts';
 import type { ReportLanguage } from '../rules/report-kind.ts';
 import type { Words } from '../rules/words/words.ts';
 import { HAIRLINE, INK, QUIET_INK, SHADE } from './palette.ts';
@@ -33,7 +33,7 @@ export const drawTable = async (
   table: Table,
   { language, words }: { language: ReportLanguage; words: Words },
 ): Promise<void> => {
-  const columns = placed(sheet, table);
+  const columns = placed(sheet, table, language);
   const titles = columns.map(({ column, width }) => sheet.type.lines(column.title, TITLE, width));
   const titleHeight = Math.max(...titles.map((lines) => lines.length)) * sheet.type.lineHeight(TITLE) + 2 * PADDING;
   const firstLines = columns.map(
@@ -88,8 +88,17 @@ const widthsOf = (columns: readonly Column[], least: readonly number[], room: nu
   return widthsAt(scale);
 };
 
-const placed = (sheet: Sheet, { columns }: Table): Placed[] => {
-  const least = columns.map((column) => longestWord(sheet, column));
+/** A duration must not be broken either. */
+const longestDuration = ({ type }: Sheet, values: readonly Cell[], language: ReportLanguage): number => {
+  const longest = values.reduce<number>((most, value) => Math.max(most, Number(value)), 0);
+  return (type.lines(writtenDuration(longest, language), BODY, Infinity)[0]?.width ?? 0) + 1;
+};
+
+const placed = (sheet: Sheet, { columns, rows }: Table, language: ReportLanguage): Placed[] => {
+  const least = columns.map((column, index) => {
+    const values = column.kind === 'duration' ? rows.map((row) => row[index] ?? null) : [];
+    return Math.max(longestWord(sheet, column), longestDuration(sheet, values, language));
+  });
   const widths = widthsOf(columns, least, sheet.width - GAP * (columns.length - 1));
   let x = sheet.left;
   return columns.map((column, index): Placed => {

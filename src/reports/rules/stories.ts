@@ -64,7 +64,8 @@ export class Stories {
   /** Each day or week with the tone of its worst moment. Its bounds are local times. */
   readonly days: (Period & { tone: Tone })[];
   shortBreaks = 0;
-  hasUnplannedStop = false;
+  /** Null if there was no stop. */
+  areStopsAnnounced: boolean | null = null;
   hasUncertainStop = false;
   private readonly totals = new Map<StoryKind, Total>();
   private readonly period: Period;
@@ -86,7 +87,7 @@ export class Stories {
     this.totals.set(kind, withStory(total, story, 1));
     this.worst.add(story);
     if (isShortBreak(story)) this.shortBreaks += 1;
-    this.hasUnplannedStop ||= kind === 'stopped' && !story.inMaintenance;
+    if (kind === 'stopped') this.areStopsAnnounced = (this.areStopsAnnounced ?? true) && story.inMaintenance;
     const isUnknown = story.presence === 'unknown';
     if (kind !== 'maintenance') this.mark(story, isUnknown ? 'nothing' : 'middling');
     for (const event of story.events) {

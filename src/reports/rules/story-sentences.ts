@@ -155,6 +155,7 @@ export const storyRows = (stories: Stories, telling: Telling): BriefRow[] => {
       when: (listed.length > 0 ? says.others : says.times)(writtenCount(total.count, language)),
       what: [
         kind === 'stopped' ? says.otherStops(writtenLength(total.stoppedMs, language)) : says.otherKinds[kind],
+        ...(kind !== 'stopped' && total.uncheckedMs === 0 ? [says.keptRunning] : []),
         ...shareSentences(kind === 'maintenance' ? { ...total, maintenanceMs: 0 } : total, telling),
       ].join(' '),
       length: writtenLength(total.lengthMs, language, 'short'),

@@ -88,14 +88,14 @@ const periodOf = (
   const shown = (count: number): string => writtenCount(count, language);
   const stopped = clusters.filter(({ stops }) => stops > 0);
   if (stopped[0]) {
-    const certain = writtenLength(running.stopped, language);
+    const certain = writtenLength(Math.max(1, running.stopped), language);
     const length = stories.hasUncertainStop ? says.atLeast(certain) : certain;
     const { stops } = stopped[0];
     const headline =
       clusters.length > 1
         ? says.someStopped(stopped.length, shown(stopped.length), shown(clusters.length), length)
         : says.hadStopped(stops === 1 ? says.once(length) : says.often(stops, shown(stops), length));
-    if (stories.hasUnplannedStop) return { tone: 'bad', headline };
+    if (!stories.areStopsAnnounced) return { tone: 'bad', headline };
     return { tone: 'middling', headline: `${headline} ${says.maintenance}` };
   }
   if (share === null || share === 0) return { tone: 'nothing', headline: says.notMeasured };

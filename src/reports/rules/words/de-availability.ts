@@ -1,7 +1,7 @@
 export const DE_AVAILABILITY = {
   clusters: 'Cluster',
   clustersAbout:
-    'Die Verfügbarkeit ist der Anteil der Zeit, in der die Stimme vorhanden war; unbekannte Zeit zählt als nicht vorhanden. „Ohne Wartung“ lässt Wartung aus, die vor Beginn der Störung geplant war.',
+    'Die Verfügbarkeit ist der Anteil der Zeit, in der die Stimme vorhanden und auch sonst alles in Ordnung war. Sie kann deshalb niedriger sein als der Anteil, in dem ein Cluster lief. Unbekannte Zeit zählt als nicht vorhanden. „Ohne Wartung“ lässt Wartung aus, die vor Beginn der Störung geplant war.',
   interruptions: 'Unterbrechungen',
   interruptionsAbout: 'Zusammenhängende Zeiträume ohne vollen Schutz.',
   noClusters: 'Es gibt zu keinem Cluster Daten.',

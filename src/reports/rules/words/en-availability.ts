@@ -1,7 +1,7 @@
 export const EN_AVAILABILITY = {
   clusters: 'Clusters',
   clustersAbout:
-    'Availability is the share of time in which the vote was present; unknown time counts as not present. “Without maintenance” leaves out maintenance that was planned before the outage began.',
+    'Availability is the share of time in which the vote was present and nothing else was wrong, so it can be lower than the share in which a cluster ran; unknown time counts as not present. “Without maintenance” leaves out maintenance that was planned before the outage began.',
   interruptions: 'Interruptions',
   interruptionsAbout: 'Continuous times without full protection.',
   noClusters: 'There is no data about any cluster.',

@@ -1,7 +1,7 @@
 export const FR_AVAILABILITY = {
   clusters: 'Clusters',
   clustersAbout:
-    'La disponibilité est la part du temps pendant laquelle le vote était présent ; le temps inconnu compte comme non présent. « Hors maintenance » exclut la maintenance planifiée avant le début de la panne.',
+    'La disponibilité est la part du temps pendant laquelle le vote était présent sans aucun autre problème. Elle peut donc être inférieure à la part où un cluster a fonctionné. Le temps inconnu compte comme non présent. « Hors maintenance » exclut la maintenance planifiée avant le début de la panne.',
   interruptions: 'Interruptions',
   interruptionsAbout: 'Périodes continues sans protection complète.',
   noClusters: 'Il n’y a de données sur aucun cluster.',

@@ -151,6 +151,11 @@ describe('The pages of a report', { tags: 'viewers' }, () => {
     if (name !== 'crowded') expect(Math.min(...(heights ?? []))).toBeGreaterThan(12);
   });
 
+  it('do not break a duration, even beside long titles', async () => {
+    const text = run('pdftotext', '-layout', await kept(report('availability', 'de')), '-');
+    expect(text.replaceAll('\u00a0', ' ')).toContain('27 T 17:59:34');
+  });
+
   it('have page numbers, and repeat the column titles of long tables', async () => {
     const one = longer(report('certificates'), 120);
     const pages = run('pdftotext', '-layout', await kept(one), '-')

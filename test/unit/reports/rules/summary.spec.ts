@@ -117,7 +117,10 @@ describe('what happened', () => {
 
   it('sums what does not fit by kind', () => {
     expect(read(bakery([FAILURE, ...nightlyBreaks()]))).toMatchObject({
-      happened: [expect.stringContaining('pve-2 failed'), '30 more (6 min): The arbiter’s vote was missing.'],
+      happened: [
+        expect.stringContaining('pve-2 failed'),
+        '30 more (6 min): The arbiter’s vote was missing. The cluster kept running.',
+      ],
       figures: { incidents: 31, shortBreaks: 30 },
     });
   });
