@@ -7,7 +7,7 @@ const idOf = (number: number): string => `01900000-0000-7000-8000-${String(numbe
 const OWNER = { cluster_id: idOf(100), customer_id: idOf(101) };
 
 /** Older ones would be deleted when the service starts. */
-const T = Date.now() - 1000;
+const T = Date.UTC(2026, 0, 1);
 
 const HISTORY = [
   ['ok', 'present'],
