@@ -16,6 +16,7 @@ import { secondOfDay, type Host, type World } from './world.ts';
 /** See `programOf`: this marks the end of the script. */
 const END_OF_SCRIPT = 'exit "$umpire_status"\n}\n';
 const NONCE = /[0-9a-f]{32}/;
+const BOOT_ID = '215c192a-f621-428a-bf1c-848dee905409';
 
 /** The arguments of an arbiter probe: the keys of its instances. */
 const keysIn = (command: string): readonly string[] => command.split(NONCE).at(-1)?.match(/\w+/g) ?? [];
@@ -102,12 +103,14 @@ export class SimulatedHosts {
       const [, , ...keys] = keysIn(command);
       return linesOf(Object.fromEntries(keys.map((key) => [key, this.toolsOf(host.arbiter, key).clients.stdout])));
     }
+    if (script.includes(SCRIPTS.lookJournal.text)) return { journal: told('') };
     this.looks[host.kind] += 1;
     if (host.kind === 'arbiter')
       return Object.fromEntries(keysIn(command).flatMap((key) => this.sectionsOf(host.arbiter, key)));
     const { cluster, node } = host;
     const tools = nodeTools(cluster, node, this.world.conditionOf(cluster), secondOfDay());
-    return { ...tools, ownAddresses: told(`${addressOf(cluster, node)}\n`) };
+    const boot = told(`${BOOT_ID} ${process.uptime().toFixed(2)}\n`);
+    return { ...tools, ownAddresses: told(`${addressOf(cluster, node)}\n`), boot };
   }
 
   private sectionsOf(arbiter: number, key: string): [string, ToolOutput][] {
