@@ -106,10 +106,15 @@ const asAnswered = ({ node, savedByVote, ...row }: ListedEvent): AnsweredEvent =
   savedByVote: savedByVote === 'yes',
 });
 
-const accountsOfEvents = ({ events, history, summaryReport }: Answers): Account[] => [
+const accountsOfEvents = ({ events, history, summaryReport, availabilityReport }: Answers): Account[] => [
   { source: 'cluster-events', kinds: KINDS, events: recordedEventsOf(events) },
   { source: 'umpire history', kinds: KINDS, events: recordedEventsOf(history.events) },
   { source: 'summary report', kinds: KINDS, events: recordedEventsOf(summaryReport.tables.events?.map(asAnswered)) },
+  {
+    source: 'availability report',
+    kinds: KINDS,
+    events: recordedEventsOf(availabilityReport.tables.events?.map(asAnswered)),
+  },
 ];
 
 /** @param hasEvents false for a release that had no list of events */

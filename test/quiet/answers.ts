@@ -49,7 +49,10 @@ export interface Answers {
   /** The worst state of each day, oldest first. */
   readonly days: readonly (string | null)[];
   readonly summaryReport: Report<{ events: readonly ListedEvent[] }>;
-  readonly availabilityReport: Report<{ incidents: readonly (Timed & { readonly worst: string })[] }>;
+  readonly availabilityReport: Report<{
+    incidents: readonly (Timed & { readonly worst: string })[];
+    events: readonly ListedEvent[];
+  }>;
 }
 
 interface Cluster extends Pick<Answers, 'nodes'> {

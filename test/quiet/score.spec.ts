@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AnsweredEvent, Answers, Timed, Transition } from './answers.ts';
+import type { AnsweredEvent, Answers, ListedEvent, Timed, Transition } from './answers.ts';
 import { ACME, END, LINE_BREAK, POWER_CUT, RESET, runOf, type Life } from './example.ts';
 import type { RunRecord } from './record.ts';
 import { scoreTableOf } from './score-table.ts';
@@ -19,6 +19,12 @@ const history = (states: Record<number, string>): Transition[] =>
     .map(([at, to]) => ({ at: iso(Number(at)), to, presence: { ok: 'present', unknown: 'unknown' }[to] ?? 'absent' }))
     .toReversed();
 
+const rowOf = (one: AnsweredEvent): ListedEvent => ({
+  ...one,
+  node: one.nodeName ?? null,
+  savedByVote: one.savedByVote ? 'yes' : 'no',
+});
+
 const answersOf = (events: AnsweredEvent[], interruption: Timed, states: Record<number, string>): Answers => ({
   from: 0,
   to: END * 1_000,
@@ -29,17 +35,11 @@ const answersOf = (events: AnsweredEvent[], interruption: Timed, states: Record<
   outages: events.flatMap((one) => (one.nodeName ? { ...one, address: `${one.nodeName}.example` } : [])),
   availability: { incidentCount: 1, incidents: [{ ...interruption, presence: 'absent' }] },
   days: [null, Object.values(states).includes('lost') ? 'lost' : 'at-risk'],
-  summaryReport: {
+  summaryReport: { summary: { incidents: 1 }, tables: { events: events.map(rowOf) } },
+  availabilityReport: {
     summary: { incidents: 1 },
-    tables: {
-      events: events.map((one) => ({
-        ...one,
-        node: one.nodeName ?? null,
-        savedByVote: one.savedByVote ? 'yes' : 'no',
-      })),
-    },
+    tables: { incidents: [{ ...interruption, worst: 'absent' }], events: events.map(rowOf) },
   },
-  availabilityReport: { summary: { incidents: 1 }, tables: { incidents: [{ ...interruption, worst: 'absent' }] } },
 });
 
 const score = (run: RunRecord, answers: Answers): SiteScore[] => scoresOf({ ...run, answers: { [ACME]: answers } });
@@ -75,6 +75,11 @@ const errorsOfList = (run: RunRecord, ...events: AnsweredEvent[]): string[] =>
   errorsIn(run, { ...OF_RESET, events })
     .filter((error) => error.endsWith('cluster-events'))
     .map((error) => error.replace(/ .*/, ''));
+
+const withTablesOfReport = (tables: Answers['availabilityReport']['tables']): Partial<Answers> => {
+  const report = OF_RESET.availabilityReport;
+  return { availabilityReport: { ...report, tables: { ...report.tables, ...tables } } };
+};
 
 const withoutVote = (life: Life): RunRecord => runOf(life, life, []);
 
@@ -154,7 +159,8 @@ describe('The score of a record counts', () => {
       'missed in availability',
       { availability: { incidentCount: 1, incidents: [{ ...timed(100, 131), presence: 'unknown' }] } },
     ],
-    ['missed in availability report', { availabilityReport: { summary: { incidents: 1 }, tables: {} } }],
+    ['missed in availability report', withTablesOfReport({ events: [] })],
+    ['missed in availability report', withTablesOfReport({ incidents: [] })],
     ['missed in days', { days: ['unknown'] }],
     ['invented in days', { days: ['lost'] }],
   ])('what is %s only there', (error, change) => {
