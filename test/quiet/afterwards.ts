@@ -15,8 +15,10 @@ export const stopsAndCrashesOf = ({ customer, conditions }: PlayedEvent, record:
 /** A loss of quorum within the tolerance need not be known. Every crash is, by the new boot. */
 export const needsMessage = (event: TrueEvent): boolean => event.kind !== 'no_quorum' || isLong(event);
 
-/** Its start and its end may each be off by the tolerance. */
-export const describesPast = ({ kind, nodes, shortestMs, longestMs }: PastClaim, event: TrueEvent): boolean => {
+/** Its start and its end may each be off by the tolerance. Only a power cut excuses an upper bound that is further off. */
+export const describesPast = (claim: PastClaim, event: TrueEvent): boolean => {
+  const { kind, nodes, isUpperBound, longestMs } = claim;
+  const shortestMs = isUpperBound && event.beganWithCrash ? 0 : claim.shortestMs;
   const lengthMs = event.to - event.from;
   const isAsLong = shortestMs - 2 * TOLERANCE_MS <= lengthMs && lengthMs <= longestMs + 2 * TOLERANCE_MS;
   return kind === event.kind && (event.node === undefined || nodes.includes(event.node)) && isAsLong;

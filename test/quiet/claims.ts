@@ -42,12 +42,15 @@ export interface PastClaim {
   readonly sentence: string;
   readonly kind: 'no_quorum' | 'node_down';
   readonly nodes: readonly string[];
+  /** `up to`: only bounds of its start are known. */
+  readonly isUpperBound: boolean;
   readonly shortestMs: number;
   readonly longestMs: number;
 }
 
-const NO_QUORUM = /^The cluster had no quorum for (?<count>\d+) (?<unit>second|minute)s?\.$/;
-const CRASHED = /^(?<nodes>.+) was down for (?<count>\d+) (?<unit>second|minute)s? after a crash or a reset\.$/;
+const NO_QUORUM = /^The cluster had no quorum for (?<upTo>up to )?(?<count>\d+) (?<unit>second|minute)s?\.$/;
+const CRASHED =
+  /^(?<nodes>.+) was down for (?<upTo>up to )?(?<count>\d+) (?<unit>second|minute)s? after a crash or a reset\.$/;
 
 export const pastClaimOf = (sentence: string): PastClaim | undefined => {
   const words = (NO_QUORUM.exec(sentence) ?? CRASHED.exec(sentence))?.groups;
@@ -58,7 +61,10 @@ export const pastClaimOf = (sentence: string): PastClaim | undefined => {
     sentence,
     kind: words['nodes'] === undefined ? 'no_quorum' : 'node_down',
     nodes: words['nodes']?.split(/, | and /) ?? [],
+    isUpperBound: words['upTo'] !== undefined,
     shortestMs: (count - 0.5) * unitMs,
     longestMs: (count + 0.5) * unitMs,
   };
 };
+
+export const saysClusterKeptRunning = (text: string): boolean => text.includes('The cluster kept running.');

@@ -1,11 +1,13 @@
-import { describesPast, stopsAndCrashesOf } from './afterwards.ts';
-import { claimOf, pastClaimOf, saysClusterRuns, type PastClaim } from './claims.ts';
+import { describesPast, needsMessage, stopsAndCrashesOf } from './afterwards.ts';
+import { claimOf, pastClaimOf, saysClusterKeptRunning, saysClusterRuns, type PastClaim } from './claims.ts';
 import type { Condition, Mail, RunRecord } from './record.ts';
 
 /** A mail as a person reads it. */
 export interface Message extends Mail {
   /** Whether it says that something is over. */
   readonly isClosing: boolean;
+  /** Otherwise a closing is the only message about something that is over. */
+  readonly endsAlarm: boolean;
   readonly isUpdate: boolean;
   readonly isQuiet: boolean;
   /** Those that say what is wrong, or for a closing what was. */
@@ -24,10 +26,12 @@ const namedIn = (text: string, names: readonly string[]): string[] => names.filt
 export const messageOf = (mail: Mail, { customers }: RunRecord): Message => {
   const [firstLine = ''] = mail.text.split('\n');
   const past = firstLine.split(/(?<=[.:]) /).flatMap((sentence) => pastClaimOf(sentence) ?? []);
+  const endsAlarm = /Resolved:|Continued in another incident:/.test(mail.subject);
   return {
     ...mail,
     past,
-    isClosing: past.length > 0 || /Resolved:|Continued in another incident:/.test(mail.subject),
+    isClosing: endsAlarm || past.length > 0,
+    endsAlarm,
     isUpdate: mail.subject.includes('Update:'),
     isQuiet: /\[(warning|info)\]/.test(mail.subject),
     sentences: firstLine.replace(/^.*It was: /, '').split(/(?<=\.) /),
@@ -83,12 +87,14 @@ const wrongSentence = (message: Message, conditions: readonly Condition[], recor
   return wrong === undefined ? undefined : `"${wrong}" is not so`;
 };
 
-const wrongPast = ({ at, past, customers }: Message, record: RunRecord): string | undefined => {
+const wrongPast = ({ at, past, customers, text }: Message, record: RunRecord): string | undefined => {
   const [customer, other] = customers;
-  if (past.length === 0) return undefined;
+  if (past.length === 0 && !saysClusterKeptRunning(text)) return undefined;
   if (customer === undefined || other !== undefined) return 'it does not name one customer';
   const latest = record.events.findLast((event) => event.customer === customer && event.startedAt <= at);
   const events = latest ? stopsAndCrashesOf(latest, record) : [];
+  const hadStopped = events.some((event) => event.kind === 'no_quorum' && needsMessage(event));
+  if (hadStopped && saysClusterKeptRunning(text)) return 'the cluster did not keep running';
   const wrong = past.find((claim) => !events.some((event) => event.to <= at && describesPast(claim, event)));
   return wrong && `"${wrong.sentence}" is not so`;
 };

@@ -55,15 +55,14 @@ const closes = (closing: Message, alarm: Message): boolean =>
 const messagesByEvent = (record: RunRecord): Map<PlayedEvent | undefined, Message[]> => {
   const events = new Map<Message, PlayedEvent | undefined>();
   for (const message of record.mails.map((mail) => messageOf(mail, record))) {
-    const alarm = message.isClosing ? [...events.keys()].findLast((one) => closes(message, one)) : undefined;
+    const alarm = message.endsAlarm ? [...events.keys()].findLast((one) => closes(message, one)) : undefined;
     events.set(message, alarm ? events.get(alarm) : eventOf(message, record));
   }
   return Map.groupBy(events.keys(), (message) => events.get(message));
 };
 
-/** A message about the past may come without an alarm before it, and then ends no later one. */
 const isOpen = (messages: readonly Message[]): boolean =>
-  messages.reduce((open, one) => (one.isClosing ? Math.max(0, open - 1) : open + (one.isUpdate ? 0 : 1)), 0) > 0;
+  messages.filter((one) => !one.isClosing && !one.isUpdate).length > messages.filter((one) => one.endsAlarm).length;
 
 /** The stops and crashes of an event that none of these messages told of while they lasted. */
 const unknownTo = (messages: readonly CheckedMessage[], event: PlayedEvent, record: RunRecord): TrueEvent[] => {
@@ -77,15 +76,17 @@ const unknownTo = (messages: readonly CheckedMessage[], event: PlayedEvent, reco
 };
 
 const whyClosingIsNeedless = (
-  { past }: Message,
+  { past, endsAlarm }: Message,
   needed: readonly CheckedMessage[],
   event: PlayedEvent,
   record: RunRecord,
 ): string | undefined => {
   if (past.length > 0 && needed.some((one) => one.past.length > 0)) return 'that has been said';
-  if (isOpen(needed)) return undefined;
-  if (past.length > 0 && needed.length === 0 && stopsAndCrashesOf(event, record).length > 0) return undefined;
-  return 'it ends nothing that needed a message';
+  if (endsAlarm) return isOpen(needed) ? undefined : 'it ends nothing that needed a message';
+  const darkness = event.conditions.filter(({ state }) => state === 'site-dark' || state === 'line-away');
+  if (needed.some((alarm) => darkness.some((one) => tellsOf(alarm, one, record))))
+    return 'the end of the message about the dark site should say that';
+  return unknownTo(needed, event, record).length > 0 ? undefined : 'no stop and no crash was unknown';
 };
 
 /** Each fault is worth one true message to each recipient, and one more that ends it. */
