@@ -24,6 +24,11 @@ const CORRECTIONS: readonly Correction[] = [
     reason: 'Node 2 of this cluster is down, and the answer said that it would stay quorate.',
   },
   {
+    difference:
+      /^GET \/v1\/clusters\/01a2a55b-9e[\w-]+\/availability\S*: body\.incidents\[\d\]\.(\w+ was "unknown" and is "(degraded|at-risk)"|findings had 1 entries and has \d)$/,
+    reason: 'A moment of unknown time hid the fault that was seen during the rest of the interruption.',
+  },
+  {
     difference: /^GET \/v1\/sealing: body\.keys\[\w+\]\.sealed was (11 and is 15|25 and is 34)$/,
     reason: 'The URLs of webhooks are sealed too, so there is one more secret for each webhook.',
   },
