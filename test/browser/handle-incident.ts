@@ -18,6 +18,10 @@ export const handleIncident = async (admin: Visitor, client: Client): Promise<vo
   await admin.open(`/alerts/${items[0]?.id}`);
   await admin.heading('hansen-pve-2 is down.');
   expect(admin.page.url()).toContain(`/incidents/${items[0]?.incidentId}`);
+  await admin.sees('night shift took the incident.');
+  expect(await admin.page.locator('.entries').first().innerText()).toMatch(
+    /hansen-pve-2 (crashed|dropped out).*Message to noc@msp.example: delivered\./s,
+  );
   expect(await admin.page.getByText('Next failure stops the cluster').count()).toBe(0);
   await admin.page.getByText('Its alerts').click();
   await admin.sees('Next failure stops the cluster');
@@ -30,7 +34,10 @@ export const seeIncidentEnd = async (admin: Visitor): Promise<void> => {
     .getByRole('row', {
       name: /^Bäckerei Hansen \/ hansen-pve: hansen-pve-2 is down\..*taken by night shift.* resolved$/,
     })
-    .waitFor();
+    .getByRole('link')
+    .click();
+  await admin.sees('hansen-pve-2 was back in the cluster.');
+  expect(await admin.inspect('timeline')).toEqual([]);
   await admin.open('/');
   await admin.page.locator('.incident').waitFor({ state: 'detached' });
 };

@@ -64,7 +64,7 @@ export class TimelineStore {
   jobs(session: Session, query: TimelineQuery): Promise<Job[]> {
     const { incident, customerId, from, to, limit } = query;
     const arbiterId = incident.clusterId === null && customerId === null ? incident.arbiterId : null;
-    const tail = `WHERE id IN (SELECT id FROM jobs WHERE ended_at IS NULL UNION SELECT id FROM jobs WHERE ended_at >= ?)
+    const tail = `WHERE id IN (SELECT id FROM jobs WHERE ended_at IS NULL UNION ALL SELECT id FROM jobs WHERE ended_at >= ?)
       AND created_at <= ? AND (${OF_ITS_CLUSTERS} OR (cluster_id IS NULL AND arbiter_id = ?))
       ORDER BY cluster_id IS NOT NULL, id DESC LIMIT ?`;
     return entityRows(session, Job, tail, [from, to, ...itsClusters(query), arbiterId, limit]);
