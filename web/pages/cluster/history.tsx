@@ -66,17 +66,16 @@ const incidentSpans = (rows: readonly HistoryRow[]): Span[] =>
     return spanOf(startOf(row), endOf(row), STATES[severity][0], sentencesOf(diagnosis).what);
   });
 
-const Figures = ({ of: { from, firstCheckAt, until, seconds, incidentCount } }: { of: Availability }) => {
+const Figures = ({ of: { from, firstCheckAt, until, clusterSeconds, incidentCount } }: { of: Availability }) => {
   const since = firstCheckAt ?? from;
   const watchedMs = Date.parse(until) - Date.parse(since);
   if (watchedMs < 2_000) return null;
-  const share = percent(Math.min(1, Math.round(1_000 * seconds.present) / watchedMs));
   return (
     <p class="soft">
-      {t('Interruptions: {count}. Availability since {time}: {share}.', {
-        count: number(incidentCount),
-        share,
+      {t('Known to have run: {share} of the time since {time}. Interruptions: {count}.', {
+        share: percent(Math.min(1, Math.round(1_000 * clusterSeconds.ran) / watchedMs)),
         time: dayAndTime(since),
+        count: number(incidentCount),
       })}
     </p>
   );
