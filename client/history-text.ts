@@ -1,6 +1,6 @@
 /* The sentences about the past, for the command and the dashboard. Their translations are in web/words. */
 
-import type { Actor, ClusterEvent, TimelineEntry } from './generated/types.ts';
+import type { Actor, ClusterEvent, Finding, TimelineEntry } from './generated/types.ts';
 
 /** Translates a text, and fills in its `{values}`. */
 export type Translate = (english: string, values?: Readonly<Record<string, string>>) => string;
@@ -47,6 +47,9 @@ const messageText = (
   if (event.endsWith('.updated')) return t('Update to {to}: {state}.', values);
   return t('“Resolved” message to {to}: {state}.', values);
 };
+
+/** The rest of a message is advice for the time when the problem lasts. */
+export const firstSentenceOf = ({ message }: Finding): string => message.split(/(?<=\.) /)[0] ?? message;
 
 /** What the command and the dashboard write in their own ways. */
 export interface TimelineWords {

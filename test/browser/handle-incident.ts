@@ -19,8 +19,9 @@ export const handleIncident = async (admin: Visitor, client: Client): Promise<vo
   await admin.heading('hansen-pve-2 is down.');
   expect(admin.page.url()).toContain(`/incidents/${items[0]?.incidentId}`);
   await admin.sees('night shift took the incident.');
+  await admin.sees(/^hansen-pve-2 (crashed|dropped out)/);
   expect(await admin.page.locator('.entries').first().innerText()).toMatch(
-    /hansen-pve-2 (crashed|dropped out).*Message to noc@msp.example: delivered\./s,
+    /Umpire found:.*(Message|Update) to noc@msp.example: delivered\./s,
   );
   expect(await admin.page.getByText('Next failure stops the cluster').count()).toBe(0);
   await admin.page.getByText('Its alerts').click();

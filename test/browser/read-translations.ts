@@ -9,8 +9,8 @@ export const readTranslations = async (
 ): Promise<void> => {
   const storageState = await admin.page.context().storageState();
   for (const [locale, sentence, date, step] of [
-    ['de-DE', 'gefährdet: hansen-pve-2 ist ausgefallen', /Seit \d\d\.\d\d\.\d{4}/, 'Zertifikat signieren'],
-    ['fr-FR', 'à risque', /Depuis le \d+ \S+ \d{4}/, 'Signer un certificat'],
+    ['de-DE', 'Fehler: hansen-pve-2 ist ausgefallen', /Seit \d\d\.\d\d\.\d{4}/, 'Zertifikat signieren'],
+    ['fr-FR', 'erreur', /Depuis le \d+ \S+ \d{4}/, 'Signer un certificat'],
   ] as const) {
     const visitor = await visitorWith({ locale, storageState });
     await visitor.page.goto('/go/hansen-pve');

@@ -1,4 +1,4 @@
-import { entryText, type TimelineWords, type Translate } from '../../../client/history-text.ts';
+import { entryText, firstSentenceOf, type TimelineWords, type Translate } from '../../../client/history-text.ts';
 import type { Incident, Timeline, TimelineEntry } from '../../../client/umpire.ts';
 import { actorName } from '../commands/audit.ts';
 import { pathOf } from '../find.ts';
@@ -29,7 +29,7 @@ const whatOf = (entry: TimelineEntry): string => {
   return [
     entryText(entry, WORDS),
     ...(latest ? [`It began by ${toSecond(latest)} at the latest.`] : []),
-    ...(entry.findings ?? []).map(({ message }) => message),
+    ...(entry.findings ?? []).map(firstSentenceOf),
   ].join(' ');
 };
 

@@ -39,10 +39,11 @@ export class MakeTimeline {
     const mostEvents = isOfFleet ? MOST_EVENTS_OF_FLEET : MOST_ROWS;
     const events = limited(await this.store.events(session, { ...query, to: endedAt ?? now }), mostEvents);
     // What led to the incident can be a little older than its first alert.
-    const fromStart = { ...query, from: instant(Math.min(since, ...events.map(({ from }) => from))) };
-    const transitions = isOfFleet ? [] : limited(await this.store.transitions(session, fromStart));
+    const start = instant(Math.min(since, ...events.map(({ from }) => from)));
+    const checks = { ...query, from: plus(start, -MINUTE_MS) };
+    const transitions = isOfFleet ? [] : limited(await this.store.transitions(session, checks));
     const alerts = limited(await this.store.alerts(session, query));
-    const jobs = limited(await this.store.jobs(session, fromStart));
+    const jobs = limited(await this.store.jobs(session, { ...query, from: start, to: endedAt ?? now }));
     const actions = covers(scope, incident.customerId) ? limited(await this.store.actions(session, query)) : [];
     // The last message is stored a moment after the time of the resolution.
     const messages = limited(await this.store.messages(session, { ...query, to: plus(query.to, MINUTE_MS) }));
@@ -53,7 +54,7 @@ export class MakeTimeline {
         const { from, to, source, clusterId, customerId } = event;
         return startAndEnd('event', from, to, { source, clusterId, customerId, event: presentClusterEvent(event) });
       }),
-      ...voteEntries(transitions.toReversed()),
+      ...voteEntries(transitions.toReversed(), start),
       ...alerts.flatMap((alert) => {
         const details = { source: 'check', clusterId: alert.clusterId, customerId: alert.customerId, alert } as const;
         return startAndEnd('alert', alert.since, alert.clearedAt ?? alert.resolvedAt, details);

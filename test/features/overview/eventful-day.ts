@@ -7,7 +7,7 @@ import type { ClusterEvent } from '../../../src/votes/rules/events/event.ts';
 import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 import { ARBITER_DOWN } from '../alerts/timeline.ts';
-import { nodeDown, withoutArbiter, type Vote } from '../alerts/troubled-votes.ts';
+import { nodeDown, silent, withoutArbiter, type Vote } from '../alerts/troubled-votes.ts';
 import { startApp, TestClock } from '../app.ts';
 import { ALLOWED, registerAsCustomer, registerAt, settled } from '../delivery/receiver.ts';
 import type { Start } from '../each-database.ts';
@@ -84,6 +84,9 @@ export const playEventfulDay = async (start: Start = startApp): Promise<Eventful
   await putJob(app, { kind: 'onboard' });
   await pass(600);
 
+  // A hiccup that was over just before the crash is no part of it.
+  await putTransition(app, duo, ago(40), 'unknown', silent('duo'));
+  await putTransition(app, duo, ago(30), 'ok');
   await vote(duo, nodeDown('duo'));
   await pass(5, 15, 60, 60);
   const crashId = await openIncidentId();
@@ -96,7 +99,9 @@ export const playEventfulDay = async (start: Start = startApp): Promise<Eventful
   await vote(duo, {});
   const node = { address: 'duo-2.example', nodeName: 'duo-2', cause: 'crashed', savedByVote: true } as const;
   await ended(duo, 212, { kind: 'node_down', ...node, fromLatest: ago(204), source: 'journal' });
-  await pass(2, 130, 3_600);
+  await pass(2, 10);
+  await putJob(app, { kind: 'rotate' });
+  await pass(120, 3_600);
 
   await Promise.all([app.instance(ARBITER_DOWN), vote(duo, withoutArbiter('duo')), vote(mill, withoutArbiter('mill'))]);
   await pass(5, 15, 60, 60, 60);

@@ -1,4 +1,4 @@
-import { entryText, type TimelineWords } from '../../../client/history-text.ts';
+import { entryText, firstSentenceOf, type TimelineWords } from '../../../client/history-text.ts';
 import { Message, Waiting } from '../../parts/findings.tsx';
 import { ClusterLink } from '../../parts/links.tsx';
 import { Section, When } from '../../parts/section.tsx';
@@ -43,7 +43,7 @@ const Entry = ({ of: entry, namesCluster }: { of: TimelineEntry; namesCluster: b
         {job ? <a href={`/jobs/${job.id}`}>{text}</a> : text}
         {findings.map((finding) => (
           <small>
-            <Message {...finding} />
+            <Message code={finding.code} message={firstSentenceOf(finding)} />
           </small>
         ))}
         {event && source !== 'umpire' && (

@@ -69,10 +69,11 @@ interface Transition {
 
 /**
  * What Umpire noticed on the nodes and at the arbiter. A finding is told once, when it appears.
- * @param transitions oldest first
+ * @param recent oldest first. Those before the start count only if the vote was not ok again in between
  */
-export const voteEntries = (transitions: readonly Transition[]): Entry[] =>
-  transitions.flatMap(({ at, clusterId, customerId, to, findings: all }, index): Entry[] => {
+export const voteEntries = (recent: readonly Transition[], start: Instant): Entry[] => {
+  const transitions = recent.slice(recent.findLastIndex(({ at, to }) => at < start && to === 'ok') + 1);
+  return transitions.flatMap(({ at, clusterId, customerId, to, findings: all }, index): Entry[] => {
     const entry = { at, source: 'check', clusterId, customerId } as const;
     if (to === 'ok') return [{ ...entry, kind: 'vote.ok' }];
     const known = transitions.slice(0, index).findLast((one) => one.clusterId === clusterId)?.findings ?? [];
@@ -82,3 +83,4 @@ export const voteEntries = (transitions: readonly Transition[]): Entry[] =>
     );
     return findings.length === 0 ? [] : [{ ...entry, kind: 'vote.changed', findings }];
   });
+};
