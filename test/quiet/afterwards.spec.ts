@@ -56,7 +56,10 @@ describe('A stop or a crash that nobody was told of while it lasted', () => {
   it('is told by the end of a message about the dark site, and by no further one', () => {
     const life = { 110: 'inquorate', 300: 'whole' } as const;
     const run = runOf(life, life, [done('site-dark', BOTH, 100, 299)]);
-    const [alarm, sentence] = [toBoth(260, '[error]', DARK), 'The cluster had no quorum for 3 minutes.'];
+    const [alarm, sentence] = [
+      toBoth(260, '[error]', `${DARK} It is unknown whether the cluster is running.`),
+      'The cluster had no quorum for 3 minutes.',
+    ];
     const bare = resolved(400, DARK);
     expect(counts(run, alarm, resolved(400, `${DARK} ${sentence}`))).toEqual(CLEAN);
     expect(counts(run, alarm, resolved(400, `${DARK} The cluster kept running.`))).toEqual({

@@ -35,7 +35,7 @@ const CLAIMS: readonly Claim[] = [
 export const claimOf = (sentence: string): Claim | undefined => CLAIMS.find(({ words }) => words.test(sentence));
 
 export const saysClusterRuns = (sentence: string): boolean =>
-  /cluster (is running|(still )?has its quorum)/.test(sentence);
+  /(?<!whether the )cluster (is running|(still )?has its quorum)/.test(sentence);
 
 /** What a sentence says about a stop or a crash that is over. */
 export interface PastClaim {
