@@ -1,8 +1,9 @@
 # shellcheck shell=sh
 # What corosync and its device have logged about members, quorum and the vote since a moment of some boot. Changes nothing. No text of
-# the journal leaves the node, only fixed words and numbers (see journal.ts). Arguments: NONCE BOOT-ID SECONDS-SINCE-THAT-BOOT
-since_boot=$1
-since=$2
+# the journal leaves the node, only fixed words and numbers (see journal.ts).
+# Arguments: NONCE INSTALLATION BOOT-ID SECONDS-SINCE-THAT-BOOT
+since_boot=$2
+since=$3
 most_boots=10
 most_lines=1000
 

@@ -2,11 +2,12 @@ import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
-import type { Instant } from '../../kernel/time.ts';
+import { plus, type Instant } from '../../kernel/time.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { quorumNeeded } from '../rules/arithmetic.ts';
 import { cursorAt, isWhole, type NodeStatus } from '../rules/events/cursor.ts';
 import type { EventDraft } from '../rules/events/event.ts';
+import { LAG_MS } from '../rules/events/moments.ts';
 import type { NodeAccount } from '../rules/events/node-states.ts';
 import { reconstruct } from '../rules/events/reconstruct.ts';
 import { ClusterEventsStore } from '../store/events/cluster-events.store.ts';
@@ -63,7 +64,7 @@ export class CorrectRecord {
 
   private async correct(tx: Transaction, answers: Answers, since: Instant, now: Instant): Promise<Outcome> {
     const { cluster, accounts, at } = answers;
-    const before = await this.events.since(tx, cluster.id, since);
+    const before = await this.events.since(tx, cluster.id, plus(since, -LAG_MS));
     const nodes = cluster.nodes.map((node) => ({
       nodeId: node.nodeId ?? 0,
       address: subjectOf(node, cluster.nodes),
@@ -75,7 +76,7 @@ export class CorrectRecord {
     const corrections = { events, moments, nodes, clusterName: cluster.name, quorum };
     await this.events.revise(tx, [{ cluster, before, after: events }], now);
     const isHistoryCorrected = await this.history.run(tx, cluster.id, since, corrections, now);
-    return { events, hasChanged: isHistoryCorrected || before.some(({ to }) => to !== since) };
+    return { events, hasChanged: isHistoryCorrected || before.some(({ to }) => to === null || to > since) };
   }
 }
 

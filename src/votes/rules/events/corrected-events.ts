@@ -69,8 +69,8 @@ interface Found extends Span, Pick<Condition, 'cause'> {
 }
 
 /** If it already holds when the journals begin to speak, it may have begun at any time before at which Umpire could not see either. */
-const earliestStart = (from: number, known: readonly Span[], unchecked: readonly Span[]): number => {
-  const unknown = unchecked.flatMap((span) => without(span, known));
+const earliestStart = (from: number, known: readonly Span[], blind: readonly Span[]): number => {
+  const unknown = blind.flatMap((span) => without(span, known));
   return unknown.find((span) => span.to === from)?.from ?? from;
 };
 
@@ -83,12 +83,12 @@ const causeOf = (states: readonly Pick<Condition, 'cause'>[]): Condition['cause'
   return DOWN_CAUSES.find((cause) => causes.includes(cause)) ?? null;
 };
 
-const foundBy = (question: Question, moments: readonly Moment[], unchecked: readonly Span[]): Found[] => {
+const foundBy = (question: Question, moments: readonly Moment[], blind: readonly Span[]): Found[] => {
   const known = knownTo(question, moments);
   return spansWhere(moments, (moment) => answerAt(question, moment) === true).map(({ from, to }) => {
     const own = moments.filter((moment) => overlap(moment, { from, to }));
     const atStart = downIn(question, own.slice(0, 1));
-    const earliest = atStart.length > 0 ? earliestStart(from, known, unchecked) : from;
+    const earliest = atStart.length > 0 ? earliestStart(from, known, blind) : from;
     const latest = Math.min(to, Math.max(from, ...atStart.map((state) => state.latest ?? from)));
     const cause = question.condition.kind === 'node_down' ? causeOf(downIn(question, own)) : null;
     return { from: earliest, to, cause, latest: latest > earliest ? latest : null };
@@ -125,20 +125,24 @@ const merged = (
 
 /**
  * Corrects the events of a cluster with what the journals of its nodes say.
- * @param recorded all that had not ended when the moments begin
+ * @param blind when Umpire could not see the cluster
  */
 export const correctedEvents = (
   recorded: readonly EventDraft[],
   moments: readonly Moment[],
   nodes: readonly NamedNode[],
+  blind: readonly Span[],
 ): EventDraft[] => {
   const now = moments.at(-1)?.to;
   const recordOf = (condition: Condition): EventDraft[] => recorded.filter((one) => isSameCondition(one, condition));
   const unchecked = recordOf(ofCluster('unchecked'));
   const questions = [NO_QUORUM, NO_VOTE, ...nodes.map(isDown)];
-  const answers = questions.map((question) => ({ question, all: foundBy(question, moments, unchecked.map(spanOf)) }));
+  const answers = questions.map((question) => ({ question, all: foundBy(question, moments, blind) }));
   // A device that hangs, or that qnetd turns down, logs nothing.
-  const explained = asSeenLate(answers.flatMap(({ all }) => all));
+  const justBefore = recorded.filter(
+    ({ source, to }) => source === 'journal' && (to ?? Infinity) <= (moments[0]?.from ?? 0),
+  );
+  const explained = asSeenLate([...justBefore.map(spanOf), ...answers.flatMap(({ all }) => all)]);
   const unlogged = recordOf(NO_VOTE.condition)
     .map(spanOf)
     .filter((span) => !explained.some(({ from, to }) => from <= span.from && span.to <= to));

@@ -30,13 +30,18 @@ interface PlacedBoot extends JournalBoot {
 
 const UNKNOWN = { kind: 'unknown' } as const;
 
+/** The start of a boot is only known to a second or two, but what a reading shows was over when it arrived. */
+const beforeReading = (at: number, { to }: NodeStatus): number => Math.min(at, to - 1);
+
 /** A boot that Umpire has never seen is placed by the node's clock, corrected by how wrong that is now, if it then fits between the others. */
 const placed = ({ cursor: { bootStarts }, status, boots }: NodeAccount, since: number): (PlacedBoot | null)[] => {
   const present = boots.find(({ id }) => id === status.bootId);
   const clockErrorMs = present ? present.startByNodeMs - (bootStarts[present.id] ?? NaN) : NaN;
   const all = boots.map((boot) => {
     const start = bootStarts[boot.id] ?? boot.startByNodeMs - clockErrorMs;
-    const entries = boot.entries?.map((entry) => ({ ...entry, atMs: start + entry.atMs })) ?? null;
+    const timeOf = (atMs: number): number =>
+      boot === present && atMs <= status.uptimeMs ? beforeReading(start + atMs, status) : start + atMs;
+    const entries = boot.entries?.map((entry) => ({ ...entry, atMs: timeOf(entry.atMs) })) ?? null;
     return { ...boot, start, entries, firstMs: start + boot.firstMs, lastMs: start + boot.lastMs };
   });
   return all.map((boot, index) => {
@@ -72,8 +77,8 @@ const statesOf = (boot: PlacedBoot, account: NodeAccount, { since, nodeIds, trou
   // The journal has been rotated since the cursor. What remains can be used only if all was well when it begins.
   const hasLostItsStart = isFirst && from > since && covers(troubled, from);
   if (boot.entries === null || hasLostItsStart) return [{ from, ...UNKNOWN }];
-  const end =
-    boot.id === status.bootId ? { at: boot.start + status.uptimeMs, hasVote: status.hasVote } : { at: boot.lastMs };
+  const reading = { at: beforeReading(boot.start + status.uptimeMs, status), hasVote: status.hasVote };
+  const end = boot.id === status.bootId ? reading : { at: boot.lastMs };
   const states = statesInBoot({ from, members: isFirst ? nodeIds : null, entries: boot.entries, end });
   return agreesWithReading(boot, states, account) ? states : [{ from, ...UNKNOWN }];
 };

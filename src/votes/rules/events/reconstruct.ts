@@ -1,6 +1,6 @@
 import { correctedEvents, type NamedNode } from './corrected-events.ts';
 import type { EventDraft } from './event.ts';
-import { momentsOf, type Moment } from './moments.ts';
+import { LAG_MS, momentsOf, type Moment } from './moments.ts';
 import { statesOfNode, type NodeAccount } from './node-states.ts';
 import { withSavedByVote } from './saved-by-vote.ts';
 import { spanOf, type Span } from './spans.ts';
@@ -15,10 +15,21 @@ export interface Reconstruction {
   readonly moments: readonly Moment[];
 }
 
+/** Umpire notices only at its next reading that it sees nothing, so it has been blind since the one before. */
+const blindSpans = (recorded: readonly EventDraft[], nodes: readonly QuestionedNode[], since: number): Span[] =>
+  recorded
+    .filter(({ kind, to }) => kind === 'unchecked' && (to ?? Infinity) > since)
+    .map((event) => {
+      const lastReadings = nodes.flatMap(({ account }) =>
+        account?.readAt.length ? Math.max(event.from - LAG_MS, ...account.readAt.filter((at) => at <= event.from)) : [],
+      );
+      return { ...spanOf(event), from: Math.max(since, Math.min(event.from, ...lastReadings)) };
+    });
+
 /**
  * From journals to the states of each node, to moments of the cluster, to its events. Applied to its own result, it changes nothing.
  * @param period from the cursor until the readings
- * @param recorded the events that had not ended at the cursor
+ * @param recorded the events since a little before the cursor, because the checks may still show those late
  */
 export const reconstruct = (
   nodes: readonly QuestionedNode[],
@@ -31,5 +42,6 @@ export const reconstruct = (
     nodes.map(({ nodeId, account }) => [nodeId, account ? statesOfNode(account, surroundings) : []]),
   );
   const moments = momentsOf(states, period, recorded);
-  return { events: withSavedByVote(correctedEvents(recorded, moments, nodes), period.from, nodes.length), moments };
+  const events = correctedEvents(recorded, moments, nodes, blindSpans(recorded, nodes, period.from));
+  return { events: withSavedByVote(events, period.from, nodes.length), moments };
 };

@@ -28,7 +28,7 @@ const printed = async (lines: string, since = '0'): Promise<string> => {
     esac`,
   );
   const text = SCRIPTS.lookJournal.text.replaceAll('/run/umpire-look', `${host.directory}/look`);
-  const { stdout } = await host.runAlone(text, NONCE, BOOT, since);
+  const { stdout } = await host.runAlone(text, NONCE, '-', BOOT, since);
   return answer(readSections(stdout, NONCE), 'journal') ?? '';
 };
 const entriesOf = async (lines: string, since?: string) => journalIn(await printed(lines, since))[0]?.entries;

@@ -16,18 +16,23 @@ export interface Told {
   readonly ring: string | null;
   readonly hasVote?: boolean;
   readonly readAt?: readonly number[];
+  /** By how much Umpire has dated the boots too late. */
+  readonly lateMs?: number;
 }
 
-const accountOf = ({ journal, seen, ring, hasVote = true, readAt = [] }: Told, now: number): NodeAccount => {
+const accountOf = (
+  { journal, seen, ring, hasVote = true, readAt = [], lateMs = 0 }: Told,
+  now: number,
+): NodeAccount => {
   const ids = Object.keys(seen);
   const [first = '', present = ''] = [ids[0], ids.at(-1)];
-  const bootStarts = Object.fromEntries(Object.entries(seen).map(([id, start]) => [id, start * 1000]));
+  const bootStarts = Object.fromEntries(Object.entries(seen).map(([id, start]) => [id, start * 1000 + lateMs]));
   const at = instant(now * 1000);
   return {
     cursor: { bootId: first, uptimeMs: 0, mark: 'before', ringId: ringId('1.9') ?? null, bootStarts },
     status: {
       bootId: present,
-      uptimeMs: at - (bootStarts[present] ?? 0),
+      uptimeMs: at - (bootStarts[present] ?? 0) + lateMs,
       from: at,
       to: at,
       ringId: ringId(ring ?? '') ?? null,

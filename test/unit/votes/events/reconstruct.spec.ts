@@ -65,6 +65,11 @@ describe('the record agrees with the nodes (invariant 44)', () => {
     ]);
   });
 
+  it('ends an event before the reading that shows it to be over, even if the start of the boot is a little off', () => {
+    const late = after('switchRestarts').map((node) => ({ ...node, lateMs: 2000 }));
+    expect(told(late, [0, 300.5], BLIND.slice(1))).toEqual(['102-300 no_quorum', '102-300 no_vote']);
+  });
+
   it('keeps an absence of the vote that no journal can show', () => {
     const seen = [seenEvent('no_vote', 700, 760)];
     expect(told(after('crash'), PERIOD, seen)).toEqual(['100-300 pve-1 crashed, saved', '700-760 no_vote']);
@@ -148,6 +153,12 @@ describe('what cannot be reconstructed stays unknown (invariant 44)', () => {
   it('but a volatile journal tells of the present boot', () => {
     const volatile = each('powerCut', (text) => text.slice(text.lastIndexOf('boot ')));
     expect(told(volatile, PERIOD, BLIND)).toEqual(['0~256-275 pve-1 down', '0~275-300 pve-2 down', '0-275 unchecked']);
+  });
+
+  it('from the last reading on, although Umpire noticed later that it saw nothing', () => {
+    const volatile = each('powerCut', (text) => text.slice(text.lastIndexOf('boot ')));
+    const nodes = volatile.map((node) => ({ ...node, readAt: [80, 400] }));
+    expect(told(nodes, PERIOD, [seenEvent('unchecked', 130, 400)])).toContain('80~256-275 pve-1 down');
   });
 
   it('if the clock of a boot that Umpire never saw was far off', () => {
