@@ -84,7 +84,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'the record of an onboarding; its cluster and jobs stay': time('prune-onboardings.ts', 'RETENTION_MS'),
     'a tunnel that no node uses': time('enrolment.ts', 'UNUSED_MS'),
     'where a certificate was seen, after it has gone': time('record-sightings.ts', 'LISTED_MS'),
-    'a closed ticket, for reopening': time('tickets/rules/ticket.ts', 'REOPENS_WITHIN_MS'),
+    'a closed ticket, for reopening': time('reopening.ts', 'REOPENS_WITHIN_MS'),
     'days until the transcript of a job is compressed': count('archive-jobs.ts', 'ARCHIVE_AFTER_DAYS'),
   },
 };
