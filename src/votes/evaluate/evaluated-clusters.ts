@@ -28,6 +28,8 @@ interface Note {
   /** When its nodes were last read before the evaluation. */
   readonly readAt: number;
   readonly isVoteAbsent: boolean;
+  /** When anything in its stored state last changed. */
+  readonly storedAt: Instant;
 }
 
 /**
@@ -48,7 +50,7 @@ export class EvaluatedClusters {
   constructor(@Inject(CLOCK) private readonly clock: Clock) {}
 
   /** @param since when the cluster entered its state; for a cluster that is new to this process, that is not now */
-  note({ cluster, vote, sources, views, at }: Evaluation, since: Instant = at): void {
+  note({ cluster, vote, sources, views, at }: Evaluation, since: Instant = at, storedAt: Instant = at): void {
     const { id, instanceId } = cluster;
     const before = this.notes.get(id);
     const changedAt = vote.state === 'ok' ? null : before ? at : since;
@@ -57,7 +59,7 @@ export class EvaluatedClusters {
     const readAt = Math.max(0, ...views.nodes.flatMap((view) => (view.source === 'push' ? [] : view.at)));
     const isVoteAbsent = vote.state === 'at-risk' && vote.presence === 'absent';
     this.forget(id);
-    this.notes.set(id, { instanceId, sources, registration, changedAt, checkedAt, readAt, isVoteAbsent });
+    this.notes.set(id, { instanceId, sources, registration, changedAt, checkedAt, readAt, isVoteAbsent, storedAt });
     if (changedAt === null) return;
     const others = this.unhealthy.get(instanceId) ?? new Set();
     this.unhealthy.set(instanceId, others.add(id));
@@ -74,6 +76,11 @@ export class EvaluatedClusters {
   /** Whether the cluster was evaluated with its current registration. */
   isEvaluated(cluster: ClusterWithNodes): boolean {
     return this.notes.get(cluster.id)?.registration === registrationOf(cluster);
+  }
+
+  /** When its stored state last changed, as far as this process knows. */
+  storedAt(clusterId: string): Instant | undefined {
+    return this.notes.get(clusterId)?.storedAt;
   }
 
   /** The sources used for the last evaluation of a cluster; null if this process has not evaluated it. */

@@ -68,7 +68,10 @@ export class StoreStates {
     await this.events.run(tx, changes.flatMap(checkedIn), this.clock.now());
     await this.audit.recordAll(tx, THE_SERVICE, events);
     tx.afterCommit(() => {
-      for (const { evaluation, row, known } of changes) this.evaluated.note(evaluation, (row ?? known)?.since);
+      for (const { evaluation, row, known } of changes) {
+        const stored = row ?? known;
+        this.evaluated.note(evaluation, stored?.since, stored?.judgedAt);
+      }
     });
   }
 

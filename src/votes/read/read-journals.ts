@@ -9,6 +9,7 @@ import { SECOND_MS, type Clock, type Instant, type Period } from '../../kernel/t
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { CorrectRecord } from '../evaluate/correct-record.ts';
+import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
 import { bootStartOf, statusOf, withBootOf, type NodeCursor, type NodeStatus } from '../rules/events/cursor.ts';
 import type { NodeAccount } from '../rules/events/node-states.ts';
 import type { JournalCursor } from '../store/events/journal-cursor.entity.ts';
@@ -49,6 +50,7 @@ export class ReadJournals {
     private readonly views: NewestViews,
     private readonly votes: VotesStore,
     private readonly cursors: JournalCursorsStore,
+    private readonly evaluated: EvaluatedClusters,
     private readonly correct: CorrectRecord,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -59,7 +61,7 @@ export class ReadJournals {
     const statuses = await this.statusesOf(answered);
     if (statuses.size === 0) return;
     const last = this.lastRounds.get(cluster.id);
-    const round = await this.roundOf(cluster.id, statuses, last);
+    const round = this.roundOf(cluster.id, statuses, last);
     const isRepeated = round.marks === last?.marks;
     if (isRepeated && !last.hasFailed) return;
     const cursor = await this.cursorOf(cluster, at);
@@ -97,11 +99,11 @@ export class ReadJournals {
     return statuses;
   }
 
-  private async roundOf(clusterId: string, statuses: ReadonlyMap<string, NodeStatus>, last?: Round): Promise<Round> {
+  private roundOf(clusterId: string, statuses: ReadonlyMap<string, NodeStatus>, last?: Round): Round {
     const known = last?.bootStarts ?? {};
     const all = [...statuses.values()];
     const bootStarts = Object.fromEntries(all.map((one) => [one.bootId, bootStartOf(one, known[one.bootId])]));
-    const changedAt = await this.votes.lastChangeOf(this.database.read, clusterId);
+    const changedAt = this.evaluated.storedAt(clusterId);
     return { marks: JSON.stringify([changedAt, bootStarts, all.map(({ mark }) => mark)]), bootStarts };
   }
 

@@ -94,12 +94,6 @@ export class VotesStore {
     return rows.map((row) => Number(row['last_at'])).filter((at) => at >= since);
   }
 
-  /** When anything in the state of a cluster last changed. */
-  async lastChangeOf(session: Session, clusterId: string): Promise<number> {
-    const [row] = await plainRows(session, 'SELECT judged_at FROM vote_states WHERE cluster_id = ?', [clusterId]);
-    return Number(row?.['judged_at'] ?? 0);
-  }
-
   findState(session: Session, scope: Scope, clusterId: string): Promise<VoteStateRow | null> {
     return session.manager.findOneBy(VoteStateRow, { clusterId, ...ownedBy(scope) });
   }
