@@ -55,6 +55,9 @@ const isShortBreak = (story: Story): boolean => {
   return story.to - story.from <= ALLOWANCE_MS[allowance];
 };
 
+const uncertainMs = ({ from, fromLatest }: ClusterEvent, period: Period): number =>
+  Math.max(0, Math.min(fromLatest ?? from, period.to) - Math.max(from, period.from));
+
 export const BEST_FIRST: readonly Tone[] = ['good', 'nothing', 'middling', 'bad'];
 
 /** Takes one story at a time and holds only the worst, because a large fleet has a million in a year. */
@@ -66,7 +69,8 @@ export class Stories {
   shortBreaks = 0;
   /** Null if there was no stop. */
   areStopsAnnounced: boolean | null = null;
-  hasUncertainStop = false;
+  /** The time between the bounds of the starts of stops. */
+  maybeStoppedMs = 0;
   private readonly totals = new Map<StoryKind, Total>();
   private readonly period: Period;
   private readonly timeZone: string;
@@ -92,7 +96,7 @@ export class Stories {
     if (kind !== 'maintenance') this.mark(story, isUnknown ? 'nothing' : 'middling');
     for (const event of story.events) {
       if (event.kind === 'no_quorum') this.mark({ from: event.fromLatest ?? event.from, to: event.to }, 'bad');
-      this.hasUncertainStop ||= event.kind === 'no_quorum' && event.fromLatest !== null;
+      if (event.kind === 'no_quorum') this.maybeStoppedMs += uncertainMs(event, this.period);
       if (event.savedByVote) this.saves.add({ story, event });
     }
   }

@@ -33,17 +33,22 @@ const about = (story: Story, text: string, telling: Telling): string =>
 
 const nodeOf = ({ nodeName, address }: ClusterEvent): string => shortened(nodeName ?? address ?? '');
 
-/** How long these events lasted within a period, with bounds if a start is not exact. */
+/** One length, or its bounds if they differ. */
+export const writtenRange = (leastMs: number, mostMs: number, language: Telling['language']): string => {
+  const [least, most] = [writtenLength(leastMs, language), writtenLength(mostMs, language)];
+  return least === most ? least : wordsIn(language).summary.range(least, most);
+};
+
+/** How long these events lasted within a period. */
 const lengthOf = (events: readonly ClusterEvent[], period: Period, { language }: Telling): string => {
-  const sum = (startOf: (event: ClusterEvent) => Instant): string => {
+  const sum = (startOf: (event: ClusterEvent) => Instant): number => {
     const within = (event: ClusterEvent): number =>
       Math.max(0, Math.min(event.to ?? period.to, period.to) - Math.max(startOf(event), period.from));
-    const ms = events.reduce((total, event) => total + within(event), 0);
-    return writtenLength(ms, language);
+    return events.reduce((total, event) => total + within(event), 0);
   };
   const least = sum(({ from, fromLatest }) => fromLatest ?? from);
   const most = sum(({ from }) => from);
-  return least === most ? least : wordsIn(language).summary.range(least, most);
+  return writtenRange(least, most, language);
 };
 
 /** " for 2 hours", " 3 times, for 2 hours in all" */
@@ -55,16 +60,19 @@ const timeOf = (events: readonly ClusterEvent[], telling: Telling, period = tell
     : says.often(events.length, writtenCount(events.length, telling.language), length);
 };
 
-/** If the cluster stopped, what counts is for how long it did, so the nodes are only named as the reason. */
+/** If the cluster stopped, what counts is for how long it did, so the nodes are only named, once, as the reason. */
 const nodeSentences = (story: Story, telling: Telling): string[] => {
   const { language } = telling;
   const says = wordsIn(language).summary;
   const isStop = kindOf(story) === 'stopped';
-  const down = story.events.filter(({ kind }) => kind === 'node_down');
+  const explained = new Set(story.events.filter(({ cause }) => isStop && cause !== null).map(({ address }) => address));
+  const down = story.events.filter(
+    ({ kind, cause, address }) => kind === 'node_down' && (cause !== null || !explained.has(address)),
+  );
   const groups = [...Map.groupBy(down, ({ cause, address }) => `${cause} ${isStop ? '' : address}`).values()];
   const sentences = groups.slice(0, MAX_NODES).map((events) => {
     const cause = events[0]?.cause ?? 'unknown';
-    const names = [...new Set(events.map(nodeOf))];
+    const names = [...new Set(events.map(nodeOf))].sort();
     const nodes =
       names.length > MAX_NODES
         ? says.servers(writtenCount(names.length, language))

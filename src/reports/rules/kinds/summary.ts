@@ -3,7 +3,7 @@ import type { Body, Brief, BriefParagraph, Figure, ReportFrame, Tone } from '../
 import { eventsTable, MAX_LISTED_EVENTS } from '../events-table.ts';
 import { inZone, NOTHING, writtenCount, writtenDay, writtenLength, writtenShare } from '../formats.ts';
 import { BEST_FIRST, type Stories } from '../stories.ts';
-import { labelOf, saveSentence, storyRows, type Telling } from '../story-sentences.ts';
+import { labelOf, saveSentence, storyRows, writtenRange, type Telling } from '../story-sentences.ts';
 import { figuresOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import { availabilityBody, measuredSince, type AvailabilityData } from './availability.ts';
@@ -88,8 +88,7 @@ const periodOf = (
   const shown = (count: number): string => writtenCount(count, language);
   const stopped = clusters.filter(({ stops }) => stops > 0);
   if (stopped[0]) {
-    const certain = writtenLength(Math.max(1, running.stopped), language);
-    const length = stories.hasUncertainStop ? says.atLeast(certain) : certain;
+    const length = writtenRange(running.stopped, running.stopped + stories.maybeStoppedMs, language);
     const { stops } = stopped[0];
     const headline =
       clusters.length > 1

@@ -28,7 +28,6 @@ export const DE_SUMMARY = {
   often: (count: number, shown: string, length: string) =>
     ` ${count === 2 ? 'zweimal' : `${shown}-mal`} für insgesamt ${length}`,
   range: (least: string, most: string) => `${least} bis ${most}`,
-  atLeast: (length: string) => `mindestens ${length}`,
   between: (earliest: string, latest: string) => `zwischen ${earliest} und ${latest}`,
   nodeDown: {
     crashed: (node: string, time: string) => `${node} fiel${time} aus.`,

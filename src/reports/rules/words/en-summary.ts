@@ -29,7 +29,6 @@ export const EN_SUMMARY = {
   often: (count: number, shown: string, length: string) =>
     ` ${count === 2 ? 'twice' : `${shown} times`}, for ${length} in all`,
   range: (least: string, most: string) => `between ${least} and ${most}`,
-  atLeast: (length: string) => `at least ${length}`,
   between: (earliest: string, latest: string) => `between ${earliest} and ${latest}`,
   nodeDown: {
     crashed: (node: string, time: string) => `${node} failed${time}.`,

@@ -28,7 +28,6 @@ export const FR_SUMMARY = {
   often: (count: number, shown: string, length: string) =>
     ` ${count === 2 ? 'deux' : shown} fois, pendant ${length} au total`,
   range: (least: string, most: string) => `${least} à ${most}`,
-  atLeast: (length: string) => `au moins ${length}`,
   between: (earliest: string, latest: string) => `entre ${earliest} et ${latest}`,
   nodeDown: {
     crashed: (node: string, time: string) => `${node} a été en panne${time}.`,

@@ -54,7 +54,14 @@ describe('whether the cluster ran', () => {
       headline: 'Your cluster stopped for 68 seconds. Today, your systems would survive the failure of a server.',
       days: { 9: 'bad' },
     });
-    expect(read(MONTHS.twenty).headline).toMatch(/^1 of 20 clusters stopped, for at least 38 minutes in all\./);
+    expect(read(MONTHS.twenty).headline).toMatch(
+      /^1 of 20 clusters stopped, for between 38 minutes and 40 minutes in all\./,
+    );
+  });
+
+  it('does not make light of a stop of which only the last second is certain', () => {
+    const stop = lasting('no_quorum', on(9, 1), 188_000, { fromLatest: plus(on(9, 1), 187_000) });
+    expect(read(bakery([stop])).headline).toMatch(/^Your cluster stopped for between 1 second and 3 minutes 8 seconds/);
   });
 
   it('shows unknown time neither as fine nor as a stop', () => {
@@ -98,6 +105,18 @@ describe('what happened', () => {
     expect(read(bakery(events)).happened[0]).toContain(
       'vote was missing for 3 days. The cluster stopped on 5 November for 1 hour.',
     );
+  });
+
+  it('names a server once as the reason for a stop', () => {
+    const later = plus(on(5, 9), 6_000);
+    const events = [
+      down('pve-2', null, on(5, 9), 6_000),
+      down('pve-2', 'cut_off', later, 54_000),
+      lasting('no_quorum', later, 54_000),
+    ];
+    expect(read(bakery(events)).happened).toEqual([
+      '5 Nov, 10:00 (60 sec): pve-2 was cut off from the cluster. The cluster stopped for 54 seconds.',
+    ]);
   });
 
   it('does not blame the vote for a stop that took the vote away', () => {
