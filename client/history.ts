@@ -22,7 +22,9 @@ const KEYS: Readonly<Record<ClusterEvent['kind'], RegExp>> = {
   unchecked: /^((quorum|site|cluster|access):[^:]+|umpire|checks|tunnels)$/,
 };
 
-export const startOf = ({ event, incident }: HistoryRow): string => (event ? event.from : incident.since);
+/** A row shows the last cause of an incident. A service of version 1.1 or older does not say when that began. */
+export const startOf = ({ event, incident }: HistoryRow): string =>
+  event ? event.from : incident.causeSince || incident.since;
 
 /** @returns null while it lasts */
 export const endOf = ({ event, incident }: HistoryRow): string | null =>

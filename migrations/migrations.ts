@@ -70,6 +70,7 @@ import { LastingAlerts1764000093000 } from './1764000093000-lasting-alerts.ts';
 import { DueChecks1764000094000 } from './1764000094000-due-checks.ts';
 import { MonthlyTests1764000094500 } from './1764000094500-monthly-tests.ts';
 import { ClusterEvents1764000095000 } from './1764000095000-cluster-events.ts';
+import { PastOutages1764000096000 } from './1764000096000-past-outages.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -145,4 +146,5 @@ export const MIGRATIONS = [
   DueChecks1764000094000,
   MonthlyTests1764000094500,
   ClusterEvents1764000095000,
+  PastOutages1764000096000,
 ];

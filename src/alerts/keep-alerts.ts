@@ -25,6 +25,20 @@ export interface Decision {
   readonly change: AlertChange;
 }
 
+type PastAlert = Pick<
+  Alert,
+  | 'id'
+  | 'dedupKey'
+  | 'incidentId'
+  | 'customerId'
+  | 'clusterId'
+  | 'arbiterId'
+  | 'severity'
+  | 'summary'
+  | 'since'
+  | 'clearedAt'
+>;
+
 /** Saves a decision with its audit event and notice in one transaction. */
 @Injectable()
 export class KeepAlerts {
@@ -71,6 +85,33 @@ export class KeepAlerts {
     }
   }
 
+  /** Stores an alert about an outage that is over, and sends both its notices. @param dueAt when the second one is due */
+  async insertPast(tx: Transaction, past: PastAlert, now: Instant, dueAt: Instant): Promise<void> {
+    const open: Alert = {
+      ...BLANK,
+      ...past,
+      rule: 'past_outage',
+      state: 'open',
+      openKey: null,
+      subjectKind: 'cluster',
+      subjectId: past.clusterId ?? '',
+      openedAt: now,
+      updatedAt: now,
+      toldAt: now,
+      jobId: null,
+      findings: [],
+      details: {},
+      lastingSince: null,
+      essence: '',
+      told: '',
+      ticket: null,
+    };
+    const ended: Alert = { ...open, state: 'resolved', resolvedAt: now, resolution: 'healthy' };
+    await this.alerts.insert(tx, ended);
+    await this.sendNotice.run(tx, 'open', open, now);
+    await this.sendNotice.run(tx, 'resolve', ended, now, dueAt);
+  }
+
   /** Resolves the alerts of a subject that is about to be deleted, while the notices can still name it. */
   async resolveAll(tx: Transaction, subjectId: string, now: Instant): Promise<void> {
     const { open, pending } = await this.alerts.ofSubject(tx, subjectId);
@@ -93,6 +134,21 @@ export class KeepAlerts {
   }
 }
 
+/** What a new alert does not have yet. */
+const BLANK = {
+  incidentId: null,
+  clearedAt: null,
+  resolvedAt: null,
+  resolution: null,
+  updates: 0,
+  recurrences: 0,
+  takenBy: null,
+  takenAt: null,
+  note: null,
+  mutedUntil: null,
+  version: 1,
+} as const;
+
 const openedBy = (
   { dedupKey, rule, symptom }: Decision,
   { kind: subjectKind, id: subjectId }: AlertSubject,
@@ -104,6 +160,7 @@ const openedBy = (
   const { customerId, clusterId, arbiterId, jobId } = status;
   const { summary, findings, details } = symptom;
   return {
+    ...BLANK,
     id: randomUUIDv7(),
     dedupKey,
     openKey: dedupKey,
@@ -116,27 +173,16 @@ const openedBy = (
     clusterId,
     arbiterId,
     jobId,
-    incidentId: null,
     summary,
     findings,
     details,
     since,
     openedAt: now,
     updatedAt: now,
-    clearedAt: null,
     lastingSince: since,
-    resolvedAt: null,
-    resolution: null,
-    updates: 0,
-    recurrences: 0,
     essence,
     told: essence,
     toldAt: now,
-    takenBy: null,
-    takenAt: null,
-    note: null,
-    mutedUntil: null,
-    version: 1,
   };
 };
 

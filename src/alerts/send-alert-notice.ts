@@ -27,11 +27,11 @@ export class SendAlertNotice {
     private readonly outbox: Outbox,
   ) {}
 
-  async run(tx: Transaction, action: AlertAction, alert: Alert, occurredAt: Instant): Promise<void> {
+  async run(tx: Transaction, action: AlertAction, alert: Alert, occurredAt: Instant, dueAt?: Instant): Promise<void> {
     const { id: alertId, customerId, rule, severity, dedupKey, resolution } = alert;
     const data = { alertId, rule, severity, dedupKey, resolution };
     await this.audit.record(tx, THE_SERVICE, customerId, { kind: EVENTS[action], data });
-    await this.outbox.run(tx, await this.noticeOf(tx, action, alert, occurredAt));
+    await this.outbox.run(tx, { ...(await this.noticeOf(tx, action, alert, occurredAt)), dueAt });
   }
 
   async noticeOf(session: Session, action: AlertAction, alert: Alert, occurredAt: Instant): Promise<Notice> {

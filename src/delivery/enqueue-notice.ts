@@ -70,7 +70,7 @@ export class EnqueueNotice implements NoticeQueue {
     if (targets.length === 0) return [];
     const notice = withLink(plain, this.config.publicUrl);
     const now = this.clock.now();
-    const { event, customerId, occurredAt, data, urgency = NOT_URGENT, thread = null } = notice;
+    const { event, customerId, occurredAt, data, urgency = NOT_URGENT, thread = null, dueAt = now } = notice;
     const noticeId = randomUUIDv7();
     await this.deliveries.insertNotice(tx, {
       id: noticeId,
@@ -85,7 +85,7 @@ export class EnqueueNotice implements NoticeQueue {
     const made: Delivery[] = [];
     for (const { channel, id: targetId } of targets) {
       const sequence = await (channel === 'webhook' ? this.webhooks : this.recipients).nextSequence(tx, targetId);
-      if (thread !== null) await this.deliveries.hasten(tx, targetId, thread, urgency, now);
+      if (thread !== null && dueAt <= now) await this.deliveries.hasten(tx, targetId, thread, urgency, now);
       made.push({
         id: randomUUIDv7(),
         noticeId,
@@ -97,7 +97,7 @@ export class EnqueueNotice implements NoticeQueue {
         thread,
         state: 'pending',
         attempts: 0,
-        dueAt: now,
+        dueAt,
         claim: null,
         giveUpAt: plus(now, TRIED_FOR_MS),
         createdAt: now,

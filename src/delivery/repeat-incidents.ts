@@ -1,4 +1,5 @@
 import { Inject, Injectable, Logger } from '@nestjs/common';
+import { isAboutOutage } from '../incidents/rules/outages.ts';
 import { MINUTE_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { EventLoopYielder } from '../platform/clock/event-loop-yielder.ts';
@@ -61,7 +62,10 @@ export class RepeatIncidents {
     const period = { from: plus(now, -RESOLVED_FOR_MS), to: plus(now, MINUTE_MS) };
     const open = await this.incidents.open(this.database.read);
     const resolved = await this.incidents.resolvedIn(this.database.read, period);
-    const sent = [...resolved, ...open].filter((incident) => wasSentTo(incident, customerId));
+    // The alarm about an outage that is over is held for longer than this, and must not be ended early.
+    const sent = [...resolved.filter((incident) => !isAboutOutage(incident)), ...open].filter((incident) =>
+      wasSentTo(incident, customerId),
+    );
     return [...new Map(sent.map((incident) => [incident.key, incident])).values()];
   }
 

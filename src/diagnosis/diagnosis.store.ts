@@ -8,9 +8,11 @@ import { marks, rowsWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import type { Votes } from '../votes/rules/vote-state.ts';
 import { InstanceStateRow, VoteStateRow } from '../votes/store/vote.entity.ts';
-import type { Login, Reachability } from './rules/access.ts';
+import { REFUSALS, type Login, type Reachability } from './rules/access.ts';
 
-const IS_SILENT = `findings LIKE '%"no_fresh_node_view"%' AND findings LIKE '%"node_unreachable"%'`;
+const REFUSES = REFUSALS.map((code) => `findings LIKE '%"${code}"%'`).join(' OR ');
+const ANSWERS = `(findings NOT LIKE '%"no_fresh_node_view"%' OR ${REFUSES})`;
+const IS_SILENT = `NOT ${ANSWERS} AND findings LIKE '%"node_unreachable"%'`;
 
 const LACKS_TUNNEL = `(findings LIKE '%"tunnel_absent"%' OR findings LIKE '%"tunnel_server_unreachable"%')`;
 
@@ -105,7 +107,7 @@ export class DiagnosisStore {
 
   /** Whether a node answers through its tunnel. */
   async hasWorkingTunnel(session: Session): Promise<boolean> {
-    const sql = `SELECT t.id FROM ${CALLING_IN} AND findings NOT LIKE '%"no_fresh_node_view"%' LIMIT 1`;
+    const sql = `SELECT t.id FROM ${CALLING_IN} AND ${ANSWERS} LIMIT 1`;
     return (await plainRows(session, sql, [])).length > 0;
   }
 
@@ -130,7 +132,8 @@ export class DiagnosisStore {
         COUNT(DISTINCT CASE WHEN ${IS_SILENT} THEN customer_id END) AS customers,
         COUNT(CASE WHEN ${IS_SILENT} AND ${LACKS_TUNNEL} THEN 1 END) AS uncalled,
         COUNT(CASE WHEN ${IS_SILENT} AND ${LACKS_TUNNEL} AND arbiter_vote = 'ack' THEN 1 END) AS voted,
-        (SELECT COUNT(DISTINCT arbiter_id) FROM instance_states WHERE state <> 'unreachable') AS arbiters
+        COUNT(CASE WHEN ${ANSWERS} THEN 1 END) AS answering,
+        (SELECT COUNT(DISTINCT arbiter_id) FROM instance_states WHERE state <> 'unreachable' OR ${REFUSES}) AS arbiters
       FROM vote_states`;
     const [row = {}] = await plainRows<Record<string, number | string>>(session, sql, []);
     return {
@@ -140,7 +143,7 @@ export class DiagnosisStore {
       silentCustomers: Number(row['customers']),
       withoutTunnel: Number(row['uncalled']),
       votedWithoutTunnel: Number(row['voted']),
-      answeringArbiters: Number(row['arbiters']),
+      answering: Number(row['answering']) + Number(row['arbiters']),
     };
   }
 }

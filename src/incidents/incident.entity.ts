@@ -5,6 +5,7 @@ import { table, type Row } from '../platform/database/table.ts';
 import { optional } from '../platform/database/index-choice.ts';
 import type { Ticket } from '../alerts/rules/notice.ts';
 import type { AlertSeverity } from '../alerts/rules/rule.ts';
+import type { Outage } from './rules/outages.ts';
 import type { Progress } from './rules/progress.ts';
 import type { IncidentResolution, Notified } from './rules/review.ts';
 import type { Waiting } from './rules/waiting.ts';
@@ -40,6 +41,10 @@ export const Incident = table('incidents', {
   updateSentAt: instant().nullable(),
   /** The customers that were told of their part in an incident of the provider. */
   notifiedCustomerIds: json<readonly string[]>(),
+  /** The stops and crashes that it has reported afterwards, or will with its last notice. */
+  outages: json<readonly Outage[]>().nullable().optional(),
+  /** The incident that says what really happened in its time. If it ends without a message, only that one is listed. */
+  replacedBy: id().nullable().optional(),
   ticket: json<Ticket>().nullable(),
   takenBy: json<Actor>().nullable(),
   takenAt: instant().nullable(),
@@ -52,6 +57,22 @@ export const Incident = table('incidents', {
   .index(['arbiterId', 'id'], { name: 'incidents_by_arbiter', where: optional('arbiter_id') })
   .index(['state', 'id']);
 export type Incident = Row<typeof Incident>;
+
+/** What a new incident does not have yet. */
+export const BLANK = {
+  clearedAt: null,
+  resolvedAt: null,
+  resolution: null,
+  notified: null,
+  updateSentAt: null,
+  notifiedCustomerIds: [],
+  ticket: null,
+  takenBy: null,
+  takenAt: null,
+  note: null,
+  mutedUntil: null,
+  version: 0,
+} as const;
 
 /** It was inserted in this transaction, and has not been reviewed yet. */
 export const isNew = ({ version }: Incident): boolean => version === 0;

@@ -3,22 +3,29 @@ import { AlertsModule } from '../alerts/alerts.module.ts';
 import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { MaintenanceModule } from '../inventory/maintenance/maintenance.module.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { BreaksSource } from './breaks-source.ts';
+import { CompleteIncident } from './complete-incident.ts';
 import { GatherEvidence } from './gather-evidence.ts';
 import { IncidentsController } from './incidents.controller.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { Incidents } from './incidents.ts';
 import { MembersStore } from './members.store.ts';
 import { PlanRound } from './plan-round.ts';
+import { ReportOutages } from './report-outages.ts';
 import { SendIncidentNotice } from './send-incident-notice.ts';
+import { StoreOutage } from './store-outage.ts';
 import { UpdateIncidents } from './update-incidents.ts';
 
 @Module({
-  imports: [ArbitersModule, ClustersModule, NamesModule, VotesModule, DiagnosisModule, AlertsModule],
+  imports: [MaintenanceModule, ArbitersModule, ClustersModule, NamesModule, VotesModule, DiagnosisModule, AlertsModule],
   controllers: [IncidentsController],
   providers: [
+    CompleteIncident,
+    ReportOutages,
+    StoreOutage,
     BreaksSource,
     IncidentsStore,
     MembersStore,

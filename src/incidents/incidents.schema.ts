@@ -46,6 +46,7 @@ export const incidentSchema = resource('Incident', {
       .describe('At most 50, beginning with those that would not survive another failure.'),
   }),
   since: time.describe('When the problem began.'),
+  causeSince: time.describe('When the cause in `diagnosis` began. Later than `since` if it followed another one.'),
   openedAt: time,
   clearedAt: time
     .nullable()

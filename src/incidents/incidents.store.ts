@@ -24,6 +24,10 @@ const concerning = (customerId: string | null, clusterId: string | null): FindOp
   return terms.length === 0 ? {} : { key: Raw(() => `"incidents"."id" IN (${ids})`, { customerId, clusterId }) };
 };
 
+const NOT_REPLACED = Raw(
+  (column) => `(${column} IS NULL OR "incidents"."notified" IS NOT NULL OR "incidents"."resolved_at" IS NULL)`,
+);
+
 const visibleIn = (scope: Scope): FindOptionsWhere<Incident> =>
   concerning(scope.kind === 'all' ? null : scope.customerId, null);
 
@@ -39,7 +43,7 @@ export class IncidentsStore {
     if (visible === null) return { items: [], next: null };
     const where = concerning(visible.kind === 'all' ? null : visible.customerId, clusterId);
     const broad = broadFilters({ state, arbiterId }, { isNarrowed: 'key' in where, common: ['resolved'] });
-    return findPage(session.manager, Incident, { ...broad, ...where }, request);
+    return findPage(session.manager, Incident, { ...broad, ...where, replacedBy: NOT_REPLACED }, request);
   }
 
   open(session: Session): Promise<Incident[]> {
@@ -71,6 +75,12 @@ export class IncidentsStore {
       ...(await entityRows(session, Incident, `${silent} AND resolved_at > ?`, [...keys, since])),
       ...(await entityRows(session, Incident, `${silent} AND state = 'open'`, keys)),
     ];
+  }
+
+  /** The incidents of one customer that are open, or were resolved since then. */
+  ofCustomer(session: Session, customerId: string, since: Instant): Promise<Incident[]> {
+    const where = 'WHERE customer_id = ? AND (resolved_at IS NULL OR resolved_at >= ?) ORDER BY id';
+    return entityRows(session, Incident, where, [customerId, since]);
   }
 
   /** Not those resolved later, while the clock was ahead: to Alertmanager, they would still be firing. */

@@ -10,7 +10,7 @@ import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { forbidden, notFound } from '../kernel/refusal.ts';
 import { covers, customerOf, EVERYTHING, type Scope } from '../kernel/scope.ts';
-import { isoOrNull, type Clock } from '../kernel/time.ts';
+import { iso, isoOrNull, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
@@ -22,6 +22,7 @@ import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
 import { dueAt } from './rules/allowance.ts';
+import { causeSinceOf } from './rules/cause-start.ts';
 
 /** What the provider has noted on its own incident is not for the customers that it affects. */
 const NO_NOTES = { ticket: null, takenBy: null, takenAt: null, note: null, mutedUntil: null };
@@ -64,6 +65,7 @@ export class Incidents implements OnModuleInit {
     };
     return {
       ...withIsoTimes(shown, 'since', 'openedAt', 'clearedAt', 'resolvedAt', 'takenAt', 'mutedUntil'),
+      causeSince: iso(remaining ? (incident.clearedAt ?? incident.since) : causeSinceOf(incident)),
       diagnosis: diagnosisOf(remaining ?? incident.assessment, readerIn(scope)),
       affected: summarise(affected),
       notified: incident.notified !== null,

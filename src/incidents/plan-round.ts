@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { Assess } from '../diagnosis/assess.ts';
 import { CUT_OFF } from '../diagnosis/rules/access.ts';
-import { causeIs, KEYS, narrowTo, type Assessment } from '../diagnosis/rules/cause.ts';
+import { causeIs, KEYS, type Assessment } from '../diagnosis/rules/cause.ts';
 import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
@@ -11,43 +11,18 @@ import { GatherEvidence, subjectIdOf, type Evidence } from './gather-evidence.ts
 import type { Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
-import { assessAlert, isQuorumRule, ownKeyOf, UMPIRE, type Subject } from './rules/alert-cause.ts';
+import { endingEarlier, isAboutArbiterLine, movesIn, subjectOf, type Round } from './round.ts';
+import { assessAlert, isQuorumRule, ownKeyOf } from './rules/alert-cause.ts';
 import { statusIn, statusOfAll } from './rules/cause-status.ts';
 import { placeAlert } from './rules/placement.ts';
 import { progressOf, type Progress } from './rules/progress.ts';
 import { phaseOf, SETTLING_MS, type OpenIncident } from './rules/recovery.ts';
 import type { CauseStatus } from './rules/review.ts';
-import { isTooEarly, opensNoIncident } from './rules/too-early.ts';
-
-/** Alerts that go to the incident with one key. */
-export interface Move {
-  readonly key: string;
-  readonly alerts: readonly [Alert, ...Alert[]];
-  /** For the incident, if it has to be opened. */
-  readonly assessment: Assessment;
-}
-
-export interface Round {
-  readonly now: Instant;
-  readonly open: readonly Incident[];
-  readonly moves: readonly Move[];
-  /** By the key of the incident. */
-  readonly statuses: ReadonlyMap<string, CauseStatus>;
-  /** By the key of the incident; only for those of one customer. */
-  readonly progress: ReadonlyMap<string, Progress>;
-}
+import { isTooEarly } from './rules/too-early.ts';
 
 /** Its cause is known without a look at its alerts, of which it may have thousands. */
 const isFleetWide = ({ key, arbiterId }: Pick<Incident, 'key' | 'arbiterId'>): boolean =>
   key === KEYS.umpire || key === KEYS.arbiter(arbiterId ?? '');
-
-const isAboutArbiterLine = (alert: Alert): boolean => ownKeyOf(alert) === KEYS.arbiterLine(alert.arbiterId ?? '');
-
-/** What the alert blames if it is a cause by itself. */
-const subjectOf = (alert: Alert, subjects: Evidence['subjects']): Subject | undefined =>
-  alert.subjectKind === 'service'
-    ? UMPIRE
-    : subjects.get(isAboutArbiterLine(alert) ? (alert.arbiterId ?? '') : subjectIdOf(alert));
 
 /** Decides which incident each alert belongs to, and whether the cause of each incident lasts. Changes nothing. */
 @Injectable()
@@ -98,14 +73,8 @@ export class PlanRound {
         progressOf(membership, (alert) => faultOf(alert, evidence)),
       );
     }
-    const idOf = new Map(open.map(({ key, id }) => [key, id]));
-    const moves = [...placed].flatMap(([key, own]): Move[] => {
-      if (!idOf.has(key) && own.every((alert) => opensNoIncident(alert, now))) return [];
-      const [first, ...others] = own.filter(({ incidentId }) => incidentId === null || incidentId !== idOf.get(key));
-      const assessment = first && openingAssessment(key, first, statuses.get(key), evidence);
-      return first && assessment ? [{ key, alerts: [first, ...others], assessment }] : [];
-    });
-    return { now, open, moves, statuses, progress };
+    const moves = movesIn(placed, open, statuses, evidence, now);
+    return endingEarlier({ now, open, moves, statuses, progress }, before, evidence);
   }
 
   /** Without the cleared alerts of incidents that have not waited for them. */
@@ -218,17 +187,4 @@ const statusOf = (key: string, alert: Alert, { subjects, assessments }: Evidence
   // An alert about the quorum is not cleared while a report is missing, but one quorate node shows that the cluster runs again.
   const isRunningAgain = alert.rule === 'vote_lost' && assessment?.meaning === 'vote_unconfirmed';
   return isRunningAgain ? { ...assessment, key } : 'unknown';
-};
-
-/** @returns null if the subject of the alert was deleted, which resolves the alert */
-const openingAssessment = (
-  key: string,
-  alert: Alert,
-  status: CauseStatus | undefined,
-  { subjects, assessments }: Evidence,
-): Assessment | null => {
-  const ofArbiter = key === KEYS.arbiter(alert.arbiterId ?? '') ? assessments.get(alert.arbiterId ?? '') : undefined;
-  const known = (ofArbiter && narrowTo(key, ofArbiter)) ?? (typeof status === 'object' ? status : null);
-  const subject = subjectOf(alert, subjects);
-  return known ?? (subject ? assessAlert(alert, subject, key) : null);
 };

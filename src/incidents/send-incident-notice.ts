@@ -12,9 +12,13 @@ import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
 import { isNew, type Incident } from './incident.entity.ts';
 import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
+import { causeSinceOf } from './rules/cause-start.ts';
 import { incidentText, type IncidentNews } from './rules/notice-text.ts';
+import { isAboutOutage, latestStartOf } from './rules/outages.ts';
 
 const EVENTS = { open: 'incident.opened', update: 'incident.updated', resolve: 'incident.resolved' } as const;
+
+export type Sending = Pick<Notice, 'urgency' | 'onlyEndsAlarm' | 'dueAt'>;
 
 const looksOf = ({ changedAt, clearedAt, assessment: { remaining, isUnseen } }: Incident): string =>
   JSON.stringify([changedAt, clearedAt, remaining?.causes[0]?.code, isUnseen]);
@@ -36,6 +40,7 @@ export class SendIncidentNotice {
     before: Incident,
     after: Incident,
     now: Instant,
+    sending: Sending = {},
   ): Promise<void> {
     const { id: incidentId, customerId, key, severity, resolution, assessment } = after;
     const cause = assessment.causes[0]?.code ?? '';
@@ -44,7 +49,8 @@ export class SendIncidentNotice {
     // Open pages follow the audit log, and need every change of the diagnosis.
     if (happened !== 'update' || action !== null || looksOf(after) !== looksOf(before))
       await this.audit.record(tx, THE_SERVICE, customerId, { kind: EVENTS[happened], data });
-    if (action !== null) await this.outbox.run(tx, await this.noticeOf(tx, action, after, null, now));
+    if (action !== null)
+      await this.outbox.run(tx, { ...(await this.noticeOf(tx, action, after, null, now)), ...sending });
     for (const affectedId of after.notifiedCustomerIds) {
       const own = before.notifiedCustomerIds.includes(affectedId) ? action : 'open';
       if (own !== null && (await this.outbox.hasListenerOf(tx, affectedId)))
@@ -76,6 +82,7 @@ export class SendIncidentNotice {
     const customerId = partOf ?? incident.customerId;
     const names = await this.alerts.namesOf(session, { ...incident, customerId });
     const affected = summarise(await this.members.affected(session, incident, customerId, now));
+    const sinceLatest = isAboutOutage(incident) ? latestStartOf(incident.outages ?? []) : null;
     const lead = await this.members.lead(session, id, customerId);
     const contentFor = async (reader: Reader): Promise<Pick<Notice, 'data' | 'subject' | 'text'>> => {
       const shown = reader === 'provider' ? names : { ...names, arbiter: null };
@@ -87,7 +94,9 @@ export class SendIncidentNotice {
         severity,
         diagnosis,
         affected,
-        since: iso(incident.since),
+        since: iso(causeSinceOf(incident)),
+        ...(sinceLatest && { sinceLatest: iso(sinceLatest) }),
+        ...(assessment.meaning === 'kept_running' && { hasKeptRunning: true }),
         clearedAt: isoOrNull(incident.clearedAt ?? incident.resolvedAt),
         resolution,
         ticket,

@@ -12,16 +12,21 @@ import { isUniqueViolation } from '../platform/database/constraint.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
 import type { Alert } from '../alerts/alert.entity.ts';
 import { Overtaken } from '../alerts/keep-alerts.ts';
-import { earliestOf } from '../alerts/rules/judge.ts';
 import type { AlertAction } from '../alerts/rules/notice.ts';
-import { isNew, type Incident } from './incident.entity.ts';
+import { CompleteIncident } from './complete-incident.ts';
+import { BLANK, isNew, type Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore, type Tally } from './members.store.ts';
-import { PlanRound, type Move, type Round } from './plan-round.ts';
+import { PlanRound } from './plan-round.ts';
+import type { Move, Round } from './round.ts';
 import { warnsOfShortBreaks } from './rules/frequent-breaks.ts';
+import { isAboutQuorum } from './rules/recovery.ts';
 import { finalAssessment, reviewIncident, severityOf, type IncidentResolution } from './rules/review.ts';
-import { beginWaiting, hasLasted, type Urgency } from './rules/waiting.ts';
-import { SendIncidentNotice } from './send-incident-notice.ts';
+import { beginWaiting, hasLasted, sinceOf, type Urgency } from './rules/waiting.ts';
+import { SendIncidentNotice, type Sending } from './send-incident-notice.ts';
+
+/** More urgent than any alert. */
+const FIRST = -1;
 
 interface Change {
   readonly before: Incident;
@@ -39,6 +44,7 @@ export class UpdateIncidents {
     private readonly incidents: IncidentsStore,
     private readonly members: MembersStore,
     private readonly plan: PlanRound,
+    private readonly complete: CompleteIncident,
     private readonly notices: SendIncidentNotice,
     @Inject(CLOCK) clock: Clock,
     loops: Loops,
@@ -75,16 +81,26 @@ export class UpdateIncidents {
       );
     }
     const changes = await this.changesIn(tx, { ...round, open: [...open.values()], statuses });
+    const openings = changes.filter(({ notice }) => notice === 'open').map(({ after }) => after);
     for (const { before, after, notice } of changes) {
-      const saved = { ...after, version: before.version + 1 };
+      const isDue = notice === 'open' || after.state === 'resolved';
+      const saved = { ...(isDue ? await this.complete.run(tx, after, round.now) : after), version: before.version + 1 };
       if (!(await this.incidents.update(tx, saved, before.version))) throw new Overtaken(before.key);
-      await this.notices.run(tx, notice, before, saved, round.now);
+      await this.notices.run(
+        tx,
+        notice,
+        before,
+        saved,
+        round.now,
+        notice === 'resolve' ? closingOf(after, openings, round) : {},
+      );
     }
   }
 
   private async openFor(tx: Transaction, { key, alerts, assessment }: Move, now: Instant): Promise<Incident> {
     const last = await this.incidents.lastNotified(tx, key);
     const incident: Incident = {
+      ...BLANK,
       id: randomUUIDv7(),
       key,
       openKey: key,
@@ -92,22 +108,11 @@ export class UpdateIncidents {
       severity: alerts[0].severity,
       assessment,
       ...ownerOf(key, alerts[0]),
-      since: earliestOf(alerts.map(({ lastingSince }) => lastingSince)) ?? alerts[0].since,
+      since: sinceOf(alerts) ?? alerts[0].since,
       openedAt: now,
       changedAt: now,
-      clearedAt: null,
-      resolvedAt: null,
-      resolution: null,
       waiting: beginWaiting(assessment, alerts, now),
-      notified: null,
-      updateSentAt: null,
-      notifiedCustomerIds: [],
       ticket: last?.resolvedAt && mayReopen(last.resolvedAt, now) ? last.ticket : null,
-      takenBy: null,
-      takenAt: null,
-      note: null,
-      mutedUntil: null,
-      version: 0,
     };
     await this.incidents.insert(tx, incident);
     return incident;
@@ -174,6 +179,19 @@ const ownerOf = (
   return { customerId, clusterId, arbiterId };
 };
 
+/**
+ * How the last notice of an incident is sent beside the first ones of others. It must not arrive after them. If it says only that one of
+ * them takes over, people need not read it.
+ */
+const closingOf = (incident: Incident, openings: readonly Incident[], { moves }: Round): Sending => {
+  const { id, customerId, resolution, outages } = incident;
+  const next = openings.filter((other) => customerId !== null && other.customerId === customerId);
+  const takesOver = ({ key }: Incident): boolean =>
+    moves.some((move) => move.key === key && move.alerts.some(({ incidentId }) => incidentId === id));
+  const hasNews = resolution !== 'merged' || isAboutQuorum(incident) || Boolean(outages);
+  return next.length === 0 ? {} : { urgency: FIRST, onlyEndsAlarm: !hasNews && next.some(takesOver) };
+};
+
 /** The keys of the incidents that take over from one that is merged, and that people know of. They were told that it continues. */
 const successorsIn = ({ open, moves, progress }: Round, tallies: ReadonlyMap<string, unknown>): ReadonlySet<string> => {
   const isMerged = ({ id, key, clearedAt }: Incident): boolean =>
@@ -189,8 +207,8 @@ const successorsIn = ({ open, moves, progress }: Round, tallies: ReadonlyMap<str
 const reviewed = (before: Incident, tallies: readonly Tally[], round: Round, urgency: Urgency): Change | null => {
   const { statuses, moves, now } = round;
   if (tallies.length === 0) return null;
-  const severity = severityOf(before, tallies);
   const status = statuses.get(before.key) ?? 'unknown';
+  const severity = severityOf(before, tallies, status);
   const isAboutShortBreaks =
     isNew(before) && moves.some(({ key, alerts }) => key === before.key && alerts.every(warnsOfShortBreaks));
   const { incident, notice } = reviewIncident(before, { status, severity, isAboutShortBreaks, ...urgency }, now);

@@ -38,6 +38,10 @@ export interface Notice {
   readonly isForProviderOnly?: boolean;
   /** A notice about an alert that also goes to those who get incidents instead. */
   readonly isForPeopleToo?: boolean;
+  /** Goes only to receivers that hold an alarm or a ticket open until they get it. People have read all that it says. */
+  readonly onlyEndsAlarm?: boolean;
+  /** It is not sent before this. */
+  readonly dueAt?: Instant;
   /** Default: all channels. */
   readonly channels?: readonly ('webhook' | 'mail')[];
   /** Lower goes first when many notices wait. Default: last. */

@@ -31,6 +31,7 @@ const IN_WORKERS = {
   'restore-revocations': 60,
   'evaluate-alerts': 2,
   'update-incidents': 1,
+  'report-outages': 5,
   'repeat-incidents': 60,
   'test-receivers': 60,
   'rotate-ssh-keys': 10,

@@ -128,6 +128,7 @@ export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   standby_not_ready: t('Standby not ready'),
   bad_line: t('Bad line to the arbiter'),
   node_output_excessive: t('A node prints too much'),
+  past_outage: t('Outage that is over'),
   frequent_breaks: t('Frequent short outages'),
   certificate_ends_soon: t('Certificate expires soon'),
   signature_needed: t('Signature needed'),

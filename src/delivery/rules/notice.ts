@@ -1,5 +1,7 @@
 import { withManualAt } from '../../kernel/manual.ts';
 import type { ChosenEvent, Notice, NoticeEvent } from '../../kernel/notice.ts';
+import type { FormatName } from './receivers/format.ts';
+import { FORMATS } from './receivers/formats.ts';
 
 /** The default for receivers that wake people or open tickets. */
 export const ALARMS: readonly ChosenEvent[] = ['alert.opened', 'alert.updated', 'alert.resolved', 'audit.damaged'];
@@ -33,13 +35,16 @@ export interface Listener {
   readonly customerId: string | null;
   readonly events: readonly ChosenEvent[] | null;
   /** Of a webhook. */
-  readonly format?: string;
+  readonly format?: FormatName;
 }
 
 /** Interests every customer, but goes only to those who have subscribed to it explicitly. */
 export const concernsAll = (event: NoticeEvent): boolean => event === 'audit.checkpoint';
 
-type Addressed = Pick<Notice, 'event' | 'customerId' | 'isForCustomerOnly' | 'isForProviderOnly' | 'isForPeopleToo'>;
+type Addressed = Pick<
+  Notice,
+  'event' | 'customerId' | 'isForCustomerOnly' | 'isForProviderOnly' | 'isForPeopleToo' | 'onlyEndsAlarm'
+>;
 
 const includes = (events: readonly ChosenEvent[] | null, ...wanted: readonly string[]): boolean | undefined =>
   events?.some((event) => wanted.includes(event));
@@ -53,8 +58,13 @@ const isSubscribed = ({ event, isForPeopleToo = false }: Addressed, { events, fo
   return (kind === 'incident' || isForPeopleToo) && (includes(events, `alert.${action}`, `incident.${action}`) ?? true);
 };
 
+/** Umpire's own format and templates may be anything, so they count as ticket systems. */
+const holdsAlarms = ({ format }: Listener): boolean =>
+  format !== undefined && (format === 'umpire' || format === 'template' || FORMATS[format].isForAlarms === true);
+
 /** A notice about no customer is for those who listen to all customers. */
 export const isFor = (notice: Addressed, listener: Listener): boolean => {
+  if (notice.onlyEndsAlarm && !holdsAlarms(listener)) return false;
   const isOwn =
     listener.customerId === null
       ? !notice.isForCustomerOnly

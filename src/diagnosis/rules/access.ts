@@ -1,3 +1,4 @@
+import { GATE_FAILURES } from '../../kernel/findings/ssh.ts';
 import { quoted } from '../../kernel/shell-word.ts';
 import { KEYS, type Assessment, type CauseCode } from './cause.ts';
 
@@ -27,6 +28,9 @@ export const isJumpHostFailure = (code: string): boolean => code === 'jump_host_
 /** Whether Umpire has heard nothing from the host itself. */
 export const isUnanswered = (code: string): boolean => isNetworkFailure(code) || isJumpHostFailure(code);
 
+/** A host that refuses Umpire like this has answered. */
+export const REFUSALS = ['ssh_authentication_failed', 'host_key_mismatch', ...GATE_FAILURES];
+
 const THROUGH_GATE = 'restrict,command="/usr/local/sbin/umpire-gate" ';
 
 /** The file may lack its last line break. */
@@ -44,21 +48,22 @@ export interface Reachability {
   /** The silent clusters that lack a tunnel, and how many of them have the arbiter's vote. */
   readonly withoutTunnel: number;
   readonly votedWithoutTunnel: number;
-  readonly answeringArbiters: number;
+  /** The arbiters and the clusters from which anything is heard, if only that the login is refused. */
+  readonly answering: number;
 }
 
 const lacksOnlyTunnels = (fleet: Reachability): boolean =>
   fleet.withoutTunnel === fleet.silentClusters && fleet.votedWithoutTunnel > 0;
 
-/**
- * Whether the fault is Umpire's own network. It takes minutes until every node of a large fleet has timed out, so half of them are enough.
- * If an arbiter answers, the nodes of a single customer are more likely a dark site.
- */
+/** So many customers do not go dark together. An arbiter that still answers is then probably on Umpire's own server or network. */
+const MANY_CUSTOMERS = 5;
+
+/** Whether the fault is Umpire's own network. It takes minutes until every node of a large fleet has timed out, so half of them are enough. */
 export const isCutOff = (fleet: Reachability): boolean =>
   fleet.knownClusters === 0 &&
   !lacksOnlyTunnels(fleet) &&
   fleet.silentClusters * 2 > fleet.clusters &&
-  (fleet.answeringArbiters === 0 || fleet.silentCustomers > 1);
+  (fleet.answering === 0 || fleet.silentCustomers >= MANY_CUSTOMERS);
 
 /** Whether Umpire may turn out to be cut off when more nodes have timed out. */
 export const isFallingSilent = (fleet: Reachability): boolean =>

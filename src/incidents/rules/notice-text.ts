@@ -6,6 +6,7 @@ import { withCustomerFirst, type AlertAction, type Names, type Ticket } from '..
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import type { Affected } from './affected.ts';
 import { NOTICE_WORDS, type NoticeWords } from './notice-words.ts';
+import { isAboutOutage } from './outages.ts';
 import type { IncidentResolution } from './review.ts';
 
 /** The part of a notice's data from which its words are made, in any language. */
@@ -15,6 +16,10 @@ export interface IncidentNews extends Names {
   readonly diagnosis: Diagnosis;
   readonly affected: Affected;
   readonly since: string;
+  /** The start is not known exactly: it lies between `since` and this. */
+  readonly sinceLatest?: string;
+  /** The site was dark, but the journals of its nodes show that they had their quorum. */
+  readonly hasKeptRunning?: boolean;
   /** When its cause went away. Missing in notices that an earlier version stored. */
   readonly clearedAt?: string | null;
   readonly resolution: IncidentResolution | null;
@@ -66,9 +71,14 @@ const endOf = ({ resolution, since, clearedAt }: IncidentNews, language: Languag
   return [NOTICE_WORDS[language].ended(timeText(clearedAt), span)];
 };
 
+/** For the only message about an outage that is over. */
+const periodOf = ({ since, sinceLatest, clearedAt }: IncidentNews, words: NoticeWords): string[] =>
+  clearedAt ? [words.lasted(timeText(since), sinceLatest && timeText(sinceLatest), timeText(clearedAt))] : [];
+
 /** A pager may show nothing but the headline, so that says whether the cluster has its quorum. */
 const quorumIn = (news: IncidentNews, { meaning }: Sentences, words: NoticeWords): string | null => {
   const { diagnosis, cluster, resolution } = news;
+  if (news.hasKeptRunning) return meaning;
   if (diagnosis.key !== KEYS.quorum(cluster?.id ?? '')) return null;
   if (resolution === null) return meaning;
   const hadStopped = diagnosis.cause !== 'split_brain' && diagnosis.cause !== 'two_qnetds';
@@ -81,11 +91,16 @@ export const incidentText = (news: IncidentNews, language: Language): IncidentTe
   const sentences = language === 'en' ? diagnosis : diagnosis.translations[language];
   const labelled = (label: keyof NoticeWords['labels'], value: string | null | undefined): string[] =>
     value ? [`${words.labels[label]}${words.colon} ${value}`] : [];
-  const topic = [sentences.what, quorumIn(news, sentences, words)].filter(Boolean).join(' ');
+  const isPast = isAboutOutage(diagnosis);
+  const topic = [sentences.what, isPast ? sentences.meaning : quorumIn(news, sentences, words)]
+    .filter(Boolean)
+    .join(' ');
+  const details = isPast ? periodOf(news, words) : cluster ? [] : affectedLines(affected, words);
+  const was = labelled('was', news.hasKeptRunning ? topic : sentences.what);
   const problem =
     resolution === null
-      ? [`${sentences.what} ${sentences.meaning}`, ...(cluster ? [] : affectedLines(affected, words))].join('\n')
-      : [words.resolutions[resolution], ...endOf(news, language), ...labelled('was', sentences.what)].join(' ');
+      ? [`${sentences.what} ${sentences.meaning}`, ...details].join('\n')
+      : [words.resolutions[resolution], ...endOf(news, language), ...was].join(' ');
   const remedy = resolution === null ? remedyOf(diagnosis, sentences, language) : null;
   const facts = [
     ...labelled('customer', customer?.name),

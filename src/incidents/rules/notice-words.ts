@@ -12,6 +12,8 @@ export interface NoticeWords {
   readonly labels: Readonly<Record<'was' | 'whatToDo' | 'run' | 'customer' | 'cluster' | 'since' | 'ticket', string>>;
   readonly colon: string;
   ended(time: string, span: string): string;
+  /** @param latest if the start lies between `from` and this */
+  lasted(from: string, latest: string | undefined, to: string): string;
   runOn(hosts: string): string;
   affected(clusters: number, customers: number): string;
   more(clusters: number): string;
@@ -42,6 +44,8 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
     },
     colon: ':',
     ended: (time, span) => `It ended at ${time}, after ${span}.`,
+    lasted: (from, latest, to) =>
+      `It began ${latest ? `between ${from} and ${latest}` : `at ${from}`}, and ended at ${to}.`,
     runOn: (hosts) => `Run as root on ${hosts}`,
     affected: (clusters, customers) =>
       `Affects ${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}${customers > 1 ? ` of ${customers} customers` : ''}`,
@@ -71,6 +75,7 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
     },
     colon: ':',
     ended: (time, span) => `Ende: ${time}. Dauer: ${span}.`,
+    lasted: (from, latest, to) => `Beginn: ${latest ? `zwischen ${from} und ${latest}` : from}. Ende: ${to}.`,
     runOn: (hosts) => `Als root auf ${hosts} ausführen`,
     affected: (clusters, customers) => `Betrifft ${clusters} Cluster${customers > 1 ? ` von ${customers} Kunden` : ''}`,
     more: (clusters) => `und ${clusters} weitere`,
@@ -99,6 +104,8 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
     },
     colon: '\u00a0:',
     ended: (time, span) => `Il a pris fin le ${time}, après ${span}.`,
+    lasted: (from, latest, to) =>
+      `Cela a commencé ${latest ? `entre le ${from} et le ${latest}` : `le ${from}`}, et a pris fin le ${to}.`,
     runOn: (hosts) => `Exécutez en tant que root sur ${hosts}`,
     affected: (clusters, customers) =>
       `Concerne ${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}${customers > 1 ? ` de ${customers} clients` : ''}`,

@@ -1,9 +1,10 @@
 import type { Assessment } from '../../diagnosis/rules/cause.ts';
-import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import type { Resolution } from '../../alerts/rules/judge.ts';
 import type { AlertAction } from '../../alerts/rules/notice.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../alerts/rules/rule.ts';
 import { ALLOWANCE_MS, notAfter, timersFor } from './allowance.ts';
+import { belongsToQuorum, STABLE_MS, withStart } from './cause-start.ts';
 import { withBreaks } from './frequent-breaks.ts';
 import { isFirstNoticeDue, longestOf, type Part, type Urgency, type Waiting } from './waiting.ts';
 
@@ -22,6 +23,7 @@ export interface Notified {
 }
 
 export interface Reviewed {
+  readonly since: Instant;
   readonly severity: AlertSeverity;
   readonly assessment: Assessment;
   readonly changedAt: Instant;
@@ -41,8 +43,6 @@ export interface Observation extends Urgency {
   readonly isAboutShortBreaks: boolean;
 }
 
-/** A node that boots seems to have several faults in a row, and none of them is worth a message. */
-export const STABLE_MS = 30 * SECOND_MS;
 export const UPDATE_EVERY_MS = 5 * MINUTE_MS;
 
 const isWorse = (one: AlertSeverity, other: AlertSeverity): boolean =>
@@ -50,15 +50,20 @@ const isWorse = (one: AlertSeverity, other: AlertSeverity): boolean =>
 
 /**
  * The worst of its open alerts. One whose problem has ended counts only up to the severity that people know: it holds that level in case
- * the problem returns, but wakes nobody for what is over.
+ * the problem returns, but wakes nobody for what is over. The same goes for a critical alert from the last seconds before a site went
+ * dark, because it is chance whether Umpire has seen those.
  */
 export const severityOf = (
   { severity, notified }: Reviewed,
   alerts: readonly (Part & { readonly severity: AlertSeverity })[],
+  status: CauseStatus,
 ): AlertSeverity => {
   const isKnown = (level: AlertSeverity): boolean => notified !== null && !isWorse(level, notified.severity);
   const counted = alerts.filter((alert) => alert.since !== null || isKnown(alert.severity));
-  return ALERT_SEVERITIES.find((level) => counted.some((alert) => alert.severity === level)) ?? severity;
+  const worst = ALERT_SEVERITIES.find((level) => counted.some((alert) => alert.severity === level)) ?? severity;
+  const isDark = typeof status === 'object' && status.causes[0]?.code === 'site_dark';
+  const isChosen = counted.some((alert) => alert.hasSetRule && alert.severity === worst);
+  return isDark && worst === 'critical' && !isKnown(worst) && !isChosen ? 'error' : worst;
 };
 
 /** Changes when people have something else to do. That more clusters are affected is no such change. */
@@ -98,13 +103,13 @@ export const finalAssessment = (incident: Reviewed, now: Instant): Assessment =>
 const withStatus = <T extends Reviewed>(incident: T, status: CauseStatus, severity: AlertSeverity, now: Instant): T => {
   if (status === 'over')
     return { ...incident, assessment: finalAssessment(incident, now), clearedAt: incident.clearedAt ?? now };
-  if (status === 'unknown')
+  if (status === 'unknown' || (belongsToQuorum(status) && !belongsToQuorum(incident.assessment)))
     return isWorse(severity, incident.severity) ? { ...incident, severity, changedAt: now } : incident;
   const hasChanged = severity !== incident.severity || causesIn(status) !== causesIn(incident.assessment);
   return {
     ...incident,
     severity,
-    assessment: status,
+    assessment: withStart(status, incident, now),
     clearedAt: null,
     changedAt: hasChanged ? now : incident.changedAt,
   };

@@ -41,6 +41,12 @@ interface FirstAlert {
 const startOf = ({ incidentId, lastingSince, openedAt, updatedAt }: FirstAlert): Instant | null =>
   incidentId === null || updatedAt === openedAt ? lastingSince : updatedAt;
 
+/** Alerts that come from another incident have lasted longer than the cause of a new one. */
+export const sinceOf = (alerts: readonly FirstAlert[]): Instant | null => {
+  const fresh = alerts.filter(({ incidentId }) => incidentId === null);
+  return earliestOf(fresh.map(startOf)) ?? earliestOf(alerts.map(startOf));
+};
+
 export const beginWaiting = (assessment: Assessment, alerts: readonly FirstAlert[], now: Instant): Waiting => ({
   timers: timersFor(assessment, [], earliestOf(alerts.map(startOf)) ?? now),
   longest: null,

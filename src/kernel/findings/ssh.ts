@@ -42,9 +42,10 @@ interface NoWindow extends Said {
 const needsWindow = (subject: string, { reason = 'no window is open', detail }: NoWindow = {}): string =>
   `${subject} ${detail?.others ? `and ${detail.others} more are` : 'is'} restricted, and this needs a window, but ${reason}.`;
 
+export const GATE_FAILURES: readonly string[] = ['window_needed', 'signature_needed', 'gate_refused', 'gate_missing'];
+
 /** The node has answered, but the gate of a restricted one has run nothing. */
-export const isGateFailure = (code: string): boolean =>
-  ['window_needed', 'signature_needed', 'gate_refused', 'gate_missing'].includes(code);
+export const isGateFailure = (code: string): boolean => GATE_FAILURES.includes(code);
 
 const NEGOTIATED: Readonly<Record<string, string>> = {
   KexAlgorithms: 'key exchange',

@@ -119,7 +119,7 @@ onEachDatabase('with default settings', (start) => {
     ['a crash that freezes guests', [[90, degraded('duo', found('node_offline', TWO), frozen)]], 30, `${TWO} is down`],
     ['a crash in a larger cluster', [[90, withSpareVote(found('node_offline', TWO))]], 45, `${TWO} is down`],
     ['a stopped device in a larger cluster', [[180, withSpareVote(found('qdevice_down', TWO))]], 145, 'not running'],
-    ['a line that stays away', lineAway(180).slice(0, 2), 145, '[critical]'],
+    ['a line that stays away', lineAway(180).slice(0, 2), 145, '[error]'],
     ['a dark site whose only alert opens after 2 minutes', [[180, dark('duo')]], 145, '[error]'],
     [
       'a dark site whose first device is missed a moment earlier',

@@ -15,6 +15,7 @@ const assessed = (code: CauseCode, culprits = ['pve-2'], isAboutArbiter = false)
 
 const START = instant(0);
 const NEW: Reviewed = {
+  since: START,
   severity: 'error',
   assessment: assessed('node_down'),
   changedAt: START,
@@ -89,8 +90,8 @@ describe('the review of an incident', () => {
 
   it('tells a split brain at once, even in a muted incident that is critical already', () => {
     const muted = { ...NEW, mutedUntil: plus(START, MINUTE_MS) };
-    const { incident } = review(muted, assessed('two_qnetds'), 'critical', START);
-    const split: Assessment = { ...assessed('split_brain'), meaning: 'runs_twice' };
+    const { incident } = review(muted, { ...assessed('two_qnetds'), key: 'quorum:C' }, 'critical', START);
+    const split: Assessment = { ...assessed('split_brain'), key: 'quorum:C', meaning: 'runs_twice' };
     expect(review(incident, split, 'critical', START).notice).toBe('update');
   });
 

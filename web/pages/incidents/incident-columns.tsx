@@ -7,9 +7,9 @@ import { t } from '../../words/translate.ts';
 import { headlineOf } from './headline.ts';
 import { isOpen, silenceOf, stateOf, whoHas } from './incident-state.ts';
 
-const durationOf = ({ since, clearedAt, resolvedAt }: Incident): string | null => {
+const durationOf = ({ causeSince, clearedAt, resolvedAt }: Incident): string | null => {
   const endedAt = clearedAt ?? resolvedAt;
-  return endedAt && duration(Date.parse(endedAt) - Date.parse(since));
+  return endedAt && duration(Date.parse(endedAt) - Date.parse(causeSince));
 };
 
 const Summary = ({ of: incident }: { of: Incident }) => (
@@ -18,7 +18,7 @@ const Summary = ({ of: incident }: { of: Incident }) => (
       {headlineOf(incident)}
     </a>
     <small>
-      <When at={incident.since} />
+      <When at={incident.causeSince} />
       {[durationOf(incident), silenceOf(incident), whoHas(incident)].map((part) => part && ` · ${part}`)}
     </small>
   </>

@@ -12,4 +12,5 @@ export interface Words {
   needsWindow(command: string): string;
   /** What a customer can do about a fault of the arbiter. */
   readonly leaveToProvider: string;
+  upTo(span: string): string;
 }

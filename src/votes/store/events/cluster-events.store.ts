@@ -102,6 +102,12 @@ export class ClusterEventsStore {
     return from < to ? [...ended, ...open].sort((a, b) => a.from - b.from) : [];
   }
 
+  /** The losses of quorum and the crashes that are over, and have changed since then. */
+  stopsAndCrashes(session: Session, since: Instant): Promise<ClusterEvent[]> {
+    const where = "WHERE learned_at >= ? AND to_at IS NOT NULL AND (kind = 'no_quorum' OR cause = 'crashed')";
+    return entityRows(session, ClusterEventRow, where, [since]);
+  }
+
   /** The latest to begin come first. */
   async page(session: Session, scope: Scope, filter: EventFilter, request: PageRequest): Promise<Page<ClusterEvent>> {
     const { clusterId, arbiterId, kind, from, to } = filter;

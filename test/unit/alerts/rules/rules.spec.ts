@@ -91,7 +91,9 @@ describe('the rules', () => {
       const about = ALERT_RULES.filter(({ about }) => (about as readonly string[]).includes(kind)).map(
         ({ name }) => name,
       );
-      expect(answered[kind].map(({ rule }) => rule).toSorted(), kind).toEqual(about.toSorted());
+      // It comes from the events of a cluster, and has no symptom.
+      const withoutSymptom = kind === 'cluster' ? ['past_outage'] : [];
+      expect([...answered[kind].map(({ rule }) => rule), ...withoutSymptom].toSorted(), kind).toEqual(about.toSorted());
     }
   });
 });

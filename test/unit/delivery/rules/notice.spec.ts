@@ -8,13 +8,13 @@ const opened = (customerId: string | null) => ({ event: 'alert.opened', customer
 
 describe('recipients of a notice', () => {
   it('include listeners to all customers, also for notices about the MSP', () => {
-    const all = { customerId: null, events: null, format: 'umpire' };
+    const all = { customerId: null, events: null, format: 'umpire' } as const;
     expect(isFor(opened('a'), all)).toBe(true);
     expect(isFor(opened(null), all)).toBe(true);
   });
 
   it('include listeners to one customer only for notices about that customer', () => {
-    const ofA = { customerId: 'a', events: null, format: 'umpire' };
+    const ofA = { customerId: 'a', events: null, format: 'umpire' } as const;
     expect(isFor(opened('a'), ofA)).toBe(true);
     expect(isFor(opened('b'), ofA)).toBe(false);
     expect(isFor(opened(null), ofA)).toBe(false);

@@ -1,0 +1,35 @@
+import type { Causes } from './declaration.ts';
+
+/** What the nodes have told afterwards. `detail` is the name of the cluster, if the incident has several. */
+export const PAST = {
+  had_no_quorum: {
+    allowance: 'none',
+    en: ({ subject, detail, span }) => ({
+      what: `${detail ? subject : 'The cluster'} had no quorum for ${span}.`,
+      next: 'Check that all guests are running again. Then look for the reason, such as a power cut or a restart of the switch.',
+    }),
+    de: ({ subject, detail, span }) => ({
+      what: `${detail ? subject : 'Der Cluster'} hatte ${span} lang kein Quorum.`,
+      next: 'Prüfen Sie, ob alle Gäste wieder laufen. Suchen Sie dann den Grund, etwa einen Stromausfall oder einen Neustart des Switches.',
+    }),
+    fr: ({ subject, detail, span }) => ({
+      what: `${detail ? subject : 'Le cluster'} est resté sans quorum pendant ${span}.`,
+      next: 'Vérifiez que tous les invités tournent de nouveau. Cherchez ensuite la raison, par exemple une coupure de courant ou un redémarrage du commutateur.',
+    }),
+  },
+  node_had_crashed: {
+    allowance: 'none',
+    en: ({ hosts, span }) => ({
+      what: `${hosts} was down for ${span} after a crash or a reset.`,
+      next: `Check that the guests of ${hosts} are running again. Then look for the reason at the end of the journal of its previous boot.`,
+    }),
+    de: ({ hosts, span }) => ({
+      what: `${hosts} war nach einem Absturz oder Reset ${span} lang ausgefallen.`,
+      next: `Prüfen Sie, ob die Gäste von ${hosts} wieder laufen. Suchen Sie dann den Grund am Ende des Journals vor dem letzten Start.`,
+    }),
+    fr: ({ hosts, span }) => ({
+      what: `${hosts} a été hors service pendant ${span} après un plantage ou une réinitialisation.`,
+      next: `Vérifiez que les invités de ${hosts} tournent de nouveau. Cherchez ensuite la raison à la fin du journal du démarrage précédent.`,
+    }),
+  },
+} satisfies Causes;

@@ -1,0 +1,113 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { AlertRulesStore } from '../alerts/alert-rules.store.ts';
+import { Overtaken } from '../alerts/keep-alerts.ts';
+import { alertRule } from '../alerts/rules/rule.ts';
+import { rulesInForce } from '../alerts/rules/settings.ts';
+import { KEYS } from '../diagnosis/rules/cause.ts';
+import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { MaintenanceStore } from '../inventory/maintenance/maintenance.store.ts';
+import { hasElapsed } from '../kernel/clock-change.ts';
+import { EVERYTHING } from '../kernel/scope.ts';
+import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Clock, type Instant } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { Loops } from '../platform/clock/loops.ts';
+import type { Repeat } from '../platform/clock/repeat.ts';
+import { isUniqueViolation } from '../platform/database/constraint.ts';
+import { Database, type Session } from '../platform/database/database.ts';
+import type { ClusterEvent } from '../votes/rules/events/event.ts';
+import { overlap, spanOf } from '../votes/rules/events/spans.ts';
+import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
+import { IncidentsStore } from './incidents.store.ts';
+import { groupOverlapping, pastEventsIn, periodOf } from './rules/outages.ts';
+import { coincides, isInMaintenance, isSilenced, unreported } from './rules/unreported.ts';
+import { StoreOutage, type Report } from './store-outage.ts';
+
+/** What was learned just before Umpire stopped is still reported after a downtime this long. */
+const AFTER_DOWNTIME_MS = 7 * DAY_MS;
+/** The nodes of a site do not return at the same moment, and the incident of a dark site ends a little after they have. */
+const SETTLING_MS = 45 * SECOND_MS;
+
+/** Finds the stops and crashes that are over, and of which nobody was told. */
+@Injectable()
+export class ReportOutages {
+  private readonly loop: Repeat;
+  private checkedAt: Instant;
+
+  constructor(
+    private readonly database: Database,
+    private readonly events: ClusterEventsStore,
+    private readonly clusters: ClustersStore,
+    private readonly incidents: IncidentsStore,
+    private readonly settings: AlertRulesStore,
+    private readonly calendar: MaintenanceStore,
+    private readonly store: StoreOutage,
+    @Inject(CLOCK) private readonly clock: Clock,
+    loops: Loops,
+  ) {
+    this.checkedAt = plus(clock.now(), -AFTER_DOWNTIME_MS);
+    this.loop = loops.add('report-outages', () => this.run());
+  }
+
+  /** Looks at each event for a while, because it may have to wait, and because another worker may commit it late. */
+  async run(): Promise<void> {
+    const now = this.clock.now();
+    const since = instant(Math.min(this.checkedAt, now) - SETTLING_MS - MINUTE_MS);
+    const learned = Map.groupBy(await this.events.stopsAndCrashes(this.database.read, since), (one) => one.clusterId);
+    let checked = 0;
+    await this.loop.each([...learned], 1, async ([clusterId, events]) => {
+      await this.report(clusterId, events, now);
+      checked += 1;
+    });
+    if (checked === learned.size) this.checkedAt = now;
+  }
+
+  /** Safe beside other workers: the slower one saves nothing. */
+  private async report(clusterId: string, learned: readonly ClusterEvent[], now: Instant): Promise<void> {
+    for (;;) {
+      const report = await this.nextReport(this.database.read, clusterId, learned, now);
+      if (report === null) return;
+      try {
+        await this.database.write((tx) => this.store.run(tx, report, now));
+      } catch (thrown) {
+        if (thrown instanceof Overtaken || isUniqueViolation(thrown)) return;
+        throw thrown;
+      }
+    }
+  }
+
+  private async nextReport(
+    session: Session,
+    clusterId: string,
+    learned: readonly ClusterEvent[],
+    now: Instant,
+  ): Promise<Report | null> {
+    const past = pastEventsIn(learned).toSorted((a, b) => a.from - b.from || a.id.localeCompare(b.id));
+    const cluster = past.length === 0 ? null : await this.clusters.find(session, EVERYTHING, clusterId);
+    if (cluster?.state !== 'onboarded') return null;
+    const { customerId, arbiterId, name: clusterName } = cluster;
+    const period = periodOf(past);
+    const related = await this.incidents.ofCustomer(session, customerId, period.from);
+    const windows = await this.calendar.over(session, { clusterId, customerId, arbiterId }, period);
+    const rules = rulesInForce(await this.settings.setFor(session, customerId), customerId);
+    const rule = rules.find(({ name }) => name === 'past_outage') ?? alertRule('past_outage');
+    const news = unreported(past, clusterId, related).filter(
+      (event) => event.to - event.from >= rule.afterSeconds * SECOND_MS && !isInMaintenance(event, windows),
+    );
+    const absent = (await this.events.open(session, [clusterId])).filter(({ kind }) => kind === 'node_down');
+    for (const events of groupOverlapping(news)) {
+      const during = related.filter((incident) => coincides(incident, periodOf(events)));
+      const known = during.find(
+        ({ key, state, notified }) => key === KEYS.site(customerId) && state === 'open' && notified,
+      );
+      const carrier = known?.clearedAt ? known : null;
+      const isSettling = known !== undefined || absent.some((node) => overlap(spanOf(node), periodOf(events)));
+      const learnedAt = Math.min(
+        ...learned.filter(({ id }) => events.some((one) => one.id === id)).map((one) => one.learnedAt),
+      );
+      if (!carrier && isSettling && !hasElapsed(instant(learnedAt), SETTLING_MS, now)) continue;
+      const isSilent = events.every((event) => isSilenced(event, rules, cluster.nodes.length));
+      return { outage: { clusterId, clusterName, events }, customerId, arbiterId, rule, isSilent, carrier, during };
+    }
+    return null;
+  }
+}

@@ -1,0 +1,46 @@
+import { causeIs, CAUSES, type Assessment } from '../../diagnosis/rules/cause.ts';
+import { instant, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { isAboutQuorum } from './recovery.ts';
+
+interface Seen {
+  readonly since: Instant;
+  readonly assessment: Assessment;
+  readonly clearedAt: Instant | null;
+  readonly notified: { readonly assessment: Assessment } | null;
+}
+
+/** A node that boots seems to have several faults in a row, and none of them is worth a message. */
+export const STABLE_MS = 30 * SECOND_MS;
+
+/** Two votes get an incident of their own, but a lesser one may see them a moment earlier. */
+export const belongsToQuorum = (assessment: Assessment): boolean =>
+  !isAboutQuorum(assessment) && assessment.causes.some(({ code }) => CAUSES[code].allowance === 'superseded');
+
+/** Whether the earlier assessment already had the most urgent cause of the later one. */
+const continues = ({ causes: [first] }: Assessment, earlier: Assessment): boolean =>
+  earlier.causes.some(
+    ({ code, culprits }) =>
+      code === first?.code && (culprits.length === 0 || culprits.some((name) => first.culprits.includes(name))),
+  );
+
+/** Whether this is another fault than the one that is over. People who were told of one hear nothing more if it comes and goes. */
+export const isNewFault = (status: Assessment, { assessment, clearedAt, notified }: Seen, now: Instant): boolean =>
+  clearedAt !== null && (!continues(status, assessment) || (notified === null && now - clearedAt >= STABLE_MS));
+
+/** When the cause that an incident shows began. */
+export const causeSinceOf = ({ since, assessment }: Seen): Instant =>
+  instant(Math.max(since, assessment.since ?? since));
+
+const startOf = (status: Assessment, incident: Seen, now: Instant): Instant | undefined => {
+  const { assessment, notified, clearedAt } = incident;
+  if (notified && continues(status, notified.assessment)) return notified.assessment.since;
+  if (clearedAt !== null) return isNewFault(status, incident, now) ? now : assessment.since;
+  const wasFirstSign = now - causeSinceOf(incident) < STABLE_MS || causeIs(assessment.causes[0]?.code, 'passing');
+  return wasFirstSign || continues(status, assessment) ? assessment.since : now;
+};
+
+/** A cause that follows another one in the same incident gets its own start. */
+export const withStart = (status: Assessment, incident: Seen, now: Instant): Assessment => {
+  const since = startOf(status, incident, now);
+  return since === undefined ? status : { ...status, since };
+};

@@ -1,0 +1,79 @@
+import type { RuleInForce } from '../../alerts/rules/settings.ts';
+import { KEYS } from '../../diagnosis/rules/cause.ts';
+import { countsFor, coveredMs, type MaintenanceWindow } from '../../inventory/maintenance/rules/window.ts';
+import { MINUTE_MS, plus, SECOND_MS, type Instant, type Period } from '../../kernel/time.ts';
+import { overlap } from '../../votes/rules/events/spans.ts';
+import type { Outage, PastEvent } from './outages.ts';
+import type { Reviewed } from './review.ts';
+
+/** An incident of the cluster or of its site. */
+export interface Related extends Reviewed {
+  readonly key: string;
+  readonly resolvedAt: Instant | null;
+  readonly outages?: readonly Outage[] | null | undefined;
+}
+
+/** Umpire may see a fault only when it has just ended. */
+const LATE_MS = 15 * SECOND_MS;
+
+export const coincides = ({ since, clearedAt, resolvedAt }: Related, period: Period): boolean =>
+  overlap({ from: plus(since, -LATE_MS), to: clearedAt ?? resolvedAt ?? Infinity }, period);
+
+const TWO_VOTES = ['runs_twice', 'ran_twice', 'may_run_twice'];
+
+const toldOf = (incident: Related, clusterId: string, event: PastEvent): boolean => {
+  const told = incident.notified?.assessment;
+  if (!told || !coincides(incident, event)) return false;
+  const isStop = incident.key === KEYS.quorum(clusterId);
+  if (isStop && !TWO_VOTES.includes(told.meaning)) return true;
+  const isAboutNodes = isStop || incident.key === KEYS.cluster(clusterId);
+  return isAboutNodes && told.causes.some(({ culprits }) => event.node !== null && culprits.includes(event.node));
+};
+
+/**
+ * The events of which nobody was told, while they lasted or afterwards. A node that returns later than the others belongs to what was
+ * reported already. A loss of quorum is news even during a crash that was.
+ */
+export const unreported = (
+  events: readonly PastEvent[],
+  clusterId: string,
+  related: readonly Related[],
+): PastEvent[] => {
+  const reported = related
+    .flatMap(({ outages }) => outages ?? [])
+    .flatMap((outage) => (outage.clusterId === clusterId ? outage.events : []));
+  const covers = (known: PastEvent, event: PastEvent): boolean =>
+    known.id === event.id || (overlap(known, event) && (known.node === null || event.node !== null));
+  return events.filter(
+    (event) => !reported.some((known) => covers(known, event)) && !related.some((one) => toldOf(one, clusterId, event)),
+  );
+};
+
+export const isInMaintenance = (
+  { from, fromLatest, to }: PastEvent,
+  windows: readonly MaintenanceWindow[],
+): boolean => {
+  const start = fromLatest ?? from;
+  const announced = windows.filter((window) => countsFor(window, start));
+  return announced.length > 0 && coveredMs(announced, start, to) >= to - start;
+};
+
+/** Whether the rule that would have reported it while it lasted is set so that it would not have. */
+export const isSilenced = (event: PastEvent, rules: readonly RuleInForce[], nodeCount: number): boolean => {
+  const ofCrash = nodeCount > 2 ? 'vote_at_risk' : 'next_failure_fatal';
+  const names = ['past_outage', event.node === null ? 'vote_lost' : ofCrash];
+  return rules
+    .filter(({ name }) => names.includes(name))
+    .some(
+      ({ enabled, source, afterSeconds }) =>
+        !enabled || (source !== 'default' && event.to - event.from < afterSeconds * SECOND_MS),
+    );
+};
+
+/** Whether an incident that has sent no message shows nothing but this outage, as far as Umpire could see it. */
+export const showsOnly = (incident: Related, events: readonly PastEvent[], period: Period): boolean => {
+  const hasStopped = events.some(({ node }) => node === null);
+  const culprits = incident.assessment.causes.flatMap((cause) => cause.culprits);
+  const isExplained = hasStopped || culprits.every((name) => events.some(({ node }) => node === name));
+  return incident.notified === null && isExplained && incident.since > period.from - MINUTE_MS;
+};
