@@ -9,7 +9,8 @@ interface Correction {
 const CORRECTIONS: readonly Correction[] = [
   { difference: /^GET \/healthz: body\.version was /, reason: 'Each release has its own version.' },
   {
-    difference: /^GET \/v1\/restrictions\/draft: body\.scripts\[\d+\]\.sha256 was /,
+    difference:
+      /^GET \/v1\/restrictions\/draft: body\.scripts(\[\d+\]\.(sha256|name) was | had 28 entries and has 29$)/,
     reason: 'Each release has its own routine scripts.',
   },
   {

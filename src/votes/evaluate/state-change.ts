@@ -55,10 +55,9 @@ const rowOf = (known: VoteStateRow | undefined, { cluster, vote, at, freshUntil 
 
 /**
  * Ends the history of a cluster that is no longer watched, at the time when its last views expired. Otherwise its last state would seem to
- * continue. Null if the state was already unknown.
+ * continue, and the time without events after it would count as time in which it ran.
  */
-export const closing = (before: VoteStateRow, now: Instant): NewTransition | null => {
-  if (before.state === 'unknown' && before.presence === 'unknown') return null;
+export const closing = (before: VoteStateRow, now: Instant): NewTransition => {
   const at = Math.min(before.freshUntil ?? now, now) as Instant;
   return toUnknown(before, at, info('vote_watched_no_more', 'service'));
 };

@@ -80,7 +80,7 @@ export class StoreStates {
     if (clusterIds.length === 0) return;
     const known = await this.votes.statesForChange(tx, clusterIds);
     const now = this.clock.now();
-    const transitions = [...known.values()].flatMap((state) => closing(state, now) ?? []);
+    const transitions = [...known.values()].map((state) => closing(state, now));
     await this.history.run(tx, transitions, now);
     const ends = [...known.values()].map((state) => lastCheckOf(state, now));
     await this.events.run(tx, ends, now);

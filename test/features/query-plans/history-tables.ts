@@ -38,6 +38,7 @@ const SMALL_TABLES: readonly string[] = [
   'tunnels',
   'agent_tokens',
   'vote_states',
+  'journal_cursors',
   'instance_states',
   'conformance_results',
   'renewals',

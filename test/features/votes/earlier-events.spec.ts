@@ -25,7 +25,7 @@ onEachEarlierDatabase('the outages and the vote history of an earlier version', 
   it('become events', async () => {
     const app = await upgrade(ClusterEvents1764000095000, async (insert) => {
       await insert('node_outages', { id: idOf(50), ...OWNER, address: '10.0.0.2', from_at: T + 10, to_at: T + 35 });
-      for (const [index, [state, presence, ...codes]] of HISTORY.entries()) {
+      for (const [index, [state = '', presence = '', ...codes]] of HISTORY.entries()) {
         const findings = JSON.stringify(codes.map((code) => ({ code })));
         await insert('vote_transitions', {
           id: idOf(index),

@@ -30,6 +30,7 @@ export const NOUNS: Readonly<Record<string, string>> = {
   votes: 'Whether a cluster has its external vote, and whether it would survive the next failure.',
   jobs: 'The work on hosts. Each job has a plan, named steps and an undo.',
   alerts: 'Problems that have lasted long enough to tell somebody.',
+  clusterEvents: 'What happened to each cluster: losses of quorum, absent nodes, and absences of the vote.',
   incidents: 'The alerts that have one cause, with their diagnosis. People are told of these.',
   fleet: 'All clusters at a glance.',
   search: 'Find things by their name, address or reference.',
