@@ -8,6 +8,8 @@ const STOPPED = 'The cluster had no quorum for 68 seconds.';
 const CRASHED = 'acme-2 was down for 31 seconds after a crash or a reset.';
 const DARK = 'acme-1 and acme-2 reach neither Umpire nor the arbiter.';
 
+const LONG_CRASH = runOf({}, { 100: 'down', 245: 'whole' }, [done('crashed', ['acme-2'], 100, 245)]);
+
 /** To the provider and to the customer. */
 const toBoth = (seconds: number, tag: string, text: string): Mail[] =>
   [null, ACME].map((to) => ({ at: seconds * 1_000, to, subject: `${tag} ${ACME}: ${text}`, text }));
@@ -34,6 +36,7 @@ describe('A stop or a crash that nobody was told of while it lasted', () => {
   it.each([
     ['another length', SWITCH_RESTART, 300, 'The cluster had no quorum for 2 seconds.'],
     ['a bound below its length', POWER_CUT, 300, 'The cluster had no quorum for up to 60 seconds.'],
+    ['a bound that is rounded down', LONG_CRASH, 300, 'acme-2 was down for up to 2 minutes after a crash or a reset.'],
     ['a wide bound, without a power cut', SWITCH_RESTART, 300, 'The cluster had no quorum for up to 5 minutes.'],
     ['the other node', RESET, 300, CRASHED.replace('acme-2', 'acme-1')],
     ['a stop that did not happen', RESET, 300, STOPPED],

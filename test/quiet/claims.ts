@@ -63,7 +63,8 @@ export const pastClaimOf = (sentence: string): PastClaim | undefined => {
     nodes: words['nodes']?.split(/, | and /) ?? [],
     isUpperBound: words['upTo'] !== undefined,
     shortestMs: (count - 0.5) * unitMs,
-    longestMs: (count + 0.5) * unitMs,
+    // A bound that is rounded down is none.
+    longestMs: (words['upTo'] === undefined ? count + 0.5 : count) * unitMs,
   };
 };
 
