@@ -20,7 +20,9 @@ const EVENTS = new Table({
   ],
   indices: [
     indexOn('from_at'),
+    indexOn('to_at'),
     indexOn('learned_at'),
+    { name: 'cluster_events_by_kind', ...indexOn('kind', 'from_at'), where: `kind <> ''` },
     indexOn('cluster_id', 'to_at'),
     indexOn('customer_id', 'from_at'),
   ],

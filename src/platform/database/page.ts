@@ -56,7 +56,7 @@ export const findPageByTime = async <T extends ObjectLiteral & { id: string }>(
     // If that row has been deleted since, the time in its id is the next best thing.
     const last = await manager.findOneBy(entity, { id: after } as FindOptionsWhere<T>);
     const at: unknown = last?.[time] ?? Number.parseInt(after.replace('-', '').slice(0, 12), 16);
-    query.andWhere(`r.${time} <= :at AND (r.${time} < :at OR r.id < :after)`, { at: at || 0, after });
+    query.andWhere(`(r.${time}, r.id) < (:at, :after)`, { at: at || 0, after });
   }
   const rows = await query
     .orderBy({ [`r.${time}`]: 'DESC', 'r.id': 'DESC' })

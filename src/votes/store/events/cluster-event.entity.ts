@@ -1,4 +1,5 @@
 import { flag, id, instant, word } from '../../../platform/database/columns.ts';
+import { optional } from '../../../platform/database/index-choice.ts';
 import { table } from '../../../platform/database/table.ts';
 import type { DownCause, EventKind, EventSource } from '../../rules/events/event.ts';
 
@@ -13,10 +14,11 @@ export const ClusterEventRow = table('cluster_events', {
   cause: word<DownCause>().nullable(),
   from: instant().named('from_at').indexed(),
   fromLatest: instant().nullable(),
-  to: instant().named('to_at').nullable(),
+  to: instant().named('to_at').nullable().indexed(),
   savedByVote: flag(),
   source: word<EventSource>(),
   learnedAt: instant().indexed(),
 })
   .index(['clusterId', 'to'])
-  .index(['customerId', 'from']);
+  .index(['customerId', 'from'])
+  .index(['kind', 'from'], { name: 'cluster_events_by_kind', where: optional('kind') });

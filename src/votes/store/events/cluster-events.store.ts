@@ -7,6 +7,7 @@ import type { Session, Transaction } from '../../../platform/database/database.t
 import { eachRow } from '../../../platform/database/each-row.ts';
 import { entityRows, rowsWhere } from '../../../platform/database/entity-rows.ts';
 import { definedOnly } from '../../../platform/database/filters.ts';
+import { broadFilters } from '../../../platform/database/index-choice.ts';
 import { findPageByTime, type Page, type PageRequest } from '../../../platform/database/page.ts';
 import type { ClusterEvent, EventDraft, EventKind } from '../../rules/events/event.ts';
 import { ClusterEventRow } from './cluster-event.entity.ts';
@@ -33,6 +34,9 @@ export interface Revision {
 const DAILY_EVENTS = 100;
 const MAKE_ROOM = `DELETE FROM cluster_events WHERE id IN (SELECT id FROM cluster_events
   WHERE cluster_id = ? AND to_at > ? AND kind = ? AND id <> ? ORDER BY from_at LIMIT 100000 OFFSET ${DAILY_EVENTS})`;
+
+const NOT_ENDED =
+  'SELECT id FROM cluster_events WHERE to_at > :from UNION ALL SELECT id FROM cluster_events WHERE to_at IS NULL';
 
 const FIELDS = ['nodeName', 'cause', 'from', 'fromLatest', 'to', 'savedByVote', 'source'] as const;
 const PUT = `INSERT INTO cluster_events
@@ -113,13 +117,16 @@ export class ClusterEventsStore {
     const { clusterId, arbiterId, kind, from, to } = filter;
     const visible = narrowed(scope, filter.customerId);
     if (visible === null) return { items: [], next: null };
+    const isNarrowed = (clusterId ?? arbiterId) !== undefined || visible.kind !== 'all';
     const atArbiter = (column: string): string =>
       `${column} IN (SELECT id FROM clusters WHERE arbiter_id = :arbiterId${clusterId ? ' AND id = :clusterId' : ''})`;
     const where = definedOnly({
       clusterId: arbiterId === undefined ? clusterId : Raw(atArbiter, { arbiterId, clusterId }),
-      kind,
       from: to === undefined ? undefined : LessThan(to),
       to: from === undefined ? undefined : Or(IsNull(), MoreThan(from)),
+      // Otherwise the last page would go through the whole history, in search of an event that has lasted for years.
+      id: from === undefined || isNarrowed ? undefined : Raw((column) => `${column} IN (${NOT_ENDED})`, { from }),
+      ...broadFilters({ kind }, { isNarrowed: isNarrowed || from !== undefined, common: [] }),
     });
     return findPageByTime(session.manager, ClusterEventRow, 'from', { ...where, ...ownedBy(visible) }, request);
   }
