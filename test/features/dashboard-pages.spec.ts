@@ -143,11 +143,11 @@ describe('the pages about the past', () => {
 
   it('draw and list each event once, with the number of interruptions of the API', async () => {
     await admin.click('6 hours');
-    await admin.sees('duo-2 crashed');
+    await admin.sees('duo-2.example crashed');
     expect(await history().locator('tbody tr').allInnerTexts()).toEqual([
       expect.stringMatching(/^The cluster lost quorum\.\s.* journals · no message was sent\s+68 sec/),
       expect.stringMatching(/^The arbiter’s vote was missing\. The arbiter north .*\s.* a message was sent\s+300 sec/),
-      expect.stringMatching(/^duo-2 crashed.* kept the cluster running\.\s.*\s+204 secs? to 212 sec/),
+      expect.stringMatching(/^duo-2.example crashed.* kept the cluster running\.\s.*\s+204 secs? to 212 sec/),
     ]);
     const lanes = [
       ['Arbiter’s vote', 'risk'],
@@ -164,7 +164,7 @@ describe('the pages about the past', () => {
   });
 
   it('lead from an event to the timeline of its incident, in each language', async () => {
-    await admin.click(/^duo-2 crashed/);
+    await admin.click(/^duo-2.example crashed/);
     await admin.heading('resolved');
     for (const text of [
       'Message to NOC chat: delivered.',

@@ -97,7 +97,7 @@ export const playEventfulDay = async (start: Start = startApp): Promise<Eventful
   await putJob(app, mill);
   await pass(30);
   await vote(duo, {});
-  const node = { address: 'duo-2.example', nodeName: 'duo-2', cause: 'crashed', savedByVote: true } as const;
+  const node = { address: 'duo-2.example', cause: 'crashed', savedByVote: true } as const;
   await ended(duo, 212, { kind: 'node_down', ...node, fromLatest: ago(204), source: 'journal' });
   await pass(2, 10);
   await putJob(app, { kind: 'rotate' });

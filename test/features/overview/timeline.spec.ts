@@ -39,7 +39,7 @@ onEachDatabasePreferringPostgres('the past', (start) => {
       expect(await cellsOf(app.crashId)).toEqual([
         `Bakery/duo: duo-2.example is down. (incident ${app.crashId})`,
         'AT|SOURCE|WHAT',
-        "T|journal|duo-2 crashed, was reset or lost power. The arbiter's vote kept the cluster running. It began by T at the latest.",
+        "T|journal|duo-2.example crashed, was reset or lost power. The arbiter's vote kept the cluster running. It began by T at the latest.",
         'T|check|Umpire found: A message. A message.',
         'T|umpire|The incident was opened.',
         'T|umpire|Message to NOC chat: delivered.',
@@ -51,7 +51,7 @@ onEachDatabasePreferringPostgres('the past', (start) => {
         'T|umpire|boot muted the incident until T.',
         'T|umpire|anna started the job "verify".',
         'T|umpire|The job "verify" ended: undone.',
-        'T|journal|duo-2 was back in the cluster.',
+        'T|journal|duo-2.example was back in the cluster.',
         'T|check|Umpire found the vote ok.',
         'T|umpire|The incident was resolved.',
         'T|umpire|"Resolved" message to NOC chat: delivered.',
@@ -101,7 +101,7 @@ onEachDatabasePreferringPostgres('the past', (start) => {
     it('has each event once, with its true times, its source and whether a message was sent', async () => {
       expect(await cellsOf('duo')).toEqual([
         'NAME|SINCE|LASTED|MESSAGE|SOURCE|WHAT',
-        "Bakery/duo|T to T|3 min 24 s to 3 min 32 s|sent|journal|duo-2 crashed, was reset or lost power. The arbiter's vote kept the cluster running.",
+        "Bakery/duo|T to T|3 min 24 s to 3 min 32 s|sent|journal|duo-2.example crashed, was reset or lost power. The arbiter's vote kept the cluster running.",
         "Bakery/duo|T|5 min|sent|check|The arbiter's vote was missing. The arbiter north does not answer.",
         'Bakery/duo|T|1 min 8 s|none|journal|The cluster lost quorum.',
       ]);
