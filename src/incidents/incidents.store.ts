@@ -24,9 +24,8 @@ const concerning = (customerId: string | null, clusterId: string | null): FindOp
   return terms.length === 0 ? {} : { key: Raw(() => `"incidents"."id" IN (${ids})`, { customerId, clusterId }) };
 };
 
-const NOT_REPLACED = Raw(
-  (column) => `(${column} IS NULL OR "incidents"."notified" IS NOT NULL OR "incidents"."resolved_at" IS NULL)`,
-);
+const isReplaced = ({ replacedBy, notified, state }: Incident): boolean =>
+  Boolean(replacedBy) && notified === null && state === 'resolved';
 
 const visibleIn = (scope: Scope): FindOptionsWhere<Incident> =>
   concerning(scope.kind === 'all' ? null : scope.customerId, null);
@@ -43,7 +42,9 @@ export class IncidentsStore {
     if (visible === null) return { items: [], next: null };
     const where = concerning(visible.kind === 'all' ? null : visible.customerId, clusterId);
     const broad = broadFilters({ state, arbiterId }, { isNarrowed: 'key' in where, common: ['resolved'] });
-    return findPage(session.manager, Incident, { ...broad, ...where, replacedBy: NOT_REPLACED }, request);
+    const page = await findPage(session.manager, Incident, { ...broad, ...where }, request);
+    // Few are left out, and a condition in the query would let it read past any number of rows.
+    return { ...page, items: page.items.filter((incident) => !isReplaced(incident)) };
   }
 
   open(session: Session): Promise<Incident[]> {
