@@ -28,7 +28,7 @@ export const BUDGET = {
 
 export type State = keyof typeof BUDGET;
 
-/** These are worth one quiet warning, to the provider only, and do not end during a run. */
+/** These are worth one quiet warning, and do not end during a run. */
 export const WARNINGS: readonly State[] = ['repeated-breaks', 'wrong-clock'];
 
 /** So many short breaks in an hour, at one site or one arbiter, are worth a warning. */

@@ -105,7 +105,8 @@ const whyNeedless = (
   const known = needed.filter((one) => !one.isClosing && one.false === undefined);
   if (known.length >= faults.length) return 'the fault is already known';
   if (meant.some(({ state }) => !WARNINGS.includes(state))) return undefined;
-  if (message.to !== null) return 'nothing has lasted';
+  // A wrong clock is a lasting fault of the customer's own nodes. Short breaks are over.
+  if (message.to !== null && meant.some(({ state }) => state === 'repeated-breaks')) return 'nothing has lasted';
   return message.isQuiet ? undefined : 'it is not quiet';
 };
 
