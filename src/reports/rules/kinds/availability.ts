@@ -177,7 +177,7 @@ const interruptionsTable = (clusters: readonly AvailabilityOfCluster[], frame: F
   const { availability: says, yes, no, partly } = words;
   const names: Readonly<Record<string, string>> = words.causes;
   const causesOf = ({ causes, eventKinds }: InterruptionOfCluster): string => {
-    const found = causes.slice(0, CAUSES_SHOWN).map((code) => names[code] ?? code);
+    const found = [...new Set(causes)].slice(0, CAUSES_SHOWN).map((code) => names[code] ?? code);
     const seen = eventKinds.filter((kind) => kind !== 'unchecked').map((kind) => says.eventKinds[kind]);
     return (found.length > 0 ? found : seen).join(', ') || says.noReports;
   };

@@ -61,8 +61,10 @@ const withAbsenceExtended = (moments: readonly Moment[], nodeId: number, blind: 
     const isOpen = moment.nodes.get(nodeId)?.kind === 'unknown' && blind.some((span) => overlap(span, moment));
     const isWitnessed = states.some(({ kind }) => kind !== 'unknown') && !states.some((one) => lists(one, nodeId));
     if (later?.kind === 'down' && isOpen && isWitnessed) {
-      // While the others were down too, it may have gone at any time.
-      const latest = states.some(({ kind }) => kind === 'running') ? undefined : (later.latest ?? moment.to);
+      // While the others were down too, it may have gone at any time until they were missed.
+      const bounds = states.flatMap((state) => (state.kind === 'down' ? (state.latest ?? []) : []));
+      const isMissed = states.some(({ kind }) => kind === 'running');
+      const latest = isMissed ? undefined : Math.min(later.latest ?? moment.to, ...bounds);
       result.push({ ...moment, nodes: new Map(moment.nodes).set(nodeId, { ...later, latest }) });
     } else result.push(moment);
   }

@@ -3,7 +3,9 @@ import { SECOND_MS } from '../../../kernel/time.ts';
 import { isSameRing } from '../rings.ts';
 import { statesInBoot, type NodeState } from './boot-states.ts';
 import type { NodeCursor, NodeStatus } from './cursor.ts';
-import { covers, type Span } from './spans.ts';
+import type { EventDraft } from './event.ts';
+import { latestDeath } from './latest-death.ts';
+import { covers, spanOf } from './spans.ts';
 
 /** What a node that answers has to say about the time since the cursor. */
 export interface NodeAccount {
@@ -19,8 +21,7 @@ export interface Surroundings {
   /** The time of the cursor. */
   readonly since: number;
   readonly nodeIds: readonly number[];
-  /** The events that are on record. */
-  readonly troubled: readonly Span[];
+  readonly recorded: readonly EventDraft[];
 }
 
 /** A boot whose times are Umpire's. */
@@ -70,12 +71,12 @@ const agreesWithReading = (
   );
 };
 
-const statesOf = (boot: PlacedBoot, account: NodeAccount, { since, nodeIds, troubled }: Surroundings): NodeState[] => {
+const statesOf = (boot: PlacedBoot, account: NodeAccount, { since, nodeIds, recorded }: Surroundings): NodeState[] => {
   const { cursor, status } = account;
   const isFirst = boot.id === cursor.bootId;
   const from = Math.max(since, boot.firstMs);
   // The journal has been rotated since the cursor. What remains can be used only if all was well when it begins.
-  const hasLostItsStart = isFirst && from > since && covers(troubled, from);
+  const hasLostItsStart = isFirst && from > since && covers(recorded.map(spanOf), from);
   if (boot.entries === null || hasLostItsStart) return [{ from, ...UNKNOWN }];
   const reading = { at: beforeReading(boot.start + status.uptimeMs, status), hasVote: status.hasVote };
   const end = boot.id === status.bootId ? reading : { at: boot.lastMs };
@@ -83,14 +84,21 @@ const statesOf = (boot: PlacedBoot, account: NodeAccount, { since, nodeIds, trou
   return agreesWithReading(boot, states, account) ? states : [{ from, ...UNKNOWN }];
 };
 
-/** The last lines before a power cut may never reach the disk, so only the next boot is a sure limit. */
-const afterBoot = (boot: PlacedBoot, last: NodeState, next: PlacedBoot | null, { readAt }: NodeAccount): NodeState => {
+/** The last lines before a power cut may never reach the disk, so its time has only bounds. */
+const afterBoot = (
+  boot: PlacedBoot,
+  last: NodeState,
+  next: PlacedBoot | null,
+  { readAt }: NodeAccount,
+  { recorded }: Surroundings,
+): NodeState => {
   const from = Math.max(boot.lastMs, last.from);
   if (next === null || last.kind === 'unknown') return { from, ...UNKNOWN };
   if (boot.wasShutDown && last.kind === 'down') return { from, kind: 'down', cause: 'shut_down' };
   const lastSign = Math.max(from, ...readAt.filter((at) => at < next.firstMs));
+  const latest = last.kind === 'running' && last.hasVote ? latestDeath(lastSign + 1, recorded) : Infinity;
   // What it logged last has held for a moment at least, so an absence that had just ended stays an event of its own.
-  return { from: lastSign + 1, kind: 'down', cause: 'crashed', latest: next.firstMs };
+  return { from: lastSign + 1, kind: 'down', cause: 'crashed', latest: Math.min(next.firstMs, latest) };
 };
 
 /** Without a journal, a new boot id still proves that the node was down just before that boot. */
@@ -113,6 +121,8 @@ export const statesOfNode = (account: NodeAccount, surroundings: Surroundings): 
   return boots.flatMap((boot, index) => {
     const states = boot ? statesOf(boot, account, surroundings) : [];
     const [last, next] = [states.at(-1), boots[index + 1]];
-    return boot && last && next !== undefined ? [...states, afterBoot(boot, last, next, account)] : states;
+    return boot && last && next !== undefined
+      ? [...states, afterBoot(boot, last, next, account, surroundings)]
+      : states;
   });
 };

@@ -37,7 +37,7 @@ export const reconstruct = (
   recorded: readonly EventDraft[],
 ): Reconstruction => {
   const nodeIds = nodes.map(({ nodeId }) => nodeId);
-  const surroundings = { since: period.from, nodeIds, troubled: recorded.map(spanOf) };
+  const surroundings = { since: period.from, nodeIds, recorded };
   const states = new Map(
     nodes.map(({ nodeId, account }) => [nodeId, account ? statesOfNode(account, surroundings) : []]),
   );

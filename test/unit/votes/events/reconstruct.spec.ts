@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { instant } from '../../../../src/kernel/time.ts';
 import { linesOf, reconstructed, seenEvent, type Told } from './accounts.ts';
 import { ModelSite } from './site-model.ts';
 
@@ -63,6 +64,36 @@ describe('the record agrees with the nodes (invariant 44)', () => {
       '80~256-275 pve-1 crashed',
       '80~279-300 pve-2 crashed',
     ]);
+  });
+
+  it('narrows a long power cut down to a minute after the arbiter had lost the nodes, in whichever order they return', () => {
+    const site = new ModelSite();
+    site.powerCut(100, 900, 0);
+    const [first, second] = site.told.map((node) => ({ ...node, readAt: [80] })) as [Told, Told];
+    const seen = [
+      seenEvent('no_vote', 116, 876),
+      seenEvent('unchecked', 120, 880),
+      seenEvent('node_down', 880, null, 2),
+    ];
+    const alone = {
+      ...first,
+      journal: first.journal.replace(/^.* members 1 2\n.* quorate\n.* ring .*\n/m, ''),
+      ring: '1.d',
+    };
+    const { events } = reconstructed([alone, null], [0, 890], seen);
+    expect(linesOf(events)).toContain('80~180-875 no_quorum');
+    const closed = events.map((event) => ({ ...event, to: event.to ?? instant(905_000) }));
+    expect(told([first, second], PERIOD, closed)).toEqual([
+      '80~180-875 no_quorum',
+      '80~180-875 pve-1 crashed',
+      '80~180-900 pve-2 crashed',
+    ]);
+  });
+
+  it('does not narrow it by a vote that only some node had lacked', () => {
+    const nodes = after('powerCut').map((node) => ({ ...node, readAt: [20] }));
+    const seen = [seenEvent('no_vote', 30, 110), seenEvent('unchecked', 110, 280)];
+    expect(told(nodes, PERIOD, seen)).toContain('20~275-275 no_quorum');
   });
 
   it('ends an event before the reading that shows it to be over, even if the start of the boot is a little off', () => {
