@@ -1,11 +1,12 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { ClusterEvent, VoteChange } from '../../../client/umpire.ts';
 import { HOUR_MS, iso, plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
+import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { JournalCursor } from '../../../src/votes/store/events/journal-cursor.entity.ts';
 import { WatchVotes } from '../../../src/votes/watch/watch-votes.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
-import { refusing, told } from '../fake-cluster.ts';
+import { told } from '../fake-cluster.ts';
 import { sourcesOf, startWellApp } from './sources.ts';
 
 const BOOT = '215c192a-f621-428a-bf1c-848dee905409';
@@ -92,7 +93,9 @@ onEachDatabase('the journals of the nodes', (start) => {
   });
 
   it('leave the time unknown if they cannot be read, and are not asked for ever', async () => {
-    app.hosts.before('look-journal.sh', () => refusing('gate_refused'));
+    app.hosts.before('look-journal.sh', ({ address }) =>
+      Promise.reject(new SshFailure('ssh_connect_timeout', address)),
+    );
     leaveUnwatched();
     for (let round = 0; round < 4; round += 1) await read(...SWITCH);
     expect(await events()).toMatchObject([{ kind: 'unchecked', source: 'check', to: iso(app.clock.now()) }]);
