@@ -162,6 +162,8 @@ onEachDatabase('receivers that may have stopped working', (start) => {
       app.clock.advance(MINUTE_MS);
       const worker = app.umpire.app.get(TestReceivers, { strict: false });
       await Promise.all([worker.run(), worker.run()]);
+      // An attempt that is under way would lose its lease when the clock moves.
+      await deliver();
       await pass(MINUTE_MS);
       expect(tested()).toEqual(['/teams test', '/teams test']);
 

@@ -37,10 +37,10 @@ onEachDatabasePreferringPostgres('what stayed silent', (start) => {
     const { out, exitCode } = await user.run('history', 'duo');
     expect(exitCode).toBe(0);
     expect(out.trim().split('\n').slice(1)).toEqual([
-      expect.stringMatching(/^Bakery\/duo .* 22 s +none +The quorum device is not running/),
-      expect.stringMatching(/^Bakery\/duo .* 42 s +none +The quorum device is not running/),
-      expect.stringMatching(/^north .* none +The arbiter north does not answer/),
-      expect.stringMatching(/^Bakery\/duo .* 10 min +sent +duo-2.example is down/),
+      expect.stringMatching(/^Bakery\/duo .* 22 s +none +check +The quorum device is not running/),
+      expect.stringMatching(/^Bakery\/duo .* 42 s +none +check +The quorum device is not running/),
+      expect.stringMatching(/^north .* none +check +The arbiter north does not answer/),
+      expect.stringMatching(/^Bakery\/duo .* 10 min 2 s +sent +check +duo-2.example is down/),
     ]);
   });
 });
