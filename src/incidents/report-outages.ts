@@ -93,14 +93,17 @@ export class ReportOutages {
     const news = unreported(past, clusterId, related).filter(
       (event) => event.to - event.from >= rule.afterSeconds * SECOND_MS && !isInMaintenance(event, windows),
     );
-    const absent = (await this.events.open(session, [clusterId])).filter(({ kind }) => kind === 'node_down');
+    // A node that is still away, or has not told its part yet, may add to the same outage.
+    const unsettled = (await this.events.since(session, clusterId, period.from)).filter(
+      ({ kind, to }) => kind === 'unchecked' || (kind === 'node_down' && to === null),
+    );
     for (const events of groupOverlapping(news)) {
       const during = related.filter((incident) => coincides(incident, periodOf(events)));
       const known = during.find(
         ({ key, state, notified }) => key === KEYS.site(customerId) && state === 'open' && notified,
       );
       const carrier = known?.clearedAt ? known : null;
-      const isSettling = known !== undefined || absent.some((node) => overlap(spanOf(node), periodOf(events)));
+      const isSettling = known !== undefined || unsettled.some((one) => overlap(spanOf(one), periodOf(events)));
       const learnedAt = Math.min(
         ...learned.filter(({ id }) => events.some((one) => one.id === id)).map((one) => one.learnedAt),
       );

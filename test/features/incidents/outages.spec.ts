@@ -94,6 +94,14 @@ describe('what the nodes tell afterwards', () => {
     expect(firstLines()).toEqual([expect.stringMatching(/^The cluster had no quorum for 100 seconds\. duo-1/)]);
   });
 
+  it('waits a moment for the journal of the other node, which may show a stop', async () => {
+    await app.pass(105);
+    await learn(app, begun, [crash(1, 40, 95), { kind: 'unchecked', source: 'check', from: 10, to: 100 }]);
+    await timeline.play([10, {}]);
+    await returns(crash(1, 40, 95), noQuorum(47, 99));
+    expect(firstLines()).toEqual([expect.stringMatching(/^The cluster had no quorum for 52 seconds\. duo-1/)]);
+  });
+
   it('reports each of two stops, also while a node is known to be down', async () => {
     await timeline.play([300, nodeDown('duo')]);
     await learn(app, begun, [crash(2, 0, null), noQuorum(100, 120), noQuorum(200, 230)]);

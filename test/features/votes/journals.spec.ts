@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { ClusterEvent, VoteChange } from '../../../client/umpire.ts';
+import type { HostAddress } from '../../../src/kernel/names.ts';
 import { HOUR_MS, iso, plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { JournalCursor } from '../../../src/votes/store/events/journal-cursor.entity.ts';
@@ -94,7 +95,7 @@ onEachDatabase('the journals of the nodes', (start) => {
 
   it('leave the time unknown if they cannot be read, and are not asked for ever', async () => {
     app.hosts.before('look-journal.sh', ({ address }) =>
-      Promise.reject(new SshFailure('ssh_connect_timeout', address)),
+      Promise.reject(new SshFailure('ssh_connect_timeout', address as HostAddress)),
     );
     leaveUnwatched();
     for (let round = 0; round < 4; round += 1) await read(...SWITCH);

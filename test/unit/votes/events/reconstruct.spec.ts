@@ -69,7 +69,7 @@ describe('the record agrees with the nodes (invariant 44)', () => {
   it('narrows a long power cut down to a minute after the arbiter had lost the nodes, in whichever order they return', () => {
     const site = new ModelSite();
     site.powerCut(100, 900, 0);
-    const [first, second] = site.told.map((node) => ({ ...node, readAt: [80] })) as [Told, Told];
+    const [first, second] = site.told.map((node): Told => ({ ...node, readAt: [80] })) as [Told, Told];
     const seen = [
       seenEvent('no_vote', 116, 876),
       seenEvent('unchecked', 120, 880),
