@@ -37,6 +37,10 @@ export interface Uptime {
   readonly uptimeMs: number;
 }
 
+/** The script stops at these too, but root on a node can print anything, and the work grows faster than the lines. */
+const MOST_BOOTS = 10;
+const MOST_ENTRIES = 1_000;
+
 const SECONDS = String.raw`(\d{1,10}\.\d{2,3})`;
 const UPTIME = new RegExp(`^([0-9a-f-]{36}) ${SECONDS}$`);
 const BOOT = new RegExp(`^([0-9a-f]{32}) ${SECONDS} ${SECONDS} ${SECONDS} ${SECONDS}$`);
@@ -77,6 +81,7 @@ const entryIn = (line: string): JournalEntry | null => {
 
 /** One line that is not understood could be the one that matters, so it makes all entries of its boot unknown. */
 const entriesIn = (lines: readonly string[]): JournalEntry[] | null => {
+  if (lines.length > MOST_ENTRIES + 1) return null;
   const entries = lines.slice(0, -1).map(entryIn);
   if (lines.at(-1) !== 'complete' || !entries.every((entry) => entry !== null)) return null;
   return entries.toReversed().toSorted((a, b) => a.atMs - b.atMs);
@@ -97,11 +102,11 @@ const bootIn = (text: string): JournalBoot | null => {
   };
 };
 
-/** @returns the boots, oldest first; none if one of them is not understood */
+/** @returns the boots, oldest first; none if there are too many, or one of them is not understood */
 export const journalIn = (text: string): JournalBoot[] => {
   const boots = text
     .split(/^boot /m)
     .slice(1)
     .map(bootIn);
-  return boots.every((boot) => boot !== null) ? boots : [];
+  return boots.length <= MOST_BOOTS && boots.every((boot) => boot !== null) ? boots : [];
 };

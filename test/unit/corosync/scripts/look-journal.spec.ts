@@ -64,6 +64,13 @@ it.each([
   expect(await entriesOf(lines)).toBeNull();
 });
 
+it('is not believed beyond its limits, whatever the node prints', () => {
+  const boot = (entries: number): string =>
+    `boot ${BOOT} 1.000 1.000 2.000 2.000\n${'2.000 quorate\n'.repeat(entries)}complete\n`;
+  expect([1000, 1001].map((entries) => journalIn(boot(entries))[0]?.entries?.length)).toEqual([1000, undefined]);
+  expect([10, 11].map((boots) => journalIn(boot(1).repeat(boots)).length)).toEqual([10, 0]);
+});
+
 it('has no journal if corosync logs only to a file', async () => {
   await host.program('corosync-cmapctl', 'echo "logging.to_syslog (str) = no"');
   expect(await printed(RECORDED)).toBe('');
