@@ -17,7 +17,7 @@ export interface Report {
   readonly customerId: string;
   readonly arbiterId: string;
   readonly rule: RuleSettings;
-  /** The rules are set so that nobody is told. It is listed all the same. */
+  /** The alert rules suppress its message. It is still listed. */
   readonly isSilent: boolean;
   /** The incident of the dark site, if its last message is still to come and can tell of it. */
   readonly carrier: Incident | null;
