@@ -28,6 +28,7 @@ const NAME = 'votes.msp.example';
 const PATIENTLY = { timeout: 180_000, interval: 500 };
 /** Long enough for corosync to join and exit twice more, if something restarts it. */
 const RESTARTS_MS = 15_000;
+const DELAY = '/etc/systemd/system/corosync-qdevice.service.d/delay.conf';
 
 const versionExitsOf = async (node: LabHost): Promise<number> =>
   (await node.run('journalctl -b -o cat -u corosync')).stdout.split('Received config version').length - 1;
@@ -118,15 +119,14 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
 
   it('when it reboots, and the guests do not wait for a device that is slow to start (invariant 42)', async () => {
     const [dead, survivor] = nodes;
-    const delay = '/etc/systemd/system/corosync-qdevice.service.d/delay.conf';
-    await survivor.writeFile(delay, '[Service]\nExecStartPre=/bin/sh -c "until [ -e /run/go ]; do sleep 0.2; done"\n');
+    await survivor.writeFile(DELAY, '[Service]\nExecStartPre=/bin/sh -c "until [ -e /run/go ]; do sleep 0.2; done"\n');
     await shutDown([survivor]);
     await survivor.powerOn();
     await expectQuorumWhileStopping(survivor, 8 + 2);
     const states = async () =>
       (await survivor.run('systemctl is-active pve-guests corosync-qdevice', { allowFailure: true })).stdout;
     await expect.poll(states, { timeout: 30_000 }).toBe('active\nactivating\n');
-    await survivor.run(`touch /run/go; rm ${delay}`);
+    await survivor.run(`touch /run/go; rm ${DELAY}`);
     await expectAllGuestsOn(survivor);
     await bringBack(dead);
     await Promise.all(nodes.map(withoutProxmoxUnits));
@@ -164,17 +164,23 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
     await onServer('umpire wait pve && umpire verify pve');
   });
 
-  it('when its peer returns with an outdated corosync.conf, which joins and exits only once', async () => {
+  // corosync exits about two seconds after its start.
+  it.each([
+    ['runs', 0, '100'],
+    ['is still starting', 6, '200'],
+  ])('when its peer returns with an outdated file, and exits only once: its device %s', async (_, seconds, version) => {
     const [outdated, survivor] = nodes;
+    await outdated.writeFile(DELAY, `[Service]\nExecStartPre=/bin/sleep ${seconds}\n`);
     await outdated.powerOff();
     await untilItSees(survivor, 1);
     await expectAllGuestsOn(survivor);
     const current = await survivor.readFile('/etc/pve/corosync.conf');
-    await survivor.writeFile('/etc/pve/corosync.conf', current.replace(/(?<=config_version: )\d+/, '100'));
+    await survivor.writeFile('/etc/pve/corosync.conf', current.replace(/(?<=config_version: )\d+/, version));
     await outdated.powerOn();
     await expect.poll(() => versionExitsOf(outdated), PATIENTLY).toBeGreaterThan(0);
-    await wait(RESTARTS_MS);
+    await wait(seconds * 1_000 + RESTARTS_MS);
     expect(await versionExitsOf(outdated)).toBe(1);
+    await outdated.run(`rm ${DELAY} && systemctl daemon-reload`);
     await expectAllGuestsOn(survivor);
     await onServer('umpire reconcile pve --yes');
     await untilFormed(nodes);

@@ -103,12 +103,15 @@ check_for_lone_node() {
   if [ -e /run/umpire-alone.waiting ] || quorum_status | grep -q '^Quorate: *No'; then umpire-alone check; fi
 }
 
+corosync_has_job() { [ -n "$(systemctl show -p Job --value corosync.service)" ]; }
+
 # A corosync with an outdated file joins and exits. A restart of the device would start it again, every few seconds, and each time can
 # make corosync hang on the other nodes. After a crash, that restart is welcome. The device notices an exit before it is complete.
+# If it fails while it starts, the stop has to replace that start. It must not replace one that somebody has asked for with corosync.
 cancel_restart_if_corosync_exited() {
   for _ in 1 2 3 4 5 6 7 8 9 10; do
     case $(systemctl show -p ExecMainCode,ExecMainStatus --value corosync.service | paste -sd ' ' -) in
-    '1 0') systemctl stop --no-block --job-mode=fail "$unit" && return ;;
+    '1 0') corosync_has_job || { systemctl stop --no-block "$unit" && return; } ;;
     '0 0') quorum_status | grep -q '^Expected votes:' && return ;;
     *) return ;;
     esac

@@ -55,17 +55,19 @@ describe('a stopped device', () => {
 
 describe('a device that has failed', () => {
   it.each([
-    ['has exited by itself', '1\n0', false],
-    ['has crashed', '2\n9', true],
-    ['has failed', '1\n1', true],
-    ['runs', '0\n0', true],
+    ['has exited by itself', '1\n0', '', false],
+    ['has exited, and somebody starts it again', '1\n0', '417', true],
+    ['has crashed', '2\n9', '', true],
+    ['has failed', '1\n1', '', true],
+    ['runs', '0\n0', '', true],
   ])(
     'is restarted, which starts corosync, unless that has exited by itself: corosync %s',
-    async (_, exit, restarts) => {
+    async (_, exit, job, restarts) => {
       using host = node(0);
       host.prints('systemctl', 'show -p ExecMainCode,*', exit);
+      host.prints('systemctl', 'show -p Job *', job);
       await host.shell('SERVICE_RESULT=exit-code umpire-supervisor after-stop');
-      expect(host.commands()).toEqual(restarts ? [] : [`systemctl stop --no-block --job-mode=fail ${DEVICE}`]);
+      expect(host.commands()).toEqual(restarts ? [] : [`systemctl stop --no-block ${DEVICE}`]);
     },
   );
 });
