@@ -31,13 +31,25 @@ export async function startHa(nodes: readonly LabHost[]): Promise<void> {
 export async function removeHa(nodes: readonly LabHost[]): Promise<void> {
   for (const node of nodes)
     await node.run(`rm /usr/sbin/ha-manager && systemctl stop pve-ha.service && rm -rf ${GUESTS}`);
-  await nodes[0]?.run('rm -rf /etc/pve/ha /etc/pve/nodes/*/lrm_status* /etc/pve/nodes/*/qemu-server');
+  await nodes[0]?.run(
+    'rm -rf /etc/pve/ha /etc/pve/nodes/*/lrm_status* /etc/pve/nodes/*/qemu-server /etc/pve/nodes/*/lxc',
+  );
 }
 
 /** The guests that really run on a node, whatever HA's status says. */
 export async function guestsOn(node: LabHost): Promise<string[]> {
   const { stdout } = await node.run(`[ ! -d ${GUESTS} ] || ls ${GUESTS}`);
   return stdout.split('\n').filter(Boolean);
+}
+
+/** What the disks of a running guest held when it started on this node. */
+export const dataOf = (node: LabHost, guest: string): Promise<string> => node.readFile(`${GUESTS}/${guest}/data`);
+
+/** The state that HA has stored for each of its guests, such as `started`, `recovery` or `error`. */
+export async function serviceStatesOn(node: LabHost): Promise<Record<string, string>> {
+  const status = await node.readFile('/etc/pve/ha/manager_status');
+  const services = (JSON.parse(status) as { service_status: Record<string, { state: string }> }).service_status;
+  return Object.fromEntries(Object.entries(services).map(([guest, { state }]) => [guest, state]));
 }
 
 /** The state that HA has stored, as a node sees it; null if there is none. */

@@ -13,11 +13,19 @@ cat >/usr/bin/pvecm <<'SCRIPT'
 #!/bin/sh
 exec /usr/lib/pve-lab pvecm "$@"
 SCRIPT
+cat >/usr/sbin/qm <<'SCRIPT'
+#!/bin/sh
+exec /usr/lib/pve-lab guest_command vm "$@"
+SCRIPT
+cat >/usr/sbin/pct <<'SCRIPT'
+#!/bin/sh
+exec /usr/lib/pve-lab guest_command ct "$@"
+SCRIPT
 cat >/usr/bin/pveversion <<'SCRIPT'
 #!/bin/sh
 echo 'pve-manager/8.2.4/faa83925c9641325 (running kernel: 6.8.12-1-pve)'
 SCRIPT
-chmod 755 /usr/lib/pve-lab /usr/bin/pveversion /usr/bin/pvecm
+chmod 755 /usr/lib/pve-lab /usr/bin/pveversion /usr/bin/pvecm /usr/sbin/qm /usr/sbin/pct
 
 cd /usr/lib/systemd/system
 cat >pve-cluster.service <<'UNIT'
@@ -49,7 +57,7 @@ After=pve-cluster.service corosync.service
 [Service]
 # The real managers take 10 seconds.
 Environment=ROUND_SECONDS=1
-ExecStart=/usr/lib/pve-lab ha daemon
+ExecStart=/usr/lib/pve-lab ha_daemon
 UNIT
 # What `pvecm updatecerts` does to root's keys before pveproxy starts (setup_ssh_keys and ssh_merge_keys in PVE/Cluster/Setup.pm).
 cat >/usr/lib/pve-lab-keys <<'SCRIPT'

@@ -6,7 +6,6 @@ import stat
 
 from database import encode, failure
 
-MEMBERS = ".members"
 # Only the lab has this file. Writing a number of seconds to it makes every lock that much older.
 AGE_LOCKS = ".age-locks"
 
@@ -17,13 +16,14 @@ def is_private(path):
 
 
 class Files:
-    def __init__(self, database, replication, members):
+    def __init__(self, database, replication, members, status):
         self.group = grp.getgrnam("www-data").gr_gid
-        self._database, self._replication, self._members = database, replication, members
+        self._database, self._replication = database, replication
+        self._generated = {".members": members.content, ".rrd": status.rrd, ".vmlist": status.vmlist}
 
     def status(self, path):
         """(mode, size, mtime)"""
-        if path == MEMBERS:
+        if path in self._generated:
             return stat.S_IFREG | 0o440, len(self.read(path)), 0
         if path == AGE_LOCKS:
             return stat.S_IFREG | 0o200, 0, 0
@@ -36,13 +36,13 @@ class Files:
         return mode, len(self._database.read(path)), entry["mtime"]
 
     def names_in(self, path):
-        return [".", "..", *([] if path else [MEMBERS]), *self._database.names_in(path)]
+        return [".", "..", *([] if path else self._generated), *self._database.names_in(path)]
 
     def read(self, path):
-        return self._members.content() if path == MEMBERS else self._database.read(path)
+        return self._generated[path]() if path in self._generated else self._database.read(path)
 
     def change(self, kind, path, **details):
-        if path == MEMBERS:
+        if path in self._generated:
             raise failure(errno.EACCES)
         if path != AGE_LOCKS:
             self._replication.submit({"kind": kind, "path": path, **details})

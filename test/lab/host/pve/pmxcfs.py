@@ -10,6 +10,7 @@ from files import Files
 from fuse import Mount
 from members import Members
 from replication import Replication, Standalone
+from status import Status
 
 
 def open_database():
@@ -29,13 +30,15 @@ def end_on_failure(failed):
 def main():
     threading.excepthook = end_on_failure
     database, members = open_database(), Members()
+    status = Status(database, members)
     if database.has(config.NAME):
         config.copy_to_corosync(database, reload=True)
-        replication = Replication(database, members)
+        replication = Replication(database, members, status)
         threading.Thread(target=replication.run, daemon=True).start()
     else:
         replication = Standalone(database)
-    mount = Mount("/etc/pve", Files(database, replication, members))
+    threading.Thread(target=status.report_forever, args=(replication.broadcast,), daemon=True).start()
+    mount = Mount("/etc/pve", Files(database, replication, members, status))
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as systemd:
         systemd.sendto(b"READY=1", os.environ["NOTIFY_SOCKET"])
     mount.serve()

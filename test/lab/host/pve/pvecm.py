@@ -3,7 +3,7 @@
 import os
 import sys
 
-from tools import locked, read, write
+from tools import locked, read, run_command, write
 
 
 def parse(lines):
@@ -66,8 +66,4 @@ def main(arguments):
             raise OSError(f"pvecm: '{' '.join(arguments)}' does not exist in this imitation")
 
 
-try:
-    main(sys.argv[1:])
-except OSError as failure:
-    print(failure, file=sys.stderr)
-    sys.exit(255)
+run_command(main, sys.argv[1:])

@@ -29,11 +29,11 @@ class Request:
 
 
 class Replication:
-    """`submit` is for the threads of the file system. Everything else happens in the thread that calls `run`."""
+    """`submit` and `broadcast` are for other threads. Everything else happens in the thread that calls `run`."""
 
-    def __init__(self, database, members):
+    def __init__(self, database, members, status):
         self.quorate = False
-        self._database, self._members = database, members
+        self._database, self._members, self._status = database, members, status
         self._corosync = Corosync()
         self._wakeup = os.eventfd(0, os.EFD_NONBLOCK)
         self._requests = {}
@@ -42,6 +42,8 @@ class Replication:
         # The members' copies so far, while they are compared; otherwise None.
         self._copies = {}
         self._comparison = None
+        # This node's latest rows for .rrd, and those that the present members have got.
+        self._rows = self._sent_rows = None
 
     def submit(self, change):
         """Returns when this node has made the change. Raises OSError if it is refused."""
@@ -53,6 +55,9 @@ class Replication:
         error = request.result.get()
         if error:
             raise failure(error)
+
+    def broadcast(self, rows):
+        self._rows = rows
 
     def run(self):
         while True:
@@ -87,6 +92,9 @@ class Replication:
     def _send(self):
         while self._outbox and self._group.send(self._outbox[0]):
             self._outbox.pop(0)
+        rows = self._rows
+        if rows is not self._sent_rows and self._group.send({"type": "rows", "rows": rows}):
+            self._sent_rows = rows
         for request_id, request in list(self._requests.items()):
             if not request.is_sent:
                 request.is_sent = self._copies is None and self._group.send(request.message)
@@ -99,10 +107,14 @@ class Replication:
 
     def _on_members(self, message):
         self._online, self._copies, self._comparison = message["members"], {}, None
+        self._sent_rows = None
         if self._online == [self._group.node_id]:
             self._copies = None
         elif self._online[:1] == [self._group.node_id]:
             self._outbox.append({"type": "compare", "id": uuid.uuid4().hex})
+
+    def _on_rows(self, message):
+        self._status.take(message["rows"])
 
     def _on_compare(self, message):
         self._copies, self._comparison = {}, message["id"]
@@ -162,6 +174,9 @@ class Standalone:
 
     def __init__(self, database):
         self._database = database
+
+    def broadcast(self, _rows):
+        pass
 
     def submit(self, change):
         if change["kind"] != "expire":

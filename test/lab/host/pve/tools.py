@@ -3,6 +3,7 @@
 import contextlib
 import json
 import os
+import sys
 import time
 
 LOCK_TRIES = 10
@@ -26,6 +27,26 @@ def write(path, text):
     with open(temporary, "w", encoding="utf-8") as file:
         file.write(text)
     os.rename(temporary, f"/etc/pve/{path}")
+
+
+def is_quorate():
+    members = read_json(".members")
+    if not members:
+        raise OSError("ipcc_send_rec[1] failed: Connection refused")
+    return members.get("cluster", {"quorate": os.stat("/etc/pve/priv").st_mode & 0o200})["quorate"]
+
+
+def require_quorum():
+    if not is_quorate():
+        raise OSError("cluster not ready - no quorum?")
+
+
+def run_command(main, arguments):
+    try:
+        main(arguments)
+    except OSError as failure:
+        print(failure, file=sys.stderr)
+        sys.exit(255)
 
 
 @contextlib.contextmanager

@@ -1,0 +1,81 @@
+"""Starts a guest on this node, or raises OSError where qemu-server and pve-container would fail. Memory is not checked, as there."""
+
+import os
+import re
+import socket
+
+import guests
+from formats import guest_config, is_set, number, properties, sections
+from hardware import hardware
+from storage import Storages
+from tools import read, read_json
+
+NODE = socket.gethostname()
+DRIVE = re.compile(r"(ide|sata|scsi|virtio|efidisk|tpmstate|mp)\d+|rootfs")
+
+
+def start(guest):
+    path = guests.config_path(guest, NODE)
+    if not os.path.exists(f"/etc/pve/{path}"):
+        raise OSError(f"Configuration file '{path}' does not exist")
+    config = guest_config(read(path))
+    if is_set(config, "template"):
+        raise OSError("you can't start a guest if it's a template")
+    if guests.started_at(guest) is not None:
+        raise OSError(f"{guest} already running")
+    data = read_drives(config)
+    if guest.startswith("vm:"):
+        require_processors(config)
+        require_devices(config)
+    guests.run(guest, data)
+
+
+def read_drives(config):
+    storages, data = Storages(read("storage.cfg"), read_json(".members")), b""
+    for drive in (properties(value, "file") for key, value in sorted(config.items()) if DRIVE.fullmatch(key)):
+        volume = drive.get("file") or drive["volume"]
+        if volume in ("none", "cdrom"):
+            continue
+        if not volume.startswith("/") and (obstacle := storages.obstacle(volume.partition(":")[0])):
+            raise OSError(obstacle)
+        path = storages.path(volume)
+        if not os.path.exists(path):
+            raise OSError(f"volume '{volume}' does not exist")
+        if drive.get("media") != "cdrom" and os.path.isfile(path):
+            with open(path, "rb") as file:
+                data += file.read()
+    return data
+
+
+def require_processors(config):
+    allowed = hardware()["processors"]
+    if number(config, "sockets", 1) * number(config, "cores", 1) > allowed:
+        raise OSError(f"MAX {allowed} vcpus allowed per VM on this node")
+
+
+def require_devices(config):
+    for key, value in config.items():
+        kind, device = key.rstrip("0123456789"), properties(value, "host")
+        if kind == "hostpci":
+            require_pci(mapped("pci", device["mapping"])["path"] if "mapping" in device else device["host"])
+        # Nothing looks for a USB device that is given by its id or port.
+        elif kind == "usb" and "mapping" in device:
+            mapped("usb", device["mapping"])
+        elif kind == "virtiofs":
+            path = mapped("directory", device.get("dirid") or device["host"])["path"]
+            if not os.path.isdir(path):
+                raise OSError(f"Path {path} does not exist")
+
+
+def require_pci(addresses):
+    """Whatever device has the address is taken. The domain and the function may be left out."""
+    for address in addresses.split(";"):
+        if not any(address in present for present in hardware()["pciDevices"]):
+            raise OSError(f"no PCI device found for '{address}'")
+
+
+def mapped(kind, name):
+    for entry in sections(read(f"mapping/{kind}.cfg")).get(name, {}).get("map", []):
+        if entry.get("node") == NODE:
+            return entry
+    raise OSError(f"{kind} mapping not found for '{name}'")

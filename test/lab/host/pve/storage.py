@@ -1,0 +1,46 @@
+"""The storages of one node, after PVE::Storage. Each is a directory of this host, and each volume a file in it."""
+
+import os
+import socket
+
+from formats import is_set, items, sections
+
+LOCAL = {"type": "dir", "path": "/var/lib/vz"}
+
+
+class Storages:
+    def __init__(self, config, members):
+        """Takes the text of storage.cfg, and the parsed .members."""
+        self._all = sections(config)
+        # `local` always exists, and on every node.
+        self._all["local"] = {**self._all.get("local", {}), **LOCAL, "nodes": ""}
+        nodes = members.get("nodelist", {}).items()
+        self._lost_servers = {key for name, node in nodes if not node["online"] for key in (name, node.get("ip")) if key}
+
+    def active(self):
+        return [name for name in self._all if self.obstacle(name) is None]
+
+    def obstacle(self, name):
+        """Why this node cannot activate the storage, or None."""
+        storage, node = self._all.get(name), socket.gethostname()
+        if storage is None:
+            return f"storage '{name}' does not exist"
+        if is_set(storage, "disable"):
+            return f"storage '{name}' is disabled"
+        if storage.get("nodes") and node not in items(storage["nodes"]):
+            return f"storage '{name}' is not available on node '{node}'"
+        if storage.get("server", storage.get("portal")) in self._lost_servers:
+            return f"storage '{name}' is not online"
+        # A missing directory is created. A missing pool, volume group or export is not.
+        if storage["type"] != "dir" and not os.path.isdir(self._directory(name)):
+            return f"could not activate storage '{name}'"
+        return None
+
+    def path(self, volume):
+        if volume.startswith("/"):
+            return volume
+        name, _, file = volume.partition(":")
+        return os.path.join(self._directory(name), "template" if file.startswith("iso/") else "images", file)
+
+    def _directory(self, name):
+        return self._all.get(name, {}).get("path", f"/mnt/pve/{name}")
