@@ -65,8 +65,8 @@ describeInOwnLab('the guests of a lost Proxmox VE node', { clusters: ['pve:2:pve
   });
 
   it('have the data of the last sync if they are replicated', async () => {
-    const data = await Promise.all(['vm:110', 'vm:111', 'vm:112'].map((guest) => dataOf(survivor(), guest)));
-    expect(data).toEqual([CURRENT_DATA, COPIED_DATA, COPIED_DATA]);
+    const data = await Promise.all(['vm:110', 'vm:111', 'vm:112', 'ct:109'].map((guest) => dataOf(survivor(), guest)));
+    expect(data).toEqual([CURRENT_DATA, COPIED_DATA, COPIED_DATA, COPIED_DATA]);
   });
 
   it('still seem to run in .rrd, like their node, until another node reports them', async () => {

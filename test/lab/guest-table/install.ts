@@ -62,6 +62,7 @@ export function untilRecoveryEnds(survivor: LabHost): Promise<void> {
 function syncsTo(target: string): Sync[] {
   const now = Math.floor(Date.now() / 1000);
   return [
+    { vmid: 109, target, syncedAt: now - 120, failures: 0 },
     { vmid: 111, target, syncedAt: now - 120, failures: 0 },
     { vmid: 112, target, syncedAt: now - 3 * 86_400, failures: 140 },
     { vmid: 143, target, syncedAt: null, failures: 3 },

@@ -17,8 +17,11 @@ export interface Row {
 /** Every text that must not leave a node contains this. */
 export const SECRET = 'planted-secret';
 
-const disk = (storage: string, vmid: number, slot = 0): string =>
-  `scsi${slot}: ${storage}:${storage === 'tank' ? '' : `${vmid}/`}vm-${vmid}-disk-${slot}${storage === 'tank' ? '' : '.raw'},size=8G`;
+/** `tank` is ZFS, where a container's volume has another prefix. The other storages hold files. */
+const volume = (storage: string, vmid: number, slot: number, prefix = 'vm'): string =>
+  storage === 'tank' ? `tank:${prefix}-${vmid}-disk-${slot}` : `${storage}:${vmid}/vm-${vmid}-disk-${slot}.raw`;
+
+const disk = (storage: string, vmid: number, slot = 0): string => `scsi${slot}: ${volume(storage, vmid, slot)},size=8G`;
 
 /** A virtual machine whose first disk is on this storage. */
 const vm = (vmid: number, name: string, fate: Fate, storage: string, ...more: readonly string[]): Row => ({
@@ -32,7 +35,7 @@ const container = (vmid: number, name: string, fate: Fate, storage: string): Row
   guest: `ct:${vmid}`,
   name,
   fate,
-  config: [`#${SECRET}-container-note`, 'ostype: debian', `rootfs: ${storage}:${vmid}/vm-${vmid}-disk-0.raw,size=8G`],
+  config: [`#${SECRET}-container-note`, 'ostype: debian', `rootfs: ${volume(storage, vmid, 0, 'subvol')},size=8G`],
 });
 
 const WITH_SECRETS = [
@@ -44,6 +47,7 @@ const WITH_SECRETS = [
 
 /** One guest for each ordinary set-up that decides whether Proxmox VE starts it on the other node. `install.ts` has the rest of each set-up. */
 export const ROWS: readonly Row[] = [
+  container(109, 'replicated-container', 'started', 'tank'),
   vm(110, 'shared-disk', 'started', 'nas', 'ide2: none,media=cdrom', ...WITH_SECRETS),
   vm(111, 'replicated', 'started', 'tank'),
   vm(112, 'replication-fails', 'started', 'tank'),

@@ -2,7 +2,7 @@
 # On top of a node: the imitation of Proxmox VE. Its programs are in ../pve.
 set -eu
 
-install -d -m 750 /etc/pve /var/lib/pve-cluster
+install -d -m 750 /etc/pve /var/lib/pve-cluster /var/lib/lab-zvols
 cat >/usr/lib/pve-lab <<'SCRIPT'
 #!/bin/sh
 program=$1
@@ -37,6 +37,8 @@ Before=corosync.service
 
 [Service]
 Type=notify
+# Plain files stand for these devices. /dev is new at each boot, and the volumes are not.
+ExecStartPre=/bin/sh -c 'touch /dev/kvm && ln -sfn /var/lib/lab-zvols /dev/zvol'
 ExecStart=/usr/lib/pve-lab pmxcfs
 ExecStopPost=-/bin/umount --lazy --no-canonicalize /etc/pve
 Restart=on-failure

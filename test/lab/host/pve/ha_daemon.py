@@ -11,6 +11,9 @@ from tools import read_json
 
 
 def main():
+    for manager in ("crm", "lrm"):
+        with open(f"/run/pve-ha-{manager}.pid", "w", encoding="utf-8") as file:
+            file.write(f"{os.getpid()}\n")
     local, missed_since = LocalManager(), {}
     while os.path.exists("/usr/sbin/ha-manager"):
         try:

@@ -48,6 +48,8 @@ def read_drives(config):
 
 
 def require_processors(config):
+    if config.get("kvm") != "0" and not os.path.exists("/dev/kvm"):
+        raise OSError("KVM virtualisation configured, but not available")
     allowed = hardware()["processors"]
     if number(config, "sockets", 1) * number(config, "cores", 1) > allowed:
         raise OSError(f"MAX {allowed} vcpus allowed per VM on this node")

@@ -40,7 +40,15 @@ class Storages:
         if volume.startswith("/"):
             return volume
         name, _, file = volume.partition(":")
+        if pool := self._pool(name):
+            return f"/{pool}/{file}" if file.startswith("subvol-") else f"/dev/zvol/{pool}/{file}"
         return os.path.join(self._directory(name), "template" if file.startswith("iso/") else "images", file)
 
+    def _pool(self, name):
+        storage = self._all.get(name, {})
+        return storage.get("pool") if storage.get("type") == "zfspool" else None
+
     def _directory(self, name):
+        if pool := self._pool(name):
+            return f"/dev/zvol/{pool}"
         return self._all.get(name, {}).get("path", f"/mnt/pve/{name}")
