@@ -71,6 +71,7 @@ import { DueChecks1764000094000 } from './1764000094000-due-checks.ts';
 import { MonthlyTests1764000094500 } from './1764000094500-monthly-tests.ts';
 import { ClusterEvents1764000095000 } from './1764000095000-cluster-events.ts';
 import { PastOutages1764000096000 } from './1764000096000-past-outages.ts';
+import { Guests1764000097000 } from './1764000097000-guests.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -147,4 +148,5 @@ export const MIGRATIONS = [
   MonthlyTests1764000094500,
   ClusterEvents1764000095000,
   PastOutages1764000096000,
+  Guests1764000097000,
 ];

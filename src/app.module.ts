@@ -16,6 +16,7 @@ import { CustomersModule } from './customers/customers.module.ts';
 import { ErasureModule } from './reports/erasure/erasure.module.ts';
 import { FleetModule } from './reports/fleet/fleet.module.ts';
 import { FreezeModule } from './changes/freeze/freeze.module.ts';
+import { GuestsModule } from './guests/guests.module.ts';
 import { HealthModule } from './health/health.module.ts';
 import { HostsModule } from './inventory/hosts/hosts.module.ts';
 import { JobsModule } from './changes/jobs.module.ts';
@@ -54,6 +55,7 @@ const ROOMS = [
   MaintenanceModule,
   RiskModule,
   AvailabilityModule,
+  GuestsModule,
   FreezeModule,
   ApprovalsModule,
   JobsModule,

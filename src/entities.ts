@@ -49,6 +49,7 @@ import { Restore } from './backups/restore.entity.ts';
 import { Incident } from './incidents/incident.entity.ts';
 import { TicketRow } from './delivery/tickets/ticket.entity.ts';
 import { Onboarding } from './onboardings/onboarding.entity.ts';
+import { GuestEvidenceRow, GuestState } from './guests/guests.entity.ts';
 import { StatusPageRow } from './overview/status/status-page.entity.ts';
 import { SharedTimeRow } from './votes/store/shared-times/shared-time.entity.ts';
 
@@ -126,6 +127,8 @@ export const ENTITIES = [
   SightedCertificate,
   CertificateScan,
   ConformanceRow,
+  GuestEvidenceRow,
+  GuestState,
   Report,
   ReportPart,
   ReportSchedule,

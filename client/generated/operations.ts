@@ -352,6 +352,12 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the fleet as a picture. Names only the clusters with a problem, so it stays small. Needs the scope `read`. */
     field: (options?: CallOptions) =>
       connection.json<T.Field>('GET', '/v1/fleet/field', { ...options }),
+    /** List the clusters whose guests would not all restart. A cluster whose guests are not known is listed too. `guests.get` has the reasons. Needs the scope `read`. */
+    guests: (query?: T.FleetGuestsData['query'], options?: CallOptions) =>
+      connection.json<T.ClusterGuestsPage>('GET', '/v1/fleet/guests', { ...options, query }),
+    /** The items of all pages of `guests`. */
+    allGuests: (query?: T.FleetGuestsData['query'], options?: CallOptions) =>
+      connection.all<T.ClusterGuestsPage['items'][number]>('/v1/fleet/guests', { ...options, query }),
     /** Get an overview of the fleet. One request for a status page or a wall display. Needs the scope `read`. */
     summary: (options?: CallOptions) =>
       connection.json<T.FleetSummary>('GET', '/v1/fleet/summary', { ...options }),
@@ -366,6 +372,17 @@ export const operationsOn = (connection: Connection) => ({
     /** Stop all jobs. The emergency stop. Votes continue, and are still watched. Needs the scope `admin`. */
     set: (body: T.NewFreeze, options?: CallOptions) =>
       connection.json<T.Freeze>('POST', '/v1/freeze', { ...options, body }),
+  },
+  guests: {
+    /** Ask whether the guests of a cluster would restart. For each guest, the worst that the loss of any one node would do to it. The cluster must also keep its quorum. Needs the scope `read`. */
+    get: (id: Ref, query?: T.GuestsGetData['query'], options?: CallOptions) =>
+      connection.json<T.Guests>('GET', '/v1/clusters/{id}/guests', { ...options, refs: [id], query }),
+    /** Let a guest count again. Removes the mark that it is not needed. Needs the scope `operate`. */
+    markNeeded: (id: Ref, guestId: Ref, options?: CallOptions) =>
+      connection.json<void>('DELETE', '/v1/clusters/{id}/guests/{guestId}/not-needed', { ...options, refs: [id, guestId] }),
+    /** Mark a guest as not needed. It is still listed, but no longer counts. Needs the scope `operate`. */
+    markNotNeeded: (id: Ref, guestId: Ref, options?: CallOptions) =>
+      connection.json<void>('PUT', '/v1/clusters/{id}/guests/{guestId}/not-needed', { ...options, refs: [id, guestId] }),
   },
   hostKeys: {
     /** Confirm an SSH host key. Send the fingerprint that you compared. This also accepts the new key of a reinstalled host. Needs the scope `operate`. */

@@ -33,7 +33,7 @@ export type AuditEvent = {
      */
     leafHash: string;
     at: string;
-    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -1782,6 +1782,40 @@ export type ClusterEvent = {
      * When it last changed. The nodes’ journals can correct or remove an event.
      */
     learnedAt: string;
+    /**
+     * What has become of the guests of the node that was down; null if they are not known.
+     */
+    guests: Array<GuestRecovery> | null;
+};
+
+export type GuestRecovery = {
+    id: number;
+    type: 'vm' | 'ct';
+    name: string | null;
+    isUnderHa: boolean;
+    /**
+     * kept_running: it had left the node in time, or the node was only out of the cluster. down: it has not been seen running since.
+     */
+    state: 'kept_running' | 'restarted' | 'down';
+    /**
+     * Where it was seen running.
+     */
+    node: string | null;
+    restartedAt: string | null;
+    /**
+     * Why it was not expected to restart by itself.
+     */
+    reason: {
+        code: string;
+        why: string;
+    } | null;
+    /**
+     * Starts it by hand. Its own node must be off, or it would run twice.
+     */
+    action: {
+        host: string;
+        command: string;
+    } | null;
 };
 
 export type AgentReport = {
@@ -1872,79 +1906,6 @@ export type MaintenanceWindowPage = {
      * Pass it as `cursor` to get the next page; null on the last page.
      */
     nextCursor: string | null;
-};
-
-export type WhatIf = {
-    /**
-     * `partly`: some nodes of the quorate partition lose quorum, because the arbiter’s vote does not reach them. `unknown`: the present state is not known; `reasons` says why.
-     */
-    verdict: 'keeps-quorum' | 'partly' | 'loses-quorum' | 'unknown';
-    from: 'now' | 'healthy';
-    /**
-     * When the oldest view behind the answer was taken; null if it is based on none.
-     */
-    asOf: string | null;
-    expectedVotes: number;
-    quorum: number;
-    /**
-     * The nodes that are known to stay quorate. Empty if the verdict is `unknown`.
-     */
-    quorate: Array<number>;
-    outcomes: Array<{
-        nodeId: number;
-        /**
-         * The nodes it sees, itself included.
-         */
-        partition: Array<number>;
-        /**
-         * The votes of its partition, plus those of the device if it gets them.
-         */
-        votes: number;
-        quorate: boolean;
-    }>;
-    /**
-     * The reasoning, step by step.
-     */
-    reasons: Array<{
-        text: string;
-        source: string;
-    }>;
-    /**
-     * How many more nodes the cluster could lose after this failure.
-     */
-    lossesSurvived: {
-        /**
-         * With the arbiter’s vote as it is now: a vote that is missing does not count.
-         */
-        withArbiter: number | null;
-        /**
-         * If the arbiter fails as well.
-         */
-        withoutArbiter: number | null;
-    };
-    /**
-     * Risks that the votes do not show, such as a router that is a guest.
-     */
-    findings: Array<Finding>;
-    /**
-     * What the answer assumes.
-     */
-    assumed: {
-        device: {
-            algorithm: 'ffsplit' | 'lms';
-            votes: number;
-        } | null;
-        tieBreaker: 'lowest' | 'highest' | number;
-        /**
-         * True if qnetd reported it; otherwise it is Corosync’s default.
-         */
-        tieBreakerSeen: boolean;
-        twoNode: boolean;
-        /**
-         * The nodes that now hold the vote, if qnetd lets them keep it (keepActivePartitionTieBreaker).
-         */
-        activePartition: Array<number> | null;
-    };
 };
 
 export type RestartImpact = {
@@ -2164,6 +2125,91 @@ export type Availability = {
          */
         events: Array<ClusterEvent>;
     }>;
+};
+
+export type Guests = {
+    /**
+     * `protected`: every guest that is needed would restart by itself, with current data. `exposed`: one would not. `not_applicable`: the cluster is not Proxmox VE.
+     */
+    verdict: 'protected' | 'exposed' | 'unknown' | 'not_applicable';
+    /**
+     * Such as "3 of 5 guests would restart."
+     */
+    headline: string;
+    counts: GuestCounts;
+    /**
+     * When all nodes last confirmed the evidence.
+     */
+    readAt: string | null;
+    /**
+     * Why the last reading gave no evidence.
+     */
+    problem: {
+        code: 'not_onboarded' | 'not_read_yet' | 'node_absent' | 'refused' | 'unreadable' | 'too_large';
+        message: string;
+    } | null;
+    guests: Array<GuestPrediction>;
+    warnings: Array<{
+        code: 'memory_short' | 'usb_device_missing';
+        subject: string;
+        message: string;
+    }>;
+};
+
+export type GuestCounts = {
+    /**
+     * The guests that run or should run, without those that are marked as not needed.
+     */
+    total: number;
+    /**
+     * Those that would restart by themselves, also with outdated data.
+     */
+    restarting: number;
+    protected: number;
+    unknown: number;
+};
+
+export type GuestPrediction = {
+    id: number;
+    type: 'vm' | 'ct';
+    name: string | null;
+    /**
+     * Where it runs.
+     */
+    node: string;
+    outcome: 'restarts' | 'restarts_from_copy' | 'by_hand' | 'unknown' | 'stays_down';
+    isProtected: boolean;
+    isNeeded: boolean;
+    /**
+     * At most five. Empty if it is protected.
+     */
+    reasons: Array<{
+        /**
+         * Later versions may add more.
+         */
+        code: 'no_quorum' | 'not_under_ha' | 'ha_error' | 'ha_disarmed' | 'ha_frozen' | 'ha_not_running' | 'node_in_maintenance' | 'restricted_to_node' | 'kept_apart' | 'local_disk' | 'no_replica_yet' | 'replica_outdated' | 'local_file' | 'local_path' | 'storage_unavailable' | 'storage_needs_node' | 'ceph_without_majority' | 'bridge_missing' | 'device_passed_through' | 'too_few_processors' | 'cpu_unsupported' | 'qemu_too_old' | 'setting_unknown' | 'storage_unknown' | 'path_not_shared' | 'device_in_use' | 'ha_unknown' | 'target_decides' | 'node_unmeasured' | 'quorum_unknown' | 'evidence_outdated';
+        /**
+         * The setting, storage, rule or node that it is about.
+         */
+        subject: string | null;
+        why: string;
+        fix: string;
+    }>;
+    /**
+     * The nodes on one of which it would start.
+     */
+    targets: Array<string>;
+    /**
+     * The time of the replica from which it would start.
+     */
+    copyAt: string | null;
+    /**
+     * Starts it by hand. Its own node must be off, or it would run twice.
+     */
+    action: {
+        host: string;
+        command: string;
+    } | null;
 };
 
 export type NewFreeze = {
@@ -4220,6 +4266,7 @@ export type Vote = {
      * null if nothing is wrong.
      */
     diagnosis: Diagnosis | null;
+    guests: GuestTally;
 };
 
 export type VoteCount = {
@@ -4255,7 +4302,7 @@ export type Diagnosis = {
     /**
      * Stable, but later versions may add more.
      */
-    cause: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'node_disk_full' | 'node_missed_change' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_clock_wrong' | 'arbiter_misconfigured' | 'left_behind' | 'move_unfinished' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'name_not_resolved' | 'handshake_stalls' | 'port_blocked' | 'redirect_missing' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'gate_refuses' | 'gate_missing' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_key_unknown' | 'tunnel_stalls' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'unknown_client' | 'cluster_changed' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'frequent_breaks' | 'node_output_excessive' | 'job_running' | 'job_frozen' | 'job_stopped_by_freeze' | 'job_waits_for_permit' | 'windows_forbidden' | 'umpire_disk_low' | 'umpire_tls_ends_soon' | 'signature_needed' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'versions_differ' | 'had_no_quorum' | 'node_had_crashed';
+    cause: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'runs_alone' | 'votes_set_by_hand' | 'node_not_invited' | 'node_down' | 'node_shut_down' | 'link_cut' | 'node_disk_full' | 'node_missed_change' | 'corosync_stopped' | 'corosync_hung' | 'pve_cluster_stopped' | 'device_held' | 'device_removed' | 'device_stopped' | 'device_hung' | 'arbiter_down' | 'arbiter_replaced' | 'qnetd_stopped' | 'qnetd_hung' | 'arbiter_unreadable' | 'arbiter_jump_host_failed' | 'arbiter_clock_wrong' | 'arbiter_misconfigured' | 'left_behind' | 'move_unfinished' | 'firewall_drops_nodes' | 'firewall_may_drop_nodes' | 'certificate_refused' | 'name_not_resolved' | 'handshake_stalls' | 'port_blocked' | 'redirect_missing' | 'address_changed' | 'device_disconnected' | 'bad_line' | 'arbiter_line_bad' | 'umpire_cut_off' | 'site_dark' | 'site_unreachable' | 'jump_host_failed' | 'host_key_changed' | 'login_refused' | 'pve_login_refused' | 'gate_refuses' | 'gate_missing' | 'ssh_refused' | 'node_unreachable' | 'node_unreadable' | 'not_read_yet' | 'tunnel_absent' | 'only_tunnel_absent' | 'tunnel_key_unknown' | 'tunnel_stalls' | 'tunnel_contested' | 'tunnel_server_down' | 'tunnel_port_blocked' | 'unknown_client' | 'cluster_changed' | 'too_few_votes' | 'views_differ' | 'reason_unknown' | 'frequent_breaks' | 'node_output_excessive' | 'job_running' | 'job_frozen' | 'job_stopped_by_freeze' | 'job_waits_for_permit' | 'windows_forbidden' | 'umpire_disk_low' | 'umpire_tls_ends_soon' | 'signature_needed' | 'certificate_ends_soon' | 'sbd_resets_nodes' | 'guests_frozen' | 'ha_disarmed' | 'arbiter_failed_test' | 'standby_not_ready' | 'not_conformant' | 'versions_differ' | 'guest_unprotected' | 'guest_down' | 'had_no_quorum' | 'node_had_crashed';
     /**
      * The names of the hosts at fault; empty if no single host is.
      */
@@ -4305,11 +4352,97 @@ export type Diagnosis = {
     };
 };
 
+export type GuestTally = {
+    /**
+     * `protected`: every guest that is needed would restart by itself, with current data. `exposed`: one would not. `not_applicable`: the cluster is not Proxmox VE.
+     */
+    verdict: 'protected' | 'exposed' | 'unknown' | 'not_applicable';
+    /**
+     * Such as "3 of 5 guests would restart."
+     */
+    headline: string;
+    counts: GuestCounts;
+};
+
 export type ArbiterDiagnosis = {
     /**
      * null if nothing is wrong.
      */
     diagnosis: Diagnosis | null;
+};
+
+export type WhatIf = {
+    /**
+     * `partly`: some nodes of the quorate partition lose quorum, because the arbiter’s vote does not reach them. `unknown`: the present state is not known; `reasons` says why.
+     */
+    verdict: 'keeps-quorum' | 'partly' | 'loses-quorum' | 'unknown';
+    from: 'now' | 'healthy';
+    /**
+     * When the oldest view behind the answer was taken; null if it is based on none.
+     */
+    asOf: string | null;
+    expectedVotes: number;
+    quorum: number;
+    /**
+     * The nodes that are known to stay quorate. Empty if the verdict is `unknown`.
+     */
+    quorate: Array<number>;
+    outcomes: Array<{
+        nodeId: number;
+        /**
+         * The nodes it sees, itself included.
+         */
+        partition: Array<number>;
+        /**
+         * The votes of its partition, plus those of the device if it gets them.
+         */
+        votes: number;
+        quorate: boolean;
+    }>;
+    /**
+     * The reasoning, step by step.
+     */
+    reasons: Array<{
+        text: string;
+        source: string;
+    }>;
+    /**
+     * How many more nodes the cluster could lose after this failure.
+     */
+    lossesSurvived: {
+        /**
+         * With the arbiter’s vote as it is now: a vote that is missing does not count.
+         */
+        withArbiter: number | null;
+        /**
+         * If the arbiter fails as well.
+         */
+        withoutArbiter: number | null;
+    };
+    /**
+     * Risks that the votes do not show, such as a router that is a guest.
+     */
+    findings: Array<Finding>;
+    /**
+     * What the answer assumes.
+     */
+    assumed: {
+        device: {
+            algorithm: 'ffsplit' | 'lms';
+            votes: number;
+        } | null;
+        tieBreaker: 'lowest' | 'highest' | number;
+        /**
+         * True if qnetd reported it; otherwise it is Corosync’s default.
+         */
+        tieBreakerSeen: boolean;
+        twoNode: boolean;
+        /**
+         * The nodes that now hold the vote, if qnetd lets them keep it (keepActivePartitionTieBreaker).
+         */
+        activePartition: Array<number> | null;
+    };
+    guests: Guests;
 };
 
 export type AlertPage = {
@@ -4326,7 +4459,7 @@ export type Alert = {
      * Identifies the rule and the subject. At most one alert with the same key is open.
      */
     dedupKey: string;
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'vote_at_risk' | 'ha_disarmed' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     severity: 'critical' | 'error' | 'warning' | 'info';
     state: 'open' | 'resolved';
     subject: {
@@ -4442,7 +4575,7 @@ export type AlertRulePage = {
 };
 
 export type AlertRule = {
-    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'vote_at_risk' | 'ha_disarmed' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+    rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
     title: string;
     about: Array<'cluster' | 'instance' | 'arbiter' | 'job' | 'service'>;
     why: string;
@@ -4543,6 +4676,10 @@ export type Incident = {
          */
         first: Array<AffectedCluster>;
     };
+    /**
+     * What has become of the guests of the nodes that were down. Empty if none were, or they are not known.
+     */
+    guests: Array<GuestRecovery>;
     /**
      * When the problem began.
      */
@@ -5360,61 +5497,6 @@ export type ReportSchedulePage = {
     nextCursor: string | null;
 };
 
-export type ExposedClusterPage = {
-    items: Array<ExposedCluster>;
-    /**
-     * Pass it as `cursor` to get the next page; null on the last page.
-     */
-    nextCursor: string | null;
-    /**
-     * How many there are, on all pages.
-     */
-    counts: {
-        stopped: number;
-        exposed: number;
-        unknown: number;
-        unprotected: number;
-    };
-};
-
-export type ExposedCluster = {
-    clusterId: string;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    clusterName: string | null;
-    customerId: string;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    customerName: string | null;
-    arbiterId: string;
-    /**
-     * null if it no longer exists, or the token may not see it.
-     */
-    arbiterName: string | null;
-    /**
-     * `stopped`: it has no quorum. `exposed`: one more failure stops it. `unknown`: reports are missing. `unprotected`: two nodes that are not onboarded.
-     */
-    exposure: 'stopped' | 'exposed' | 'unknown' | 'unprotected';
-    /**
-     * When its state last changed.
-     */
-    since: string | null;
-    /**
-     * The cheapest thing that helps.
-     */
-    fix: 'start-qnetd' | 'start-qdevice' | 'start-corosync' | 'reconcile' | 'onboard' | 'restore-monitoring' | 'repair-connection' | 'inspect' | 'bring-node-back' | 'move-arbiter';
-    /**
-     * The addresses of the nodes that the fix is about.
-     */
-    nodes: Array<string>;
-    /**
-     * The fix as a sentence.
-     */
-    advice: string;
-};
-
 export type NewErasure = {
     /**
      * The customer’s name, as a safeguard against a wrong id.
@@ -5721,7 +5803,7 @@ export type Activity = {
      */
     leafHash: string;
     at: string;
-    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -5856,7 +5938,7 @@ export type TimelineEntry = {
     findings?: Array<Finding>;
     alert?: {
         id: string;
-        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'vote_at_risk' | 'ha_disarmed' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         summary: string;
     };
     message?: {
@@ -5959,6 +6041,103 @@ export type RenewalPolicyChange = {
     renewBeforeMinutes?: number | null;
 };
 
+export type ExposedClusterPage = {
+    items: Array<ExposedCluster>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+    /**
+     * How many there are, on all pages.
+     */
+    counts: {
+        stopped: number;
+        exposed: number;
+        unknown: number;
+        unprotected: number;
+    };
+};
+
+export type ExposedCluster = {
+    clusterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    arbiterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    arbiterName: string | null;
+    /**
+     * `stopped`: it has no quorum. `exposed`: one more failure stops it. `unknown`: reports are missing. `unprotected`: two nodes that are not onboarded.
+     */
+    exposure: 'stopped' | 'exposed' | 'unknown' | 'unprotected';
+    /**
+     * When its state last changed.
+     */
+    since: string | null;
+    /**
+     * The cheapest thing that helps.
+     */
+    fix: 'start-qnetd' | 'start-qdevice' | 'start-corosync' | 'reconcile' | 'onboard' | 'restore-monitoring' | 'repair-connection' | 'inspect' | 'bring-node-back' | 'move-arbiter';
+    /**
+     * The addresses of the nodes that the fix is about.
+     */
+    nodes: Array<string>;
+    /**
+     * The fix as a sentence.
+     */
+    advice: string;
+};
+
+export type ClusterGuestsPage = {
+    items: Array<ClusterGuests>;
+    /**
+     * Pass it as `cursor` to get the next page; null on the last page.
+     */
+    nextCursor: string | null;
+    /**
+     * How many Proxmox VE clusters have each verdict.
+     */
+    counts: {
+        protected: number;
+        exposed: number;
+        unknown: number;
+    };
+};
+
+export type ClusterGuests = {
+    clusterId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    /**
+     * `protected`: every guest that is needed would restart by itself, with current data. `exposed`: one would not. `not_applicable`: the cluster is not Proxmox VE.
+     */
+    verdict: 'protected' | 'exposed' | 'unknown' | 'not_applicable';
+    /**
+     * Such as "3 of 5 guests would restart."
+     */
+    headline: string;
+    counts: GuestCounts;
+    /**
+     * After the loss of any one node; null if unknown. With true, the vote is fine and only the guests are not.
+     */
+    keepsQuorum: boolean | null;
+};
+
 /**
  * Why a request failed (RFC 9457).
  */
@@ -5994,7 +6173,7 @@ export type AuditListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         customerId?: string;
         /**
          * Only what was done with this token, or by this user of the identity provider.
@@ -6415,30 +6594,6 @@ export type MaintenanceWindowsListData = {
     url: '/v1/maintenance-windows';
 };
 
-export type VotesWhatIfData = {
-    body?: never;
-    path?: never;
-    query?: {
-        /**
-         * `now`: the failure comes on top of whatever is broken. `healthy`: assume that nothing is broken.
-         */
-        from?: 'now' | 'healthy';
-        /**
-         * The ids of the nodes that fail: `1,2`.
-         */
-        down?: string;
-        /**
-         * `down`: no node reaches qnetd. `up`: it stays as it is.
-         */
-        arbiter?: 'up' | 'down';
-        /**
-         * How the running nodes are split: `1,2|3`. By default nothing changes.
-         */
-        partitions?: string;
-    };
-    url: '/v1/clusters/{id}/what-if';
-};
-
 export type ArbitersClientsData = {
     body?: never;
     path?: never;
@@ -6470,6 +6625,18 @@ export type VotesAvailabilityData = {
         to?: string;
     };
     url: '/v1/clusters/{id}/availability';
+};
+
+export type GuestsGetData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * true: read the nodes first. That takes up to ten seconds.
+         */
+        refresh?: 'true' | 'false';
+    };
+    url: '/v1/clusters/{id}/guests';
 };
 
 export type ApprovalsListData = {
@@ -6656,6 +6823,30 @@ export type ArbitersProofsData = {
     url: '/v1/arbiters/{id}/proofs';
 };
 
+export type VotesWhatIfData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * `now`: the failure comes on top of whatever is broken. `healthy`: assume that nothing is broken.
+         */
+        from?: 'now' | 'healthy';
+        /**
+         * The ids of the nodes that fail: `1,2`.
+         */
+        down?: string;
+        /**
+         * `down`: no node reaches qnetd. `up`: it stays as it is.
+         */
+        arbiter?: 'up' | 'down';
+        /**
+         * How the running nodes are split: `1,2|3`. By default nothing changes.
+         */
+        partitions?: string;
+    };
+    url: '/v1/clusters/{id}/what-if';
+};
+
 export type AlertsListData = {
     body?: never;
     path?: never;
@@ -6669,7 +6860,7 @@ export type AlertsListData = {
          */
         cursor?: string;
         state?: 'open' | 'resolved';
-        rule?: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'vote_at_risk' | 'ha_disarmed' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
+        rule?: 'split_brain' | 'split_brain_unchecked' | 'two_qnetds' | 'vote_lost' | 'vote_absent' | 'imposter' | 'certificate_expired' | 'device_held' | 'votes_overridden' | 'next_failure_fatal' | 'vote_unknown' | 'arbiter_unreachable' | 'job_frozen' | 'sbd_resets_nodes' | 'guests_frozen' | 'arbiter_unproven' | 'disk_low' | 'signature_overdue' | 'past_outage' | 'guest_down' | 'vote_at_risk' | 'ha_disarmed' | 'guest_unprotected' | 'membership_differs' | 'arbiter_degraded' | 'standby_not_ready' | 'bad_line' | 'frequent_breaks' | 'certificate_ends_soon' | 'tls_ends_soon' | 'not_conformant' | 'signature_needed' | 'node_output_excessive';
         severity?: 'critical' | 'error' | 'warning' | 'info';
         clusterId?: string;
         /**
@@ -6883,23 +7074,6 @@ export type ReportSchedulesListData = {
     url: '/v1/report-schedules';
 };
 
-export type FleetExposureData = {
-    body?: never;
-    path?: never;
-    query?: {
-        /**
-         * How many items, at most 500.
-         */
-        limit?: number;
-        /**
-         * `nextCursor` from the previous page.
-         */
-        cursor?: string;
-        customerId?: string;
-    };
-    url: '/v1/fleet/exposure';
-};
-
 export type SearchFindData = {
     body?: never;
     path?: never;
@@ -6977,7 +7151,7 @@ export type AuditActivityData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         customerId?: string;
         /**
          * Only what was done with this token, or by this user of the identity provider.
@@ -7059,4 +7233,38 @@ export type RenewalPoliciesSetData = {
         customerId?: string;
     };
     url: '/v1/renewal-policies/{certificates}';
+};
+
+export type FleetExposureData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        customerId?: string;
+    };
+    url: '/v1/fleet/exposure';
+};
+
+export type FleetGuestsData = {
+    body?: never;
+    path?: never;
+    query?: {
+        /**
+         * How many items, at most 500.
+         */
+        limit?: number;
+        /**
+         * `nextCursor` from the previous page.
+         */
+        cursor?: string;
+        customerId?: string;
+    };
+    url: '/v1/fleet/guests';
 };

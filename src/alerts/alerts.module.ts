@@ -4,6 +4,7 @@ import { AdviceModule } from '../changes/advice/advice.module.ts';
 import { ConformanceModule } from '../conformance/conformance.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { DiagnosisModule } from '../diagnosis/diagnosis.module.ts';
+import { GuestsModule } from '../guests/guests.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
@@ -25,6 +26,7 @@ import { SendAlertNotice } from './send-alert-notice.ts';
 import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
 import { DisksSource } from './sources/disks.ts';
+import { GuestsSource } from './sources/guests.ts';
 import { InstancesSource } from './sources/instances.ts';
 import { JobsSource } from './sources/jobs.ts';
 import { OwnTlsSource } from './sources/own-tls.ts';
@@ -43,6 +45,7 @@ import { WatchedStore } from './watched.store.ts';
     ClustersModule,
     CertificatesModule,
     VotesModule,
+    GuestsModule,
     MaintenanceModule,
     RenewalModule,
     ConformanceModule,
@@ -63,6 +66,7 @@ import { WatchedStore } from './watched.store.ts';
     JobsSource,
     CertificatesSource,
     ConformanceSource,
+    GuestsSource,
     DisksSource,
     OwnTlsSource,
     SignatureSource,

@@ -11,6 +11,7 @@ import { EvaluateSubject } from './evaluate-subject.ts';
 import { CertificatesSource } from './sources/certificates.ts';
 import { ConformanceSource } from './sources/conformance.ts';
 import { DisksSource } from './sources/disks.ts';
+import { GuestsSource } from './sources/guests.ts';
 import { InstancesSource } from './sources/instances.ts';
 import { JobsSource } from './sources/jobs.ts';
 import { OwnTlsSource } from './sources/own-tls.ts';
@@ -35,6 +36,7 @@ export class WatchAlerts {
     jobs: JobsSource,
     certificates: CertificatesSource,
     conformance: ConformanceSource,
+    guests: GuestsSource,
     disks: DisksSource,
     ownTls: OwnTlsSource,
     signature: SignatureSource,
@@ -51,6 +53,7 @@ export class WatchAlerts {
       jobs,
       certificates,
       conformance,
+      guests,
       disks,
       ownTls,
       signature,

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { In, IsNull, LessThanOrEqual, Not, type EntityTarget, type FindOptionsWhere } from 'typeorm';
 import { Certificate } from '../certificates/certificate.entity.ts';
 import { ConformanceRow } from '../conformance/conformance.entity.ts';
+import { GuestState } from '../guests/guests.entity.ts';
 import type { AlertSubject } from './rules/symptom.ts';
 import type { Instant } from '../kernel/time.ts';
 import { Job } from '../changes/engine/records/job.entity.ts';
@@ -16,7 +17,7 @@ import { plainRows } from '../platform/database/plain-rows.ts';
 import { indexed } from '../platform/database/index-choice.ts';
 
 /** Rows whose `evaluateAt` says when to evaluate the alert rules for them. */
-type Evaluated = VoteStateRow | InstanceStateRow | ConformanceRow;
+type Evaluated = VoteStateRow | InstanceStateRow | ConformanceRow | GuestState;
 
 /** What alert rules are evaluated on, across all customers. */
 @Injectable()
@@ -53,6 +54,7 @@ export class WatchedStore {
     const owner = customerId === null ? {} : { customerId };
     await tx.manager.update(VoteStateRow, { clusterId: Not(IsNull()), ...owner }, { evaluateAt: now });
     await tx.manager.update(ConformanceRow, { subjectId: Not(IsNull()), ...owner }, { evaluateAt: now });
+    await tx.manager.update(GuestState, { clusterId: Not(IsNull()), ...owner }, { evaluateAt: now });
     if (customerId === null)
       await tx.manager.update(InstanceStateRow, { instanceId: Not(IsNull()) }, { evaluateAt: now });
   }
@@ -66,6 +68,11 @@ export class WatchedStore {
   /** Those of the subjects that are no longer checked for conformance. */
   unchecked(session: Session, subjects: readonly AlertSubject[]): Promise<AlertSubject[]> {
     return withoutRow(session, subjects, ConformanceRow, 'subjectId');
+  }
+
+  /** Those of the subjects whose guests are no longer read. */
+  withoutGuests(session: Session, subjects: readonly AlertSubject[]): Promise<AlertSubject[]> {
+    return withoutRow(session, subjects, GuestState, 'clusterId');
   }
 
   /** The clusters and arbiters with an installed certificate that ends before then. */

@@ -15,6 +15,7 @@ import { addCompletion } from './commands/completion.ts';
 import { addConformance } from './commands/conformance.ts';
 import { addFleet } from './commands/fleet.ts';
 import { addFreeze } from './commands/freeze.ts';
+import { addGuests } from './commands/guests.ts';
 import { addHistory } from './commands/history.ts';
 import { addInvitations } from './commands/invitations.ts';
 import { addInvite } from './commands/invite.ts';
@@ -47,7 +48,7 @@ import { addVoteAddress } from './commands/vote-address.ts';
 
 /** The headings of `umpire help all`, each with what adds its commands. */
 const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
-  'See what is going on:': [addStatus, addVote, addHistory, addConformance, addCheck, addWait],
+  'See what is going on:': [addStatus, addVote, addGuests, addHistory, addConformance, addCheck, addWait],
   'Be on call:': [addAlerts, addMaintenance, addNotify],
   'Add clusters:': [addInvite, addInvitations, addOnboard, addFleet],
   'Look after clusters:': [addClusterJobs, addCampaign],

@@ -32,6 +32,7 @@ export const ROUTINE_SCRIPTS: Readonly<Record<string, Routine>> = {
   // Watching and conformance
   'look-node.sh': { arguments: READ, isWatching: true },
   'look-journal.sh': { arguments: `${READ};[0-9a-f]{32};[0-9]{1,10}`, isWatching: true },
+  'look-guests.sh': { arguments: READ, isWatching: true },
   'look-login.sh': { arguments: READ, isWatching: true },
   'try-port.sh': taking(HOST, NUMBER),
   'look-conformance-node.sh': taking(READ),

@@ -11,6 +11,7 @@ import {
   reading,
   readingQnetd,
 } from './compose-scripts.ts';
+import { GUEST_FACTS_LIMIT } from './facts/guests.ts';
 import { JOURNAL_LIMIT } from './tools/journal.ts';
 import { LIST_OUTPUT_LIMIT } from './tools/qnetd-tool.ts';
 import { CONNECTIONS_LIMIT } from './tools/ss.ts';
@@ -84,6 +85,7 @@ export const SCRIPTS = {
     ),
   ),
   lookJournal: { ...reading('look-journal'), maxOutputBytes: JOURNAL_LIMIT },
+  lookGuests: { ...reading('look-guests', 'pve-facts', 'guest-needs'), maxOutputBytes: GUEST_FACTS_LIMIT },
   lookArbiter: readingQnetd('look-arbiter', 'sshd-stamp', 'missing-rules'),
   lookClients: readingQnetd('look-clients'),
   lookLines: {

@@ -1,4 +1,6 @@
 import { Injectable } from '@nestjs/common';
+import { presentTally } from '../guests/guests.schema.ts';
+import { PredictGuests } from '../guests/predict-guests.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
@@ -13,7 +15,7 @@ import { presentDiagnosis } from './diagnosis.schema.ts';
 import { concernsAnyCluster } from './rules/assess-cluster.ts';
 import type { Diagnosis } from './rules/diagnosis.ts';
 
-/** The vote of one cluster as it is now, with its lines and its diagnosis. */
+/** The vote of one cluster as it is now, with its lines, its diagnosis and its guests. */
 @Injectable()
 export class DiagnoseVote {
   constructor(
@@ -22,20 +24,22 @@ export class DiagnoseVote {
     private readonly evaluate: EvaluateVotes,
     private readonly watch: WatchRegistered,
     private readonly assess: Assess,
+    private readonly guests: PredictGuests,
   ) {}
 
   async of(scope: Scope, cluster: ClusterWithNodes) {
+    const guests = presentTally(await this.guests.afterAnyLoss(cluster));
     if (cluster.state !== 'onboarded') {
       const found = await this.evaluate.stateOf(cluster, await this.watch.onRequest(cluster));
       const diagnosis = concernsAnyCluster(found.findings) ? await this.diagnose(cluster, found, scope) : null;
-      return { ...presentVote(found, null), lines: [], diagnosis };
+      return { ...presentVote(found, null), lines: [], guests, diagnosis };
     }
     const { vote } = await this.evaluate.run(cluster);
     const known = await this.votes.findState(this.database.read, scope, cluster.id);
     // Views may have expired since the last judgement, so the state may differ from the stored one.
     const since = known?.state === vote.state ? known.since : null;
     const lines = evaluateLines(cluster.nodes, known?.lines);
-    return { ...presentVote(vote, since), lines, diagnosis: await this.diagnose(cluster, vote, scope) };
+    return { ...presentVote(vote, since), lines, guests, diagnosis: await this.diagnose(cluster, vote, scope) };
   }
 
   private async diagnose(cluster: ClusterWithNodes, vote: VoteState, scope: Scope): Promise<Diagnosis | null> {

@@ -31,7 +31,7 @@ export class DiagnosisController {
   @Requires('read')
   @Answers(
     200,
-    'Whether the external vote is present, and whether the cluster would survive another failure.',
+    'Whether the external vote is present, and whether the cluster would keep its quorum after another failure.',
     diagnosedVoteSchema,
   )
   async vote(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {

@@ -1,18 +1,21 @@
 import { Module } from '@nestjs/common';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
+import { GuestsModule } from '../guests/guests.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
+import { RiskModule } from '../votes/serve/risk/risk.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { ArbiterClocks } from './arbiter-clocks.ts';
 import { Assess } from './assess.ts';
 import { DiagnoseVote } from './diagnose-vote.ts';
 import { DiagnosisController } from './diagnosis.controller.ts';
 import { DiagnosisStore } from './diagnosis.store.ts';
+import { WhatIfController } from './what-if.controller.ts';
 
 @Module({
-  imports: [ArbitersModule, ClustersModule, NamesModule, CertificatesModule, VotesModule],
-  controllers: [DiagnosisController],
+  imports: [ArbitersModule, ClustersModule, NamesModule, CertificatesModule, VotesModule, RiskModule, GuestsModule],
+  controllers: [DiagnosisController, WhatIfController],
   providers: [DiagnosisStore, ArbiterClocks, Assess, DiagnoseVote],
   exports: [DiagnosisStore, Assess, DiagnoseVote],
 })

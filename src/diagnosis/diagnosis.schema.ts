@@ -1,7 +1,9 @@
 import { z } from 'zod';
+import { guestsSchema, tallySchema } from '../guests/guests.schema.ts';
 import type { Scope } from '../kernel/scope.ts';
 import { actionSchema } from '../platform/http/schemas.ts';
 import { linesSchema } from '../votes/serve/lines.schema.ts';
+import { whatIfSchema } from '../votes/serve/risk/what-if.schema.ts';
 import { voteSchema } from '../votes/serve/votes.schema.ts';
 import { CAUSE_CODES, type Assessment } from './rules/cause.ts';
 import { diagnosisOf, type Diagnosis, type Reader } from './rules/diagnosis.ts';
@@ -26,8 +28,10 @@ export const diagnosisSchema = z
 export const optionalDiagnosis = diagnosisSchema.nullable().describe('null if nothing is wrong.');
 
 export const diagnosedVoteSchema = voteSchema
-  .extend({ lines: linesSchema, diagnosis: optionalDiagnosis })
+  .extend({ lines: linesSchema, diagnosis: optionalDiagnosis, guests: tallySchema })
   .meta({ id: 'Vote' });
+
+export const whatIfWithGuestsSchema = whatIfSchema.extend({ guests: guestsSchema }).meta({ id: 'WhatIf' });
 
 export const arbiterDiagnosisSchema = z.object({ diagnosis: optionalDiagnosis }).meta({ id: 'ArbiterDiagnosis' });
 

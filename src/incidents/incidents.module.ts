@@ -9,6 +9,7 @@ import { VotesModule } from '../votes/votes.module.ts';
 import { BreaksSource } from './breaks-source.ts';
 import { CompleteIncident } from './complete-incident.ts';
 import { GatherEvidence } from './gather-evidence.ts';
+import { IncidentGuests } from './incident-guests.ts';
 import { IncidentsController } from './incidents.controller.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { Incidents } from './incidents.ts';
@@ -30,6 +31,7 @@ import { UpdateIncidents } from './update-incidents.ts';
     IncidentsStore,
     MembersStore,
     Incidents,
+    IncidentGuests,
     GatherEvidence,
     PlanRound,
     UpdateIncidents,

@@ -3,6 +3,7 @@ import { diagnosisSchema } from '../diagnosis/diagnosis.schema.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { resource } from '../platform/http/resource.ts';
 import { time, uuid } from '../platform/http/schemas.ts';
+import { guestRecoverySchema } from '../votes/serve/events/cluster-events.schema.ts';
 import { alertSchema, severity } from '../alerts/alerts.schema.ts';
 
 const { state, ticket, takenBy, takenAt, note, mutedUntil } = alertSchema.shape;
@@ -45,6 +46,9 @@ export const incidentSchema = resource('Incident', {
       .array(affectedCluster)
       .describe('At most 50, beginning with those that would not survive another failure.'),
   }),
+  guests: z
+    .array(guestRecoverySchema)
+    .describe('What has become of the guests of the nodes that were down. Empty if none were, or they are not known.'),
   since: time.describe('When the problem began.'),
   causeSince: time.describe('When the cause in `diagnosis` began. Later than `since` if it followed another one.'),
   openedAt: time,

@@ -14,10 +14,12 @@ import { iso, isoOrNull, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
+import { presentRecoveries } from '../votes/serve/events/cluster-events.schema.ts';
 import { PruneHistory } from '../votes/store/prune-history.ts';
 import type { AlertNotes } from '../alerts/alerts.schema.ts';
 import { notesOf, type Notes } from '../alerts/rules/notes.ts';
 import type { Incident } from './incident.entity.ts';
+import { IncidentGuests } from './incident-guests.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
@@ -33,6 +35,7 @@ export class Incidents implements OnModuleInit {
     private readonly database: Database,
     private readonly incidents: IncidentsStore,
     private readonly members: MembersStore,
+    private readonly guests: IncidentGuests,
     private readonly alerts: Alerts,
     private readonly audit: AuditStore,
     private readonly history: PruneHistory,
@@ -68,6 +71,7 @@ export class Incidents implements OnModuleInit {
       causeSince: iso(remaining ? (incident.clearedAt ?? incident.since) : causeSinceOf(incident)),
       diagnosis: diagnosisOf(remaining ?? incident.assessment, readerIn(scope)),
       affected: summarise(affected),
+      guests: presentRecoveries(await this.guests.of(this.database.read, incident)),
       notified: incident.notified !== null,
       notifyAt: isoOrNull(dueAt(incident.waiting?.timers ?? [])),
     };

@@ -9,10 +9,12 @@ import { iso, isoOrNull, type Instant } from '../kernel/time.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { noticeData, urgencyOf, type AlertAction } from '../alerts/rules/notice.ts';
 import { SendAlertNotice } from '../alerts/send-alert-notice.ts';
+import { IncidentGuests } from './incident-guests.ts';
 import { isNew, type Incident } from './incident.entity.ts';
 import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
 import { causeSinceOf } from './rules/cause-start.ts';
+import { guestNewsOf } from './rules/guest-news.ts';
 import { incidentText, type IncidentNews } from './rules/notice-text.ts';
 import { isAboutOutage, latestStartOf } from './rules/outages.ts';
 
@@ -28,6 +30,7 @@ const looksOf = ({ changedAt, clearedAt, assessment: { remaining, isUnseen } }: 
 export class SendIncidentNotice {
   constructor(
     private readonly members: MembersStore,
+    private readonly guests: IncidentGuests,
     private readonly alerts: SendAlertNotice,
     private readonly audit: AuditStore,
     private readonly outbox: Outbox,
@@ -84,6 +87,7 @@ export class SendIncidentNotice {
     const affected = summarise(await this.members.affected(session, incident, customerId, now));
     const sinceLatest = isAboutOutage(incident) ? latestStartOf(incident.outages ?? []) : null;
     const lead = await this.members.lead(session, id, customerId);
+    const guests = guestNewsOf(await this.guests.of(session, incident));
     const contentFor = async (reader: Reader): Promise<Pick<Notice, 'data' | 'subject' | 'text'>> => {
       const shown = reader === 'provider' ? names : { ...names, arbiter: null };
       const ticket = partOf === null ? incident.ticket : null;
@@ -97,6 +101,7 @@ export class SendIncidentNotice {
         since: iso(causeSinceOf(incident)),
         ...(sinceLatest && { sinceLatest: iso(sinceLatest) }),
         ...(assessment.meaning === 'kept_running' && { hasKeptRunning: true }),
+        ...(guests && { guests }),
         clearedAt: isoOrNull(incident.clearedAt ?? incident.resolvedAt),
         resolution,
         ticket,

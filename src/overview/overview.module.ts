@@ -12,6 +12,7 @@ import { IncidentsModule } from '../incidents/incidents.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { NamesModule } from '../inventory/names/names.module.ts';
+import { ExposureModule } from '../reports/exposure/exposure.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { ActivityController } from './activity/activity.controller.ts';
 import { ListActivity } from './activity/list-activity.ts';
@@ -52,6 +53,7 @@ import { TimelineStore } from './timeline/timeline.store.ts';
     BackupsModule,
     DiagnosisModule,
     VotesModule,
+    ExposureModule,
   ],
   controllers: [
     OverviewController,

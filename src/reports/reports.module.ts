@@ -7,6 +7,8 @@ import { JobsModule } from '../changes/jobs.module.ts';
 import { ConformanceModule } from '../conformance/conformance.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { DeliveryModule } from '../delivery/delivery.module.ts';
+import { GuestsModule } from '../guests/guests.module.ts';
+import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { AttachReport } from './attach-report.ts';
 import { JobsOnRecord } from './jobs-on-record.ts';
@@ -23,9 +25,7 @@ import { RunReport } from './run-report.ts';
 import { SOURCE_PROVIDERS, Sources } from './sources.ts';
 import { SendReportNotice } from './send-report-notice.ts';
 import { WorkReports } from './work-reports.ts';
-import { ExposureController } from './exposure/exposure.controller.ts';
-import { ExposureStore } from './exposure/exposure.store.ts';
-import { FindExposed } from './exposure/find-exposed.ts';
+import { ExposureModule } from './exposure/exposure.module.ts';
 
 @Module({
   imports: [
@@ -37,15 +37,16 @@ import { FindExposed } from './exposure/find-exposed.ts';
     JobsModule,
     DeliveryModule,
     VotesModule,
+    ClustersModule,
+    GuestsModule,
+    ExposureModule,
   ],
-  controllers: [ReportsController, ReportSchedulesController, ExposureController],
+  controllers: [ReportsController, ReportSchedulesController],
   providers: [
     ProofsStore,
     ReportsStore,
     ReportSourcesStore,
     ReportSchedulesStore,
-    ExposureStore,
-    FindExposed,
     KnownActors,
     JobsOnRecord,
     ...SOURCE_PROVIDERS,

@@ -5,6 +5,7 @@ import { LONGEST_PAUSE_MS as DELIVERY_PAUSE_MS } from '../delivery/rules/retry.t
 import { AGAIN_MS as SCAN_MS } from '../certificates/scan-host.ts';
 import { LEASE_MS as JOB_LEASE_MS } from '../changes/engine/hosts/leases.ts';
 import { EVERY_MS as CONFORMANCE_MS } from '../conformance/rules/judge.ts';
+import { EVERY_MS as GUESTS_MS } from '../guests/rules/next-state.ts';
 import { INVITATION_MS } from '../inventory/tunnels/rules/enrolment.ts';
 import { POSTPONED_MS } from '../renewal/campaigns/begin-member.ts';
 import { LONGEST_PAUSE_MS as RENEWAL_PAUSE_MS } from '../renewal/rules/back-off.ts';
@@ -117,6 +118,13 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   watch_leases: { expires_at: handled('votes/rules/leases.ts') },
   cluster_events: { from_at: past('to_at IS NULL'), from_latest: RECORD, to_at: RECORD, learned_at: RECORD },
   journal_cursors: { at: past() },
+  guest_states: {
+    read_at: { kind: 'derived', resetTo: 'null' },
+    tried_at: past(),
+    due_at: limited(GUESTS_MS),
+    followed_since: past(),
+    evaluate_at: EVALUATED_AGAIN,
+  },
 
   jobs: {
     created_at: RECORD,

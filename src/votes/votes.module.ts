@@ -96,6 +96,7 @@ import { Watchers } from './store/watchers/watchers.ts';
   ],
   exports: [
     ReadVotes,
+    ReadingSessions,
     Watchers,
     WatchVotes,
     WatchRegistered,

@@ -39,6 +39,7 @@ const ORDER: readonly string[] = [
   'inventory',
   'certificates',
   'votes',
+  'guests',
   'changes',
   'onboardings',
   'renewal',

@@ -40,6 +40,7 @@ const LOOKS = [
   'prove-membership.sh',
   'look-node.sh',
   'look-journal.sh',
+  'look-guests.sh',
   'look-arbiter.sh',
   'config-state.sh',
   'look-access.sh',

@@ -22,6 +22,7 @@ const IN_WORKERS = {
   'store-checkpoints': 1,
   'scan-certificates': 60,
   'expire-views': 1,
+  'read-guests': 20,
   'prune-onboardings': 3_600,
   'prune-windows': 3_600,
   'drive-campaigns': 2,

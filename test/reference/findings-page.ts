@@ -6,6 +6,7 @@ import { code, page, table } from './markdown.ts';
 const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string; readonly intro?: string }>> = {
   NODES: { title: 'The cluster is not whole', intro: 'Refusals that come from checking the nodes.' },
   WATCHDOGS: { title: 'Watchdogs and HA', intro: 'See [the manual](../how-to/watchdogs.md).' },
+  GUESTS: { title: 'Guests', intro: 'See [the manual](../how-to/guests.md).' },
   CHANGED_CLUSTER: {
     title: 'A cluster that has changed',
     intro: 'See [the manual](../how-to/nodes.md#after-the-cluster-has-changed).',

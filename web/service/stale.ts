@@ -1,4 +1,4 @@
-import type { ClusterCounts, ClusterWithVote, Field, FleetSummary, Vote, WhatIf } from './umpire.ts';
+import type { ClusterCounts, ClusterWithVote, Field, FleetSummary, Guests, Vote, WhatIf } from './umpire.ts';
 
 /* What is left of an answer that has grown old: the names, but no claim about the present. */
 
@@ -11,13 +11,22 @@ const UNKNOWN = {
   lossesSurvived: { withArbiter: null, withoutArbiter: null },
 };
 
+const UNKNOWN_GUESTS = {
+  verdict: 'unknown' as const,
+  headline: '',
+  counts: { total: 0, restarting: 0, protected: 0, unknown: 0 },
+};
+
 export const staleCluster = (cluster: ClusterWithVote): ClusterWithVote => ({
   ...cluster,
   vote: cluster.vote && { ...UNKNOWN, presence: 'unknown', alertSeverity: null },
 });
 
+export const staleGuests = (answer: Guests): Guests => ({ ...answer, ...UNKNOWN_GUESTS, guests: [], warnings: [] });
+
 export const staleVote = ({ nodes }: Vote): Vote => ({
   ...UNKNOWN,
+  guests: UNKNOWN_GUESTS,
   nodes: nodes.map((node) => ({ ...node, online: null, qdevice: 'unknown' })),
   arbiter: { vote: 'unknown' },
   sources: [],
@@ -31,6 +40,7 @@ export const staleWhatIf = (answer: WhatIf): WhatIf => ({
   outcomes: [],
   reasons: [],
   lossesSurvived: UNKNOWN.lossesSurvived,
+  guests: staleGuests(answer.guests),
 });
 
 export const staleSummary = (summary: FleetSummary): FleetSummary => ({

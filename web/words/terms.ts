@@ -120,6 +120,8 @@ export const ALERT_TITLES: Readonly<Record<Alert['rule'], string>> = {
   votes_overridden: t('Node runs alone, or votes set by hand'),
   guests_frozen: t('Guests stay frozen'),
   ha_disarmed: t('HA stays disarmed'),
+  guest_unprotected: t('A guest is no longer protected'),
+  guest_down: t('A guest has not restarted'),
   arbiter_unproven: t('Arbiter failed its test'),
   disk_low: t('Disk almost full'),
   vote_at_risk: t('Vote at risk'),

@@ -14,6 +14,9 @@ const WORST_FIRST: readonly VoteState[] = ['lost', 'at-risk', 'unknown'];
 /** Monitoring systems show the summary in one line. */
 const NAMED_INCIDENTS = 3;
 
+/** This check is about the votes and about Umpire. */
+const ABOUT_GUESTS: readonly string[] = ['guest_down', 'guest_unprotected'];
+
 type Filter = Readonly<Record<'arbiterId' | 'customerId', string | undefined>>;
 
 export interface Selection {
@@ -34,7 +37,9 @@ const otherTrouble = async (
   ]);
   if (unready.length > 0) return unready;
   const shown = new Set(unwell.map(({ vote }) => vote?.diagnosis?.key));
-  const others = incidents.filter(({ key, clearedAt }) => clearedAt === null && !shown.has(key));
+  const others = incidents.filter(
+    ({ key, clearedAt, diagnosis }) => clearedAt === null && !shown.has(key) && !ABOUT_GUESTS.includes(diagnosis.cause),
+  );
   const unnamed = others.length - NAMED_INCIDENTS;
   return [
     ...others.slice(0, NAMED_INCIDENTS).map(({ diagnosis }) => diagnosis.what),

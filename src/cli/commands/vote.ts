@@ -1,16 +1,18 @@
 import type { Command } from 'commander';
-import type { Cluster, RestartImpact, Vote, VoteState, WhatIf } from '../../../client/umpire.ts';
-import { action, several } from '../command.ts';
-import { EXIT, Stop, type ExitCode } from '../exit.ts';
-import { find, findCluster, findNode, pathOf, quoted } from '../find.ts';
+import type { Cluster, RestartImpact, Vote, VoteState } from '../../../client/umpire.ts';
+import { action } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit.ts';
+import { find, findCluster, pathOf, quoted } from '../find.ts';
 import { clustersInMaintenance } from '../in-maintenance.ts';
 import type { Session } from '../session.ts';
 import { diagnosisText } from '../terminal/diagnosis.ts';
+import { guestsLine, recoveriesText } from '../terminal/guests.ts';
 import { linesText } from '../terminal/lines.ts';
 import { countOf, stateLabel, tally } from '../terminal/tally.ts';
 import { findingsText, table } from '../terminal/terminal.ts';
 import { age, counted, fullName } from '../terminal/text.ts';
 import { keepShowing } from './keep-showing.ts';
+import { addWhatIf } from './what-if.ts';
 
 const EXITS: Readonly<Record<VoteState, ExitCode>> = {
   ok: EXIT.yes,
@@ -47,9 +49,11 @@ const showVote = async (session: Session, cluster: Cluster, flags: VoteFlags): P
   const afterSplit = incidents.items.find(({ diagnosis }) => diagnosis.cause === 'split_brain_unchecked');
   const text = [
     `${stateLabel(vote.state)}  ${fullName(cluster)}  ${tally(vote, cluster.device?.votes ?? 0)}  ${countOf(vote)}${vote.since ? `, for ${age(vote.since)}` : ''}`,
+    cluster.state === 'onboarded' && guestsLine(vote.guests, cluster),
     inMaintenance.has(cluster.id) && 'It is in maintenance. "umpire maintenance" says why, and until when.',
     afterSplit && diagnosisText(afterSplit.diagnosis),
     vote.diagnosis && diagnosisText(vote.diagnosis),
+    recoveriesText(incidents.items.find(({ guests }) => guests?.length)?.guests).join('\n'),
     table(vote.nodes, NODE_COLUMNS),
     findingsBelow(vote, flags.findings),
     linesText(vote.lines),
@@ -57,78 +61,6 @@ const showVote = async (session: Session, cluster: Cluster, flags: VoteFlags): P
   ];
   terminal.show({ json: vote, rows: vote.nodes, columns: NODE_COLUMNS, text: text.filter(Boolean).join('\n\n') });
   return EXITS[vote.state];
-};
-
-const WHAT_IF_EXITS: Readonly<Record<WhatIf['verdict'], ExitCode>> = {
-  'keeps-quorum': EXIT.yes,
-  partly: EXIT.no,
-  'loses-quorum': EXIT.no,
-  unknown: EXIT.unknown,
-};
-
-const headlineOf = ({ verdict, from, outcomes }: WhatIf, name: string, nameOf: (id: number) => string): string => {
-  if (verdict === 'unknown') return `It is unknown whether ${name} would keep quorum.`;
-  const subject = from === 'healthy' ? `If it were healthy: ${name}` : name;
-  if (verdict === 'loses-quorum') return `${subject} loses quorum.`;
-  const nodes = (quorate: boolean): string =>
-    outcomes
-      .filter((outcome) => outcome.quorate === quorate)
-      .map(({ nodeId }) => nameOf(nodeId))
-      .join(', ');
-  return verdict === 'partly'
-    ? `${subject} loses quorum on ${nodes(false)}, and keeps it only on ${nodes(true)}.`
-    : `${subject} keeps quorum on ${nodes(true)}.`;
-};
-
-const whatIf = async (
-  session: Session,
-  name: string,
-  { down = [], split, healthy }: { down?: string[]; split?: string; healthy?: boolean },
-): Promise<ExitCode> => {
-  const cluster = await findCluster(session, name);
-  const idsOf = (nodes: readonly string[]): string =>
-    nodes
-      .map((text) => {
-        const { nodeId } = findNode(cluster, text);
-        if (nodeId === null)
-          throw new Stop(
-            EXIT.unknown,
-            'node_ids_unknown',
-            `${cluster.name} is not onboarded. "umpire onboard --plan" says what it would survive.`,
-          );
-        return nodeId;
-      })
-      .join();
-  const isArbiter = (text: string): boolean =>
-    ['arbiter', cluster.arbiterName?.toLowerCase()].includes(text.toLowerCase());
-  const answer = await session.umpire.votes.whatIf(cluster, {
-    from: healthy ? 'healthy' : 'now',
-    down: idsOf(down.filter((text) => !isArbiter(text))),
-    arbiter: down.some(isArbiter) ? 'down' : 'up',
-    partitions: split
-      ?.split(/[|/]/)
-      .map((side) => idsOf(several(side)))
-      .join('|'),
-  });
-  const nameOf = (id: number): string => cluster.nodes.find(({ nodeId }) => nodeId === id)?.name ?? `node ${id}`;
-  const lines = [
-    headlineOf(answer, fullName(cluster), nameOf),
-    ...answer.reasons.map(({ text }) => `  ${text}`),
-    answer.asOf && `  The oldest reading behind this answer is ${age(answer.asOf)} old.`,
-    findingsText(answer.findings ?? []),
-    answer.verdict === 'unknown' && `To see what is missing: umpire vote ${quoted(pathOf(cluster))}`,
-  ];
-  session.terminal.show({
-    json: answer,
-    rows: answer.outcomes,
-    columns: {
-      name: ({ nodeId }) => nameOf(nodeId),
-      votes: ({ votes }) => votes,
-      quorate: ({ quorate }) => (quorate ? 'yes' : 'no'),
-    },
-    text: lines.filter(Boolean).join('\n'),
-  });
-  return WHAT_IF_EXITS[answer.verdict];
 };
 
 /** The clusters and the unknowns that stand in the way of a restart. */
@@ -179,16 +111,7 @@ export const addVote = (program: Command): void => {
         return flags.watch ? keepShowing(session, show, cluster.id) : show();
       }),
     );
-  program
-    .command('what-if <cluster>')
-    .summary('what a failure would do')
-    .description(
-      'Says which nodes would keep quorum, and why, starting from the cluster as it is now. Exits with 1 if it would lose quorum, even in part, and with 3 if that is unknown.',
-    )
-    .option('--down <hosts>', 'the nodes that fail, or "arbiter": pve-1,arbiter', several)
-    .option('--split <sides>', 'the sides of a broken network: pve-1,pve-2/pve-3')
-    .option('--healthy', 'start from a healthy cluster instead')
-    .action(action(whatIf));
+  addWhatIf(program);
   program
     .command('restart-safe <arbiter>')
     .summary('whether an arbiter may be restarted now')

@@ -7,8 +7,10 @@ import { effectOf, planDetails, planSummary } from '../jobs/plan-text.ts';
 import { exitCodeOfJob, followInWindow, followJob, outcomeOf, showPlan, type JobFlags } from '../jobs/run-job.ts';
 import { neededWindow, planInWindow } from '../permits/offer-window.ts';
 import { ensureRoutineSigned } from '../permits/sign-routine.ts';
+import { readGuestsNow } from '../read-guests.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
+import { guestsLine } from '../terminal/guests.ts';
 import { counted, fullName } from '../terminal/text.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
 import { awaitRestriction } from './await-restriction.ts';
@@ -193,8 +195,10 @@ export class GiveVotes {
     const jobs = await this.run(approve, isQuiet, this.flags.detach);
     for (const job of jobs) {
       const text = job.state === 'done' ? `${fullName(cluster)} has its vote: ${effectOf(job)}` : outcomeOf(job);
-      if (terminal.format === 'text') terminal.print(text);
-      else terminal.say(text);
+      const guests = job.state === 'done' && guestsLine(await readGuestsNow(this.session, cluster), cluster);
+      const whole = guests ? `${text}\n${guests}` : text;
+      if (terminal.format === 'text') terminal.print(whole);
+      else terminal.say(whole);
       if (job.state === 'done' && onboarding.restricted)
         this.failures.push(await awaitRestriction(this.session, onboarding));
     }

@@ -1,6 +1,7 @@
 import type { Alert, ClusterWithVote, Incident } from '../../../client/umpire.ts';
 import { pathOf } from '../find.ts';
 import { diagnosisText } from './diagnosis.ts';
+import { recoveriesText } from './guests.ts';
 import { stateLabel } from './tally.ts';
 import { age, counted, duration, indented } from './text.ts';
 
@@ -41,6 +42,7 @@ export const incidentText = (incident: Incident): string => {
   const handling = `${takenBy?.kind === 'token' ? 'taken by ' : ''}${handlingOf(incident)}`;
   const body = [
     diagnosisText(diagnosis),
+    ...recoveriesText(incident.guests),
     ...affectedText(incident),
     ...waitingText(incident),
     ...(note ? [`Note: ${note}`] : []),

@@ -3,6 +3,7 @@ import type { Incident, Timeline, TimelineEntry } from '../../../client/umpire.t
 import { actorName } from '../commands/audit.ts';
 import { pathOf } from '../find.ts';
 import { jobName } from '../jobs/job-name.ts';
+import { recoveriesText } from './guests.ts';
 import { subjectText } from './incidents.ts';
 import { table, type Columns } from './terminal.ts';
 import { indented, oneLine } from './text.ts';
@@ -46,6 +47,7 @@ export const timelineText = (incident: Incident, { items, complete }: Timeline):
   return [
     oneLine(`${subjectText(incident)}: ${incident.diagnosis.what} (incident ${incident.id})`),
     indented(table(items, incident.clusterId === null ? TIMELINE_COLUMNS : withoutName)),
+    ...recoveriesText(incident.guests).map((text) => indented(text)),
     ...(complete ? [] : ['  There are too many entries, so some are left out.']),
   ].join('\n');
 };

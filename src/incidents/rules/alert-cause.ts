@@ -8,8 +8,10 @@ import { forbiddenWindows, signForJob, withWindow } from '../../diagnosis/rules/
 import { jobRequest, onHosts, umpireCommand, type Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { SIGN_SCRIPTS } from '../../kernel/findings/actions.ts';
+import { MAX_NAMED } from '../../kernel/in-order.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Extent } from '../../votes/rules/lines/line.ts';
+import { GUEST_RULES } from '../../alerts/rules/guest-symptoms.ts';
 import { HA_RULES } from '../../alerts/rules/ha-symptoms.ts';
 import { alertRule, ruleIs, type AlertRuleName, type AlertSeverity } from '../../alerts/rules/rule.ts';
 
@@ -83,6 +85,7 @@ const actionFor = (alert: Member, { id, name, customer }: Subject): Action | nul
   const path = customer ? pathOf({ name, customer }) : name;
   if (ruleIs(rule, 'endedByPerson')) return resolve(path, alert.id);
   if (rule === 'job_frozen') return signForJob(findings[0], customer?.name ?? null) ?? retry(path, subjectId);
+  if (GUEST_RULES.includes(rule)) return umpireCommand(['guests', path]);
   if (rule === 'sbd_resets_nodes') return adjustSbd(path, id);
   if (rule !== 'certificate_expired' && rule !== 'certificate_ends_soon') return details?.fix ?? null;
   // Only the findings know which qnetd of an arbiter it is.
@@ -93,6 +96,11 @@ const actionFor = (alert: Member, { id, name, customer }: Subject): Action | nul
 const haRemedyIn = ({ params: { nodes = [], host, command } }: Finding): Pick<Cause, 'culprits' | 'action'> => ({
   culprits: [nodes].flat().map(String),
   action: typeof command === 'string' ? onHosts([String(host)], command) : null,
+});
+
+const guestsIn = (findings: readonly Finding[]): Pick<Cause, 'culprits' | 'detail'> => ({
+  culprits: findings.slice(0, MAX_NAMED).map(({ subject }) => subject),
+  detail: String(findings.length),
 });
 
 /** The arbiter may be well again, as when Umpire starts after a reboot and last saw its qnetds stop. */
@@ -150,6 +158,7 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
     action,
     ...(split && sidesIn(split)),
     ...(ha && haRemedyIn(ha)),
+    ...(GUEST_RULES.includes(alert.rule) && guestsIn(alert.findings)),
   };
 };
 

@@ -5,6 +5,7 @@ import { writtenSpan } from '../../kernel/written-span.ts';
 import { withCustomerFirst, type AlertAction, type Names, type Ticket } from '../../alerts/rules/notice.ts';
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import type { Affected } from './affected.ts';
+import { guestLines, type GuestNews } from './guest-news.ts';
 import { NOTICE_WORDS, type NoticeWords } from './notice-words.ts';
 import { isAboutOutage } from './outages.ts';
 import type { IncidentResolution } from './review.ts';
@@ -20,6 +21,7 @@ export interface IncidentNews extends Names {
   readonly sinceLatest?: string;
   /** The site was dark, but the journals of its nodes show that they had their quorum. */
   readonly hasKeptRunning?: boolean;
+  readonly guests?: GuestNews;
   /** When its cause went away. Missing in notices that an earlier version stored. */
   readonly clearedAt?: string | null;
   readonly resolution: IncidentResolution | null;
@@ -97,10 +99,11 @@ export const incidentText = (news: IncidentNews, language: Language): IncidentTe
     .join(' ');
   const details = isPast ? periodOf(news, words) : cluster ? [] : affectedLines(affected, words);
   const was = labelled('was', news.hasKeptRunning ? topic : sentences.what);
-  const problem =
+  const opening =
     resolution === null
-      ? [`${sentences.what} ${sentences.meaning}`, ...details].join('\n')
-      : [words.resolutions[resolution], ...endOf(news, language), ...was].join(' ');
+      ? [`${sentences.what} ${sentences.meaning}`, ...details]
+      : [[words.resolutions[resolution], ...endOf(news, language), ...was].join(' ')];
+  const problem = [...opening, ...guestLines(news.guests, words)].join('\n');
   const remedy = resolution === null ? remedyOf(diagnosis, sentences, language) : null;
   const facts = [
     ...labelled('customer', customer?.name),

@@ -19,6 +19,7 @@ export interface NoticeWords {
   more(clusters: number): string;
   readonly wouldStop: string;
   readonly hasQuorumAgain: string;
+  readonly guests: Readonly<Record<'restarted' | 'awaited' | 'down', string>>;
 }
 
 export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
@@ -52,6 +53,11 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
     more: (clusters) => `and ${clusters} more`,
     wouldStop: 'would not survive another failure',
     hasQuorumAgain: 'The cluster has its quorum again.',
+    guests: {
+      restarted: 'Running again',
+      awaited: 'Not running yet, but HA should restart them',
+      down: 'Not running, and not expected to restart',
+    },
   },
   de: {
     severities: { critical: 'kritisch', error: 'Fehler', warning: 'Warnung', info: 'Info' },
@@ -81,6 +87,11 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
     more: (clusters) => `und ${clusters} weitere`,
     wouldStop: 'würde einen weiteren Ausfall nicht überstehen',
     hasQuorumAgain: 'Der Cluster hat wieder Quorum.',
+    guests: {
+      restarted: 'Laufen wieder',
+      awaited: 'Laufen noch nicht, HA sollte sie aber neu starten',
+      down: 'Laufen nicht und starten wohl nicht von selbst',
+    },
   },
   fr: {
     severities: { critical: 'critique', error: 'erreur', warning: 'avertissement', info: 'info' },
@@ -112,5 +123,10 @@ export const NOTICE_WORDS: Readonly<Record<Language, NoticeWords>> = {
     more: (clusters) => `et ${clusters} de plus`,
     wouldStop: 'ne survivrait pas à une autre panne',
     hasQuorumAgain: 'Le cluster a retrouvé son quorum.',
+    guests: {
+      restarted: 'Tournent de nouveau',
+      awaited: 'Ne tournent pas encore, mais la HA devrait les redémarrer',
+      down: 'Ne tournent pas et ne devraient pas redémarrer seuls',
+    },
   },
 };

@@ -16,6 +16,7 @@ import { DEPARTURE } from './departure.ts';
 import { FAILOVER } from './failover.ts';
 import { DEVICE_START } from './device-start.ts';
 import { FORCED_VOTES } from './forced-votes.ts';
+import { GUESTS } from './guests.ts';
 import { HOSTS } from './hosts.ts';
 import { INCIDENTS } from './incidents.ts';
 import { ISSUING } from './issuing.ts';
@@ -47,6 +48,7 @@ import { WATCHDOGS } from './watchdogs.ts';
 export const SUBJECTS = {
   NODES,
   WATCHDOGS,
+  GUESTS,
   CHANGED_CLUSTER,
   OFFBOARDING,
   DEPARTURE,

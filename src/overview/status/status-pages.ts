@@ -10,6 +10,7 @@ import { randomTokenSecret } from '../../platform/crypto/random.ts';
 import type { Secret } from '../../platform/crypto/secret.ts';
 import { hashToken } from '../../platform/crypto/token-hash.ts';
 import { Database, type Session } from '../../platform/database/database.ts';
+import { FindGuestExposure } from '../../reports/exposure/find-guest-exposure.ts';
 import { hasTwoVotes } from '../../votes/rules/split-brain.ts';
 import { ClusterListStore } from '../cluster-list.store.ts';
 import type { Status } from './rules/status.ts';
@@ -23,6 +24,7 @@ export class StatusPages {
     private readonly pages: StatusPagesStore,
     private readonly customers: CustomersStore,
     private readonly clusters: ClusterListStore,
+    private readonly guests: FindGuestExposure,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -63,10 +65,17 @@ export class StatusPages {
     const lostIds = clusters.filter(({ state }) => state === 'lost').map(({ id }) => id);
     const lost = [...(await this.clusters.votesOf(session, lostIds)).values()];
     const splitIds = lost.filter(hasTwoVotes).map(({ clusterId }) => clusterId);
+    const guests = new Map(
+      (await this.guests.run(onlyCustomer(customer.id))).map((one) => [one.clusterId, one.verdict]),
+    );
     return {
       customer: customer.name,
       at,
-      clusters: clusters.map(({ id, name, state }) => ({ name, state: splitIds.includes(id) ? 'split' : state })),
+      clusters: clusters.map(({ id, name, state }) => ({
+        name,
+        state: splitIds.includes(id) ? 'split' : state,
+        guests: guests.get(id) ?? 'unknown',
+      })),
     };
   }
 

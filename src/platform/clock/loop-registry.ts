@@ -29,6 +29,7 @@ export const WORKER_LOOPS = {
   'store-checkpoints': { every: SECOND_MS, runsIn: workers, log: 'audit' },
   'scan-certificates': { every: MINUTE_MS, runsIn: workers, log: 'certificates' },
   'expire-views': { every: SECOND_MS, runsIn: workers, log: 'votes' },
+  'read-guests': { every: 20 * SECOND_MS, runsIn: workers, log: 'guests' },
   'prune-onboardings': { every: HOUR_MS, runsIn: workers, log: 'onboardings' },
   'prune-windows': { every: HOUR_MS, runsIn: workers, log: 'permits' },
   'drive-campaigns': { every: 2 * SECOND_MS, runsIn: workers, log: 'campaigns' },

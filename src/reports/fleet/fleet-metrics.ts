@@ -5,6 +5,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database, type Session } from '../../platform/database/database.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { Metrics } from '../../platform/metrics/metrics.ts';
+import { FindGuestExposure } from '../exposure/find-guest-exposure.ts';
 import { FleetSeries } from './fleet-series.ts';
 import { FleetStore } from './fleet.store.ts';
 import { SeriesStore } from './series.store.ts';
@@ -21,6 +22,7 @@ export class FleetMetrics implements OnModuleInit {
     private readonly database: Database,
     private readonly fleet: FleetStore,
     private readonly series: SeriesStore,
+    private readonly guests: FindGuestExposure,
     private readonly metrics: Metrics,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -47,10 +49,11 @@ export class FleetMetrics implements OnModuleInit {
     const result = new FleetSeries(now);
     if (scope.kind === 'all') await this.readArbiters(session, result, now);
     for (const jobs of await this.fleet.openJobs(session, scope)) result.jobs(jobs);
+    const guests = new Map((await this.guests.run(scope)).map((tally) => [tally.clusterId, tally]));
     for (let after = ''; ;) {
       const page = await this.series.clusters(session, scope, after, PAGE);
       await nextTurn();
-      for (const cluster of page) result.cluster(cluster);
+      for (const cluster of page) result.cluster(cluster, guests.get(cluster.clusterId));
       const last = page.at(-1);
       if (!last || page.length < PAGE) break;
       after = last.clusterId;

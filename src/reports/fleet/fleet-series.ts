@@ -1,3 +1,4 @@
+import type { Tally } from '../../guests/rules/protection.ts';
 import type { NodeLine } from '../../votes/rules/lines/line.ts';
 import { isCurrent, stateNow } from '../../votes/rules/state-now.ts';
 import { DAY_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
@@ -15,6 +16,14 @@ export class FleetSeries {
   readonly #losses = new GaugeFamily(
     'umpire_vote_losses_survived',
     'How many more nodes the cluster can lose, with the vote of its arbiter as it is now and without it.',
+  );
+  readonly #protection = new GaugeFamily(
+    'umpire_guest_protection',
+    'Always 1. The label verdict says whether all guests of the Proxmox VE cluster would restart after the loss of a node.',
+  );
+  readonly #guests = new GaugeFamily(
+    'umpire_guests',
+    'The guests that are needed, by whether they are protected against the loss of a node.',
   );
   readonly #roundTrips = new GaugeFamily(
     'umpire_line_round_trip_seconds',
@@ -56,7 +65,7 @@ export class FleetSeries {
 
   constructor(private readonly now: Instant) {}
 
-  cluster(figures: ClusterFigures): void {
+  cluster(figures: ClusterFigures, guests?: Tally): void {
     const { clusterId, cluster, customer, arbiter, vote, certificateEnds, readings } = figures;
     const labels = labelText({ customer, cluster, arbiter, cluster_id: clusterId });
     const state = stateNow(vote, this.now);
@@ -69,6 +78,7 @@ export class FleetSeries {
     for (const { source, at } of readings) this.#ages.set(`${labels},source="${source}"`, this.#age(at));
     if (certificateEnds !== null) this.#certificates.set(`${labels},purpose="client"`, this.#daysTo(certificateEnds));
     if (figures.conformance) this.#conformanceOf(labels, figures.conformance);
+    if (guests && guests.verdict !== 'not_applicable') this.#guestsOf(labels, guests);
   }
 
   instance({ arbiter, instance, row, readAt }: InstanceHealth): void {
@@ -100,6 +110,8 @@ export class FleetSeries {
       this.#state,
       this.#since,
       this.#losses,
+      this.#protection,
+      this.#guests,
       this.#ages,
       this.#certificates,
       this.#roundTrips,
@@ -120,6 +132,13 @@ export class FleetSeries {
   #lossesOf(labels: string, withArbiter: number | null, withoutArbiter: number | null): void {
     if (withArbiter !== null) this.#losses.set(`${labels},with="arbiter"`, withArbiter);
     if (withoutArbiter !== null) this.#losses.set(`${labels},with="nodes-alone"`, withoutArbiter);
+  }
+
+  #guestsOf(labels: string, { verdict, counts }: Tally): void {
+    this.#protection.set(`${labels},verdict="${verdict}"`, 1);
+    this.#guests.set(`${labels},protected="yes"`, counts.protected);
+    this.#guests.set(`${labels},protected="no"`, counts.total - counts.protected - counts.unknown);
+    this.#guests.set(`${labels},protected="unknown"`, counts.unknown);
   }
 
   #lineOf(cluster: string, { nodeId, roundTripMs, retransmittedPercent, reconnections }: NodeLine): void {

@@ -4,6 +4,7 @@ import { FreezeModule } from '../../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../../changes/jobs.module.ts';
 import { DeliveryModule } from '../../delivery/delivery.module.ts';
 import { IncidentsModule } from '../../incidents/incidents.module.ts';
+import { ExposureModule } from '../exposure/exposure.module.ts';
 import { FleetController } from './fleet.controller.ts';
 import { FleetMetrics } from './fleet-metrics.ts';
 import { FleetStore } from './fleet.store.ts';
@@ -12,7 +13,7 @@ import { SummariseFleet } from './summarise-fleet.ts';
 import { WorkMetrics } from './work-metrics.ts';
 
 @Module({
-  imports: [JobsModule, FreezeModule, AlertsModule, IncidentsModule, DeliveryModule],
+  imports: [JobsModule, FreezeModule, AlertsModule, IncidentsModule, DeliveryModule, ExposureModule],
   controllers: [FleetController],
   providers: [FleetStore, SeriesStore, SummariseFleet, FleetMetrics, WorkMetrics],
 })

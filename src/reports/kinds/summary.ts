@@ -18,7 +18,8 @@ export class SummarySource implements ReportSource {
     const stories = new Stories(frame.period, frame.timeZone);
     const past = await this.availability.read(question, (story) => stories.add(story));
     const exposed = await this.exposure.read(question);
+    const guests = await this.exposure.readGuests(question);
     const peerOf = (clusterId: string, address: string | null): string | null => names.peer(clusterId, address);
-    return summaryBody({ past, stories, exposed, peerOf }, frame, words);
+    return summaryBody({ past, stories, exposed, guests, peerOf }, frame, words);
   }
 }

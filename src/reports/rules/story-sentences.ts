@@ -171,6 +171,14 @@ export const storyRows = (stories: Stories, telling: Telling): BriefRow[] => {
   ];
 };
 
+/** That the cluster carried on must not suggest that all its guests did. */
+const guestsSentence = ({ guests, nodeName }: Save['event'], { language }: Telling): string[] => {
+  const stopped = (guests ?? []).filter(({ state }) => state !== 'kept_running');
+  const moved = stopped.filter(({ state, node }) => state === 'restarted' && node !== nodeName);
+  const shown = ({ length }: readonly unknown[]): string => writtenCount(length, language);
+  return stopped.length === 0 ? [] : [wordsIn(language).summary.restarted(shown(moved), shown(stopped))];
+};
+
 /** "On 3 March, pve-2 failed for 2 hours. pve-1 carried on, thanks to the arbiter's vote." */
 export const saveSentence = ({ story, event }: Save, telling: Telling): string => {
   const says = wordsIn(telling.language).summary;
@@ -179,5 +187,6 @@ export const saveSentence = ({ story, event }: Save, telling: Telling): string =
   const time = to === null ? '' : timeOf([event], telling, { from, to });
   const peer = telling.peerOf(story.clusterId, address);
   const absence = says.onDay(day, time, (when) => says.nodeDown[cause ?? 'unknown'](nodeOf(event), when));
-  return about(story, `${absence} ${says.carriedOn(peer === null ? says.restOfCluster : shortened(peer))}`, telling);
+  const rest = says.carriedOn(peer === null ? says.restOfCluster : shortened(peer));
+  return about(story, [absence, rest, ...guestsSentence(event, telling)].join(' '), telling);
 };

@@ -39,6 +39,8 @@ const SMALL_TABLES: readonly string[] = [
   'agent_tokens',
   'vote_states',
   'journal_cursors',
+  'guest_evidence',
+  'guest_states',
   'instance_states',
   'conformance_results',
   'renewals',

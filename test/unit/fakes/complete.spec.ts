@@ -18,6 +18,7 @@ const WITHOUT_CASE = [
   'look-conformance-arbiter.sh',
   'look-conformance-instance.sh',
   'look-conformance-node.sh',
+  'look-guests.sh',
   'look-journal.sh',
 ];
 

@@ -24,6 +24,7 @@ import { survives } from '../../words/vote-words.ts';
 import { DoNow } from '../incidents/do-now.tsx';
 import { seriousAmong, useIncidentOf } from '../incidents/incident-state.ts';
 import { JobList } from '../jobs/job-list.tsx';
+import { GuestsSection } from './guests.tsx';
 import { History } from './history.tsx';
 import { Lines } from './lines.tsx';
 import { Nodes } from './nodes.tsx';
@@ -50,13 +51,15 @@ const useCondition = (id: string, vote: Vote | undefined): Condition | undefined
 
 const headingOf = (
   { state, since, diagnosis }: Condition,
-  { lossesSurvived }: Vote,
+  { lossesSurvived, guests }: Vote,
 ): { title: string; lead: string } => {
   const when = since ? t('Since {time} ({age}).', { time: dayAndTime(since), age: age(since) }) : '';
   if (diagnosis) {
     const { what, meaning } = sentencesOf(diagnosis);
     return { title: what, lead: `${meaning} ${when}` };
   }
+  if (state === 'ok' && guests.verdict === 'exposed')
+    return { title: t('keeps its quorum, but not all of its guests'), lead: when };
   const title = state === 'ok' ? survives(lossesSurvived.withArbiter ?? 0) : t('there is no recent information');
   return { title, lead: when };
 };
@@ -133,6 +136,7 @@ export const ClusterPage = ({ id }: { id: string }) => {
       <div class="grid">
         <div>
           {isOnboarded && <Seats cluster={cluster} vote={vote} />}
+          {isOnboarded && cluster.kind === 'pve' && <GuestsSection cluster={cluster} />}
           <FoldedFindings of={[...vote.findings, ...cluster.findings]} />
           {isOnboarded && <History cluster={cluster} vote={vote} />}
           <Section title={t('Latest jobs')}>

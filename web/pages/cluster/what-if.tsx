@@ -1,8 +1,11 @@
+import { guestTitle } from '../../../client/guest-title.ts';
 import { Findings } from '../../parts/findings.tsx';
+import { GuestsHeadline, GuestWarnings, Outcome } from '../../parts/guests.tsx';
 import { State } from '../../parts/state.tsx';
+import { Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
 import { staleWhatIf } from '../../service/stale.ts';
-import { umpire, type Cluster, type WhatIf } from '../../service/umpire.ts';
+import { umpire, type Cluster, type Guests, type WhatIf } from '../../service/umpire.ts';
 import { listed } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 import { countOf } from '../../words/vote-words.ts';
@@ -49,6 +52,27 @@ const Verdict = ({ cluster, answer }: { cluster: Cluster; answer: WhatIf }) => {
   }
 };
 
+const LostGuests = ({ of: answer }: { of: Guests }) => {
+  const unprotected = answer.guests.filter(({ isNeeded, isProtected }) => isNeeded && !isProtected);
+  return (
+    <>
+      <p>
+        <GuestsHeadline of={answer} />
+      </p>
+      <GuestWarnings of={answer} />
+      {unprotected.length > 0 && (
+        <Table
+          items={unprotected}
+          columns={[
+            [t('Guest'), guestTitle],
+            [t('Result'), (guest) => <Outcome of={guest} />],
+          ]}
+        />
+      )}
+    </>
+  );
+};
+
 /** The service's answer to a question about a failure, never to an earlier question. It follows the cluster. */
 export const useAnswer = (cluster: Cluster, question: Question | null): { answer?: WhatIf; error: unknown } => {
   const key = JSON.stringify(question);
@@ -71,6 +95,7 @@ export const Answer = ({ cluster, answer }: { cluster: Cluster; answer: WhatIf }
       <Verdict cluster={cluster} answer={answer} />
     </p>
     <Findings of={answer.findings} />
+    {cluster.kind === 'pve' && <LostGuests of={answer.guests} />}
     {answer.reasons.length > 0 && (
       <details>
         <summary>{t('Why?')}</summary>

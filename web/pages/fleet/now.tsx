@@ -14,6 +14,7 @@ import { seriousAmong } from '../incidents/incident-state.ts';
 import { WithBriefing } from './briefing.tsx';
 import { ClusterList, FewClusters } from './clusters.tsx';
 import { FleetField } from './fleet-field.tsx';
+import { ExposedGuests } from './guests.tsx';
 import { OpenIncidents } from './open-incidents.tsx';
 
 /** Beyond this, a cluster is a mark instead of a row. */
@@ -28,7 +29,7 @@ const headlineOf = ({ needsAttention, clusters }: FleetSummary, worst: Incident 
       tone: needsAttention ? STATES[worst?.severity ?? 'warning'][0] : 'ok',
       title: needsAttention
         ? t('The votes are ok, but something else needs attention')
-        : t('Every cluster would survive its next failure'),
+        : t('Every cluster would keep its quorum after a failure'),
       lead: t('{n} cluster has the arbiter’s vote.|{n} clusters have the arbiter’s vote.', { n: onboarded }),
     } as const;
   const isCritical = byState.lost > 0 || worst?.severity === 'critical';
@@ -40,7 +41,7 @@ const headlineOf = ({ needsAttention, clusters }: FleetSummary, worst: Incident 
         : t('{n} of {all} clusters needs attention|{n} of {all} clusters need attention', { n, all: onboarded }),
     lead:
       byState.ok > 0 &&
-      t('The other one would survive its next failure.|The other {n} would survive their next failure.', {
+      t('The other one would keep its quorum after a failure.|The other {n} would keep their quorum after a failure.', {
         n: byState.ok,
       }),
   } as const;
@@ -97,7 +98,10 @@ export const NowPage = () => {
       <AccessWindows />
       <OpenIncidents hasTrouble={byState.ok < onboarded} />
       {onboarded > 0 && (
-        <WithBriefing>{onboarded > MOST_ROWS ? <FleetField /> : <FewClusters most={MOST_ROWS} />}</WithBriefing>
+        <WithBriefing>
+          {onboarded > MOST_ROWS ? <FleetField /> : <FewClusters most={MOST_ROWS} />}
+          <ExposedGuests />
+        </WithBriefing>
       )}
       {hasRegistered && <ClusterList step={20} />}
       <Terminal args={['status', '--briefing']} />

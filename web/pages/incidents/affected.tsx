@@ -51,7 +51,7 @@ export const AffectedLine = ({ of: incident }: { of: Incident }) => {
 
 const Outlook = ({ survives }: { survives: boolean | null }) => {
   if (survives === null) return <State is="unknown" />;
-  return survives ? <>{t('would survive it')}</> : <State is="at-risk">{t('would not survive it')}</State>;
+  return survives ? <>{t('would keep its quorum')}</> : <State is="at-risk">{t('would not survive it')}</State>;
 };
 
 export const AffectedClusters = ({ of: incident }: { of: Incident }) => {

@@ -2,6 +2,7 @@ import { AboutCustomer } from '../../parts/about-customer.tsx';
 import { Terminal } from '../../parts/command.tsx';
 import { Advice, sentencesOf } from '../../parts/diagnosis.tsx';
 import { Waiting } from '../../parts/findings.tsx';
+import { Recoveries } from '../../parts/guests.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { SubjectLink } from '../../parts/links.tsx';
 import { Facts, Section, When } from '../../parts/section.tsx';
@@ -85,6 +86,7 @@ export const IncidentPage = ({ id }: { id: string }) => {
               <IncidentActions of={incident} />
             </Section>
           )}
+          <Recoveries of={incident.guests} />
           <AffectedClusters of={incident} />
           <Timeline of={incident} />
           <FoldedAlerts incidentId={id} />

@@ -3,6 +3,7 @@ import { go, link, query } from '../../frame/address.ts';
 import { Action } from '../../parts/action.tsx';
 import { Blocked, Waiting } from '../../parts/findings.tsx';
 import { Form } from '../../parts/form.tsx';
+import { GuestsHeadline } from '../../parts/guests.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Section } from '../../parts/section.tsx';
 import { useLive } from '../../service/live.ts';
@@ -125,6 +126,7 @@ const PlanStep = ({ clusterId }: { clusterId: string }) => {
 
 const Finished = ({ job, clusterId }: { job: Job; clusterId: string }) => {
   const instance = useClusterAndInstance(clusterId).value?.instance;
+  const guests = useLive(() => umpire.guests.get(clusterId, { refresh: 'true' }), [clusterId]).value;
   const names = {
     name: job.clusterName,
     arbiter: job.arbiterName ?? t('the arbiter'),
@@ -133,6 +135,11 @@ const Finished = ({ job, clusterId }: { job: Job; clusterId: string }) => {
   return (
     <Section title={t('For the customer’s file')} tone="ok">
       <p>{t('{name} has had the vote of {arbiter} since {time}. Its certificates renew by themselves.', names)}</p>
+      {guests && guests.verdict !== 'not_applicable' && (
+        <p>
+          <GuestsHeadline of={guests} />
+        </p>
+      )}
       <div class="acts">
         <Action class="primary" to={`/clusters/${clusterId}`}>
           {t('Open the cluster')}

@@ -1,6 +1,6 @@
 import { writtenTime } from '../../../reports/rules/formats.ts';
 import type { ReportLanguage } from '../../../reports/rules/report-kind.ts';
-import { COLORS, overallState, STATUS_WORDS, type Status } from './status.ts';
+import { COLORS, shownStateOf, STATUS_WORDS, worstOf, type Status } from './status.ts';
 
 export const REFRESH_SECONDS = 30;
 
@@ -23,11 +23,12 @@ ${Object.entries(COLORS)
 
 export const pageOf = (status: Status, language: ReportLanguage, issuer: string | null): string => {
   const { customer, clusters, at } = status;
-  const overall = overallState(status);
+  const overall = worstOf(clusters.map(shownStateOf));
   const words = STATUS_WORDS[language];
-  const rows = clusters.map(
-    ({ name, state }) => `<li>${asText(name)} <b class="${state}">${words.states[state]}</b></li>`,
-  );
+  const rows = clusters.map((cluster) => {
+    const state = shownStateOf(cluster);
+    return `<li>${asText(cluster.name)} <b class="${state}">${words.states[state]}</b></li>`;
+  });
   return `<!doctype html>
 <html lang="${language}">
 <meta charset="utf-8">
@@ -44,8 +45,9 @@ export const pageOf = (status: Status, language: ReportLanguage, issuer: string 
 `;
 };
 
-export const badgeOf = (status: Status, language: ReportLanguage): string => {
-  const state = overallState(status);
+/** It is labelled as the quorum, and says nothing about guests. */
+export const badgeOf = ({ clusters }: Status, language: ReportLanguage): string => {
+  const state = worstOf(clusters.map((cluster) => cluster.state));
   const word = STATUS_WORDS[language].states[state];
   const left = 58;
   const right = 14 + 7 * word.length;

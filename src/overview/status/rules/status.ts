@@ -1,24 +1,41 @@
+import type { GuestVerdict } from '../../../guests/rules/protection.ts';
 import type { Instant } from '../../../kernel/time.ts';
 import type { ReportLanguage } from '../../../reports/rules/report-kind.ts';
 import type { State } from '../../../votes/rules/vote-state.ts';
 
 /** `split`: the vote is lost because the cluster has two votes, not because it has stopped. */
-export type ShownState = State | 'split';
+export type QuorumState = State | 'split';
+/** With a vote that is ok: `ok` if the guests are protected too, `guests-at-risk` if one is not, and otherwise `quorum-only`. */
+export type ShownState = QuorumState | 'guests-at-risk' | 'quorum-only';
+
+export interface ClusterStatus {
+  readonly name: string;
+  readonly state: QuorumState;
+  readonly guests: GuestVerdict;
+}
 
 export interface Status {
   readonly customer: string;
   readonly at: Instant;
-  readonly clusters: readonly { readonly name: string; readonly state: ShownState }[];
+  readonly clusters: readonly ClusterStatus[];
 }
 
-/** The worst state of any cluster. Without clusters nothing is known to be protected. */
-export const overallState = ({ clusters }: Status): ShownState =>
-  (['split', 'lost', 'at-risk', 'unknown', 'ok'] as const).find((one) => clusters.some(({ state }) => state === one)) ??
-  'unknown';
+const WORST_FIRST = ['split', 'lost', 'at-risk', 'guests-at-risk', 'unknown', 'quorum-only', 'ok'] as const;
+
+export const shownStateOf = ({ state, guests }: ClusterStatus): ShownState => {
+  if (state !== 'ok' || guests === 'protected') return state;
+  return guests === 'exposed' ? 'guests-at-risk' : 'quorum-only';
+};
+
+/** Without clusters nothing is known to be protected. */
+export const worstOf = (states: readonly ShownState[]): ShownState =>
+  WORST_FIRST.find((one) => states.includes(one)) ?? 'unknown';
 
 /** Dark enough for white text. */
 export const COLORS: Readonly<Record<ShownState, string>> = {
   ok: '#2a7350',
+  'quorum-only': '#2a7350',
+  'guests-at-risk': '#a35a00',
   'at-risk': '#a35a00',
   lost: '#c21f36',
   split: '#c21f36',
@@ -34,9 +51,19 @@ interface StatusWords {
 
 export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
   en: {
-    states: { ok: 'protected', 'at-risk': 'at risk', lost: 'stopped', split: 'split', unknown: 'unknown' },
+    states: {
+      ok: 'protected',
+      'quorum-only': 'quorum protected',
+      'guests-at-risk': 'guests at risk',
+      'at-risk': 'at risk',
+      lost: 'stopped',
+      split: 'split',
+      unknown: 'unknown',
+    },
     headlines: {
       ok: 'Every cluster would survive its next failure',
+      'quorum-only': 'Every cluster would keep its quorum after its next failure',
+      'guests-at-risk': 'Some guests are not protected against the failure of a server',
       'at-risk': 'A cluster is running, but needs attention',
       lost: 'A cluster has stopped',
       split: 'A cluster’s vote is split, and its data is in danger',
@@ -46,9 +73,19 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
     asOf: 'As of',
   },
   fr: {
-    states: { ok: 'protégé', 'at-risk': 'en danger', lost: 'arrêté', split: 'scindé', unknown: 'inconnu' },
+    states: {
+      ok: 'protégé',
+      'quorum-only': 'quorum protégé',
+      'guests-at-risk': 'invités en danger',
+      'at-risk': 'en danger',
+      lost: 'arrêté',
+      split: 'scindé',
+      unknown: 'inconnu',
+    },
     headlines: {
       ok: 'Chaque cluster survivrait à sa prochaine panne',
+      'quorum-only': 'Chaque cluster garderait son quorum après sa prochaine panne',
+      'guests-at-risk': 'Certains invités ne sont pas protégés contre la panne d’un serveur',
       'at-risk': 'Un cluster fonctionne, mais demande de l’attention',
       lost: 'Un cluster s’est arrêté',
       split: 'Le vote d’un cluster est scindé, et ses données sont en danger',
@@ -58,9 +95,19 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
     asOf: 'État au',
   },
   de: {
-    states: { ok: 'geschützt', 'at-risk': 'gefährdet', lost: 'gestoppt', split: 'gespalten', unknown: 'unbekannt' },
+    states: {
+      ok: 'geschützt',
+      'quorum-only': 'Quorum geschützt',
+      'guests-at-risk': 'Gäste gefährdet',
+      'at-risk': 'gefährdet',
+      lost: 'gestoppt',
+      split: 'gespalten',
+      unknown: 'unbekannt',
+    },
     headlines: {
       ok: 'Jeder Cluster würde den nächsten Ausfall überstehen',
+      'quorum-only': 'Jeder Cluster würde beim nächsten Ausfall sein Quorum behalten',
+      'guests-at-risk': 'Einige Gäste sind nicht gegen den Ausfall eines Servers geschützt',
       'at-risk': 'Ein Cluster läuft, braucht aber Aufmerksamkeit',
       lost: 'Ein Cluster steht still',
       split: 'Die Stimme eines Clusters ist gespalten, seine Daten sind in Gefahr',

@@ -27,7 +27,8 @@ export const INTRODUCTION = `Umpire runs the external votes (QDevice) of many Co
 export const NOUNS: Readonly<Record<string, string>> = {
   clusters: 'The Corosync clusters of your customers, and their nodes.',
   onboardings: 'The way of a cluster from an address or an invitation to its vote.',
-  votes: 'Whether a cluster has its external vote, and whether it would survive the next failure.',
+  votes: 'Whether a cluster has its external vote, and whether it would keep its quorum after the next failure.',
+  guests: 'Whether the guests of a Proxmox VE cluster would restart after the failure of a node.',
   jobs: 'The work on hosts. Each job has a plan, named steps and an undo.',
   alerts: 'Problems that have lasted long enough to tell somebody.',
   clusterEvents: 'What happened to each cluster: losses of quorum, absent nodes, and absences of the vote.',

@@ -75,6 +75,8 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'vote_states', action: 'delete', where: OWN },
   { table: 'cluster_events', action: 'delete', where: OWN },
   { table: 'journal_cursors', action: 'delete', where: 'cluster_id = ?', each: OWN_CLUSTERS },
+  { table: 'guest_evidence', action: 'delete', where: 'cluster_id = ?', each: OWN_CLUSTERS },
+  { table: 'guest_states', action: 'delete', where: 'cluster_id = ?', each: OWN_CLUSTERS },
   { table: 'vote_transitions', action: 'delete', where: 'cluster_id = ?', each: OWN_CLUSTERS },
   { table: 'maintenance_windows', action: 'delete', where: OWN },
   { table: 'onboardings', action: 'delete', where: OWN },

@@ -3,6 +3,7 @@ import { EXPOSURES, type Verdict } from '../../exposure/rules/exposure.ts';
 import type { Body, ReportFrame } from '../document.ts';
 import { customerField, figuresOf, tableOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
+import { guestFigures, guestTables, type GuestsInReport, type UnprotectedGuest } from './guests.ts';
 
 export interface ExposedInReport extends Verdict {
   readonly cluster: string;
@@ -14,8 +15,14 @@ export interface ExposedInReport extends Verdict {
 const adviceOf = ({ fix, nodes }: Pick<Verdict, 'fix' | 'nodes'>, words: Words): string =>
   words.exposure.fixes[fix](nodes.join(', '));
 
+export interface ExposureData {
+  readonly clusters: readonly ExposedInReport[];
+  readonly guests: readonly GuestsInReport[];
+  readonly unprotected: readonly UnprotectedGuest[];
+}
+
 export const exposureBody = (
-  clusters: readonly ExposedInReport[],
+  { clusters, guests, unprotected }: ExposureData,
   frame: Pick<ReportFrame, 'customer'>,
   words: Words,
 ): Body => {
@@ -23,7 +30,10 @@ export const exposureBody = (
   const figure = figuresOf(says.figures);
   const head = { key: 'clusters', title: says.clusters, about: says.clustersAbout, empty: says.none };
   return {
-    summary: EXPOSURES.map((one) => figure(one, clusters.filter(({ exposure }) => exposure === one).length)),
+    summary: [
+      ...EXPOSURES.map((one) => figure(one, clusters.filter(({ exposure }) => exposure === one).length)),
+      ...guestFigures(guests, words),
+    ],
     chart: null,
     tables: [
       tableOf(head, clusters, words, (field) => [
@@ -34,6 +44,7 @@ export const exposureBody = (
         field('since', 'time', ({ since }) => since),
         field('advice', 'text', (cluster) => adviceOf(cluster, words), { width: 50 }),
       ]),
+      ...guestTables(guests, unprotected, frame, words),
     ],
     notes: says.notes,
   };

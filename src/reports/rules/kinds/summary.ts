@@ -8,6 +8,7 @@ import { figuresOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import { availabilityBody, measuredSince, type AvailabilityData } from './availability.ts';
 import type { ExposedInReport } from './exposure.ts';
+import { guestFigures, isOnlyGuestsIssue, unprotectedCountOf, type GuestsInReport } from './guests.ts';
 import { ranShareOf, runningOf } from './running.ts';
 
 const MOST_ADVICE = 3;
@@ -37,6 +38,7 @@ export interface SummaryData extends Pick<Telling, 'peerOf'> {
   readonly past: AvailabilityData;
   readonly stories: Stories;
   readonly exposed: readonly ExposedInReport[];
+  readonly guests: readonly GuestsInReport[];
 }
 
 type Frame = Pick<ReportFrame, 'customer' | 'language' | 'period' | 'timeZone'>;
@@ -44,14 +46,14 @@ type Verdict = Pick<Brief, 'tone' | 'headline'>;
 
 /** One page for the owner of a business: did the cluster run, what happened, what did the vote do, and what needs doing? */
 export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body => {
-  const { past, stories, exposed, peerOf } = data;
+  const { past, stories, exposed, guests, peerOf } = data;
   const { summary, chart, caveat } = availabilityBody(past, frame, words);
   const says = words.summary;
   const telling = { ...frame, peerOf, namesClusters: frame.customer === null || past.clusters.length > 1 };
   const paragraphs = [
     happenedIn(data, telling, words),
     { title: says.vote, lines: savesIn(data, telling, words) },
-    { title: says.next, lines: exposed.length === 0 ? [says.nothingToDo] : nextOf(exposed, frame, words) },
+    { title: says.next, lines: nextOf(data, frame, words) },
     { title: says.background, lines: backgroundOf(past, frame, words) },
   ];
   return {
@@ -59,6 +61,7 @@ export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body
       ...summary.filter(({ key }) => FIGURES.includes(key)),
       figuresOf(says.figures)('shortBreaks', stories.shortBreaks),
       figuresOf(says.figures)('exposed', exposed.length),
+      ...guestFigures(guests, words),
     ],
     chart,
     days: past.clusters.length === 0 ? undefined : daysOf(data, frame, words),
@@ -103,12 +106,27 @@ const periodOf = (
   return { tone: share >= WELL_KNOWN_SHARE ? 'good' : 'nothing', headline };
 };
 
-const todayOf = ({ past, exposed }: SummaryData, { language }: Frame, { summary: says }: Words): Verdict => {
+/** Only Proxmox VE tells what its guests need. Of any other cluster, nothing but the quorum is known. */
+const guestsToday = (clusters: readonly GuestsInReport[], { language }: Frame, { summary: says }: Words): Verdict => {
+  const has = (verdict: GuestsInReport['verdict']): boolean => clusters.some((one) => one.verdict === verdict);
+  const count = unprotectedCountOf(clusters);
+  const all = clusters.reduce((sum, { counts }) => sum + counts.total, 0);
+  if (count > 0)
+    return {
+      tone: 'middling',
+      headline: says.guestsExposed(count, writtenCount(count, language), writtenCount(all, language)),
+    };
+  if (has('unknown')) return { tone: 'nothing', headline: `${says.keepsQuorum} ${says.guestsUnknown}` };
+  return { tone: 'good', headline: has('not_applicable') ? says.keepsQuorum : says.safe };
+};
+
+const todayOf = ({ past, exposed, guests }: SummaryData, frame: Frame, words: Words): Verdict => {
+  const [{ language }, says] = [frame, words.summary];
   const known = exposed.filter(({ exposure }) => exposure !== 'unknown').length;
   if (exposed.some(({ exposure }) => exposure === 'stopped')) return { tone: 'bad', headline: says.stopped };
   if (known > 0) return { tone: 'middling', headline: says.exposed(known, writtenCount(known, language)) };
   if (exposed.length > 0) return { tone: 'nothing', headline: says.unknown };
-  return past.onboarded > 0 ? { tone: 'good', headline: says.safe } : { tone: 'nothing', headline: says.noClusters };
+  return past.onboarded > 0 ? guestsToday(guests, frame, words) : { tone: 'nothing', headline: says.noClusters };
 };
 
 const shownFigures = (summary: readonly Figure[], { language }: Frame, { summary: says }: Words): Brief['figures'] =>
@@ -158,12 +176,18 @@ const savesIn = ({ past, stories }: SummaryData, telling: Telling, { summary: sa
   ];
 };
 
-const nextOf = (exposed: readonly ExposedInReport[], frame: Frame, { summary: says }: Words): string[] => [
-  ...exposed
-    .slice(0, MOST_ADVICE)
-    .map((one) => says.about(labelOf(one, frame), says.tasks[TASKS[one.fix] ?? 'repair'])),
-  ...(exposed.length > MOST_ADVICE ? [says.more(writtenCount(exposed.length - MOST_ADVICE, frame.language))] : []),
-];
+const nextOf = ({ exposed, guests }: SummaryData, frame: Frame, { summary: says }: Words): string[] => {
+  const tasks = [
+    ...exposed.map((one) => says.about(labelOf(one, frame), says.tasks[TASKS[one.fix] ?? 'repair'])),
+    ...guests
+      .filter(isOnlyGuestsIssue)
+      .map((one) =>
+        says.about(labelOf(one, frame), says.tasks[one.verdict === 'exposed' ? 'guests' : 'guestsUnknown']),
+      ),
+  ];
+  const more = tasks.length > MOST_ADVICE ? [says.more(writtenCount(tasks.length - MOST_ADVICE, frame.language))] : [];
+  return tasks.length === 0 ? [says.nothingToDo] : [...tasks.slice(0, MOST_ADVICE), ...more];
+};
 
 const backgroundOf = ({ clusters }: AvailabilityData, frame: Frame, { summary: says }: Words): string[] => {
   const { period, language, timeZone } = frame;

@@ -2,7 +2,7 @@ export const DE_OUTLOOK = {
   exposure: {
     clusters: 'Cluster',
     clustersAbout: 'Die dringendsten zuerst, darunter die am einfachsten zu behebenden.',
-    none: 'Keiner. Jeder Cluster würde den Ausfall eines beliebigen Knotens und den seines Arbiters überstehen.',
+    none: 'Keiner. Jeder Cluster würde beim Ausfall eines beliebigen Knotens und bei dem seines Arbiters sein Quorum behalten.',
     figures: {
       stopped: 'Steht bereits still',
       exposed: 'Der nächste Ausfall stoppt ihn',

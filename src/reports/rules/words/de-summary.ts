@@ -7,6 +7,10 @@ export const DE_SUMMARY = {
     `${shown} von ${all} Clustern ${count === 1 ? 'stand' : 'standen'} still, insgesamt ${length}.`,
   notMeasured: 'In diesem Zeitraum wurde nichts gemessen.',
   safe: 'Heute würden Ihre Systeme den Ausfall eines Servers überstehen.',
+  keepsQuorum: 'Heute würden die übrigen Server beim Ausfall eines Servers ihre Mehrheit behalten.',
+  guestsUnknown: 'Wir können nicht bestätigen, dass alle Ihre Systeme neu starten würden.',
+  guestsExposed: (count: number, shown: string, all: string) =>
+    `Heute ${count === 1 ? 'ist' : 'sind'} ${shown} von ${all} Systemen nicht gegen den Ausfall eines Servers geschützt.`,
   exposed: (count: number, shown: string) =>
     `Heute ${count === 1 ? 'würde ein' : `würden ${shown}`} Cluster den nächsten Ausfall nicht überstehen.`,
   stopped: 'Ein Cluster steht zurzeit still.',
@@ -70,6 +74,7 @@ export const DE_SUMMARY = {
   vote: 'Was die Stimme für Sie getan hat',
   onDay: (day: string, time: string, sentence: (time: string) => string) => sentence(` am ${day}${time}`),
   carriedOn: (survivor: string) => `${survivor} lief dank der Stimme des Arbiters weiter.`,
+  restarted: (shown: string, all: string) => `Auf einem anderen Server neu gestartete Systeme: ${shown} von ${all}.`,
   restOfCluster: 'Der übrige Cluster',
   moreSaves: (count: number, shown: string) =>
     `Die Stimme hielt ${count === 1 ? 'ein weiteres Mal' : `${shown} weitere Male`} einen Cluster am Laufen.`,
@@ -78,6 +83,8 @@ export const DE_SUMMARY = {
   next: 'Was zu tun ist',
   nothingToDo: 'Nichts.',
   tasks: {
+    guests: 'Einige Systeme müssen für den Neustart auf einem anderen Server vorbereitet werden.',
+    guestsUnknown: 'Wir müssen prüfen, ob alle Systeme neu starten würden.',
     repair: 'Wir müssen den Schutz wiederherstellen.',
     server: 'Ein Server muss wieder in Betrieb gehen.',
     connection: 'Die Verbindung muss geprüft werden.',

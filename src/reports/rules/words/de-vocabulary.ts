@@ -88,6 +88,8 @@ export const DE_VOCABULARY = {
     'instance.deleted': 'qnetd gelöscht',
     'cluster.followed': 'Daten vom Cluster übernommen',
     'cluster.reconciled': 'Quorum-Device an den Cluster angepasst',
+    'cluster.guest-not-needed': 'Gast als nicht benötigt markiert',
+    'cluster.guest-needed': 'Gast zählt wieder',
     'cluster.moved': 'Cluster zu anderem qnetd umgezogen',
     'ca.key-shredded': 'CA-Schlüssel vernichtet',
     'ca.key-left-in-token': 'CA-Schlüssel im Hardware-Token belassen',

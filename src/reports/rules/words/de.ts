@@ -1,4 +1,5 @@
 import { DE_AVAILABILITY } from './de-availability.ts';
+import { DE_GUESTS } from './de-guests.ts';
 import { DE_OUTLOOK } from './de-outlook.ts';
 import { DE_SUMMARY } from './de-summary.ts';
 import { DE_VOCABULARY } from './de-vocabulary.ts';
@@ -82,6 +83,7 @@ export const DE = {
     to: 'Bis',
     length: 'Dauer',
     ...DE_AVAILABILITY.columns,
+    ...DE_GUESTS.columns,
     worst: 'Tiefpunkt',
     causes: 'Ursachen',
     purpose: 'Zweck',
@@ -125,6 +127,7 @@ export const DE = {
   },
   availability: DE_AVAILABILITY,
   ...DE_OUTLOOK,
+  guests: DE_GUESTS,
   summary: DE_SUMMARY,
   conformance: {
     subjects: 'Cluster und Arbiter',

@@ -3,7 +3,7 @@ export const EN_OUTLOOK = {
   exposure: {
     clusters: 'Clusters',
     clustersAbout: 'The most urgent first, and among those the cheapest to fix.',
-    none: 'None. Every cluster would survive the failure of any one node, and that of its arbiter.',
+    none: 'None. Every cluster would keep its quorum after the failure of any one node, and after that of its arbiter.',
     figures: {
       stopped: 'Has already stopped',
       exposed: 'One more failure stops it',

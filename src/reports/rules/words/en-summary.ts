@@ -8,6 +8,10 @@ export const EN_SUMMARY = {
     `${shown} of ${all} clusters stopped, for ${length} in all.`,
   notMeasured: 'Nothing was measured in this period.',
   safe: 'Today, your systems would survive the failure of a server.',
+  keepsQuorum: 'Today, the remaining servers would keep their majority if one failed.',
+  guestsUnknown: 'We cannot confirm that all your systems would restart.',
+  guestsExposed: (count: number, shown: string, all: string) =>
+    `Today, ${shown} of ${all} ${all === '1' ? 'system' : 'systems'} ${count === 1 ? 'is' : 'are'} not protected against the failure of a server.`,
   exposed: (count: number, shown: string) =>
     `Today, ${count === 1 ? 'one cluster' : `${shown} clusters`} would not survive the next failure.`,
   stopped: 'A cluster is down right now.',
@@ -71,6 +75,7 @@ export const EN_SUMMARY = {
   vote: 'What the vote did for you',
   onDay: (day: string, time: string, sentence: (time: string) => string) => `On ${day}, ${sentence(time)}`,
   carriedOn: (survivor: string) => `${survivor} carried on, thanks to the arbiter’s vote.`,
+  restarted: (shown: string, all: string) => `Systems that restarted on another server: ${shown} of ${all}.`,
   restOfCluster: 'The rest of the cluster',
   moreSaves: (count: number, shown: string) =>
     `The vote kept a cluster running ${count === 1 ? 'one more time' : `${shown} more times`}.`,
@@ -79,6 +84,8 @@ export const EN_SUMMARY = {
   next: 'What needs doing',
   nothingToDo: 'Nothing.',
   tasks: {
+    guests: 'Some systems must be prepared to restart on another server.',
+    guestsUnknown: 'We need to check whether all systems would restart.',
     repair: 'We need to repair the protection.',
     server: 'A server must be brought back.',
     connection: 'The connection must be checked.',

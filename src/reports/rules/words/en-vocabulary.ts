@@ -89,6 +89,8 @@ export const EN_VOCABULARY = {
     'instance.deleted': 'qnetd deleted',
     'cluster.followed': 'Records updated from the cluster',
     'cluster.reconciled': 'Quorum device adapted to the cluster',
+    'cluster.guest-not-needed': 'Guest marked as not needed',
+    'cluster.guest-needed': 'Guest counts again',
     'cluster.moved': 'Cluster moved to another qnetd',
     'ca.key-shredded': 'CA key shredded',
     'ca.key-left-in-token': 'CA key left in hardware token',

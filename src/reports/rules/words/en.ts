@@ -1,4 +1,5 @@
 import { EN_AVAILABILITY } from './en-availability.ts';
+import { EN_GUESTS } from './en-guests.ts';
 import { EN_OUTLOOK } from './en-outlook.ts';
 import { EN_SUMMARY } from './en-summary.ts';
 import { EN_VOCABULARY } from './en-vocabulary.ts';
@@ -80,6 +81,7 @@ export const EN = {
     to: 'To',
     length: 'Length',
     ...EN_AVAILABILITY.columns,
+    ...EN_GUESTS.columns,
     worst: 'Worst',
     causes: 'Causes',
     purpose: 'Purpose',
@@ -123,6 +125,7 @@ export const EN = {
   },
   availability: EN_AVAILABILITY,
   ...EN_OUTLOOK,
+  guests: EN_GUESTS,
   summary: EN_SUMMARY,
   conformance: {
     subjects: 'Clusters and arbiters',

@@ -2,7 +2,7 @@ export const FR_OUTLOOK = {
   exposure: {
     clusters: 'Clusters',
     clustersAbout: 'Les plus urgents d’abord, et parmi eux les moins coûteux à corriger.',
-    none: 'Aucun. Chaque cluster survivrait à la panne de n’importe quel nœud, comme à celle de son arbitre.',
+    none: 'Aucun. Chaque cluster garderait son quorum après la panne de n’importe quel nœud, comme après celle de son arbitre.',
     figures: {
       stopped: 'Déjà arrêté',
       exposed: 'Une panne de plus l’arrête',

@@ -7,6 +7,10 @@ export const FR_SUMMARY = {
     `${shown} ${count === 1 ? `cluster sur ${all} s’est arrêté` : `clusters sur ${all} se sont arrêtés`}, pendant ${length} au total.`,
   notMeasured: 'Rien n’a été mesuré pendant cette période.',
   safe: 'Aujourd’hui, vos systèmes survivraient à la panne d’un serveur.',
+  keepsQuorum: 'Aujourd’hui, les serveurs restants garderaient leur majorité si l’un d’eux tombait en panne.',
+  guestsUnknown: 'Nous ne pouvons pas confirmer que tous vos systèmes redémarreraient.',
+  guestsExposed: (count: number, shown: string, all: string) =>
+    `Aujourd’hui, ${shown} ${count === 1 ? `système sur ${all} n’est pas protégé` : `systèmes sur ${all} ne sont pas protégés`} contre la panne d’un serveur.`,
   exposed: (count: number, shown: string) =>
     `Aujourd’hui, ${count === 1 ? 'un cluster ne survivrait' : `${shown} clusters ne survivraient`} pas à la prochaine panne.`,
   stopped: 'Un cluster est actuellement à l’arrêt.',
@@ -70,6 +74,7 @@ export const FR_SUMMARY = {
   vote: 'Ce que le vote a fait pour vous',
   onDay: (day: string, time: string, sentence: (time: string) => string) => `Le ${day}, ${sentence(time)}`,
   carriedOn: (survivor: string) => `${survivor} a continué de fonctionner, grâce au vote de l’arbitre.`,
+  restarted: (shown: string, all: string) => `Systèmes redémarrés sur un autre serveur : ${shown} sur ${all}.`,
   restOfCluster: 'Le reste du cluster',
   moreSaves: (count: number, shown: string) =>
     `Le vote a maintenu un cluster en marche ${count === 1 ? 'une' : shown} fois de plus.`,
@@ -78,6 +83,8 @@ export const FR_SUMMARY = {
   next: 'Ce qu’il reste à faire',
   nothingToDo: 'Rien.',
   tasks: {
+    guests: 'Certains systèmes doivent être préparés à redémarrer sur un autre serveur.',
+    guestsUnknown: 'Nous devons vérifier si tous les systèmes redémarreraient.',
     repair: 'Nous devons rétablir la protection.',
     server: 'Un serveur doit être remis en marche.',
     connection: 'La liaison doit être vérifiée.',

@@ -89,6 +89,8 @@ export const FR_VOCABULARY = {
     'instance.deleted': 'qnetd supprimé',
     'cluster.followed': 'Inventaire mis à jour d’après le cluster',
     'cluster.reconciled': 'Dispositif de quorum adapté au cluster',
+    'cluster.guest-not-needed': 'Invité marqué comme non nécessaire',
+    'cluster.guest-needed': 'Invité de nouveau pris en compte',
     'cluster.moved': 'Cluster déplacé vers un autre qnetd',
     'ca.key-shredded': 'Clé de l’AC détruite',
     'ca.key-left-in-token': 'Clé de l’AC restée dans le jeton matériel',

@@ -1,4 +1,5 @@
 import { FR_AVAILABILITY } from './fr-availability.ts';
+import { FR_GUESTS } from './fr-guests.ts';
 import { FR_OUTLOOK } from './fr-outlook.ts';
 import { FR_SUMMARY } from './fr-summary.ts';
 import { FR_VOCABULARY } from './fr-vocabulary.ts';
@@ -83,6 +84,7 @@ export const FR = {
     to: 'Fin',
     length: 'Durée',
     ...FR_AVAILABILITY.columns,
+    ...FR_GUESTS.columns,
     worst: 'Au pire',
     causes: 'Causes',
     purpose: 'Usage',
@@ -126,6 +128,7 @@ export const FR = {
   },
   availability: FR_AVAILABILITY,
   ...FR_OUTLOOK,
+  guests: FR_GUESTS,
   summary: FR_SUMMARY,
   conformance: {
     subjects: 'Clusters et arbitres',

@@ -1,4 +1,5 @@
 import type { Instant } from '../../../kernel/time.ts';
+import type { GuestRecovery } from './guest-recovery.ts';
 
 /**
  * `no_quorum`: no node had quorum. `node_down`: the corosync of one node did not run, or was outside the quorate partition. `no_vote`: a
@@ -43,6 +44,8 @@ export interface ClusterEvent extends EventDraft {
   readonly customerId: string;
   /** When anything above last changed. */
   readonly learnedAt: Instant;
+  /** Only for `node_down` on Proxmox VE, and only if the guests were known before. */
+  readonly guests?: readonly GuestRecovery[] | null | undefined;
 }
 
 export const ofCluster = (kind: EventKind): Condition => ({ kind, address: null, nodeName: null, cause: null });

@@ -4,6 +4,7 @@ import { pageOf, pageQuery } from '../../../platform/http/paging.ts';
 import { resource } from '../../../platform/http/resource.ts';
 import { time, uuid } from '../../../platform/http/schemas.ts';
 import { DOWN_CAUSES, EVENT_KINDS, EVENT_SOURCES, type ClusterEvent } from '../../rules/events/event.ts';
+import { RECOVERY_STATES, type GuestRecovery } from '../../rules/events/guest-recovery.ts';
 
 const kind = z.enum(EVENT_KINDS);
 
@@ -15,6 +16,31 @@ export const clusterEventQuery = pageQuery.extend({
   from: time.optional().describe('Leaves out those that had ended by then.'),
   to: time.optional().describe('Leaves out those that had not begun by then.'),
 });
+
+export const guestRecoverySchema = resource('GuestRecovery', {
+  id: z.int(),
+  type: z.enum(['vm', 'ct']),
+  name: z.string().nullable(),
+  isUnderHa: z.boolean(),
+  state: z
+    .enum(RECOVERY_STATES)
+    .describe(
+      'kept_running: it had left the node in time, or the node was only out of the cluster. down: it has not been seen running since.',
+    ),
+  node: z.string().nullable().describe('Where it was seen running.'),
+  restartedAt: time.nullable(),
+  reason: z
+    .object({ code: z.string(), why: z.string() })
+    .nullable()
+    .describe('Why it was not expected to restart by itself.'),
+  action: z
+    .object({ host: z.string(), command: z.string() })
+    .nullable()
+    .describe('Starts it by hand. Its own node must be off, or it would run twice.'),
+});
+
+export const presentRecoveries = (guests: readonly GuestRecovery[] | null | undefined) =>
+  guests?.map((guest) => withIsoTimes(guest, 'restartedAt')) ?? null;
 
 export const clusterEventSchema = resource('ClusterEvent', {
   id: uuid,
@@ -37,8 +63,14 @@ export const clusterEventSchema = resource('ClusterEvent', {
     .describe('The other nodes had quorum all the time, and would have had none without the arbiter’s vote.'),
   source: z.enum(EVENT_SOURCES).describe('check: Umpire saw it, up to a minute late. journal: the nodes logged it.'),
   learnedAt: time.describe('When it last changed. The nodes’ journals can correct or remove an event.'),
+  guests: z
+    .array(guestRecoverySchema)
+    .nullable()
+    .describe('What has become of the guests of the node that was down; null if they are not known.'),
 });
 export const clusterEventPageSchema = pageOf(clusterEventSchema);
 
-export const presentClusterEvent = (event: ClusterEvent) =>
-  withIsoTimes(event, 'from', 'fromLatest', 'to', 'learnedAt');
+export const presentClusterEvent = (event: ClusterEvent) => ({
+  ...withIsoTimes(event, 'from', 'fromLatest', 'to', 'learnedAt'),
+  guests: presentRecoveries(event.guests),
+});

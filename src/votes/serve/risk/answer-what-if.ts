@@ -1,8 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
-import { Database } from '../../../platform/database/database.ts';
-import type { Caller } from '../../../kernel/caller.ts';
-import { invalid, conflict, notFound } from '../../../kernel/refusal.ts';
+import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
+import { invalid, conflict } from '../../../kernel/refusal.ts';
 import { EvaluateVotes } from '../../evaluate/evaluate-votes.ts';
 import { answerWhatIf, type WhatIfAnswer } from '../../rules/what-if-answer.ts';
 import { WatchRegistered } from '../../watch/watch-registered.ts';
@@ -11,19 +9,15 @@ import { failureIn, type WhatIfQuery } from './what-if.schema.ts';
 @Injectable()
 export class AnswerWhatIf {
   constructor(
-    private readonly database: Database,
-    private readonly clusters: ClustersStore,
     private readonly evaluate: EvaluateVotes,
     private readonly watch: WatchRegistered,
   ) {}
 
   /**
    * Calculates who would stay quorate, from the newest views of the cluster.
-   * @throws `notFound`; `invalid` for nodes that the cluster does not have; `conflict` while its node ids are unknown
+   * @throws `invalid` for nodes that the cluster does not have; `conflict` while its node ids are unknown
    */
-  async run({ scope }: Caller, clusterId: string, query: WhatIfQuery): Promise<WhatIfAnswer> {
-    const cluster = await this.clusters.find(this.database.read, scope, clusterId);
-    if (!cluster) throw notFound('cluster');
+  async run(cluster: ClusterWithNodes, query: WhatIfQuery): Promise<WhatIfAnswer> {
     if (cluster.nodes.some(({ nodeId }) => nodeId === null)) throw conflict('node_ids_unknown');
     const views =
       cluster.state === 'onboarded' ? (await this.evaluate.run(cluster)).views : await this.watch.onRequest(cluster);

@@ -7,11 +7,11 @@ import { ArbiterRiskController } from './arbiter-risk.controller.ts';
 import { ArbiterRisk } from './arbiter-risk.ts';
 import { InstanceViews } from './instance-views.ts';
 import { RiskStore } from './risk.store.ts';
-import { WhatIfController } from './what-if.controller.ts';
 
 @Module({
   imports: [ArbitersModule, ClustersModule, VotesModule],
-  controllers: [WhatIfController, ArbiterRiskController],
+  controllers: [ArbiterRiskController],
   providers: [RiskStore, InstanceViews, AnswerWhatIf, ArbiterRisk],
+  exports: [AnswerWhatIf],
 })
 export class RiskModule {}

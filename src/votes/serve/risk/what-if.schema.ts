@@ -3,7 +3,6 @@ import type { NodeId } from '../../../kernel/names.ts';
 import { isoOrNull } from '../../../kernel/time.ts';
 import { QUORUM_VERDICTS, type Failure } from '../../rules/prediction.ts';
 import type { WhatIfAnswer } from '../../rules/what-if-answer.ts';
-import { resource } from '../../../platform/http/resource.ts';
 import { findingSchema, time } from '../../../platform/http/schemas.ts';
 import { lossesSchema } from '../votes.schema.ts';
 
@@ -48,7 +47,7 @@ export const failureIn = ({ down = '', arbiter, partitions }: WhatIfQuery): Fail
 
 const nodeIds = z.array(z.int());
 
-export const whatIfSchema = resource('WhatIf', {
+export const whatIfSchema = z.object({
   verdict: z
     .enum([...QUORUM_VERDICTS, 'unknown'])
     .describe(

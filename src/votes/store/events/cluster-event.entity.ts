@@ -1,7 +1,8 @@
-import { flag, id, instant, word } from '../../../platform/database/columns.ts';
+import { flag, id, instant, json, word } from '../../../platform/database/columns.ts';
 import { optional } from '../../../platform/database/index-choice.ts';
 import { table } from '../../../platform/database/table.ts';
 import type { DownCause, EventKind, EventSource } from '../../rules/events/event.ts';
+import type { GuestRecovery } from '../../rules/events/guest-recovery.ts';
 
 /** The one account of what happened to each cluster. `ClusterEvent` explains the columns. */
 export const ClusterEventRow = table('cluster_events', {
@@ -18,6 +19,7 @@ export const ClusterEventRow = table('cluster_events', {
   savedByVote: flag(),
   source: word<EventSource>(),
   learnedAt: instant().indexed(),
+  guests: json<readonly GuestRecovery[]>().nullable().optional(),
 })
   .index(['clusterId', 'to'])
   .index(['customerId', 'from'])

@@ -10,6 +10,7 @@ import { definedOnly } from '../../../platform/database/filters.ts';
 import { broadFilters } from '../../../platform/database/index-choice.ts';
 import { findPageByTime, type Page, type PageRequest } from '../../../platform/database/page.ts';
 import type { ClusterEvent, EventDraft, EventKind } from '../../rules/events/event.ts';
+import type { GuestRecovery } from '../../rules/events/guest-recovery.ts';
 import { ClusterEventRow } from './cluster-event.entity.ts';
 
 export interface EventFilter {
@@ -85,6 +86,10 @@ export class ClusterEventsStore {
     await eachRow(tx, 'DELETE FROM cluster_events WHERE id = ?', revisions.flatMap(removedIn));
     await eachRow(tx, PUT, rows);
     await eachRow(tx, MAKE_ROOM, [...lastOfKind.values()]);
+  }
+
+  async setGuests(tx: Transaction, id: string, guests: readonly GuestRecovery[]): Promise<void> {
+    await eachRow(tx, 'UPDATE cluster_events SET guests = ? WHERE id = ?', [[JSON.stringify(guests), id]]);
   }
 
   /** The events of these clusters that have not ended. */

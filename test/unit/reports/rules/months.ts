@@ -1,6 +1,7 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../../../src/kernel/time.ts';
 import type { ReportDocument, ReportFrame } from '../../../../src/reports/rules/document.ts';
 import type { ExposedInReport } from '../../../../src/reports/rules/kinds/exposure.ts';
+import type { GuestsInReport } from '../../../../src/reports/rules/kinds/guests.ts';
 import { summaryBody } from '../../../../src/reports/rules/kinds/summary.ts';
 import { REPORT_LANGUAGES, type ReportLanguage } from '../../../../src/reports/rules/report-kind.ts';
 import { wordsIn } from '../../../../src/reports/rules/words/words.ts';
@@ -17,6 +18,7 @@ import { exposed, LONG_NAME, report } from './world.ts';
 export interface Month {
   readonly clusters: readonly ClusterHistory[];
   readonly exposed?: readonly ExposedInReport[];
+  readonly guests?: readonly GuestsInReport[];
   readonly frame?: Partial<ReportFrame>;
 }
 
@@ -117,7 +119,12 @@ export const summaryOf = (month: Month, language: ReportLanguage = 'en'): Report
   const frame = { customer: { id: 'c', name: 'Bakery' }, timeZone: 'Europe/Berlin', ...month.frame };
   const peerOf = (_: string, address: string | null): string | null =>
     ({ 'pve-1': 'pve-2', 'pve-2': 'pve-1' })[address ?? ''] ?? null;
-  const data = { ...pastOf(month.clusters, frame.timeZone), exposed: month.exposed ?? [], peerOf };
+  const data = {
+    ...pastOf(month.clusters, frame.timeZone),
+    exposed: month.exposed ?? [],
+    guests: month.guests ?? [],
+    peerOf,
+  };
   return report('summary', language, frame, (_, whole) => summaryBody(data, whole, wordsIn(language)));
 };
 

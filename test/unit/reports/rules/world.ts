@@ -29,6 +29,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, plus, type Instant } from '../../../../src/
 import { FIXES } from '../../../../src/reports/exposure/rules/exposure.ts';
 import { exposureBody, type ExposedInReport } from '../../../../src/reports/rules/kinds/exposure.ts';
 import { summaryBody } from '../../../../src/reports/rules/kinds/summary.ts';
+import { guestExposure } from './guests.ts';
 import { DECEMBER, NOVEMBER, pastOf, PERIOD, type Past } from './past.ts';
 
 export { DECEMBER, NOVEMBER, PERIOD };
@@ -240,9 +241,13 @@ const bodyOf = (kind: ReportKind, frame: ReportFrame): Body => {
     case 'availability':
       return availabilityBody(availabilityData(), frame, words);
     case 'exposure':
-      return exposureBody(exposed(), frame, words);
+      return exposureBody({ clusters: exposed(), ...guestExposure() }, frame, words);
     case 'summary':
-      return summaryBody({ ...twelveClusters(), exposed: exposed(), peerOf: () => 'pve-1' }, frame, words);
+      return summaryBody(
+        { ...twelveClusters(), exposed: exposed(), guests: guestExposure().guests, peerOf: () => 'pve-1' },
+        frame,
+        words,
+      );
     case 'certificates':
       return certificatesBody(certificates(), frame, words);
     case 'rotations': {

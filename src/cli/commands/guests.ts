@@ -1,0 +1,96 @@
+import type { Command } from 'commander';
+import type { Cluster, ClusterGuests, GuestTally } from '../../../client/umpire.ts';
+import { action, collect, several } from '../command.ts';
+import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
+import { findCluster, idOf } from '../find.ts';
+import type { Session } from '../session.ts';
+import { GUEST_COLUMNS, recoveriesText, unprotectedText } from '../terminal/guests.ts';
+import { table, type Columns } from '../terminal/terminal.ts';
+import { fullName, indented } from '../terminal/text.ts';
+
+interface GuestFlags {
+  readonly customer?: string;
+  readonly notNeeded?: string[];
+  readonly needed?: string[];
+}
+
+export const GUEST_EXITS: Readonly<Record<GuestTally['verdict'], ExitCode>> = {
+  protected: EXIT.yes,
+  exposed: EXIT.no,
+  unknown: EXIT.unknown,
+  not_applicable: EXIT.unknown,
+};
+
+const FLEET_COLUMNS: Columns<ClusterGuests> = {
+  name: ({ clusterName }) => clusterName,
+  customer: ({ customerName }) => customerName,
+  'keeps quorum': ({ keepsQuorum }) => (keepsQuorum === null ? 'unknown' : keepsQuorum ? 'yes' : 'no'),
+  guests: ({ headline }) => headline,
+};
+
+const showFleet = async (session: Session, customer: string | undefined): Promise<ExitCode> => {
+  const customerId = await idOf(session, customer, 'customer');
+  const rows = await collect(session.umpire.fleet.allGuests({ customerId, limit: 500 }));
+  const none = 'No onboarded Proxmox VE cluster has a guest that would not restart.';
+  session.terminal.show({ json: { items: rows }, rows, columns: FLEET_COLUMNS, isCustomerFirst: true, none });
+  return GUEST_EXITS[rows[0]?.verdict ?? 'protected'];
+};
+
+/** Finds all guests before it marks one, so that a slip changes nothing. */
+const mark = async ({ umpire }: Session, cluster: Cluster, { notNeeded = [], needed = [] }: GuestFlags) => {
+  const { guests } = await umpire.guests.get(cluster, { refresh: 'true' });
+  const idOfGuest = (text: string): number => {
+    const id = /^(?:(?:vm|ct)[: ]?)?(\d+)$/i.exec(text)?.[1];
+    const [guest, other] = guests.filter(
+      (one) => String(one.id) === id || one.name?.toLowerCase() === text.toLowerCase(),
+    );
+    if (guest && !other) return guest.id;
+    throw wrongUsage(
+      guest ? `Several guests are called ${text}. Give the id.` : `${cluster.name} has no guest ${text} that runs.`,
+    );
+  };
+  const [off, on] = [notNeeded.map(idOfGuest), needed.map(idOfGuest)];
+  if (off.some((id) => on.includes(id))) throw wrongUsage('A guest cannot be both needed and not needed.');
+  for (const id of off) await umpire.guests.markNotNeeded(cluster, String(id));
+  for (const id of on) await umpire.guests.markNeeded(cluster, String(id));
+};
+
+const showCluster = async (session: Session, cluster: Cluster): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const answer = await umpire.guests.get(cluster, { refresh: 'true' });
+  const incidents = await umpire.incidents.list({ clusterId: cluster.id, state: 'open' });
+  const recoveries = recoveriesText(incidents.items.find(({ guests }) => guests.length > 0)?.guests);
+  const text = [
+    ...(recoveries.length > 0 ? [`Since the failure of a node:\n${indented(recoveries.join('\n'))}`] : []),
+    `${fullName(cluster)}: ${answer.headline}`,
+    ...(answer.guests.length > 0 ? [table(answer.guests, GUEST_COLUMNS)] : []),
+    ...unprotectedText(answer),
+  ];
+  const nameOf = ({ id }: { id: number }): string => String(id);
+  terminal.show({ json: answer, rows: answer.guests, columns: GUEST_COLUMNS, nameOf, text: text.join('\n\n') });
+  return GUEST_EXITS[answer.verdict];
+};
+
+const guests = async (session: Session, name: string | undefined, flags: GuestFlags): Promise<ExitCode> => {
+  const isMarking = Boolean(flags.notNeeded ?? flags.needed);
+  if (name === undefined && isMarking) throw wrongUsage('Name the cluster of the guests.');
+  if (name === undefined) return showFleet(session, flags.customer);
+  if (flags.customer !== undefined) throw wrongUsage('Give either a cluster or --customer.');
+  const cluster = await findCluster(session, name);
+  if (isMarking) await mark(session, cluster, flags);
+  const exitCode = await showCluster(session, cluster);
+  return isMarking ? EXIT.yes : exitCode;
+};
+
+export const addGuests = (program: Command): void => {
+  program
+    .command('guests [cluster]')
+    .summary('whether the guests would restart after the failure of a node')
+    .description(
+      'Says for each guest of a Proxmox VE cluster whether it would restart, and if not, why. Without a cluster, lists those with guests that would not. Exits with 1 if a guest is not protected, and with 3 if that is unknown.',
+    )
+    .option('--customer <name>', 'only the clusters of this customer')
+    .option('--not-needed <guests>', 'stop counting these guests, by id or name: 105,test', several)
+    .option('--needed <guests>', 'count them again', several)
+    .action(action(guests));
+};

@@ -1,0 +1,67 @@
+import { guestTitle } from '../../../client/guest-title.ts';
+import type { GuestPrediction, GuestRecovery, Guests, GuestTally } from '../../../client/umpire.ts';
+import { pathOf, quoted } from '../find.ts';
+import type { Columns } from './terminal.ts';
+import { age, indented } from './text.ts';
+
+type Named = Parameters<typeof pathOf>[0];
+
+const OUTCOMES: Readonly<Record<GuestPrediction['outcome'], string>> = {
+  restarts: 'restarts',
+  restarts_from_copy: 'restarts from its replica',
+  by_hand: 'can be started by hand',
+  unknown: 'unknown',
+  stays_down: 'stays down',
+};
+
+const outcomeOf = ({ outcome, copyAt }: GuestPrediction): string =>
+  `${OUTCOMES[outcome]}${copyAt ? `, with data that is ${age(copyAt)} old` : ''}`;
+
+export const GUEST_COLUMNS: Columns<GuestPrediction> = {
+  id: ({ id }) => id,
+  type: ({ type }) => type,
+  name: ({ name }) => name,
+  node: ({ node }) => node,
+  outcome: outcomeOf,
+  needed: ({ isNeeded }) => (isNeeded ? 'yes' : 'no'),
+};
+
+const startText = (action: GuestPrediction['action'], node: string): string[] =>
+  action ? [`When ${node} is off, run as root on ${action.host}:\n${indented(action.command)}`] : [];
+
+const predictionText = (guest: GuestPrediction): string => {
+  const reasons = guest.reasons.map(({ why, subject, fix }) => `${why}${subject ? ` (${subject})` : ''} Fix: ${fix}`);
+  const details = [...reasons, ...startText(guest.action, guest.node)];
+  return `${guestTitle(guest)} on ${guest.node}: ${outcomeOf(guest)}\n${indented(details.join('\n'))}`;
+};
+
+/** The guests that are not protected, each with its reasons, and the warnings. */
+export const unprotectedText = ({ guests, warnings, problem, readAt }: Guests): string[] => [
+  ...guests.filter(({ isProtected, isNeeded }) => isNeeded && !isProtected).map(predictionText),
+  ...warnings.map(({ message, subject }) => `Warning: ${message} (${subject})`),
+  ...(problem ? [`${problem.message}${readAt ? ` The last complete reading is ${age(readAt)} old.` : ''}`] : []),
+];
+
+/** A service of version 1.1 or older does not know the guests. */
+export const guestsLine = (tally: GuestTally | undefined, cluster: Named): string | null => {
+  if (!tally || tally.verdict === 'not_applicable') return null;
+  return tally.verdict === 'protected'
+    ? tally.headline
+    : `${tally.headline} To see why: umpire guests ${quoted(pathOf(cluster))}`;
+};
+
+const recoveryText = (guest: GuestRecovery): string => {
+  const { state, node, reason, isUnderHa, action } = guest;
+  if (state !== 'down') return `${guestTitle(guest)} runs again on ${node}.`;
+  const why = reason?.why ?? (isUnderHa ? 'HA should restart it.' : 'It is not under HA.');
+  return [
+    `${guestTitle(guest)} does not run. ${why}`,
+    ...startText(action, 'its node').map((text) => indented(text)),
+  ].join('\n');
+};
+
+/** What has become of the guests of a node that failed. Those that do not run come first. */
+export const recoveriesText = (guests: readonly GuestRecovery[] | null | undefined): string[] =>
+  (['down', 'restarted'] as const).flatMap((state) =>
+    (guests ?? []).filter((one) => one.state === state).map(recoveryText),
+  );

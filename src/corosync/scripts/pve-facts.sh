@@ -1,0 +1,126 @@
+# shellcheck shell=sh disable=SC2016,SC2034
+# Functions in awk that read the storage, HA and status files of Proxmox VE. Each fact is one line: KIND ID KEY=VALUE…
+# These files also hold passwords and notes, so a value is printed only if its key is listed here.
+pve_facts='
+function word(text) { gsub(/[^A-Za-z0-9_.:,@\/*+-]/, "?", text); return substr(text, 1, 20000) }
+function pair(key, value) { return value == "" ? "" : " " key "=" word(value) }
+function is_on(value) { return tolower(value) ~ /^(1|on|yes|true)$/ }
+function slurp(file,  line, text) { while ((getline line <file) > 0) text = text line; close(file); return text }
+
+# The value of a key in a flat JSON object without spaces.
+function member(json, key) {
+  if (!match(json, "\"" key "\":\"?[A-Za-z0-9_.-]+")) return ""
+  json = substr(json, RSTART + length(key) + 3, RLENGTH - length(key) - 3)
+  sub(/"/, "", json)
+  return json
+}
+# A replication job stores its last error, which may contain anything.
+function json_of(file,  text) { text = slurp(file); gsub(/"error" *: *"([^"\\]|\\.)*"/, "", text); gsub(/[ \t\r]/, "", text); return text }
+
+# The value of a key in "first,key=value,…". The key "" stands for the value without one.
+function option(text, key,  parts, count, i) {
+  count = split(text, parts, ",")
+  for (i = 1; i <= count; i++) if (key == "" ? parts[i] !~ /=/ : index(parts[i], key "=") == 1) return substr(parts[i], length(key) + (key != "") + 1)
+  return ""
+}
+
+# The hosts in a list such as "nas:3260 [::1]:6789 [v2:10.0.0.1:3300/0,v1:10.0.0.1:6789/0]", each once.
+function hosts(text,  parts, count, i, host, list) {
+  count = split(text, parts, /[ \t,;]+/)
+  for (i = 1; i <= count; i++) {
+    host = parts[i]
+    sub(/^\[?v[12]:/, "", host); sub(/\/[0-9]+\]?$/, "", host); sub(/\].*/, "", host); sub(/^\[/, "", host)
+    if (host !~ /:.*:/) sub(/:[0-9]+$/, "", host)
+    if (host == "" || index(list ",", "," (host = word(host)) ",")) continue
+    servers[host]
+    list = list "," host
+  }
+  return substr(list, 2)
+}
+
+# What is printed for one property of a section. Of a rule, even the name of an unknown key counts: it may reverse its meaning.
+function property(kind, id, key, value, keys) {
+  if (kind == "storage") storage[id, key] = value
+  if (kind == "storage" && key ~ /^(server2?|portal|monhost)$/) return pair("servers", hosts(value))
+  if (kind == "storage" && key == "base") sub(/:.*/, "", value)
+  if (key == "map") return pair("nodes", option(value, "node"))
+  gsub(/[ \t;]+/, ",", value)
+  if (index(" " keys " ", " " key " ")) return pair(key, value)
+  return kind == "rule" && key != "comment" && key != "order" ? " invalid=1" : ""
+}
+
+# Reads like PVE::SectionConfig: only an empty line ends a section, and a key without a value is true.
+function sections(file, kind, keys,  line, fact, id, key, parts, count) {
+  while ((getline line <file) > 0) {
+    sub(/[ \t\r]+$/, "", line)
+    if (line ~ /^[ \t]*#/) continue
+    if (line == "") { if (fact != "") print fact; fact = ""; continue }
+    if (line ~ /^[ \t]/) {
+      sub(/^[ \t]+/, "", line)
+      key = line; sub(/[ \t].*/, "", key); sub(/^[^ \t]+[ \t]*/, "", line)
+      if (fact != "") fact = fact property(kind, id, key, line == "" ? 1 : line, keys)
+    } else if (fact != "") fact = fact " invalid=1"
+    else if (line ~ /^([a-z-]+:[ \t]*)?[A-Za-z0-9_.-]+$/) {
+      count = split(line, parts, /:[ \t]*/); id = parts[count]
+      if (kind == "storage") storage[id, "type"] = parts[1]
+      fact = kind " " id pair("type", parts[1])
+    }
+  }
+  if (fact != "") print fact
+  close(file)
+}
+
+function ceph(  line) {
+  while ((getline line <"ceph.conf") > 0) if (sub(/^[ \t]*mon[ _]host[ \t]*=/, "", line)) { sub(/#.*/, "", line); print "ceph -" pair("servers", hosts(line)) }
+}
+
+function ha(  json, rest, object) {
+  json = json_of("ha/manager_status")
+  print "manager -" pair("time", member(json, "timestamp")) pair("disarmed", json ~ /"disarm":/) pair("node", member(json, self))
+  for (rest = json; match(rest, /"(vm|ct):[0-9]+":[{][^}]*/);) {
+    object = substr(rest, RSTART + 4, RLENGTH - 4)
+    rest = substr(rest, RSTART + RLENGTH)
+    print "service " (object + 0) pair("state", member(object, "state"))
+  }
+  print "lrm -" pair("time", member(json_of("nodes/" self "/lrm_status"), "timestamp"))
+}
+
+# The state of the jobs that replicate the guests of this node: {"100":{"local/pve2":{…}}}
+function replicas(  parts, count, i, id, target) {
+  count = split(json_of("/var/lib/pve-manager/pve-replication-state.json"), parts, "{")
+  for (i = 1; i < count; i++) {
+    if (match(parts[i], /"[0-9]+":$/)) id = substr(parts[i], RSTART + 1) + 0
+    if (!match(parts[i], /"local\/[^"]+":$/)) continue
+    target = substr(parts[i], RSTART + 7, RLENGTH - 9)
+    print "replica " id pair("target", target) pair("time", member(parts[i + 1], "last_sync")) pair("failures", member(parts[i + 1], "fail_count"))
+  }
+}
+
+# What pvestatd has measured: KEY:FIELD:FIELD… Version 8 has other keys, and no field for the available memory.
+function measurements(  line, field, key) {
+  while ((getline line <".rrd") > 0) {
+    split(line, field, ":"); split(field[1], key, "/")
+    if (key[1] ~ /-vm/) print "status " word(key[2]) pair("uptime", field[2]) pair("state", field[4]) pair("time", field[6])
+    if (key[2] != self) continue
+    if (key[1] ~ /-node/) print "capacity -" pair("processors", field[6]) pair("total", field[9]) pair("used", field[10]) pair("available", field[17])
+    if (key[1] ~ /-storage/) print "active " word(key[3])
+  }
+}
+
+# Whether the server of a storage is this node, or a guest with the MAC address that this node knows for it.
+function place_servers(  line, field, mac, host, address, lookup, lookups) {
+  while ((getline line <"/proc/net/arp") > 0) { split(line, field, " "); mac[field[1]] = field[4] }
+  for (host in servers) {
+    address = host
+    if (host !~ /^[0-9.]+$|:/) {
+      line = ""
+      lookup = "timeout 1 getent ahosts " host
+      if (host ~ /^[A-Za-z0-9][A-Za-z0-9._-]*$/ && lookups++ < 4) { lookup | getline line; close(lookup) }
+      split(line, field, " "); address = field[1]
+    }
+    if (address == "") print "server " host " unresolved=1"
+    else if (address ~ /^127\./ || index(" ::1 " addresses " ", " " address " ")) print "server " host " own=1"
+    else if (mac[address] in guest_with_mac) print "server " host pair("guest", guest_with_mac[mac[address]])
+  }
+}
+'

@@ -1,0 +1,30 @@
+import { compressedJson, id, instant, json, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
+import type { Evidence } from './rules/evidence/evidence.ts';
+import type { Problem, State } from './rules/next-state.ts';
+
+/** Written only when it changes. */
+export const GuestEvidenceRow = table('guest_evidence', {
+  clusterId: id().primary(),
+  customerId: id(),
+  evidence: compressedJson<Evidence>(),
+});
+
+/** `State` explains the columns. */
+export const GuestState = table('guest_states', {
+  clusterId: id().primary(),
+  customerId: id(),
+  readAt: instant().nullable(),
+  triedAt: instant(),
+  dueAt: instant(),
+  problem: word<Problem>().nullable(),
+  figures: compressedJson<State['figures']>(),
+  tally: json<NonNullable<State['tally']>>().nullable(),
+  notNeeded: json<State['notNeeded']>(),
+  lapses: json<State['lapses']>(),
+  down: json<State['down']>(),
+  followedSince: instant().nullable(),
+  /** When its alerts must next be evaluated; null for never. */
+  evaluateAt: instant().nullable().indexed(),
+});
+export type GuestState = Row<typeof GuestState>;

@@ -1,0 +1,18 @@
+import { Module } from '@nestjs/common';
+import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
+import { VotesModule } from '../votes/votes.module.ts';
+import { GuestsController } from './guests.controller.ts';
+import { GuestsStore } from './guests.store.ts';
+import { MarkGuest } from './mark-guest.ts';
+import { PredictGuests } from './predict-guests.ts';
+import { ReadGuests } from './read-guests.ts';
+import { StoreReading } from './store-reading.ts';
+import { WatchGuests } from './watch-guests.ts';
+
+@Module({
+  imports: [ClustersModule, VotesModule],
+  controllers: [GuestsController],
+  providers: [GuestsStore, ReadGuests, StoreReading, WatchGuests, PredictGuests, MarkGuest],
+  exports: [GuestsStore, PredictGuests],
+})
+export class GuestsModule {}

@@ -1,0 +1,107 @@
+import { z } from 'zod';
+import { isoOrNull } from '../kernel/time.ts';
+import { resource } from '../platform/http/resource.ts';
+import { idParam, time } from '../platform/http/schemas.ts';
+import { guestRecoverySchema } from '../votes/serve/events/cluster-events.schema.ts';
+import type { GuestsAnswer } from './predict-guests.ts';
+import { GUEST_TYPES } from './rules/evidence/evidence.ts';
+import { MOST_GUESTS } from './rules/evidence/facts.ts';
+import { actionOf, isProtected } from './rules/prediction/predict.ts';
+import { OUTCOMES, REASON_CODES, REASONS } from './rules/prediction/reasons.ts';
+import { WARNINGS } from './rules/prediction/warnings.ts';
+import { GUEST_VERDICTS, headlineOf, type Tally } from './rules/protection.ts';
+
+const PROBLEMS: Readonly<Record<NonNullable<GuestsAnswer['problem']>, string>> = {
+  not_onboarded: 'Umpire reads the guests only of onboarded clusters.',
+  not_read_yet: 'The nodes have not been asked yet.',
+  node_absent: 'A node does not answer, or has no quorum.',
+  refused: 'The restricted nodes have no permit for this reading. Run "umpire restrict --sign".',
+  unreadable: 'A node could not read the files in /etc/pve in time.',
+  too_large: `The cluster has more than ${MOST_GUESTS} guests, or more than 1 MB of facts about them.`,
+};
+
+export const guestsQuery = z.strictObject({
+  refresh: z.enum(['true', 'false']).optional().describe('true: read the nodes first. That takes up to ten seconds.'),
+});
+
+export const guestParam = idParam.extend({ guestId: z.coerce.number().int().min(1).max(999_999_999) });
+
+export const tallySchema = resource('GuestTally', {
+  verdict: z
+    .enum(GUEST_VERDICTS)
+    .describe(
+      '`protected`: every guest that is needed would restart by itself, with current data. `exposed`: one would not. `not_applicable`: the cluster is not Proxmox VE.',
+    ),
+  headline: z.string().describe('Such as "3 of 5 guests would restart."'),
+  counts: z
+    .object({
+      total: z.int().describe('The guests that run or should run, without those that are marked as not needed.'),
+      restarting: z.int().describe('Those that would restart by themselves, also with outdated data.'),
+      protected: z.int(),
+      unknown: z.int(),
+    })
+    .meta({ id: 'GuestCounts' }),
+});
+
+const predictionSchema = resource('GuestPrediction', {
+  id: z.int(),
+  type: z.enum(GUEST_TYPES),
+  name: z.string().nullable(),
+  node: z.string().describe('Where it runs.'),
+  outcome: z.enum(OUTCOMES),
+  isProtected: z.boolean(),
+  isNeeded: z.boolean(),
+  reasons: z
+    .array(
+      z.object({
+        code: z.enum(REASON_CODES).describe('Later versions may add more.'),
+        subject: z.string().nullable().describe('The setting, storage, rule or node that it is about.'),
+        why: z.string(),
+        fix: z.string(),
+      }),
+    )
+    .describe('At most five. Empty if it is protected.'),
+  targets: z.array(z.string()).describe('The nodes on one of which it would start.'),
+  copyAt: time.nullable().describe('The time of the replica from which it would start.'),
+  action: guestRecoverySchema.shape.action,
+});
+
+export const guestsSchema = resource('Guests', {
+  ...tallySchema.shape,
+  readAt: time.nullable().describe('When all nodes last confirmed the evidence.'),
+  problem: z
+    .object({ code: z.enum(Object.keys(PROBLEMS)), message: z.string() })
+    .nullable()
+    .describe('Why the last reading gave no evidence.'),
+  guests: z.array(predictionSchema),
+  warnings: z.array(z.object({ code: z.enum(Object.keys(WARNINGS)), subject: z.string(), message: z.string() })),
+});
+
+export const presentTally = ({ verdict, counts }: Tally) => ({
+  verdict,
+  counts,
+  headline: headlineOf({ verdict, counts }),
+});
+
+export const presentGuests = (answer: GuestsAnswer) => ({
+  ...presentTally(answer),
+  readAt: isoOrNull(answer.readAt),
+  problem: answer.problem && { code: answer.problem, message: PROBLEMS[answer.problem] },
+  guests: answer.predictions.map((prediction) => {
+    const { guest, outcome, reasons, targets, copyAt } = prediction;
+    return {
+      id: guest.id,
+      type: guest.type,
+      name: guest.name,
+      node: guest.node,
+      outcome,
+      isProtected: isProtected(prediction),
+      isNeeded: !answer.notNeeded.includes(guest.id),
+      reasons: reasons.map((reason) => ({ ...reason, why: REASONS[reason.code].why, fix: REASONS[reason.code].fix })),
+      targets,
+      copyAt: isoOrNull(copyAt),
+      action: actionOf(prediction),
+    };
+  }),
+  warnings: answer.warnings.map((warning) => ({ ...warning, message: WARNINGS[warning.code] })),
+});

@@ -1,0 +1,100 @@
+import { instant, SECOND_MS, type Instant } from '../../../kernel/time.ts';
+import { thingOf, type Evidence, type Figures, type NodeFacts, type NodeReport, type Replica } from './evidence.ts';
+import { byId, factsIn, NO_FACT, type Fact, type Facts, type ReportProblem } from './facts.ts';
+import { NODE_NAME, setupIn } from './read-setup.ts';
+
+/** HA's managers and pvestatd write their status every 10 seconds. */
+const SILENT_S = 90;
+const MIB = 1024 * 1024;
+
+/** The node's clock may be wrong, so only the ages of its times count. */
+const ageOf = (fact: Fact, node: Fact): number => (node.number('time') ?? Infinity) - (fact.number('time') ?? 0);
+const isRecent = (fact: Fact, node: Fact): boolean => ageOf(fact, node) <= SILENT_S;
+const before = (at: Instant, seconds: number): Instant => instant(Math.max(0, at - Math.max(0, seconds) * SECOND_MS));
+
+const idsOf = (facts: readonly Fact[]): string[] => facts.map(({ id }) => id).toSorted();
+
+const thingsIn = (facts: Facts): string[] => {
+  const paths = byId(facts('path'));
+  const exists = (fact: Fact): boolean => paths.has(fact.text('path') ?? '');
+  const needs = facts('need').filter(exists);
+  return [...idsOf(facts('program').filter(exists)), ...needs.map((need) => thingOf(need.id, need.text('key') ?? ''))];
+};
+
+const nodeFactsIn = (facts: Facts, node: Fact): NodeFacts => {
+  const servers = facts('server').toSorted((a, b) => a.id.localeCompare(b.id, 'en'));
+  return {
+    name: node.id,
+    processors: facts('capacity')[0]?.number('processors') ?? null,
+    cpuModel: node.text('cpu'),
+    cpuFeatures: node.list('features'),
+    qemu: node.text('qemu'),
+    has: thingsIn(facts),
+    activeStorages: [...new Set(idsOf(facts('active')))],
+    ownServers: idsOf(servers.filter((server) => server.isOn('own'))),
+    guestServers: servers.flatMap((server) => {
+      const guestId = server.number('guest');
+      return guestId === null ? [] : [{ server: server.id, guestId }];
+    }),
+    unresolvedServers: idsOf(servers.filter((server) => server.isOn('unresolved'))),
+    seesHaManager: facts('manager').some((manager) => isRecent(manager, node)),
+    runsLocalHaManager: facts('lrm').some((manager) => isRecent(manager, node)),
+    isInHaMaintenance: facts('manager').some((manager) => manager.text('node') === 'maintenance'),
+  };
+};
+
+const freeMemoryIn = ([capacity = NO_FACT]: readonly Fact[], node: string): Figures['freeMemory'] => {
+  const [total, used] = [capacity.number('total'), capacity.number('used')];
+  const free = capacity.number('available') ?? (total === null || used === null ? null : total - used);
+  return free === null ? [] : [{ node, mib: Math.max(0, Math.floor(free / MIB)) }];
+};
+
+const replicaOf = (fact: Fact, node: Fact, at: Instant): Replica => ({
+  guestId: Number(fact.id),
+  node: fact.text('target') ?? '',
+  at: before(at, ageOf(fact, node)),
+  failures: fact.number('failures') ?? 0,
+});
+
+/**
+ * Reads the output of `look-guests.sh`.
+ * @param at when the node has printed it
+ */
+export const reportIn = (text: string, at: Instant): NodeReport | ReportProblem => {
+  const facts = factsIn(text);
+  if (typeof facts === 'string') return facts;
+  const [node = NO_FACT] = facts('node');
+  if (!NODE_NAME.test(node.id) || node.number('time') === null) return 'unreadable';
+  const setup = setupIn(facts);
+  const ownIds = new Set(setup.guests.filter((guest) => guest.node === node.id).map(({ id }) => String(id)));
+  const isOwn = ({ id }: Fact): boolean => ownIds.has(id);
+  // After HA has moved a guest here, its last status from the failed node remains for a moment.
+  const running = facts('status').filter((one) => isOwn(one) && one.text('state') === 'running' && isRecent(one, node));
+  const startOf = (status: Fact): Instant => before(at, ageOf(status, node) + (status.number('uptime') ?? 0));
+  const synced = facts('replica').filter((one) => isOwn(one) && (one.number('time') ?? 0) > 0);
+  return {
+    isQuorate: node.isOn('quorate'),
+    setup,
+    node: nodeFactsIn(facts, node),
+    freeMemory: freeMemoryIn(facts('capacity'), node.id),
+    replicas: synced.map((fact) => replicaOf(fact, node, at)),
+    startedAt: new Map(running.map((status) => [Number(status.id), startOf(status)])),
+  };
+};
+
+/** @returns null unless every node of the cluster has reported, with quorum */
+export const evidenceFrom = (
+  reports: readonly NodeReport[],
+  nodeCount: number,
+): { evidence: Evidence; figures: Figures } | null => {
+  const [first] = reports;
+  const names = new Set(reports.filter(({ isQuorate }) => isQuorate).map(({ node }) => node.name));
+  if (!first || names.size < nodeCount) return null;
+  return {
+    evidence: { setup: first.setup, nodes: reports.map(({ node }) => node) },
+    figures: {
+      freeMemory: reports.flatMap(({ freeMemory }) => freeMemory),
+      replicas: reports.flatMap(({ replicas }) => replicas),
+    },
+  };
+};

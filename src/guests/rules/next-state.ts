@@ -1,0 +1,145 @@
+import { HOUR_MS, instant, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
+import type { ClusterEvent } from '../../votes/rules/events/event.ts';
+import type { Evidence, Figures, NodeReport } from './evidence/evidence.ts';
+import type { ReportProblem } from './evidence/facts.ts';
+import { evidenceFrom } from './evidence/read-report.ts';
+import { lapsesAfter, NO_LAPSES, type Lapses } from './lapses.ts';
+import type { Failure, Knowledge } from './prediction/loss.ts';
+import { EVIDENCE_LASTS_MS } from './prediction/predict.ts';
+import { protectionOf, type Tally } from './protection.ts';
+import { downGuestsIn, recoveryOf, type DownGuest } from './recovery.ts';
+
+/** This leaves time for two more attempts before the evidence is too old. */
+export const EVERY_MS = 10 * MINUTE_MS;
+const AGAIN_MS = 2 * MINUTE_MS;
+/** HA needs about three minutes to recover a guest. The loop adds up to 20 seconds. */
+const AFTER_FAILURE = { everyMs: 45_000, forMs: 30 * MINUTE_MS };
+/** For this long after a node is back, the start of a guest counts as its recovery. */
+const FOLLOWED_MS = HOUR_MS;
+
+/** Why the last reading gave no new evidence. `refused`: the gate of a restricted node has no permit for the script. */
+export type Problem = ReportProblem | 'node_absent' | 'refused';
+
+/** All that is stored about the guests of a cluster, apart from the evidence. */
+export interface State {
+  /** When all nodes last confirmed the evidence. */
+  readonly readAt: Instant | null;
+  readonly triedAt: Instant;
+  readonly dueAt: Instant;
+  readonly problem: Problem | null;
+  readonly figures: Figures;
+  /** For the cluster with all its votes. */
+  readonly tally: Tally | null;
+  readonly notNeeded: readonly number[];
+  readonly lapses: Lapses;
+  readonly down: readonly DownGuest[];
+  /** The end of the oldest failure after which guests are still awaited. */
+  readonly followedSince: Instant | null;
+}
+
+export const firstState = (at: Instant): State => ({
+  readAt: null,
+  triedAt: at,
+  dueAt: at,
+  problem: null,
+  figures: { freeMemory: [], replicas: [] },
+  tally: null,
+  notNeeded: [],
+  lapses: NO_LAPSES,
+  down: [],
+  followedSince: null,
+});
+
+export const knowledgeOf = (state: State | null, evidence: Evidence | null): Knowledge | null =>
+  state?.readAt && evidence ? { ...evidence, ...state.figures, readAt: state.readAt } : null;
+
+/** The events that a reading may add to are those that had not ended by then. */
+export const eventsNeededSince = ({ readAt, followedSince, triedAt }: State): Instant =>
+  instant(Math.min(readAt ?? triedAt, followedSince ?? Infinity));
+
+/** What one attempt to read all nodes of a cluster has brought. */
+export interface Reading {
+  readonly at: Instant;
+  /** One for each node. */
+  readonly results: readonly (NodeReport | Problem)[];
+  /** The loss of each node of the healthy cluster. */
+  readonly failures: readonly Failure[];
+}
+
+/** Evaluates the evidence. The mark of a guest that was deleted must not pass to the next one with its id. */
+export const evaluated = (state: State, knowledge: Knowledge, failures: readonly Failure[]): State => {
+  const { setup, readAt } = knowledge;
+  const existing = new Set(setup.guests.map(({ id }) => id));
+  const notNeeded = state.notNeeded.filter((id) => existing.has(id));
+  const { verdict, counts, predictions } = protectionOf(knowledge, failures, notNeeded, readAt);
+  const needed = predictions.filter(({ guest }) => !notNeeded.includes(guest.id));
+  return {
+    ...state,
+    tally: { verdict, counts },
+    notNeeded,
+    lapses: lapsesAfter(state.lapses, setup.guests, needed, readAt),
+    down: state.down.filter(({ guestId }) => !notNeeded.includes(guestId)),
+  };
+};
+
+const afterFailures = (state: State, before: Knowledge, reading: Reading, events: readonly ClusterEvent[]) => {
+  const reports = reading.results.filter((result) => typeof result !== 'string');
+  const setup = reports.find(({ isQuorate }) => isQuorate)?.setup;
+  if (!setup) return null;
+  const aftermath = { setup, reports };
+  const isFollowed = ({ kind, nodeName, guests, to }: ClusterEvent): boolean =>
+    kind === 'node_down' && nodeName !== null && (Boolean(guests) || to === null || to > before.readAt);
+  const followed = events.map((one) =>
+    isFollowed(one) ? { ...one, guests: recoveryOf(one, before, aftermath) } : one,
+  );
+  const down = downGuestsIn(followed, aftermath, reading.at).filter(
+    ({ guestId }) => !state.notNeeded.includes(guestId),
+  );
+  const isAwaited = ({ guests, to }: ClusterEvent): boolean =>
+    (guests ?? []).some(({ id, state: own }) => {
+      const isRecent = to === null || reading.at - to < FOLLOWED_MS;
+      return own === 'down' && (isRecent || down.some(({ guestId }) => guestId === id));
+    });
+  const ends = followed.filter(isAwaited).map(({ to }) => to ?? reading.at);
+  return { events: followed, down, followedSince: ends.length === 0 ? null : instant(Math.min(...ends)) };
+};
+
+const pauseAfter = (state: State, evidence: Evidence | null, events: readonly ClusterEvent[]): number => {
+  const { readAt, triedAt, problem, followedSince } = state;
+  const isFresh = ({ kind, from, to }: ClusterEvent): boolean =>
+    kind === 'node_down' && triedAt - (to ?? from) < AFTER_FAILURE.forMs;
+  if (followedSince !== null && events.some(isFresh)) return AFTER_FAILURE.everyMs;
+  if (problem !== null) return readAt !== null && triedAt - readAt < EVIDENCE_LASTS_MS ? AGAIN_MS : EVERY_MS;
+  // A job disarms HA for some seconds, and an upgrade freezes guests.
+  const isPaused = evidence?.setup.isHaDisarmed || evidence?.setup.guests.some(({ ha }) => ha?.state === 'freeze');
+  return isPaused ? AGAIN_MS : EVERY_MS;
+};
+
+/**
+ * The evidence is replaced only by a reading of all nodes. So it outlasts the failure of one, when it is needed most.
+ * @param events those since `eventsNeededSince`, oldest first
+ * @returns the same events in the same order, with their guests
+ */
+export const nextState = (
+  before: State,
+  stored: Evidence | null,
+  reading: Reading,
+  events: readonly ClusterEvent[],
+): { readonly state: State; readonly evidence: Evidence | null; readonly events: readonly ClusterEvent[] } => {
+  const { at, results, failures } = reading;
+  const known = knowledgeOf(before, stored);
+  const { events: followed = events, ...recovery } = (known && afterFailures(before, known, reading, events)) ?? {};
+  const reports = results.filter((result) => typeof result !== 'string');
+  const fresh = evidenceFrom(reports, results.length);
+  const problem = fresh ? null : (results.find((result) => typeof result === 'string') ?? 'node_absent');
+  const tried = { ...before, ...recovery, triedAt: at, problem };
+  const state = fresh
+    ? evaluated(
+        { ...tried, readAt: at, figures: fresh.figures },
+        { ...fresh.evidence, ...fresh.figures, readAt: at },
+        failures,
+      )
+    : tried;
+  const evidence = fresh?.evidence ?? stored;
+  return { state: { ...state, dueAt: plus(at, pauseAfter(state, evidence, followed)) }, evidence, events: followed };
+};

@@ -1,0 +1,38 @@
+import type { Instant } from '../../../kernel/time.ts';
+import type { Evidence, Figures, Guest, NodeFacts } from '../evidence/evidence.ts';
+
+/** What is known about the guests of a cluster. */
+export interface Knowledge extends Evidence, Figures {
+  /** When all nodes last confirmed it. */
+  readonly readAt: Instant;
+}
+
+/** A failure, as the votes decide it. */
+export interface Failure {
+  /** The names of the nodes that are off. */
+  readonly down: readonly string[];
+  /** Those that keep their quorum; null if that is unknown. */
+  readonly quorate: readonly string[] | null;
+}
+
+/** A failure, as the guests meet it. */
+export interface Loss extends Knowledge {
+  /** The nodes whose guests stop. */
+  readonly lost: ReadonlySet<string>;
+  /** The nodes that can take them over. */
+  readonly survivors: readonly NodeFacts[];
+  readonly guestsById: ReadonlyMap<number, Guest>;
+}
+
+/** A node without quorum keeps its guests running, unless HA runs one of them: its watchdog then resets it. */
+export const lossIn = (knowledge: Knowledge, { down, quorate }: Failure): Loss => {
+  const { setup, nodes } = knowledge;
+  const hasQuorum = (node: string): boolean => !down.includes(node) && (quorate?.includes(node) ?? true);
+  const reset = setup.guests.filter(({ ha, node }) => ha !== null && !setup.isHaDisarmed && !hasQuorum(node));
+  return {
+    ...knowledge,
+    lost: new Set([...down, ...reset.map(({ node }) => node)]),
+    survivors: nodes.filter(({ name }) => hasQuorum(name)),
+    guestsById: new Map(setup.guests.map((guest) => [guest.id, guest])),
+  };
+};

@@ -1,0 +1,62 @@
+import type { Outcome, ReasonCode } from '../../../guests/rules/prediction/reasons.ts';
+import type { Tally } from '../../../guests/rules/protection.ts';
+import type { Figure, ReportFrame, Table } from '../document.ts';
+import { customerField, figuresOf, sortedByName, tableOf } from '../tables.ts';
+import type { Words } from '../words/words.ts';
+
+export interface GuestsInReport extends Tally {
+  readonly clusterId: string;
+  readonly cluster: string;
+  readonly customer: string;
+  readonly keepsQuorum: boolean | null;
+}
+
+export interface UnprotectedGuest extends Pick<GuestsInReport, 'cluster' | 'customer'> {
+  readonly guest: string;
+  readonly outcome: Outcome;
+  readonly reason: ReasonCode;
+}
+
+/** Its vote is fine, so its owner believes that it is protected. */
+export const isOnlyGuestsIssue = ({ verdict, keepsQuorum }: GuestsInReport): boolean =>
+  keepsQuorum === true && (verdict === 'exposed' || verdict === 'unknown');
+
+/** The guests that are known not to be protected. */
+export const unprotectedCountOf = (clusters: readonly Tally[]): number =>
+  clusters.reduce((sum, { counts }) => sum + counts.total - counts.protected - counts.unknown, 0);
+
+export const guestFigures = (clusters: readonly GuestsInReport[], words: Words): Figure[] => {
+  const figure = figuresOf(words.guests.figures);
+  const exposed = clusters.filter(isOnlyGuestsIssue).filter(({ verdict }) => verdict === 'exposed');
+  return [figure('guestsExposed', exposed.length)];
+};
+
+export const guestTables = (
+  clusters: readonly GuestsInReport[],
+  unprotected: readonly UnprotectedGuest[],
+  frame: Pick<ReportFrame, 'customer'>,
+  words: Words,
+): Table[] => {
+  const says = words.guests;
+  const namesOf = ({ customer, cluster }: Pick<GuestsInReport, 'cluster' | 'customer'>): string[] => [
+    customer,
+    cluster,
+  ];
+  const listed = sortedByName(clusters.filter(isOnlyGuestsIssue), namesOf);
+  const ofClusters = tableOf({ key: 'guestClusters', ...says.clusters }, listed, words, (field) => [
+    field('cluster', 'text', ({ cluster }) => cluster),
+    ...customerField(frame, words),
+    field('state', 'word', ({ verdict }) => verdict, { names: says.verdicts, width: 26 }),
+    field('guests', 'count', ({ counts }) => counts.total),
+    field('protectedGuests', 'count', ({ counts }) => counts.protected),
+  ]);
+  const ofGuests = tableOf({ key: 'guests', ...says.guests }, sortedByName(unprotected, namesOf), words, (field) => [
+    field('cluster', 'text', ({ cluster }) => cluster, { width: 14 }),
+    ...customerField(frame, words),
+    field('guest', 'text', ({ guest }) => guest, { width: 18 }),
+    field('state', 'word', ({ outcome }) => outcome, { names: says.outcomes, width: 18 }),
+    field('cause', 'text', ({ reason }) => says.reasons[reason].why, { width: 34 }),
+    field('advice', 'text', ({ reason }) => says.reasons[reason].fix, { width: 34 }),
+  ]);
+  return unprotected.length === 0 ? [ofClusters] : [ofClusters, ofGuests];
+};

@@ -1,0 +1,20 @@
+import type { Instant } from '../../../kernel/time.ts';
+
+/** `kept_running`: it had left the node in time, or the node was only out of the cluster. `down`: it has not been seen running since. */
+export const RECOVERY_STATES = ['kept_running', 'restarted', 'down'] as const;
+
+/** What has become of a guest whose node was down. The room `guests` finds that out. */
+export interface GuestRecovery {
+  readonly id: number;
+  readonly type: 'vm' | 'ct';
+  readonly name: string | null;
+  readonly isUnderHa: boolean;
+  readonly state: (typeof RECOVERY_STATES)[number];
+  /** Where it was seen running. */
+  readonly node: string | null;
+  readonly restartedAt: Instant | null;
+  /** Why it was not expected to restart by itself. */
+  readonly reason: { readonly code: string; readonly why: string } | null;
+  /** Starts it by hand, for as long as its node is down. */
+  readonly action: { readonly host: string; readonly command: string } | null;
+}

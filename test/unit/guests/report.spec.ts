@@ -1,0 +1,84 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { reportIn } from '../../../src/guests/rules/evidence/read-report.ts';
+import { Site, STORAGES } from './site.ts';
+
+let site: Site;
+beforeEach(() => void (site = new Site()));
+afterEach(() => site[Symbol.dispose]());
+
+it('lets no password, note, key or file name leave the node', () => {
+  const vm = [
+    '#root password: hunter2',
+    'description: hunter2',
+    'cipassword: hunter2',
+    'ciuser: hunter2',
+    'sshkeys: ssh-ed25519%20hunter2',
+    'args: -object secret,data=hunter2',
+    'smbios1: uuid=1,serial=hunter2',
+    'tags: hunter2',
+    'ide2: local:iso/hunter2.iso,media=cdrom',
+    'scsi1: /dev/disk/by-id/hunter2',
+    'scsi2: iscsi://user%hunter2@192.0.2.9/t/1',
+    'net0: virtio=BC:24:11:00:00:01,bridge=vmbr0',
+    'hunter2 is the password',
+  ];
+  site
+    .guest(100, vm.join('\n'), { ha: '\tcomment hunter2' })
+    .guest(101, 'env: TOKEN=hunter2\nlxc.environment: TOKEN=hunter2\nmp0: /srv/hunter2,mp=/hunter2', { type: 'ct' })
+    .write(
+      'storage.cfg',
+      `${STORAGES}\ncifs: smb\n\tserver 192.0.2.7\n\tshare hunter2\n\tusername hunter2\n\tpassword hunter2\n`,
+    )
+    .write('ha/rules.cfg', 'node-affinity: a\n\tcomment hunter2\n\tnodes pve1\n\tresources vm:100\n\tlater hunter2\n')
+    .write('mapping/usb.cfg', 'dongle\n\tdescription hunter2\n\tmap node=pve1,id=1:1,description=hunter2\n')
+    .write('ceph.conf', '[global]\n\tmon_host = 192.0.2.1 # hunter2\n\tkey = hunter2\n')
+    .replicated(100, { last_sync: 1, error: 'hunter2' }, '\tcomment hunter2');
+  const { stdout, stderr, exitCode } = site.printedOn('pve1');
+  expect(stdout).toMatch(/^need 100 key=args kind=unknown$/m);
+  expect([exitCode, /hunter2|bc:24/i.test(stdout + stderr)]).toEqual([0, false]);
+});
+
+it('runs no text of a file as a command, and changes no file', () => {
+  const touch = `$(touch ${site.root}/ran)`;
+  site
+    .write('storage.cfg', `nfs: a\n\tserver x${touch.replace(' ', '${IFS}')}\n\nnfs: b\n\tserver -V\n`)
+    .guest(100, `name: ${touch}\nide2: local:iso/"${touch}.iso,media=cdrom\nnet0: bridge=${touch}`);
+  const config = join(site.root, 'pve/nodes/pve1/qemu-server/100.conf');
+  const before = readFileSync(config, 'utf8');
+  expect(site.reportOf('pve1').node.unresolvedServers).toHaveLength(2);
+  expect([readdirSync(site.root).toSorted(), readFileSync(config, 'utf8')]).toEqual([['pve', 'pve1', 'pve2'], before]);
+});
+
+it.each(['=HYPERLINK("x")', '<img/src=x>', '@here', '-rf', 'a\u001b[2Jb', 'a'.repeat(64)])(
+  'takes %j for no name, as Proxmox VE does',
+  (name) => {
+    site.guest(100, `name: ${name}`).guest(101, 'name: Mail-01.example');
+    expect(site.reportOf('pve1').setup.guests.map((guest) => guest.name)).toEqual([null, 'Mail-01.example']);
+  },
+);
+
+it('gives the same evidence while only the times and the memory change', () => {
+  site.guest(100, 'scsi0: tank:vm-100-disk-0').replicated(100, { last_sync: site.now - 60 });
+  const { setup, nodes } = site.read();
+  site.now += 900;
+  site.replicated(100, { last_sync: site.now - 30 }).nodes['pve2'] = { freeGiB: 31 };
+  expect(site.read()).toMatchObject({ setup, nodes });
+});
+
+it('reads a thousand guests, and refuses more', () => {
+  for (let id = 100; id < 1_100; id += 1)
+    site.guest(id, `scsi0: nas:${id}/vm-${id}-disk-0.raw`, { type: id % 2 ? 'vm' : 'ct' });
+  expect(site.reportOf('pve1').setup.guests).toHaveLength(1_000);
+  for (const count of [1, 50]) {
+    for (let more = 0; more < count; more += 1) site.guest(2_000 + more, '');
+    expect(reportIn(site.printedOn('pve1').stdout.trim(), site.at)).toBe('too_large');
+  }
+});
+
+it('is not used if a line is missing at its end, or damaged (invariant 45)', () => {
+  const text = site.guest(100, 'hostpci0: 01:00').printedOn('pve1').stdout.trim();
+  const damaged = [text.replace(/\nend$/, ''), text.replace('key=hostpci0', 'key=host pci0'), ''];
+  expect(damaged.map((one) => reportIn(one, site.at))).toEqual(['unreadable', 'unreadable', 'unreadable']);
+});

@@ -1,0 +1,60 @@
+import { guestTitle } from '../../../client/guest-title.ts';
+import { Action } from '../../parts/action.tsx';
+import { Waiting } from '../../parts/findings.tsx';
+import { GuestsHeadline, GuestWarnings, Outcome } from '../../parts/guests.tsx';
+import { Section } from '../../parts/section.tsx';
+import { Table } from '../../parts/table.tsx';
+import { useLive } from '../../service/live.ts';
+import { staleGuests } from '../../service/stale.ts';
+import { umpire, type Cluster, type GuestPrediction } from '../../service/umpire.ts';
+import { age } from '../../words/format.ts';
+import { t } from '../../words/translate.ts';
+
+const Mark = ({ cluster, guest: { id, isNeeded, isProtected } }: { cluster: Cluster; guest: GuestPrediction }) => {
+  if (!isNeeded)
+    return (
+      <Action needs="operate" run={() => umpire.guests.markNeeded(cluster, String(id))}>
+        {t('Count it again')}
+      </Action>
+    );
+  return isProtected ? null : (
+    <Action needs="operate" run={() => umpire.guests.markNotNeeded(cluster, String(id))}>
+      {t('Not needed')}
+    </Action>
+  );
+};
+
+const rankOf = ({ isNeeded, isProtected }: GuestPrediction): number => (isNeeded ? Number(isProtected) : 2);
+
+/** For Proxmox VE: what the loss of a node would do to each guest. */
+export const GuestsSection = ({ cluster }: { cluster: Cluster }) => {
+  const { value, error } = useLive((options) => umpire.guests.get(cluster, {}, options), [], {
+    on: ['vote', 'cluster'],
+    clusterId: cluster.id,
+    whenStale: staleGuests,
+  });
+  if (!value) return <Waiting error={error} />;
+  const readNow = <Action run={() => umpire.guests.get(cluster, { refresh: 'true' })}>{t('Check now')}</Action>;
+  return (
+    <Section title={t('Guests')} hint={value.readAt && t('{age} ago', { age: age(value.readAt) })} actions={readNow}>
+      <p>
+        <GuestsHeadline of={value} />
+      </p>
+      <GuestWarnings of={value} />
+      {value.guests.length > 0 && (
+        <details open={value.verdict !== 'protected'}>
+          <summary>{t('If a node fails')}</summary>
+          <Table
+            items={value.guests.toSorted((a, b) => rankOf(a) - rankOf(b))}
+            columns={[
+              [t('Guest'), guestTitle],
+              [t('Node'), ({ node }) => node, 'wide'],
+              [t('Result'), (guest) => (guest.isNeeded ? <Outcome of={guest} /> : t('not needed'))],
+              ['', (guest) => <Mark cluster={cluster} guest={guest} />, 'actions'],
+            ]}
+          />
+        </details>
+      )}
+    </Section>
+  );
+};

@@ -1,0 +1,30 @@
+import { GuestsHeadline } from '../../parts/guests.tsx';
+import { ClusterLink } from '../../parts/links.tsx';
+import { Section } from '../../parts/section.tsx';
+import { Table } from '../../parts/table.tsx';
+import { useLive } from '../../service/live.ts';
+import { umpire } from '../../service/umpire.ts';
+import { t } from '../../words/translate.ts';
+
+const MOST_ROWS = 5;
+
+/** The clusters whose vote looks fine, although a guest would stay down. */
+export const ExposedGuests = () => {
+  const { value } = useLive((options) => umpire.fleet.guests({ limit: 100 }, options), [], { everyMs: 60_000 });
+  const exposed = value?.items.filter(({ verdict, keepsQuorum }) => verdict === 'exposed' && keepsQuorum) ?? [];
+  if (exposed.length === 0) return null;
+  return (
+    <Section
+      title={t('Guests that are not protected')}
+      actions={exposed.length > MOST_ROWS && <a href="/reports">{t('The exposure report lists all')}</a>}
+    >
+      <Table
+        items={exposed.slice(0, MOST_ROWS)}
+        columns={[
+          [t('Cluster'), (cluster) => <ClusterLink of={cluster} />],
+          [t('If a node fails'), (cluster) => <GuestsHeadline of={cluster} />],
+        ]}
+      />
+    </Section>
+  );
+};

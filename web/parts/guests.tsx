@@ -1,0 +1,111 @@
+import { guestTitle } from '../../client/guest-title.ts';
+import type { GuestPrediction, GuestRecovery, Guests, GuestTally } from '../service/umpire.ts';
+import { age } from '../words/format.ts';
+import type { StateName } from '../words/terms.ts';
+import { t } from '../words/translate.ts';
+import { Copyable } from './command.tsx';
+import { Said } from './findings.tsx';
+import { Section, When } from './section.tsx';
+import { State } from './state.tsx';
+import { Table } from './table.tsx';
+
+const VERDICTS: Readonly<Record<GuestTally['verdict'], StateName>> = {
+  protected: 'ok',
+  exposed: 'at-risk',
+  unknown: 'unknown',
+  not_applicable: 'unknown',
+};
+
+const OUTCOMES: Readonly<Record<GuestPrediction['outcome'], readonly [StateName, string]>> = {
+  restarts: ['ok', t('restarts')],
+  restarts_from_copy: ['ok', t('restarts from its replica')],
+  by_hand: ['at-risk', t('can be started by hand')],
+  unknown: ['unknown', t('unknown')],
+  stays_down: ['error', t('stays down')],
+};
+
+const headlineOf = ({ verdict, counts: { total, restarting } }: GuestTally): string => {
+  if (total > 0)
+    return t('{restarting} of {n} guest would restart.|{restarting} of {n} guests would restart.', {
+      restarting,
+      n: total,
+    });
+  return verdict === 'protected' ? t('No guest would need a restart.') : t('The guests are not known.');
+};
+
+export const GuestsHeadline = ({ of: tally }: { of: GuestTally }) => (
+  <State is={VERDICTS[tally.verdict]}>{headlineOf(tally)}</State>
+);
+
+const StartByHand = ({ action }: Pick<GuestPrediction, 'action'>) =>
+  action && (
+    <small>
+      {t('When its node is off, run as root on {host}:', { host: action.host })} <Copyable text={action.command} />
+    </small>
+  );
+
+export const Outcome = ({ of: { outcome, isProtected, copyAt, reasons, action } }: { of: GuestPrediction }) => {
+  const [state, word] = OUTCOMES[outcome];
+  return (
+    <>
+      <State is={state === 'ok' && !isProtected ? 'at-risk' : state}>{word}</State>
+      {copyAt && <small>{t('Age of its replica: {age}', { age: age(copyAt) })}</small>}
+      {reasons.map(({ code, why, subject, fix }) => (
+        <small>
+          <Said text={why} code={`guest:${code}`} /> {subject && <code>{subject}</code>}{' '}
+          <Said text={fix} code={`guest-fix:${code}`} />
+        </small>
+      ))}
+      <StartByHand action={action} />
+    </>
+  );
+};
+
+export const GuestWarnings = ({ of: { warnings, problem } }: { of: Guests }) => (
+  <>
+    {warnings.map(({ message, subject }) => (
+      <p>
+        <State is="warning" /> <Said text={message} /> <code>{subject}</code>
+      </p>
+    ))}
+    {problem && (
+      <p class="soft">
+        <Said text={problem.message} />
+      </p>
+    )}
+  </>
+);
+
+const Recovery = ({ of: { state, node, restartedAt, reason, action } }: { of: GuestRecovery }) =>
+  state === 'down' ? (
+    <>
+      <State is="error">{t('does not run')}</State>
+      {reason && (
+        <small>
+          <Said text={reason.why} code={`guest:${reason.code}`} />
+        </small>
+      )}
+      <StartByHand action={action} />
+    </>
+  ) : (
+    <>
+      <State is="ok">{t('runs again on {node}', { node })}</State>
+      <small>
+        <When at={restartedAt} />
+      </small>
+    </>
+  );
+
+/** What has become of the guests of a node that failed. */
+export const Recoveries = ({ of: guests }: { of: readonly GuestRecovery[] }) =>
+  guests.length === 0 ? null : (
+    <Section title={t('Guests of the failed node')}>
+      <Table
+        items={guests}
+        columns={[
+          [t('Guest'), guestTitle],
+          [t('State'), (guest) => <Recovery of={guest} />],
+        ]}
+      />
+    </Section>
+  );
