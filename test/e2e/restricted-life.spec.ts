@@ -112,6 +112,24 @@ describeWorld('A restricted Proxmox cluster behind a router', { ...PAUSABLE, env
     expect(await refusals()).toEqual([]);
   });
 
+  it('says without a window whether its guests would restart', async () => {
+    const gateRuns = async () => (await gateLog()).filter((line) => line.startsWith('ran look-guests.sh ')).length;
+    const runsBefore = await gateRuns();
+    await acme.nodes[1]?.run("echo 'cores: 64' >>/etc/pve/nodes/acme-2/qemu-server/101.conf");
+    await expect
+      .poll(() => world().client.get(`/v1/clusters/${acme.clusterId}/guests?refresh=true`), PATIENCE)
+      .toMatchObject({
+        problem: null,
+        guests: [
+          { id: 100, outcome: 'restarts' },
+          { id: 101, outcome: 'stays_down' },
+        ],
+      });
+    await acme.nodes[1]?.writeFile('/etc/pve/nodes/acme-2/qemu-server/101.conf', 'memory: 512\n');
+    await expect.poll(gateRuns, PATIENCE).toBeGreaterThan(runsBefore);
+    expect(await refusals()).toEqual([]);
+  });
+
   it('is moved only inside a window (invariant 1)', LONG, async () => {
     const plan = await world().client.post<{ findings: Finding[] }>('/v1/jobs', { ...move(), dryRun: true });
     expect(plan.findings.filter(({ severity }) => severity === 'error')).toMatchObject([{ code: 'window_needed' }]);
