@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 
-import { COPIED_DATA, CURRENT_DATA, installGuestTable, untilRecoveryEnds } from './guest-table/install.ts';
+import { COPIED_DATA, CURRENT_DATA, hasRecoveryEnded, installGuestTable } from './guest-table/install.ts';
 import { guestsWhere, ROWS } from './guest-table/rows.ts';
 import { configPathOf, rrdOn, startCommandOf, writeVolumes } from './guests.ts';
 import { dataOf, guestsOn, serviceStatesOn } from './ha.ts';
@@ -35,7 +35,7 @@ describeInOwnLab('the guests of a lost Proxmox VE node', { clusters: ['pve:2:pve
 
   it('start on the survivor, wait in recovery or end in error, as the table says', async () => {
     await lost().powerOff();
-    await untilRecoveryEnds(survivor());
+    await eventually(() => hasRecoveryEnded(survivor())).toBe(true);
     const managed = ROWS.filter(({ fate }) => fate !== 'unmanaged').map(({ guest, fate }) => [guest, fate]);
     const usual = { 'vm:100': 'started', 'vm:101': 'started' };
     expect(await serviceStatesOn(survivor())).toEqual({ ...usual, ...Object.fromEntries(managed) });
@@ -59,7 +59,6 @@ describeInOwnLab('the guests of a lost Proxmox VE node', { clusters: ['pve:2:pve
       'vm:149': "usb mapping not found for 'dongle'",
       'vm:150': "directory mapping not found for 'files'",
       'vm:151': "no PCI device found for '0000:02:00.0'",
-      'vm:152': "volume 'local:iso/deleted.iso' does not exist",
     });
     expect(failures.filter(([, guest]) => guest === 'vm:140')).toHaveLength(4);
   });

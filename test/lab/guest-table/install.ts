@@ -50,13 +50,10 @@ export async function installGuestTable(pair: Pair): Promise<readonly Sync[]> {
   return syncs;
 }
 
-/** Waits until HA has done all that it will do about the guests of the lost node. It asks nothing about where they should end. */
-export function untilRecoveryEnds(survivor: LabHost): Promise<void> {
-  const hasEnded = async (): Promise<boolean> => {
-    const [states, running] = [await serviceStatesOn(survivor), await guestsOn(survivor)];
-    return Object.entries(states).every(([guest, state]) => state !== 'started' || running.includes(guest));
-  };
-  return until('HA has started or given up each guest', hasEnded, PATIENTLY);
+/** Whether HA has started or given up each of its guests. It asks nothing about which of the two. */
+export async function hasRecoveryEnded(survivor: LabHost): Promise<boolean> {
+  const [states, running] = [await serviceStatesOn(survivor), await guestsOn(survivor)];
+  return Object.entries(states).every(([guest, state]) => state !== 'started' || running.includes(guest));
 }
 
 function syncsTo(target: string): Sync[] {

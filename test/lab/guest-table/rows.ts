@@ -80,7 +80,11 @@ export const ROWS: readonly Row[] = [
   vm(149, 'mapped-usb', 'error', 'nas', 'usb0: mapping=dongle'),
   vm(150, 'mapped-directory', 'error', 'nas', 'virtiofs0: files'),
   vm(151, 'raw-pci', 'error', 'nas', 'hostpci0: 0000:02:00.0'),
-  { ...vm(152, 'already-failed', 'error', 'nas', 'ide2: local:iso/deleted.iso,media=cdrom'), isOff: true },
+  {
+    ...vm(152, 'already-failed', 'error', 'nas', 'ide2: local:iso/deleted.iso,media=cdrom'),
+    resource: ['max_relocate 0', 'state started'],
+    isOff: true,
+  },
 
   { ...vm(160, 'switched-off', 'unmanaged', 'nas'), isOff: true },
   { ...vm(161, 'template', 'unmanaged', 'nas', 'template: 1'), isOff: true },
