@@ -62,8 +62,11 @@ const showCluster = async (session: Session, cluster: Cluster): Promise<ExitCode
   const recoveries = recoveriesText(incidents.items.find(({ guests }) => guests.length > 0)?.guests);
   const text = [
     ...(recoveries.length > 0 ? [`Since the failure of a node:\n${indented(recoveries.join('\n'))}`] : []),
-    `${fullName(cluster)}: ${answer.headline}`,
-    ...(answer.guests.length > 0 ? [table(answer.guests, GUEST_COLUMNS)] : []),
+    `${fullName(cluster)}, if ${recoveries.length > 0 ? 'another' : 'a'} node failed: ${answer.headline}`,
+    // While a node is down, the table would show where the guests ran before.
+    ...(answer.guests.length > 0 && !(answer.problem && recoveries.length > 0)
+      ? [table(answer.guests, GUEST_COLUMNS)]
+      : []),
     ...unprotectedText(answer),
   ];
   const nameOf = ({ id }: { id: number }): string => String(id);

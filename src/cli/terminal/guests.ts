@@ -2,7 +2,7 @@ import { guestTitle } from '../../../client/guest-title.ts';
 import type { GuestPrediction, GuestRecovery, Guests, GuestTally } from '../../../client/umpire.ts';
 import { pathOf, quoted } from '../find.ts';
 import type { Columns } from './terminal.ts';
-import { age, indented } from './text.ts';
+import { age, counted, indented } from './text.ts';
 
 type Named = Parameters<typeof pathOf>[0];
 
@@ -35,9 +35,23 @@ const predictionText = (guest: GuestPrediction): string => {
   return `${guestTitle(guest)} on ${guest.node}: ${outcomeOf(guest)}\n${indented(details.join('\n'))}`;
 };
 
-/** The guests that are not protected, each with its reasons, and the warnings. */
+/** These have nothing to do with the guest. */
+const OF_CLUSTER: readonly string[] = ['no_quorum', 'quorum_unknown', 'evidence_outdated'];
+
+/** A reason that concerns the whole cluster is given once. */
+const reasonsText = (guests: readonly GuestPrediction[]): string[] => {
+  const isOfCluster = ({ reasons }: GuestPrediction): boolean => reasons.every(({ code }) => OF_CLUSTER.includes(code));
+  const common = guests.filter(isOfCluster);
+  const reasons = new Set(common.flatMap(({ reasons: own }) => own.map(({ why, fix }) => `${why} Fix: ${fix}`)));
+  return [
+    ...(common.length > 0 ? [`${counted(common.length, 'guest')}: ${[...reasons].join(' ')}`] : []),
+    ...guests.filter((guest) => !isOfCluster(guest)).map(predictionText),
+  ];
+};
+
+/** The guests that are not protected, with their reasons, and the warnings. */
 export const unprotectedText = ({ guests, warnings, problem, readAt }: Guests): string[] => [
-  ...guests.filter(({ isProtected, isNeeded }) => isNeeded && !isProtected).map(predictionText),
+  ...reasonsText(guests.filter(({ isProtected, isNeeded }) => isNeeded && !isProtected)),
   ...warnings.map(({ message, subject }) => `Warning: ${message} (${subject})`),
   ...(problem ? [`${problem.message}${readAt ? ` The last complete reading is ${age(readAt)} old.` : ''}`] : []),
 ];

@@ -42,7 +42,8 @@ export const incidentText = (incident: Incident): string => {
   const handling = `${takenBy?.kind === 'token' ? 'taken by ' : ''}${handlingOf(incident)}`;
   const body = [
     diagnosisText(diagnosis),
-    ...recoveriesText(incident.guests),
+    // The incident of the node lists the same guests.
+    ...(diagnosis.cause === 'guest_down' ? [] : recoveriesText(incident.guests)),
     ...affectedText(incident),
     ...waitingText(incident),
     ...(note ? [`Note: ${note}`] : []),

@@ -101,6 +101,7 @@ function measurements(  line, field, key) {
   while ((getline line <".rrd") > 0) {
     split(line, field, ":"); split(field[1], key, "/")
     if (key[1] ~ /-vm/) print "status " word(key[2]) pair("uptime", field[2]) pair("state", field[4]) pair("time", field[6])
+    if (key[1] ~ /-node/ && key[2] != self) print "peer " word(key[2]) pair("time", field[4])
     if (key[2] != self) continue
     if (key[1] ~ /-node/) print "capacity -" pair("processors", field[6]) pair("total", field[9]) pair("used", field[10]) pair("available", field[17])
     if (key[1] ~ /-storage/) print "active " word(key[3])

@@ -49,6 +49,7 @@ const MONTHLY = {
 const NOBODY_REFUSED = '/v1/refused-subjects/01900000-0000-7000-8000-000000000000';
 
 const statusPage: Row['at'] = ({ customerId }) => `/v1/customers/${customerId}/status-page`;
+const notNeeded: Row['at'] = ({ clusterId }) => `/v1/clusters/${clusterId}/guests/100/not-needed`;
 
 const NEW_NODE = { nodes: [{ address: 'new.example' }] };
 const onboarding =
@@ -186,6 +187,9 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   'get /v1/clusters/{id}/vote-history': read(({ clusterId }) => `/v1/clusters/${clusterId}/vote-history`),
   'get /v1/clusters/{id}/certificates': read(({ clusterId }) => `/v1/clusters/${clusterId}/certificates`),
   'get /v1/clusters/{id}/what-if': read(({ clusterId }) => `/v1/clusters/${clusterId}/what-if?down=1`),
+  'get /v1/clusters/{id}/guests': read(({ clusterId }) => `/v1/clusters/${clusterId}/guests`),
+  'put /v1/clusters/{id}/guests/{guestId}/not-needed': operate(notNeeded, { own: 204 }),
+  'delete /v1/clusters/{id}/guests/{guestId}/not-needed': operate(notNeeded, { own: 204 }),
   'get /v1/clusters/{id}/availability': read(({ clusterId }) => `/v1/clusters/${clusterId}/availability`),
   'post /v1/clusters/{id}/readings': {
     needs: 'agent',
@@ -321,6 +325,7 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   'get /v1/fleet/field': read('/v1/fleet/field'),
   'get /v1/fleet/days': read(({ clusterId }) => `/v1/fleet/days?clusterIds=${clusterId}`),
   'get /v1/fleet/customers': read(({ customerId }) => `/v1/fleet/customers?customerIds=${customerId}`),
+  'get /v1/fleet/guests': read('/v1/fleet/guests'),
   'get /v1/fleet/exposure': read('/v1/fleet/exposure'),
   'get /v1/customers/{id}/status-page': read(statusPage),
   'post /v1/customers/{id}/status-page': admin(statusPage, { own: 201 }),

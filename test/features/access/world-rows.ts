@@ -2,6 +2,9 @@ import { Approval } from '../../../src/access/approvals/approval.entity.ts';
 import { Campaign, CampaignMember } from '../../../src/renewal/campaigns/campaign.entity.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { SightedCertificate } from '../../../src/certificates/sighted-certificate.entity.ts';
+import { GuestEvidenceRow, GuestState } from '../../../src/guests/guests.entity.ts';
+import { reportIn } from '../../../src/guests/rules/evidence/read-report.ts';
+import { firstState, nextState } from '../../../src/guests/rules/next-state.ts';
 import { Node } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { InvitationLine, Tunnel } from '../../../src/inventory/tunnels/tunnel.entity.ts';
 import { DAY_MS, HOUR_MS, plus } from '../../../src/kernel/time.ts';
@@ -77,6 +80,7 @@ export const putRowsOf = async (app: TestApp, whose: Whose): Promise<OwnRows> =>
     await putApproval(tx, app, whose, ids);
     await putReport(tx, app, whose, ids);
     await putTunnel(tx, app, whose, ids);
+    await putGuest(tx, app, whose);
     for (const channel of ['webhook', 'mail'] as const) await putDelivery(tx, app, whose, ids, channel);
   });
   return ids;
@@ -84,6 +88,14 @@ export const putRowsOf = async (app: TestApp, whose: Whose): Promise<OwnRows> =>
 
 const numberNodes = async (tx: Transaction, clusterId: string): Promise<void> => {
   for (const [position, nodeId] of [1, 2].entries()) await tx.manager.update(Node, { clusterId, position }, { nodeId });
+};
+
+const putGuest = async (tx: Transaction, { clock }: TestApp, { low, clusterId, customerId }: Whose): Promise<void> => {
+  const at = clock.now();
+  const report = reportIn(`node ${low}-1 quorate=1 time=1\nguest 100 node=${low}-1 name=${low}-mail\nend`, at);
+  const { state, evidence } = nextState(firstState(at), null, { at, results: [report], failures: [] }, []);
+  await insertRows(tx, GuestState, { ...state, clusterId, customerId, evaluateAt: null });
+  if (evidence) await insertRows(tx, GuestEvidenceRow, { clusterId, customerId, evidence });
 };
 
 const putTunnel = async (tx: Transaction, { clock }: TestApp, whose: Whose, ids: OwnRows): Promise<void> => {

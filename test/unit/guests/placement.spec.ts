@@ -31,6 +31,20 @@ describe('the rules of HA, for guest 100 on the first node', () => {
     ['apart', 2, [1, 2], related('negative', 100, 101), 'stays_down kept_apart'],
     ['apart, with a free node', 3, [1, 2], related('negative', 100, 101), 'restarts'],
     ['apart from more than fit', 2, [1, 2, 2], related('negative', 100, 101, 102), 'unknown ha_unknown'],
+    [
+      'contradictory for another guest',
+      2,
+      [1, 1],
+      onNodes('pve1', '\tstrict 1', 'vm:100,vm:101') + onNodes('pve2', '', 'vm:101'),
+      'unknown ha_unknown',
+    ],
+    [
+      'apart, but on one node',
+      2,
+      [1, 2],
+      related('negative', 100, 101) + onNodes('pve2', '', 'vm:100,vm:101'),
+      'unknown ha_unknown',
+    ],
     ['together', 2, [1, 1], related('positive', 100, 101), 'restarts'],
     [
       'together with a bound guest',

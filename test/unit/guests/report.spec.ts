@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { NodeReport } from '../../../src/guests/rules/evidence/evidence.ts';
 import { reportIn } from '../../../src/guests/rules/evidence/read-report.ts';
 import { Site, STORAGES } from './site.ts';
 
@@ -65,6 +66,14 @@ it('gives the same evidence while only the times and the memory change', () => {
   site.now += 900;
   site.replicated(100, { last_sync: site.now - 30 }).nodes['pve2'] = { freeGiB: 31 };
   expect(site.read()).toMatchObject({ setup, nodes });
+});
+
+it('does not take the last status from a failed node for that of a guest that runs here', () => {
+  site.guest(100, '').guest(101, '', { node: 'pve2' }).move(100, 'pve2');
+  const text = site.printedOn('pve2').stdout.trim();
+  const failed = text.replace(/^((?:peer pve1|status 100) .*time=)\d+/gm, `$1${site.now - 25}`);
+  const runningIn = (one: string) => [...(reportIn(one, site.at) as NodeReport).startedAt.keys()];
+  expect([runningIn(text), runningIn(failed)]).toEqual([[100, 101], [101]]);
 });
 
 it('reads a thousand guests, and refuses more', () => {

@@ -156,7 +156,7 @@ describe('a replicated guest', () => {
     ['runs every night', { age: 80_000 }, '\tschedule 2:30', 'restarts_from_copy'],
     ['runs on Sundays', { age: 500_000 }, '\tschedule sun 01:00', 'restarts_from_copy'],
     ['is being removed', { age: 60 }, '\tremove_job full', 'stays_down local_disk'],
-  ])('whose job %s', (_, { age, ...state }: { age?: number }, job, expected) => {
+  ])('whose job %s', (_, { age, ...state }: { age?: number; fail_count?: number }, job, expected) => {
     site.guest(100, ON_ZFS).replicated(100, { last_sync: age ? site.now - age : 0, ...state }, job);
     expect(outcome()).toBe(expected);
   });

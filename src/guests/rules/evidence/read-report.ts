@@ -3,8 +3,11 @@ import { thingOf, type Evidence, type Figures, type NodeFacts, type NodeReport, 
 import { byId, factsIn, NO_FACT, type Fact, type Facts, type ReportProblem } from './facts.ts';
 import { NODE_NAME, setupIn } from './read-setup.ts';
 
-/** HA's managers and pvestatd write their status every 10 seconds. */
+/** HA's managers and pvestatd write their status this often. */
+const ROUND_S = 10;
 const SILENT_S = 90;
+/** In a round, pvestatd measures the guests up to this long after their node. */
+const MEASURING_S = 5;
 const MIB = 1024 * 1024;
 
 /** The node's clock may be wrong, so only the ages of its times count. */
@@ -57,6 +60,16 @@ const replicaOf = (fact: Fact, node: Fact, at: Instant): Replica => ({
 });
 
 /**
+ * After a guest has been moved here, the last status from its failed node remains for a moment, and says that it runs. That status is
+ * from the last round of pvestatd there.
+ */
+const ownStatusesIn = (facts: Facts, node: Fact): Fact[] => {
+  const ages = facts('peer').map((peer) => ageOf(peer, node));
+  const lastRound = Math.min(...ages.filter((age) => age > ROUND_S + MEASURING_S));
+  return facts('status').filter((status) => isRecent(status, node) && ageOf(status, node) < lastRound - MEASURING_S);
+};
+
+/**
  * Reads the output of `look-guests.sh`.
  * @param at when the node has printed it
  */
@@ -68,8 +81,7 @@ export const reportIn = (text: string, at: Instant): NodeReport | ReportProblem 
   const setup = setupIn(facts);
   const ownIds = new Set(setup.guests.filter((guest) => guest.node === node.id).map(({ id }) => String(id)));
   const isOwn = ({ id }: Fact): boolean => ownIds.has(id);
-  // After HA has moved a guest here, its last status from the failed node remains for a moment.
-  const running = facts('status').filter((one) => isOwn(one) && one.text('state') === 'running' && isRecent(one, node));
+  const running = ownStatusesIn(facts, node).filter((one) => isOwn(one) && one.text('state') === 'running');
   const startOf = (status: Fact): Instant => before(at, ageOf(status, node) + (status.number('uptime') ?? 0));
   const synced = facts('replica').filter((one) => isOwn(one) && (one.number('time') ?? 0) > 0);
   return {

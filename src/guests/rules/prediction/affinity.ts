@@ -6,53 +6,77 @@ export interface Affinity {
   /** Which nodes they may run on. */
   readonly nodeRule: HaRule | null;
   readonly apartRules: readonly HaRule[];
-  /** A rule that is not understood, or that HA may drop because it contradicts another. */
+  /** A rule that is not understood, or contradicts another. HA then drops several rules, also of guests that are only linked to it. */
   readonly doubtfulRule: HaRule | null;
 }
 
-/** Joins rules that have a guest in common. @returns the same list for all guests of a group */
-const groupsIn = (rules: readonly HaRule[]): ReadonlyMap<number, readonly number[]> => {
+type Groups = (guestId: number) => readonly number[];
+
+/** Joins rules that have a guest in common. All guests of a group get the same list. */
+const groupsIn = (rules: readonly HaRule[]): Groups => {
   const groups = new Map<number, number[]>();
-  for (const { guestIds } of rules.filter(({ kind }) => kind === 'together')) {
-    const parts = new Set(guestIds.map((id) => groups.get(id) ?? [id]));
-    const [largest = [], ...others] = [...parts].toSorted((a, b) => b.length - a.length);
-    for (const id of others.flat()) largest.push(id);
-    for (const id of [...guestIds, ...others.flat()]) groups.set(id, largest);
+  const groupOf = (id: number): number[] => groups.get(id) ?? groups.set(id, [id]).get(id) ?? [];
+  for (const { guestIds } of rules) {
+    const [largest = [], ...others] = [...new Set(guestIds.map(groupOf))].toSorted((a, b) => b.length - a.length);
+    for (const id of others.flat()) {
+      largest.push(id);
+      groups.set(id, largest);
+    }
   }
-  return groups;
+  return groupOf;
 };
 
-const hasPriorities = ({ nodes }: HaRule): boolean => new Set(nodes.map(({ priority }) => priority)).size > 1;
+const ofKind = (rules: readonly HaRule[], wanted: HaRule['kind']): HaRule[] =>
+  rules.filter(({ kind }) => kind === wanted);
 
-const affinityOf = (guestIds: readonly number[], all: readonly HaRule[], nodeCount: number): Affinity => {
-  const rules = [...new Set(all)];
-  const [nodeRule = null, secondNodeRule] = rules.filter(({ kind }) => kind === 'nodes');
-  const apartRules = rules.filter(({ kind }) => kind === 'apart');
-  const members = new Set(guestIds);
-  const isImpossible = (apart: HaRule): boolean =>
-    apart.guestIds.length > nodeCount || apart.guestIds.filter((id) => members.has(id)).length > 1;
-  const hasPartners = guestIds.length > 1 || apartRules.length > 0;
-  const doubtfulRule =
-    rules.find(({ kind }) => kind === 'unknown') ??
-    secondNodeRule ??
-    apartRules.find(isImpossible) ??
-    (nodeRule && hasPartners && hasPriorities(nodeRule) ? nodeRule : null);
-  return { guestIds, nodeRule, apartRules, doubtfulRule };
+/** The checks of `check_feasibility` in PVE::HA::Rules. */
+const isDoubtful = (
+  rule: HaRule,
+  together: Groups,
+  nodeRulesOf: (id: number) => HaRule[],
+  nodeCount: number,
+): boolean => {
+  const { kind, guestIds } = rule;
+  if (kind === 'unknown') return true;
+  if (kind === 'nodes') return guestIds.some((id) => nodeRulesOf(id).length > 1);
+  if (kind === 'apart' && (guestIds.length > nodeCount || new Set(guestIds.map(together)).size < guestIds.length))
+    return true;
+  const bound = guestIds.filter((id) => nodeRulesOf(id).length > 0);
+  const nodeRules = [...new Set(bound.flatMap(nodeRulesOf))];
+  const hasPriorities = nodeRules.some(({ nodes }) => nodes.some(({ priority }) => priority !== nodes[0]?.priority));
+  const allowed = new Set(nodeRules.flatMap(({ nodes }) => nodes.map(({ name }) => name)));
+  return hasPriorities || (kind === 'apart' && allowed.size < bound.length);
 };
 
 /** @returns a function that gives the affinity of a guest */
 export const affinitiesIn = ({ rules }: Setup, nodeCount: number): ((guestId: number) => Affinity) => {
-  const groups = groupsIn(rules);
-  const mentions = Map.groupBy(
-    rules.flatMap((rule) => rule.guestIds.map((guestId) => ({ guestId, rule }))),
-    ({ guestId }) => guestId,
-  );
-  const known = new Map<number | undefined, Affinity>();
+  const [together, linked] = [groupsIn(ofKind(rules, 'together')), groupsIn(rules)];
+  const mentions = rules.flatMap((rule) => rule.guestIds.map((guestId) => ({ guestId, rule })));
+  const rulesBy = (groupOf: (id: number) => unknown): Map<unknown, HaRule[]> =>
+    new Map(
+      [...Map.groupBy(mentions, ({ guestId }) => groupOf(guestId))].map(([group, own]) => [
+        group,
+        [...new Set(own.map(({ rule }) => rule))],
+      ]),
+    );
+  const [ofGuest, ofGroup] = [rulesBy((id) => id), rulesBy(together)];
+  const nodeRulesOf = (id: number): HaRule[] => ofKind(ofGuest.get(id) ?? [], 'nodes');
+  const doubtful = [
+    ...[...ofGroup.values()].flatMap((own) => ofKind(own, 'nodes').slice(1)),
+    ...rules.filter((rule) => isDoubtful(rule, together, nodeRulesOf, nodeCount)),
+  ];
+  const doubts = new Map(doubtful.map((rule) => [linked(rule.guestIds[0] ?? 0), rule]));
+  const known = new Map<readonly number[], Affinity>();
   return (guestId) => {
-    const guestIds = groups.get(guestId) ?? [guestId];
-    const ownRules = (): HaRule[] => guestIds.flatMap((id) => mentions.get(id) ?? []).map(({ rule }) => rule);
-    const affinity = known.get(guestIds[0]) ?? affinityOf(guestIds, ownRules(), nodeCount);
-    known.set(guestIds[0], affinity);
+    const guestIds = together(guestId);
+    const own = ofGroup.get(guestIds) ?? [];
+    const affinity = known.get(guestIds) ?? {
+      guestIds,
+      nodeRule: ofKind(own, 'nodes')[0] ?? null,
+      apartRules: ofKind(own, 'apart'),
+      doubtfulRule: doubts.get(linked(guestId)) ?? null,
+    };
+    known.set(guestIds, affinity);
     return affinity;
   };
 };

@@ -29,9 +29,9 @@ const preferred = (rule: HaRule | null, online: readonly NodeFacts[]): readonly 
   return highest === -Infinity ? [] : online.filter((node) => priorityOf(node) === highest);
 };
 
-/** As `select_service_node` in PVE::HA::Manager. */
+/** As `select_service_node` in PVE::HA::Manager. That may narrow the choice further, to keep guests together. */
 const select = (affinity: Affinity, affinityOf: (id: number) => Affinity, loss: Loss): Placement => {
-  const { guestIds, nodeRule, apartRules, doubtfulRule } = affinity;
+  const { nodeRule, apartRules, doubtfulRule } = affinity;
   const online = loss.survivors.filter(({ isInHaMaintenance }) => !isInHaMaintenance);
   if (online.length === 0) return { reason: because('node_in_maintenance', loss.survivors[0]?.name) };
   if (doubtfulRule) return { reason: because('ha_unknown', doubtfulRule.name) };
@@ -48,11 +48,8 @@ const select = (affinity: Affinity, affinityOf: (id: number) => Affinity, loss: 
   // Rivals that are recovered at the same time may take the last free nodes.
   if (free.length <= rivals.filter((nodes) => nodes.some((node) => loss.lost.has(node))).length)
     return { reason: because('ha_unknown', apartRules[0]?.name) };
-  const partners = new Set(active(guestIds).map(({ node }) => node));
-  const withPartners = free.filter(({ name }) => partners.has(name));
-  const targets = withPartners.length > 0 ? withPartners : free;
-  const idle = targets.find(({ runsLocalHaManager }) => !runsLocalHaManager);
-  return idle ? { reason: because('ha_not_running', idle.name) } : { targets };
+  const idle = free.find(({ runsLocalHaManager }) => !runsLocalHaManager);
+  return idle ? { reason: because('ha_not_running', idle.name) } : { targets: free };
 };
 
 /** @returns a function that says where HA would recover a guest */

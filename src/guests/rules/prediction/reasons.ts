@@ -15,7 +15,7 @@ const [down, unknown] = [leadsTo('stays_down'), leadsTo('unknown')];
 
 /** Everything that keeps a guest from being protected. Never reuse a code for another meaning. */
 export const REASONS = {
-  no_quorum: down('The cluster would lose its quorum.', 'Repair the vote first.'),
+  no_quorum: down('The cluster would lose its quorum.', 'Bring back the missing node or vote first.'),
   not_under_ha: leadsTo('by_hand')('It is not under HA.', 'Add it under Datacenter > HA.'),
   ha_error: down(
     'HA has already failed to run it.',

@@ -17,7 +17,10 @@ export const DE_GUESTS = {
     stays_down: 'bleibt aus',
   },
   reasons: {
-    no_quorum: { why: 'Der Cluster würde sein Quorum verlieren.', fix: 'Stellen Sie zuerst die Stimme wieder her.' },
+    no_quorum: {
+      why: 'Der Cluster würde sein Quorum verlieren.',
+      fix: 'Holen Sie zuerst den fehlenden Knoten oder die fehlende Stimme zurück.',
+    },
     not_under_ha: { why: 'Er steht nicht unter HA.', fix: 'Fügen Sie ihn unter Rechenzentrum > HA hinzu.' },
     ha_error: {
       why: 'HA konnte ihn schon jetzt nicht starten.',

@@ -17,7 +17,7 @@ export const FR_GUESTS = {
     stays_down: 'reste arrêté',
   },
   reasons: {
-    no_quorum: { why: 'Le cluster perdrait son quorum.', fix: 'Rétablissez d’abord le vote.' },
+    no_quorum: { why: 'Le cluster perdrait son quorum.', fix: 'Rétablissez d’abord le nœud ou le vote manquant.' },
     not_under_ha: { why: 'Il n’est pas géré par la HA.', fix: 'Ajoutez-le dans Centre de données > HA.' },
     ha_error: {
       why: 'La HA n’a déjà pas réussi à le faire tourner.',

@@ -1,0 +1,65 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { User } from '../../cli/user.ts';
+import { ADMIN_TOKEN, TestClock } from '../app.ts';
+import { ISO, LOCAL, SHARED, startGuestsApp, type GuestsApp } from './guests-app.ts';
+
+let app: GuestsApp;
+let user: User;
+beforeAll(async () => {
+  const clock = new TestClock();
+  clock.advance(Date.now() - clock.now());
+  app = await startGuestsApp(undefined, { clock });
+  user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+  app.site.guest(100, `name: mail\n${SHARED}`).guest(101, `name: till\n${LOCAL}`).guest(102, SHARED, { ha: null });
+  app.site.guest(103, 'scsi0: tank:vm-103-disk-0').replicated(103, { last_sync: app.site.now - 600 });
+  app.site.guest(104, SHARED, { node: app.names[1] });
+});
+afterAll(async () => {
+  user[Symbol.dispose]();
+  await app.close();
+});
+
+it('what-if lists the guests that would not restart, and counts them in its exit code only if asked', async () => {
+  const { exitCode, out } = await user.run('what-if', 'c1', '--down', app.names[0]);
+  expect(exitCode).toBe(0);
+  expect(out).toMatch(
+    /^2 of 4 guests would restart\.\n {2}1 would start from a replica, with data that is up to 1\d ?m/m,
+  );
+  expect(out).toMatch(
+    /VM 101 \(till\) on \S+: stays down\n +A disk is on local storage.*\(scsi0: local-lvm\) Fix: Move/,
+  );
+  expect(out).toMatch(/VM 102 on \S+: can be started by hand\n[^]* && qm start 102$/m);
+  expect(out).not.toContain('mail');
+  const counted = await Promise.all(app.names.map((node) => user.run('what-if', 'c1', '--down', node, '--guests')));
+  expect(counted.map((one) => one.exitCode)).toEqual([1, 0]);
+});
+
+it('vote has one line, and keeps its exit code', async () => {
+  const { exitCode, out } = await user.run('vote', 'c1');
+  expect([exitCode, out]).toEqual([
+    0,
+    expect.stringMatching(/^3 of 5 guests would restart\. To see why: umpire guests /m),
+  ]);
+});
+
+it('guests lists the fleet, and marks guests by id or name', async () => {
+  expect(await user.run('guests')).toMatchObject({
+    exitCode: 1,
+    out: expect.stringMatching(/The customer +c1 +yes +3 of 5/),
+  });
+  expect(await user.run('guests', 'c1', '--not-needed', '102,999')).toMatchObject({ exitCode: 2 });
+  expect((await app.guests()).counts.total).toBe(5);
+  expect(await user.run('guests', 'c1', '--not-needed', 'TILL, vm:102')).toMatchObject({ exitCode: 0 });
+  expect(await user.run('guests', 'c1')).toMatchObject({ exitCode: 0, out: expect.stringContaining('3 of 3 guests') });
+  expect((await user.run('guests')).exitCode).toBe(0);
+  await user.run('guests', 'c1', '--needed', '101');
+  expect((await user.run('guests', 'c1', '--csv')).out).toMatch(/^101,vm,till,\S+,stays down,yes$/m);
+});
+
+it('check keeps its exit code during an incident about a guest', async () => {
+  app.site.guest(100, ISO);
+  for (let hour = 0; hour < 8; hour += 1) await app.pass(60);
+  expect((await app.incidents()).map(({ diagnosis }) => diagnosis.cause)).toEqual(['guest_unprotected']);
+  const checks = await Promise.all([user.run('check', '--customer', 'The customer'), user.run('check', 'c1')]);
+  expect(checks.map(({ exitCode }) => exitCode)).toEqual([0, 0]);
+});
