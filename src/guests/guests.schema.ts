@@ -11,7 +11,7 @@ import { OUTCOMES, REASON_CODES, REASONS } from './rules/prediction/reasons.ts';
 import { WARNINGS } from './rules/prediction/warnings.ts';
 import { GUEST_VERDICTS, headlineOf, type Tally } from './rules/protection.ts';
 
-const PROBLEMS: Readonly<Record<NonNullable<GuestsAnswer['problem']>, string>> = {
+export const PROBLEMS: Readonly<Record<NonNullable<GuestsAnswer['problem']>, string>> = {
   not_onboarded: 'Umpire reads the guests only of onboarded clusters.',
   not_read_yet: 'The nodes have not been asked yet.',
   node_absent: 'A node does not answer, or has no quorum.',

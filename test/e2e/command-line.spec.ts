@@ -113,7 +113,7 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     const file = user.file('cluster.csv', `\ufeff${rows.join('\r\n')}\r\n`);
     expect(await succeeds('import', file, '--plan', ...ownKey)).toContain('Bäckerei Hansen (new)');
     expect(await succeeds('import', file, '--yes', ...ownKey)).toMatch(
-      /^pve \(Bäckerei Hansen\) has its vote.*\nOnboarded: 2 of 2/,
+      /^pve \(Bäckerei Hansen\) has its vote.*\nNo guest would need a restart\.\nOnboarded: 2 of 2/,
     );
     expect(await succeeds('import', file, '--yes', ...ownKey)).toMatch(/^Onboarded: 2 of 2/);
   });

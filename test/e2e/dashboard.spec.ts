@@ -232,7 +232,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     expect(await page.locator('.state.ok').count()).toBe(0);
     await inspect('offline', visitor);
     await page.context().setOffline(false);
-    await visitor.heading('Every cluster would survive its next failure');
+    await visitor.heading('Every cluster would keep its quorum after a failure');
     await page.context().close();
   });
 

@@ -4,6 +4,7 @@ import { confTargets } from './targets/conf.ts';
 import { echoTargets } from './targets/echoes.ts';
 import { factTargets } from './targets/facts.ts';
 import { firewallTargets } from './targets/firewall.ts';
+import { guestTargets } from './targets/guests.ts';
 import { handOverTargets } from './targets/hand-over.ts';
 import { inventoryTargets } from './targets/inventory.ts';
 import { journalTargets } from './targets/journals.ts';
@@ -24,6 +25,7 @@ export const TARGETS: readonly Target[] = [
   ...firewallTargets,
   ...lineTargets,
   ...journalTargets,
+  ...guestTargets,
   ...handOverTargets,
   ...certificateTargets,
   ...voteStateTargets,

@@ -55,6 +55,37 @@ export const VOTES: readonly SafetyPromise[] = [
     ],
   },
   {
+    never:
+      '**Say that a guest would restart without evidence**. What it [does not understand](../how-to/guests.md) is unknown.',
+    invariants: [45],
+    proofs: [
+      ['unit/guests/start.spec.ts', 'invariant 45'],
+      ['unit/guests/placement.spec.ts', 'invariant 45'],
+      ['features/guests/predictions.spec.ts', 'are said to survive only on evidence (invariant 45)'],
+      ['e2e/guests.spec.ts', 'invariant 45'],
+    ],
+    mutations: [
+      {
+        what: 'takes a setting that it does not know for harmless',
+        file: 'src/guests/rules/prediction/start.ts',
+        from: "if (need.kind === 'unknown') return 'setting_unknown';",
+        to: "if (need.kind === 'unknown') return null;",
+      },
+      {
+        what: 'takes a local ISO image for present',
+        file: 'src/guests/rules/prediction/start.ts',
+        from: "? null : 'local_file'",
+        to: '? null : null',
+      },
+      {
+        what: 'believes old evidence',
+        file: 'src/guests/rules/prediction/predict.ts',
+        from: 'now - knowledge.readAt > EVIDENCE_LASTS_MS',
+        to: 'now - knowledge.readAt > 2 * EVIDENCE_LASTS_MS',
+      },
+    ],
+  },
+  {
     never: "**Let a node's own report improve the state of its vote**.",
     invariants: [21],
     proofs: [

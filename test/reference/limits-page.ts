@@ -11,6 +11,7 @@ const paceOf = ({ burst, everyMs }: Rate): string => `${burst} at once, then one
 const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Hosts and jobs': {
     'nodes of a cluster': count('discovery.ts', 'MAX_NODES'),
+    'guests of a cluster': `${count('evidence/facts.ts', 'MOST_GUESTS')}, with ${size('facts/guests.ts', 'GUEST_FACTS_LIMIT')} of facts`,
     '`corosync.conf`': `${size('conf/parse.ts', 'MAX_FILE_BYTES')}, ${count('conf/parse.ts', 'MAX_FILE_LINES')} lines`,
     'difference between the clocks of Umpire and a host': time('host-gates.ts', 'MAX_SKEW_MS'),
     'connecting to a host': time('reach-hosts.ts', 'CONNECT_MS'),

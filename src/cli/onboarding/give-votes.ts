@@ -195,7 +195,7 @@ export class GiveVotes {
     const jobs = await this.run(approve, isQuiet, this.flags.detach);
     for (const job of jobs) {
       const text = job.state === 'done' ? `${fullName(cluster)} has its vote: ${effectOf(job)}` : outcomeOf(job);
-      const guests = job.state === 'done' && guestsLine(await readGuestsNow(this.session, cluster), cluster);
+      const guests = job.state === 'done' && (await this.guestsOf(cluster));
       const whole = guests ? `${text}\n${guests}` : text;
       if (terminal.format === 'text') terminal.print(whole);
       else terminal.say(whole);
@@ -203,6 +203,11 @@ export class GiveVotes {
         this.failures.push(await awaitRestriction(this.session, onboarding));
     }
     return jobs;
+  }
+
+  /** The cluster has its vote, whatever becomes of this question. */
+  private async guestsOf(cluster: Cluster): Promise<string | null> {
+    return guestsLine(await readGuestsNow(this.session, cluster).catch(() => undefined), cluster);
   }
 
   /** Only now is it known from which addresses the nodes connect, so the warnings of this plan come last. */

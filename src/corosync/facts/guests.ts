@@ -10,7 +10,7 @@ export interface Guest {
 }
 
 /** The most that `look-guests.sh` may print, in bytes: a thousand guests with ten disks or networks each. */
-export const GUEST_FACTS_LIMIT = 1_000_000;
+export const GUEST_FACTS_LIMIT = 1024 * 1024;
 
 const MAC_OR_UUID = /^(?:[0-9a-f]{2}(?::[0-9a-f]{2}){5}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$/;
 /** The loopback interface and firmware without a UUID have the same value everywhere. */

@@ -3,6 +3,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { NodeReport } from '../../../src/guests/rules/evidence/evidence.ts';
 import { reportIn } from '../../../src/guests/rules/evidence/read-report.ts';
+import { chanceOf } from '../../faults/chance.ts';
+import { mutatedText, textSeeds } from '../../fuzz/mutate-text.ts';
+import { everyKind, FILES } from './every-kind.ts';
 import { Site, STORAGES } from './site.ts';
 
 let site: Site;
@@ -75,6 +78,28 @@ it('does not take the last status from a failed node for that of a guest that ru
   const runningIn = (one: string) => [...(reportIn(one, site.at) as NodeReport).startedAt.keys()];
   expect([runningIn(text), runningIn(failed)]).toEqual([[100, 101], [101]]);
 });
+
+it('prints what the fuzzer starts from', () => {
+  using whole = everyKind();
+  const lines = (text: string) => text.trim().split('\n').toSorted();
+  for (const node of ['pve1', 'pve2'])
+    expect(lines(whole.printedOn(node).stdout)).toEqual(
+      lines(readFileSync(new URL(`../../fixtures/guests/${node}.txt`, import.meta.url), 'utf8')),
+    );
+});
+
+it('prints a report that can be read, whatever is in the files', () => {
+  using whole = everyKind();
+  const chance = chanceOf(Number(process.env['UMPIRE_FUZZ_SEED'] ?? 1));
+  const seeds = textSeeds(Object.values(FILES), ['[', ']', '\\', '\r', '\t', '=', ':', ',', '%s', '"', 'é', '\0']);
+  for (let round = 0; round < Number(process.env['UMPIRE_FUZZ_ROUNDS'] ?? 60); round += 1) {
+    const damaged = Object.entries(FILES).map(([path, text]) => [path, mutatedText(text, chance, seeds)] as const);
+    for (const [path, text] of damaged) whole.write(path, text.slice(0, 100_000));
+    const { stdout, stderr } = whole.printedOn('pve1');
+    const report = reportIn(stdout.trim(), whole.at);
+    expect([stderr, report === 'unreadable' && stdout.slice(0, 5_000)], `round ${round}`).toEqual(['', false]);
+  }
+}, 600_000);
 
 it('reads a thousand guests, and refuses more', () => {
   for (let id = 100; id < 1_100; id += 1)

@@ -4,6 +4,8 @@ import { STEPS } from '../../../src/changes/catalogue.ts';
 import { LINES } from '../../../src/kernel/findings/lines.ts';
 import { VOTE_FINDING_CODES } from '../../../src/votes/rules/vote-finding.ts';
 import { MINOR_EVENTS } from '../../../web/words/service/events.ts';
+import { PROBLEMS } from '../../../src/guests/guests.schema.ts';
+import { WARNINGS } from '../../../src/guests/rules/prediction/warnings.ts';
 import { words as french } from '../../../web/words/service/french.ts';
 import { words as german } from '../../../web/words/service/german.ts';
 import { read } from '../../architecture/house.ts';
@@ -14,6 +16,7 @@ const texts = new Set([
   ...STEPS.flatMap(({ title, undoTitle }) => (undoTitle ? [title, undoTitle] : [title])),
   ...Object.values(MINOR_EVENTS),
   ...ALERT_RULES.map(({ why }) => why),
+  ...Object.values({ ...WARNINGS, ...PROBLEMS }),
 ]);
 const codes = new Set([...VOTE_FINDING_CODES, ...Object.keys(LINES), ...ODD_RISKS]);
 

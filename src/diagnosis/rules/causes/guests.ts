@@ -19,7 +19,7 @@ export const GUESTS = {
     fr: ({ subject, hosts, isPlural, detail }) => ({
       what: isPlural
         ? `${subject} a ${detail} invités qui ne sont plus protégés, dont ${hosts}.`
-        : `${subject} a un invité qui n’est plus protégé : ${hosts}.`,
+        : `${subject} a un invité qui n’est plus protégé : ${hosts}.`,
       next: 'Consultez la raison et son remède.',
     }),
   },
@@ -40,7 +40,7 @@ export const GUESTS = {
     fr: ({ subject, hosts, isPlural, detail }) => ({
       what: isPlural
         ? `${subject} a ${detail} invités que la HA n’a pas redémarrés, dont ${hosts}.`
-        : `${subject} a un invité que la HA n’a pas redémarré : ${hosts}.`,
+        : `${subject} a un invité que la HA n’a pas redémarré : ${hosts}.`,
       next: 'Consultez la raison probable.',
     }),
   },

@@ -21,9 +21,9 @@ export const FR_GUESTS = {
     not_under_ha: { why: 'Il n’est pas géré par la HA.', fix: 'Ajoutez-le dans Centre de données > HA.' },
     ha_error: {
       why: 'La HA n’a déjà pas réussi à le faire tourner.',
-      fix: 'Corrigez la cause, puis mettez son état HA à « disabled » et ensuite à « started ».',
+      fix: 'Corrigez la cause, puis mettez son état HA à « disabled » et ensuite à « started ».',
     },
-    ha_disarmed: { why: 'La HA est désarmée.', fix: 'Lancez « ha-manager crm-command arm-ha » sur un nœud.' },
+    ha_disarmed: { why: 'La HA est désarmée.', fix: 'Lancez « ha-manager crm-command arm-ha » sur un nœud.' },
     ha_frozen: { why: 'La HA l’a gelé.', fix: 'Cherchez pourquoi pve-ha-lrm n’est pas revenu sur son nœud.' },
     ha_not_running: {
       why: 'Les services de la HA ne tournent pas.',
@@ -31,7 +31,7 @@ export const FR_GUESTS = {
     },
     node_in_maintenance: {
       why: 'Le nœud restant est en mode maintenance.',
-      fix: 'Lancez « ha-manager crm-command node-maintenance disable » pour ce nœud.',
+      fix: 'Lancez « ha-manager crm-command node-maintenance disable » pour ce nœud.',
     },
     restricted_to_node: {
       why: 'Une règle ou un groupe HA ne l’autorise sur aucun des nœuds restants.',
@@ -45,10 +45,10 @@ export const FR_GUESTS = {
       why: 'Un disque est sur un stockage local et n’est pas répliqué.',
       fix: 'Déplacez-le vers un stockage partagé, ou vers ZFS avec une réplication.',
     },
-    no_replica_yet: { why: 'Sa réplication n’a pas encore réussi.', fix: 'Lancez « pvesr status » sur son nœud.' },
+    no_replica_yet: { why: 'Sa réplication n’a pas encore réussi.', fix: 'Lancez « pvesr status » sur son nœud.' },
     replica_outdated: {
       why: 'Sa réplication est en retard, échoue ou est désactivée. Il démarrerait avec des données périmées.',
-      fix: 'Lancez « pvesr status » sur son nœud.',
+      fix: 'Lancez « pvesr status » sur son nœud.',
     },
     local_file: {
       why: 'Une image ISO ou un snippet manque sur le nœud restant.',
@@ -60,7 +60,7 @@ export const FR_GUESTS = {
     },
     storage_unavailable: {
       why: 'Un stockage n’est pas autorisé ou pas actif sur le nœud restant.',
-      fix: 'Vérifiez-le dans Centre de données > Stockage, et lancez « pvesm status » sur ce nœud.',
+      fix: 'Vérifiez-le dans Centre de données > Stockage, et lancez « pvesm status » sur ce nœud.',
     },
     storage_needs_node: {
       why: 'Un stockage est servi par le nœud en panne et n’est donc pas vraiment partagé.',
@@ -100,7 +100,7 @@ export const FR_GUESTS = {
     },
     path_not_shared: {
       why: 'Il utilise un dossier ou un périphérique qui peut contenir d’autres données sur le nœud restant.',
-      fix: 'S’il est le même sur tous les nœuds, ajoutez « shared=1 » à ce réglage.',
+      fix: 'S’il est le même sur tous les nœuds, ajoutez « shared=1 » à ce réglage.',
     },
     device_in_use: {
       why: 'D’autres invités peuvent occuper son périphérique sur le nœud restant.',

@@ -74,7 +74,7 @@ export const FR_SUMMARY = {
   vote: 'Ce que le vote a fait pour vous',
   onDay: (day: string, time: string, sentence: (time: string) => string) => `Le ${day}, ${sentence(time)}`,
   carriedOn: (survivor: string) => `${survivor} a continué de fonctionner, grâce au vote de l’arbitre.`,
-  restarted: (shown: string, all: string) => `Systèmes redémarrés sur un autre serveur : ${shown} sur ${all}.`,
+  restarted: (shown: string, all: string) => `Systèmes redémarrés sur un autre serveur : ${shown} sur ${all}.`,
   restOfCluster: 'Le reste du cluster',
   moreSaves: (count: number, shown: string) =>
     `Le vote a maintenu un cluster en marche ${count === 1 ? 'une' : shown} fois de plus.`,

@@ -3,6 +3,8 @@ import { breakSymptom } from '../../../../src/alerts/rules/break-symptoms.ts';
 import { certificateSymptoms } from '../../../../src/alerts/rules/certificate-symptoms.ts';
 import { conformanceSymptoms, ownRuleSymptom } from '../../../../src/alerts/rules/conformance-symptoms.ts';
 import { forcedVoteSymptom } from '../../../../src/alerts/rules/forced-vote-symptoms.ts';
+import { GUEST_RULES, guestSymptom } from '../../../../src/alerts/rules/guest-symptoms.ts';
+import { firstState } from '../../../../src/guests/rules/next-state.ts';
 import { haSymptoms } from '../../../../src/alerts/rules/ha-symptoms.ts';
 import { instanceSymptoms } from '../../../../src/alerts/rules/instance-symptoms.ts';
 import { jobSymptoms } from '../../../../src/alerts/rules/job-symptoms.ts';
@@ -71,6 +73,9 @@ describe('the rules', () => {
         ...haSymptoms({ clusterName: 'duo', findings: [], judgedAt: now }),
         forcedVoteSymptom({ clusterName: 'duo', state: 'ok', findings: [], judgedAt: now }),
         outputSymptom({ clusterName: 'duo', state: 'ok', findings: [], judgedAt: now }),
+        ...rulesInForce([], null)
+          .filter(({ name }) => GUEST_RULES.includes(name))
+          .map((rule) => guestSymptom(rule, 'duo', firstState(now), now).symptom),
         line,
         breaks,
         ...certificates,
