@@ -81,7 +81,7 @@ describeInOwnLab('the guests of a lost Proxmox VE node', { clusters: ['pve:2:pve
     const guests = ['vm:120', 'ct:121', 'vm:122'];
     for (const guest of guests) await survivor().run(`${move(guest)} && ${startCommandOf(guest)}`);
     expect(await guestsOn(survivor())).toEqual(expect.arrayContaining(guests));
-    expect(await errorOf(`${move('vm:123')} && qm start 123`)).toMatch(/^volume .* does not exist/);
+    expect(await errorOf(`${move('vm:105')} && qm start 105`)).toMatch(/^volume .* does not exist/);
   });
 
   it('leave the state error only by being disabled', async () => {

@@ -22,6 +22,7 @@ export const PAGES_OF_SUITE = {
   'manual-containers': ['containers'],
   'manual-restrict': ['restrict'],
   'run-alone': ['run-alone'],
+  guests: ['guests'],
 } as const;
 
 export type ManualSuite = keyof typeof PAGES_OF_SUITE;

@@ -62,7 +62,7 @@ export const ROWS: readonly Row[] = [
   vm(120, 'not-under-ha', 'unmanaged', 'nas'),
   container(121, 'container-not-under-ha', 'unmanaged', 'nas'),
   { ...vm(122, 'ignored', 'unmanaged', 'nas'), resource: ['state ignored'] },
-  vm(123, 'local-not-under-ha', 'unmanaged', 'local'),
+  vm(105, 'local-not-under-ha', 'unmanaged', 'local'),
 
   vm(130, 'strict-rule', 'recovery', 'nas'),
   { ...vm(131, 'restricted-group', 'recovery', 'nas'), resource: ['group only-here', 'state started'] },
