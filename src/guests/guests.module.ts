@@ -6,13 +6,13 @@ import { GuestsStore } from './guests.store.ts';
 import { MarkGuest } from './mark-guest.ts';
 import { PredictGuests } from './predict-guests.ts';
 import { ReadGuests } from './read-guests.ts';
-import { StoreReading } from './store-reading.ts';
+import { StoreReadings } from './store-readings.ts';
 import { WatchGuests } from './watch-guests.ts';
 
 @Module({
   imports: [ClustersModule, VotesModule],
   controllers: [GuestsController],
-  providers: [GuestsStore, ReadGuests, StoreReading, WatchGuests, PredictGuests, MarkGuest],
+  providers: [GuestsStore, ReadGuests, StoreReadings, WatchGuests, PredictGuests, MarkGuest],
   exports: [GuestsStore, PredictGuests],
 })
 export class GuestsModule {}

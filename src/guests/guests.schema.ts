@@ -17,7 +17,7 @@ export const PROBLEMS: Readonly<Record<NonNullable<GuestsAnswer['problem']>, str
   node_absent: 'A node does not answer, or has no quorum.',
   refused: 'The restricted nodes have no permit for this reading. Run "umpire restrict --sign".',
   unreadable: 'A node could not read the files in /etc/pve in time.',
-  too_large: `The cluster has more than ${MOST_GUESTS} guests, or more than 1 MB of facts about them.`,
+  too_large: `The cluster has more than ${MOST_GUESTS} guests, or too many rules, storages or settings.`,
 };
 
 export const guestsQuery = z.strictObject({

@@ -32,7 +32,7 @@ const DUE = `SELECT c.id, c.arbiter_id FROM clusters c
     JOIN vote_states v ON v.cluster_id = c.id
   WHERE c.kind = 'pve' AND c.state = 'onboarded'
     AND (g.due_at IS NULL OR g.due_at <= ? OR (v.judged_at > g.tried_at AND g.tried_at <= ?))
-  ORDER BY v.judged_at DESC`;
+  ORDER BY CASE WHEN v.judged_at > g.tried_at OR g.followed_since IS NOT NULL THEN 0 ELSE 1 END, c.id`;
 
 const UNWATCHED = `SELECT cluster_id FROM guest_states g
   WHERE NOT EXISTS (SELECT 1 FROM clusters c WHERE c.id = g.cluster_id AND c.state = 'onboarded') LIMIT 500`;
@@ -74,7 +74,7 @@ export class GuestsStore {
     await tx.manager.upsert(GuestEvidenceRow, { clusterId, customerId, evidence }, ['clusterId']);
   }
 
-  /** The clusters to read now. Those whose vote has just changed come first. */
+  /** The clusters to read now. Those in which a node may have failed come first. */
   async due(session: Session, now: Instant): Promise<{ id: string; arbiterId: string }[]> {
     const rows = await plainRows<{ id: string; arbiter_id: string }>(session, DUE, [now, now - SHORTEST_PAUSE_MS]);
     return rows.map(({ id, arbiter_id: arbiterId }) => ({ id, arbiterId }));

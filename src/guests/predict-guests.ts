@@ -37,10 +37,13 @@ export class PredictGuests {
 
   /** @param down the ids of the nodes that were to fail */
   afterFailure(cluster: ClusterWithNodes, answer: WhatIfAnswer, down: readonly number[]): Promise<GuestsAnswer> {
-    return this.after(cluster, async () => [failureIn(answer, down, cluster.nodes)]);
+    return this.after(cluster, () => [failureIn(answer, down, cluster.nodes)]);
   }
 
-  private async after(cluster: ClusterWithNodes, failures: () => Promise<Failure[]>): Promise<GuestsAnswer> {
+  private async after(
+    cluster: ClusterWithNodes,
+    failures: () => Failure[] | Promise<Failure[]>,
+  ): Promise<GuestsAnswer> {
     if (cluster.kind !== 'pve') return { ...NOTHING, verdict: 'not_applicable', problem: null };
     if (cluster.state !== 'onboarded') return { ...NOTHING, verdict: 'unknown', problem: 'not_onboarded' };
     const state = await this.guests.state(this.database.read, cluster.id);

@@ -10,8 +10,7 @@ import { Database } from '../platform/database/database.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';
 import { GuestsStore } from './guests.store.ts';
 import { ReadGuests } from './read-guests.ts';
-import type { Reading } from './rules/next-state.ts';
-import { StoreReading } from './store-reading.ts';
+import { StoreReadings, type ClusterReading } from './store-readings.ts';
 
 /** Clusters that are read together share a commit, and are due together again. */
 const BATCH = 25;
@@ -32,7 +31,7 @@ export class WatchGuests {
     private readonly clusters: ClustersStore,
     private readonly guests: GuestsStore,
     private readonly read: ReadGuests,
-    private readonly store: StoreReading,
+    private readonly store: StoreReadings,
     private readonly watchers: Watchers,
     @Inject(CLOCK) private readonly clock: Clock,
     loops: Loops,
@@ -51,8 +50,7 @@ export class WatchGuests {
   private async readOne(cluster: ClusterWithNodes): Promise<void> {
     const state = await this.guests.state(this.database.read, cluster.id);
     if (state && !hasElapsed(state.triedAt, SHORTEST_PAUSE_MS, this.clock.now())) return;
-    const reading = await this.read.run(cluster);
-    await this.database.write((tx) => this.store.run(tx, cluster, reading));
+    await this.store.run([{ cluster, reading: await this.read.run(cluster) }]);
   }
 
   private async run(): Promise<void> {
@@ -65,12 +63,12 @@ export class WatchGuests {
       await this.readBatch(await this.clusters.findAll(session, EVERYTHING, ids.slice(from, from + BATCH)));
   }
 
-  /** Each cluster has a unit of work of its own, so that one that fails does not take the others with it. */
   private async readBatch(clusters: readonly ClusterWithNodes[]): Promise<void> {
-    const readings: [ClusterWithNodes, Reading][] = [];
-    await this.repeat.each(clusters, BATCH, async (one) => void readings.push([one, await this.read.run(one)]));
-    await this.repeat.each(readings, BATCH, ([cluster, reading]) =>
-      this.database.write((tx) => this.store.run(tx, cluster, reading)),
-    );
+    const readings: ClusterReading[] = [];
+    await this.repeat.each(clusters, BATCH, async (cluster) => {
+      readings.push({ cluster, reading: await this.read.run(cluster) });
+    });
+    // In a fixed order, so that two processes cannot lock each other out.
+    await this.store.run(readings.toSorted((a, b) => a.cluster.id.localeCompare(b.cluster.id)));
   }
 }

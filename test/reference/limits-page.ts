@@ -12,6 +12,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Hosts and jobs': {
     'nodes of a cluster': count('discovery.ts', 'MAX_NODES'),
     'guests of a cluster': `${count('evidence/facts.ts', 'MOST_GUESTS')}, with ${size('facts/guests.ts', 'GUEST_FACTS_LIMIT')} of facts`,
+    'storages, HA rules or resource mappings of a cluster': count('evidence/facts.ts', 'MOST_OTHER_FACTS'),
     '`corosync.conf`': `${size('conf/parse.ts', 'MAX_FILE_BYTES')}, ${count('conf/parse.ts', 'MAX_FILE_LINES')} lines`,
     'difference between the clocks of Umpire and a host': time('host-gates.ts', 'MAX_SKEW_MS'),
     'connecting to a host': time('reach-hosts.ts', 'CONNECT_MS'),

@@ -144,7 +144,7 @@ onEachDatabase('messages about guests', (start) => {
         'was started by HA while pvestatd hangs',
         () => void (recover(100), (app.site.nodes[app.names[1]] = { isMeasured: false })),
       ],
-    ])('are not sent for a guest that %s', async (_, change) => {
+    ])('are not sent for a guest that %s', async (_, change: () => unknown) => {
       app.site.remove(101);
       await app.pass(1);
       app.power(false);

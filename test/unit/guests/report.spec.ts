@@ -52,7 +52,10 @@ it('runs no text of a file as a command, and changes no file', () => {
   const config = join(site.root, 'pve/nodes/pve1/qemu-server/100.conf');
   const before = readFileSync(config, 'utf8');
   expect(site.reportOf('pve1').node.unresolvedServers).toHaveLength(2);
-  expect([readdirSync(site.root).toSorted(), readFileSync(config, 'utf8')]).toEqual([['pve', 'pve1', 'pve2'], before]);
+  expect([readdirSync(site.root).toSorted(), readFileSync(config, 'utf8')]).toEqual([
+    ['hosts', 'pve', 'pve1', 'pve2'],
+    before,
+  ]);
 });
 
 it.each(['=HYPERLINK("x")', '<img/src=x>', '@here', '-rf', 'a\u001b[2Jb', 'a'.repeat(64)])(
@@ -109,6 +112,15 @@ it('reads a thousand guests, and refuses more', () => {
     for (let more = 0; more < count; more += 1) site.guest(2_000 + more, '');
     expect(reportIn(site.printedOn('pve1').stdout.trim(), site.at)).toBe('too_large');
   }
+});
+
+it.each([
+  ['rules', 301, 'rule r type=node-affinity'],
+  ['nodes in a rule', 1, `rule r nodes=${'a,'.repeat(300)}`],
+  ['values in a line', 1, `pci gpu${' nodes=a'.repeat(300)}`],
+  ['guests in all rules', 6, `rule r resources=${'vm:100,'.repeat(1_000)}`],
+])('is refused with too many %s, whatever the script allows', (_, times, line) => {
+  expect(reportIn(`node pve1 time=1\n${`${line}\n`.repeat(times)}end`, site.at)).toBe('too_large');
 });
 
 it('is not used if a line is missing at its end, or damaged (invariant 45)', () => {

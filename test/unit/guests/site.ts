@@ -1,8 +1,8 @@
+import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { expect } from 'vitest';
 import { readSections, section } from '../../../src/corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../src/corosync/scripts.ts';
 import type { NodeReport } from '../../../src/guests/rules/evidence/evidence.ts';
@@ -67,7 +67,8 @@ export class Site implements Disposable {
 
   constructor(names: readonly string[] = ['pve1', 'pve2']) {
     this.nodes = Object.fromEntries(names.map((name) => [name, {}]));
-    this.write('storage.cfg', STORAGES);
+    this.write('storage.cfg', STORAGES).writeOn('.', 'hosts');
+    for (const name of names) this.writeOn(name, '/var/lib/dpkg/status');
     for (const name of names)
       this.writeOn(name, '/proc/cpuinfo', 'model name\t: Xeon E-2336\nflags\t\t: fpu sse4_2 aes avx2\n');
   }
@@ -94,7 +95,7 @@ export class Site implements Disposable {
   }
 
   move(id: number, node: string, own: Partial<SiteGuest> = {}): void {
-    const before = this.guests.get(id) ?? expect.fail();
+    const before = this.guests.get(id) ?? assert.fail();
     const [from, to] = [before, { ...before, node }].map((one) => join(this.root, 'pve', this.configOf(id, one))) as [
       string,
       string,
@@ -105,7 +106,7 @@ export class Site implements Disposable {
   }
 
   remove(id: number): void {
-    rmSync(join(this.root, 'pve', this.configOf(id, this.guests.get(id) ?? expect.fail())));
+    rmSync(join(this.root, 'pve', this.configOf(id, this.guests.get(id) ?? assert.fail())));
     this.guests.delete(id);
   }
 
@@ -145,12 +146,12 @@ export class Site implements Disposable {
   reportOf(node: string): NodeReport {
     const { stdout, stderr } = this.printedOn(node);
     const report = reportIn(stdout.trim(), this.at);
-    return typeof report === 'string' ? expect.fail(`${report}: ${stderr}${stdout}`) : report;
+    return typeof report === 'string' ? assert.fail(`${report}: ${stderr}${stdout}`) : report;
   }
 
   read(): Knowledge {
     const reports = Object.keys(this.nodes).map((node) => this.reportOf(node));
-    const { evidence, figures } = evidenceFrom(reports, reports.length) ?? expect.fail('no evidence');
+    const { evidence, figures } = evidenceFrom(reports, reports.length) ?? assert.fail('no evidence');
     return { ...evidence, ...figures, readAt: this.at };
   }
 

@@ -1,8 +1,17 @@
 /** `look-guests.sh` has the same limit. */
 export const MOST_GUESTS = 1_000;
-/** Of any other kind of fact, except for needs and paths. */
-const MOST_OF_A_KIND = 5_000;
-const MOST_NEEDS = 20_000;
+
+/* Root on a node can print anything, and must not be able to keep the service busy for other customers. */
+const MOST_FACTS: ReadonlyMap<string, number> = new Map([
+  ['limit', 0],
+  ['guest', MOST_GUESTS],
+  ...['status', 'resource', 'service', 'job', 'replica'].map((kind): [string, number] => [kind, 3 * MOST_GUESTS]),
+  ...['need', 'path'].map((kind): [string, number] => [kind, 20 * MOST_GUESTS]),
+]);
+const MOST_OTHER_FACTS = 300;
+/** Of the values and the items of their lists in one line, apart from the guests of a rule. */
+const MOST_ITEMS = 300;
+const MOST_GUESTS_IN_RULES = 5 * MOST_GUESTS;
 
 const LINE = /^[a-z]+ [\w.:,@/*+?-]{1,253}(?: [a-z_]+=[\w.:,@/*+?-]{1,20000})*$/;
 
@@ -57,9 +66,10 @@ export const factsIn = (text: string): Facts | ReportProblem => {
     const [kind = '', id = '', ...pairs] = line.split(' ');
     const facts = byKind.get(kind) ?? [];
     byKind.set(kind, facts);
-    const most = kind === 'guest' ? MOST_GUESTS : kind === 'need' || kind === 'path' ? MOST_NEEDS : MOST_OF_A_KIND;
-    if (facts.push(new Fact(id, pairs)) > most || kind === 'limit') return 'too_large';
+    if (facts.push(new Fact(id, pairs)) > (MOST_FACTS.get(kind) ?? MOST_OTHER_FACTS)) return 'too_large';
+    if (line.replace(/ resources=\S+/, '').split(/[ ,]/, MOST_ITEMS + 1).length > MOST_ITEMS) return 'too_large';
   }
+  if (byKind.get('rule')?.flatMap((rule) => rule.list('resources'))[MOST_GUESTS_IN_RULES]) return 'too_large';
   return (kind) => byKind.get(kind) ?? [];
 };
 

@@ -59,8 +59,10 @@ export const affinitiesIn = ({ rules }: Setup, nodeCount: number): ((guestId: nu
         [...new Set(own.map(({ rule }) => rule))],
       ]),
     );
-  const [ofGuest, ofGroup] = [rulesBy((id) => id), rulesBy(together)];
-  const nodeRulesOf = (id: number): HaRule[] => ofKind(ofGuest.get(id) ?? [], 'nodes');
+  const ofGroup = rulesBy(together);
+  // A second one is already a contradiction.
+  const nodeRules = new Map([...rulesBy((id) => id)].map(([id, own]) => [id, ofKind(own, 'nodes').slice(0, 2)]));
+  const nodeRulesOf = (id: number): HaRule[] => nodeRules.get(id) ?? [];
   const doubtful = [
     ...[...ofGroup.values()].flatMap((own) => ofKind(own, 'nodes').slice(1)),
     ...rules.filter((rule) => isDoubtful(rule, together, nodeRulesOf, nodeCount)),

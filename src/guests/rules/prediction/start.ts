@@ -23,6 +23,7 @@ interface Move {
 }
 
 const isOnStorage = ({ kind }: Need): boolean => kind === 'disk' || kind === 'file' || kind === 'cloudinit';
+const mappingOn = (node: string, { kind, name }: Pick<Need, 'kind' | 'name'>): string => `${node} ${kind} ${name}`;
 const subjectOf = ({ key, name }: Need): string => (name === null ? key : `${key}: ${name}`);
 
 /** Says whether guests would start on other nodes after a loss. HA checks none of this before it moves a guest. */
@@ -33,22 +34,23 @@ export class Starts {
   private readonly replicationOf: ReturnType<typeof replicationsIn>;
   /** By the name of the node. */
   private readonly things: ReadonlyMap<string, ReadonlySet<string>>;
-  /** The nodes of each mapping, and those of the guests that use each mapping of PCI devices. */
-  private readonly mapped: ReadonlyMap<string, readonly string[]>;
-  private readonly users: ReadonlyMap<string | null, readonly { readonly node: string }[]>;
+  /** By mapping and node: its devices there, and the guests there that use one. The guests of the lost nodes have no node. */
+  private readonly devices: ReadonlyMap<string, readonly string[]>;
+  private readonly users: ReadonlyMap<string, readonly string[]>;
 
   constructor(loss: Loss) {
     const { storages, mappings, guests } = loss.setup;
+    const devices = mappings.flatMap(({ kind, name, nodes }) => nodes.map((node) => mappingOn(node, { kind, name })));
     const uses = guests
       .filter(isInUse)
-      .flatMap(({ node, needs }) => needs.filter(({ kind }) => kind === 'pci').map(({ name }) => ({ name, node })));
+      .flatMap(({ node, needs }) => needs.map((need) => mappingOn(loss.lost.has(node) ? '' : node, need)));
     this.loss = loss;
     this.storages = new Map(storages.map((storage) => [storage.id, storage]));
     this.failing = failingStorages(loss);
     this.replicationOf = replicationsIn(loss);
     this.things = new Map(loss.nodes.map(({ name, has }) => [name, new Set(has)]));
-    this.mapped = new Map(mappings.map(({ kind, name, nodes }) => [`${kind} ${name}`, nodes]));
-    this.users = Map.groupBy(uses, ({ name }) => name);
+    this.devices = Map.groupBy(devices, (key) => key);
+    this.users = Map.groupBy(uses, (key) => key);
   }
 
   on(target: NodeFacts, guest: Guest): Start {
@@ -103,13 +105,12 @@ export class Starts {
   }
 
   /** QEMU starts without a USB device that is given by its address. A PCI address is missing on another node, or is something else. */
-  private deviceObstacle({ kind, name }: Need, target: NodeFacts): ReasonCode | null {
-    if (kind === 'usb' && name === null) return null;
-    const devices = (this.mapped.get(`${kind} ${name}`) ?? []).filter((node) => node === target.name);
-    if (name === null || devices.length === 0) return 'device_passed_through';
-    const users = kind === 'pci' ? (this.users.get(name) ?? []) : [];
-    const competing = users.filter(({ node }) => node === target.name || this.loss.lost.has(node));
-    return competing.length > devices.length ? 'device_in_use' : null;
+  private deviceObstacle(need: Need, target: NodeFacts): ReasonCode | null {
+    if (need.kind === 'usb' && need.name === null) return null;
+    const devices = this.devices.get(mappingOn(target.name, need))?.length ?? 0;
+    if (need.name === null || devices === 0) return 'device_passed_through';
+    const usersOn = (node: string): number => this.users.get(mappingOn(node, need))?.length ?? 0;
+    return need.kind === 'pci' && usersOn(target.name) + usersOn('') > devices ? 'device_in_use' : null;
   }
 
   private isOnSharedStorage({ name }: Need): boolean {
