@@ -16,7 +16,7 @@ export const PROBLEMS: Readonly<Record<NonNullable<GuestsAnswer['problem']>, str
   not_read_yet: 'The nodes have not been asked yet.',
   node_absent: 'A node does not answer, or has no quorum.',
   refused: 'The restricted nodes have no permit for this reading. Run "umpire restrict --sign".',
-  unreadable: 'A node could not read the files in /etc/pve in time.',
+  unreadable: 'A node could not read its files in time. Check pve-cluster and its mounts.',
   too_large: `The cluster has more than ${MOST_GUESTS} guests, or too many rules, storages or settings.`,
 };
 

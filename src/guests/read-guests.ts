@@ -11,6 +11,7 @@ import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
 import { ReadingSessions } from '../votes/read/reading-sessions.ts';
 import { NewestViews } from '../votes/store/newest-views.ts';
 import { nodeSource } from '../votes/store/source.ts';
+import { Watchers } from '../votes/store/watchers/watchers.ts';
 import type { NodeReport } from './rules/evidence/evidence.ts';
 import { reportIn } from './rules/evidence/read-report.ts';
 import { singleFailures } from './rules/failures.ts';
@@ -31,13 +32,15 @@ export class ReadGuests {
     private readonly sessions: ReadingSessions,
     private readonly views: NewestViews,
     private readonly votes: EvaluateVotes,
+    private readonly watchers: Watchers,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
   async run(cluster: ClusterWithNodes): Promise<Reading> {
     const at = this.clock.now();
     const results = await Promise.all(cluster.nodes.map((node) => this.ofNode(node)));
-    await this.sessions.release(cluster.nodes);
+    if (this.watchers.owns(cluster.arbiterId)) await this.sessions.release(cluster.nodes);
+    else await this.sessions.close(cluster.nodes);
     const { views } = await this.votes.run(cluster);
     return { at, results, failures: singleFailures(views, 'healthy', cluster.nodes) };
   }

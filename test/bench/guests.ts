@@ -35,6 +35,7 @@ const siteWith = (count: number): Site => {
     site.guest(id, [...usual, `name: guest-${id}`, 'net0: virtio=BC:24:11:00:00:01,bridge=vmbr0', ...disks].join('\n'));
   }
   const states = ids.map((id) => [id, { 'local/pve2': { last_sync: site.now - id, fail_count: 0, duration: 2.5 } }]);
+  site.writeOn('pve1', '/var/lib/dpkg/status', readFileSync('/var/lib/dpkg/status', 'utf8'));
   site.writeOn('pve1', '/var/lib/pve-manager/pve-replication-state.json', JSON.stringify(Object.fromEntries(states)));
   return site.write('replication.cfg', ids.map((id) => `local: ${id}-0\n\ttarget pve2\n`).join('\n'));
 };

@@ -23,12 +23,12 @@ function print_node(  members) {
   print "program crm" path_number("/proc/" (slurp("/run/pve-ha-crm.pid") + 0))
 }
 
-# awk cannot test for a file without opening it, which some devices do not tolerate.
+# awk cannot test for a file without opening it, which some devices do not tolerate. A path can be on a mount that hangs.
 function test_paths(  tester, i) {
-  tester = "n=0; while IFS= read -r path; do n=$((n + 1)); [ ! -e \"$path\" ] || echo \"path $n\"; done; echo end"
+  tester = "timeout -s KILL 2 sh -c \"$PATH_TEST\""
   fflush()
   for (i = 1; i <= path_count; i++) print paths[i] | tester
-  close(tester)
+  if (close(tester) == 0) print "tested -"
 }
 
 BEGIN {
@@ -48,12 +48,15 @@ BEGIN {
   for (n = 1; n < ARGC; n++) print_guest(ARGV[n])
   place_servers()
   test_paths()
+  print "end"
 }'
+
+path_test='n=0; while IFS= read -r path; do n=$((n + 1)); [ ! -e "$path" ] || echo "path $n"; done'
 
 guest_facts() (
   cd /etc/pve && [ -e .members ] || exit
   qemu=$(packages pve-qemu-kvm)
-  timeout -s KILL 6 awk -v most_guests="$most_guests" -v now="$(date +%s)" -v addresses="$(hostname -I)" -v qemu="${qemu##* }" \
+  PATH_TEST=$path_test timeout -s KILL 6 awk -v most_guests="$most_guests" -v now="$(date +%s)" -v addresses="$(hostname -I)" -v qemu="${qemu##* }" \
     "$pve_facts$guest_needs$node_facts" nodes/*/qemu-server/*.conf nodes/*/lxc/*.conf
 )
 

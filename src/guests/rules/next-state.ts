@@ -104,6 +104,11 @@ const afterFailures = (state: State, before: Knowledge, reading: Reading, events
   return { events: followed, down, followedSince: ends.length === 0 ? null : instant(Math.min(...ends)) };
 };
 
+const problemIn = (results: Reading['results']): Problem => {
+  const hasQuorum = results.every((result) => typeof result === 'string' || result.isQuorate);
+  return results.find((result) => typeof result === 'string') ?? (hasQuorum ? 'unreadable' : 'node_absent');
+};
+
 const pauseAfter = (state: State, evidence: Evidence | null, events: readonly ClusterEvent[]): number => {
   const { readAt, triedAt, problem, followedSince } = state;
   const isFresh = ({ kind, from, to }: ClusterEvent): boolean =>
@@ -131,7 +136,7 @@ export const nextState = (
   const { events: followed = events, ...recovery } = (known && afterFailures(before, known, reading, events)) ?? {};
   const reports = results.filter((result) => typeof result !== 'string');
   const fresh = evidenceFrom(reports, results.length);
-  const problem = fresh ? null : (results.find((result) => typeof result === 'string') ?? 'node_absent');
+  const problem = fresh ? null : problemIn(results);
   const tried = { ...before, ...recovery, triedAt: at, problem };
   const state = fresh
     ? evaluated(

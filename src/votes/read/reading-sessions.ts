@@ -31,6 +31,11 @@ export class ReadingSessions implements OnApplicationShutdown {
     await Promise.all(hosts.map((host) => this.connections.release(host)));
   }
 
+  /** Call this instead in a process that does not watch these hosts, which would never close their connections. */
+  async close(hosts: readonly HostRef[]): Promise<void> {
+    await Promise.all(hosts.map((host) => this.connections.close(host)));
+  }
+
   closeIdle(): Promise<void> {
     return this.connections.closeIdle();
   }

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { NodeReport } from '../../../src/guests/rules/evidence/evidence.ts';
-import { reportIn } from '../../../src/guests/rules/evidence/read-report.ts';
+import { evidenceFrom, reportIn } from '../../../src/guests/rules/evidence/read-report.ts';
 import { chanceOf } from '../../faults/chance.ts';
 import { mutatedText, textSeeds } from '../../fuzz/mutate-text.ts';
 import { everyKind, FILES } from './every-kind.ts';
@@ -81,6 +81,12 @@ it('does not take the last status from a failed node for that of a guest that ru
   const runningIn = (one: string) => [...(reportIn(one, site.at) as NodeReport).startedAt.keys()];
   expect([runningIn(text), runningIn(failed)]).toEqual([[100, 101], [101]]);
 });
+
+it('still tells which guests run while a mount hangs, but is no evidence', () => {
+  site.guest(100, 'mp0: /mnt/pve/nas/data,mp=/data', { type: 'ct' }).isMountHanging = true;
+  const reports = ['pve1', 'pve2'].map((node) => site.reportOf(node));
+  expect([reports[0]?.startedAt.has(100), evidenceFrom(reports, 2)]).toEqual([true, null]);
+}, 30_000);
 
 it('prints what the fuzzer starts from', () => {
   using whole = everyKind();

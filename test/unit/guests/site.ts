@@ -50,6 +50,7 @@ export class Site implements Disposable {
   /** The clock of the nodes, in seconds. */
   now = 1_800_000_000;
   version: 8 | 9 = 9;
+  isMountHanging = false;
   /** What differs from a healthy node with 8 processors and 32 GiB free. */
   readonly nodes: Record<
     string,
@@ -128,7 +129,7 @@ export class Site implements Disposable {
     const own = join(this.root, node);
     const script = ON_NODE.reduce((text, path) => text.replaceAll(path, own + path), SCRIPTS.lookGuests.text)
       .replace('cd /etc/pve', `cd ${this.root}/pve`)
-      .replace(String.raw`! -e \"$path`, () => String.raw`! -e \"${own}$path`)
+      .replace('[ ! -e "$path"', () => `${this.isMountHanging ? 'sleep 60; ' : ''}[ ! -e "${own}$path"`)
       .replace('getent ahosts "', `grep -w "`)
       .replace('{ lookup | getline', `{ lookup = lookup " ${this.root}/hosts"; lookup | getline`)
       .replaceAll('/run/umpire-look', `${this.root}/look`);

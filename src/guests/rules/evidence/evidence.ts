@@ -150,6 +150,8 @@ export interface Figures {
 /** What one node has printed. */
 export interface NodeReport extends Figures {
   readonly isQuorate: boolean;
+  /** False if a mount has kept it from looking for the files that guests need. It still tells which guests run. */
+  readonly isComplete: boolean;
   readonly setup: Setup;
   readonly node: NodeFacts;
   /** When each guest that runs on this node was started, by its id. */

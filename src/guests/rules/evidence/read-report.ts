@@ -86,6 +86,7 @@ export const reportIn = (text: string, at: Instant): NodeReport | ReportProblem 
   const synced = facts('replica').filter((one) => isOwn(one) && (one.number('time') ?? 0) > 0);
   return {
     isQuorate: node.isOn('quorate'),
+    isComplete: facts('tested').length > 0,
     setup,
     node: nodeFactsIn(facts, node),
     freeMemory: freeMemoryIn(facts('capacity'), node.id),
@@ -94,13 +95,15 @@ export const reportIn = (text: string, at: Instant): NodeReport | ReportProblem 
   };
 };
 
-/** @returns null unless every node of the cluster has reported, with quorum */
+/** @returns null unless every node of the cluster has reported in full, with quorum */
 export const evidenceFrom = (
   reports: readonly NodeReport[],
   nodeCount: number,
 ): { evidence: Evidence; figures: Figures } | null => {
   const [first] = reports;
-  const names = new Set(reports.filter(({ isQuorate }) => isQuorate).map(({ node }) => node.name));
+  const names = new Set(
+    reports.filter(({ isQuorate, isComplete }) => isQuorate && isComplete).map(({ node }) => node.name),
+  );
   if (!first || names.size < nodeCount) return null;
   return {
     evidence: { setup: first.setup, nodes: reports.map(({ node }) => node) },
