@@ -63,10 +63,11 @@ function print_setting(key, value,  first, parts, count, i) {
 }
 
 # Fills `setting` and `keys`. A start applies the pending changes, so they count. Snapshots do not. Returns the number of keys.
-function read_settings(file,  line, key, counts, total, parts, i) {
+function read_settings(file,  line, key, counts, total, parts, i, is_whole) {
   split("", setting)
   for (counts = 1; (getline line <file) > 0;) {
     sub(/[ \t\r]+$/, "", line)
+    if (!(is_whole = line !~ /\r/)) break
     if (line ~ /^\[.*\]$/) counts = tolower(line) ~ /^\[(pve:)?pending\]$/
     if (!counts || !match(line, /^[a-z][a-z0-9_.-]*:|^lxc\.[a-z0-9_.-]+ *=/)) continue
     key = substr(line, 1, RLENGTH - 1); sub(/ +$/, "", key)
@@ -76,6 +77,8 @@ function read_settings(file,  line, key, counts, total, parts, i) {
     setting[key] = line
   }
   close(file)
+  # The file is empty, has just moved to another node, or has the line ends of another system.
+  if (!is_whole) setting[keys[++total] = "file"] = ""
   return total
 }
 

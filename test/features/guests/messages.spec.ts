@@ -58,7 +58,9 @@ onEachDatabase('messages about guests', (start) => {
       await hours(5);
       expect(subjects()).toEqual(['[warning] Cluster c1 has a guest that is no longer protected: VM 100 (mail).']);
       expect(app.messages[0]?.text).toMatch(/^umpire guests \S*The customer\/c1/m);
-      expect((await app.openAlerts())[0]?.findings[0]?.message).toContain('Eject the image');
+      expect(await app.openAlerts()).toMatchObject([
+        { rule: 'guest_unprotected', findings: [{ message: expect.stringContaining('Eject the image') }] },
+      ]);
       expect((await app.admin.get(`/v1/clusters/${app.clusterId}/vote`)).body).toMatchObject({
         state: 'ok',
         findings: [],

@@ -47,6 +47,7 @@ describe('a VM under HA whose node fails (invariant 45)', () => {
     [`${SHARED}\n\n[PENDING]\nhostpci0: 0000:01:00.0\n\n[before]\ncores: 1`, 'stays_down device_passed_through'],
     ['hostpci0: 0000:01:00.0\n\n[PENDING]\ndelete: hostpci0', 'restarts'],
     ['#scsi0: local-lvm:vm-100-disk-0\r\ncores: 9\r', 'stays_down too_few_processors'],
+    ['name: a\rhostpci0: 0000:01:00.0', 'unknown setting_unknown'],
   ])('with %j: %s', (config, expected) => {
     site.guest(100, config);
     expect(outcome()).toBe(expected);
@@ -59,6 +60,11 @@ describe('a VM under HA whose node fails (invariant 45)', () => {
     expect(outcome()).toBe('stays_down local_file');
     site.writeOn('pve2', '/var/lib/vz/template/iso/Windows 11.iso');
     expect(outcome()).toBe('restarts');
+  });
+
+  it('is unknown if its file is empty', () => {
+    site.guest(100, SHARED).write('nodes/pve1/qemu-server/100.conf', '');
+    expect(outcome()).toBe('unknown setting_unknown');
   });
 
   it('needs its bridge', () => {
