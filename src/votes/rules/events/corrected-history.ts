@@ -81,7 +81,11 @@ export const correctedHistory = (seen: readonly Change[], corrections: Correctio
   const { events, moments } = corrections;
   const [first, last] = [seen[0], seen.at(-1)];
   if (!first || !last) return [];
-  const late = asSeenLate(events.filter(({ source }) => source === 'journal').map(spanOf));
+  const journaled = events.filter(({ source }) => source === 'journal');
+  const late = asSeenLate(journaled.map(spanOf));
+  // An event can pass between two checks. The present state then holds only from its end.
+  const unseenEnds = journaled.flatMap(({ from, to }) => (to && (from > last.from || last.state === 'ok') ? to : []));
+  const presentSince = Math.max(last.from, ...unseenEnds);
   const isRefutable = (change: Change, index: number): boolean =>
     change.presence === 'unknown' ||
     late.some(({ from, to }) => from <= change.from && (seen[index + 1]?.from ?? Infinity) <= to);
@@ -91,7 +95,7 @@ export const correctedHistory = (seen: readonly Change[], corrections: Correctio
   const standingAt = (at: number): Standing => {
     const shown = stepAt(seen, at) ?? first;
     const moment = stepAt(moments, at);
-    if (!moment || at >= last.from || hasTwoVotes(shown)) return shown;
+    if (!moment || at >= presentSince || hasTwoVotes(shown)) return shown;
     const logged = loggedAt(at, moment, corrections);
     if (logged) return isSame(logged, shown) ? shown : logged;
     const isAllKnown = [...moment.nodes.values()].every(({ kind }) => kind !== 'unknown');
@@ -100,7 +104,7 @@ export const correctedHistory = (seen: readonly Change[], corrections: Correctio
   };
 
   const edges = [...seen, ...moments, ...recorded].map(({ from }) => from).concat(recorded.map(({ to }) => to));
-  const times = inOrder(edges).filter((at) => at >= first.from && at <= last.from);
+  const times = inOrder(edges).filter((at) => at >= first.from && at <= presentSince);
   return withoutRepeats(
     times.map((from) => ({ from: from as Instant, standing: standingAt(from) })),
     seen,

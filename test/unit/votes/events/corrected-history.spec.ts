@@ -55,3 +55,19 @@ it('keeps two votes, and the present state', () => {
   const seen = ['150 lost absent two_quorate_partitions', '310 unknown unknown'];
   expect(corrected(crash, ...seen)).toEqual(['100 at-risk degraded node_offline', ...seen]);
 });
+
+it('adds an event that passed between two checks, and ends in the present state', () => {
+  const switchRestarts = (site: ModelSite): void => site.switchRestarts(100, 112);
+  const event = [
+    '100 lost absent quorum_lost client_absent client_absent',
+    '112 at-risk absent client_absent client_absent',
+  ];
+  expect(corrected(switchRestarts)).toEqual([...event, '113 ok present']);
+  expect(corrected(switchRestarts, '90 unknown unknown', '101 ok present')).toEqual([...event, '113 ok present']);
+  const differing = 'at-risk degraded config_versions_differ';
+  expect(corrected(switchRestarts, `50 ${differing}`)).toEqual([`50 ${differing}`, ...event, `113 ${differing}`]);
+});
+
+it('leaves an event that is not over to the checks', () => {
+  expect(corrected((site) => site.crash(100, 5000, 0))).toEqual([]);
+});
