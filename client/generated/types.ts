@@ -1803,6 +1803,14 @@ export type GuestRecovery = {
     node: string | null;
     restartedAt: string | null;
     /**
+     * On another node, it starts with data from this time, or a little later.
+     */
+    copyAt: string | null;
+    /**
+     * Its HA state is `error`. HA tries again only after it has been disabled.
+     */
+    hasHaGivenUp: boolean;
+    /**
      * Why it was not expected to restart by itself.
      */
     reason: {
@@ -2148,6 +2156,14 @@ export type Guests = {
         code: 'not_onboarded' | 'not_read_yet' | 'node_absent' | 'refused' | 'unreadable' | 'too_large';
         message: string;
     } | null;
+    /**
+     * The predictions are then about one more failure, and `node` is where a guest ran before.
+     */
+    isNodeDown: boolean;
+    /**
+     * The guests of the nodes that are down, and those that HA has left down since.
+     */
+    recoveries: Array<GuestRecovery>;
     guests: Array<GuestPrediction>;
     warnings: Array<{
         code: 'memory_short' | 'usb_device_missing';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { presentTally } from '../guests/guests.schema.ts';
+import { presentAnyLoss } from '../guests/guests.schema.ts';
 import { PredictGuests } from '../guests/predict-guests.ts';
 import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import type { Scope } from '../kernel/scope.ts';
@@ -28,7 +28,8 @@ export class DiagnoseVote {
   ) {}
 
   async of(scope: Scope, cluster: ClusterWithNodes) {
-    const guests = presentTally(await this.guests.afterAnyLoss(cluster));
+    const { verdict, headline, counts } = presentAnyLoss(await this.guests.afterAnyLoss(cluster));
+    const guests = { verdict, headline, counts };
     if (cluster.state !== 'onboarded') {
       const found = await this.evaluate.stateOf(cluster, await this.watch.onRequest(cluster));
       const diagnosis = concernsAnyCluster(found.findings) ? await this.diagnose(cluster, found, scope) : null;

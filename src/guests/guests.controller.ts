@@ -7,7 +7,7 @@ import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
 import { Requires } from '../platform/http/requires.ts';
 import { idParam } from '../platform/http/schemas.ts';
-import { guestParam, guestsQuery, guestsSchema, presentGuests } from './guests.schema.ts';
+import { guestParam, guestsQuery, guestsSchema, presentAnyLoss } from './guests.schema.ts';
 import { MarkGuest } from './mark-guest.ts';
 import { PredictGuests } from './predict-guests.ts';
 import { WatchGuests } from './watch-guests.ts';
@@ -40,7 +40,7 @@ export class GuestsController {
     const cluster = await this.clusters.demand(this.database.read, scope, id);
     if (refresh === 'true' && cluster.kind === 'pve' && cluster.state === 'onboarded')
       await this.watch.refresh(cluster);
-    return presentGuests(await this.predict.afterAnyLoss(cluster));
+    return presentAnyLoss(await this.predict.afterAnyLoss(cluster));
   }
 
   @Put(':guestId/not-needed')

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { isoOrNull } from '../kernel/time.ts';
 import { resource } from '../platform/http/resource.ts';
 import { idParam, time } from '../platform/http/schemas.ts';
-import { guestRecoverySchema } from '../votes/serve/events/cluster-events.schema.ts';
+import { guestRecoverySchema, presentRecoveries } from '../votes/serve/events/cluster-events.schema.ts';
 import type { GuestsAnswer } from './predict-guests.ts';
 import { GUEST_TYPES } from './rules/evidence/evidence.ts';
 import { MOST_GUESTS } from './rules/evidence/facts.ts';
@@ -73,6 +73,12 @@ export const guestsSchema = resource('Guests', {
     .object({ code: z.enum(Object.keys(PROBLEMS)), message: z.string() })
     .nullable()
     .describe('Why the last reading gave no evidence.'),
+  isNodeDown: z
+    .boolean()
+    .describe('The predictions are then about one more failure, and `node` is where a guest ran before.'),
+  recoveries: z
+    .array(guestRecoverySchema)
+    .describe('The guests of the nodes that are down, and those that HA has left down since.'),
   guests: z.array(predictionSchema),
   warnings: z.array(z.object({ code: z.enum(Object.keys(WARNINGS)), subject: z.string(), message: z.string() })),
 });
@@ -87,6 +93,8 @@ export const presentGuests = (answer: GuestsAnswer) => ({
   ...presentTally(answer),
   readAt: isoOrNull(answer.readAt),
   problem: answer.problem && { code: answer.problem, message: PROBLEMS[answer.problem] },
+  isNodeDown: answer.isNodeDown,
+  recoveries: presentRecoveries(answer.recoveries),
   guests: answer.predictions.map((prediction) => {
     const { guest, outcome, reasons, targets, copyAt } = prediction;
     return {
@@ -105,3 +113,10 @@ export const presentGuests = (answer: GuestsAnswer) => ({
   }),
   warnings: answer.warnings.map((warning) => ({ ...warning, message: WARNINGS[warning.code] })),
 });
+
+/** For the loss of any node. While one is down, "0 of 5 would restart" alone would seem to be about that one. */
+export const presentAnyLoss = (answer: GuestsAnswer) => {
+  const shown = presentGuests(answer);
+  const isAboutNext = answer.isNodeDown && answer.counts.total > 0;
+  return isAboutNext ? { ...shown, headline: `If another node failed, ${shown.headline}` } : shown;
+};

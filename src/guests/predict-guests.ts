@@ -4,21 +4,36 @@ import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { EvaluateVotes } from '../votes/evaluate/evaluate-votes.ts';
+import type { GuestRecovery } from '../votes/rules/events/guest-recovery.ts';
 import type { WhatIfAnswer } from '../votes/rules/what-if-answer.ts';
+import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
 import { GuestsStore } from './guests.store.ts';
 import { failureIn, singleFailures } from './rules/failures.ts';
-import { knowledgeOf, type Problem } from './rules/next-state.ts';
+import { eventsNeededSince, knowledgeOf, type Problem, type State } from './rules/next-state.ts';
 import type { Failure } from './rules/prediction/loss.ts';
 import { NO_GUESTS, protectionOf, type Protection } from './rules/protection.ts';
+import { recoveriesIn } from './rules/recovery.ts';
 
 export interface GuestsAnswer extends Protection {
   readonly readAt: Instant | null;
   /** Why the evidence is missing, or has not been confirmed. */
   readonly problem: Problem | 'not_onboarded' | 'not_read_yet' | null;
   readonly notNeeded: readonly number[];
+  /** The predictions are then about one more failure, and their nodes are those from before the first. */
+  readonly isNodeDown: boolean;
+  /** The guests of the nodes that are down, and those that HA has left down since an earlier failure. */
+  readonly recoveries: readonly GuestRecovery[];
 }
 
-const NOTHING = { counts: NO_GUESTS, predictions: [], warnings: [], readAt: null, notNeeded: [] };
+const NOTHING = {
+  counts: NO_GUESTS,
+  predictions: [],
+  warnings: [],
+  readAt: null,
+  notNeeded: [],
+  isNodeDown: false,
+  recoveries: [],
+};
 
 /** What failures would do to the guests of a cluster, by the stored evidence and the votes as they are now. */
 @Injectable()
@@ -26,6 +41,7 @@ export class PredictGuests {
   constructor(
     private readonly database: Database,
     private readonly guests: GuestsStore,
+    private readonly events: ClusterEventsStore,
     private readonly votes: EvaluateVotes,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -50,6 +66,17 @@ export class PredictGuests {
     const knowledge = knowledgeOf(state, await this.guests.evidence(this.database.read, cluster.id));
     if (!state || !knowledge) return { ...NOTHING, verdict: 'unknown', problem: state?.problem ?? 'not_read_yet' };
     const { readAt, problem, notNeeded } = state;
-    return { ...protectionOf(knowledge, await failures(), notNeeded, this.clock.now()), readAt, problem, notNeeded };
+    const protection = protectionOf(knowledge, await failures(), notNeeded, this.clock.now());
+    return { ...protection, ...(await this.sinceFailure(cluster.id, state)), readAt, problem, notNeeded };
+  }
+
+  private async sinceFailure(
+    clusterId: string,
+    state: State,
+  ): Promise<Pick<GuestsAnswer, 'isNodeDown' | 'recoveries'>> {
+    const events = await this.events.since(this.database.read, clusterId, eventsNeededSince(state));
+    const isNodeDown = events.some(({ kind, to }) => kind === 'node_down' && to === null);
+    const leftDown = new Set(state.down.map(({ guestId }) => guestId));
+    return { isNodeDown, recoveries: recoveriesIn(events).filter(({ id }) => isNodeDown || leftDown.has(id)) };
   }
 }

@@ -1,10 +1,11 @@
 import { Injectable } from '@nestjs/common';
+import { recoveriesIn } from '../guests/rules/recovery.ts';
 import { MINUTE_MS, plus } from '../kernel/time.ts';
 import type { Session } from '../platform/database/database.ts';
 import type { GuestRecovery } from '../votes/rules/events/guest-recovery.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
 import type { Incident } from './incident.entity.ts';
-import { mayBeAboutNodes, recoveriesIn } from './rules/guest-news.ts';
+import { mayBeAboutNodes } from './rules/guest-news.ts';
 
 /** Umpire notices a failure up to a minute late, and the journals may then date it earlier. */
 const SLACK_MS = MINUTE_MS;

@@ -1,6 +1,6 @@
 import { guestTitle } from '../../client/guest-title.ts';
 import type { GuestPrediction, GuestRecovery, Guests, GuestTally } from '../service/umpire.ts';
-import { age } from '../words/format.ts';
+import { age, dayAndTime } from '../words/format.ts';
 import type { StateName } from '../words/terms.ts';
 import { t } from '../words/translate.ts';
 import { Copyable } from './command.tsx';
@@ -39,9 +39,11 @@ export const GuestsHeadline = ({ of: tally }: { of: GuestTally }) => (
 
 const StartByHand = ({ action }: Pick<GuestPrediction, 'action'>) =>
   action && (
-    <small>
-      {t('When its node is off, run as root on {host}:', { host: action.host })} <Copyable text={action.command} />
-    </small>
+    <details>
+      <summary>{t('Start it by hand')}</summary>
+      <small>{t('When its node is off, run as root on {host}:', { host: action.host })}</small>
+      <Copyable text={action.command} />
+    </details>
   );
 
 export const Outcome = ({ of: { outcome, isProtected, copyAt, reasons, action } }: { of: GuestPrediction }) => {
@@ -51,10 +53,14 @@ export const Outcome = ({ of: { outcome, isProtected, copyAt, reasons, action } 
       <State is={state === 'ok' && !isProtected ? 'at-risk' : state}>{word}</State>
       {copyAt && <small>{t('Age of its replica: {age}', { age: age(copyAt) })}</small>}
       {reasons.map(({ code, why, subject, fix }) => (
-        <small>
-          <Said text={why} code={`guest:${code}`} /> {subject && <code>{subject}</code>}{' '}
-          <Said text={fix} code={`guest-fix:${code}`} />
-        </small>
+        <>
+          <small>
+            <Said text={why} code={`guest:${code}`} /> {subject && `(${subject})`}
+          </small>
+          <small>
+            → <Said text={fix} code={`guest-fix:${code}`} />
+          </small>
+        </>
       ))}
       <StartByHand action={action} />
     </>
@@ -76,32 +82,39 @@ export const GuestWarnings = ({ of: { warnings, problem } }: { of: Guests }) => 
   </>
 );
 
-const Recovery = ({ of: { state, node, restartedAt, reason, action } }: { of: GuestRecovery }) =>
-  state === 'down' ? (
+const Recovery = ({ of: guest }: { of: GuestRecovery }) => {
+  const { state, node, restartedAt, copyAt, reason, hasHaGivenUp, action } = guest;
+  const isDown = state === 'down';
+  return (
     <>
-      <State is="error">{t('does not run')}</State>
-      {reason && (
+      <State is={isDown ? 'error' : 'ok'}>{isDown ? t('does not run') : t('runs again on {node}', { node })}</State>
+      {restartedAt && (
         <small>
-          <Said text={reason.why} code={`guest:${reason.code}`} />
+          <When at={restartedAt} />
         </small>
       )}
+      {isDown && reason && (
+        <small>
+          {t('Before the failure:')} <Said text={reason.why} code={`guest:${reason.code}`} />
+        </small>
+      )}
+      {hasHaGivenUp && (
+        <small>
+          <a href="/manual/how-to/guests#after-a-failure">{t('HA has given up')}</a>
+        </small>
+      )}
+      {copyAt && <small>{t('Its replica is from {time}, or a little later.', { time: dayAndTime(copyAt) })}</small>}
       <StartByHand action={action} />
     </>
-  ) : (
-    <>
-      <State is="ok">{t('runs again on {node}', { node })}</State>
-      <small>
-        <When at={restartedAt} />
-      </small>
-    </>
   );
+};
 
 /** What has become of the guests of a node that failed. */
 export const Recoveries = ({ of: guests }: { of: readonly GuestRecovery[] }) =>
   guests.length === 0 ? null : (
     <Section title={t('Guests of the failed node')}>
       <Table
-        items={guests}
+        items={guests.toSorted((a, b) => Number(b.state === 'down') - Number(a.state === 'down'))}
         columns={[
           [t('Guest'), guestTitle],
           [t('State'), (guest) => <Recovery of={guest} />],

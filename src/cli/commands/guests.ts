@@ -24,7 +24,7 @@ export const GUEST_EXITS: Readonly<Record<GuestTally['verdict'], ExitCode>> = {
 const FLEET_COLUMNS: Columns<ClusterGuests> = {
   name: ({ clusterName }) => clusterName,
   customer: ({ customerName }) => customerName,
-  'keeps quorum': ({ keepsQuorum }) => (keepsQuorum === null ? 'unknown' : keepsQuorum ? 'yes' : 'no'),
+  'would keep quorum': ({ keepsQuorum }) => (keepsQuorum === null ? 'unknown' : keepsQuorum ? 'yes' : 'no'),
   guests: ({ headline }) => headline,
 };
 
@@ -37,36 +37,34 @@ const showFleet = async (session: Session, customer: string | undefined): Promis
 };
 
 /** Finds all guests before it marks one, so that a slip changes nothing. */
-const mark = async ({ umpire }: Session, cluster: Cluster, { notNeeded = [], needed = [] }: GuestFlags) => {
+const mark = async ({ umpire, terminal }: Session, cluster: Cluster, { notNeeded = [], needed = [] }: GuestFlags) => {
   const { guests } = await umpire.guests.get(cluster, { refresh: 'true' });
   const idOfGuest = (text: string): number => {
     const id = /^(?:(?:vm|ct)[: ]?)?(\d+)$/i.exec(text)?.[1];
-    const [guest, other] = guests.filter(
-      (one) => String(one.id) === id || one.name?.toLowerCase() === text.toLowerCase(),
-    );
+    const named = guests.filter((one) => (id ? String(one.id) === id : one.name?.toLowerCase() === text.toLowerCase()));
+    const [guest, other] = named;
     if (guest && !other) return guest.id;
     throw wrongUsage(
       guest ? `Several guests are called ${text}. Give the id.` : `${cluster.name} has no guest ${text} that runs.`,
     );
   };
   const [off, on] = [notNeeded.map(idOfGuest), needed.map(idOfGuest)];
+  if (off.length + on.length === 0) throw wrongUsage('Give the ids or names of the guests.');
   if (off.some((id) => on.includes(id))) throw wrongUsage('A guest cannot be both needed and not needed.');
   for (const id of off) await umpire.guests.markNotNeeded(cluster, String(id));
   for (const id of on) await umpire.guests.markNeeded(cluster, String(id));
+  if (off.length > 0) terminal.say(`No longer counted: ${off.join(', ')}.`);
+  if (on.length > 0) terminal.say(`Counted again: ${on.join(', ')}.`);
 };
 
 const showCluster = async (session: Session, cluster: Cluster): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   const answer = await umpire.guests.get(cluster, { refresh: 'true' });
-  const incidents = await umpire.incidents.list({ clusterId: cluster.id, state: 'open' });
-  const recoveries = recoveriesText(incidents.items.find(({ guests }) => guests.length > 0)?.guests);
+  const recoveries = recoveriesText(answer.recoveries);
   const text = [
     ...(recoveries.length > 0 ? [`Since the failure of a node:\n${indented(recoveries.join('\n'))}`] : []),
-    `${fullName(cluster)}, if ${recoveries.length > 0 ? 'another' : 'a'} node failed: ${answer.headline}`,
-    // While a node is down, the table would show where the guests ran before.
-    ...(answer.guests.length > 0 && !(answer.problem && recoveries.length > 0)
-      ? [table(answer.guests, GUEST_COLUMNS)]
-      : []),
+    `${fullName(cluster)}: ${answer.headline}`,
+    ...(answer.guests.length > 0 && !answer.isNodeDown ? [table(answer.guests, GUEST_COLUMNS)] : []),
     ...unprotectedText(answer),
   ];
   const nameOf = ({ id }: { id: number }): string => String(id);

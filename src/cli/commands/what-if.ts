@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Guests, WhatIf } from '../../../client/umpire.ts';
 import { action, several } from '../command.ts';
-import { EXIT, Stop, type ExitCode } from '../exit.ts';
+import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
 import { findCluster, findNode, pathOf, quoted } from '../find.ts';
 import { readGuestsNow } from '../read-guests.ts';
 import type { Session } from '../session.ts';
@@ -54,6 +54,8 @@ const whatIf = async (
   name: string,
   { down = [], split, healthy, guests: countsGuests }: WhatIfFlags,
 ): Promise<ExitCode> => {
+  if (countsGuests && down.length === 0 && split === undefined)
+    throw wrongUsage('Name a failure with --down or --split. "umpire guests" answers for the loss of any node.');
   const cluster = await findCluster(session, name);
   const idsOf = (nodes: readonly string[]): string =>
     nodes

@@ -64,14 +64,18 @@ export const guestsLine = (tally: GuestTally | undefined, cluster: Named): strin
     : `${tally.headline} To see why: umpire guests ${quoted(pathOf(cluster))}`;
 };
 
+const causeOf = ({ reason, isUnderHa, hasHaGivenUp }: GuestRecovery): string[] => [
+  ...(reason ? [`Before the failure: ${reason.why}`] : []),
+  ...(hasHaGivenUp ? ['HA has given up. See /manual/how-to/guests#after-a-failure'] : []),
+  ...(reason || hasHaGivenUp ? [] : [isUnderHa ? 'HA should restart it.' : 'It is not under HA.']),
+];
+
 const recoveryText = (guest: GuestRecovery): string => {
-  const { state, node, reason, isUnderHa, action } = guest;
-  if (state !== 'down') return `${guestTitle(guest)} runs again on ${node}.`;
-  const why = reason?.why ?? (isUnderHa ? 'HA should restart it.' : 'It is not under HA.');
-  return [
-    `${guestTitle(guest)} does not run. ${why}`,
-    ...startText(action, 'its node').map((text) => indented(text)),
-  ].join('\n');
+  const { state, node, copyAt, action } = guest;
+  const copy = copyAt ? [`Its replica is from ${copyAt.slice(0, 16).replace('T', ' ')} UTC, or a little later.`] : [];
+  const first = state === 'down' ? ['does not run.', ...causeOf(guest)] : [`runs again on ${node}.`];
+  const start = startText(action, 'its node').map((text) => indented(text));
+  return [[guestTitle(guest), ...first, ...copy].join(' '), ...start].join('\n');
 };
 
 /** What has become of the guests of a node that failed. Those that do not run come first. */

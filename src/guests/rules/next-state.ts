@@ -92,9 +92,11 @@ const afterFailures = (state: State, before: Knowledge, reading: Reading, events
   const followed = events.map((one) =>
     isFollowed(one) ? { ...one, guests: recoveryOf(one, before, aftermath) } : one,
   );
-  const down = downGuestsIn(followed, aftermath, reading.at).filter(
-    ({ guestId }) => !state.notNeeded.includes(guestId),
-  );
+  // The return of the node must not restart the wait for a guest that HA has left down all along.
+  const earlier = new Map(state.down.map((guest) => [guest.guestId, guest]));
+  const down = downGuestsIn(followed, aftermath, reading.at)
+    .filter(({ guestId }) => !state.notNeeded.includes(guestId))
+    .map((guest) => earlier.get(guest.guestId) ?? guest);
   const isAwaited = ({ guests, to }: ClusterEvent): boolean =>
     (guests ?? []).some(({ id, state: own }) => {
       const isRecent = to === null || reading.at - to < FOLLOWED_MS;

@@ -35,6 +35,8 @@ const asDown = (guest: Guest, prediction: Prediction | undefined): GuestRecovery
     state: 'down',
     node: null,
     restartedAt: null,
+    copyAt: prediction?.copyAt ?? null,
+    hasHaGivenUp: false,
     reason: reason ? { code: reason.code, why: REASONS[reason.code].why } : null,
     action: prediction ? actionOf(prediction) : null,
   };
@@ -74,8 +76,21 @@ const followed = (guest: GuestRecovery, event: ClusterEvent, reports: readonly N
 };
 
 /** What has become of the guests of a node that is or was down. */
-export const recoveryOf = (event: ClusterEvent, before: Knowledge, { setup, reports }: Aftermath): GuestRecovery[] =>
-  (event.guests ?? guestsOn(event.nodeName ?? '', before, setup)).map((guest) => followed(guest, event, reports));
+export const recoveryOf = (event: ClusterEvent, before: Knowledge, { setup, reports }: Aftermath): GuestRecovery[] => {
+  const failed = new Set(setup.guests.filter(({ ha }) => ha?.state === 'error').map(({ id }) => id));
+  return (event.guests ?? guestsOn(event.nodeName ?? '', before, setup))
+    .map((guest) => followed(guest, event, reports))
+    .map((guest) => ({ ...guest, hasHaGivenUp: guest.state === 'down' && failed.has(guest.id) }));
+};
+
+/**
+ * The guests that these events have stopped. Of one that has seen several failures, the last one counts.
+ * @param events oldest first
+ */
+export const recoveriesIn = (events: readonly ClusterEvent[]): GuestRecovery[] => {
+  const stopped = events.flatMap(({ guests }) => guests ?? []).filter(({ state }) => state !== 'kept_running');
+  return [...new Map(stopped.map((guest) => [guest.id, guest])).values()].toSorted((a, b) => a.id - b.id);
+};
 
 /** While HA is paused, another alert says so. If pvestatd hangs, HA's word that a guest has started must do. */
 const isLeftDown = (guest: Guest, { setup, reports }: Aftermath): boolean => {

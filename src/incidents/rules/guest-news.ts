@@ -1,5 +1,4 @@
 import { titleOf } from '../../guests/rules/evidence/evidence.ts';
-import type { ClusterEvent } from '../../votes/rules/events/event.ts';
 import type { GuestRecovery } from '../../votes/rules/events/guest-recovery.ts';
 import type { NoticeWords } from './notice-words.ts';
 
@@ -16,15 +15,9 @@ const MOST_LISTED = 10;
 export const mayBeAboutNodes = (key: string): boolean =>
   /^(?:cluster|quorum|site|outage|guest_down:cluster):[^:]+$/.test(key);
 
-/** Of a guest that has seen several failures, the last one counts. @param events oldest first */
-export const recoveriesIn = (events: readonly ClusterEvent[]): GuestRecovery[] => {
-  const stopped = events.flatMap(({ guests }) => guests ?? []).filter(({ state }) => state !== 'kept_running');
-  return [...new Map(stopped.map((guest) => [guest.id, guest])).values()].toSorted((a, b) => a.id - b.id);
-};
-
-const groupOf = ({ state, isUnderHa, reason }: GuestRecovery): Group => {
+const groupOf = ({ state, isUnderHa, reason, hasHaGivenUp }: GuestRecovery): Group => {
   if (state !== 'down') return 'restarted';
-  return isUnderHa && reason === null ? 'awaited' : 'down';
+  return isUnderHa && reason === null && !hasHaGivenUp ? 'awaited' : 'down';
 };
 
 export const guestNewsOf = (guests: readonly GuestRecovery[]): GuestNews | null => {

@@ -32,6 +32,7 @@ it('what-if lists the guests that would not restart, and counts them in its exit
   expect(out).not.toContain('mail');
   const counted = await Promise.all(app.names.map((node) => user.run('what-if', 'c1', '--down', node, '--guests')));
   expect(counted.map((one) => one.exitCode)).toEqual([1, 0]);
+  expect((await user.run('what-if', 'c1', '--guests')).exitCode).toBe(2);
 });
 
 it('vote has one line, and keeps its exit code', async () => {
@@ -48,6 +49,7 @@ it('guests lists the fleet, and marks guests by id or name', async () => {
     out: expect.stringMatching(/The customer +c1 +yes +3 of 5/),
   });
   expect(await user.run('guests', 'c1', '--not-needed', '102,999')).toMatchObject({ exitCode: 2 });
+  expect(await user.run('guests', 'c1', '--not-needed', '')).toMatchObject({ exitCode: 2 });
   expect((await app.guests()).counts.total).toBe(5);
   expect(await user.run('guests', 'c1', '--not-needed', 'TILL, vm:102')).toMatchObject({ exitCode: 0 });
   expect(await user.run('guests', 'c1')).toMatchObject({ exitCode: 0, out: expect.stringContaining('3 of 3 guests') });

@@ -100,7 +100,12 @@ onEachDatabase('messages about guests', (start) => {
         { id: 102, state: 'down', action: null },
         { id: 103, state: 'down', action: { host: app.names[1], command: expect.stringContaining('qm start 103') } },
       ]);
-      expect([(await app.guests()).readAt, app.messages.length]).toEqual([readAt, 1]);
+      expect(await app.guests()).toMatchObject({
+        readAt,
+        headline: 'If another node failed, 0 of 5 guests would restart.',
+        recoveries: incident?.guests,
+      });
+      expect(app.messages).toHaveLength(1);
 
       await app.pass(7);
       expect(subjects()).toHaveLength(1);
@@ -109,8 +114,10 @@ onEachDatabase('messages about guests', (start) => {
 
       app.power(true);
       app.site.move(103, app.names[0], { startedAt: null });
-      await hours(8);
+      for (const minutes of [1, 5, 15, 480]) await app.pass(minutes);
       expect((await app.openAlerts()).map(({ rule }) => rule)).toEqual(['guest_down']);
+      expect(subjects().filter((subject) => subject.includes('has not restarted'))).toHaveLength(1);
+      expect(await app.guests()).toMatchObject({ isNodeDown: false, recoveries: [{ id: 102, hasHaGivenUp: true }] });
       expect(app.messages.find(({ subject }) => subject.includes('Resolved'))?.text).toContain(
         'Running again: VM 100 (mail), VM 101',
       );
@@ -124,7 +131,7 @@ onEachDatabase('messages about guests', (start) => {
 
       const period = { from: iso(plus(app.clock.now(), -600 * MINUTE_MS)), to: iso(app.clock.now()) };
       const { brief } = await readJson(app.admin, { kind: 'summary', customerId: app.customerId, ...period });
-      expect(JSON.stringify(brief)).toContain('restarted on another server: 2 of 4.');
+      expect(JSON.stringify(brief)).toContain('ran again on another server: 2 of 4.');
     });
 
     it('follow guests that have moved since the last reading', async () => {

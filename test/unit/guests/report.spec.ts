@@ -58,7 +58,7 @@ it('runs no text of a file as a command, and changes no file', () => {
   ]);
 });
 
-it.each(['=HYPERLINK("x")', '<img/src=x>', '@here', '-rf', 'a\u001b[2Jb', 'a'.repeat(64)])(
+it.each(['=HYPERLINK("x")', '<img/src=x>', '@here', '-rf', 'a\u001b[2Jb'])(
   'takes %j for no name, as Proxmox VE does',
   (name) => {
     site.guest(100, `name: ${name}`).guest(101, 'name: Mail-01.example');

@@ -59,7 +59,7 @@ const headingOf = (
     return { title: what, lead: `${meaning} ${when}` };
   }
   if (state === 'ok' && guests.verdict === 'exposed')
-    return { title: t('keeps its quorum, but not all of its guests'), lead: when };
+    return { title: t('would keep its quorum after a failure, but not all guests'), lead: when };
   const title = state === 'ok' ? survives(lossesSurvived.withArbiter ?? 0) : t('there is no recent information');
   return { title, lead: when };
 };

@@ -1,7 +1,7 @@
 import { guestTitle } from '../../../client/guest-title.ts';
 import { Action } from '../../parts/action.tsx';
 import { Waiting } from '../../parts/findings.tsx';
-import { GuestsHeadline, GuestWarnings, Outcome } from '../../parts/guests.tsx';
+import { GuestsHeadline, GuestWarnings, Outcome, Recoveries } from '../../parts/guests.tsx';
 import { Section } from '../../parts/section.tsx';
 import { Table } from '../../parts/table.tsx';
 import { useLive } from '../../service/live.ts';
@@ -24,6 +24,22 @@ const Mark = ({ cluster, guest: { id, isNeeded, isProtected } }: { cluster: Clus
   );
 };
 
+const Place = ({ of: guest }: { of: GuestPrediction }) => (
+  <>
+    {guestTitle(guest)}
+    <small>{guest.node}</small>
+  </>
+);
+
+const Result = ({ cluster, guest }: { cluster: Cluster; guest: GuestPrediction }) => (
+  <>
+    {guest.isNeeded ? <Outcome of={guest} /> : t('not needed')}
+    <div>
+      <Mark cluster={cluster} guest={guest} />
+    </div>
+  </>
+);
+
 const rankOf = ({ isNeeded, isProtected }: GuestPrediction): number => (isNeeded ? Number(isProtected) : 2);
 
 /** For Proxmox VE: what the loss of a node would do to each guest. */
@@ -36,25 +52,26 @@ export const GuestsSection = ({ cluster }: { cluster: Cluster }) => {
   if (!value) return <Waiting error={error} />;
   const readNow = <Action run={() => umpire.guests.get(cluster, { refresh: 'true' })}>{t('Check now')}</Action>;
   return (
-    <Section title={t('Guests')} hint={value.readAt && t('{age} ago', { age: age(value.readAt) })} actions={readNow}>
-      <p>
-        <GuestsHeadline of={value} />
-      </p>
-      <GuestWarnings of={value} />
-      {value.guests.length > 0 && (
-        <details open={value.verdict !== 'protected'}>
-          <summary>{t('If a node fails')}</summary>
-          <Table
-            items={value.guests.toSorted((a, b) => rankOf(a) - rankOf(b))}
-            columns={[
-              [t('Guest'), guestTitle],
-              [t('Node'), ({ node }) => node, 'wide'],
-              [t('Result'), (guest) => (guest.isNeeded ? <Outcome of={guest} /> : t('not needed'))],
-              ['', (guest) => <Mark cluster={cluster} guest={guest} />, 'actions'],
-            ]}
-          />
-        </details>
-      )}
-    </Section>
+    <>
+      <Recoveries of={value.recoveries} />
+      <Section title={t('Guests')} hint={value.readAt && t('{age} ago', { age: age(value.readAt) })} actions={readNow}>
+        <p>
+          {value.isNodeDown ? t('If another node fails:') : t('If a node fails:')} <GuestsHeadline of={value} />
+        </p>
+        <GuestWarnings of={value} />
+        {value.guests.length > 0 && !value.isNodeDown && (
+          <details open={value.verdict !== 'protected'}>
+            <summary>{t('Details')}</summary>
+            <Table
+              items={value.guests.toSorted((a, b) => rankOf(a) - rankOf(b))}
+              columns={[
+                [t('Guest'), (guest) => <Place of={guest} />],
+                [t('Result'), (guest) => <Result cluster={cluster} guest={guest} />],
+              ]}
+            />
+          </details>
+        )}
+      </Section>
+    </>
   );
 };

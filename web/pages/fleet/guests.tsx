@@ -15,7 +15,7 @@ export const ExposedGuests = () => {
   if (exposed.length === 0) return null;
   return (
     <Section
-      title={t('Guests that are not protected')}
+      title={t('Clusters with unprotected guests')}
       actions={exposed.length > MOST_ROWS && <a href="/reports">{t('The exposure report lists all')}</a>}
     >
       <Table

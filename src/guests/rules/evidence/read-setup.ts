@@ -13,7 +13,7 @@ import { byId, NO_FACT, type Fact, type Facts } from './facts.ts';
 
 const GUEST_ID = /^[1-9]\d{0,8}$/;
 /** Proxmox VE allows only DNS names, and ignores any other. */
-const GUEST_NAME = /^[a-z\d][a-z\d.-]{0,62}$/i;
+const GUEST_NAME = /^[a-z\d][a-z\d.-]*$/i;
 /** It becomes part of a command. */
 export const NODE_NAME = /^[a-z\d][\w.-]{0,62}$/i;
 const DEFAULT_MEMORY_MIB = 512;
@@ -62,7 +62,7 @@ const guestsIn = (facts: Facts): Guest[] => {
     return {
       id: Number(fact.id),
       type,
-      name: GUEST_NAME.test(name) ? name : null,
+      name: GUEST_NAME.test(name) ? nameIn(name) : null,
       node: fact.text('node') ?? '',
       isRunning: state === null ? null : state !== 'stopped',
       memoryMiB: numberOr(fact, 'memory', DEFAULT_MEMORY_MIB),

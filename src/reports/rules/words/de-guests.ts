@@ -2,7 +2,7 @@ export const DE_GUESTS = {
   figures: { guestsExposed: 'Stimme in Ordnung, Gäste ungeschützt' },
   columns: { guest: 'Gast', guests: 'Gäste', protectedGuests: 'Geschützt' },
   clusters: {
-    title: 'Cluster mit ungesicherten Gästen',
+    title: 'Cluster, deren Gäste nicht sicher neu starten',
     about:
       'Ihre Stimme ist in Ordnung, aber nicht alle Gäste würden nach dem Ausfall eines Knotens sicher neu starten.',
     empty: 'Keiner. In jedem Proxmox-VE-Cluster mit intakter Stimme würden alle benötigten Gäste neu starten.',

@@ -19,14 +19,14 @@ export const DE_SUMMARY = {
   figures: { shortBreaks: 'Ohne Alarm beendet', exposed: 'Heute zu bearbeiten' },
   shownFigures: {
     ranShare: 'Nachweislich gelaufen',
-    shareOutsideMaintenance: 'Voll geschützt',
+    shareOutsideMaintenance: 'Stimme voll wirksam',
     stopped: 'Stillstand',
     unchecked: 'Nicht bekannt',
     incidents: 'Unterbrechungen',
   },
   days: { good: 'ohne Störung', middling: 'weniger Schutz', bad: 'Stillstand', nothing: 'nicht ganz geprüft' },
   past: 'Was geschehen ist',
-  noInterruptions: 'Nichts. Der Schutz war nie unterbrochen.',
+  noInterruptions: 'Nichts. Der Schutz durch die Stimme war nie unterbrochen.',
   about: (subject: string, text: string) => `${subject}: ${text}`,
   once: (length: string) => ` für ${length}`,
   often: (count: number, shown: string, length: string) =>
@@ -74,7 +74,8 @@ export const DE_SUMMARY = {
   vote: 'Was die Stimme für Sie getan hat',
   onDay: (day: string, time: string, sentence: (time: string) => string) => sentence(` am ${day}${time}`),
   carriedOn: (survivor: string) => `${survivor} lief dank der Stimme des Arbiters weiter.`,
-  restarted: (shown: string, all: string) => `Auf einem anderen Server neu gestartete Systeme: ${shown} von ${all}.`,
+  restarted: (shown: string, all: string) =>
+    `Systeme, die auf einem anderen Server wieder liefen: ${shown} von ${all}.`,
   restOfCluster: 'Der übrige Cluster',
   moreSaves: (count: number, shown: string) =>
     `Die Stimme hielt ${count === 1 ? 'ein weiteres Mal' : `${shown} weitere Male`} einen Cluster am Laufen.`,
@@ -95,7 +96,7 @@ export const DE_SUMMARY = {
   explanation:
     'Ihre Server arbeiten als Gruppe, als sogenannter Cluster. Fällt einer aus, dürfen die anderen nur mit einer Mehrheit weiterarbeiten. Ein Rechner außer Haus, der Arbiter, gibt ihnen die entscheidende Stimme. Wir stellen diese Stimme bereit und prüfen sie rund um die Uhr.',
   protection:
-    'Eine Unterbrechung ist eine Zeit ohne vollen Schutz, auch wenn der Cluster lief. Angekündigte Wartung senkt den Anteil des vollen Schutzes nicht.',
+    'Eine Unterbrechung ist eine Zeit ohne den vollen Schutz der Stimme, auch wenn der Cluster lief. Angekündigte Wartung senkt den Prozentwert nicht.',
   added: 'Die Zeiten aller Cluster sind addiert.',
   measuredSince: (day: string) => `Gemessen wird seit der Einrichtung am ${day}.`,
   timeZone: (zone: string) => `Zeitzone: ${zone}.`,

@@ -20,14 +20,14 @@ export const EN_SUMMARY = {
   figures: { shortBreaks: 'Ended without an alarm', exposed: 'Need attention today' },
   shownFigures: {
     ranShare: 'Known to have run',
-    shareOutsideMaintenance: 'Fully protected',
+    shareOutsideMaintenance: 'Vote fully in place',
     stopped: 'Stopped',
     unchecked: 'Not known',
     incidents: 'Interruptions',
   },
   days: { good: 'no fault', middling: 'less protection', bad: 'stopped', nothing: 'not fully checked' },
   past: 'What happened',
-  noInterruptions: 'Nothing. The protection was never interrupted.',
+  noInterruptions: 'Nothing. The vote’s protection was never interrupted.',
   about: (subject: string, text: string) => `${subject}: ${text}`,
   once: (length: string) => ` for ${length}`,
   often: (count: number, shown: string, length: string) =>
@@ -75,7 +75,7 @@ export const EN_SUMMARY = {
   vote: 'What the vote did for you',
   onDay: (day: string, time: string, sentence: (time: string) => string) => `On ${day}, ${sentence(time)}`,
   carriedOn: (survivor: string) => `${survivor} carried on, thanks to the arbiter’s vote.`,
-  restarted: (shown: string, all: string) => `Systems that restarted on another server: ${shown} of ${all}.`,
+  restarted: (shown: string, all: string) => `Systems that ran again on another server: ${shown} of ${all}.`,
   restOfCluster: 'The rest of the cluster',
   moreSaves: (count: number, shown: string) =>
     `The vote kept a cluster running ${count === 1 ? 'one more time' : `${shown} more times`}.`,
@@ -96,7 +96,7 @@ export const EN_SUMMARY = {
   explanation:
     'Your servers work as a group, called a cluster. If one fails, the others may carry on only if they have a majority. A machine outside your premises, the arbiter, gives them the deciding vote. We provide this vote, and check it around the clock.',
   protection:
-    'An interruption is a time without full protection, even if the cluster ran. Announced maintenance does not lower the share of full protection.',
+    'An interruption is a time without the vote’s full protection, even if the cluster ran. Announced maintenance does not lower the percentage.',
   added: 'The times of all clusters are added up.',
   measuredSince: (day: string) => `Measured since ${day}, when the vote was set up.`,
   timeZone: (zone: string) => `Time zone: ${zone}.`,

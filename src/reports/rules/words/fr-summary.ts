@@ -19,14 +19,14 @@ export const FR_SUMMARY = {
   figures: { shortBreaks: 'Résolus sans alarme', exposed: 'À traiter aujourd’hui' },
   shownFigures: {
     ranShare: 'Fonctionnement confirmé',
-    shareOutsideMaintenance: 'Protection complète',
+    shareOutsideMaintenance: 'Vote bien en place',
     stopped: 'À l’arrêt',
     unchecked: 'Inconnu',
     incidents: 'Interruptions',
   },
   days: { good: 'sans défaut', middling: 'protection réduite', bad: 'arrêt', nothing: 'contrôle incomplet' },
   past: 'Ce qui s’est passé',
-  noInterruptions: 'Rien. La protection n’a jamais été interrompue.',
+  noInterruptions: 'Rien. La protection par le vote n’a jamais été interrompue.',
   about: (subject: string, text: string) => `${subject} : ${text}`,
   once: (length: string) => ` pendant ${length}`,
   often: (count: number, shown: string, length: string) =>
@@ -74,7 +74,8 @@ export const FR_SUMMARY = {
   vote: 'Ce que le vote a fait pour vous',
   onDay: (day: string, time: string, sentence: (time: string) => string) => `Le ${day}, ${sentence(time)}`,
   carriedOn: (survivor: string) => `${survivor} a continué de fonctionner, grâce au vote de l’arbitre.`,
-  restarted: (shown: string, all: string) => `Systèmes redémarrés sur un autre serveur : ${shown} sur ${all}.`,
+  restarted: (shown: string, all: string) =>
+    `Systèmes de nouveau en marche sur un autre serveur : ${shown} sur ${all}.`,
   restOfCluster: 'Le reste du cluster',
   moreSaves: (count: number, shown: string) =>
     `Le vote a maintenu un cluster en marche ${count === 1 ? 'une' : shown} fois de plus.`,
@@ -95,7 +96,7 @@ export const FR_SUMMARY = {
   explanation:
     'Vos serveurs travaillent en groupe, appelé cluster. Si l’un tombe en panne, les autres ne continuent que s’ils ont la majorité. Une machine hors de vos locaux, l’arbitre, leur donne la voix décisive. Nous fournissons ce vote et le contrôlons jour et nuit.',
   protection:
-    'Une interruption est un temps sans protection complète, même si le cluster a fonctionné. La maintenance annoncée ne réduit pas la part de protection complète.',
+    'Une interruption est un temps sans la pleine protection du vote, même si le cluster a fonctionné. La maintenance annoncée ne réduit pas le pourcentage.',
   added: 'Les durées de tous les clusters sont additionnées.',
   measuredSince: (day: string) => `Mesuré depuis la mise en place du vote, le ${day}.`,
   timeZone: (zone: string) => `Fuseau horaire : ${zone}.`,

@@ -13,6 +13,10 @@ export interface GuestRecovery {
   /** Where it was seen running. */
   readonly node: string | null;
   readonly restartedAt: Instant | null;
+  /** Of the replica that it was to start from, as last read. */
+  readonly copyAt: Instant | null;
+  /** HA has put it into the state `error`, which only a person ends. */
+  readonly hasHaGivenUp: boolean;
   /** Why it was not expected to restart by itself. */
   readonly reason: { readonly code: string; readonly why: string } | null;
   /** Starts it by hand, for as long as its node is down. */

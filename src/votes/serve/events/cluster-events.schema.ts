@@ -29,6 +29,8 @@ export const guestRecoverySchema = resource('GuestRecovery', {
     ),
   node: z.string().nullable().describe('Where it was seen running.'),
   restartedAt: time.nullable(),
+  copyAt: time.nullable().describe('On another node, it starts with data from this time, or a little later.'),
+  hasHaGivenUp: z.boolean().describe('Its HA state is `error`. HA tries again only after it has been disabled.'),
   reason: z
     .object({ code: z.string(), why: z.string() })
     .nullable()
@@ -40,7 +42,7 @@ export const guestRecoverySchema = resource('GuestRecovery', {
 });
 
 export const presentRecoveries = (guests: readonly GuestRecovery[] | null | undefined) =>
-  guests?.map((guest) => withIsoTimes(guest, 'restartedAt')) ?? null;
+  guests?.map((guest) => withIsoTimes(guest, 'restartedAt', 'copyAt')) ?? null;
 
 export const clusterEventSchema = resource('ClusterEvent', {
   id: uuid,

@@ -44,7 +44,13 @@ describe('whether the cluster ran', () => {
     expect(read(bakery([FAILURE]))).toMatchObject({
       tone: 'good',
       headline: expect.stringMatching(/^Your cluster ran without stopping\./),
-      shown: ['Known to have run: 100%', 'Fully protected: 99.722%', 'Stopped: 0', 'Not known: 0', 'Interruptions: 1'],
+      shown: [
+        'Known to have run: 100%',
+        'Vote fully in place: 99.722%',
+        'Stopped: 0',
+        'Not known: 0',
+        'Interruptions: 1',
+      ],
     });
   });
 
@@ -78,7 +84,7 @@ describe('whether the cluster ran', () => {
     expect(read(bakery([lasting('no_quorum', on(14, 20), 72 * MINUTE_MS)], PLANNED))).toMatchObject({
       tone: 'middling',
       headline: expect.stringMatching(/^Your cluster stopped for 1 hour 12 minutes\. This was announced maintenance\./),
-      shown: expect.arrayContaining(['Known to have run: 99.833%', 'Fully protected: 100%']),
+      shown: expect.arrayContaining(['Known to have run: 99.833%', 'Vote fully in place: 100%']),
     });
   });
 });
