@@ -4,6 +4,11 @@ export const PERMIT = 'kind window\ninstallation 019ab2be-…\nissued 1795341600
 
 /** Examples of texts in answers, by the name of the field. */
 export const TEXTS: Readonly<Record<string, string>> = {
+  answer: 'ok',
+  because: 'the audit log cannot be changed without breaking its proofs',
+  checked: 'database',
+  clientId: 'umpire',
+  command: 'systemctl start corosync-qdevice',
   diff: '@@ -20,4 +20,10 @@\n quorum {\n   provider: corosync_votequorum\n-  two_node: 1\n+  device {\n+    model: net\n…',
   fileName: 'availability-2026-11.pdf',
   issuer: 'CN=QNet CA',

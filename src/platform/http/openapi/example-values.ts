@@ -1,4 +1,5 @@
 import { DIAGNOSIS } from './example-diagnosis.ts';
+import { GUESTS } from './example-guests.ts';
 import { PERMIT, TEXTS } from './example-texts.ts';
 
 /* The examples of the API document. They tell one story: a bakery with a two-node Proxmox VE cluster. */
@@ -240,11 +241,7 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   code: finding.code,
   message: finding.message,
   remedy: finding.remedy,
-  answer: 'ok',
-  because: 'the audit log cannot be changed without breaking its proofs',
-  checked: 'database',
-  clientId: 'umpire',
-  command: 'systemctl start corosync-qdevice',
   dedupKey: `vote_lost:${clusterId}`,
+  ...GUESTS,
   ...TEXTS,
 };
