@@ -19,6 +19,7 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'delivery/deliver-notices.ts': STORED,
   'delivery/prune-notices.ts': COMPARED,
   'delivery/repeat-incidents.ts': INTERVAL,
+  'guests/watch-guests.ts': STORED,
   'incidents/report-outages.ts': COMPARED,
   'incidents/update-incidents.ts': COMPARED,
   'delivery/send-heartbeat.ts': INTERVAL,
