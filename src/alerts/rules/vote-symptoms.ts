@@ -33,8 +33,14 @@ const nextFailureVerdict = (vote: JudgedVote): Verdict =>
     ? 'unclear'
     : verdictFrom(withCodes(vote.findings, ['one_failure_from_loss']), vote.lossesWithArbiter === null);
 
-const lossVerdict = (vote: JudgedVote): Verdict =>
-  vote.state === 'unknown' && !hasProbablyStopped(vote) ? 'unclear' : bad(hasStopped(vote) || hasProbablyStopped(vote));
+/** Its outage is about to end, and is then reported as one that is over. */
+const isStarting = ({ findings }: JudgedVote): boolean =>
+  withCodes(findings, ['quorum_lost']).some(({ params }) => params['isStarting'] === true);
+
+const lossVerdict = (vote: JudgedVote): Verdict => {
+  if (hasProbablyStopped(vote)) return 'bad';
+  return vote.state === 'unknown' || isStarting(vote) ? 'unclear' : bad(hasStopped(vote));
+};
 
 const lossSummary = (vote: JudgedVote): string =>
   `Cluster ${vote.clusterName} has ${hasProbablyStopped(vote) ? 'probably ' : ''}lost its quorum.`;

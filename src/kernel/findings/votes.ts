@@ -69,7 +69,7 @@ export const VOTES = {
       'One reading suggests a split brain, or two qnetds. Nodes are read at different moments, so this can appear during any job. Umpire reads them again at once: wait for the result.',
   },
   quorum_lost: {
-    message: (_subject: string, _params: { quorum: number }) =>
+    message: (_subject: string, _params: { quorum: number; isStarting?: boolean }) =>
       'No partition of this cluster is quorate, so it does nothing until more nodes or the arbiter return. Bring back whichever is quickest. Only if all other nodes are switched off and stay off, run "umpire-alone" on the last one.',
     remedy:
       'No part of the cluster is quorate. Bring back whichever node or arbiter is quickest. Only if all other nodes are switched off and stay off, run `umpire-alone` on the last one. `pvecm expected 1` has no effect. The manual also has the steps for a node without that command.',

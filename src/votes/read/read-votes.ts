@@ -23,7 +23,7 @@ import type { Script } from '../../platform/ssh/script.ts';
 import { EvaluateVotes } from '../evaluate/evaluate-votes.ts';
 import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
 import { ProcessReadings } from '../evaluate/process-readings.ts';
-import type { RawReading } from '../store/raw-reading.ts';
+import { withoutUptime, type RawReading } from '../store/raw-reading.ts';
 import type { Answered } from './read-journals.ts';
 import { ReadingSessions } from './reading-sessions.ts';
 import { nodeSource, stockSource, type InstanceSource, type NewReading } from '../store/source.ts';
@@ -145,15 +145,14 @@ export class ReadVotes {
     return asked.map(({ source, key }) => ({ source, at, askedAt, raw: { tools: outputOf(key, sections), ...clock } }));
   }
 
-  /** The uptime is not stored with the reading, which would then never repeat. */
   private async probeNode(node: Node, session: HostSession): Promise<{ reading: NewReading; boot?: string }> {
     const askedAt = this.clock.now();
     const raw = await rawOf(session, SCRIPTS.lookNode, { timeoutMs: NODE_LOOK_MS });
     const reading = { source: nodeSource(node), at: this.clock.now(), askedAt, raw };
     if ('unreachable' in raw) return { reading };
-    const { permit, boot, ...tools } = raw.tools;
+    const { permit, ...tools } = raw.tools;
     if (permit) await this.storePermit.adopt(permit.stdout);
-    return { reading: { ...reading, raw: { tools } }, boot: boot?.stdout };
+    return { reading: { ...reading, raw: { tools: withoutUptime(tools) } }, boot: tools['boot']?.stdout };
   }
 }
 

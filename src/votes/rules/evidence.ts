@@ -63,6 +63,7 @@ export interface NodeEvidence {
   readonly lastAttempt?: LastAttempt;
   readonly departures?: CleanDepartures;
   readonly isCorosyncNew?: boolean;
+  readonly isCorosyncStarting?: boolean;
   readonly wayIn?: string;
   /** Its registered address, and those that it last reported. */
   readonly addresses: readonly string[];
@@ -135,6 +136,7 @@ const settleNode = (views: readonly NodeView[], { inventory, at, limits }: Clust
       lastAttempt: ownReading?.lastAttempt,
       departures: ownReading?.departures,
       isCorosyncNew: ownReading?.isCorosyncNew,
+      isCorosyncStarting: ownReading?.isCorosyncStarting,
       isPveClusterStopped: ownReading?.isPveClusterStopped,
       obstacle: ownReading?.obstacle,
       forcedVotes: ownReading?.forcedVotes,

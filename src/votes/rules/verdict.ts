@@ -20,6 +20,12 @@ const isSeenByOthers = (evidence: Evidence, node: NodeEvidence): boolean =>
 const mayHaveGainedQuorum = (evidence: Evidence, node: NodeEvidence): boolean =>
   node.isCorosyncNew === true && clientsOf(evidence, node).some((client) => effectiveVote(client) === 'ack');
 
+/** Such as the first node to boot after a power cut, which is read as soon as its tunnel is up. */
+const isAboutToAskForVote = (evidence: Evidence, node: NodeEvidence): boolean =>
+  node.isCorosyncStarting === true &&
+  evidence.clusters.kind === 'known' &&
+  !clientsOf(evidence, node).some((client) => effectiveVote(client) === 'nack');
+
 /** A node whose corosync does not run is in no partition, unless another source contradicts this. */
 const opinionOfNode = (evidence: Evidence, node: NodeEvidence): Opinion => {
   if (node.quorum.kind === 'known') {
@@ -106,7 +112,11 @@ export const isProvenQuorate: ClusterRule = (evidence) => {
   const verdict = verdictOf(evidence);
   if (verdict === 'quorate') return null;
   if (verdict === 'lost') {
-    return voteError('quorum_lost', clusterName, { quorum: expectedQuorum(evidence) });
+    const isStarting = evidence.nodes.some((node) => isAboutToAskForVote(evidence, node));
+    return voteError('quorum_lost', clusterName, {
+      quorum: expectedQuorum(evidence),
+      ...(isStarting && { isStarting }),
+    });
   }
   const heard = evidence.nodes.filter((node) => valueOf(node.quorum) !== null || node.quorum.kind === 'down');
   return heard.length === 0

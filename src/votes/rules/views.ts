@@ -121,6 +121,8 @@ export type NodeView = Timed & {
         readonly departures?: CleanDepartures;
         /** Its corosync has not run for 20 seconds. */
         readonly isCorosyncNew?: boolean;
+        /** Its corosync is new, and has neither been stopped nor failed. */
+        readonly isCorosyncStarting?: boolean;
         /** The guests of the cluster through which the node reaches the arbiter; missing if none is known. */
         readonly routers?: readonly Guest[];
         /** Set if the node has lately printed more than is stored. */

@@ -3,6 +3,7 @@ import { cleanDeparturesIn } from '../../corosync/tools/departures.ts';
 import { lastAttemptIn } from '../../corosync/tools/device-attempt.ts';
 import { holdIn } from '../../corosync/tools/device-hold.ts';
 import { hasDeviceModel } from '../../corosync/tools/device-model.ts';
+import { uptimeIn } from '../../corosync/tools/journal.ts';
 import { qdeviceTool } from '../../corosync/tools/qdevice-tool.ts';
 import { qnetdListTool, qnetdStatusTool } from '../../corosync/tools/qnetd-tool.ts';
 import { quorumtool } from '../../corosync/tools/quorumtool.ts';
@@ -14,11 +15,11 @@ import { haPauseIn } from '../../corosync/facts/ha-pause.ts';
 import { obstacleIn } from '../../corosync/facts/obstacle.ts';
 import { routerGuestsOf } from '../../corosync/facts/guests.ts';
 import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
-import { answer, section } from '../../corosync/facts/sections.ts';
+import { answer, section, type Sections } from '../../corosync/facts/sections.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import type { ArbiterViewContent } from '../rules/instance-state.ts';
 import type { Excess, NodeView } from '../rules/views.ts';
-import { SECOND_MS } from '../../kernel/time.ts';
+import { MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
 
 /** The unparsed output of each tool by section, or why there is none. It is stored as JSON and can be parsed again by newer parsers. */
@@ -84,6 +85,16 @@ export const digestOf = (raw: RawReading): string => {
   return sha256([...parts, clock, raw.excess ?? ''].join(''));
 };
 
+/** The uptime is not stored, because a reading would then never repeat. Only whether the node has just booted is. */
+export const withoutUptime = ({ boot, ...tools }: Readonly<Record<string, ToolOutput>>): Record<string, ToolOutput> => {
+  const isNew = 'versionExit' in tools && (uptimeIn(boot?.stdout ?? '')?.uptimeMs ?? Infinity) < MINUTE_MS;
+  return isNew ? { ...tools, justBooted: { exitCode: 0, stdout: '', stderr: '' } } : tools;
+};
+
+/** `version_exit` ends with 1 if systemd runs corosync or is starting it. After a boot, corosync may still wait for other units. */
+const isCorosyncStarting = (sections: Sections): boolean =>
+  sections.get('versionExit')?.exitCode === 1 || sections.has('justBooted');
+
 /** @param subject the node's address, for findings */
 export const parseNodeReading = (raw: RawReading, subject: string): NodeViewContent => {
   if ('unreachable' in raw) return { unreachable: raw.unreachable };
@@ -113,6 +124,7 @@ export const parseNodeReading = (raw: RawReading, subject: string): NodeViewCont
     ...(departures ? { departures } : {}),
     // The script asks this only of a corosync that has not lasted.
     ...(sections.has('versionExit') ? { isCorosyncNew: true } : {}),
+    ...(!versionExit && isCorosyncStarting(sections) ? { isCorosyncStarting: true } : {}),
     ...(routers.length > 0 ? { routers } : {}),
     ...(addresses.length > 0 ? { addresses } : {}),
     ...(raw.excess ? { excess: raw.excess } : {}),
