@@ -74,7 +74,11 @@ const breakLine = async (scene: Scene, times: number): Promise<void> => {
   }
 };
 
+const SLOW_START = '/etc/systemd/system/corosync.service.d/slow-start.conf';
+
 const cutPower: Act = async ({ site, node, peer, hold, seconds }) => {
+  // A real node takes some seconds to start corosync, and Umpire can read it meanwhile.
+  await node.writeFile(SLOW_START, '[Service]\nExecStartPre=/bin/sleep 4\n');
   await Promise.all([
     hold(darkSite(site), 0, () => hold(unseen(crash(node)), seconds)),
     hold(unseen(crash(peer)), seconds + RETURN_APART_SECONDS),
