@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { voteSymptoms } from '../../../../src/alerts/rules/vote-symptoms.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { ClusterViews, NodeView } from '../../../../src/votes/rules/views.ts';
+import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
 import { parseNodeReading, withoutUptime } from '../../../../src/votes/store/raw-reading.ts';
 import { faults, NOW, readingOfNode, withClient, world } from '../../votes/rules/worlds.ts';
 
 const stateAndAlert = (views: ClusterViews, isCorosyncStarting: boolean): unknown[] => {
-  const nodes = views.nodes.map((view, at) => (at === 0 ? ({ ...view, isCorosyncStarting } as NodeView) : view));
+  const nodes = views.nodes.map((view, at) => (at === 0 ? { ...view, isCorosyncStarting } : view));
   const vote = voteState({ ...views, nodes });
   const figures = { arbiterVote: null, lossesWithArbiter: null, lossesWithoutArbiter: null };
   const symptoms = voteSymptoms({ ...vote, ...figures, clusterName: 'duo', since: NOW, judgedAt: NOW });
