@@ -40,6 +40,7 @@ const parseReading = (sections: Sections) => ({
   ...parseNodeReading({ tools: Object.fromEntries(sections) }, 'node'),
   deviceIsConfigured: null,
   isCorosyncNew: null,
+  isCorosyncStarting: null,
 });
 
 const answers =
