@@ -23,7 +23,7 @@ export const NO_LAPSES: Lapses = { onceProtected: [], open: [] };
 const REPORTED_ELSEWHERE: readonly ReasonCode[] = ['no_quorum', 'ha_disarmed', 'ha_frozen'];
 
 /**
- * Whoever takes a guest out of HA, or stops it, has chosen to. A guest that has never been protected is only listed.
+ * Taking a guest out of HA or stopping it is deliberate. A guest that has never been protected is only listed.
  * @param predictions for the guests that are needed
  */
 export const lapsesAfter = (

@@ -52,7 +52,7 @@ const afterStop = (guest: Guest, placement: Placement | null, starts: Starts, lo
   const [best] = tried;
   if (!best) return withoutStart(guest, [because('no_quorum')]);
   if (!placement) return byHand(guest, best);
-  // Whoever fixes the first reason should know of the others.
+  // List all reasons, because fixing only the first would not help.
   return 'reason' in placement ? withoutStart(guest, [placement.reason, ...best.reasons]) : byHa(guest, tried, best);
 };
 

@@ -96,7 +96,7 @@ export class Starts {
     if (!storage || !isAvailableOn(move.target, storage)) return 'storage_unavailable';
     const failure = this.failing.get(storage.id);
     if (failure) return failure;
-    // Proxmox VE creates a drive for cloud-init anew at each start.
+    // Proxmox VE recreates the cloud-init drive at each start.
     if (isShared(storage) || need.kind === 'cloudinit') return null;
     if (need.kind === 'file') return this.has(move.target, move.guest, need) ? null : 'local_file';
     if (storage.type !== 'zfspool' || !need.isReplicated || !move.replication) return 'local_disk';
