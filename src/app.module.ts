@@ -8,7 +8,7 @@ import { ArbitersModule } from './inventory/arbiters/arbiters.module.ts';
 import { AuditModule } from './audit/audit.module.ts';
 import { RecordsModule } from './records/records.module.ts';
 import { AvailabilityModule } from './votes/serve/availability/availability.module.ts';
-import { CampaignsModule } from './renewal/campaigns/campaigns.module.ts';
+import { CampaignsModule } from './campaigns/campaigns.module.ts';
 import { CertificatesModule } from './certificates/certificates.module.ts';
 import { ClustersModule } from './inventory/clusters/clusters.module.ts';
 import { ConformanceModule } from './conformance/conformance.module.ts';

@@ -10,7 +10,7 @@ import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { RestrictionsModule } from '../inventory/permits/restrictions.module.ts';
 import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
-import { CampaignsModule } from '../renewal/campaigns/campaigns.module.ts';
+import { CampaignsModule } from '../campaigns/campaigns.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { AdoptArbiters } from './adopt-arbiters.ts';
 import { AdoptCertificates } from './adopt-certificates.ts';

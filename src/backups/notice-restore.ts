@@ -10,7 +10,7 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import { CampaignsStore } from '../renewal/campaigns/campaigns.store.ts';
+import { CampaignsStore } from '../campaigns/campaigns.store.ts';
 import { CompareHosts } from './compare-hosts.ts';
 import type { Restore } from './restore.entity.ts';
 import { RestoresStore } from './restores.store.ts';

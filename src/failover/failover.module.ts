@@ -4,7 +4,7 @@ import { JobsModule } from '../changes/jobs.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
-import { CampaignsModule } from '../renewal/campaigns/campaigns.module.ts';
+import { CampaignsModule } from '../campaigns/campaigns.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import { FailoverController } from './failover.controller.ts';

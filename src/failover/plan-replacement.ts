@@ -15,8 +15,8 @@ import { fail, hasError, succeed, type Finding, type Result } from '../kernel/fi
 import { MINUTE_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
-import { REBUILD_PACE } from '../renewal/campaigns/rules/campaign.ts';
-import { minutesForMoving } from '../renewal/campaigns/rules/window.ts';
+import { REBUILD_PACE } from '../campaigns/rules/campaign.ts';
+import { minutesForMoving } from '../campaigns/rules/window.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import type { Promotion } from './failover.schema.ts';
 import { OldHost, type Service } from './old-host.ts';

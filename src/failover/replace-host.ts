@@ -17,11 +17,11 @@ import { findFromEarlierAttempt, theServiceAsCaller, type Caller } from '../kern
 import { conflict, notFound, refused } from '../kernel/refusal.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
-import { CampaignsStore } from '../renewal/campaigns/campaigns.store.ts';
-import type { Phases } from '../renewal/campaigns/members.ts';
-import { instanceTarget } from '../renewal/campaigns/plan-move.ts';
-import { REBUILD_PACE } from '../renewal/campaigns/rules/campaign.ts';
-import { StartCampaign } from '../renewal/campaigns/start-campaign.ts';
+import { CampaignsStore } from '../campaigns/campaigns.store.ts';
+import type { Phases } from '../campaigns/members.ts';
+import { instanceTarget } from '../campaigns/plan-move.ts';
+import { REBUILD_PACE } from '../campaigns/rules/campaign.ts';
+import { StartCampaign } from '../campaigns/start-campaign.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import type { Promotion, Rebuild, Replacement } from './failover.schema.ts';
 import type { Service } from './old-host.ts';

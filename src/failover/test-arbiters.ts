@@ -26,7 +26,7 @@ import { RequestTest } from './request-test.ts';
 import { RoutineTests, seriesKey } from './routine-tests.ts';
 import { isDue, isRoutine, testedOn, type TestKind } from './rules/test-result.ts';
 import { TestResults } from './test-results.ts';
-import { CampaignsStore } from '../renewal/campaigns/campaigns.store.ts';
+import { CampaignsStore } from '../campaigns/campaigns.store.ts';
 
 const ARBITERS_AT_ONCE = 8;
 

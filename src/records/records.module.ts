@@ -8,7 +8,7 @@ import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { HostsModule } from '../inventory/hosts/hosts.module.ts';
 import { TunnelsModule } from '../inventory/tunnels/tunnels.module.ts';
-import { CampaignsModule } from '../renewal/campaigns/campaigns.module.ts';
+import { CampaignsModule } from '../campaigns/campaigns.module.ts';
 import { RenewalModule } from '../renewal/renewal.module.ts';
 import { VotesModule } from '../votes/votes.module.ts';
 import { DeleteNode } from './forget/delete-node.ts';

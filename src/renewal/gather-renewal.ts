@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
-import { RolloversStore } from './campaigns/rollovers.store.ts';
+import { RolloversStore } from '../campaigns/rollovers.store.ts';
 import type { Certificate, CertificateAuthority } from '../certificates/certificate.entity.ts';
 import { subjectsOf } from '../inventory/clusters/rules/node-subject.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { CertificatesModule } from '../certificates/certificates.module.ts';
 import { ArbitersModule } from '../inventory/arbiters/arbiters.module.ts';
-import { CampaignsModule } from './campaigns/campaigns.module.ts';
+import { CampaignsModule } from '../campaigns/campaigns.module.ts';
 import { ClustersModule } from '../inventory/clusters/clusters.module.ts';
 import { CustomersModule } from '../customers/customers.module.ts';
 import { FreezeModule } from '../changes/freeze/freeze.module.ts';

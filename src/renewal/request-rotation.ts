@@ -18,7 +18,7 @@ import { Refusal } from '../kernel/refusal.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { ROTATE } from './certificates-in-use.store.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
-import { FlightsStore } from './campaigns/flights.store.ts';
+import { FlightsStore } from '../campaigns/flights.store.ts';
 import { EvaluateRenewal, JOB_CHECK_MS } from './evaluate-renewal.ts';
 import type { Renewal } from './renewal.entity.ts';
 import { RenewalsStore } from './renewals.store.ts';

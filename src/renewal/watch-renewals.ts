@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Inject, Injectable, Logger, type OnApplicationBootstrap, type OnModuleInit } from '@nestjs/common';
 import { FollowRestoredHosts } from '../certificates/follow-restored-hosts.ts';
 import { isInFuture } from '../kernel/clock-change.ts';
-import { FlightsStore } from './campaigns/flights.store.ts';
+import { FlightsStore } from '../campaigns/flights.store.ts';
 import { chooseNow, Flights } from './rules/choose.ts';
 import { NOTHING_REMEMBERED } from './rules/progress.ts';
 import { DAY_MS, MINUTE_MS, plus, type Clock, type Instant } from '../kernel/time.ts';

@@ -7,7 +7,7 @@ import { LEASE_MS as JOB_LEASE_MS } from '../changes/engine/hosts/leases.ts';
 import { EVERY_MS as CONFORMANCE_MS } from '../conformance/rules/judge.ts';
 import { EVERY_MS as GUESTS_MS } from '../guests/rules/next-state.ts';
 import { INVITATION_MS } from '../inventory/tunnels/rules/enrolment.ts';
-import { POSTPONED_MS } from '../renewal/campaigns/begin-member.ts';
+import { POSTPONED_MS } from '../campaigns/begin-member.ts';
 import { LONGEST_PAUSE_MS as RENEWAL_PAUSE_MS } from '../renewal/rules/back-off.ts';
 import { LONGEST_REST_MS } from '../renewal/rules/progress.ts';
 import { LEASE_MS as REPORT_LEASE_MS } from '../reports/run-report.ts';

@@ -42,6 +42,7 @@ const ORDER: readonly string[] = [
   'guests',
   'changes',
   'onboardings',
+  'campaigns',
   'renewal',
   'failover',
   'conformance',

@@ -219,13 +219,13 @@ export const JOBS: readonly SafetyPromise[] = [
       '**Repeat one mistake on the whole fleet**. A campaign starts with one cluster and stops at the first failure or lost vote.',
     invariants: [20],
     proofs: [
-      ['unit/renewal/campaigns/rules/next-move.spec.ts', 'the next move of a campaign (invariant 20)'],
+      ['unit/campaigns/rules/next-move.spec.ts', 'the next move of a campaign (invariant 20)'],
       ['e2e/safeguards.spec.ts', 'stops a campaign at a broken canary'],
     ],
     mutations: [
       {
         what: 'goes on after a lost vote',
-        file: 'src/renewal/campaigns/rules/next-move.ts',
+        file: 'src/campaigns/rules/next-move.ts',
         from: "  if (loss) return { kind: 'stop', because: loss };\n",
         to: '',
       },

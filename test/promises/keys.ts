@@ -90,9 +90,9 @@ export const KEYS: readonly SafetyPromise[] = [
       '**Cut clusters off when a CA is replaced**. No phase of a [rollover](../how-to/certificates.md#replace-a-ca) begins before the previous one has reached every node.',
     invariants: [18],
     proofs: [
-      ['unit/renewal/campaigns/rules/rollover.spec.ts', 'retries targets that the gates refused'],
+      ['unit/campaigns/rules/rollover.spec.ts', 'retries targets that the gates refused'],
       [
-        'unit/renewal/campaigns/rules/rollover.spec.ts',
+        'unit/campaigns/rules/rollover.spec.ts',
         'goes through its phases in the only order in which every client can connect (invariant 18)',
       ],
       ['e2e/safeguards.spec.ts', 'replaces a CA only once every node trusts the new one'],
@@ -100,7 +100,7 @@ export const KEYS: readonly SafetyPromise[] = [
     mutations: [
       {
         what: 'leaves a cluster behind that the gates have refused',
-        file: 'src/renewal/campaigns/rules/rollover.ts',
+        file: 'src/campaigns/rules/rollover.ts',
         from: "if (left.length > 0) return { kind: 'wait'",
         to: "if (left.length > 1) return { kind: 'wait'",
       },

@@ -121,13 +121,7 @@ describe('CI', () => {
   it('runs the files of all proofs, and the feature tests of the main jobs', () => {
     const promises = Object.values(PROMISES_BY_SUBJECT).flat();
     const proofs = promises.flatMap((promise) => promise.proofs.map(([file]) => file));
-    const jobs = [
-      'changes/rotate',
-      'changes/offboard',
-      'changes/revoke',
-      'changes/move',
-      'renewal/campaigns/campaigns',
-    ];
+    const jobs = ['changes/rotate', 'changes/offboard', 'changes/revoke', 'changes/move', 'campaigns/campaigns'];
     const wanted = [...proofs, ...jobs.map((job) => `features/${job}.spec.ts`)].map((file) => `test/${file}`);
     expect(runBy('quick', 'ci')).toEqual(expect.arrayContaining(wanted));
   });

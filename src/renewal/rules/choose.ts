@@ -1,4 +1,4 @@
-import type { InFlight } from '../campaigns/rules/in-flight.ts';
+import type { InFlight } from '../../campaigns/rules/in-flight.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { isUrgent, type RenewalReason } from './reasons.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
-import { CampaignsStore } from '../../../src/renewal/campaigns/campaigns.store.ts';
+import { CampaignsStore } from '../../../src/campaigns/campaigns.store.ts';
 import { RecordSightings } from '../../../src/certificates/record-sightings.ts';
 import { describeCertificate } from '../../../src/certificates/x509/describe-certificate.ts';
 import { instant } from '../../../src/kernel/time.ts';

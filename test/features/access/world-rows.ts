@@ -1,5 +1,5 @@
 import { Approval } from '../../../src/access/approvals/approval.entity.ts';
-import { Campaign, CampaignMember } from '../../../src/renewal/campaigns/campaign.entity.ts';
+import { Campaign, CampaignMember } from '../../../src/campaigns/campaign.entity.ts';
 import { Certificate } from '../../../src/certificates/certificate.entity.ts';
 import { SightedCertificate } from '../../../src/certificates/sighted-certificate.entity.ts';
 import { GuestEvidenceRow, GuestState } from '../../../src/guests/guests.entity.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Campaign } from '../../../client/umpire.ts';
 import { StepWatch } from '../../../src/changes/engine/run/step-watch.ts';
-import { DecideMove } from '../../../src/renewal/campaigns/decide-move.ts';
+import { DecideMove } from '../../../src/campaigns/decide-move.ts';
 import { User, type Running } from '../../cli/user.ts';
 import { Signer } from '../../unit/corosync/gate/signer.ts';
 import { ADMIN_TOKEN } from '../app.ts';

@@ -7,7 +7,7 @@ import { Job } from '../../../src/changes/engine/records/job.entity.ts';
 import type { Transaction } from '../../../src/platform/database/database.ts';
 import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
-import { FlightsStore } from '../../../src/renewal/campaigns/flights.store.ts';
+import { FlightsStore } from '../../../src/campaigns/flights.store.ts';
 import { RequestRotation } from '../../../src/renewal/request-rotation.ts';
 import { Renewal } from '../../../src/renewal/renewal.entity.ts';
 import { RenewalsStore } from '../../../src/renewal/renewals.store.ts';

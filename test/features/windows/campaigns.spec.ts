@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
-import { DecideMove } from '../../../src/renewal/campaigns/decide-move.ts';
+import { DecideMove } from '../../../src/campaigns/decide-move.ts';
 import { created, eventually } from '../changes/jobs-app.ts';
 import { addressOf } from '../fake-cluster.ts';
 import { part, startRestrictedApp, type RestrictedApp, type ShownFinding } from './restricted-app.ts';

@@ -3,8 +3,8 @@ import { forManyClusters, missingWindows } from '../../../src/inventory/permits/
 import type { AccessWindow } from '../../../src/inventory/permits/rules/windows.ts';
 import { actionFor } from '../../../src/kernel/findings/catalogue.ts';
 import { HOUR_MS, instant } from '../../../src/kernel/time.ts';
-import { REBUILD_PACE, USUAL_PACE } from '../../../src/renewal/campaigns/rules/campaign.ts';
-import { minutesForMoving } from '../../../src/renewal/campaigns/rules/window.ts';
+import { REBUILD_PACE, USUAL_PACE } from '../../../src/campaigns/rules/campaign.ts';
+import { minutesForMoving } from '../../../src/campaigns/rules/window.ts';
 
 const NOW = instant(0);
 const NOWHERE = { subject: '', clusterId: null, arbiterId: null, jobId: null, isAboutNode: false };

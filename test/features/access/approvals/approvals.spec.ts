@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Approval } from '../../../../src/access/approvals/approval.entity.ts';
-import { RequestCampaign } from '../../../../src/renewal/campaigns/request-campaign.ts';
+import { RequestCampaign } from '../../../../src/campaigns/request-campaign.ts';
 import { DAY_MS } from '../../../../src/kernel/time.ts';
 import { Job } from '../../../../src/changes/engine/records/job.entity.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
 import type { Agent, IssuedToken } from '../../app.ts';
-import { startCampaignApp } from '../../renewal/campaigns/campaign-app.ts';
+import { startCampaignApp } from '../../campaigns/campaign-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { addressOf, told } from '../../fake-cluster.ts';

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { AccessConfig } from '../../../../src/platform/config/access-config.ts';
 import { GENEROUS, startApp, type Agent, type TestApp } from '../../app.ts';
-import { startCampaignApp, type CampaignApp } from '../../renewal/campaigns/campaign-app.ts';
+import { startCampaignApp, type CampaignApp } from '../../campaigns/campaign-app.ts';
 
 /** The names of the metric families in a scrape, except those about the process itself. */
 const familiesIn = (text: string): string[] =>

@@ -1,0 +1,52 @@
+import type { Actor } from '../kernel/actor.ts';
+import type { CampaignKind, CampaignState, MemberPhase, MemberState, Pace } from './rules/campaign.ts';
+import type { Finding } from '../kernel/finding.ts';
+import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
+import { table, type Row } from '../platform/database/table.ts';
+
+/** One change of many clusters, in waves: what was requested, and its progress. */
+export const Campaign = table('campaigns', {
+  id: id().primary(),
+  kind: word<CampaignKind>(),
+  /** The customer of the token that requested it; null for the MSP, whose campaigns may have members of every customer. */
+  customerId: id().nullable().indexed(),
+  /** Why, in the user's words. */
+  reason: text(),
+  /** Who requested it; its jobs log this as their actor. null after the customer was erased. */
+  askedBy: json<Actor>().nullable(),
+  pace: json<Pace>(),
+  /** Passed to each of its jobs. */
+  options: json<Readonly<Record<string, unknown>>>(),
+  state: word<CampaignState>().indexed(),
+  stoppedBecause: json<Finding>().nullable(),
+  /** Votes lost before this were known to the user who resumed the campaign. */
+  lossesSince: instant(),
+  version: count(),
+  createdAt: instant(),
+  endedAt: instant().nullable(),
+}).index(['lossesSince'], { name: 'campaigns_open', where: 'ended_at IS NULL' });
+export type Campaign = Row<typeof Campaign>;
+
+export const CampaignMember = table('campaign_members', {
+  id: id().primary(),
+  campaignId: id(),
+  customerId: id().nullable(),
+  /** null where the target is the arbiter itself. */
+  clusterId: id().nullable(),
+  arbiterId: id(),
+  /** A rotation has only one phase. */
+  phase: word<MemberPhase>(),
+  /** The options of its job, if they are not those of the campaign. */
+  options: json<Readonly<Record<string, unknown>>>().nullable(),
+  wave: count(),
+  state: word<MemberState>().indexed(),
+  /** Recorded before the job is requested, so that a process that dies in between makes no second job. */
+  jobId: id().nullable(),
+  finding: json<Finding>().nullable(),
+  notBefore: instant().nullable(),
+  begunAt: instant().nullable(),
+  endedAt: instant().nullable(),
+})
+  .index(['customerId'], { name: 'campaign_members_by_customer' })
+  .unique(['campaignId', 'phase', 'clusterId']);
+export type CampaignMember = Row<typeof CampaignMember>;

@@ -1,0 +1,163 @@
+import { Injectable } from '@nestjs/common';
+import { In, type FindOptionsWhere } from 'typeorm';
+import { Cluster } from '../inventory/clusters/cluster.entity.ts';
+import { type Filter, pageInScope, definedOnly } from '../platform/database/filters.ts';
+import type { NewClusterCampaign } from './campaigns.schema.ts';
+import { NOT_BEGUN } from './members.ts';
+import type { MemberState } from './rules/campaign.ts';
+import type { VoteChange } from './rules/losses.ts';
+import type { Presence } from '../votes/rules/presence.ts';
+import { instant, type Instant } from '../kernel/time.ts';
+import type { Session, Transaction } from '../platform/database/database.ts';
+import { entityRows, marks } from '../platform/database/entity-rows.ts';
+import { broadFilters } from '../platform/database/index-choice.ts';
+import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import { plainRows, type PlainRow } from '../platform/database/plain-rows.ts';
+import { insertRows, updateRow } from '../platform/database/rows.ts';
+import { narrowed, ownedBy, type Scope } from '../kernel/scope.ts';
+import { Campaign, CampaignMember } from './campaign.entity.ts';
+
+type CampaignFilter = Filter<Campaign, 'customerId' | 'state'>;
+type MemberFilter = Filter<CampaignMember, 'state' | 'phase'>;
+type CampaignChange = Partial<Pick<Campaign, 'state' | 'stoppedBecause' | 'lossesSince' | 'endedAt'>>;
+
+/** Which clusters a campaign changes: those that match every given condition. */
+type Selector = NewClusterCampaign['selector'];
+
+interface ChangeRow extends PlainRow {
+  readonly cluster_id: string;
+  readonly name: string;
+  readonly arbiter_id: string;
+  readonly customer_id: string;
+  /** PostgreSQL gives a 64-bit number as text. */
+  readonly at: number | string;
+  readonly presence: string;
+}
+
+@Injectable()
+export class CampaignsStore {
+  find(session: Session, scope: Scope, id: string): Promise<Campaign | null> {
+    return session.manager.findOneBy(Campaign, { id, ...ownedBy(scope) });
+  }
+
+  page(
+    session: Session,
+    scope: Scope,
+    { state, customerId }: CampaignFilter,
+    request: PageRequest,
+  ): Promise<Page<Campaign>> {
+    const isNarrowed = scope.kind !== 'all' || customerId !== undefined;
+    const broad = broadFilters({ state }, { isNarrowed, common: ['done'] });
+    return pageInScope(session, Campaign, scope, { ...broad, customerId }, request);
+  }
+
+  /** Running campaigns, and those with changes still under way. */
+  async driven(session: Session): Promise<Campaign[]> {
+    const underWay = await session.manager.find(CampaignMember, {
+      select: { campaignId: true },
+      where: { state: 'under-way' },
+    });
+    const where: FindOptionsWhere<Campaign>[] = [
+      { state: 'running' },
+      { id: In([...new Set(underWay.map(({ campaignId }) => campaignId))]) },
+    ];
+    return session.manager.find(Campaign, { where, order: { id: 'ASC' } });
+  }
+
+  /** The arbiters that a running campaign is rebuilding. */
+  async beingRebuilt(session: Session): Promise<string[]> {
+    const sql = `SELECT DISTINCT m.arbiter_id FROM campaign_members m JOIN campaigns c ON c.id = m.campaign_id
+      WHERE c.kind = 'rebuild' AND c.state = 'running'`;
+    return (await plainRows<{ arbiter_id: string }>(session, sql, [])).map(({ arbiter_id }) => arbiter_id);
+  }
+
+  members(session: Session, campaignId: string): Promise<CampaignMember[]> {
+    return entityRows(session, CampaignMember, 'WHERE campaign_id = ? ORDER BY wave, id', [campaignId]);
+  }
+
+  memberPage(
+    session: Session,
+    id: string,
+    { state, phase }: MemberFilter,
+    request: PageRequest,
+  ): Promise<Page<CampaignMember>> {
+    const broad = broadFilters({ state, phase }, { isNarrowed: true, common: [] });
+    return findPage(session.manager, CampaignMember, { ...broad, campaignId: id }, request);
+  }
+
+  /** The onboarded clusters that match the selector, in order of registration. */
+  selected(session: Session, scope: Scope, { customerId, arbiterId, clusterIds }: Selector): Promise<Cluster[]> {
+    const visible = narrowed(scope, customerId);
+    if (visible === null) return Promise.resolve([]);
+    return session.manager.find(Cluster, {
+      where: {
+        state: 'onboarded',
+        ...definedOnly({ arbiterId, id: clusterIds && In(clusterIds) }),
+        ...ownedBy(visible),
+      },
+      order: { id: 'ASC' },
+    });
+  }
+
+  /**
+   * How the votes on these arbiters have changed since then, for all customers, because one qnetd serves them all.
+   * @param whose the customer who owns the campaign, or null for the MSP
+   */
+  async voteChanges(
+    session: Session,
+    whose: string | null,
+    arbiterIds: readonly string[],
+    since: Instant,
+  ): Promise<VoteChange[]> {
+    if (arbiterIds.length === 0) return [];
+    const sql = `SELECT t.cluster_id, c.name, c.arbiter_id, c.customer_id, t.at, t.presence
+      FROM clusters c JOIN vote_transitions t ON t.cluster_id = c.id
+      WHERE c.arbiter_id IN (${marks(arbiterIds)}) AND t.at >= ? AND t.corrected_at IS NULL ORDER BY t.at`;
+    const rows = await plainRows<ChangeRow>(session, sql, [...arbiterIds, since]);
+    return rows.map(({ cluster_id, name, arbiter_id, customer_id, at, presence }) => ({
+      clusterId: cluster_id,
+      clusterName: name,
+      arbiterId: arbiter_id,
+      at: instant(Number(at)),
+      presence: presence as Presence,
+      isForeign: whose !== null && whose !== customer_id,
+    }));
+  }
+
+  async insert(tx: Transaction, campaign: Campaign, members: readonly CampaignMember[]): Promise<void> {
+    await insertRows(tx, Campaign, campaign);
+    await this.insertMembers(tx, members);
+  }
+
+  async insertMembers(tx: Transaction, members: readonly CampaignMember[]): Promise<void> {
+    await insertRows(tx, CampaignMember, ...members);
+  }
+
+  /** @returns false when it was changed since it was read */
+  async update(tx: Transaction, { id, version }: Campaign, change: CampaignChange): Promise<boolean> {
+    const result = await tx.manager.update(Campaign, { id, version }, { ...change, version: version + 1 });
+    return result.affected === 1;
+  }
+
+  /** Locks the campaign until the transaction ends. @returns false when it is no longer running */
+  async holdRunning(tx: Transaction, id: string): Promise<boolean> {
+    const held = await tx.manager.update(Campaign, { id, state: 'running' }, { id });
+    return held.affected === 1;
+  }
+
+  /** @returns false when it is no longer in state `from`, because another process was faster */
+  async move(tx: Transaction, from: MemberState, member: CampaignMember): Promise<boolean> {
+    const { id, state, jobId, finding, notBefore, begunAt, endedAt } = member;
+    const change = { state, jobId, finding, notBefore, begunAt, endedAt };
+    const result = await tx.manager.update(CampaignMember, { id, state: from }, change);
+    return result.affected === 1;
+  }
+
+  async retryMembers(tx: Transaction, campaignId: string, states: readonly MemberState[]): Promise<void> {
+    await updateRow(tx, CampaignMember, { campaignId, state: In([...states]) }, NOT_BEGUN);
+  }
+
+  async retryMember(tx: Transaction, id: string): Promise<void> {
+    await updateRow(tx, CampaignMember, { id }, NOT_BEGUN);
+  }
+}

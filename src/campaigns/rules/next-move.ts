@@ -1,0 +1,69 @@
+import { error, type Finding } from '../../kernel/finding.ts';
+import type { Instant } from '../../kernel/time.ts';
+import { isOver, type CampaignState, type Member, type Pace } from './campaign.ts';
+import { hasRoom, type InFlight } from './in-flight.ts';
+
+/** What to do with a campaign now. */
+export type Move =
+  | { readonly kind: 'begin'; readonly members: readonly Member[] }
+  | { readonly kind: 'stop'; readonly because: Finding }
+  | { readonly kind: 'complete' }
+  | { readonly kind: 'wait' };
+
+export interface Situation {
+  readonly state: CampaignState;
+  readonly members: readonly Member[];
+  readonly pace: Pace;
+  /** This campaign's and others'. */
+  readonly inFlight: readonly InFlight[];
+  /** From `lossesBy`. */
+  readonly losses: readonly Finding[];
+  readonly now: Instant;
+}
+
+const WAIT: Move = { kind: 'wait' };
+
+/**
+ * Decides how a campaign continues. A wave begins after the previous one succeeded; the first failure or lost vote stops the campaign
+ * (invariant 20). It depends only on stored data, so the campaign continues after a restart.
+ */
+export const nextMove = (situation: Situation): Move => {
+  const { state, members, losses } = situation;
+  if (state !== 'running') return WAIT;
+  const failed = members.find((member) => member.state === 'failed');
+  if (failed) return { kind: 'stop', because: failed.finding ?? failedWithoutReason(failed) };
+  const [loss] = losses;
+  if (loss) return { kind: 'stop', because: loss };
+  if (members.every(isOver)) return { kind: 'complete' };
+  const due = inTurn(situation);
+  return due.length > 0 ? { kind: 'begin', members: due } : WAIT;
+};
+
+/**
+ * The members of the current wave that can begin now. Until one change has succeeded, no more run at once than there are canaries: if
+ * all canaries were refused, nothing has been tested yet. A change of an arbiter is no test for clusters.
+ */
+const inTurn = (situation: Situation): readonly Member[] => {
+  const { members, pace } = situation;
+  const wave = Math.min(...members.filter((member) => !isOver(member)).map((member) => member.wave));
+  const isOfClusters = members.some((member) => member.wave === wave && member.clusterId !== null);
+  const isProven = members.some(({ state, clusterId }) => state === 'done' && (clusterId !== null || !isOfClusters));
+  const tried = members.filter(({ state }) => state === 'under-way').length;
+  return beside(situation, wave).slice(0, isProven ? Infinity : Math.max(0, pace.canaries - tried));
+};
+
+const beside = ({ members, pace, inFlight, now }: Situation, wave: number): readonly Member[] => {
+  const flights = [...inFlight];
+  return members.filter((member) => {
+    const isReady = member.state === 'waiting' && (member.notBefore === null || member.notBefore <= now);
+    if (member.wave !== wave || !isReady || !hasRoom(member, pace, flights)) return false;
+    flights.push(member);
+    return true;
+  });
+};
+
+const failedWithoutReason = ({ clusterId, arbiterId }: Member): Finding =>
+  error('campaign_member_failed', clusterId ?? arbiterId, {
+    ...(clusterId === null ? {} : { clusterId }),
+    arbiterId,
+  });

@@ -1,0 +1,41 @@
+import type { Instant } from '../../kernel/time.ts';
+import { isOver, MEMBER_STATES, type Member, type MemberState, type Pace } from './campaign.ts';
+
+export interface Progress {
+  readonly members: Readonly<Record<MemberState, number>>;
+  readonly waves: number;
+  /** The current wave, from 0; null when all waves are over. */
+  readonly wave: number | null;
+  /** An estimate from the pace so far; null until one member is done. */
+  readonly remainingMs: number | null;
+}
+
+export const progressOf = (members: readonly Member[], pace: Pace): Progress => {
+  const left = members.filter((member) => !isOver(member));
+  const count = (state: MemberState): number => members.filter((member) => member.state === state).length;
+  const usualMs = median(members.flatMap(({ state, begunAt, endedAt }) => tookMs(state, begunAt, endedAt)));
+  return {
+    members: Object.fromEntries(MEMBER_STATES.map((state) => [state, count(state)])) as Progress['members'],
+    waves: Math.max(-1, ...members.map(({ wave }) => wave)) + 1,
+    wave: left.length === 0 ? null : Math.min(...left.map(({ wave }) => wave)),
+    remainingMs: usualMs === null ? null : roundsLeft(left, pace) * usualMs,
+  };
+};
+
+const tookMs = (state: MemberState, begunAt: Instant | null, endedAt: Instant | null): number[] =>
+  state === 'done' && begunAt !== null && endedAt !== null ? [endedAt - begunAt] : [];
+
+const median = (values: readonly number[]): number | null =>
+  values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? null;
+
+/** How many rounds are left at least. In each wave, the busiest arbiter or customer determines that. */
+const roundsLeft = (left: readonly Member[], { perArbiter, perCustomer }: Pace): number =>
+  [...Map.groupBy(left, ({ wave }) => wave).values()]
+    .map((wave) => Math.max(busiest(wave, 'arbiterId') / perArbiter, busiest(wave, 'customerId') / perCustomer))
+    .reduce((sum, rounds) => sum + Math.ceil(rounds), 0);
+
+/** The most members that one arbiter or customer has in this wave. */
+const busiest = (wave: readonly Member[], owner: 'arbiterId' | 'customerId'): number => {
+  const groups = [...Map.groupBy(wave, (member) => member[owner])];
+  return Math.max(...groups.map(([id, members]) => (id === null ? 0 : members.length)));
+};

@@ -1,0 +1,118 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { AuditStore } from '../audit/audit.store.ts';
+import type { AuditEvent } from '../audit/rules/event.ts';
+import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
+import { customerOf } from '../kernel/scope.ts';
+import { intoWaves } from './rules/waves.ts';
+import type { Clock, Instant } from '../kernel/time.ts';
+import { CLOCK } from '../platform/clock/clock.ts';
+import { randomUUIDv7 } from '../platform/crypto/random.ts';
+import { Database, type Session, type Transaction } from '../platform/database/database.ts';
+import type { Caller } from '../kernel/caller.ts';
+import { conflict, notFound } from '../kernel/refusal.ts';
+import type { Campaign, CampaignMember } from './campaign.entity.ts';
+import { DriveCampaigns } from './drive-campaigns.ts';
+import type { NewClusterCampaign } from './campaigns.schema.ts';
+import { CampaignsStore } from './campaigns.store.ts';
+import { membersOf, type Phases, type Turn } from './members.ts';
+import { PlanMove } from './plan-move.ts';
+
+export const newCampaignOf = (
+  { newResourceId, scope, actor }: Caller,
+  { kind, reason, pace, options }: Pick<Campaign, 'kind' | 'reason' | 'pace' | 'options'>,
+  now: Instant,
+): Campaign => {
+  const id = newResourceId ?? randomUUIDv7();
+  return {
+    id,
+    customerId: customerOf(scope),
+    askedBy: { ...actor, campaignId: id },
+    kind,
+    reason,
+    pace,
+    options,
+    state: 'running',
+    stoppedBecause: null,
+    lossesSince: now,
+    version: 1,
+    createdAt: now,
+    endedAt: null,
+  };
+};
+
+export const startedEvent = ({ id, kind, reason }: Campaign, clusters: number): AuditEvent => ({
+  kind: 'campaign.started',
+  data: { campaignId: id, campaignKind: kind, reason, clusters },
+});
+
+@Injectable()
+export class StartCampaign {
+  constructor(
+    private readonly database: Database,
+    private readonly campaigns: CampaignsStore,
+    private readonly moves: PlanMove,
+    private readonly audit: AuditStore,
+    private readonly driver: DriveCampaigns,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /**
+   * Which clusters would be changed, in which wave.
+   * @throws a problem: 404 for a cluster that does not exist or is not onboarded, 409 `nothing_selected`
+   */
+  async waves(caller: Caller, asked: NewClusterCampaign): Promise<readonly Turn[]> {
+    return intoWaves(await this.targets(this.database.read, caller, asked), asked.pace);
+  }
+
+  /** Stores the campaign; `DriveCampaigns` begins it. @throws as `waves` does */
+  run(caller: Caller, asked: NewClusterCampaign): Promise<Campaign> {
+    return this.database.write(async (tx) => {
+      const clusters = await this.targets(tx, caller, asked);
+      const targets = clusters.map(({ id: clusterId, customerId, arbiterId }) => ({
+        clusterId,
+        customerId,
+        arbiterId,
+      }));
+      const phases =
+        asked.kind === 'move' ? await this.moves.phases(tx, asked, clusters) : ([[asked.kind, targets]] as const);
+      return this.insert(tx, caller, asked, phases);
+    });
+  }
+
+  /** The campaign begins when the transaction is committed. */
+  async insert(
+    tx: Transaction,
+    caller: Caller,
+    asked: Pick<Campaign, 'kind' | 'reason' | 'pace' | 'options'>,
+    phases: Phases,
+  ): Promise<Campaign> {
+    const campaign = newCampaignOf(caller, asked, this.clock.now());
+    const members: CampaignMember[] = [];
+    for (const [phase, targets] of phases) members.push(...membersOf(campaign, phase, targets, members));
+    await this.campaigns.insert(tx, campaign, members);
+    const clusters = members.filter(({ clusterId }) => clusterId !== null).length;
+    await this.audit.record(tx, caller.actor, campaign.customerId, startedEvent(campaign, clusters));
+    tx.afterCommit(() => this.driver.wake());
+    return campaign;
+  }
+
+  private async targets(session: Session, { scope }: Caller, asked: NewClusterCampaign): Promise<readonly Cluster[]> {
+    if (asked.kind === 'move') await this.moves.demandPossible(session, scope, asked);
+    const { selector } = asked;
+    const found = await this.campaigns.selected(session, scope, selector);
+    const { clusterIds } = selector;
+    if (clusterIds === undefined) return demandSome(found);
+    const byId = new Map(found.map((cluster) => [cluster.id, cluster]));
+    // In the order of the request, because the first ones are the canaries.
+    return [...new Set(clusterIds)].map((id) => {
+      const cluster = byId.get(id);
+      if (!cluster) throw notFound(`onboarded cluster ${id}`);
+      return cluster;
+    });
+  }
+}
+
+const demandSome = (clusters: readonly Cluster[]): readonly Cluster[] => {
+  if (clusters.length === 0) throw conflict('nothing_selected');
+  return clusters;
+};
