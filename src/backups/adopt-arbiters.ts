@@ -49,14 +49,14 @@ export class AdoptArbiters {
     if (promoted) report(promoted.finding);
     const { host, read } = promoted ? promoted.arbiter : recorded;
     if (promoted && read.ok) await this.adoptInstances(host, read.value, comparison);
-    const other = promoted ? before : standby?.host;
+    const other = promoted ? recorded : standby;
     const lost = await this.rebuild.adviseIfLost({ host, read }, other, clusters);
     if (lost) {
       report(lost);
-      // Its clusters are compared now, because the rebuild starts from their records.
+      // Its clusters are compared now, because the rebuild or the promotion starts from their records.
       return 'unread';
     }
-    const advice = await this.rebuild.advise({ host, read }, other, clusters);
+    const advice = await this.rebuild.advise({ host, read }, other?.host, clusters);
     if (advice) {
       report(advice);
       return 'unconfirmed';

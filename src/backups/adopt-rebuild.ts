@@ -16,16 +16,17 @@ import type { SurveyedHost } from './adopt-promotion.ts';
 import { RestoresStore } from './restores.store.ts';
 import {
   adopted,
-  differs,
   lostHost,
   otherServer,
   otherVoteAddress,
+  standbyInPlace,
   unknownHost,
   unknownSshAddress,
+  type Connections,
 } from './rules/differences.ts';
 import { isHostLost } from './rules/lost-host.ts';
 import { clustersConnectedTo, servesAny } from './rules/vote-address.ts';
-import type { SeenArbiter, SeenCluster } from './survey-hosts.ts';
+import type { SeenArbiter, SeenCluster, SeenNode } from './survey-hosts.ts';
 import { hasSeparateVoteAddress, isLoopback, voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
 /** Follows a rebuild that is newer than the backup. Only a person can confirm the key of its host, so this takes two comparisons. */
@@ -43,17 +44,23 @@ export class AdoptRebuild {
     private readonly replacement: RecordReplacement,
   ) {}
 
-  /** @returns how to bring the votes back, if an empty machine has taken the place of the arbiter's host */
+  /** @returns how to bring the votes back, if the standby or an empty machine has taken the place of the arbiter's host */
   async adviseIfLost(
     { host, read }: SurveyedHost,
-    standby: Arbiter | undefined,
+    standby: SurveyedHost | undefined,
     clusters: readonly SeenCluster[],
   ): Promise<Finding | null> {
-    const nodes = clusters.filter(({ cluster }) => cluster.arbiterId === host.id).flatMap((seen) => seen.nodes);
+    const failure = read.findings[0]?.code;
+    if (standby && failure === 'host_key_mismatch' && (await this.leadsTo(host, standby.host))) {
+      // Nodes that use an address on no record have followed a rebuild, which a promotion would undo.
+      if ((await this.unknownAddress(host, standby.host, clusters)) !== null) return null;
+      const serves = standby.read.ok ? standby.read.value.instances.length > 0 : null;
+      return standbyInPlace(host, { name: standby.host.name, serves }, connectionsTo(host, clusters));
+    }
+    const nodes = nodesOf(host, clusters);
     const hasClients = nodes.length === 0 ? null : nodes.some(({ connectedTo }) => connectedTo !== null);
-    const isLost = isHostLost({ failure: read.findings[0]?.code, isLocal: isLoopback(host.address), hasClients });
-    if (!isLost || (await this.hasKeyOf(standby, await this.keyAt(host, host.address)))) return null;
-    return lostHost(host.name, voteAddressOf(host));
+    const isLost = isHostLost({ failure, isLocal: isLoopback(host.address), hasClients });
+    return isLost ? lostHost(host.name, voteAddressOf(host)) : null;
   }
 
   /** @returns how to confirm the arbiter's new host or vote address; null if nothing points to one */
@@ -68,12 +75,8 @@ export class AdoptRebuild {
       return otherVoteAddress(host, dialled);
     const address = dialled ?? (hasOtherKey ? host.address : null);
     if (address === null) return isServedElsewhere({ host, read }, clusters) ? unknownSshAddress(host) : null;
-    const key = await this.keyAt(host, address);
-    if (isLoopback(address)) return otherServer(host.name, voteAddressOf(host), unknownHost(host, address, key));
-    if (address !== host.address || !(await this.hasKeyOf(standby, key))) return unknownHost(host, address, key);
-    const promote = `umpire promote ${host.id} --old-host-is-off`;
-    const what = `${address} leads to its standby, which does not serve yet. Make sure that the old host is off. After the release, run "${promote}".`;
-    return differs(host.name, what);
+    const confirm = unknownHost(host, address, await this.keyAt(host, address));
+    return isLoopback(address) ? otherServer(host.name, connectionsTo(host, clusters), confirm) : confirm;
   }
 
   /**
@@ -97,8 +100,9 @@ export class AdoptRebuild {
     return this.hostKeys.read({ customerId: null, address, port, via }, 'provider');
   }
 
-  private async hasKeyOf(standby: Arbiter | undefined, key: string | null): Promise<boolean> {
-    return standby !== undefined && key !== null && key === (await this.reach.confirmedKeyOf(standby));
+  private async leadsTo(arbiter: Arbiter, standby: Arbiter): Promise<boolean> {
+    const key = await this.keyAt(arbiter, arbiter.address);
+    return key !== null && key === (await this.reach.confirmedKeyOf(standby));
   }
 
   /** The server certificate on record, if the instance runs with another one and no change of host explains that yet. */
@@ -120,15 +124,13 @@ export class AdoptRebuild {
     clusters: readonly SeenCluster[],
   ): Promise<string | null> {
     const session = this.database.read;
-    const { id } = arbiter;
-    for (const instance of await this.arbiters.instancesOf(session, EVERYTHING, id)) {
+    for (const instance of await this.arbiters.instancesOf(session, EVERYTHING, arbiter.id)) {
       const known = [
         voteAddressOf(arbiter),
         standby && voteAddressOf(standby),
         ...instance.formerHosts.map((former) => former.address),
       ];
-      const nodes = clusters.filter(({ cluster }) => cluster.arbiterId === id).flatMap((seen) => seen.nodes);
-      for (const { view, certificate } of nodes) {
+      for (const { view, certificate } of nodesOf(arbiter, clusters)) {
         const net = view.quorum.device?.net;
         if (!certificate || !net || known.includes(net.host.toLowerCase())) continue;
         if (await this.certificates.issuerOf(session, instance.id, certificate)) return net.host.toLowerCase();
@@ -137,6 +139,16 @@ export class AdoptRebuild {
     return null;
   }
 }
+
+const nodesOf = ({ id }: Arbiter, clusters: readonly SeenCluster[]): SeenNode[] =>
+  clusters.filter(({ cluster }) => cluster.arbiterId === id).flatMap(({ nodes }) => nodes);
+
+const connectionsTo = (arbiter: Arbiter, clusters: readonly SeenCluster[]): Connections => {
+  const voteAddress = voteAddressOf(arbiter);
+  const nodes = nodesOf(arbiter, clusters);
+  const connected = nodes.filter(({ connectedTo }) => connectedTo === voteAddress);
+  return { voteAddress, read: nodes.length, connected: connected.length };
+};
 
 /** Nodes get their vote at the vote address, although the host on record is silent or runs no qnetd. */
 const isServedElsewhere = ({ host, read }: SurveyedHost, clusters: readonly SeenCluster[]): boolean =>

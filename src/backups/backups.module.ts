@@ -31,6 +31,7 @@ import { RegularBackups } from './regular-backups.ts';
 import { RestoreController } from './restore.controller.ts';
 import { RestoredAccess } from './restored-access.ts';
 import { RestoresStore } from './restores.store.ts';
+import { ReturningTunnels } from './returning-tunnels.ts';
 import { SurveyHosts } from './survey-hosts.ts';
 
 @Module({
@@ -57,6 +58,7 @@ import { SurveyHosts } from './survey-hosts.ts';
     NoticeRestore,
     CompareHosts,
     SurveyHosts,
+    ReturningTunnels,
     AdoptCertificates,
     AdoptInstances,
     AdoptCluster,

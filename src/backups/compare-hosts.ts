@@ -2,13 +2,15 @@ import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common'
 import { AuditStore } from '../audit/audit.store.ts';
 import { LeaseKeeper } from '../changes/engine/hosts/lease-keeper.ts';
 import { Leases } from '../changes/engine/hosts/leases.ts';
-import type { Arbiter } from '../inventory/arbiters/arbiter.entity.ts';
+import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
-import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
+import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
+import { hostFailure } from '../inventory/hosts/host-session.ts';
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
+import { sideBySide } from '../kernel/side-by-side.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
@@ -25,12 +27,13 @@ import { AdoptRevocations } from './adopt-revocations.ts';
 import type { Restore } from './restore.entity.ts';
 import { RestoredAccess } from './restored-access.ts';
 import { RestoresStore } from './restores.store.ts';
+import { ReturningTunnels } from './returning-tunnels.ts';
 import { aboutCluster, adopted, listed, notCompared } from './rules/differences.ts';
 import { keysOf } from './rules/named-qnetds.ts';
-import { SurveyHosts, type SeenArbiter, type SeenCluster } from './survey-hosts.ts';
+import { SurveyHosts, type SeenArbiter, type SeenCluster, type SeenInstance } from './survey-hosts.ts';
 import { voteAddressOf } from '../inventory/arbiters/rules/vote-address.ts';
 
-const CLUSTERS_AT_ONCE = 24;
+const AT_ONCE = { arbiters: 8, clusters: 24 };
 
 /** Reads all hosts after a restore, and makes the records say what is true there. No host is changed. */
 @Injectable()
@@ -45,6 +48,7 @@ export class CompareHosts implements OnApplicationBootstrap {
     private readonly clusters: ClustersStore,
     private readonly hosts: ReadHosts,
     private readonly survey: SurveyHosts,
+    private readonly tunnels: ReturningTunnels,
     private readonly instances: AdoptInstances,
     private readonly adoptArbiters: AdoptArbiters,
     private readonly adoptCluster: AdoptCluster,
@@ -114,20 +118,19 @@ export class CompareHosts implements OnApplicationBootstrap {
   }
 
   private async surveyAll(stop: AbortSignal): Promise<{ hosts: SurveyedHost[]; clusters: SeenCluster[] }> {
-    const hosts: SurveyedHost[] = [];
-    const clusters: SeenCluster[] = [];
-    for (const host of await this.arbiters.all(this.database.read)) {
-      hosts.push({ host, read: await this.survey.arbiter(host, stop) });
-      for (const { id } of await this.arbiters.instancesOf(this.database.read, EVERYTHING, host.id)) {
-        const served = await this.clusters.ofInstance(this.database.read, EVERYTHING, id);
-        await this.repeat.each(
-          served,
-          CLUSTERS_AT_ONCE,
-          async (cluster) => void clusters.push(await this.survey.cluster(cluster, stop)),
-        );
-      }
-    }
-    return { hosts, clusters };
+    const session = this.database.read;
+    const arbiters = await this.arbiters.all(session);
+    const recorded: ClusterWithNodes[] = [];
+    for (const arbiter of arbiters)
+      for (const { id } of await this.arbiters.instancesOf(session, EVERYTHING, arbiter.id))
+        recorded.push(...(await this.clusters.ofInstance(session, EVERYTHING, id)));
+    await this.tunnels.wait(recorded, stop);
+    const readArbiter = async (host: Arbiter) => ({ host, read: await this.survey.arbiter(host, stop) });
+    const readCluster = (cluster: ClusterWithNodes) =>
+      this.survey.cluster(cluster, stop).catch((thrown: unknown) => void this.repeat.logFailure(thrown));
+    const hosts = await sideBySide(arbiters, AT_ONCE.arbiters, readArbiter);
+    const clusters = await sideBySide(recorded, AT_ONCE.clusters, readCluster);
+    return { hosts, clusters: clusters.filter((seen) => seen !== undefined) };
   }
 
   private async compareRecorded(
@@ -136,14 +139,21 @@ export class CompareHosts implements OnApplicationBootstrap {
     { stop, report, adopt }: Comparison,
   ): Promise<void> {
     const instances = await this.arbiters.instancesOf(this.database.read, EVERYTHING, arbiter.id);
+    const running: { instance: QnetdInstance; there: SeenInstance }[] = [];
     for (const instance of instances.filter(({ state }) => state === 'prepared')) {
       const there = seen.instances.find(({ port }) => port === instance.port);
       await adopt(arbiter.name, (tx) => this.instances.recorded(tx, arbiter, instance, there));
       if (!there) continue;
       await adopt(arbiter.name, (tx) => this.firewalls.run(tx, arbiter, instance.id, there));
-      const read = await this.hosts.one(arbiter, stop, (host) => this.revocations.run(host, arbiter, instance, there));
-      report(...(read.ok ? read.value : [notCompared(arbiter.name, read.findings[0])]));
+      running.push({ instance, there });
     }
+    // Each instance has CAs of its own, so no two write to the same rows. One that fails does not keep the others from it.
+    const read = await this.hosts.each(arbiter, stop, running, ({ instance, there }, host) =>
+      this.revocations
+        .run(host, arbiter, instance, there)
+        .catch((thrown: unknown) => [notCompared(arbiter.name, hostFailure(thrown))]),
+    );
+    report(...(read.ok ? read.value.flat() : [notCompared(arbiter.name, read.findings[0])]));
   }
 
   /** A node is believed only about its own cluster. */

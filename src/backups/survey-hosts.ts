@@ -17,7 +17,7 @@ import type { ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { HostRefusal, type HostSession } from '../inventory/hosts/host-session.ts';
 import { readAccess } from '../inventory/hosts/read-access.ts';
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
-import type { CalledSubject, Finding, Result } from '../kernel/finding.ts';
+import { fail, succeed, type CalledSubject, type Finding, type Result } from '../kernel/finding.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -69,23 +69,13 @@ export class SurveyHosts {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  arbiter(arbiter: Arbiter, stop: AbortSignal): Promise<Result<SeenArbiter>> {
-    return this.hosts.one(arbiter, stop, async (host) => {
-      const { fences, instances: traces } = tracesOf(await host.read(SCRIPTS.lookTraces));
-      if (traces === null) throw new HostRefusal(databaseUnreadable(arbiter.address));
-      const instances: SeenInstance[] = [];
-      for (const trace of traces) {
-        const { key, database } = placeOf({ customerId: trace.isShared ? null : '', port: trace.port });
-        const certificates = await readCertificates(host, 'arbiter', database);
-        if (certificates === null) throw new HostRefusal(databaseUnreadable(arbiter.address));
-        const list = qnetdListTool.parse(
-          section(await host.read(SCRIPTS.lookClients, { args: [key] }), 'clients'),
-          arbiter.name,
-        );
-        instances.push({ ...trace, database, certificates, clients: list.kind === 'known' ? list.value : [] });
-      }
-      return { fences, instances };
-    });
+  async arbiter(arbiter: Arbiter, stop: AbortSignal): Promise<Result<SeenArbiter>> {
+    const traces = await this.hosts.one(arbiter, stop, async (host) => tracesOf(await host.read(SCRIPTS.lookTraces)));
+    if (!traces.ok) return traces;
+    const { fences, instances } = traces.value;
+    if (instances === null) return fail(databaseUnreadable(arbiter.address));
+    const seen = await this.hosts.each(arbiter, stop, instances, (trace, host) => this.instance(host, arbiter, trace));
+    return seen.ok ? succeed({ fences, instances: seen.value }) : seen;
   }
 
   async cluster(cluster: ClusterWithNodes, stop: AbortSignal): Promise<SeenCluster> {
@@ -110,6 +100,15 @@ export class SurveyHosts {
       nodes: reads.flatMap((read) => (read.ok ? [read.value] : [])),
       unread: reads.flatMap(({ ok, findings: [cause] }, index) => (ok ? [] : [notCompared(nodeAt(index), cause)])),
     };
+  }
+
+  private async instance(host: HostSession, arbiter: Arbiter, trace: InstanceTrace): Promise<SeenInstance> {
+    const { key, database } = placeOf({ customerId: trace.isShared ? null : '', port: trace.port });
+    const certificates = await readCertificates(host, 'arbiter', database);
+    if (certificates === null) throw new HostRefusal(databaseUnreadable(arbiter.address));
+    const printed = section(await host.read(SCRIPTS.lookClients, { args: [key] }), 'clients');
+    const list = qnetdListTool.parse(printed, arbiter.name);
+    return { ...trace, database, certificates, clients: list.kind === 'known' ? list.value : [] };
   }
 
   private async node(host: HostSession, node: Node): Promise<SeenNode> {

@@ -60,7 +60,9 @@ export class Assess {
       session,
       [...reasons].some(isJumpHostFailure) ? idsIn('arbiterId') : [],
     );
-    const withoutVotes = await this.givingNoVotes([...reasons].some(isUnrecognised) ? idsIn('arbiterId') : []);
+    const strangers = [...reasons].some(isUnrecognised) ? idsIn('arbiterId') : [];
+    const withoutVotes = await this.givingNoVotes(strangers);
+    const standbys = await this.store.standbysInPlaceOf(session, strangers);
     for (const { cluster, vote } of unwell) {
       const { id, name, kind, customerId, arbiterId, instanceId } = cluster;
       const instance = instances.get(instanceId);
@@ -77,6 +79,7 @@ export class Assess {
           name: arbiters.get(arbiterId) ?? '',
           jumpHost: jumpHosts.get(arbiterId),
           givesNoVotes: withoutVotes.has(arbiterId),
+          standbyInPlace: standbys.get(arbiterId),
           hasWrongClock: lacksConnection(vote) && (await this.clocks.refusesCluster(cluster)),
         },
         qnetd: instance ? await this.knownQnetd(instance) : { port: QNETD_PORT, unit: STOCK_INSTANCE.unit },
@@ -115,6 +118,7 @@ export class Assess {
       jumpHost: (await this.store.jumpHostsOf(session, via === null ? [] : [id])).get(id),
       login: isRefusing ? await this.store.login(session, credentialId) : null,
       givesNoVotes: isStranger && (await this.store.givesNoVotes(session, id)),
+      standbyInPlace: (await this.store.standbysInPlaceOf(session, isStranger ? [id] : [])).get(id),
       isVoteMissing: await this.store.isVoteMissingAt(session, id),
       isUmpireCutOff: await this.isUmpireCutOff(),
     });

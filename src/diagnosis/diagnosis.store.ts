@@ -91,6 +91,17 @@ export class DiagnosisStore {
     return counted.length > 0 && counted.every((votes) => votes === 0);
   }
 
+  /** The names of the standbys whose host key has answered at the address of these arbiters, by the id of the arbiter. */
+  async standbysInPlaceOf(session: Session, arbiterIds: readonly string[]): Promise<Map<string, string>> {
+    const sql = `SELECT a.id, s.name FROM arbiters a JOIN arbiters s ON s.standby_for = a.id
+      JOIN host_keys k ON k.id = a.host_key_id JOIN host_keys sk ON sk.id = s.host_key_id
+      WHERE sk.status = 'confirmed' AND sk.fingerprint = k.changed_to`;
+    const rows = await inChunks(arbiterIds, (ids) =>
+      plainRows<{ id: string; name: string }>(session, `${sql} AND a.id IN (${marks(ids)})`, ids),
+    );
+    return new Map(rows.map(({ id, name }) => [id, name]));
+  }
+
   /** The names of the jump hosts of these arbiters, by the id of the arbiter. */
   async jumpHostsOf(session: Session, arbiterIds: readonly string[]): Promise<Map<string, string>> {
     const sql = 'SELECT a.id, j.name FROM arbiters a JOIN jump_hosts j ON j.id = a.via';

@@ -26,12 +26,41 @@ export const lostHost = (name: string, voteAddress: string): Finding =>
     detail: `The host of "${name}" is not the one in the backup, and no node is seen to get its vote there. ${rebuilding(name, voteAddress)}`,
   });
 
-/** Umpire was restored on another server than its arbiter's, and the nodes get their vote from one of the two. @param ifRebuilt the advice of `unknownHost` */
-export const otherServer = (name: string, voteAddress: string, ifRebuilt: Finding): Finding =>
+/** How many nodes of an arbiter's clusters could be read, and how many of them are connected to its vote address. */
+export interface Connections {
+  readonly voteAddress: string;
+  readonly read: number;
+  readonly connected: number;
+}
+
+const connectionsText = ({ voteAddress, read, connected }: Connections): string =>
+  read === 0
+    ? 'No node could be read, so it is unknown whether they get the vote.'
+    : `Nodes connected to ${voteAddress}: ${connected} of the ${read} that could be read.`;
+
+/** Umpire was restored on another server than its arbiter's, and some nodes are connected to a qnetd. @param ifRebuilt the advice of `unknownHost` */
+export const otherServer = (name: string, nodes: Connections, ifRebuilt: Finding): Finding =>
   differs(
     name,
-    `"${name}" was another server than this one, and nodes still get their vote at ${voteAddress}. ${rebuilding(name, voteAddress)} Only if this server already gives the votes, do this instead: ${ifRebuilt.message}`,
+    `"${name}" was another server than this one. ${connectionsText(nodes)} ${rebuilding(name, nodes.voteAddress)} Only if this server already gives the votes, do this instead: ${ifRebuilt.message}`,
   );
+
+/** The address on record leads to the standby, where a rebuild is refused. @param standby `serves` is null if it could not be read */
+export const standbyInPlace = (
+  arbiter: { name: string; address: string },
+  standby: { name: string; serves: boolean | null },
+  nodes: Connections,
+): Finding => {
+  const { name, address } = arbiter;
+  const state = standby.serves ? 'whose qnetds are started' : 'whose qnetds are not started';
+  const seen = `The address of "${name}", ${address}, leads to its standby "${standby.name}", ${standby.serves === null ? 'which could not be read' : state}.`;
+  const prepare = `Make sure that the old host is off for good, and that ${nodes.voteAddress} leads to the standby.`;
+  // The next comparison records a standby that serves as promoted.
+  const next = standby.serves
+    ? `Then run ${COMPARE_AGAIN}.`
+    : `After the release, run "umpire promote ${quoted(name)} --old-host-is-off".`;
+  return differs(name, `${seen} ${connectionsText(nodes)} ${prepare} ${next}`);
+};
 
 /** The arbiter was rebuilt on a host whose key nobody has confirmed to this database. @param key null if the host does not answer */
 export const unknownHost = (

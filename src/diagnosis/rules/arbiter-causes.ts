@@ -21,6 +21,8 @@ export interface KnownArbiter {
   readonly login: Login | null;
   /** Whether none of its clusters has the vote; only known while it does not let Umpire in. */
   readonly givesNoVotes?: boolean;
+  /** The name of its standby, if that answers at its address. A rebuild is refused there. */
+  readonly standbyInPlace?: string;
 }
 
 /** Why a qnetd could not be read, or does not serve. */
@@ -66,6 +68,10 @@ export const arbiterCauses = (arbiter: KnownArbiter, failures: readonly QnetdFai
   if (unitsWith('ssh_connection_refused'))
     return [ofArbiter(arbiter, 'ssh_refused', { action: onHosts([name], 'systemctl start ssh') })];
   if (failures.some(({ reason }) => isNetworkFailure(reason))) return [ofArbiter(arbiter, 'arbiter_down')];
+  if (arbiter.standbyInPlace && unitsWith('host_key_mismatch')) {
+    const action = umpireCommand(['promote', name, '--old-host-is-off']);
+    return [ofArbiter(arbiter, 'arbiter_replaced', { action, detail: arbiter.standbyInPlace })];
+  }
   if (arbiter.givesNoVotes && failures.some(({ reason }) => isUnrecognised(reason)))
     return [ofArbiter(arbiter, 'arbiter_replaced', { action: umpireCommand(['rebuild', name, '--old-host-is-off']) })];
   if (unitsWith('host_key_mismatch'))

@@ -41,6 +41,7 @@ export interface ClusterFacts {
     readonly name: string;
     readonly jumpHost?: string;
     readonly givesNoVotes?: boolean;
+    readonly standbyInPlace?: string;
     /** Whether its clock makes it refuse certificates of this cluster; only known while a node is not connected. */
     readonly hasWrongClock?: boolean;
   };

@@ -20,17 +20,29 @@ export const ARBITER = {
   arbiter_replaced: {
     allowance: 'none',
     traits: ['hostAway'],
-    en: ({ hosts }) => ({
-      what: `${hosts} gives no votes and does not let Umpire in, so it was probably reinstalled or replaced.`,
-      next: 'If so, make sure that the old host is off for good, and rebuild the arbiter, as root if it is Umpire’s own server. Until then, do not restart any node.',
+    en: ({ hosts, detail }) => ({
+      what: detail
+        ? `The address of ${hosts} leads to its standby ${detail}, which has not been promoted.`
+        : `${hosts} gives no votes and does not let Umpire in, so it was probably reinstalled or replaced.`,
+      next: detail
+        ? 'Make sure that the old host is off for good, and promote the standby. Until then, do not restart any node.'
+        : 'If so, make sure that the old host is off for good, and rebuild the arbiter, as root if it is Umpire’s own server. Until then, do not restart any node.',
     }),
-    de: ({ hosts }) => ({
-      what: `${hosts} gibt keine Stimmen und lässt Umpire nicht herein, wurde also wohl neu installiert oder ersetzt.`,
-      next: 'Wenn ja, stellen Sie sicher, dass der alte Host endgültig aus ist, und bauen Sie den Arbiter neu auf, auf Umpires eigenem Server als root. Starten Sie bis dahin keinen Knoten neu.',
+    de: ({ hosts, detail }) => ({
+      what: detail
+        ? `Die Adresse von ${hosts} führt zu seinem Standby ${detail}, der noch nicht übernommen hat.`
+        : `${hosts} gibt keine Stimmen und lässt Umpire nicht herein, wurde also wohl neu installiert oder ersetzt.`,
+      next: detail
+        ? 'Stellen Sie sicher, dass der alte Host endgültig aus ist, und lassen Sie den Standby übernehmen. Starten Sie bis dahin keinen Knoten neu.'
+        : 'Wenn ja, stellen Sie sicher, dass der alte Host endgültig aus ist, und bauen Sie den Arbiter neu auf, auf Umpires eigenem Server als root. Starten Sie bis dahin keinen Knoten neu.',
     }),
-    fr: ({ hosts }) => ({
-      what: `${hosts} ne donne aucune voix et ne laisse pas entrer Umpire : il a sans doute été réinstallé ou remplacé.`,
-      next: 'Si c’est le cas, assurez-vous que l’ancien hôte est définitivement éteint, puis reconstruisez l’arbitre, en tant que root si c’est le serveur d’Umpire. D’ici là, ne redémarrez aucun nœud.',
+    fr: ({ hosts, detail }) => ({
+      what: detail
+        ? `L’adresse de ${hosts} mène à son hôte de secours ${detail}, qui n’a pas été promu.`
+        : `${hosts} ne donne aucune voix et ne laisse pas entrer Umpire : il a sans doute été réinstallé ou remplacé.`,
+      next: detail
+        ? 'Assurez-vous que l’ancien hôte est définitivement éteint, puis promouvez l’hôte de secours. D’ici là, ne redémarrez aucun nœud.'
+        : 'Si c’est le cas, assurez-vous que l’ancien hôte est définitivement éteint, puis reconstruisez l’arbitre, en tant que root si c’est le serveur d’Umpire. D’ici là, ne redémarrez aucun nœud.',
     }),
   },
   qnetd_stopped: {
