@@ -149,6 +149,22 @@ describeWorld('The support files, on Debian 12 and 13', {}, (world) => {
     await dns.publish(NAME, world().lab.arbiter.address);
   });
 
+  it('look the name up once a minute, and within seconds when the device loses the arbiter', async () => {
+    const { arbiter, spareArbiter } = world().lab;
+    const expectStored = ({ address }: LabHost, timeout: number) =>
+      expect
+        .poll(() => onSecondNodes((node) => node.readFile('/var/lib/umpire-supervisor/addresses')), { timeout })
+        .toEqual(CLUSTERS.map(() => `${address} ${NAME}\n`));
+    await dns.publish(NAME, spareArbiter.address);
+    await expectStored(spareArbiter, 90_000);
+    // The next lookup of a connected device is now about a minute away.
+    await dns.publish(NAME, arbiter.address);
+    await arbiter.run('systemctl stop corosync-qnetd');
+    await expectStored(arbiter, 20_000);
+    await arbiter.run('systemctl reset-failed; systemctl start corosync-qnetd');
+    await untilVoted(nodes());
+  });
+
   it.each([[[DEVICE]], [['corosync']], [[DEVICE, 'corosync']]])(
     'start the device after an upgrade of %s',
     async (packages) => {

@@ -7,6 +7,7 @@ export PATH LC_ALL
 unit=corosync-qdevice.service
 runtime=/run/umpire-supervisor
 addresses=/var/lib/umpire-supervisor/addresses
+up_to_date=
 
 configured() { timeout -s KILL 2 corosync-cmapctl -g "quorum.device.$1" 2>/dev/null; }
 corosync_run() { systemctl show -p InvocationID --value corosync.service; }
@@ -37,10 +38,10 @@ overwrite() {
   [ "$(cat "$runtime/$1" 2>/dev/null)" = "$text" ] || printf '%s\n' "$text" >"$runtime/$1"
 }
 
-# Looks the name up as any program of this node would, and keeps the last answer on disk. Arguments: NAME SECONDS
+# Keeps the last answer for a name on disk. Arguments: NAME OUTPUT-OF-GETENT
 store_addresses() {
   # A name server that blocks a name answers with loopback or with zeros.
-  found=$(timeout "$2" getent ahosts "$1" | awk -v name="$1" '$1 !~ /^(127\.|0\.0\.0\.0$|::1?$)/ { print $1, name }' | sort -u)
+  found=$(printf '%s\n' "$2" | awk -v name="$1" 'NF && $1 !~ /^(127\.|0\.0\.0\.0$|::1?$)/ { print $1, name }' | sort -u)
   [ -n "$found" ] || return 0
   mkdir -p "${addresses%/*}"
   # A hand-over that is undone returns to the previous name.
@@ -52,14 +53,23 @@ store_addresses() {
   unstored=$all
 }
 
-# Gives the device its own /etc/hosts, which it reads before it asks any name server. Arguments: SECONDS that the lookup may take
+hosts_files() { cat "$addresses" /etc/hosts /etc/nsswitch.conf "$runtime/hosts" "$runtime/nsswitch.conf" 2>/dev/null; }
+
+# Looks the name up as any program of this node would, and gives the device its own /etc/hosts, which it reads before it asks any name
+# server. Arguments: SECONDS that the lookup may take
 refresh_hosts() {
   read -r name <"$runtime/name"
-  unstored=
-  store_addresses "$name" "$1"
+  answer=$(timeout "$1" getent ahosts "$name")
+  files=$(hosts_files)
+  # The rest takes twenty processes, so it is skipped if it had nothing to do for the same answer and the same files.
+  [ "$name $answer $files" != "$up_to_date" ] || return 0
+  unstored='' unwritten=''
+  store_addresses "$name" "$answer"
   # Heuristics run with the device's files, and may need the other names.
-  { if [ -n "$unstored" ]; then echo "$unstored"; else cat "$addresses"; fi; cat /etc/hosts; } 2>/dev/null | overwrite hosts
-  sed 's/^hosts:/hosts: files/' /etc/nsswitch.conf | overwrite nsswitch.conf
+  { if [ -n "$unstored" ]; then echo "$unstored"; else cat "$addresses"; fi; cat /etc/hosts; } 2>/dev/null | overwrite hosts ||
+    unwritten=yes
+  sed 's/^hosts:/hosts: files/' /etc/nsswitch.conf | overwrite nsswitch.conf || return
+  if [ -z "$unstored$unwritten" ] && [ "$(hosts_files)" = "$files" ]; then up_to_date="$name $answer $files"; fi
 }
 
 # Notes the name that a device which starts now will dial, unless that is an address. Arguments: as for refresh_hosts
@@ -69,12 +79,14 @@ follow_configured_name() {
   rm -f "$runtime/name" "$runtime/hosts" "$runtime/nsswitch.conf"
 }
 
+find_device() { pid=$(systemctl show -p MainPID --value "$unit"); }
+
 # systemd mounts the files when the device starts. It may have started before they were there, and the kernel drops a mount when
 # somebody replaces the file below it, as Proxmox VE does with /etc/hosts.
 mount_hosts() {
-  pid=$(systemctl show -p MainPID --value "$unit")
+  { read -r program <"/proc/$pid/comm"; } 2>/dev/null || return 0
   # Only a device that has started has mounts of its own. Any other would share them with the node.
-  [ "$(cat "/proc/$pid/comm" 2>/dev/null)" = corosync-qdevic ] && [ ! "/proc/$pid/ns/mnt" -ef /proc/1/ns/mnt ] || return 0
+  [ "$program" = corosync-qdevic ] && [ ! "/proc/$pid/ns/mnt" -ef /proc/1/ns/mnt ] || return 0
   for file in hosts nsswitch.conf; do
     [ "/proc/$pid/root/etc/$file" -ef "$runtime/$file" ] || mount_in_device "$runtime/$file" "/etc/$file"
   done
@@ -100,7 +112,9 @@ check_while_alone() {
 
 # A node without quorum may be cut off from one that runs alone.
 check_for_lone_node() {
-  if [ -e /run/umpire-alone.waiting ] || quorum_status | grep -q '^Quorate: *No'; then umpire-alone check; fi
+  status=
+  [ -e /run/umpire-alone.waiting ] || status=$(quorum_status)
+  if [ -e /run/umpire-alone.waiting ] || printf '%s\n' "$status" | grep -q '^Quorate: *No'; then umpire-alone check; fi
 }
 
 corosync_has_job() { [ -n "$(systemctl show -p Job --value corosync.service)" ]; }
@@ -127,17 +141,50 @@ retry_device_without_votes() {
   start_device
 }
 
+# Sets `sockets` to the inodes of the device's sockets, without starting a process. Linux shows them since 5.14.
+list_sockets() {
+  sockets=
+  for descriptor in "/proc/$pid/fd/"*; do
+    [ -S "$descriptor" ] || continue
+    while read -r key value; do
+      [ "$key" != ino: ] || sockets="$sockets $value"
+    done <"/proc/$pid/fdinfo/${descriptor##*/}"
+  done 2>/dev/null
+}
+
+# A device closes its socket when it loses the arbiter, and opens a new one for each attempt. As long as it has the same sockets, it has
+# therefore neither failed nor been refused by qnetd.
+is_still_connected() {
+  [ -n "$connection" ] && [ ! -e /run/umpire-alone ] && [ ! -e /run/umpire-alone.waiting ] || return
+  list_sockets
+  [ "$sockets" = "$connection" ]
+}
+
+# Sets `connection` to the sockets of a device that is connected. Only one that casts its vote is asked, because another may keep the
+# round waiting. The sockets are listed first, so that they cannot belong to a later attempt.
+note_connection() {
+  connection=
+  printf '%s\n' "$status" | grep -q ' A,V,.*(local)$' || return 0
+  find_device
+  list_sockets
+  if is_connected; then connection=$sockets; fi
+}
+
 supervise() {
   check_while_alone &
   start_device
-  round=0
+  round=0 connection=''
   while sleep 5; do
-    check_for_lone_node
-    retry_device_without_votes
+    if ! is_still_connected; then
+      check_for_lone_node
+      retry_device_without_votes
+      note_connection
+    fi
     [ -e "$runtime/name" ] || continue
     # A device that is connected needs the address only later, so once a minute is enough.
     round=$(((round + 1) % 12))
-    if [ "$round" = 1 ] || ! is_connected; then refresh_hosts 15; fi
+    if [ "$round" = 1 ] || { [ -z "$connection" ] && ! is_connected; }; then refresh_hosts 15; fi
+    [ -n "$connection" ] || find_device
     mount_hosts
   done
 }
@@ -158,6 +205,7 @@ after-stop)
 after-install)
   corosync_run >"$runtime/started"
   follow_configured_name 15
+  find_device
   [ ! -e "$runtime/name" ] || mount_hosts
   ;;
 *) echo 'usage: umpire-supervisor supervise | before-start | after-stop | after-install' >&2 && exit 64 ;;

@@ -78,7 +78,7 @@ export const inLab = async (
   clusters: readonly string[],
   file: string,
   inside: () => Promise<void>,
-  arbiters: Pick<LabOptions, 'arbiter' | 'spareArbiter'> = { arbiter: 'stock' },
+  arbiters: Pick<LabOptions, 'arbiter' | 'spareArbiter' | 'otherHosts'> = { arbiter: 'stock' },
 ): Promise<void> => {
   if (process.argv[2] === 'inside') return inside();
   const obstacle = labObstacle();

@@ -25,8 +25,8 @@ const startWith = async (name: string, ...addresses: readonly string[]): Promise
     .replace(/^PATH=.*$/m, '')
     .replace('runtime=/run/umpire-supervisor', `runtime=${path('run')}`)
     .replace('addresses=/var/lib/umpire-supervisor', `addresses=${path('lib')}`)
-    .replace('cat /etc/hosts', `cat ${path('own-hosts')}`)
-    .replace(' /etc/nsswitch.conf |', ` ${path('own-nsswitch')} |`);
+    .replaceAll(' /etc/hosts', ` ${path('own-hosts')}`)
+    .replaceAll(' /etc/nsswitch.conf', ` ${path('own-nsswitch')}`);
   expect(await host.runAlone(text, 'before-start')).toMatchObject({ exitCode: 0, stdout: '' });
 };
 
