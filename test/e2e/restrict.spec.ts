@@ -23,7 +23,7 @@ const gateFiles = async (nodes: readonly LabHost[]) =>
   (
     await printed(
       nodes,
-      'ls -d /usr/local/sbin/umpire-gate* /etc/umpire-gate /var/lib/umpire-gate /run/umpire/gate-test',
+      'ls -d /usr/local/sbin/umpire-gate* /etc/umpire-gate /var/lib/umpire-gate /run/umpire-gate /run/umpire/gate-test',
     )
   ).filter(Boolean);
 
@@ -50,10 +50,15 @@ describe.skipIf(labObstacle() !== null)('Restricting clusters', { timeout: 600_0
     const { checks } = await user.json<Conformance>('conformance', cluster, '--now');
     return [...new Set(checks.filter(({ code }) => CHECKS.includes(code)).map(({ result }) => result))];
   };
-  const expectWatchedThroughGate = (nodes: readonly LabHost[]) =>
-    expect
-      .poll(() => printed(nodes, "journalctl -t umpire-gate --since -15s | grep -om 1 'ran look-node.sh'"), PATIENCE)
-      .toEqual(nodes.map(() => 'ran look-node.sh'));
+  const readingsOf = async (node: LabHost): Promise<number> =>
+    Number(await printed([node], 'cat /run/umpire-gate/look-node.sh'));
+  const expectWatchedThroughGate = (nodes: readonly LabHost[], readings = 1) =>
+    Promise.all(
+      nodes.map(async (node) => {
+        const before = await readingsOf(node);
+        await expect.poll(() => readingsOf(node), PATIENCE).toBeGreaterThanOrEqual(before + readings);
+      }),
+    );
 
   beforeAll(async () => {
     const lab = await Lab.attach();
@@ -117,7 +122,9 @@ describe.skipIf(labObstacle() !== null)('Restricting clusters', { timeout: 600_0
     for (const node of [duo[0]!, acme[0]!]) {
       const seen: string[] = [];
       for (const command of commands) seen.push((await node.run(command)).stdout);
-      const [journal = '', signers, permit, scripts, calls = '', records] = seen;
+      const [journal = '', counts, signers, permit, scripts, calls = '', records] = seen;
+      expect(counts).toMatch(/look-node\.sh:\d+$/m);
+      expect(journal).toMatch(/: readings since this node started: .*look-\w+\.sh:\d+$/m);
       expect([signers, permit, scripts]).toEqual(
         [ben.publicKey, ' look-node.sh', '/look-node.sh'].map((text) => expect.stringContaining(text)),
       );
@@ -126,6 +133,18 @@ describe.skipIf(labObstacle() !== null)('Restricting clusters', { timeout: 600_0
       for (const name of inWindow) expect(calls).toContain(name);
       expect(records).toContain(`umpire ${ben.publicKey}`);
       expect(records).toContain('install_file gate_not_installed /etc/umpire-gate/signers');
+    }
+  });
+
+  it('logs the refusals and each change, but of the readings only the first and their count', async () => {
+    const nodes = [duo[0]!, acme[0]!];
+    await expectWatchedThroughGate(nodes, 2);
+    for (const journal of await printed(nodes, 'journalctl -q -o cat -t umpire-gate')) {
+      expect(journal.match(/^ran look-node\.sh /gm)).toHaveLength(1);
+      // A new hour may have begun.
+      expect(journal.match(/^readings since /gm)?.length).toBeOneOf([1, 2]);
+      expect(journal).toMatch(/^refused look-login\.sh: /m);
+      expect(journal).toMatch(/^ran install-gate\.sh in a window /m);
     }
   });
 

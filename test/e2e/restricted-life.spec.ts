@@ -41,6 +41,10 @@ describeWorld('A restricted Proxmox cluster behind a router', { ...PAUSABLE, env
     ).flatMap(({ stdout }) => stdout.split('\n'));
   const refusals = async (): Promise<string[]> =>
     (await gateLog()).flatMap((line) => /^refused (.*?):/.exec(line)?.[1] ?? []);
+  const readingsOf = async (script: string): Promise<number> => {
+    const counts = await onEachNode((node) => node.run(`cat /run/umpire-gate/${script}`, { allowFailure: true }));
+    return counts.reduce((sum, { stdout }) => sum + Number(stdout), 0);
+  };
 
   const unmetChecks = async (): Promise<string[]> => {
     const { checks } = await world().client.checked<Conformance>('clusters', acme.clusterId);
@@ -97,6 +101,7 @@ describeWorld('A restricted Proxmox cluster behind a router', { ...PAUSABLE, env
 
   it('is watched, checked and renewed without a window (invariant 1)', LONG, async () => {
     const { client, inventory } = world();
+    const readingsBefore = await readingsOf('look-node.sh');
     await acme.untilOk();
     await acme.run('rotate');
     const options = { customerId: acme.customerId };
@@ -104,16 +109,13 @@ describeWorld('A restricted Proxmox cluster behind a router', { ...PAUSABLE, env
     expect(qnetd.state, stepsOf(qnetd)).toBe('done');
     await acme.untilOk();
     expect(await unmetChecks()).toEqual([]);
-    expect(await gateLog()).toEqual(
-      expect.arrayContaining(
-        ['look-node', 'adopt-certificate'].map((name) => expect.stringMatching(`^ran ${name}.sh \\S+;`)),
-      ),
-    );
+    expect(await gateLog()).toContainEqual(expect.stringMatching(/^ran adopt-certificate\.sh \S+;/));
+    expect(await readingsOf('look-node.sh')).toBeGreaterThan(readingsBefore);
     expect(await refusals()).toEqual([]);
   });
 
   it('says without a window whether its guests would restart', async () => {
-    const gateRuns = async () => (await gateLog()).filter((line) => line.startsWith('ran look-guests.sh ')).length;
+    const gateRuns = () => readingsOf('look-guests.sh');
     const runsBefore = await gateRuns();
     await acme.nodes[1]?.run("echo 'cores: 64' >>/etc/pve/nodes/acme-2/qemu-server/101.conf");
     await expect

@@ -17,7 +17,7 @@ has_own_gate() {
 remove_gate() {
   trap '' TERM
   if [ -e "$gate" ]; then rm -f "$gate" && sleep 2 || return; fi
-  rm -rf /var/lib/umpire-gate /etc/umpire-gate/signers /etc/umpire-gate/identity || return
+  rm -rf /var/lib/umpire-gate /run/umpire-gate /etc/umpire-gate/signers /etc/umpire-gate/identity || return
   rmdir /etc/umpire-gate 2>/dev/null
   # leave.sh would come too late.
   rm -f /run/umpire/change

@@ -18,7 +18,8 @@ require_answer() {
 write_copy() {
   rm -rf "$copy" && mkdir -m 700 "$copy" "$copy/state" && mkfifo "$copy/input" &&
     printf '%s\n' "$PAYLOAD_IDENTITY" >"$copy/identity" && printf '%s\n' "$PAYLOAD_SIGNERS" >"$copy/signers" &&
-    printf '%s\n' "$PAYLOAD_GATE" | sed "s|^config=.*|config=$copy|; s|^state=.*|state=$copy/state|" >"$copy/gate" &&
+    printf '%s\n' "$PAYLOAD_GATE" |
+    sed "s|^config=.*|config=$copy|; s|^state=.*|state=$copy/state|; s|^counts=.*|counts=$copy/counts|" >"$copy/gate" &&
     { [ ! -e /var/lib/umpire-gate/routine ] || cp /var/lib/umpire-gate/routine "$copy/state"; }
 }
 

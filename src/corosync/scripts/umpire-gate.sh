@@ -5,7 +5,8 @@
 # their own SSH key, which Umpire's server does not have. There are two kinds:
 #   routine  lists scripts by their SHA-256. The first line of each script says which arguments it may get.
 #   window   allows any command until a time, for at most 24 hours.
-# To see each call: journalctl -t umpire-gate. What ran in a window is in /var/lib/umpire-gate/windows.
+# To see the calls: journalctl -t umpire-gate. The readings that recur all day are only counted, in /run/umpire-gate.
+# What ran in a window is in /var/lib/umpire-gate/windows.
 # To refuse all windows: touch /etc/umpire-gate/no-windows.
 #
 # A request comes on standard input: a line with three sizes, a header, the script's data, and the script. No shell parses the first three.
@@ -13,6 +14,7 @@ PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export PATH LC_ALL=C
 config=/etc/umpire-gate
 state=/var/lib/umpire-gate
+counts=/run/umpire-gate
 asked=${1-${SSH_ORIGINAL_COMMAND:-}}
 nl='
 '
@@ -111,6 +113,23 @@ run_in_window() {
 
 is_listed() { digest=$(printf '%s\n' "$script" | sha256sum) && has "script ${digest%% *} $name"; }
 
+# The permit ties each name to its script, so a caller cannot pass a change off as a reading.
+is_recurring_reading() { case $name in look-node.sh | look-journal.sh | look-guests.sh) ;; *) return 1 ;; esac; }
+
+# Logs the counts once an hour. They are in memory, so that a reading writes nothing to disk. Fails if it could not count.
+count_reading() {
+  [ -d "$counts" ] || mkdir -m 700 "$counts"
+  (
+    cd "$counts" && exec 9<. && flock 9 || exit
+    read -r count <"$name" || count=0
+    echo $((count + 1)) >"$name" || exit
+    hour=$(date -u +%FT%H)
+    read -r logged <.logged && [ "$logged" = "$hour" ] && exit
+    log "readings since this node started: $(grep -H . -- * | paste -sd ' ' -)"
+    echo "$hour" >.logged
+  )
+}
+
 # Only root can read the settings.
 [ -r "$config/identity" ] || [ $# -gt 0 ] || exec sudo -n "$0" "$asked"
 { read -r installation && read -r customer; } <"$config/identity" || refuse gate_refused "$config/identity cannot be read"
@@ -181,8 +200,10 @@ done <<DATA
 $data
 DATA
 
-printf '%s\n' "$script" | cmp -s - "$state/$name" || printf '%s\n' "$script" | store "$name"
-log "ran $name $arguments"
+has_run_before=yes
+printf '%s\n' "$script" | cmp -s - "$state/$name" || has_run_before=''
+[ -n "$has_run_before" ] || printf '%s\n' "$script" | store "$name"
+{ is_recurring_reading && count_reading 2>/dev/null && [ -n "$has_run_before" ]; } || log "ran $name $arguments"
 export UMPIRE_GATE=routine
 IFS=';'
 set -f

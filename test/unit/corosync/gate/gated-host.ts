@@ -41,7 +41,7 @@ export class GatedHost implements Disposable {
     this.write('/bin/logger', `#!/bin/sh\nshift 5; printf '%s\\n' "$1" >>${this.#root}/log`);
     this.write('/etc/umpire-gate/identity', `${INSTALLATION}\n${CUSTOMER}\n`);
     this.trust(signers);
-    mkdirSync(this.path('/var/lib/umpire-gate'), { recursive: true });
+    for (const path of ['/var/lib/umpire-gate', '/run']) mkdirSync(this.path(path), { recursive: true });
   }
 
   get log(): string[] {

@@ -94,6 +94,7 @@ describe('test-gate.sh', () => {
     expect(code.filter((line) => line.includes('/umpire-gate'))).toEqual([
       'config=/etc/umpire-gate',
       'state=/var/lib/umpire-gate',
+      'counts=/run/umpire-gate',
     ]);
   });
 });
@@ -102,7 +103,7 @@ describe('removing the gate', () => {
   const tunnel = file('/etc/umpire-tunnel/id');
 
   it('leaves the veto of the owner', async () => {
-    using host = await hostWith(OWN_GATE, file('/etc/umpire-gate/no-windows'));
+    using host = await hostWith(OWN_GATE, file('/etc/umpire-gate/no-windows'), file('/run/umpire-gate/look-node.sh'));
     await change(SCRIPTS.removeGate)(host);
     expect([...host.files().keys()].filter((path) => path.includes('umpire-gate'))).toEqual([
       '/etc/umpire-gate/no-windows',
