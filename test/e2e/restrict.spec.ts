@@ -208,6 +208,8 @@ describe.skipIf(labObstacle() !== null)('Restricting clusters', { timeout: 600_0
     await umpire('rotate', 'duo', '--yes');
     expect(await printed(duo, `cat ${fence}`)).toEqual(duo.map(() => expect.stringMatching(/^\d{13}$/)));
     expect(await results('duo')).toEqual(['met']);
+    const logged = "journalctl -q -t umpire-gate --since -30s | grep -c 'ran look-node.sh'";
+    await expect.poll(async () => Math.min(...(await printed(duo, logged)).map(Number)), PATIENCE).toBeGreaterThan(1);
     expect(await umpire('restrict')).toContain('outdated on 1 cluster. Run: umpire restrict --update');
     await umpire('window', '--all', '--key', ben.keyFile, '--yes');
     await umpire('restrict', '--update', '--yes');
