@@ -242,10 +242,11 @@ describeWorld('The support files, on Debian 12 and 13', {}, (world) => {
     await untilVoted(following);
     await expect.poll(() => refusedBy(stale), PATIENTLY).toBe(1);
 
-    // Against the person's word, and past its guard.
+    // Against the person's word, and past its guard. A start during that of the boot would only join it.
     await lab.arbiter.powerOn();
-    await lab.arbiter.run('mkdir -p /run/umpire; touch /run/umpire/unrivalled; systemctl start corosync-qnetd');
     const logOfOldHost = async () => (await lab.arbiter.run('journalctl -b -u corosync-qnetd')).stdout;
+    await expect.poll(logOfOldHost, PATIENTLY).toContain('being skipped');
+    await lab.arbiter.run('mkdir -p /run/umpire; touch /run/umpire/unrivalled; systemctl start corosync-qnetd');
     await expect.poll(logOfOldHost, PATIENTLY).toMatch(/SSL peer|Unhandled error when reading/);
     expect(await hasVote(stale)).toBe(false);
     expect((await lab.arbiter.run('corosync-qnetd-tool -l')).stdout).toBe('');
