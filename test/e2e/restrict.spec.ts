@@ -11,6 +11,7 @@ import { TUNNELS_ON } from './site-access.ts';
 
 const GATED = 'restrict,command="/usr/local/sbin/umpire-gate"';
 const CHECKS = ['key_opens_no_shell', 'gate_as_recorded', 'sshd_respects_gate'];
+const PAGE = await readFile(new URL('../../docs/for-customers.md', import.meta.url), 'utf8');
 const SSHD_CONFIG = '/etc/ssh/sshd_config';
 const PATIENCE = { timeout: 120_000, interval: 1_000 };
 const THOROUGH = { tags: 'thorough' };
@@ -116,8 +117,7 @@ describe.skipIf(labObstacle() !== null)('Restricting clusters', { timeout: 600_0
   });
 
   it('shows the administrator of a node what has run, as the page for customers says', async () => {
-    const page = await readFile(new URL('../../docs/for-customers.md', import.meta.url), 'utf8');
-    const section = /^## See what it does$[^]*?^## /m.exec(page)?.[0] ?? '';
+    const section = /^## See what it does$[^]*?^## /m.exec(PAGE)?.[0] ?? '';
     const commands = [...section.matchAll(/`([^`]+)` \|$/gm)].map(([, command = '']) => command);
     for (const node of [duo[0]!, acme[0]!]) {
       const seen: string[] = [];
@@ -138,7 +138,13 @@ describe.skipIf(labObstacle() !== null)('Restricting clusters', { timeout: 600_0
 
   it('logs the refusals and each change, but of the readings only the first and their count', async () => {
     const nodes = [duo[0]!, acme[0]!];
-    await expectWatchedThroughGate(nodes, 2);
+    const [quiet, usual] = duo as [LabHost, LabHost];
+    await quiet.writeFile('/etc/sudoers.d/quiet-gate', `${/`(Defaults!.*?)`/.exec(PAGE)?.[1]}\n`, 0o440);
+    await expectWatchedThroughGate(duo);
+    const bySudo = 'journalctl -q -t sudo --cursor-file /run/sudo-log | grep -c "umpire-gate\\|session opened"';
+    await printed(duo, bySudo);
+    await expectWatchedThroughGate([...nodes, usual]);
+    expect(await printed(duo, bySudo)).toEqual(['0', expect.stringMatching(/^[1-9]/)]);
     for (const journal of await printed(nodes, 'journalctl -q -o cat -t umpire-gate')) {
       expect(journal.match(/^ran look-node\.sh /gm)).toHaveLength(1);
       // A new hour may have begun.
