@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { SECOND_MS } from '../../src/kernel/time.ts';
 import { stayOnLastCore } from './fleet-load/cores.ts';
 import { requireBuild } from './fleet-load/measured-service.ts';
-import { GOALS, missedGoals, timesOf } from './outage/goals.ts';
+import { GOALS, missedGoals, readingsPerMinute, timesOf } from './outage/goals.ts';
 import { PROVIDER_RECEIVERS } from './outage/receivers.ts';
 import { runOutage, type Figures } from './outage/run-outage.ts';
 import { FAULTS } from './outage/world.ts';
@@ -40,6 +40,7 @@ const print = (figures: Figures, missed: readonly string[]): void => {
         .join(', '),
     );
   }
+  console.log(`  readings of each node while it waits: ${readingsPerMinute(figures)} a minute`);
   console.log(`  incidents: ${figures.incidents}, alerts: ${JSON.stringify(figures.alerts)}`);
   console.log(missed.length === 0 ? '  all goals are met' : `  missed: ${missed.join('; ')}`);
 };

@@ -4,6 +4,7 @@ import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.t
 import { MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { inventoryOf, type Evaluation } from './evaluate-votes.ts';
+import type { VoteState } from '../rules/vote-state.ts';
 import type { Source } from '../store/source.ts';
 
 /** How long after a change a cluster is checked more often, because its state may still be settling. */
@@ -17,12 +18,18 @@ const PAUSE_MS = 2 * SECOND_MS;
  */
 const MAX_PER_SECOND = 40;
 
+const NOTHING: ReadonlySet<string> = new Set();
+
 interface Note {
   readonly instanceId: string;
   readonly sources: readonly Source[];
   readonly registration: string;
-  /** When its state last changed; null while it is healthy. */
+  /** When its state last changed, or its findings were new; null while it is healthy. */
   readonly changedAt: Instant | null;
+  /** Its state, with the presence of its vote. */
+  readonly state: string;
+  /** The combinations of findings that it has had in this state. */
+  readonly seen: ReadonlySet<string>;
   /** When the last extra check of its nodes was granted. */
   readonly checkedAt: Instant | null;
   /** When its nodes were last read before the evaluation. */
@@ -53,14 +60,14 @@ export class EvaluatedClusters {
   note({ cluster, vote, sources, views, at }: Evaluation, since: Instant = at, storedAt: Instant = at): void {
     const { id, instanceId } = cluster;
     const before = this.notes.get(id);
-    const changedAt = vote.state === 'ok' ? null : before ? at : since;
+    const change = changeSince(before, vote, before ? at : since);
     const checkedAt = before?.checkedAt ?? null;
     const registration = registrationOf(cluster);
     const readAt = Math.max(0, ...views.nodes.flatMap((view) => (view.source === 'push' ? [] : view.at)));
     const isVoteAbsent = vote.state === 'at-risk' && vote.presence === 'absent';
     this.forget(id);
-    this.notes.set(id, { instanceId, sources, registration, changedAt, checkedAt, readAt, isVoteAbsent, storedAt });
-    if (changedAt === null) return;
+    this.notes.set(id, { instanceId, sources, registration, ...change, checkedAt, readAt, isVoteAbsent, storedAt });
+    if (change.changedAt === null) return;
     const others = this.unhealthy.get(instanceId) ?? new Set();
     this.unhealthy.set(instanceId, others.add(id));
   }
@@ -137,6 +144,23 @@ export class EvaluatedClusters {
     return true;
   }
 }
+
+/**
+ * A device that cannot connect reads differently each time: it is connecting, has just failed, or pauses and does not answer. If that
+ * counted as a change, each check would cause the next one. So findings count without their details, and only the first time.
+ */
+const changeSince = (
+  before: Note | undefined,
+  vote: VoteState,
+  at: Instant,
+): Pick<Note, 'changedAt' | 'state' | 'seen'> => {
+  const state = `${vote.state} ${vote.presence}`;
+  if (vote.state === 'ok') return { changedAt: null, state, seen: NOTHING };
+  const findings = vote.findings.map(({ code, subject }) => `${code} ${subject}`).join();
+  const seen = before?.state === state ? before.seen : NOTHING;
+  if (before && seen.has(findings)) return { changedAt: before.changedAt, state, seen };
+  return { changedAt: at, state, seen: new Set(seen).add(findings) };
+};
 
 /** A vote that is known to be missing can wait. Otherwise the nodes that were read last go first: their regular check is furthest away. */
 const byUrgency = (a: Note, b: Note): number => Number(a.isVoteAbsent) - Number(b.isVoteAbsent) || b.readAt - a.readAt;

@@ -1,3 +1,4 @@
+import { NODES_OF_ONE } from '../readings/fleet.ts';
 import { PROVIDER_RECEIVERS, type Receiver } from './receivers.ts';
 import type { Figures } from './run-outage.ts';
 
@@ -7,6 +8,8 @@ export const GOALS = {
   firstMessageSeconds: 180,
   recordedSeconds: 60,
   healthySeconds: 90,
+  /** The regular one, and a few while the state settles. */
+  readingsOfNodePerMinute: 3,
 };
 
 /** When a receiver got its messages, in seconds since the outage began. */
@@ -27,15 +30,21 @@ const missedMessages = (figures: Figures, receiver: Receiver): (string | false)[
   ];
 };
 
+/** How often each node was read while the recorded outage lasted. */
+export const readingsPerMinute = ({ clusters, phases: { waiting } }: Figures): number =>
+  Number((waiting.nodeChecks / (clusters * NODES_OF_ONE) / (waiting.seconds / 60)).toFixed(1));
+
 /** A lost uplink has no goals for its beginning: no vote is missing, and each host has to time out first. */
 export const missedGoals = (figures: Figures): readonly string[] => {
   const { fault, phases, incidents, lateAlerts, errors } = figures;
   const { recording, recovering } = phases;
+  const readings = readingsPerMinute(figures);
   return [
     ...Object.entries(phases).map(([name, { isComplete }]) => !isComplete && `the phase "${name}" did not end`),
     ...[...PROVIDER_RECEIVERS, 'customer' as const].flatMap((receiver) => missedMessages(figures, receiver)),
     incidents !== 1 && `${incidents} incidents`,
     fault !== 'uplink' && recording.seconds > GOALS.recordedSeconds && `recorded after ${recording.seconds} s`,
+    readings > GOALS.readingsOfNodePerMinute && `each node was read ${readings} times a minute`,
     recovering.seconds > GOALS.healthySeconds && `healthy after ${recovering.seconds} s`,
     ...Object.entries(lateAlerts).map(([rule, count]) => `${count} alerts ${rule} opened after their cause had ended`),
     errors.length > 0 && `${errors.length} errors in the log`,

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import type { ToolOutput } from '../../../src/kernel/tool-output.ts';
 import { printQdeviceStatus } from '../../unit/corosync/tools/print-qdevice-tool.ts';
 import { printQnetdList, printQnetdStatus } from '../../unit/corosync/tools/print-qnetd-tool.ts';
@@ -52,9 +53,13 @@ const textsOf = (condition: Condition, node: number) => {
   return made;
 };
 
+/** A device without a connection tries again after a random pause, so each reading may find it in either state. */
+const hasJustFailed = (...seed: readonly number[]): boolean => hash('sha256', seed.join()) < '8';
+
 /** A node's output at a given time, with the timestamps that the tools print. */
 export const nodeTools = (cluster: number, node: number, condition: Condition, second: number) => {
-  const { quorum, device } = textsOf(condition, node);
+  const { quorum, device: connecting } = textsOf(condition, node);
+  const device = hasJustFailed(cluster, node, second) ? connecting.replace('Connecting', 'Connect failed') : connecting;
   const clock = `${twoDigits(Math.floor(second / 3600) % 24)}:${twoDigits(Math.floor(second / 60) % 60)}:${twoDigits(second % 60)}`;
   return {
     quorum: told(renamed(quorum, cluster).replace(/^Date:.*$/m, `Date:             Sat Nov 22 ${clock} 2025`)),

@@ -2,16 +2,24 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { ClusterWithNodes } from '../../../src/inventory/clusters/clusters.store.ts';
 import type { ClusterViews } from '../../../src/votes/rules/views.ts';
 import type { State, VoteState } from '../../../src/votes/rules/vote-state.ts';
+import { error, type Finding } from '../../../src/kernel/finding.ts';
 import { MINUTE_MS, SECOND_MS } from '../../../src/kernel/time.ts';
 import { EvaluatedClusters } from '../../../src/votes/evaluate/evaluated-clusters.ts';
 import { TestClock } from '../app.ts';
+
+const HUNG = error('qdevice_hung', 'node');
+const notConnected = (state: string): Finding =>
+  error('device_not_connected', 'node', { state, host: 'arbiter', port: 5403 });
 
 const clusterOf = (id: string, instanceId: string): ClusterWithNodes =>
   ({ id, instanceId, name: id, version: 1, device: null, nodes: [], dependencies: [] }) as unknown as ClusterWithNodes;
 
 let clock: TestClock;
 let judged: EvaluatedClusters;
+/** What the next evaluations find. */
+let findings: readonly Finding[];
 beforeEach(() => {
+  findings = [];
   clock = new TestClock();
   judged = new EvaluatedClusters(clock);
 });
@@ -20,7 +28,7 @@ const found = (state: State, id = 'a', instanceId = 'one', sinceMsAgo?: number, 
   const at = clock.now();
   const evaluation = {
     cluster: clusterOf(id, instanceId),
-    vote: { state, presence: state === 'at-risk' ? 'absent' : 'unknown' } as VoteState,
+    vote: { state, presence: state === 'at-risk' ? 'absent' : 'unknown', findings } as VoteState,
     at,
     sources: [],
   };
@@ -55,8 +63,34 @@ describe('the nodes of an unhealthy cluster', () => {
     found('ok');
     found('at-risk');
     askedAt(60);
+    findings = [HUNG];
     found('at-risk');
     expect(askedAt(10)).toEqual([0, 2, 6]);
+    found('lost');
+    expect(askedAt(10)).toEqual([0, 2, 6]);
+    found('at-risk');
+    expect(askedAt(10)).toEqual([0, 2, 6]);
+  });
+
+  it.each([
+    ['between two states', [notConnected('connecting'), notConnected('connect-failed')], [0, 2, 6, 18, 54, 162]],
+    ['between two findings', [notConnected('connecting'), HUNG], [0, 2, 6, 18, 54, 162]],
+  ])('are checked less and less often while a device alternates %s', (_, alternating, expected) => {
+    found('ok');
+    const asked: number[] = [];
+    const read = (): void => {
+      findings = alternating.slice(asked.length % 2).slice(0, 1);
+      found('at-risk');
+    };
+    read();
+    for (let second = 0; second < 600; second += 1) {
+      if (judged.claimCheck('a')) {
+        asked.push(second);
+        read();
+      }
+      clock.advance(SECOND_MS);
+    }
+    expect(asked).toEqual(expected);
   });
 
   it('take turns, forty clusters a second, when an arbiter outage affects the whole fleet', () => {
@@ -118,8 +152,8 @@ describe('the nodes of an unhealthy cluster', () => {
 
   it('are checked at most every two seconds, however often the state changes', () => {
     found('ok');
-    const asked = Array.from({ length: 100 }, () => {
-      found('at-risk');
+    const asked = Array.from({ length: 100 }, (_, round) => {
+      found(round % 2 === 0 ? 'at-risk' : 'lost');
       const isAsked = judged.claimCheck('a');
       clock.advance(100);
       return isAsked;

@@ -60,6 +60,25 @@ onEachDatabase('the journals of the nodes', (start) => {
     expect([asked(), cursors.length, await rows(JournalCursor), await events()]).toEqual([0, 1, cursors, []]);
   });
 
+  it('are read once while the devices alternate between connecting and having failed', async () => {
+    const { hosts } = app;
+    hosts.cluster.arbiterIsDown = true;
+    const counts: number[] = [];
+    for (const state of ['Connecting', 'Connecting', 'Connect failed', 'Connecting', 'Connect failed']) {
+      app.clock.advance(SECOND_MS);
+      for (const node of hosts.cluster.nodes) {
+        const device = told(hosts.cluster.viewOf(node).device.stdout.replace('Connecting', state));
+        const boot = told(`${BOOT} ${UPTIME + (app.clock.now() - begin) / SECOND_MS}.00\n`);
+        hosts.printed.set(node.address, { ...hosts.printed.get(node.address), device, boot });
+      }
+      await app.umpire.app.get(WatchVotes, { strict: false }).soon(app.clusterId);
+      await app.tick('read-after-job');
+      counts.push(asked());
+    }
+    expect(counts[1]).toBeGreaterThan(0);
+    expect(counts.at(-1)).toBe(counts[1]);
+  });
+
   it('are not needed to know that nothing happened while Umpire was stopped', async () => {
     leaveUnwatched();
     await read();
