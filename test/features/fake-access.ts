@@ -29,12 +29,15 @@ export class FakeAccess {
   /** The digest of each gate that is not the one of this version. */
   readonly digests = new Map<string, string>();
   readonly openLogins = new Set<FakeLogin>();
+  private readonly keys: Map<string, Set<string>>;
+  private readonly gates: Map<string, FakeGate>;
+  private readonly clock: Clock;
 
-  constructor(
-    private readonly keys: Map<string, Set<string>>,
-    private readonly gates: Map<string, FakeGate>,
-    private readonly clock: Clock,
-  ) {}
+  constructor(keys: Map<string, Set<string>>, gates: Map<string, FakeGate>, clock: Clock) {
+    this.keys = keys;
+    this.gates = gates;
+    this.clock = clock;
+  }
 
   isRestricted(address: string): boolean {
     return this.gates.has(address) || this.withoutGate.has(address);

@@ -26,11 +26,13 @@ export class FakeGate {
   routine: SignedPermit | undefined;
   /** The digest of the copy that the node has of each routine script. */
   private readonly copies = new Map<string, string>();
+  settings: GateSettings;
+  private readonly clock: Clock;
 
-  constructor(
-    public settings: GateSettings,
-    private readonly clock: Clock,
-  ) {}
+  constructor(settings: GateSettings, clock: Clock) {
+    this.settings = settings;
+    this.clock = clock;
+  }
 
   /** @returns what the script finds in `UMPIRE_GATE` @throws SshFailure if the gate runs nothing */
   admit(host: HostAddress, script: Script, args: readonly string[], permits: GatePermits = {}): 'routine' | 'window' {

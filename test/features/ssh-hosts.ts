@@ -95,13 +95,13 @@ const scriptIn = (input: string): Script => {
 };
 
 /** Each word as `quoted` writes it. */
-const argsIn = (line: string): string[] => {
+export const argsIn = (line: string): string[] => {
   const words = line.match(/'(?:[^']|'\\'')*'|\S+/g) ?? [];
   const plain = words.map((word) => (word.startsWith("'") ? word.slice(1, -1).replaceAll("'\\''", "'") : word));
   return plain.slice(plain.indexOf('--') + 1);
 };
 
-const payloadIn = (input: string): Payload =>
+export const payloadIn = (input: string): Payload =>
   Object.fromEntries(
     [...input.matchAll(/^(PAYLOAD_[A-Z0-9_]+)='?([^']*?)'?$/gm)].map(([, name = '', value = '']) => [name, value]),
   );

@@ -20,13 +20,14 @@ export const requireBuild = (): void => {
 export const startMeasured = async (
   dataDirectory: string,
   env: Readonly<Record<string, string>>,
+  main = new URL('./watched-service.ts', import.meta.url),
 ): Promise<MeasuredService> => {
   let hear: (report: ServiceReport) => void = () => undefined;
   const begun = performance.now();
   const service = await Service.start({
     dataDirectory,
     env,
-    main: new URL('./watched-service.ts', import.meta.url).pathname,
+    main: main.pathname,
     listener: (report) => hear(report as ServiceReport),
   });
   const startMs = performance.now() - begun;
