@@ -72,6 +72,7 @@ import { MonthlyTests1764000094500 } from './1764000094500-monthly-tests.ts';
 import { ClusterEvents1764000095000 } from './1764000095000-cluster-events.ts';
 import { PastOutages1764000096000 } from './1764000096000-past-outages.ts';
 import { Guests1764000097000 } from './1764000097000-guests.ts';
+import { MemberRetries1764000097500 } from './1764000097500-member-retries.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -149,4 +150,5 @@ export const MIGRATIONS = [
   ClusterEvents1764000095000,
   PastOutages1764000096000,
   Guests1764000097000,
+  MemberRetries1764000097500,
 ];

@@ -54,7 +54,7 @@ const IN_SUITES = Object.entries({
   'power-cuts.spec.ts': 'config_outdated node_rejoins node_cannot_rejoin',
   'real-files.spec.ts': 'quorum_section_missing arbiter_is_a_guest',
   'reconcile.spec.ts': 'awaiting_replacement',
-  'recovery.spec.ts': 'qnetd_starts_at_boot device_starts_at_boot',
+  'recovery.spec.ts': 'qnetd_starts_at_boot device_starts_at_boot failover_incomplete',
   'records.spec.ts': 'authorized_keys_not_written key_not_removed key_left_on_node tunnel_left_on_node',
   'redirect.spec.ts': `redirect_needs_sources redirect_port_taken redirect_source_taken redirect_misses_node
     redirect_in_use clusters_use_old_port redirect_loaded boot_guard_current rules_come_back`,

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable, Logger, type BeforeApplicationShutdown } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { instanceOptions } from '../changes/engine/plan/instance-of-job.ts';
 import type { NewJob } from '../changes/engine/records/job-requests.schema.ts';
@@ -18,13 +18,14 @@ import { FlightsStore } from './flights.store.ts';
 import type { Rollover } from './rollover.entity.ts';
 import { RolloversStore } from './rollovers.store.ts';
 import type { MemberPhase, RolloverPhase } from './rules/campaign.ts';
+import { withRetry } from './rules/failover.ts';
 import { AbandonJob } from '../changes/engine/run/abandon-job.ts';
 
 /** These refusals are temporary, so the target is postponed. */
 const TEMPORARY = ['change_in_progress', 'service_frozen'];
 export const POSTPONED_MS = MINUTE_MS;
 /** Clusters may be waiting for their vote. */
-const POSTPONED_INSTANCE_MS = 2 * SECOND_MS;
+const POSTPONED_URGENT_MS = 2 * SECOND_MS;
 
 /** Which job each phase of a rollover requests, and with which options. */
 const JOB_OF_PHASE = {
@@ -50,7 +51,11 @@ const isOfRollover = (phase: MemberPhase): phase is RolloverPhase => phase in JO
 
 /** Begins the change of one target: records its turn and the job's id first, then requests the job under that id. */
 @Injectable()
-export class BeginMember {
+export class BeginMember implements BeforeApplicationShutdown {
+  private readonly log = new Logger('campaigns');
+  /** The requests of failovers that nobody waits for, by the id of their member. */
+  private readonly requests = new Map<string, Promise<unknown>>();
+
   constructor(
     private readonly database: Database,
     private readonly campaigns: CampaignsStore,
@@ -61,6 +66,15 @@ export class BeginMember {
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
+
+  async beforeApplicationShutdown(): Promise<void> {
+    await Promise.all(this.requests.values());
+  }
+
+  /** The ids of the members whose job this process is planning in the background. */
+  planning(): ReadonlySet<string> {
+    return new Set(this.requests.keys());
+  }
 
   /** Does nothing if the campaign was paused, or another process has begun this member or taken the last free place. */
   async run(campaign: Campaign, member: CampaignMember): Promise<void> {
@@ -91,16 +105,31 @@ export class BeginMember {
 
   /** Requests the job of a member that is under way. Repeating the request makes no second job. @returns the updated member */
   async requestJob(campaign: Campaign, member: CampaignMember): Promise<CampaignMember> {
+    if (campaign.kind !== 'rebuild') return this.request(campaign, member);
+    // A plan may wait a minute for a site that does not answer, and the other clusters of a failover must not.
+    const request = this.request(campaign, member)
+      .catch((thrown: unknown) => this.log.error(thrown))
+      .finally(() => this.requests.delete(member.id));
+    this.requests.set(member.id, request);
+    return member;
+  }
+
+  private async request(campaign: Campaign, member: CampaignMember): Promise<CampaignMember> {
     try {
-      // A job that was running when the host was lost may freeze only now.
+      // A job that was running when the host was lost may freeze only now. One of this campaign stays until a person resumes that.
       if (campaign.kind === 'rebuild' && member.phase === 'instances')
-        await this.database.write((tx) => this.abandon.ofLostHost(tx, THE_SERVICE, member.arbiterId));
+        await this.database.write((tx) =>
+          this.abandon.ofLostHost(tx, THE_SERVICE, member.arbiterId, campaign.lossesSince),
+        );
       const job = await this.jobOf(campaign, member);
       await this.jobs.run(theServiceAsCaller(member.jobId ?? '', campaign.askedBy), job);
       return member;
     } catch (thrown) {
       if (!(thrown instanceof Refusal)) throw thrown;
-      const after = afterRefusal(member, thrown, this.clock.now());
+      const now = this.clock.now();
+      const isFailover = campaign.kind === 'rebuild';
+      const refused = afterRefusal(member, thrown, now, isFailover || member.phase === 'instances');
+      const after = isFailover ? withRetry(refused, now) : refused;
       await this.database.write((tx) => this.campaigns.move(tx, 'under-way', after));
       return after;
     }
@@ -118,16 +147,17 @@ export class BeginMember {
   }
 }
 
-const afterRefusal = (member: CampaignMember, refusal: Refusal, now: Instant): CampaignMember => {
+const afterRefusal = (member: CampaignMember, refusal: Refusal, now: Instant, isUrgent: boolean): CampaignMember => {
   const finding = findingOf(member, refusal);
-  // The whole campaign then waits for the signature (`DecideMove`).
+  // `DecideMove` lets it wait for the signature.
   if (isGenerallyMissing(finding)) return { ...member, state: 'waiting', begunAt: null, finding };
+  const isBehindFrozenJob = member.clusterId !== null && finding.params['reason'] === 'frozen';
   if (TEMPORARY.includes(refusal.code))
     return {
       ...member,
       state: 'waiting',
       begunAt: null,
-      notBefore: plus(now, member.phase === 'instances' ? POSTPONED_INSTANCE_MS : POSTPONED_MS),
+      notBefore: plus(now, isUrgent && !isBehindFrozenJob ? POSTPONED_URGENT_MS : POSTPONED_MS),
       finding,
     };
   const over = { ...member, jobId: null, endedAt: now };

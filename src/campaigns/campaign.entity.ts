@@ -43,6 +43,7 @@ export const CampaignMember = table('campaign_members', {
   /** Recorded before the job is requested, so that a process that dies in between makes no second job. */
   jobId: id().nullable(),
   finding: json<Finding>().nullable(),
+  retries: count().default(0),
   notBefore: instant().nullable(),
   begunAt: instant().nullable(),
   endedAt: instant().nullable(),

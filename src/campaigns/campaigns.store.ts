@@ -64,15 +64,23 @@ export class CampaignsStore {
     return session.manager.find(Campaign, { where, order: { id: 'ASC' } });
   }
 
-  /** The arbiters that a running campaign is rebuilding. */
+  /** The arbiters that a running campaign is rebuilding. Members that wait for something else, perhaps for days, do not count. */
   async beingRebuilt(session: Session): Promise<string[]> {
     const sql = `SELECT DISTINCT m.arbiter_id FROM campaign_members m JOIN campaigns c ON c.id = m.campaign_id
-      WHERE c.kind = 'rebuild' AND c.state = 'running'`;
+      WHERE c.kind = 'rebuild' AND c.state = 'running' AND m.state IN ('waiting', 'under-way') AND m.finding IS NULL`;
     return (await plainRows<{ arbiter_id: string }>(session, sql, [])).map(({ arbiter_id }) => arbiter_id);
   }
 
   members(session: Session, campaignId: string): Promise<CampaignMember[]> {
     return entityRows(session, CampaignMember, 'WHERE campaign_id = ? ORDER BY wave, id', [campaignId]);
+  }
+
+  /** The customer of the qnetd of each cluster in a campaign, by the id of the cluster; null for a shared qnetd. */
+  async qnetdOwners(session: Session, campaignId: string): Promise<Map<string, string | null>> {
+    const sql = `SELECT c.id, i.customer_id FROM campaign_members m JOIN clusters c ON c.id = m.cluster_id
+      JOIN qnetd_instances i ON i.id = c.instance_id WHERE m.campaign_id = ?`;
+    const rows = await plainRows<{ id: string; customer_id: string | null }>(session, sql, [campaignId]);
+    return new Map(rows.map(({ id, customer_id }) => [id, customer_id]));
   }
 
   memberPage(
@@ -147,8 +155,8 @@ export class CampaignsStore {
 
   /** @returns false when it is no longer in state `from`, because another process was faster */
   async move(tx: Transaction, from: MemberState, member: CampaignMember): Promise<boolean> {
-    const { id, state, jobId, finding, notBefore, begunAt, endedAt } = member;
-    const change = { state, jobId, finding, notBefore, begunAt, endedAt };
+    const { id, state, jobId, finding, retries, notBefore, begunAt, endedAt } = member;
+    const change = { state, jobId, finding, retries, notBefore, begunAt, endedAt };
     const result = await tx.manager.update(CampaignMember, { id, state: from }, change);
     return result.affected === 1;
   }

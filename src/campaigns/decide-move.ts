@@ -1,7 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { isInFuture } from '../kernel/clock-change.ts';
 import { lossesBy } from './rules/losses.ts';
-import { nextMove, type Move } from './rules/next-move.ts';
+import type { Member } from './rules/campaign.ts';
+import { nextFailoverMove } from './rules/failover.ts';
+import { nextMove, type Move, type Situation } from './rules/next-move.ts';
 import { CheckPermits } from '../inventory/permits/check-permits.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { instant, MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
@@ -15,6 +17,8 @@ import { awaitedPermits } from './rules/window.ts';
 
 /** Vote changes are committed a little after their time, and only lasting absences count as losses. */
 const SETTLED_MS = 2 * MINUTE_MS;
+
+type Collected = Omit<Situation, 'state' | 'losses'>;
 
 /** Collects the data for the next move of a campaign, and decides it. */
 @Injectable()
@@ -36,23 +40,41 @@ export class DecideMove {
     if (state !== 'running') return { kind: 'wait' };
     const session = this.database.read;
     const now = this.clock.now();
-    // The votes are missing when a rebuild begins, and that may be recorded only now.
-    const losses = campaign.kind === 'rebuild' ? [] : await this.lossesOf(campaign, members, now);
-    const inFlight = await this.flights.inFlight(session);
-    const move = nextMove({ state, members, pace, losses, inFlight, now });
-    if (move.kind !== 'begin') return move;
-    return (await this.freezes.find(session)).frozen || (await this.awaitsPermit(members)) ? { kind: 'wait' } : move;
+    const situation = { members, pace, inFlight: await this.flights.inFlight(session), now };
+    const move =
+      campaign.kind === 'rebuild'
+        ? await this.ofFailover(campaign, situation)
+        : await this.ofWaves(campaign, situation);
+    return move.kind === 'begin' && (await this.freezes.find(session)).frozen ? { kind: 'wait' } : move;
   }
 
-  /** Otherwise one cluster after another would be refused. */
-  private async awaitsPermit(members: readonly CampaignMember[]): Promise<boolean> {
-    for (const finding of awaitedPermits(members)) if (await this.permits.isStillMissing(finding)) return true;
-    return false;
+  /** Lost votes do not count: they are missing when a failover begins, and that may be recorded only now. */
+  private async ofFailover({ id: campaignId }: Campaign, situation: Collected): Promise<Move> {
+    const qnetdOwners = await this.campaigns.qnetdOwners(this.database.read, campaignId);
+    const withoutPermit = await this.withoutPermit(situation.members);
+    return nextFailoverMove({ ...situation, campaignId, qnetdOwners, withoutPermit });
+  }
+
+  private async ofWaves(campaign: Campaign, situation: Collected): Promise<Move> {
+    const { members, now } = situation;
+    const move = nextMove({ ...situation, state: campaign.state, losses: await this.lossesOf(campaign, members, now) });
+    // Otherwise one cluster after another would be refused.
+    return move.kind === 'begin' && (await this.withoutPermit(members)).size > 0 ? { kind: 'wait' } : move;
+  }
+
+  /** The ids of the members that were postponed for a permit that is still missing. */
+  private async withoutPermit(members: readonly Member[]): Promise<Set<string>> {
+    const ids = new Set<string>();
+    for (const member of members) {
+      const [finding] = awaitedPermits([member]);
+      if (finding && (await this.permits.isStillMissing(finding))) ids.add(member.id);
+    }
+    return ids;
   }
 
   private async lossesOf(
     { id, customerId, lossesSince }: Campaign,
-    members: readonly CampaignMember[],
+    members: readonly Member[],
     now: Instant,
   ): Promise<readonly Finding[]> {
     const begun = members.filter(({ begunAt }) => begunAt !== null);

@@ -13,6 +13,7 @@ export const NOT_BEGUN = {
   notBefore: null,
   begunAt: null,
   endedAt: null,
+  retries: 0,
 } as const;
 
 export type MemberTarget = PhaseTarget & Partial<Pick<CampaignMember, 'options'>>;

@@ -41,7 +41,7 @@ const presentRollover = (
   };
 };
 
-export const presentMember = ({ campaignId: _, options: __, ...member }: CampaignMember) => ({
+export const presentMember = ({ campaignId: _, options: __, retries: ___, ...member }: CampaignMember) => ({
   ...withIsoTimes(member, 'notBefore', 'begunAt', 'endedAt'),
   // A postponed member already has the id of its job, but no job yet.
   jobId: member.state === 'waiting' ? null : member.jobId,

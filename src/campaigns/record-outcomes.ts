@@ -1,5 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { MemberState } from './rules/campaign.ts';
+import { withRetry } from './rules/failover.ts';
 import { error, type Finding } from '../kernel/finding.ts';
 import { instant, plus, type Clock } from '../kernel/time.ts';
 import type { Job } from '../changes/engine/records/job.entity.ts';
@@ -26,9 +27,12 @@ export class RecordOutcomes {
 
   /** @returns all members, updated */
   async run(campaign: Campaign): Promise<readonly CampaignMember[]> {
+    // First, because a request that ends meanwhile changes its member.
+    const planning = this.begin.planning();
     const members = await this.campaigns.members(this.database.read, campaign.id);
+    const mayHaveEnded = ({ id, state }: CampaignMember): boolean => state === 'under-way' && !planning.has(id);
     return Promise.all(
-      members.map((member) => (member.state === 'under-way' ? this.update(campaign, member) : Promise.resolve(member))),
+      members.map((member) => (mayHaveEnded(member) ? this.update(campaign, member) : Promise.resolve(member))),
     );
   }
 
@@ -37,8 +41,10 @@ export class RecordOutcomes {
     if (!job) return this.isBeingPlanned(member) ? member : this.recover(campaign, member);
     const state = outcomeOf(job);
     if (state === null) return this.withFinding(member, job.state === 'frozen' ? job.finding : null);
-    const ended = { ...member, state, finding: state === 'failed' ? reasonOf(job) : null };
-    const after = { ...ended, endedAt: job.endedAt ?? this.clock.now() };
+    const now = this.clock.now();
+    const ended = { ...member, state, finding: state === 'failed' ? reasonOf(job) : null, endedAt: job.endedAt ?? now };
+    // A job that is frozen or was cancelled is left to a person.
+    const after = campaign.kind === 'rebuild' && job.state === 'undone' ? withRetry(ended, now) : ended;
     await this.database.write((tx) => this.campaigns.move(tx, 'under-way', after));
     return after;
   }

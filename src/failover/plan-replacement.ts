@@ -10,7 +10,6 @@ import { DependenciesStore } from '../inventory/arbiters/dependencies.store.ts';
 import type { HostReplacement, SshAccess } from '../inventory/arbiters/rules/former-host.ts';
 import { ReadHosts } from '../inventory/hosts/read-hosts.ts';
 import { CheckPermits } from '../inventory/permits/check-permits.ts';
-import { forManyClusters } from '../inventory/permits/rules/missing-permits.ts';
 import { fail, hasError, succeed, type Finding, type Result } from '../kernel/finding.ts';
 import { MINUTE_MS, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -98,12 +97,16 @@ export class PlanReplacement {
     const replacement = { old: { ...old, stopAt }, newAddress, isReturn };
     const changesNodes = !isSameHost || newAddress !== old.address;
     const all = [...findings, ...summary, ...(changesNodes ? await this.missingWindows(service) : [])];
-    return hasError(all) ? fail(...all) : succeed(isSameHost ? null : replacement, all);
+    return succeed(isSameHost ? null : replacement, all);
   }
 
-  /** Even if the address stays, the nodes have to refuse the old host (invariant 32). */
+  /**
+   * Even if the address stays, the nodes have to refuse the old host (invariant 32). Starting a qnetd touches no node, so these are only
+   * warnings: the work on restricted nodes waits for their window, as it does for a node that is switched off.
+   */
   private async missingWindows({ clusters }: Service): Promise<Finding[]> {
-    return forManyClusters(await this.permits.windows(clusters, minutesForMoving(clusters, REBUILD_PACE)), clusters);
+    const missing = await this.permits.windows(clusters, minutesForMoving(clusters, REBUILD_PACE));
+    return missing.map((finding) => ({ ...finding, severity: 'warning' }));
   }
 
   private async testFindings(

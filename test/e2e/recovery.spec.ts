@@ -2,12 +2,21 @@ import { mkdtemp, rm, rmdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { User } from '../cli/user.ts';
 import { command } from '../lab/command.ts';
 import type { LabHost } from '../lab/host.ts';
-import { campaignDone, hostOf, untilVoted, type Replacement, type TestsView } from './arbiter-life.ts';
+import {
+  campaignDone,
+  hostOf,
+  neverAtBoth,
+  runningQnetds,
+  untilVoted,
+  type Replacement,
+  type TestsView,
+} from './arbiter-life.ts';
 import type { Finding, JobView } from './client.ts';
 import { comparison, copyDatabase, release, restoreCopy, runAdvised, toDo, type RestoreView } from './restoring.ts';
-import { Service } from './service.ts';
+import { Service, TOKEN } from './service.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
@@ -25,6 +34,7 @@ describeWorld('Recovery', {}, (world) => {
   const ids = { duo: '', pair: '' };
   /** Selects the qnetd of pair's customer. duo uses the shared one. */
   let own = {};
+  let promotion = { out: '' };
 
   const nodes = (): LabHost[] => CLUSTERS.flatMap((name) => world().lab.cluster(name).nodes);
   const path = (rest = ''): string => `/v1/arbiters/${world().inventory.arbiterId}${rest}`;
@@ -101,17 +111,42 @@ describeWorld('Recovery', {}, (world) => {
     expect(found).toMatchObject([{ evidence: { obstacles: ['condition-failed'] } }]);
   });
 
-  it('has its standby promoted after a backup, and one cluster cannot follow', async () => {
+  it('has its standby promoted after a backup, and only the customer whose qnetd fails there waits (invariant 32)', async () => {
     const { lab, client, inventory } = world();
     const standby = { name: 'standby', credentialId: inventory.credentialId, standbyFor: inventory.arbiterId };
     await client.post('/v1/arbiters', { ...standby, ...hostOf(lab.spareArbiter) });
     await expect.poll(() => client.get<TestsView>(path('/tests')), SOON).toMatchObject({ standby: { ready: true } });
     await backUp('with-standby');
+    const plan = () => client.post<Replacement>(path('/promote-standby'), { dryRun: true });
+    await expect.poll(plan, SOON).toMatchObject({ allowed: true });
+    const listen = `my $socket = IO::Socket::INET->new(LocalPort => ${OWN}, Listen => 1, ReuseAddr => 1) or die; sleep`;
+    await lab.spareArbiter.run(['systemd-run', '--unit=squatter', 'perl', '-MIO::Socket::INET', '-e', listen]);
+    await expect
+      .poll(async () => (await lab.spareArbiter.run(`ss -Hltnp 'sport = ${OWN}'`)).stdout, SOON)
+      .toContain('perl');
+    using user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: TOKEN });
+    await neverAtBoth(lab.arbiter, lab.spareArbiter, async () => {
+      ({ result: promotion } = await watched(world(), CLUSTERS, () => user.run('promote', 'arbiter', '--yes')));
+    });
+    expect(await clientsOf(lab.spareArbiter, SHARED)).toHaveLength(2);
+    expect(await clientsOf(lab.arbiter, OWN)).toHaveLength(2);
+    expect(promotion).toMatchObject({
+      exitCode: 4,
+      out: expect.stringMatching(
+        /The qnetd on arbiter \(Other Ltd\) was not changed:[^]*pair \(Other Ltd\) still waits/,
+      ) as string,
+    });
+  });
+
+  it('starts that qnetd with the command that the promotion has printed, and its cluster cannot follow', async () => {
+    const { lab, client, service } = world();
+    await lab.spareArbiter.run('systemctl stop squatter');
     await lab.refuse('pair-2', 22);
-    const promote = (dryRun: boolean) => client.post<Replacement>(path('/promote-standby'), { dryRun });
-    await expect.poll(() => promote(true), SOON).toMatchObject({ allowed: true });
-    await campaignDone(client, (await promote(false)).campaignId);
+    await runAdvised(service, /run "umpire campaign resume \S+"/.exec(promotion.out)?.[0] ?? '');
+    const { items } = await client.get<{ items: { id: string }[] }>('/v1/campaigns');
+    await campaignDone(client, items[0]?.id ?? '');
     await lab.heal();
+    expect(await runningQnetds(lab.spareArbiter)).toBe(2);
     expect([await clientsOf(lab.spareArbiter, SHARED), await clientsOf(lab.arbiter, OWN)].flat()).toHaveLength(4);
   });
 

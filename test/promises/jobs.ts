@@ -216,10 +216,11 @@ export const JOBS: readonly SafetyPromise[] = [
   },
   {
     never:
-      '**Repeat one mistake on the whole fleet**. A campaign starts with one cluster and stops at the first failure or lost vote.',
+      '**Repeat one mistake on the whole fleet**. A campaign starts with one cluster and stops at the first failure or lost vote. A failover starts with three, and passes over a customer for whom it fails, unless it has failed for three before it has moved any cluster.',
     invariants: [20],
     proofs: [
       ['unit/campaigns/rules/next-move.spec.ts', 'the next move of a campaign (invariant 20)'],
+      ['unit/campaigns/rules/failover.spec.ts', 'stops when the first moves of three customers have failed'],
       ['e2e/safeguards.spec.ts', 'stops a campaign at a broken canary'],
     ],
     mutations: [
@@ -228,6 +229,12 @@ export const JOBS: readonly SafetyPromise[] = [
         file: 'src/campaigns/rules/next-move.ts',
         from: "  if (loss) return { kind: 'stop', because: loss };\n",
         to: '',
+      },
+      {
+        what: 'goes on with a failover whose moves all fail',
+        file: 'src/campaigns/rules/failover.ts',
+        from: '!isProven && failedCustomers(clusters) >= pace.canaries',
+        to: 'false',
       },
     ],
   },

@@ -54,6 +54,8 @@ export interface Member {
   readonly notBefore: Instant | null;
   /** Why it failed, was refused or was postponed. */
   readonly finding: Finding | null;
+  /** How often a failover has tried it again by itself. */
+  readonly retries: number;
 }
 
 /** How fast a campaign goes. */
@@ -74,7 +76,10 @@ export interface Pace {
  */
 export const USUAL_PACE: Pace = { canaries: 1, growth: 2, largestWave: 25, perArbiter: 2, perCustomer: 1 };
 
-/** Every second counts in a rebuild, and the clusters have no vote to lose. More jobs at once would only wait for the arbiter's lock. */
-export const REBUILD_PACE: Pace = { canaries: 1, growth: 10, largestWave: 1_000, perArbiter: 6, perCustomer: 6 };
+/**
+ * Every second counts in a failover, so all clusters follow the canaries at once. A move needs the arbiter's lock only for three short
+ * scripts after the vote is back. With many more at once, those could wait longer than the 20 s that `change.sh` allows.
+ */
+export const REBUILD_PACE: Pace = { canaries: 3, growth: 10_000, largestWave: 10_000, perArbiter: 40, perCustomer: 40 };
 
 export const isOver = ({ state }: Pick<Member, 'state'>): boolean => state !== 'waiting' && state !== 'under-way';

@@ -14,3 +14,13 @@ export const hasRoom = (
 ): boolean =>
   inFlight.filter((other) => other.arbiterId === arbiterId).length < perArbiter &&
   (customerId === null || inFlight.filter((other) => other.customerId === customerId).length < perCustomer);
+
+/** Those of the members, in their order, that may begin beside these changes and each other. */
+export const withRoom = (members: readonly Member[], pace: Pace, inFlight: readonly InFlight[]): Member[] => {
+  const flights = [...inFlight];
+  return members.filter((member) => {
+    if (!hasRoom(member, pace, flights)) return false;
+    flights.push(member);
+    return true;
+  });
+};

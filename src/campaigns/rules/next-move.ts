@@ -1,7 +1,7 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { isOver, type CampaignState, type Member, type Pace } from './campaign.ts';
-import { hasRoom, type InFlight } from './in-flight.ts';
+import { withRoom, type InFlight } from './in-flight.ts';
 
 /** What to do with a campaign now. */
 export type Move =
@@ -53,13 +53,10 @@ const inTurn = (situation: Situation): readonly Member[] => {
 };
 
 const beside = ({ members, pace, inFlight, now }: Situation, wave: number): readonly Member[] => {
-  const flights = [...inFlight];
-  return members.filter((member) => {
-    const isReady = member.state === 'waiting' && (member.notBefore === null || member.notBefore <= now);
-    if (member.wave !== wave || !isReady || !hasRoom(member, pace, flights)) return false;
-    flights.push(member);
-    return true;
-  });
+  const ready = members.filter(
+    (member) => member.wave === wave && member.state === 'waiting' && (member.notBefore ?? now) <= now,
+  );
+  return withRoom(ready, pace, inFlight);
 };
 
 const failedWithoutReason = ({ clusterId, arbiterId }: Member): Finding =>

@@ -42,9 +42,18 @@ const progressOf = ({ kind, state, progress: { members } }: Campaign, name = `${
     .flatMap(([word, count]) => (count > 0 ? [`${count} ${word.replace('-', ' ')}`] : []))
     .join(', ')}.`;
 
-const refusalText = ({ clusterName, arbiterName, customerName, finding }: CampaignMember): string => {
-  const target = fullName({ name: clusterName ?? arbiterName ?? 'A deleted cluster', customerName });
-  return `${target} was not changed:\n${findingsText(finding ? [finding] : [])}`;
+const unchangedText = ({ clusterId, clusterName, arbiterName, customerName, finding }: CampaignMember): string => {
+  const name = clusterId === null ? `The qnetd on ${arbiterName ?? 'a deleted arbiter'}` : clusterName;
+  const target = fullName({ name: name ?? 'A deleted cluster', customerName });
+  return finding ? `${target} was not changed:\n${findingsText([finding])}` : `${target} still waits.`;
+};
+
+/** The members to name at the end. A failover does not stop at one member, so all that it has left count. */
+const unchangedOf = async ({ umpire }: Session, campaign: Campaign): Promise<CampaignMember[]> => {
+  if (campaign.state === 'running') return [];
+  const isIncomplete = campaign.stoppedBecause?.code === 'failover_incomplete';
+  const states = isIncomplete ? (['failed', 'refused', 'waiting'] as const) : (['refused'] as const);
+  return (await Promise.all(states.map((state) => collect(umpire.campaigns.allMembers(campaign, { state }))))).flat();
 };
 
 /** @param name what the user has asked for, if that is not a campaign */
@@ -73,10 +82,10 @@ export const followCampaign = async (
     campaign = await umpire.campaigns.get(campaign);
   }
   const { state, stoppedBecause } = campaign;
-  const refused = state === 'running' ? [] : await collect(umpire.campaigns.allMembers(campaign, { state: 'refused' }));
-  const reasons = [...(stoppedBecause ? [findingsText([stoppedBecause])] : []), ...refused.map(refusalText)];
+  const unchanged = await unchangedOf(session, campaign);
+  const reasons = [...unchanged.map(unchangedText), ...(stoppedBecause ? [findingsText([stoppedBecause])] : [])];
   terminal.done([progressOf(campaign, name), ...reasons].join('\n'), campaign);
-  return state === 'done' && refused.length > 0 ? EXIT.no : EXITS[state];
+  return state === 'done' && unchanged.length > 0 ? EXIT.no : EXITS[state];
 };
 
 export const selectorOf = async (

@@ -9,7 +9,7 @@ import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
 import { jumpLoginOf } from '../onboarding/jump-logins.ts';
 import { Records } from '../onboarding/records.ts';
-import { planInWindow } from '../permits/offer-window.ts';
+import { needsIn, offerAwaitedWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { followCampaign } from './campaign.ts';
@@ -34,7 +34,7 @@ interface Successor {
 /** Shows the plan, asks, and follows the campaign that does the work. */
 const replace = async (session: Session, successor: Successor, flags: JobFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
-  const plan = await planInWindow(session, () => successor.request(true), flags);
+  const plan = await successor.request(true);
   if (flags.plan || !plan.allowed) {
     terminal.done(`${plan.allowed ? '' : 'Refused.\n'}${findingsText(plan.findings)}`, plan);
     return yesIf(plan.allowed);
@@ -42,6 +42,8 @@ const replace = async (session: Session, successor: Successor, flags: JobFlags):
   terminal.say(findingsText(plan.findings));
   await session.confirm(successor.question);
   const { campaignId } = await successor.request(false);
+  // The other customers get their vote back while the person signs.
+  await offerAwaitedWindow(session, plan.findings.flatMap(needsIn), flags.key);
   return followCampaign(session, await umpire.campaigns.get(campaignId ?? ''), flags, successor.name);
 };
 

@@ -18,6 +18,13 @@ export const CAMPAIGNS = {
       'The job of one cluster did not succeed. `umpire log` says why. Then run `umpire campaign resume` or `umpire campaign abort`.',
     see: ['how-to/certificates.md#campaigns'],
   },
+  failover_incomplete: {
+    message: (subject: string, { qnetds, clusters }: { qnetds: number; clusters: number }) =>
+      `Still to do: ${qnetds} ${qnetds === 1 ? 'qnetd' : 'qnetds'} to start, and ${clusters} ${clusters === 1 ? 'cluster' : 'clusters'} to move. Fix what has failed, then run "umpire campaign resume ${subject}".`,
+    remedy:
+      'A rebuild or a promotion has passed over the qnetds and clusters that failed. `umpire campaign watch` names them, and says why. Fix that, then run `umpire campaign resume`.',
+    see: ['how-to/lost-arbiter.md#if-it-fails-for-one-customer'],
+  },
   vote_lost_during_campaign: {
     message: (subject: string, { at }: { at: string; clusterId?: string }) =>
       `The vote of ${subject} was lost at ${at}, while targets on the same arbiter were being changed. Find the cause before you resume the campaign.`,

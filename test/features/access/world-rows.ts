@@ -277,6 +277,7 @@ const putCampaign = async (tx: Transaction, { clock }: TestApp, whose: Whose, { 
     state: 'waiting',
     jobId: null,
     finding: null,
+    retries: 0,
     // Once resumed, the campaign must still be running when it is aborted.
     notBefore: plus(at, DAY_MS),
     begunAt: null,

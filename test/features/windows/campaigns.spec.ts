@@ -1,8 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { HOUR_MS } from '../../../src/kernel/time.ts';
+import { CampaignsStore } from '../../../src/campaigns/campaigns.store.ts';
 import { DecideMove } from '../../../src/campaigns/decide-move.ts';
 import { created, eventually } from '../changes/jobs-app.ts';
-import { addressOf } from '../fake-cluster.ts';
+import { addressOf, ARBITER_ADDRESS, told } from '../fake-cluster.ts';
 import { part, startRestrictedApp, type RestrictedApp, type ShownFinding } from './restricted-app.ts';
 
 let app: RestrictedApp;
@@ -30,25 +31,41 @@ const driven = async (id: string) => {
 };
 
 describe('with a restricted cluster,', () => {
-  it('a failover asks for the window before it changes anything', async () => {
-    const path = `/v1/arbiters/${app.arbiterId}`;
-    const before = (await app.admin.get(path).expect(200)).body;
+  it('a failover begins without a window, and only the move of that cluster waits for one', async () => {
+    const path = `/v1/arbiters/${app.arbiterId}/rebuild`;
     const rebuild = { voteAddress: '192.0.2.9' };
-    const plan = async () =>
-      (
-        await app.admin
-          .post(`${path}/rebuild`)
-          .send({ ...rebuild, dryRun: true })
-          .expect(200)
-      ).body;
-    const refused = await plan();
-    expect(refused.allowed).toBe(false);
-    expect(refused.findings).toContainEqual(expect.objectContaining({ code: 'change_planned' }));
-    expect(refused.findings.at(-1)).toMatchObject({ ...NEEDED, params: { minutes: 32 } });
-    await app.admin.post(`${path}/rebuild`).send(rebuild).expect(409);
-    expect((await app.admin.get(path).expect(200)).body).toEqual(before);
+    const { body: plan } = await app.admin
+      .post(path)
+      .send({ ...rebuild, dryRun: true })
+      .expect(200);
+    expect(plan.allowed).toBe(true);
+    expect(plan.findings.at(-1)).toMatchObject({ ...NEEDED, severity: 'warning', params: { minutes: 32 } });
+    const { campaignId: id } = (await app.admin.post(path).send(rebuild).expect(202)).body;
+    const waiting = await eventually(
+      () => driven(id),
+      ({ waitsFor }) => waitsFor !== null,
+    );
+    expect(waiting).toMatchObject({
+      state: 'running',
+      waitsFor: NEEDED,
+      progress: { members: { done: 1, waiting: 1 } },
+    });
+    expect(app.hosts.changes).toEqual([]);
+    // Otherwise no standby would be updated or tested until somebody signs.
+    expect(await part(app, CampaignsStore).beingRebuilt(app.database.read)).toEqual([]);
+
+    // A fake device always names the same host.
+    app.hosts.before('finish-device.sh', ({ address }) => {
+      const { stdout } = app.hosts.cluster.viewOf(app.hosts.cluster.node(address)).device;
+      app.hosts.printed.set(address, { device: told(stdout.replace(ARBITER_ADDRESS, '192.0.2.9')) });
+    });
     await app.openWindow(60);
-    expect(await plan()).toMatchObject({ allowed: true });
+    await eventually(
+      () => driven(id),
+      ({ state }) => state === 'done',
+    );
+    expect(app.hosts.cluster.node(addressOf(1)).config).toContain('host: 192.0.2.9');
+    expect(app.refusals()).toEqual([]);
   });
 
   it('a campaign asks for the window first, waits while none is open, and continues by itself', async () => {

@@ -61,7 +61,7 @@ describe('the windows that are missing', () => {
 
 it('a window for many moves grows with their number, and stays below the longest that a gate accepts', () => {
   const fleetOf = (length: number) => Array.from({ length }, (_, at) => ({ customerId: String(at) }));
-  expect(minutesForMoving(fleetOf(300), REBUILD_PACE)).toBe(130);
+  expect(minutesForMoving(fleetOf(300), REBUILD_PACE)).toBe(46);
   expect(minutesForMoving(fleetOf(300), USUAL_PACE)).toBe(330);
   expect(minutesForMoving(fleetOf(10_000), USUAL_PACE)).toBe(23 * 60);
 });

@@ -15,6 +15,7 @@ import { ClustersStore } from '../../../inventory/clusters/clusters.store.ts';
 import type { Actor } from '../../../kernel/actor.ts';
 import type { Finding } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
+import type { Instant } from '../../../kernel/time.ts';
 import type { Transaction } from '../../../platform/database/database.ts';
 
 /** Ends jobs without continuing or undoing them. No host is touched. */
@@ -54,10 +55,10 @@ export class AbandonJob {
     await this.discard(tx, open, ['reserved', 'issued']);
   }
 
-  /** The frozen jobs about the instances of an arbiter whose host was replaced. */
-  async ofLostHost(tx: Transaction, actor: Actor, arbiterId: string): Promise<void> {
+  /** The frozen jobs about the instances of an arbiter whose host was replaced. @param until later jobs stay */
+  async ofLostHost(tx: Transaction, actor: Actor, arbiterId: string, until: Instant): Promise<void> {
     for (const job of await this.tools.jobs.open(tx))
-      if (job.state === 'frozen' && job.clusterId === null && job.arbiterId === arbiterId)
+      if (job.state === 'frozen' && job.clusterId === null && job.arbiterId === arbiterId && job.createdAt <= until)
         await this.withCertificates(tx, actor, job, abandoned(job.kind, job.id));
   }
 

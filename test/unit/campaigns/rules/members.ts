@@ -18,6 +18,7 @@ export const member = (id: string, change: Partial<Member> = {}): Member => ({
   begunAt: null,
   endedAt: null,
   finding: null,
+  retries: 0,
   ...change,
 });
 
