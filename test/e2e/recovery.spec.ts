@@ -140,10 +140,11 @@ describeWorld('Recovery', {}, (world) => {
 
   it('starts that qnetd with the command that the promotion has printed, and its cluster cannot follow', async () => {
     const { lab, client, service } = world();
+    const { items } = await client.get<{ items: { id: string }[] }>('/v1/campaigns');
+    expect(items).toMatchObject([{ state: 'stopped', stoppedBecause: { code: 'failover_incomplete' } }]);
     await lab.spareArbiter.run('systemctl stop squatter');
     await lab.refuse('pair-2', 22);
     await runAdvised(service, /run "umpire campaign resume \S+"/.exec(promotion.out)?.[0] ?? '');
-    const { items } = await client.get<{ items: { id: string }[] }>('/v1/campaigns');
     await campaignDone(client, items[0]?.id ?? '');
     await lab.heal();
     expect(await runningQnetds(lab.spareArbiter)).toBe(2);
