@@ -4,7 +4,6 @@ import {
   AwaitsApproval,
   UmpireError,
   type Campaign,
-  type CampaignMember,
   type CampaignSummary,
   type NewCampaign,
   type Waves,
@@ -14,6 +13,7 @@ import { action, collect } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { idOf } from '../find.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
+import { unchangedOf, unchangedText } from '../jobs/unchanged-members.ts';
 import { offerCampaignWindow } from '../permits/campaign-window.ts';
 import { planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
@@ -41,20 +41,6 @@ const progressOf = ({ kind, state, progress: { members } }: Campaign, name = `${
   `The ${name} is ${state}: ${Object.entries(members)
     .flatMap(([word, count]) => (count > 0 ? [`${count} ${word.replace('-', ' ')}`] : []))
     .join(', ')}.`;
-
-const unchangedText = ({ clusterId, clusterName, arbiterName, customerName, finding }: CampaignMember): string => {
-  const name = clusterId === null ? `The qnetd on ${arbiterName ?? 'a deleted arbiter'}` : clusterName;
-  const target = fullName({ name: name ?? 'A deleted cluster', customerName });
-  return finding ? `${target} was not changed:\n${findingsText([finding])}` : `${target} still waits.`;
-};
-
-/** The members to name at the end. A failover does not stop at one member, so all that it has left count. */
-const unchangedOf = async ({ umpire }: Session, campaign: Campaign): Promise<CampaignMember[]> => {
-  if (campaign.state === 'running') return [];
-  const isIncomplete = campaign.stoppedBecause?.code === 'failover_incomplete';
-  const states = isIncomplete ? (['failed', 'refused', 'waiting'] as const) : (['refused'] as const);
-  return (await Promise.all(states.map((state) => collect(umpire.campaigns.allMembers(campaign, { state }))))).flat();
-};
 
 /** @param name what the user has asked for, if that is not a campaign */
 export const followCampaign = async (
