@@ -22,14 +22,20 @@ fi
 rm -rf node_modules/cpu-features node_modules/nan node_modules/msgpackr-extract node_modules/@scarf
 
 run() { sh scripts/node.sh "$@" >&2; }
-run node_modules/@nestjs/cli/bin/nest.js build
-run node_modules/@typescript/native/bin/tsc --project client
-sh scripts/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
-run node_modules/vite/bin/vite.js build web
-run scripts/manual/build.ts
-chmod +x dist/umpire.cjs
-# The installer of every version calls this file in the other installed version, to back up and to restore.
-echo "import './local-commands.js';" >dist/src/cli.js
+build_others() {
+  run node_modules/@typescript/native/bin/tsc --project client
+  sh scripts/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
+  run node_modules/vite/bin/vite.js build web
+  run scripts/manual/build.ts
+  chmod +x dist/umpire.cjs
+}
+# The service takes longest, so the other parts are built beside it.
+build_others &
+others=$!
+status=0
+{ run node_modules/@nestjs/cli/bin/nest.js build && run scripts/bundle-service.ts; } || status=$?
+wait "$others"
+[ "$status" = 0 ] || exit "$status"
 touch dist/.built
 
 # npm now packs its temporary clone and unpacks it again, so the fewer files the better.

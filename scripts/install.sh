@@ -136,7 +136,9 @@ service_hardening() {
 write_unit() {
   # Versions before 1.0 do not tell systemd when they answer.
   if [ -e "$BASE/current/dist/src/platform/systemd/notify-ready.js" ]; then type=notify; else type=simple; fi
-  environment=NODE_ENV=production
+  environment="NODE_ENV=production NODE_COMPILE_CACHE=$CACHE"
+  # Node stores the compiled code by its path, so that of another release would never be used again.
+  rm -rf "$CACHE"
   # 1.0 has no listener of its own.
   if [ -e "$BASE/current/dist/src/listener.js" ]; then
     write_listener_units || return
@@ -158,6 +160,8 @@ NotifyAccess=all
 TimeoutStartSec=$START_SECONDS
 User=umpire
 Environment=$environment
+CacheDirectory=${CACHE##*/}
+CacheDirectoryMode=0700
 ExecStart=$BASE/current/node $release/dist/src/with-settings.js service $SETTINGS $BASE/current/node $BASE/current/dist/src/main.js
 Restart=on-failure
 RestartSec=5

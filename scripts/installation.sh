@@ -8,6 +8,7 @@ KEY=/etc/umpire-kek
 TLS=/etc/umpire-tls.pem
 TRUSTED_CAS=/etc/umpire/trusted-cas.pem
 UNIT=/etc/systemd/system/umpire.service
+CACHE=/var/cache/umpire
 LISTENER=umpire-listener
 LISTENER_UNIT=/etc/systemd/system/$LISTENER
 LISTENER_SOCKET=/run/$LISTENER.sock

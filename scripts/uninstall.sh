@@ -93,7 +93,7 @@ remove_program() {
   fi
   if is_own_command; then rm "$COMMAND"; fi
   # An installation by hand may have left its own files in this directory.
-  rm -rf "$BASE/releases" "$BASE/current" "$BASE/previous" "$BASE/.lock" "$FAILED_UPGRADE"
+  rm -rf "$BASE/releases" "$BASE/current" "$BASE/previous" "$BASE/.lock" "$FAILED_UPGRADE" "$CACHE"
   rmdir "$BASE" 2>/dev/null || :
 }
 

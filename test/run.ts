@@ -1,7 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { bundleService } from './e2e/bundle.ts';
 import { buildWhenStale, PROJECT } from './machine/build.ts';
 import { requestOf, type Request } from './runner/arguments.ts';
 import { digestOf, readProject } from './runner/digest.ts';
@@ -40,7 +39,6 @@ const measured = measureLoad();
 
 // An old build proves nothing about these sources.
 if ((await buildWhenStale()) !== 0) process.exit(1);
-if (suites.some(({ needs }) => needs.includes('lab'))) await bundleService();
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stop.abort());

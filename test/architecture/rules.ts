@@ -66,7 +66,14 @@ const COMMAND = 'cli';
 const SHARED_WITH_COMMAND = /^src\/(platform\/version\.ts|platform\/crypto\/ed25519\.ts|audit\/rules\/)/;
 
 /** Files that assemble the application and so belong to no room. */
-const BOOT = ['src/main.ts', 'src/local-commands.ts', 'src/with-settings.ts', 'src/create-app.ts', 'src/app.module.ts'];
+const BOOT = [
+  'src/main.ts',
+  'src/internals.ts',
+  'src/local-commands.ts',
+  'src/with-settings.ts',
+  'src/create-app.ts',
+  'src/app.module.ts',
+];
 
 /** Where TypeORM may be used besides stores, and why. */
 const TYPEORM_TOO: Readonly<Record<string, string>> = {

@@ -9,7 +9,7 @@ import { Secret } from '../../src/platform/crypto/secret.ts';
 import type { GatePermits } from '../../src/platform/ssh/gate-request.ts';
 import { DIRECT, type Route } from '../../src/platform/ssh/route.ts';
 import type { SshConnection, SshTarget } from '../../src/platform/ssh/ssh.ts';
-import { loadService } from '../e2e/bundle.ts';
+import { loadService } from '../e2e/internals.ts';
 import type { LabHost } from '../lab/host.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { spokenProgress } from '../lab/progress.ts';

@@ -1,7 +1,6 @@
 import { appendFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
-import { bundleService } from '../e2e/bundle.ts';
 import { labObstacle } from '../lab/lab.ts';
 import { PROJECT } from '../machine/build.ts';
 import { ChaosLab } from './chaos-lab.ts';
@@ -88,7 +87,6 @@ const runLabs = async (name: string): Promise<void> => {
     await runLab(name, first);
 };
 
-await bundleService();
 mkdirSync(flags.out, { recursive: true });
 await Promise.all(
   Array.from({ length: flags.labs }, (_, index) => runLabs(`chaos${process.pid}l${index.toString(36)}`)),

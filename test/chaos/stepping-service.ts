@@ -1,4 +1,4 @@
-import { loadService } from '../e2e/bundle.ts';
+import { loadService } from '../e2e/internals.ts';
 import type { Reached } from './moment.ts';
 
 const { createApp, readConfig, Ssh2Connection, StepWatch } = await loadService();

@@ -1,4 +1,4 @@
-import { loadService } from './bundle.ts';
+import { loadService } from './internals.ts';
 
 const { createApp, readConfig, StepWatch } = await loadService();
 

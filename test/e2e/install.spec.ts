@@ -203,7 +203,7 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
 
   describe('umpire uninstall', () => {
     const DATA = ['/etc/umpire-kek', '/etc/umpire.env', '/var/backups/umpire', '/var/lib/umpire'];
-    const PROGRAM = ['/etc/systemd/system/umpire.service', '/opt/umpire', '/usr/local/bin/umpire'];
+    const PROGRAM = ['/etc/systemd/system/umpire.service', '/opt/umpire', '/usr/local/bin/umpire', '/var/cache/umpire'];
     const existing = async (paths: string[]) => (await run(`ls -d ${paths.join(' ')}`)).stdout.split('\n').slice(0, -1);
     const answer = (word: string, line: string) => run(`echo ${word} | script -qec '${line}' /dev/null`);
 
@@ -235,7 +235,7 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
       expect((await run('ps -u umpire -o pid=')).stdout).toBe('');
       for (const node of lab.cluster('duo').nodes) expect(await hasVote(node), node.name).toBe(true);
 
-      await host.run(`cd ${PACKAGE}/dist; sed -i '/Later9999999999999/d' migrations/migrations.js`);
+      await host.run(`cd ${PACKAGE}/dist; sed -i '/Later9999999999999/d' src/chunks/*.js`);
       expect(await install()).toMatchObject({ exitCode: 0 });
       expect(await umpire('customers -q')).toContain('Before\n');
     });

@@ -11,4 +11,4 @@ Object.assign(dns, {
   lookup: (name: string, ...rest: unknown[]): unknown => Reflect.apply(lookup, dns, [addressOf(name), ...rest]),
 });
 
-await import('./plain-service.ts');
+await import(new URL('../../dist/src/main.js', import.meta.url).href);

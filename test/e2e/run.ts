@@ -9,7 +9,6 @@ import { RELEASES } from '../lab/plan.ts';
 import { COMPILE_CACHE, PROJECT } from '../machine/build.ts';
 import { runsEverything, selectionOf } from '../runner/selection.ts';
 import { sideBySide } from '../runner/side-by-side.ts';
-import { bundleService } from './bundle.ts';
 import { coresOf, QUICK, SUITES, WORLDS } from './worlds/all.ts';
 import { onRelease, type WorldPlan } from './worlds/world-plan.ts';
 
@@ -103,7 +102,6 @@ const runSuite = async (suite: string): Promise<boolean> => {
   });
 };
 
-await bundleService();
 const passed = await sideBySide(suites, CORES, coresOf, runSuite);
 if (stop.signal.aborted) process.exit(130);
 const failed = suites.filter((_, index) => !passed[index]);

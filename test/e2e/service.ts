@@ -7,7 +7,7 @@ import { Client } from './client.ts';
 import { COMPILE_CACHE } from '../machine/build.ts';
 import { QUICK_START } from '../machine/node.ts';
 
-const MAIN = new URL('./plain-service.ts', import.meta.url).pathname;
+const MAIN = new URL('../../dist/src/main.js', import.meta.url).pathname;
 export const TOKEN = 'an-admin-token-for-tests-only-0123456789';
 /** Startup takes a second or two, but much longer on a busy machine. */
 const READY_MS = 60_000;

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import type { Clock } from '../../src/kernel/time.ts';
-import { loadService } from './bundle.ts';
+import { loadService } from './internals.ts';
 import type { TimeOrder } from './moved-time.ts';
 import type { PauseOrder } from './step-pauses.ts';
 

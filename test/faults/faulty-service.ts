@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { isDeepStrictEqual } from 'node:util';
 import type { JobStep } from '../../src/changes/engine/records/job.entity.ts';
 import type { Step } from '../../src/changes/engine/step.ts';
-import { loadService } from '../e2e/bundle.ts';
+import { loadService } from '../e2e/internals.ts';
 import type { Way } from './cell.ts';
 import { AWAIT_ORDER, type Numbered, type Order, type Point, type Report } from './orders.ts';
 

@@ -1,5 +1,4 @@
 import { Command } from 'commander';
-import { bundleService } from '../e2e/bundle.ts';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { runInPlace } from '../lab/passthrough.ts';
 import { spokenProgress } from '../lab/progress.ts';
@@ -113,7 +112,6 @@ program
     process.exitCode = await durability(flags);
   });
 
-await bundleService();
 await program.parseAsync().catch((failure: unknown) => {
   process.stderr.write(`${failure instanceof Error ? (failure.stack ?? failure.message) : String(failure)}\n`);
   process.exitCode = 1;

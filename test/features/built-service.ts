@@ -19,7 +19,7 @@ export interface Build extends Disposable {
 export const buildService = (): Build =>
   isStale(PROJECT) ? compile() : { main: join(PROJECT, 'dist/src/main.js'), [Symbol.dispose]: () => undefined };
 
-/** As scripts/build.sh does, in a directory of its own. */
+/** In a directory of its own, and without the bundle. */
 const compile = (): Build => {
   const folder = mkdtempSync(join(tmpdir(), 'umpire-build-'));
   const tsc = join(PROJECT, 'node_modules/@typescript/native/bin/tsc');

@@ -23,6 +23,8 @@ const CACHES = /^\.(cache|vite)/;
 /** A copy of the built project, which shares only the installed packages with the checkout. */
 export class ProjectCopy {
   readonly directory: string = realpathSync(mkdtempSync(join(tmpdir(), 'umpire-mutations-')));
+  /** Whether `dist` has the present mutation. */
+  private isBundled = false;
 
   fill(): void {
     const names = readdirSync(PROJECT).filter((name) => !NOT_COPIED.includes(name));
@@ -38,7 +40,8 @@ export class ProjectCopy {
   }
 
   /**
-   * Changes the source and its built file, until the result is disposed. The bundled `umpire` command is not built again.
+   * Changes the source and its compiled file, until the result is disposed. The service in `dist` follows only with `bundle`, and the
+   * `umpire` command not at all.
    * @throws if the mutation does not fit, or is a syntax error
    */
   apply(mutation: Mutation): Disposable {
@@ -46,11 +49,22 @@ export class ProjectCopy {
     if (!file.startsWith('src/')) throw new Error(`${file} is not in src`);
     const source = mutate(this.read(file), mutation);
     const built = file.endsWith('.ts') ? this.compile(file, source) : checkedScript(source);
-    const builtFile = join('dist', file.replace(/\.ts$/, '.js'));
+    const builtFile = join('compiled', file.replace(/\.ts$/, '.js'));
     const mutated = { [file]: source, ...(existsSync(this.path(builtFile)) && { [builtFile]: built }) };
     const original = Object.fromEntries(Object.keys(mutated).map((name) => [name, this.read(name)]));
     this.write(mutated);
-    return { [Symbol.dispose]: () => this.write(original) };
+    this.isBundled = false;
+    const restore = (): void => {
+      this.write(original);
+      if (this.isBundled) this.bundle();
+    };
+    return { [Symbol.dispose]: restore };
+  }
+
+  /** It takes seconds, and only tests that start the service as a process need it. */
+  bundle(): void {
+    execFileSync(process.execPath, ['scripts/bundle-service.ts'], { cwd: this.directory });
+    this.isBundled = true;
   }
 
   remove(): void {
@@ -61,7 +75,7 @@ export class ProjectCopy {
     return readFileSync(this.path(file), 'utf8');
   }
 
-  /** The mark of the build comes last, so that `dist` counts as up to date, and labs bundle it again. */
+  /** The mark of the build comes last, so that `dist` counts as up to date. */
   private write(texts: Readonly<Record<string, string>>): void {
     for (const [file, text] of Object.entries({ ...texts, 'dist/.built': '' })) writeFileSync(this.path(file), text);
   }

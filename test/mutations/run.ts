@@ -51,14 +51,24 @@ const resultsOf = async (trial: Trial, copy: ProjectCopy, quick: QuickTests): Pr
   const { mutation, groups, inLab } = trial;
   using _ = copy.apply(mutation);
   if (inLab) {
+    copy.bundle();
     const isProof = ({ title }: Result): boolean => groups.flat().some(({ titles }) => titles?.test(title));
     return (await runInLab(copy, inLab, stop.signal)).map((one) => (isProof(one) ? one : { ...one, title: '' }));
   }
   const results: Result[] = [];
   quick.reload(mutation.file);
-  for (const group of groups)
-    if (!results.some(isCatch) && !stop.signal.aborted)
-      results.push(...(await quick.run(group, { endsAtCatch: true })));
+  const runGroups = async (): Promise<void> => {
+    for (const group of groups)
+      if (!results.some(isCatch) && !stop.signal.aborted)
+        results.push(...(await quick.run(group, { endsAtCatch: true })));
+  };
+  await runGroups();
+  if (!results.some(isCatch) && !stop.signal.aborted) {
+    // The proof may start the service as a process.
+    copy.bundle();
+    results.length = 0;
+    await runGroups();
+  }
   quick.reload(mutation.file);
   return results;
 };

@@ -1,4 +1,3 @@
-import 'reflect-metadata';
 import { dirname, join } from 'node:path';
 import type { Instant } from '../../src/kernel/time.ts';
 
@@ -7,12 +6,8 @@ import type { Instant } from '../../src/kernel/time.ts';
  * process that started it closes the channel, or is gone.
  */
 const [main = '', time = '', socket = ''] = process.argv.slice(2);
-const built = (file: string): string => join(dirname(main), file);
-
-const { createApp } = (await import(built('create-app.js'))) as typeof import('../../src/create-app.ts');
-const { readConfig } = (await import(
-  built('platform/config/config.js')
-)) as typeof import('../../src/platform/config/config.ts');
+const internals = join(dirname(main), 'internals.js');
+const { createApp, readConfig } = (await import(internals)) as typeof import('../../src/internals.ts');
 
 const read = readConfig(process.env);
 if (!read.ok) throw new Error(read.problems.join('\n'));

@@ -30,7 +30,7 @@ describe('The digest of what a suite tests', () => {
     ['e2e/tour', 'package-lock.json'],
     ['e2e/tour', 'test/e2e/tour.spec.ts'],
     ['e2e/tour', 'test/lab/host/init.sh'],
-    ['e2e/tour', 'test/e2e/service-modules.ts'],
+    ['e2e/tour', 'test/e2e/service.ts'],
     ['e2e/tutorial', 'docs/tutorial.md'],
     ['faults/matrix-1', 'test/faults/faulty-service.ts'],
     ['features/changes', 'test/features/fake-hosts.ts'],

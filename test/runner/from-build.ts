@@ -4,16 +4,16 @@ import type { Plugin } from 'vite';
 import { isStale, PROJECT } from '../machine/build.ts';
 
 /** For `server.deps.external`: Node loads these files itself. */
-export const BUILT_FILES = /\/dist\/(src|migrations)\//;
+export const BUILT_FILES = /\/compiled\/(src|migrations)\//;
 
 const builtFileOf = (source: string): string | null => {
   const path = relative(PROJECT, source);
-  const built = join(PROJECT, 'dist', path.replace(/\.ts$/, '.js'));
+  const built = join(PROJECT, 'compiled', path.replace(/\.ts$/, '.js'));
   return /^(src|migrations)\/.*\.ts$/.test(path) && existsSync(source) && existsSync(built) ? built : null;
 };
 
 /**
- * Lets tests import the service from `dist` if that is up to date. Otherwise Vitest would compile every file again in every run,
+ * Lets tests import the service from `compiled` if the build is up to date. Otherwise Vitest would compile every file again in every run,
  * and its calls between modules are slower than Node's.
  */
 export const fromBuild = (): Plugin[] => {

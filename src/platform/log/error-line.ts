@@ -1,3 +1,5 @@
+import { withModules } from './bundled-frames.ts';
+
 const MAX_CAUSES = 5;
 
 export interface ErrorLine {
@@ -18,7 +20,7 @@ export const describeError = (thrown: unknown, depth = 0): ErrorLine => {
   return {
     type: thrown.name === 'Error' ? thrown.constructor.name : thrown.name,
     message: thrown.message,
-    stack: thrown.stack,
+    stack: typeof thrown.stack === 'string' ? withModules(thrown.stack) : undefined,
     code: 'code' in thrown && typeof thrown.code === 'string' ? thrown.code : undefined,
     cause: hasCause ? describeError(thrown.cause, depth + 1) : undefined,
   };

@@ -1,15 +1,13 @@
-import 'reflect-metadata';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Step } from '../../../src/changes/engine/step.ts';
+import { loadService } from '../../e2e/internals.ts';
 
 /* The measured service. Simulated arbiters speak only SSH, so the steps that connect to a qnetd wait for its round trips instead. */
 const OVER_THE_VOTE_PORT = ['probe-qnetd', 'prove-vote', 'reach-standby'];
 const ROUND_TRIPS = 4;
 const delayMs = ROUND_TRIPS * Number(process.env['UMPIRE_BENCH_ROUND_TRIP_MS']);
 
-const { Steps } = (await import(
-  new URL('../../../dist/src/changes/engine/steps.js', import.meta.url).href
-)) as typeof import('../../../src/changes/engine/steps.ts');
+const { Steps } = await loadService();
 const find = Reflect.get(Steps.prototype, 'find');
 Steps.prototype.find = function (name): Step | undefined {
   const step = find.call(this, name);

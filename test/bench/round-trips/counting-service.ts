@@ -1,15 +1,8 @@
-import 'reflect-metadata';
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { loadService } from '../../e2e/internals.ts';
 import { CountingLine } from './counting-line.ts';
 
-/** The built service's modules, with the types of their sources. */
-const built = <T>(path: string): Promise<T> =>
-  import(new URL(`../../../dist/src/${path}`, import.meta.url).href) as Promise<T>;
-const { createApp } = await built<typeof import('../../../src/create-app.ts')>('create-app.js');
-const { readConfig } =
-  await built<typeof import('../../../src/platform/config/config.ts')>('platform/config/config.js');
-const { PacedSsh } = await built<typeof import('../../../src/platform/ssh/paced-ssh.ts')>('platform/ssh/paced-ssh.js');
-const { DIRECT } = await built<typeof import('../../../src/platform/ssh/route.ts')>('platform/ssh/route.js');
+const { createApp, DIRECT, PacedSsh, readConfig } = await loadService();
 
 /*
  * The built service, whose jobs take a counting line. The order `{ roundTripMs }` is answered with the count of the line so far, and

@@ -7,10 +7,10 @@ export const renumber = (version: string): string =>
   `sed -i 's/"version": "${VERSION}"/"version": "${version}"/' dist/package.json`;
 
 /** The present version cannot work with the database afterwards. */
-export const ADD_MIGRATION = `cat >dist/migrations/9999999999999-later.js <<'TEXT'
-export class Later9999999999999 { async up(runner) { await runner.query('ALTER TABLE customers DROP COLUMN folded_name'); } }
-TEXT
-echo "import { Later9999999999999 } from './9999999999999-later.js'; MIGRATIONS.push(Later9999999999999);" >>dist/migrations/migrations.js`;
+export const ADD_MIGRATION = `touch dist/migrations/9999999999999-later.js
+cat >>"$(grep -l '^const MIGRATIONS = ' dist/src/chunks/*.js)" <<'TEXT'
+MIGRATIONS.push(class Later9999999999999 { async up(runner) { await runner.query('ALTER TABLE customers DROP COLUMN folded_name'); } });
+TEXT`;
 
 /** Builds a Debian package on the host from another one. @param change shell commands for its release */
 export const buildLaterPackage = (host: LabHost, from: string, to: string, version: string, change = '') =>

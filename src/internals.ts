@@ -1,0 +1,21 @@
+import 'reflect-metadata';
+
+/* An entry of the bundle, through which tests and benchmarks reach into the service as it is shipped. It is not a released interface. */
+export { CertificatesSource } from './alerts/sources/certificates.ts';
+export { JobsStore } from './changes/engine/records/jobs.store.ts';
+export { RunJob } from './changes/engine/run/run-job.ts';
+export { StepWatch } from './changes/engine/run/step-watch.ts';
+export { Steps } from './changes/engine/steps.ts';
+export { RUN_JOB } from './changes/engine/waking.ts';
+export { createApp } from './create-app.ts';
+export { instant } from './kernel/time.ts';
+export { Loops } from './platform/clock/loops.ts';
+export { readConfig } from './platform/config/config.ts';
+export { Database } from './platform/database/database.ts';
+export { describeError } from './platform/log/error-line.ts';
+export { WorkQueue } from './platform/queue/queue.ts';
+export { PacedSsh } from './platform/ssh/paced-ssh.ts';
+export { DIRECT } from './platform/ssh/route.ts';
+export { Ssh2Connection } from './platform/ssh/ssh2-connection.ts';
+export { Ssh2Connector } from './platform/ssh/ssh2-connector.ts';
+export { WatchRenewals } from './renewal/watch-renewals.ts';

@@ -1,0 +1,49 @@
+import { execFile } from 'node:child_process';
+import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { packagesOf } from '../../scripts/licences.ts';
+import { PROJECT } from '../machine/build.ts';
+import { copyRelease } from './package.ts';
+
+describe('the bundled service, copied as "umpire install" does', () => {
+  const release = mkdtempSync(join(tmpdir(), 'umpire-bundle-'));
+  const code = (): string =>
+    globSync('dist/src/**/*.js', { cwd: release })
+      .map((file) => readFileSync(join(release, file), 'utf8'))
+      .join('\n');
+  beforeAll(() => copyRelease(PROJECT, release));
+  afterAll(() => rmSync(release, { recursive: true, force: true }));
+
+  it('has the files that the units and installers of earlier versions use', () => {
+    const entries = ['cli', 'listener', 'local-commands', 'main', 'platform/systemd/notify-ready', 'with-settings'];
+    const files = globSync('**/*.js', { cwd: join(release, 'dist/src') });
+    expect(files).toEqual(expect.arrayContaining(entries.map((name) => `${name}.js`)));
+    const migrations = (folder: string): string[] =>
+      globSync('[0-9]*', { cwd: folder })
+        .map((name) => name.replace(/\.ts$/, '.js'))
+        .toSorted();
+    expect(migrations(join(release, 'dist/migrations'))).toEqual(migrations(join(PROJECT, 'migrations')));
+  });
+
+  it('does not refer to the place where it was built', () => {
+    expect(code().includes(`${PROJECT}/`)).toBe(false);
+  });
+
+  it('contains only packages that the release has too, with their licences', () => {
+    const modules = [...code().matchAll(/^\/\/ (node_modules\/\S+)$/gm)].map(([, path]) => `${release}/${path}`);
+    const shipped = packagesOf(globSync(join(release, 'node_modules/**/package.json')));
+    expect(packagesOf(modules)).toContain(`${release}/node_modules/typeorm`);
+    expect(packagesOf(modules).filter((folder) => !shipped.includes(folder))).toEqual([]);
+  });
+
+  it('names the function and the module of each frame of a logged error', async () => {
+    const program = `import { describeError, instant } from './dist/src/internals.js';
+      try { instant(0.5); } catch (thrown) { console.log(describeError(thrown).stack); }`;
+    const args = ['--input-type=module', '--eval', program];
+    const { stdout } = await promisify(execFile)(join(release, 'node'), args, { cwd: release });
+    expect(stdout).toMatch(/^ +at instant \(file:.*\) \[src\/kernel\/time\.js\]$/m);
+  });
+});
