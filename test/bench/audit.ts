@@ -11,8 +11,8 @@ import type { Clock, Instant } from '../../src/kernel/time.ts';
  * through the built service's audit log with the tree, and in the same run through the same database's unit of work that only inserts
  * the same rows. Also measures how long a proof takes for a log of that size.
  */
-const DIST = join(import.meta.dirname, '../../dist');
-const built = async <T>(path: string): Promise<T> => (await import(join(DIST, path))) as T;
+const COMPILED = join(import.meta.dirname, '../../compiled');
+const built = async <T>(path: string): Promise<T> => (await import(join(COMPILED, path))) as T;
 const EVENTS = Number(process.argv[2] ?? 6_000);
 const ROUNDS = 5;
 const GOAL = 0.3;
