@@ -73,6 +73,7 @@ import { ClusterEvents1764000095000 } from './1764000095000-cluster-events.ts';
 import { PastOutages1764000096000 } from './1764000096000-past-outages.ts';
 import { Guests1764000097000 } from './1764000097000-guests.ts';
 import { MemberRetries1764000097500 } from './1764000097500-member-retries.ts';
+import { StandbyCopies1764000098000 } from './1764000098000-standby-copies.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -151,4 +152,5 @@ export const MIGRATIONS = [
   PastOutages1764000096000,
   Guests1764000097000,
   MemberRetries1764000097500,
+  StandbyCopies1764000098000,
 ];

@@ -153,6 +153,8 @@ write_unit() {
 Description=Umpire, the external votes of many Corosync clusters
 After=network-online.target remote-fs.target $LISTENER.socket
 Wants=network-online.target $LISTENER.socket
+# A standby starts only with "umpire take-over".
+ConditionPathExists=!$STANDBY/copy
 
 [Service]
 Type=$type
@@ -162,6 +164,7 @@ User=umpire
 Environment=$environment
 CacheDirectory=${CACHE##*/}
 CacheDirectoryMode=0700
+ExecCondition=+/bin/sh -c '[ ! -e $ASK_STANDBY/ask ] || sh $ASK_STANDBY/ask'
 ExecStart=$BASE/current/node $release/dist/src/with-settings.js service $SETTINGS $BASE/current/node $BASE/current/dist/src/main.js
 Restart=on-failure
 RestartSec=5
@@ -180,6 +183,7 @@ TEXT
 # Fails as soon as the process ends. Migrations can take minutes.
 start() {
   write_unit || return
+  ! is_kept_stopped || return 0
   ! is_ready || { echo "Something else already answers at $url." >&2 && return 1; }
   systemctl reset-failed umpire 2>/dev/null || :
   systemctl start umpire 2>/dev/null || :
@@ -196,6 +200,8 @@ start() {
 is_ready() {
   "$BASE/current/node" --eval 'fetch(process.argv[1], { signal: AbortSignal.timeout(5000) }).then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))' "$url/readyz"
 }
+
+running_text() { if is_kept_stopped; then echo installed; else echo "running at $url"; fi; }
 
 # Nodes are still watched with the scripts that were signed before.
 mention_signature() {
@@ -215,7 +221,7 @@ roll_back() {
   point current "$older"
   rm "$BASE/previous"
   start || fail 'The previous version does not start either. The votes continue without the service.'
-  echo "Umpire $(version_of "$older") is running again."
+  is_kept_stopped || echo "Umpire $(version_of "$older") is running again."
   mention_signature
 }
 
@@ -245,7 +251,7 @@ restart() {
   release=$(readlink "$BASE/current")
   systemctl stop umpire
   start || { systemctl stop umpire; restore_settings; start || :; fail 'The service does not start with this, so nothing was changed.'; }
-  echo "Umpire $(version_of "$release") is running at $url."
+  echo "Umpire $(version_of "$release") is $(running_text)."
 }
 
 first_start() {
@@ -260,7 +266,7 @@ first_start() {
   start || { systemctl stop umpire; fail "The service does not start. Correct its settings, and run this again.
 For example, if its port is taken: sudo umpire set UMPIRE_LISTEN=127.0.0.1:8760"; }
   rm "$release/never-started"
-  echo "Umpire $(version_of "$release") is running at $url. Its settings are in $SETTINGS."
+  echo "Umpire $(version_of "$release") is $(running_text). Its settings are in $SETTINGS."
   [ ! -e "$KEY" ] || echo "Keep a copy of $KEY somewhere safe. No backup can be restored without it."
   [ -z "${token:-}" ] || sign_in
 }
@@ -338,4 +344,8 @@ link_command
 remove_other_releases
 warn_of_shared_accounts
 add_arbiter
-echo 'To sign in to the dashboard, run: umpire open'
+if is_kept_stopped; then
+  echo 'Umpire stays stopped, because this server is a standby, or has been replaced by one.'
+else
+  echo 'To sign in to the dashboard, run: umpire open'
+fi

@@ -13,6 +13,9 @@ LISTENER=umpire-listener
 LISTENER_UNIT=/etc/systemd/system/$LISTENER
 LISTENER_SOCKET=/run/$LISTENER.sock
 BACKUPS=/var/backups/umpire
+# As in src/corosync/scripts/copy-place.sh and ask-standby.sh.
+STANDBY=/var/lib/umpire-standby
+ASK_STANDBY=/etc/umpire-guard/standby
 COMMAND=/usr/local/bin/umpire
 # The Debian package brings a release to this directory, from where install.sh takes it like any other.
 DEB_RELEASE=/usr/lib/umpire
@@ -36,6 +39,9 @@ is_installed() { [ -d "$BASE/releases" ] || grep -qs "$BASE/current" "$UNIT"; }
 
 # A first start that has failed leaves its release in place, so that "umpire set" can correct the settings.
 has_started() { [ -e "$BASE/current" ] && [ ! -e "$BASE/current/never-started" ]; }
+
+# This server is a standby, or its standby has replaced it.
+is_kept_stopped() { [ -e "$STANDBY/copy" ] || [ -e "$ASK_STANDBY/replaced" ]; }
 
 is_managed_by_apt() { [ -e "$DEB_RELEASE/node" ]; }
 
@@ -151,6 +157,7 @@ list_account() { ! is_own_account "$1" || echo "  the user \"$1\""; }
 list_data() {
   list "$DATA" 'the data, with the keys of the CAs'
   list "$BACKUPS" 'the backups'
+  list "$STANDBY/copy" 'the copy of the first server'
   list "$KEY" 'the key file; no backup can be restored without it'
   list "$SETTINGS" 'the settings'
   list "$TLS" 'the certificate and key for TLS'
@@ -167,7 +174,7 @@ remove_data() {
     find "$directory/" -xdev -mindepth 1 -delete || fail "$directory could not be emptied. Unmount what is in it, and run this again."
     mountpoint -q "$directory" || rm -d "$directory"
   done
-  rm -rf "$KEY" "$SETTINGS" "$TLS" "$TRUSTED_CAS" "$UNIT.d" "$LISTENER_UNIT.service.d"
+  rm -rf "$STANDBY/copy" "$KEY" "$SETTINGS" "$TLS" "$TRUSTED_CAS" "$UNIT.d" "$LISTENER_UNIT.service.d"
   rmdir "${TRUSTED_CAS%/*}" 2>/dev/null || :
   remove_account umpire
 }

@@ -35,6 +35,7 @@ import { VotesModule } from './votes/votes.module.ts';
 import { DiagnosisModule } from './diagnosis/diagnosis.module.ts';
 import { FailoverModule } from './failover/failover.module.ts';
 import { BackupsModule } from './backups/backups.module.ts';
+import { StandbyModule } from './standby/standby.module.ts';
 import { OnboardingsModule } from './onboardings/onboardings.module.ts';
 import { OverviewModule } from './overview/overview.module.ts';
 
@@ -70,6 +71,7 @@ const ROOMS = [
   DeliveryModule,
   RecordsModule,
   BackupsModule,
+  StandbyModule,
   FleetModule,
   ReportsModule,
   ErasureModule,

@@ -45,6 +45,7 @@ import { PaceRow } from './delivery/pace.entity.ts';
 import { SentLabels } from './delivery/sent-labels.entity.ts';
 import { ClearWebhookUrl, Webhook } from './delivery/webhook.entity.ts';
 import { ArbiterTest } from './failover/arbiter-test.entity.ts';
+import { StandbyCopy } from './failover/standby-copy.entity.ts';
 import { Restore } from './backups/restore.entity.ts';
 import { Incident } from './incidents/incident.entity.ts';
 import { TicketRow } from './delivery/tickets/ticket.entity.ts';
@@ -135,6 +136,7 @@ export const ENTITIES = [
   StatusPageRow,
   SealingProcess,
   ArbiterTest,
+  StandbyCopy,
   Proof,
   Restore,
 ];

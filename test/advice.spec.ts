@@ -71,6 +71,10 @@ const IN_SUITES = Object.entries({
   '../features/windows/unattended.spec.ts': 'signature_needed',
   'run-alone.spec.ts': 'node_runs_alone peer_got_vote votes_set_by_hand',
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
+  'second-server.spec.ts': 'standby_not_installed standby_has_data',
+  'take-over-faults.spec.ts': 'standby_too_old standby_copy_ready',
+  '../features/standby/copy.spec.ts':
+    'no_local_arbiter standby_took_over standby_copy_failed standby_cannot_check vote_name_ttl_long',
   'site-upkeep.spec.ts': 'router_is_a_guest router_apart qnetd_outdated device_start_refused node_not_checked',
   'split-alerts.spec.ts': 'nodes_on_two_qnetds device_held',
   'stranded.spec.ts': 'previous_qnetd_away move_unfinished',

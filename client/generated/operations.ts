@@ -757,6 +757,11 @@ export const operationsOn = (connection: Connection) => ({
     readiness: (options?: CallOptions) =>
       connection.json<T.Readiness>('GET', '/readyz', { ...options }),
   },
+  standby: {
+    /** Give Umpire’s own server a standby. The host becomes the standby of the arbiter on this server, and gets a stopped copy of Umpire. `fleet.summary` shows the progress. Needs the scope `admin`. */
+    add: (body: T.NewStandby, options?: CallOptions) =>
+      connection.json<T.AddedStandby>('POST', '/v1/standby', { ...options, body }),
+  },
   tokens: {
     /** Create a token. A token can have no rights that the caller lacks. Needs the scope `admin`. */
     create: (body: T.NewToken, options?: CallOptions) =>

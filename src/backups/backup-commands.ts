@@ -6,6 +6,7 @@ import { IS_EMPTY, LOG_DAMAGED, type BackupToCheck } from './check-backup.ts';
 import { listLosses, resetLostKey } from './lost-key/reset-lost-key.ts';
 import { hasKeyOf, makeBackup } from './make-backup.ts';
 import { drill, restoreBackup } from './restore-backup.ts';
+import { giveToService } from './stopped-service.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 type Entities = BackupToCheck['entities'];
@@ -18,6 +19,8 @@ export const runBackup = (args: readonly string[], env: Environment): Promise<Ve
     if (directory === undefined || rest.length > 0) return wrongUsage('Name one directory, or set UMPIRE_BACKUP_DIR.');
     const { kekFile } = config;
     const path = await makeBackup(config, directory, new SystemClock().now());
+    // The service sends it to its standby.
+    if (directory === config.backups?.directory) await giveToService(path, directory);
     const aboutKey = (await hasKeyOf(path, kekFile))
       ? `It cannot be restored without ${kekFile}. Keep a copy of that file somewhere else.`
       : `WARNING: it cannot be restored without the service's key file, and ${kekFile} is not that file, or cannot be read. UMPIRE_KEK_FILE in the service's settings names it.`;
@@ -48,7 +51,8 @@ export const runReset = (args: readonly string[], env: Environment, entities: En
     return done(...(await run({ ...config, entities }, new SystemClock())));
   });
 
-const command = async <Flag extends string>(
+/** Reads the flags and the settings for a command, and turns what it throws into a message. */
+export const command = async <Flag extends string>(
   args: readonly string[],
   env: Environment,
   flags: readonly Flag[],

@@ -83,10 +83,14 @@ export class RegularBackups implements OnApplicationBootstrap, BeforeApplication
 
   async status(): Promise<BackupStatus> {
     if (this.config.backups === null) return { state: 'off', everyHours: null, lastAt: null };
-    const { directory, everyHours } = this.config.backups;
-    const backups = await backupsIn(directory);
+    return statusOf(newestOf(await this.list()), this.config.backups.everyHours, this.clock.now());
+  }
+
+  /** The backups whose names have the right time. */
+  async list(): Promise<StoredBackup[]> {
+    const backups = this.config.backups ? await backupsIn(this.config.backups.directory) : [];
     const now = this.clock.now();
-    return statusOf(newestOf(backups.filter(({ at, name }) => at <= now && !this.misdated.has(name))), everyHours, now);
+    return backups.filter(({ at, name }) => at <= now && !this.misdated.has(name));
   }
 
   /** Makes an extra backup. Simultaneous requests share one. @throws Refusal `backups_off`, `backup_failed` */

@@ -1,4 +1,6 @@
+import { existsSync } from 'node:fs';
 import { AwaitsApproval, UmpireError, Unreachable, type Problem } from '../../client/umpire.ts';
+import { REPLACED_MARK } from '../kernel/standby-copy.ts';
 import { unsaid } from '../kernel/unsaid.ts';
 import { Stop } from './exit.ts';
 import { quoted } from './find.ts';
@@ -9,6 +11,8 @@ import { indented } from './terminal/text.ts';
 export const failureText = (thrown: unknown): string => {
   if (thrown instanceof AwaitsApproval)
     return `${thrown.message} They can run: umpire approve ${quoted(thrown.approval.subject)}`;
+  if (thrown instanceof Unreachable && existsSync(REPLACED_MARK))
+    return `${thrown.message.replace(/\.?$/, '.')}\nThe standby has taken over from this server, so Umpire stays stopped here.`;
   if (thrown instanceof Unreachable)
     return `${thrown.message.replace(/\.?$/, '.')}\nThe votes continue without the service.`;
   if (!(thrown instanceof UmpireError)) return thrown instanceof Error ? thrown.message : String(thrown);

@@ -37,6 +37,7 @@ import { addRestrict } from './commands/restrict.ts';
 import { addSet } from './commands/set.ts';
 import { addStatusPage } from './commands/status-page.ts';
 import { addStatus } from './commands/status.ts';
+import { addTakeOver } from './commands/take-over.ts';
 import { addTls } from './commands/tls.ts';
 import { addTunnels } from './commands/tunnels.ts';
 import { addVote } from './commands/vote.ts';
@@ -58,7 +59,7 @@ const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> 
   'Follow and steer jobs:': [addJobs, addApprovals, addFreeze],
   'Keep the records:': [addRecords, addTunnels, addRename, addRemove],
   'Report:': [addReport, addReportSchedules, addStatusPage, addAudit],
-  'Run the service:': [addLocal, addSet, addTls, addBackups, addLostKey],
+  'Run the service:': [addLocal, addSet, addTls, addBackups, addTakeOver, addLostKey],
   'Sign in, and more:': [addOpen, addLogin, addColleagues, addApi, addCompletion, addHelp],
 };
 

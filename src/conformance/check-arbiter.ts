@@ -31,7 +31,8 @@ import { ConformanceStore } from './conformance.store.ts';
 import { InstalledCertificates } from './installed-certificates.ts';
 import { CheckOldHosts } from './old-hosts.ts';
 import { ArbiterTestsStore } from '../failover/arbiter-tests.store.ts';
-import { TEST_CHECKS } from './rules/test-checks.ts';
+import { OwnStandby } from '../failover/own-standby.ts';
+import { COPY_CHECK, TEST_CHECKS } from './rules/test-checks.ts';
 
 /** Checks an arbiter's host and each of its qnetd instances. Changes nothing. */
 @Injectable()
@@ -44,6 +45,7 @@ export class CheckArbiter {
     private readonly results: ConformanceStore,
     private readonly installed: InstalledCertificates,
     private readonly tests: ArbiterTestsStore,
+    private readonly standby: OwnStandby,
     private readonly oldHosts: CheckOldHosts,
     private readonly revocations: CompareRevocations,
     private readonly views: NewestViews,
@@ -74,7 +76,14 @@ export class CheckArbiter {
         checked.push(...runChecks([TEST_CHECKS[test.kind]], subject, { seen: { ...test, repeat } }));
       }
     }
-    return checked;
+    return [...checked, ...(await this.checkCopy(arbiter))];
+  }
+
+  private async checkCopy({ id, name }: Arbiter): Promise<readonly CheckedNow[]> {
+    const pair = await this.standby.pair();
+    if (pair?.arbiter.id !== id) return [];
+    const { testedAt, finding } = pair.copy;
+    return testedAt === null ? [] : runChecks([COPY_CHECK], name, { seen: { testedAt, finding } });
   }
 
   private async checkRevocations(

@@ -20,6 +20,8 @@ const NEEDS: Readonly<Record<string, string | readonly string[]>> = {
   'rules-timer': ['unit-hardening', 'put-file'],
   'restore-rules': 'missing-rules',
   'boot-guard': 'put-file',
+  'host-keys': 'sshd-settings',
+  'park-instance': ['copy-place', 'service-address'],
   'run-qnetd': 'restart-unit',
   'qnetd-clients': 'restart-unit',
   'try-instance': ['unit-hardening', 'restart-unit'],

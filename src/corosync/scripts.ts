@@ -55,6 +55,23 @@ export const REMOVE_TUNNEL = load('remove-tunnel');
 /** The function with which an enrolling node reads the settings of its sshd. */
 export const SSHD_SETTINGS = load('sshd-settings');
 
+/** The part of a take-over that starts the votes. It is sent as a payload of `putCopy`. */
+export const TAKE_OVER_VOTES = composed(
+  'take-over-votes',
+  'copy-place',
+  'install-file',
+  'qnetd-instance',
+  'qnetd-settings',
+  'boot-guard',
+  'port-rules',
+  'firewall',
+  'redirect',
+  'take-over-votes',
+);
+
+/** Umpire's own server runs this at each boot. It is sent as a payload of `putAsk`. */
+export const ASK_STANDBY = load('ask-standby');
+
 /** Every script that the service runs on hosts. */
 export const SCRIPTS = {
   gatherNode: gathering(
@@ -187,6 +204,20 @@ export const SCRIPTS = {
   stopInstance: guardingQnetd('stop-instance'),
   renewSettings: guardingQnetd('renew-settings', 'rules-unit', 'firewall', 'redirect'),
   parkInstance: changingQnetd('park-instance', 'test-unit', 'qnetd-settings', 'quiet-stock', 'port-rules', 'redirect'),
+  becomeCopy: changing('become-copy', 'copy-place', 'install-file'),
+  lookCopy: reading('look-copy', 'copy-place'),
+  putCopy: changing(
+    'put-copy',
+    'copy-place',
+    'install-file',
+    'service-address',
+    'key-lines',
+    'host-keys',
+    'boot-guard',
+  ),
+  putBackup: changing('put-backup', 'copy-place', 'install-file'),
+  testCopy: changing('test-copy', 'copy-place'),
+  putAsk: changing('put-ask', 'copy-place', 'install-file', 'host-keys', 'boot-guard'),
   tryInstance: changingQnetd('try-instance', 'test-unit'),
   stopArbiter: changingQnetd('stop-arbiter', 'qnetd-clients'),
   deleteInstance: changingQnetd('delete-instance', 'port-rules', 'firewall', 'redirect'),

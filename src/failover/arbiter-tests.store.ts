@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { In } from 'typeorm';
+import { In, IsNull, Not } from 'typeorm';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { ArbiterTest } from './arbiter-test.entity.ts';
 
@@ -21,6 +21,15 @@ export class ArbiterTestsStore {
   /** For an arbiter whose hosts have changed. */
   async forget(tx: Transaction, instances: readonly { readonly id: string }[]): Promise<void> {
     await tx.manager.delete(ArbiterTest, { instanceId: In(instances.map(({ id }) => id)) });
+  }
+
+  /** So that they are repeated at once. */
+  async forgetFailedCopies(tx: Transaction, instances: readonly { readonly id: string }[]): Promise<void> {
+    await tx.manager.delete(ArbiterTest, {
+      instanceId: In(instances.map(({ id }) => id)),
+      kind: 'sync-standby',
+      finding: Not(IsNull()),
+    });
   }
 
   /** Deletes the results of instances and standbys that are gone. */

@@ -9,12 +9,14 @@ import { VotesModule } from '../votes/votes.module.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import { FailoverController } from './failover.controller.ts';
 import { OldHost } from './old-host.ts';
+import { OwnStandby } from './own-standby.ts';
 import { PlanReplacement } from './plan-replacement.ts';
 import { ProofsController } from './proofs.controller.ts';
 import { RefuseOldHosts } from './refuse-old-hosts.ts';
 import { ReplaceHost } from './replace-host.ts';
 import { RequestTest } from './request-test.ts';
 import { RoutineTests } from './routine-tests.ts';
+import { StandbyCopiesStore } from './standby-copies.store.ts';
 import { TestArbiters } from './test-arbiters.ts';
 import { TestResults } from './test-results.ts';
 
@@ -31,7 +33,9 @@ import { TestResults } from './test-results.ts';
     PlanReplacement,
     ReplaceHost,
     RefuseOldHosts,
+    StandbyCopiesStore,
+    OwnStandby,
   ],
-  exports: [ReplaceHost, ArbiterTestsStore, TestResults, RefuseOldHosts],
+  exports: [ReplaceHost, ArbiterTestsStore, TestResults, TestArbiters, RefuseOldHosts, StandbyCopiesStore, OwnStandby],
 })
 export class FailoverModule {}

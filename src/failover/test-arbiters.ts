@@ -83,6 +83,10 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     });
   }
 
+  wake(): void {
+    void this.repeat.wake();
+  }
+
   async beforeApplicationShutdown(): Promise<void> {
     await this.routine.ended();
     await this.standbys.closeAll();

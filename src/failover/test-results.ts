@@ -48,7 +48,10 @@ export class TestResults {
     const before = await this.tests.of(this.database.read, [{ id: test.instanceId }]);
     const last = before.find(({ kind }) => kind === test.kind);
     await this.database.write((tx) => this.tests.put(tx, { ...test, at: this.clock.now() }));
-    if (last?.jobId !== test.jobId || last.finding?.code !== test.finding?.code)
-      for (const listener of this.listeners) listener(arbiterId);
+    if (last?.jobId !== test.jobId || last.finding?.code !== test.finding?.code) this.announce(arbiterId);
+  }
+
+  announce(arbiterId: string): void {
+    for (const listener of this.listeners) listener(arbiterId);
   }
 }

@@ -8,7 +8,7 @@ import { Database } from './database/database.ts';
 import { EventStreams } from './http/event-stream.ts';
 import { Mailer } from './mail/mailer.ts';
 import { Metrics } from './metrics/metrics.ts';
-import type { Network } from './outgoing/network.ts';
+import { NETWORK, type Network } from './outgoing/network.ts';
 import { OutgoingGuard } from './outgoing/outgoing-guard.ts';
 import { MeasuredSsh } from './ssh/measured-ssh.ts';
 import { SSH, type Ssh } from './ssh/ssh.ts';
@@ -39,6 +39,7 @@ export class PlatformModule {
         { provide: CONFIG, useValue: config },
         { provide: CLOCK, useValue: clock },
         { provide: Loops, useValue: loops },
+        { provide: NETWORK, useValue: network },
         { provide: Keyring, useValue: keyring },
         { provide: OutgoingGuard, useValue: guard },
         { provide: WebhookTargets, useValue: new WebhookTargets(guard, config.webhookAllow) },
@@ -52,6 +53,7 @@ export class PlatformModule {
         Database,
         CONFIG,
         CLOCK,
+        NETWORK,
         Keyring,
         SSH,
         OutgoingGuard,

@@ -161,6 +161,7 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   rollovers: { phase_since: past(), over_since: past() },
 
   arbiter_tests: { at: past() },
+  standby_copies: { requested_at: past(), backup_at: past(), tested_at: past() },
   proofs: { at: RECORD },
   conformance_results: { checked_at: past(), next_at: planned(CONFORMANCE_MS), evaluate_at: EVALUATED_AGAIN },
 

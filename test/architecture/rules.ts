@@ -52,6 +52,7 @@ const ORDER: readonly string[] = [
   'delivery',
   'records',
   'backups',
+  'standby',
   'reports',
   'timekeeping',
   'overview',

@@ -16,6 +16,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
     intro: 'See [the manual](../how-to/remove.md) and [the manual](../how-to/certificates.md#renew-now).',
   },
   ARBITER: { title: 'The arbiter' },
+  STANDBY_COPY: { title: 'A second server' },
   FAILOVER: { title: 'Failover' },
   REDIRECTS: { title: 'Port 443' },
   COROSYNC_CONF: {

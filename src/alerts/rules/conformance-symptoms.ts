@@ -17,12 +17,12 @@ export interface JudgedConformance {
 /** These checks have alert rules of their own. */
 const OWN_RULES = {
   sbd_resets_nodes: {
-    check: 'sbd_outlasts_device',
+    checks: ['sbd_outlasts_device'],
     problem: 'the watchdog timeout of sbd is too short, so sbd will reset the nodes',
   },
-  arbiter_unproven: { check: 'split_decided', problem: 'a qnetd has failed its test with a stand-in cluster' },
-  standby_not_ready: { check: 'standby_ready', problem: 'the standby could not take over' },
-} as const;
+  arbiter_unproven: { checks: ['split_decided'], problem: 'a qnetd has failed its test with a stand-in cluster' },
+  standby_not_ready: { checks: ['standby_ready', 'standby_copy_ready'], problem: 'the standby could not take over' },
+} satisfies Record<string, { checks: string[]; problem: string }>;
 type OwnRule = keyof typeof OWN_RULES;
 
 /** A site may have to live with this for years. Its alert would never end, and would hide the next check that fails. */
@@ -67,7 +67,7 @@ const hadFailed = ({ result, known }: KeptCheck): boolean => result === 'unknown
 export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedConformance): readonly Symptom[] => {
   const checks = all.filter(
     ({ code, isDue }) =>
-      !isDue && code !== WITHOUT_ALERT && Object.values(OWN_RULES).every(({ check }) => check !== code),
+      !isDue && code !== WITHOUT_ALERT && Object.values(OWN_RULES).every((own) => !own.checks.includes(code)),
   );
   const failed = checks.filter(({ result }) => result === 'failed');
   const hidden = checks.filter((check) => isNoLongerCheckable(check) && !isUnreached(check));
@@ -93,7 +93,7 @@ export const conformanceSymptoms = ({ owner, checks: all, checkedAt }: JudgedCon
 
 /** A check that failed and cannot be judged now may still have the problem. */
 export const ownRuleSymptom = ({ owner, checks, checkedAt }: JudgedConformance, rule: OwnRule): Symptom => {
-  const own = checks.filter(({ code, isDue }) => !isDue && code === OWN_RULES[rule].check);
+  const own = checks.filter(({ code, isDue }) => !isDue && OWN_RULES[rule].checks.includes(code));
   const failed = own.filter(({ result }) => result === 'failed');
   return {
     rule,

@@ -13,6 +13,7 @@ export const ARBITER_EVENTS = [
     voteAddress?: string;
     credentialId: string;
   }>(),
+  events('standby-copy.requested').with<{ arbiterId: string; address: string; copiesKey: boolean }>(),
   events('instance.prepared').with<Instance & { port: number; serverCertificateId: string }>(),
   events('instance.created', 'instance.deleted').with<Instance & { port: number }>(),
   events('instance.unprepared').with<Instance>(),

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Command } from 'commander';
-import type { Freeze, Restore } from '../../../client/umpire.ts';
+import type { Freeze, Restore, Umpire } from '../../../client/umpire.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
 import { action } from '../command.ts';
 import { restoreBehind } from '../restore-behind.ts';
@@ -8,7 +8,7 @@ import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 
 /** Waits until all hosts have been read, because the findings that the user confirms are incomplete before that. */
-const comparedRestore = async ({ umpire, terminal }: Session, freeze: Freeze): Promise<Restore | null> => {
+const comparedRestore = async ({ terminal }: Session, umpire: Umpire, freeze: Freeze): Promise<Restore | null> => {
   let restore = await restoreBehind(umpire, freeze);
   if (restore?.comparedAt === null) terminal.say('Waiting until the hosts have been compared with the backup…');
   while (restore?.comparedAt === null) {
@@ -16,6 +16,16 @@ const comparedRestore = async ({ umpire, terminal }: Session, freeze: Freeze): P
     restore = await umpire.restore.get();
   }
   return restore;
+};
+
+/** After a restore, the release is the agreement to what was found on the hosts. */
+export const releaseFreeze = async (session: Session, umpire: Umpire, freeze: Freeze): Promise<void> => {
+  const restore = await comparedRestore(session, umpire, freeze);
+  if (restore) {
+    session.terminal.say(findingsText([...restore.adopted, ...restore.unresolved]));
+    await session.confirm('A backup was restored. Continue with the records as they are now?');
+  }
+  await umpire.freeze.release();
 };
 
 export const addFreeze = (program: Command): void => {
@@ -36,13 +46,7 @@ export const addFreeze = (program: Command): void => {
         const { umpire, terminal } = session;
         const freeze = await umpire.freeze.get();
         if (!freeze.frozen) return terminal.done('Nothing is frozen.', freeze);
-        // After a restore, the release is the agreement to what was found on the hosts.
-        const restore = await comparedRestore(session, freeze);
-        if (restore) {
-          terminal.say(findingsText([...restore.adopted, ...restore.unresolved]));
-          await session.confirm('A backup was restored. Continue with the records as they are now?');
-        }
-        await umpire.freeze.release();
+        await releaseFreeze(session, umpire, freeze);
         terminal.done(
           'Jobs are allowed again. Frozen ones wait for you: "umpire jobs --state frozen" says how to end each.',
           await umpire.freeze.get(),

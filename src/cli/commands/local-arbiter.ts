@@ -5,7 +5,7 @@ import { Records } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
 
 const ADVICE = `Let the nodes reach TCP ports 5410 to 5909 of this server; each customer gets the next one.
-If this server fails, the votes and the alerts fail together, so it needs an outside heartbeat:
+If this server fails, the votes and the alerts fail together. So it needs a second one ("umpire add standby"), and an outside heartbeat:
 "sudo umpire set UMPIRE_HEARTBEAT_URL" asks for the URL of a watcher (/manual/how-to/alerts#watch-umpire-itself).`;
 
 const rootCredential = async ({ umpire }: Session, records: Records): Promise<Credential> =>

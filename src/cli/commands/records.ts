@@ -7,14 +7,15 @@ import { fullName } from '../terminal/text.ts';
 import { fingerprintsInFile, HOW_TO_COMPARE, textOfFile } from '../hosts/fingerprints.ts';
 import { inKnownHosts } from '../hosts/known-hosts.ts';
 import { hostLabel } from '../hosts/login.ts';
-import { Trust, type TrustFlags } from '../hosts/trust.ts';
+import { Trust } from '../hosts/trust.ts';
 import { aFewAtOnce } from '../onboarding/a-few-at-once.ts';
 import { enrol } from '../onboarding/enrol.ts';
-import { NewRecords } from '../onboarding/new-records.ts';
 import { Records, referenceIn, referencesOf } from '../onboarding/records.ts';
 import type { Session } from '../session.ts';
-import { addJumpHosts, through } from './jump-hosts.ts';
-import { loginOf, wantedAt, withClusterFlags, withTrustFlags, type ClusterFlags } from './onboard.ts';
+import { addArbiterCommand } from './add-arbiter.ts';
+import { addStandbyCommand } from './add-standby.ts';
+import { addJumpHosts } from './jump-hosts.ts';
+import { wantedAt, withClusterFlags, type ClusterFlags } from './onboard.ts';
 import { addLocalArbiter } from './local-arbiter.ts';
 
 const addCustomer = async (
@@ -26,33 +27,6 @@ const addCustomer = async (
     throw new Stop(EXIT.no, 'name_taken', `There is already a customer "${name}".`);
   const customer = await umpire.customers.create({ name, externalRefs: ref.map(referenceIn) });
   terminal.done(`Added the customer ${customer.name}.`, customer);
-};
-
-const addArbiter = async (
-  session: Session,
-  text: string,
-  flags: TrustFlags & { name?: string; voteAddress?: string; shared?: boolean; standbyFor?: string; via?: string },
-): Promise<void> => {
-  const login = flags.via === undefined ? loginOf(text) : await through(session, flags.via, null, loginOf(text));
-  const trust = new Trust(session, flags);
-  const records = await Records.of(session.umpire);
-  const twin = records.arbiters.find((one) => hostLabel(one) === hostLabel(login) && one.via === (login.via ?? null));
-  if (twin) throw new Stop(EXIT.no, 'host_taken', `${login.address} is already the arbiter "${twin.name}".`);
-  const standbyFor = await idOf(session, flags.standbyFor, 'arbiter');
-  const host = await trust.scan(login);
-  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
-  if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${host.user}@${hostLabel(host)}?`);
-  const newRecords = new NewRecords(session, records, trust);
-  const arbiter = await newRecords
-    .arbiter(host, {
-      name: flags.name ?? flags.voteAddress,
-      voteAddress: flags.voteAddress,
-      isolation: flags.shared ? 'shared' : undefined,
-      standbyFor,
-    })
-    .finally(() => trust.takeBack((one) => newRecords.isInUse(one)));
-  const next = (await trust.openAll()) ? '' : ' Umpire can use it once that line is there.';
-  session.terminal.done(`Added the arbiter ${arbiter.name}.${next}`, arbiter);
 };
 
 const addCluster = async (session: Session, hosts: string[], flags: ClusterFlags): Promise<void> => {
@@ -159,20 +133,14 @@ const listKeys = async (session: Session, name: string | undefined): Promise<voi
 export const addRecords = (program: Command): void => {
   const add = program
     .command('add')
-    .description('register a customer, an arbiter, a cluster, a jump host or an SSH login');
+    .description('register a customer, an arbiter, a standby, a cluster, a jump host or an SSH login');
   add
     .command('customer <name>')
     .description('add a customer')
     .option('--ref <system:id>', 'its id in another system', several)
     .action(action(addCustomer));
-  withTrustFlags(add.command('arbiter <[user@]address>'))
-    .description('add a host that casts votes')
-    .option('--vote-address <address>', 'what nodes dial, if that is not this address')
-    .option('--name <name>', 'by default the address that nodes dial')
-    .option('--shared', 'one qnetd for all customers, instead of one for each')
-    .option('--standby-for <arbiter>', 'keep it ready to replace that arbiter')
-    .option('--via <jump host>', 'reach it through this jump host')
-    .action(action(addArbiter));
+  addArbiterCommand(add);
+  addStandbyCommand(add);
   add
     .command('local-arbiter <vote-address>')
     .description('make the server on which Umpire runs an arbiter; needs root there')

@@ -16,6 +16,7 @@ import { readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
 import { briefingText } from '../terminal/briefing.ts';
 import { handlingOf, incidentText, troubleText } from '../terminal/incidents.ts';
+import { standbyCopyLines } from '../terminal/standby-copy.ts';
 import { stateLabel, tally } from '../terminal/tally.ts';
 import { findingsText, type Columns } from '../terminal/terminal.ts';
 import { age, counted } from '../terminal/text.ts';
@@ -107,6 +108,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     ...outdated,
     ...invitations.map(invitationText),
     ...silenceLines(summary),
+    ...standbyCopyLines(summary.standbyCopy),
     ...(briefing ? ['', briefingText(briefing)] : []),
   ].join('\n');
   terminal.show({

@@ -29,6 +29,9 @@ if grep -sv '^[[:space:]]*#' "$file" | grep -qF "$(echo "$key" | cut -d' ' -f2)"
 [ ! -s "$file" ] || [ -z "$(tail -c 1 "$file")" ] || echo >>"$file"
 printf '%s\\n' "$key" >>"$file" && echo umpire-key-added`;
 
+/** A server that has run Umpire itself lets the key in from loopback only, which does not count for the Umpire of another server. */
+const ADD_KEY_TO_ARBITER = ADD_KEY.replace('| grep -qF', `| grep -vxF 'restrict,from="127.0.0.1" '"$key" | grep -qF`);
+
 /** Removes the line that `ADD_KEY` wrote. The file is replaced in one step, behind its link if it is one. */
 const REMOVE_KEY = `key=$2
 file=$(readlink -e "$1") && new=$(mktemp "$file.XXXXXX") || exit
@@ -107,6 +110,9 @@ const run = async (host: PinnedHost, script: string, manner: Manner, attempt = 0
 
 export const addKey = (host: PinnedHost, publicKey: string, manner: Manner): Promise<KeyOutcome> =>
   run(host, inKeysFile(ADD_KEY, publicKey), manner);
+
+export const addKeyToArbiter = (host: PinnedHost, publicKey: string, manner: Manner): Promise<KeyOutcome> =>
+  run(host, inKeysFile(ADD_KEY_TO_ARBITER, publicKey), manner);
 
 /** @param publicKey one that the service has generated: its comment is the same for each key of the login */
 export const replaceKey = (host: PinnedHost, publicKey: string, manner: Manner): Promise<KeyOutcome> =>

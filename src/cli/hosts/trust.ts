@@ -4,9 +4,10 @@ import { isInContainer } from '../in-container.ts';
 import type { Session } from '../session.ts';
 import { table } from '../terminal/terminal.ts';
 import { indented } from '../terminal/text.ts';
-import { addKey, removeKey, type KeyOutcome, type Manner } from './authorized-keys.ts';
+import { addKey, addKeyToArbiter, removeKey, type KeyOutcome, type Manner } from './authorized-keys.ts';
 import { fingerprintsIn, fingerprintsInFile, HOW_TO_COMPARE } from './fingerprints.ts';
 import { inKnownHosts } from './known-hosts.ts';
+import { LOOPBACK } from './local-sshd.ts';
 import { hostLabel, placeOf, type Login } from './login.ts';
 import type { PinnedHost, SshFlags } from './own-ssh.ts';
 import { requireSilence } from './scan-failure.ts';
@@ -15,7 +16,7 @@ export interface TrustFlags extends SshFlags {
   readonly hostKeys?: string;
 }
 
-type Key = Pick<Credential, 'publicKey'>;
+type Key = Pick<Credential, 'publicKey'> & Partial<Pick<Credential, 'customerId'>>;
 
 const whatSshSaid = (outcome: KeyOutcome | undefined, login: string): string =>
   outcome?.state === 'failed' && outcome.said !== ''
@@ -172,7 +173,8 @@ export class Trust {
 
   /** @returns whether the key is there now */
   private async addKey(host: PinnedHost, credential: Key, mayAsk: boolean): Promise<boolean> {
-    const outcome = await addKey(host, credential.publicKey, this.manner(mayAsk));
+    const add = credential.customerId === null && host.address !== LOOPBACK ? addKeyToArbiter : addKey;
+    const outcome = await add(host, credential.publicKey, this.manner(mayAsk));
     this.outcomes.set(host, outcome);
     if (outcome.state === 'added' || outcome.state === 'present') this.keys[outcome.state].set(host, credential);
     return outcome.state !== 'failed';

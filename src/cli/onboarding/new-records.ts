@@ -86,7 +86,7 @@ export class NewRecords {
     });
   }
 
-  private async providerCredential(user: string): Promise<Credential> {
+  async providerCredential(user: string): Promise<Credential> {
     const create = () => this.session.umpire.credentials.create({ name: `umpire (${user})`, user, generate: true });
     return this.records.credentialFor(null, user) ?? this.once(`credential ${user}`, create);
   }

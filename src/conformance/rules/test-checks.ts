@@ -1,6 +1,7 @@
 import type { TestKind, TestResult } from '../../failover/rules/test-result.ts';
 import type { Action } from '../../kernel/action.ts';
-import { iso } from '../../kernel/time.ts';
+import type { Finding } from '../../kernel/finding.ts';
+import { iso, type Instant } from '../../kernel/time.ts';
 import { metIf, type Check, type Verdict } from './check.ts';
 
 interface TestSeen extends TestResult {
@@ -25,4 +26,14 @@ export const TEST_CHECKS: Readonly<Record<TestKind, Check<TestSeen>>> = {
     code: 'standby_ready',
     check: verdictOf,
   },
+};
+
+/** A warning does not keep the standby from taking over. */
+export const COPY_CHECK: Check<{ readonly testedAt: Instant; readonly finding: Finding | null }> = {
+  code: 'standby_copy_ready',
+  check: ({ testedAt, finding }) =>
+    metIf(finding?.severity !== 'error', finding?.message ?? '', {
+      testedAt: iso(testedAt),
+      cause: finding?.code ?? null,
+    }),
 };

@@ -4,10 +4,14 @@
 guard_home=/etc/umpire-guard
 guard_drop_in=/etc/systemd/system/corosync-qnetd.service.d/umpire-guard.conf
 
-# Exits with 75 only if another host has answered: any other failure must not keep qnetd from starting. Arguments: PORT, or `network` to
-# print whether this network answers for addresses that no other host has, as some clouds do.
+# Exits with 75 only if another host has answered: any other failure must not keep qnetd from starting. Its arguments are one of:
+#   PORT                             before a qnetd starts
+#   PORT ADDRESS NETWORK FORMER…     before a take-over, which also tries the addresses that the old host had
+#   network ADDRESS                  prints whether this network answers for addresses that no other host has, as some clouds do
 guard_program() {
   cat <<'PERL'
+# Before the modules are loaded, because hundreds of qnetds may start at once.
+BEGIN { exit if @ARGV == 1 && -e '/run/umpire/unrivalled' }
 use strict;
 use IO::Select;
 use IO::Socket::IP;
@@ -58,9 +62,10 @@ sub addresses_in_dns {
     return uniq grep { inet_pton(/:/ ? AF_INET6 : AF_INET, $_) } map { split } <$answer>;
 }
 
-my ($port, $address) = @ARGV;
-exit if $port ne 'network' && -e '/run/umpire/unrivalled';
-($address, my $network) = split ' ', text_of '/etc/umpire-guard/address' if !$address;
+my ($port, $address, $network, @former) = @ARGV;
+my $ask = '/etc/umpire-guard/standby/ask';
+exit 75 if !$address && -e $ask && system('sh', $ask) >> 8 == 75;
+($address, $network) = split ' ', text_of '/etc/umpire-guard/address' if !$address;
 my %place = map { /^(\d+): (\S+)\s+inet6? ([^\/ ]+)/ ? ($3 => [$3, $1, $2]) : () } `ip -o addr show scope global`;
 my $is_name = $address !~ /^[\d.]+$|:/;
 my @found = addresses_of $address;
@@ -71,7 +76,7 @@ my @own = grep { $place{$_} } uniq @found, @in_dns;
 my $has_twin = $network ne 'answers' && any { has_twin @{ $place{$_} } } @own;
 if ($port eq 'network') { print $has_twin ? 'answers' : 'silent'; exit }
 my @elsewhere = uniq map { (any { $place{$_} } @$_) ? () : @$_ } \@found, \@in_dns;
-exit unless $has_twin || $is_name && any { is_served $_, $port } @elsewhere;
+exit unless $has_twin || any { is_served $_, $port } uniq $is_name ? @elsewhere : (), grep { !$place{$_} } @former;
 print "umpire: qnetd is not started, because another host answers for $address. If none does: touch /run/umpire/unrivalled\n";
 exit 75;
 PERL

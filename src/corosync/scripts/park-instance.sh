@@ -2,6 +2,8 @@
 # Leaves an instance on a standby ready to start, but stopped, also after a boot. Deletes the copies of instances that no longer exist.
 # Arguments: INSTANCE (see qnetd-instance.sh) and all instances of the arbiter.
 qnetd_instance "$1"
+# The server that this host has replaced may still be running. The Umpire of this host logs in from loopback.
+[ ! -e "$took_over" ] || [ "$(service_address)" = 127.0.0.1 ] || refuse standby_took_over 'it has taken over'
 remove_test_unit
 # The service knows which clusters need this host, but not what was edited by hand.
 clients=$(qnetd_count)

@@ -12,6 +12,8 @@ run_qnetd() {
   ln -sf "$1" "/etc/systemd/system/multi-user.target.wants/$qnetd_unit" ||
     refuse qnetd_not_started 'the link that starts it at boot cannot be created'
   systemctl reset-failed "$qnetd_unit" 2>/dev/null || true
+  # A job has chosen this host again, so an earlier take-over from it no longer counts.
+  [ ! -e /etc/umpire-guard/standby/replaced ] || rm -rf /etc/umpire-guard/standby
   waive_guard
   # It reads its certificate and its options only when it starts.
   restart_unit "$qnetd_unit"

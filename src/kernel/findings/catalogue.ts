@@ -14,6 +14,7 @@ import { COROSYNC_CONF } from './corosync-conf.ts';
 import type { Declaration, Sentences } from './declaration.ts';
 import { DEPARTURE } from './departure.ts';
 import { FAILOVER } from './failover.ts';
+import { STANDBY_COPY } from './standby-copy.ts';
 import { DEVICE_START } from './device-start.ts';
 import { FORCED_VOTES } from './forced-votes.ts';
 import { GUESTS } from './guests.ts';
@@ -54,6 +55,7 @@ export const SUBJECTS = {
   DEPARTURE,
   ARBITER,
   FAILOVER,
+  STANDBY_COPY,
   REDIRECTS,
   COROSYNC_CONF,
   NODE_COUNT,

@@ -52,6 +52,11 @@ export const CONFORMANCE = {
       standby_ready: { title: 'The standby can take over this qnetd' },
     },
   ),
+  standby_copy_ready: {
+    title: 'The standby has a copy of Umpire that it can restore',
+    remedy: 'The latest test failed, and `umpire status` says why. Correct that, then run `umpire add standby` again.',
+    see: ['how-to/second-server.md'],
+  },
   clients_verified: {
     title: 'Each connected client has authenticated with a certificate',
     remedy:

@@ -48,6 +48,7 @@ export const WORKER_LOOPS = {
   'replace-tunnel-keys': { every: 10 * SECOND_MS, runsIn: workersIf((config) => !!config.tunnels), log: 'records' },
   'revoke-deleted-nodes': { every: MINUTE_MS, runsIn: workers, log: 'records' },
   'compare-restored-hosts': { every: 10 * SECOND_MS, runsIn: workers, log: 'backups' },
+  'update-standby-copy': { every: MINUTE_MS, runsIn: workers, log: 'standby' },
 } as const satisfies Record<string, TimerEntry>;
 
 /** Their owners start and stop these, because they have a place in the order of the start or the shutdown. */

@@ -3,6 +3,7 @@ import { AlertsModule } from '../../alerts/alerts.module.ts';
 import { FreezeModule } from '../../changes/freeze/freeze.module.ts';
 import { JobsModule } from '../../changes/jobs.module.ts';
 import { DeliveryModule } from '../../delivery/delivery.module.ts';
+import { FailoverModule } from '../../failover/failover.module.ts';
 import { IncidentsModule } from '../../incidents/incidents.module.ts';
 import { ExposureModule } from '../exposure/exposure.module.ts';
 import { FleetController } from './fleet.controller.ts';
@@ -13,7 +14,7 @@ import { SummariseFleet } from './summarise-fleet.ts';
 import { WorkMetrics } from './work-metrics.ts';
 
 @Module({
-  imports: [JobsModule, FreezeModule, AlertsModule, IncidentsModule, DeliveryModule, ExposureModule],
+  imports: [JobsModule, FreezeModule, FailoverModule, AlertsModule, IncidentsModule, DeliveryModule, ExposureModule],
   controllers: [FleetController],
   providers: [FleetStore, SeriesStore, SummariseFleet, FleetMetrics, WorkMetrics],
 })

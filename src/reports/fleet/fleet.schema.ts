@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ALERT_SEVERITIES } from '../../alerts/rules/rule.ts';
 import { notificationsStateSchema } from '../../delivery/silence/silence.schema.ts';
+import { presentCopy, standbyCopySchema } from '../../failover/standby-copy.schema.ts';
 import { warning } from '../../kernel/finding.ts';
 import { iso, isoOrNull } from '../../kernel/time.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
@@ -64,6 +65,9 @@ export const fleetSummarySchema = resource('FleetSummary', {
     .describe('For how many clusters this version of Umpire has files to install. That opens no alert.'),
   alerts: z.object({ critical: count, error: count, warning: count, info: count }).describe('Open alerts by severity.'),
   notifications: notificationsStateSchema,
+  standbyCopy: standbyCopySchema
+    .nullable()
+    .describe('null for a customer’s token, and unless Umpire’s own server is an arbiter.'),
 });
 
 /** The total for each key; 0 for a key without items. */
@@ -118,6 +122,7 @@ export const presentFleet = ({
   supportDue,
   openAlerts,
   notifications,
+  standbyCopy,
 }: FleetSummary) => ({
   at: iso(at),
   needsAttention,
@@ -135,4 +140,5 @@ export const presentFleet = ({
   },
   alerts: totals(ALERT_SEVERITIES, openAlerts, (open) => open),
   notifications,
+  standbyCopy: standbyCopy && presentCopy(standbyCopy),
 });

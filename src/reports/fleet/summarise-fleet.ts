@@ -3,6 +3,8 @@ import type { Clock, Instant } from '../../kernel/time.ts';
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import { AlertsStore } from '../../alerts/alerts.store.ts';
 import { IncidentsStore } from '../../incidents/incidents.store.ts';
+import { OwnStandby } from '../../failover/own-standby.ts';
+import type { CopyStatus } from '../../failover/rules/copy-status.ts';
 import { FreezeStore } from '../../changes/freeze/freeze.store.ts';
 import { FindSilence, type NotificationsState } from '../../delivery/silence/find-silence.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
@@ -21,6 +23,8 @@ export interface FleetSummary extends FleetVotes {
   readonly supportDue: number;
   readonly openAlerts: readonly (readonly [AlertSeverity, number])[];
   readonly notifications: NotificationsState;
+  /** null for a customer, and unless Umpire's own server is an arbiter. */
+  readonly standbyCopy: CopyStatus | null;
   readonly needsAttention: boolean;
 }
 
@@ -33,6 +37,7 @@ export class SummariseFleet {
     private readonly incidents: IncidentsStore,
     private readonly freeze: FreezeStore,
     private readonly silence: FindSilence,
+    private readonly standby: OwnStandby,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
@@ -56,6 +61,7 @@ export class SummariseFleet {
       votes.counts.some(({ state, clusters }) => state !== 'ok' && clusters > 0) ||
       (instances ?? []).some(({ row }) => row?.state !== 'ok') ||
       jobs.some(({ state }) => state === 'frozen');
-    return { at, ...votes, instances, jobs, supportDue, openAlerts, notifications, needsAttention };
+    const standbyCopy = scope.kind === 'all' ? await this.standby.status() : null;
+    return { at, ...votes, instances, jobs, supportDue, openAlerts, notifications, standbyCopy, needsAttention };
   }
 }

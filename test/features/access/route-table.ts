@@ -158,6 +158,16 @@ export const ROUTES: Readonly<Record<string, Row>> = {
   }),
   'get /v1/arbiters/{id}/proofs': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/proofs`, { own: 404, msp: 200 }),
   'get /v1/arbiters/{id}/tests': read(({ arbiterId }) => `/v1/arbiters/${arbiterId}/tests`, { own: 404, msp: 200 }),
+  'post /v1/standby': admin('/v1/standby', {
+    body: (own) => ({
+      name: 'second',
+      address: 'second.example',
+      credentialId: own.credentialId,
+      hostKeyFingerprint: NODE_KEY,
+    }),
+    own: 403,
+    msp: 409,
+  }),
   'get /v1/backups': admin('/v1/backups', { own: 403, msp: 200 }),
   'post /v1/backups': admin('/v1/backups', { own: 403, msp: 409 }),
   'post /v1/restore': admin('/v1/restore', { own: 403, msp: 202 }),

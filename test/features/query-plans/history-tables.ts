@@ -45,6 +45,7 @@ const SMALL_TABLES: readonly string[] = [
   'conformance_results',
   'renewals',
   'arbiter_tests',
+  'standby_copies',
   'certificate_authorities',
   'rollovers',
   'revocation_lists',

@@ -20,9 +20,10 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'audit.checkpoints',
     'audit.proveConsistency',
   ],
-  'it takes a person’s own SSH key': ['addSigner', 'removeSigner', 'draft', 'storePermit'].map(
-    (verb) => `restrictions.${verb}`,
-  ),
+  'it takes a person’s own SSH key': [
+    ...['addSigner', 'removeSigner', 'draft', 'storePermit'].map((verb) => `restrictions.${verb}`),
+    'standby.add',
+  ],
   'another operation does the same': [
     'clusters.create',
     'clusters.delete',

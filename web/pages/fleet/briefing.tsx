@@ -11,6 +11,7 @@ import { umpire, type Briefing, type FleetSummary, type Watcher } from '../../se
 import type { StateName } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { incidentColumns } from '../incidents/incident-columns.tsx';
+import { Standby } from './standby-copy.tsx';
 
 const WATCHERS: Readonly<Record<Watcher['state'], readonly [StateName, string]>> = {
   heartbeat: ['ok', t('A watcher gets Umpire’s heartbeat.')],
@@ -72,13 +73,14 @@ const Due = ({
   </Section>
 );
 
-const Service = ({ backups, watcher }: Briefing) => {
+const Service = ({ backups, watcher, standbyCopy }: Briefing & Pick<FleetSummary, 'standbyCopy'>) => {
   if (!backups || !watcher) return null;
   const [state, sentence] = WATCHERS[watcher.state];
-  const isWell = backups.state === 'ok' && state !== 'warning';
+  const isWell = backups.state === 'ok' && state !== 'warning' && standbyCopy?.state !== 'failing';
   return (
     <Section title={t('Umpire itself')} {...(!isWell && { tone: 'risk', class: 'first' })}>
       <LastBackup of={backups} />
+      {standbyCopy && <Standby copy={standbyCopy} />}
       <p class="row">
         <State is={state}>{sentence}</State>
         {watcher.problem && <small lang="en">{watcher.problem}</small>}
@@ -101,7 +103,7 @@ export const WithBriefing = ({ children }: { children: ComponentChildren }) => {
       </div>
       {briefing && summary && (
         <div>
-          <Service {...briefing} />
+          <Service {...briefing} standbyCopy={summary.standbyCopy} />
           <Due {...briefing} supportFiles={summary.supportFiles} />
         </div>
       )}

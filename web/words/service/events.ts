@@ -75,6 +75,7 @@ export const MINOR_EVENTS = {
   'job.taken-over': 'Job taken over by another process',
   'step.started': 'Step started',
   'step.undo-started': 'Undo of a step started',
+  'standby-copy.requested': 'Copy of Umpire on a standby requested',
   'backup.requested': 'Backup requested',
   'restore.noticed': 'Restored database noticed',
   'restore.compared': 'Restored database compared with the hosts',

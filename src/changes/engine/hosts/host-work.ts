@@ -48,8 +48,9 @@ export class HostWork {
     id: string,
     hosts: readonly HostRef[],
     work: (sessionOf: SessionOf, ended: AbortSignal) => Promise<T>,
+    stop = new AbortController().signal,
   ): Promise<T | null> {
-    return this.underLease(kind, id, new AbortController().signal, (guard, signal) =>
+    return this.underLease(kind, id, stop, (guard, signal) =>
       this.connected(hosts, guard, signal, (sessionOf) => work(sessionOf, signal)),
     );
   }

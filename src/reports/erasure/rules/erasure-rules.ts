@@ -208,6 +208,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'check_requests', action: 'not-personal', because: 'only ids' },
   { table: 'leases', action: 'not-personal', because: 'only ids' },
   { table: 'arbiter_tests', action: 'keep', because: IN_FINDINGS },
+  { table: 'standby_copies', action: 'not-personal', because: 'data of the service itself' },
   { table: 'proofs', action: 'not-personal', because: 'only ids, times and serial numbers' },
   { table: 'restores', action: 'keep', because: IN_FINDINGS },
   { table: 'freezes', action: 'not-personal', because: 'data of the service itself' },

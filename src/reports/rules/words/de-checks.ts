@@ -23,6 +23,7 @@ export const DE_CHECKS = {
   runs_steadily: 'qnetd stürzt nicht wiederholt ab',
   split_decided: 'qnetd hat nur für eine Hälfte eines geteilten Testclusters gestimmt',
   old_hosts_harmless: 'Kein früherer Host mit derselben Adresse könnte wieder abstimmen',
+  standby_copy_ready: 'Der Ersatzhost hat eine Kopie von Umpire, die er wiederherstellen kann',
   standby_ready: 'Der Ersatzhost kann diesen qnetd übernehmen',
   tls_in_config: 'corosync.conf verlangt TLS für das Device',
   tls_in_corosync: 'corosync läuft mit verlangtem TLS',

@@ -24,6 +24,7 @@ export const FR_CHECKS = {
   runs_steadily: 'qnetd ne plante pas à répétition',
   split_decided: 'qnetd a voté pour une seule moitié d’un cluster de test scindé',
   old_hosts_harmless: 'Aucun ancien hôte de même adresse ne pourrait voter à nouveau',
+  standby_copy_ready: 'L’hôte de secours a une copie d’Umpire qu’il peut restaurer',
   standby_ready: 'L’hôte de secours peut reprendre ce qnetd',
   tls_in_config: 'corosync.conf fait exiger TLS par le device',
   tls_in_corosync: 'corosync tourne avec TLS exigé',

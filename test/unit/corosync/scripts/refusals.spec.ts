@@ -15,6 +15,7 @@ import { PACKAGE_TABLES } from './refusals/packages.ts';
 import { QNETD_TABLES } from './refusals/qnetd.ts';
 import { RESTORE_TABLES } from './refusals/restore.ts';
 import { TRACE, traced } from './refusals/sites.ts';
+import { STANDBY_TABLES } from './refusals/standby.ts';
 import { change, FENCE, file, type Case, type Effects, type Refusal, type Table } from './refusals/table.ts';
 import { TRUST_TABLES } from './refusals/trust.ts';
 import { WATCHDOG_TABLES } from './refusals/watchdogs.ts';
@@ -28,6 +29,7 @@ const TABLES: readonly Table[] = [
   ...ALONE_TABLES,
   ...WATCHDOG_TABLES,
   ...QNETD_TABLES,
+  ...STANDBY_TABLES,
   ...FIREWALL_TABLES,
   ...DATABASE_TABLES,
   ...CERTIFICATE_TABLES,

@@ -4,5 +4,8 @@ import { WebhookTargets } from '../../../../src/platform/webhook/webhook-target.
 
 export const targetsWith = (webhookAllow: readonly string[], resolve: Network['resolve']): WebhookTargets => {
   const settings = { webhookAllow, customerRanges: { allow: [], deny: [] }, publicUrl: null, tunnels: null };
-  return new WebhookTargets(new OutgoingGuard(settings, { resolve, interfaces: () => [] }), webhookAllow);
+  return new WebhookTargets(
+    new OutgoingGuard(settings, { resolve, interfaces: () => [], ttlOf: () => Promise.resolve(null) }),
+    webhookAllow,
+  );
 };

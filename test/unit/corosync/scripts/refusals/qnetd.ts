@@ -180,6 +180,7 @@ export const QNETD_TABLES: readonly Table[] = [
     run: change(SCRIPTS.parkInstance, [5410, 5410]),
     does: [stop(INSTANCE), TEMPLATE, stop(STOCK)],
     cases: [
+      ['the standby has taken over', 'standby_took_over', file('/var/lib/umpire-standby/took-over')],
       ['the standby has a client', 'standby_in_use', clientCount(1)],
       ['the standby does not count its clients', 'standby_in_use', silent],
       ['qnetd does not stop', 'qnetd_not_stopped', keepsRunning],

@@ -6,8 +6,8 @@ const words = (text: string): string[] => text.trim().split(/\s+/);
 
 /** These work only on the files that they are given, so the machine's own are used. */
 const REAL = words(`
-  awk base64 basename cat certutil chmod cksum cmp comm cp crlutil cut date dd dirname env find flock grep head ln ls mkdir mkfifo mktemp
-  mv od paste perl readlink rm rmdir sed sh sha256sum shuf sort stat sync tail timeout touch tr truncate uniq`);
+  awk base64 basename cat certutil chmod cksum cmp comm cp crlutil cut date dd dirname env find flock grep gzip head install ln ls mkdir mkfifo mktemp
+  mv od paste perl readlink rm rmdir sed seq sh sha256sum shuf sort stat sync tail timeout touch tr truncate uniq`);
 
 /** See programs.sh. */
 const REPLACED = words(`

@@ -1,0 +1,113 @@
+import { spawnSync } from 'node:child_process';
+import { accessSync, constants, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { Umpire } from '../../../client/umpire.ts';
+import { COPY_DIRECTORY } from '../../kernel/standby-copy.ts';
+import { EXIT, Stop } from '../exit.ts';
+import { SYSTEMD_SERVICE } from '../installed/service.ts';
+import { installedSettingsText, localUrlOf, valuesIn } from '../installed/settings.ts';
+import { runLocal } from '../local.ts';
+import { ownHeaders } from '../sign-in/service-login.ts';
+import type { Terminal } from '../terminal/terminal.ts';
+
+/* The second half of a take-over: the backup becomes the database of this server. */
+
+export interface RecordFlags {
+  readonly keyFile?: string;
+  readonly withoutKey?: boolean;
+  readonly backup?: string;
+}
+
+const KEY_TEXT = /^[A-Za-z0-9+/]{43}=$/;
+const ENTERED_KEY = join(COPY_DIRECTORY, 'entered-key');
+
+const HOW_TO_GO_ON = `The votes do not need it, but nobody watches them until you run:
+  sudo umpire take-over --old-host-is-off --key-file FILE
+If no copy of /etc/umpire-kek exists any more, see /manual/how-to/second-server#if-the-key-file-is-lost`;
+
+const isReadable = (path: string): boolean => {
+  try {
+    accessSync(path, constants.R_OK);
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+/** @param keyFile empty for a key file that is on this server already @returns false if it is not the right one */
+const restoreWith = async (keyFile: string, { withoutKey, backup }: RecordFlags): Promise<boolean> => {
+  const flags = withoutKey ? ['--without-key'] : [];
+  const exitCode = await runLocal([
+    'restore-copy',
+    ...flags,
+    '--',
+    keyFile && resolve(keyFile),
+    backup ? resolve(backup) : '',
+  ]);
+  if (exitCode === EXIT.yes || exitCode === EXIT.usage) return exitCode === EXIT.yes;
+  const advice = `The votes continue. Fix that, or choose another file of ${COPY_DIRECTORY}/backups with --backup, and run this again.`;
+  throw new Stop(EXIT.no, 'failed', advice);
+};
+
+/** A pasted key must not be in a list of arguments. */
+const restoreWithText = async (text: string, flags: RecordFlags): Promise<boolean> => {
+  writeFileSync(ENTERED_KEY, text, { mode: 0o600 });
+  try {
+    return await restoreWith(ENTERED_KEY, flags);
+  } finally {
+    rmSync(ENTERED_KEY, { force: true });
+  }
+};
+
+/** @param given a path, or the key itself @returns why it did not work; null if it did */
+const tryKey = async (given: string, flags: RecordFlags): Promise<string | null> => {
+  const isKey = KEY_TEXT.test(given);
+  // What was typed may be a damaged key, so it is not repeated.
+  if (!isKey && !isReadable(given)) return 'That is neither a file that can be read, nor a key.';
+  const isRestored = await (isKey ? restoreWithText(given, flags) : restoreWith(given, flags));
+  return isRestored ? null : 'That is not the key file of the first server.';
+};
+
+/** @throws Stop without the key file */
+export const restoreRecords = async (terminal: Terminal, flags: RecordFlags): Promise<void> => {
+  // The settings of the installed service count, whatever this shell or its directory has.
+  process.chdir('/');
+  for (const name of ['UMPIRE_DATA', 'DATABASE_URL', 'UMPIRE_KEK_FILE']) Reflect.deleteProperty(process.env, name);
+  if (flags.keyFile === undefined && (await restoreWith('', flags))) return;
+  const ask = async (): Promise<string> =>
+    terminal.canAsk
+      ? terminal.ask(
+          'Type the path of the first server’s key file, or paste the key. Nothing is shown, and Enter stops:',
+          { isSecret: true },
+        )
+      : '';
+  for (let given = flags.keyFile ?? (await ask()); given !== ''; given = await ask()) {
+    const problem = await tryKey(given, flags);
+    if (problem === null) return;
+    terminal.say(problem);
+  }
+  throw new Stop(EXIT.no, 'key_needed', `The records need the key file. ${HOW_TO_GO_ON}`);
+};
+
+/** The admin token is that of the first server now, so the login that the installation has saved is replaced. */
+const signIn = (url: string, token: string): void => {
+  const login = [process.execPath, process.argv[1] ?? '', 'login', '--context', 'local', url];
+  const user = process.env['SUDO_USER'] ?? 'root';
+  const [program = '', ...args] =
+    user === 'root' ? login : ['runuser', '-u', user, '--', 'env', '-u', 'XDG_CONFIG_HOME', ...login];
+  spawnSync(program, args, { input: `${token}\n` });
+};
+
+/** @returns a client that is signed in as its administrator */
+export const startService = async (): Promise<Umpire> => {
+  const isRunning = spawnSync('systemctl', ['-q', 'is-active', 'umpire']).status === 0;
+  if (!isRunning && !(await SYSTEMD_SERVICE.restart())) {
+    const advice =
+      'Umpire does not start. The votes continue. Correct its settings with "sudo umpire set", and run this again.';
+    throw new Stop(EXIT.no, 'failed', `${SYSTEMD_SERVICE.lastLogLines()}\n${advice}`);
+  }
+  const values = valuesIn(installedSettingsText() ?? '');
+  const login = { url: localUrlOf(values), token: values['UMPIRE_ADMIN_TOKEN'] ?? '' };
+  signIn(login.url, login.token);
+  return new Umpire({ ...login, headers: ownHeaders(), retries: 3 });
+};
