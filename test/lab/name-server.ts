@@ -24,10 +24,10 @@ export class NameServer {
   }
 
   /** From now on it knows only these names. */
-  async publishAll(addresses: Readonly<Record<string, string>>): Promise<void> {
+  async publishAll(addresses: Readonly<Record<string, string>>, ttlSeconds = 0): Promise<void> {
     const lines = Object.entries(addresses).map(([name, address]) => `${address} ${name}\n`);
     await this.host.writeFile(ZONE, lines.join(''));
-    await this.start();
+    await this.start(ttlSeconds);
   }
 
   async powerOn(): Promise<void> {
@@ -35,8 +35,8 @@ export class NameServer {
     await this.start();
   }
 
-  private async start(): Promise<void> {
-    const dnsmasq = `dnsmasq --user=nobody --no-resolv --no-hosts --addn-hosts=${ZONE} --local=/#/`;
+  private async start(ttlSeconds = 0): Promise<void> {
+    const dnsmasq = `dnsmasq --user=nobody --no-resolv --no-hosts --addn-hosts=${ZONE} --local=/#/ --local-ttl=${ttlSeconds}`;
     await this.host.run(`systemctl stop dns 2>/dev/null; systemd-run -q --collect -u dns -p Type=forking ${dnsmasq}`);
   }
 }

@@ -4,6 +4,47 @@ import type { SafetyPromise } from './promise.ts';
 export const RECOVERY: readonly SafetyPromise[] = [
   {
     never:
+      '**Need the first server, its database or the key file to bring the votes back.** A [standby](../how-to/second-server.md) starts every qnetd with one command. It never does so by itself, or while the first server answers, and that server starts nothing when it boots again.',
+    invariants: [46],
+    proofs: [
+      ['unit/corosync/scripts/take-over.spec.ts', 'the votes of a take-over'],
+      ['unit/corosync/scripts/take-over.spec.ts', 'the first server at its boot'],
+      ['e2e/second-server.spec.ts', 'starts nothing by itself when the first server has no power'],
+      ['e2e/second-server.spec.ts', 'brings the votes back without the first server, its database or the key file'],
+    ],
+    more: [
+      ['e2e/take-over-faults.spec.ts', 'has exactly one arbiter if the first server gets its power'],
+      ['e2e/take-over-faults.spec.ts', 'never has two arbiters if it is killed'],
+    ],
+    mutations: [
+      {
+        what: 'takes over although the first server answers',
+        file: 'src/corosync/scripts/take-over-votes.sh',
+        from: '! sshd_answers || refuse',
+        to: 'true || refuse',
+      },
+      {
+        what: 'needs the key file for the votes',
+        file: 'src/corosync/scripts/take-over-votes.sh',
+        from: '[ -L "$qnetd_database" ] ||',
+        to: '[ -L "$qnetd_database" ] && [ -e "$copy/key" ] ||',
+      },
+      {
+        what: 'does not tell the first server of the take-over',
+        file: 'src/corosync/scripts/take-over-votes.sh',
+        from: '644 took-over',
+        to: '644 standby',
+      },
+      {
+        what: 'lets the replaced server start',
+        file: 'src/corosync/scripts/ask-standby.sh',
+        from: 'took-over) remember_replacement; break ;;',
+        to: 'took-over) break ;;',
+      },
+    ],
+  },
+  {
+    never:
       '**Leave the last node without a way to get quorum.** A person at its console can [run it alone](../how-to/run-alone.md), without Umpire and without the arbiter. It gets its device back by itself when the other nodes have joined.',
     invariants: [39],
     proofs: [

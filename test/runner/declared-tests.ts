@@ -11,7 +11,7 @@ export interface DeclaredTest {
 }
 
 /** Functions that declare a suite which CI runs. Tests inside any other function do not count as running. */
-const SUITES = ['describe', 'describeWorld', 'onEachDatabase', 'onEachDatabasePreferringPostgres'];
+const SUITES = ['describe', 'describeWorld', 'describeManual', 'onEachDatabase', 'onEachDatabasePreferringPostgres'];
 /** Skipped only where no lab can start, which fails in CI. */
 const IN_A_LAB = 'describe.skipIf(labObstacle() !== null)';
 const MODIFIERS = ['each', 'for', 'concurrent'];
@@ -31,7 +31,7 @@ const testsIn = (node: ts.Node, outer: DeclaredTest): DeclaredTest[] => {
     const [name = '', ...modifiers] = calleeOf(node.expression);
     const title = node.arguments[0];
     const rest = node.arguments.slice(1).filter((argument) => !ts.isNumericLiteral(argument));
-    const options = name === 'describeWorld' ? [] : rest.slice(0, -1);
+    const options = ['describeWorld', 'describeManual'].includes(name) ? [] : rest.slice(0, -1);
     const isPlain = modifiers.every((modifier) => MODIFIERS.includes(modifier)) && options.every(selectsNothing);
     const inner = {
       titles: [...outer.titles, ts.isStringLiteralLike(title) ? title.text : title.getText().slice(1, -1)],

@@ -31,8 +31,14 @@ export class Manual {
   }
 
   /** Saves the Debian package in the reader's home, under the name that the manual uses. */
-  async copyDebianPackage(): Promise<void> {
-    await this.server.run(['cp', await copyDebianPackageTo(this.server), `/home/${READER}/umpire_1.1.0_amd64.deb`]);
+  async copyDebianPackage(server = this.server): Promise<void> {
+    await server.run(['cp', await copyDebianPackageTo(server), `/home/${READER}/umpire_1.1.0_amd64.deb`]);
+  }
+
+  /** The same person on another server. */
+  async readerOn(server: LabHost): Promise<Reader> {
+    await server.run(PREPARE_SERVER, { input: readFileSync(this.lab.privateKey) });
+    return new Reader(server, []);
   }
 
   /** What the tutorial leaves behind, but with an arbiter on a host of its own. */
@@ -63,7 +69,7 @@ const PREPARE_SERVER = `set -e
 
 /** A suite that runs every command of its pages as it is printed there, and fails if it has left one out. */
 export const describeManual = (suite: ManualSuite, serverName: string, body: (manual: Manual) => void): void => {
-  describe.skipIf(labObstacle() !== null)(`The manual: ${PAGES_OF_SUITE[suite].join(', ')}`, () => {
+  describe.skipIf(labObstacle() !== null)(`The manual: ${PAGES_OF_SUITE[suite].join(', ') || suite}`, () => {
     const manual = new Manual();
     beforeAll(async () => {
       manual.lab = await Lab.attach();

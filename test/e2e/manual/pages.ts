@@ -21,6 +21,8 @@ export const PAGES_OF_SUITE = {
   'manual-routers': ['routers'],
   'manual-containers': ['containers'],
   'manual-restrict': ['restrict'],
+  'second-server': ['second-server', 'lost-server'],
+  'take-over-faults': [],
   'run-alone': ['run-alone'],
   guests: ['guests'],
 } as const;

@@ -10,6 +10,13 @@ const UNITS = { clusters: ['duo:2'], otherHosts: ['standby', 'shared', 'containe
 
 const APT = { clusters: ['duo:2'], prepare: () => releasedTree('1.1.0').then(debianPackage), minutes: 9 };
 
+const TWO_SERVERS = {
+  arbiter: 'fresh',
+  otherHosts: ['second', 'dns'],
+  extraPackages: NAME_SERVER_PACKAGES,
+  prepare: debianPackage,
+} as const;
+
 export const MANUAL: Worlds = {
   'manual-clusters': {
     clusters: [ACME_PVE, 'bakery=bakery-pve:2:pve', 'works=works-pve:3:pve', 'ha:2:sbd'],
@@ -49,6 +56,8 @@ export const MANUAL: Worlds = {
   tutorial: { clusters: [ACME_PVE], arbiter: 'fresh', prepare: debianPackage, minutes: 2 },
   'command-line': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', spareArbiter: true, minutes: 3, isQuick: true },
   'one-server': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 3 },
+  'second-server': { ...TWO_SERVERS, clusters: [ACME_PVE, 'dental=dental-pve:2:nat'], minutes: 7, isQuick: true },
+  'take-over-faults': { ...TWO_SERVERS, clusters: [ACME_PVE], minutes: 18 },
   'sshd-settings': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 3 },
   units: { ...UNITS, arbiter: 'fresh' },
   'units-debian-13': { ...UNITS, arbiter: 'fresh:trixie' },

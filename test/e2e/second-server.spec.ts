@@ -1,0 +1,193 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { PROJECT } from '../machine/build.ts';
+import { hasVote, neverAtBoth, runningQnetds, untilVoted } from './arbiter-life.ts';
+import { describeManual } from './manual/describe-manual.ts';
+import type { Reader } from './manual/reader.ts';
+import { COPY, LONG, NAME, pastingOn, stateOfUmpire, TwoServers } from './two-servers.ts';
+import { STRICTNESS } from './world.ts';
+import { refusedBy } from './wrong-host.ts';
+
+const README = readFileSync(join(PROJECT, 'README.md'), 'utf8');
+const inReadme = (beginning: string): string =>
+  new RegExp(`^\\$ (${beginning}.*?)( +#.*)?$`, 'm').exec(README)?.[1] ?? 'false';
+
+const TAKE_OVER = 'sudo umpire take-over --old-host-is-off';
+const MAIL_PASSWORD = 'only-the-first-server-knows-this';
+
+describeManual('second-server', 'arbiter', (manual) => {
+  const servers = new TwoServers(manual);
+  let onSecond: Reader;
+  let key = '';
+  const nodesOf = (...clusters: string[]) => clusters.flatMap((name) => manual.lab.cluster(name).nodes);
+
+  it('is set up as in the README', async () => {
+    const { reader } = manual;
+    await servers.startDns();
+    await manual.copyDebianPackage();
+    await reader.types(inReadme('sudo apt install'));
+    await reader.types(inReadme('sudo umpire install'));
+    await reader.types(inReadme('umpire onboard'));
+  });
+
+  it('has a restricted site behind a router, a redirect, a firewall and a secret setting', async () => {
+    const { lab, reader } = manual;
+    await reader.types('umpire invite --customer Dental', { meanwhile: pastingOn(nodesOf('dental')) });
+    const outside = await lab.site('dental').outsideAddress();
+    await reader.types(`umpire redirect ${NAME} --customer Dental --from ${outside} --port 80`);
+    await reader.types('umpire reconcile dental-pve');
+    await reader.types(`umpire firewall ${NAME} --customer ACME`);
+    await reader.types("ssh-keygen -q -t ed25519 -N '' -C anna -f .ssh/anna");
+    await reader.types('umpire restrict dental-pve');
+    await reader.types('umpire window --all --close');
+    await servers.first.run(`umask 077; echo ${MAIL_PASSWORD} >/etc/umpire-mail && chown umpire /etc/umpire-mail`);
+    const mail = 'UMPIRE_SMTP_URL=smtp://anna@127.0.0.1:2525 UMPIRE_MAIL_FROM=umpire@msp.example';
+    await reader.types(`sudo umpire set ${mail} UMPIRE_SMTP_PASSWORD_FILE=/etc/umpire-mail`);
+    key = await servers.first.readFile('/etc/umpire-kek');
+    expect(await reader.sees('umpire status')).toContain('No standby has a copy of Umpire');
+  });
+
+  it('refuses a server without the package, and one whose Umpire has data', async () => {
+    const { reader } = manual;
+    const add = inReadme('umpire add standby');
+    onSecond = await manual.readerOn(servers.second);
+    expect(await reader.types(add, { exitCode: 1 })).toContain('Umpire is not installed');
+    await manual.copyDebianPackage(servers.second);
+    await onSecond.types(reader.takes('second-server', 'sudo apt install'));
+    await onSecond.types('umpire add customer Other');
+    expect(await reader.types(add, { exitCode: 1 })).toContain('its Umpire has data (customers: 1,');
+    expect(await stateOfUmpire(servers.second)).toBe('active');
+    expect(await servers.second.readFile('/root/.ssh/authorized_keys')).not.toContain('umpire-');
+    expect(await reader.types('umpire arbiters')).not.toContain('second');
+    await onSecond.types('umpire erase Other --yes');
+  });
+
+  it('gets a standby that has no secret of the settings, and no key file', async () => {
+    const { reader } = manual;
+    await servers.pointNameAt(servers.first, 3600);
+    const added = await reader.follows('second-server', 'umpire add standby');
+    expect(added).toMatch(/cached for 60 minutes[^]*second.msp.example is ready[^]*does not have the key file/);
+    expect(added).not.toMatch(/cannot ask|does not reach/);
+    await servers.pointNameAt(servers.first);
+    expect(await reader.follows('second-server', 'umpire status')).toMatch(/is ready. Its copy of Umpire is .* old/);
+    expect(await stateOfUmpire(servers.second)).toBe('inactive');
+    expect(await runningQnetds(servers.second)).toBe(0);
+    const token = /UMPIRE_ADMIN_TOKEN=(.*)/.exec(await servers.first.readFile('/etc/umpire.env'))?.[1] ?? '';
+    const input = [key.trim(), token, MAIL_PASSWORD, btoa(MAIL_PASSWORD).slice(0, 30)].join('\n');
+    const found = await servers.second.run('grep -rlFf - /etc /var/lib/umpire* /var/backups', {
+      input,
+      allowFailure: true,
+    });
+    expect(found).toMatchObject({ exitCode: 1, stdout: '' });
+  });
+
+  it('does not take over while the first server answers, or without the confirmation (invariant 32)', async () => {
+    expect(await onSecond.types('sudo umpire take-over', { exitCode: 2 })).toContain('--old-host-is-off');
+    expect(await onSecond.types(TAKE_OVER, { exitCode: 1 })).toContain('The first server still answers');
+    expect(await runningQnetds(servers.second)).toBe(0);
+  });
+
+  it('starts nothing by itself when the first server has no power (invariant 46)', async () => {
+    await servers.first.powerOff();
+    for (const node of nodesOf('pve', 'dental')) await expect.poll(() => hasVote(node), LONG).toBe(false);
+    expect(await runningQnetds(servers.second)).toBe(0);
+    expect(await stateOfUmpire(servers.second)).toBe('inactive');
+  });
+
+  it('brings the votes back without the first server, its database or the key file (invariant 46)', async () => {
+    await servers.second.run(`mv ${COPY}/backups /root/backups`);
+    const said = await onSecond.types(manual.reader.takes('lost-server', 'sudo umpire take-over'), {
+      exitCode: 1,
+      meanwhile: async (running) => {
+        await running.says(/2 of 2 qnetds are running[^]*does not point here yet[^]*0 of 4 nodes/);
+        // Nodes still dial it, and its boot guard sees nothing wrong with the name.
+        await neverAtBoth(servers.first, servers.second, () => servers.bootFirst());
+        await servers.expectFirstStopped();
+        await servers.pointNameAt(servers.second);
+        await running.answer(/Enter stops:/, '');
+      },
+    });
+    expect(said).toMatch(/4 of 4 nodes connected[^]*--key-file FILE/);
+    await untilVoted(nodesOf('pve', 'dental'));
+    expect((await servers.second.run('nft list tables')).stdout).toMatch(/umpire_qnetd_5410/);
+    expect(await manual.voteSourceOf('dental')).toBe(`${NAME}:80`);
+    expect(await stateOfUmpire(servers.second)).toBe('inactive');
+    await servers.second.run(`mv /root/backups ${COPY}/backups`);
+  });
+
+  it('restores the records and the settings with the key file, and costs no vote meanwhile', async () => {
+    const pids = async () => (await servers.second.run('pgrep -x corosync-qnetd')).stdout;
+    const before = await pids();
+    const said = await onSecond.types(TAKE_OVER, {
+      meanwhile: async (running) => {
+        await running.answer(/Enter stops:/, '/etc/umpire-kek');
+        await running.answer(/not the key file of the first server[^]*Enter stops:/, key.trim());
+      },
+    });
+    expect(said).toMatch(/clusters: 2[^]*This server has taken over/);
+    expect(said).not.toMatch(/could not be compared|umpire rebuild|umpire promote/);
+    expect(said).not.toContain(key.trim());
+    expect(await pids()).toBe(before);
+    expect(await servers.second.readFile('/etc/umpire-mail')).toBe(`${MAIL_PASSWORD}\n`);
+    const status = manual.reader.takes('lost-server', 'umpire status');
+    await expect.poll(() => onSecond.sees(status), LONG).toMatch(/All 2 clusters are ok[^]*No standby has a copy/);
+    for (const node of nodesOf('pve')) await expect.poll(() => refusedBy(node), LONG).toBe(1);
+    expect(await onSecond.types('umpire arbiters')).not.toContain('second.msp.example');
+    const { items } = JSON.parse(await onSecond.types('umpire api GET incidents | cat'));
+    expect(JSON.stringify(items)).not.toMatch(/arbiter_replaced|host_key/);
+    expect(await onSecond.types(TAKE_OVER)).toContain('This server has taken over');
+  });
+
+  it('lets a cluster survive the death of a node', async () => {
+    const { lab } = manual;
+    const sampler = lab.sampler(['dental']);
+    await sampler.start();
+    await lab.host('dental-2').powerOff();
+    const quorum = async () =>
+      (await lab.host('dental-1').run('corosync-quorumtool -s', { allowFailure: true })).stdout;
+    await expect.poll(quorum, LONG).toMatch(/Nodes: +1\n[^]*Quorate: +Yes/);
+    (await sampler.stop()).assertNeverInquorate({ ...STRICTNESS, nodes: ['dental-1'] });
+    await lab.host('dental-2').powerOn();
+    await untilVoted(nodesOf('dental'));
+  });
+
+  it('renews certificates, also of the restricted site', async () => {
+    const serials = () =>
+      Promise.all(
+        nodesOf('pve', 'dental').map(async (node) => {
+          const list = `certutil -L -d /etc/corosync/qdevice/net/nssdb -n 'Cluster Cert' -a`;
+          return (await node.run(list)).stdout;
+        }),
+      );
+    const before = await serials();
+    await onSecond.types('umpire wait dental-pve --for ok');
+    for (const cluster of ['acme-pve', 'dental-pve']) await onSecond.types(`umpire rotate ${cluster}`);
+    expect((await serials()).filter((certificate) => before.includes(certificate))).toEqual([]);
+    await untilVoted(nodesOf('pve', 'dental'));
+  });
+
+  it('makes the first server the new standby, with one command', async () => {
+    expect(await manual.reader.sees('umpire status')).toContain('The standby has taken over from this server');
+    await neverAtBoth(servers.first, servers.second, async () => {
+      const added = await onSecond.types('umpire add standby root@first.msp.example');
+      expect(added).toMatch(/first.msp.example is ready[^]*has the key file/);
+    });
+    await servers.first.powerOff();
+    await servers.bootFirst();
+    await servers.expectFirstStopped();
+  });
+
+  it('goes back to the first server in the same way', { tags: ['thorough'] }, async () => {
+    await servers.second.powerOff();
+    await servers.pointNameAt(servers.first);
+    expect(await manual.reader.types(TAKE_OVER)).toMatch(/4 of 4 nodes connected[^]*This server has taken over/);
+    await untilVoted(nodesOf('pve', 'dental'));
+    await servers.second.powerOn();
+    await servers.second.run('systemctl is-system-running --wait', { allowFailure: true, timeoutMs: LONG.timeout });
+    expect(await runningQnetds(servers.second)).toBe(0);
+    expect(await manual.reader.types('umpire add standby root@second.msp.example')).toContain('is ready');
+    await expect.poll(() => manual.reader.sees('umpire status'), LONG).toContain('All 2 clusters are ok');
+    await untilVoted(nodesOf('pve', 'dental'));
+  });
+});
