@@ -82,7 +82,9 @@ export class UpdateCopy implements BeforeApplicationShutdown {
     const copy = { ...pair.copy, ...outcome };
     if (stop.aborted || JSON.stringify(copy) === JSON.stringify(pair.copy)) return;
     await this.database.write((tx) => this.copies.update(tx, copy));
-    if (copy.finding?.code !== pair.copy.finding?.code) this.results.announce(pair.arbiter.id);
+    // A repeated request has cleared the failure that the checks of the arbiter may still have.
+    const isNews = pair.copy.testedAt === null || copy.finding?.code !== pair.copy.finding?.code;
+    if (isNews) this.results.announce(pair.arbiter.id);
   }
 
   private failed(finding: Finding | undefined): Outcome {

@@ -33,7 +33,7 @@ const inviteSite = async (lab: Lab): Promise<void> => {
   for (const [at, node] of lab.cluster('s1').nodes.entries()) await node.run(['bash', '-c', lines[at] ?? 'false']);
   await umpire(lab.arbiter, 'invite --customer s1 --yes');
   await lab.arbiter.run("ssh-keygen -q -t ed25519 -N '' -C anna -f /root/.ssh/anna");
-  await umpire(lab.arbiter, 'restrict s1 --yes');
+  await umpire(lab.arbiter, 'restrict --customer s1 --yes');
   await umpire(lab.arbiter, 'window --all --close --yes');
 };
 

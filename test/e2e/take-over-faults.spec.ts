@@ -90,13 +90,15 @@ describeManual('take-over-faults', 'arbiter', (manual) => {
   });
 
   it('notices a standby whose Umpire is too old for the backup', async () => {
+    const atOnce = 'enabled:=true severity=warning afterSeconds:=0 resolveAfterSeconds:=0';
+    await manual.reader.types(`umpire api PUT alert-rules/standby_not_ready ${atOnce}`);
     const newest = `${COPY}/backups/$(cat ${COPY}/newest)`;
     const addMigration = `new (require('node:sqlite').DatabaseSync)(process.argv[1]).exec("INSERT INTO migrations (timestamp, name) VALUES (1, 'Later')")`;
     await servers.second.run(['sh', '-c', `${RELEASE}/node -e "$0" ${newest}`, addMigration]);
     // As after a change of its version.
     await servers.second.run(`ln -sfn "$(readlink ${RELEASE})/" ${RELEASE}`);
     await expect.poll(status, LONG).toMatch(/is not ready[^]*is\s+too\s+old\s+for\s+the\s+backup/);
-    await expect.poll(status, LONG).toContain('the standby could not take over');
+    await expect.poll(status, LONG).toContain('has a standby that could not take over');
 
     const version = `${RELEASE}/package.json`;
     await servers.second.run(
