@@ -52,11 +52,11 @@ describeManual('second-server', 'arbiter', (manual) => {
     const { reader } = manual;
     const add = inReadme('umpire add standby');
     onSecond = await manual.readerOn(servers.second);
-    expect(await reader.types(add, { exitCode: 1 })).toContain('Umpire is not installed');
+    expect(await reader.types(add, { exitCode: 1 })).toContain('standby_not_installed');
     await manual.copyDebianPackage(servers.second);
     await onSecond.types(reader.takes('second-server', 'sudo apt install'));
     await onSecond.types('umpire add customer Other');
-    expect(await reader.types(add, { exitCode: 1 })).toContain('its Umpire has data (customers: 1,');
+    expect(await reader.types(add, { exitCode: 1 })).toMatch(/has data \(customers: 1,[^]*\[standby_has_data\]/);
     expect(await stateOfUmpire(servers.second)).toBe('active');
     expect(await servers.second.readFile('/root/.ssh/authorized_keys')).not.toContain('umpire-');
     expect(await reader.types('umpire arbiters')).not.toContain('second');

@@ -97,8 +97,11 @@ describeManual('take-over-faults', 'arbiter', (manual) => {
     await servers.second.run(['sh', '-c', `${RELEASE}/node -e "$0" ${newest}`, addMigration]);
     // As after a change of its version.
     await servers.second.run(`ln -sfn "$(readlink ${RELEASE})/" ${RELEASE}`);
-    await expect.poll(status, LONG).toMatch(/is not ready[^]*is\s+too\s+old\s+for\s+the\s+backup/);
+    await expect
+      .poll(status, LONG)
+      .toMatch(/is not ready[^]*is\s+too\s+old\s+for\s+the\s+backup[^]*\[standby_too_old\]/);
     await expect.poll(status, LONG).toContain('has a standby that could not take over');
+    expect(await manual.reader.sees(`umpire conformance ${NAME}`)).toContain('standby_copy_ready');
 
     const version = `${RELEASE}/package.json`;
     await servers.second.run(

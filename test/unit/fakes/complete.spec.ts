@@ -20,6 +20,7 @@ const WITHOUT_CASE = [
   'look-conformance-node.sh',
   'look-guests.sh',
   'look-journal.sh',
+  'look-traces.sh',
 ];
 
 /** Every changing script can give these, in change.sh. */

@@ -15,7 +15,7 @@ import type { ReportDocument } from '../../../../src/reports/rules/document.ts';
 import { certificates, configuration, jobs, report, reports } from './world.ts';
 import { OLD_HOST_CHECK } from '../../../../src/conformance/rules/old-host-check.ts';
 import { REVOCATION_CHECK } from '../../../../src/conformance/rules/revocation-check.ts';
-import { TEST_CHECKS } from '../../../../src/conformance/rules/test-checks.ts';
+import { COPY_CHECK, TEST_CHECKS } from '../../../../src/conformance/rules/test-checks.ts';
 
 const figures = ({ summary }: ReportDocument): Record<string, unknown> =>
   Object.fromEntries(summary.map(({ key, value }) => [key, value]));
@@ -135,6 +135,7 @@ describe('a conformance report', () => {
       ...ARBITER_CHECKS,
       ...INSTANCE_CHECKS,
       ...Object.values(TEST_CHECKS),
+      COPY_CHECK,
       OLD_HOST_CHECK,
       REVOCATION_CHECK,
       ...NODE_CHECKS,
