@@ -50,6 +50,7 @@ export const REQUESTS: Readonly<Record<string, object>> = {
   NewFreeze: { reason: 'Network maintenance in Frankfurt (Anna)' },
   NewInvitation: { customerId, nodes: 2 },
   NewJob: { kind: 'onboard', clusterId, dryRun: true },
+  NewStandby: { name: 'second', address: '192.0.2.3', credentialId, hostKeyFingerprint: fingerprint },
   NewJumpHost: { name: 'bastion', customerId, address: '198.51.100.20', credentialId, hostKeyFingerprint: fingerprint },
   MailRecipientChange: { monthlyTest: true },
   NewMailRecipient: { address: 'noc@msp.example' },

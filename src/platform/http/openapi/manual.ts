@@ -64,6 +64,7 @@ export const NOUNS: Readonly<Record<string, string>> = {
   tokens: 'Access for people and programs.',
   refusedSubjects: 'Users of your identity provider who are blocked here.',
   freeze: 'The emergency stop for all jobs.',
+  standby: 'The second server, which can take over from the one that runs Umpire.',
   backups: 'The regular backups of the database.',
   restore: 'Catching up with the hosts after a backup was restored.',
   sealing: 'The keys that encrypt stored secrets.',
