@@ -75,10 +75,12 @@ export class ProcessReadings {
 
   /**
    * Resolves once all that is new in the readings, and the resulting states, are durable.
-   * @throws whatever the database throws; then none of the readings is stored
+   * @throws whatever the database throws; then none of the readings is stored, except perhaps those of arbiters
    */
-  run(readings: readonly NewReading[]): Promise<void> {
-    return this.enqueue({ readings, clusterIds: [] });
+  async run(readings: readonly NewReading[]): Promise<void> {
+    // A job reads an arbiter together with nodes. If that reading waited with theirs, it would later replace a newer one.
+    const parts = Map.groupBy(readings, ({ source }) => source.kind === 'arbiter').values();
+    await Promise.all([...parts].map((part) => this.enqueue({ readings: part, clusterIds: [] })));
   }
 
   /** Evaluates clusters again whose readings have not changed, because their registration changed or their views expired. */

@@ -25,6 +25,16 @@ it('stores the reading of an arbiter before a backlog of readings of nodes', asy
   expect(stored.indexOf('arbiter')).toBeLessThan(100);
 });
 
+it('does not replace the view of an arbiter with an older one that a job has read during such a backlog', async () => {
+  const ofNode = await saying(1);
+  const ofJob = [await saying('arbiter'), ofNode];
+  app.clock.advance(SECOND_MS);
+  const later = await saying('arbiter');
+  await Promise.all([...Array.from({ length: 600 }, () => keep(ofNode)), keep(...ofJob), keep(later)]);
+  await release();
+  expect((await newest()).arbiter.lastAt).toBe(later.at);
+});
+
 describe('a repeated reading', () => {
   it('extends the time span and count of its row, while a different reading gets a new row', async () => {
     await release();
