@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Session, Transaction } from '../../platform/database/database.ts';
+import { rowWhere } from '../../platform/database/entity-rows.ts';
 import { updateRow } from '../../platform/database/rows.ts';
 import { Freeze } from './freeze.entity.ts';
 
@@ -8,8 +9,10 @@ const NAME = 'service';
 /** The switch belongs to no customer, so it is read without a scope. */
 @Injectable()
 export class FreezeStore {
-  find(session: Session): Promise<Freeze> {
-    return session.manager.findOneByOrFail(Freeze, { name: NAME });
+  async find(session: Session): Promise<Freeze> {
+    const freeze = await rowWhere(session, Freeze, { name: NAME });
+    if (!freeze) throw new Error('the database has no row for the freeze');
+    return freeze;
   }
 
   async update(tx: Transaction, { frozen, reason, since, by, version }: Freeze): Promise<void> {

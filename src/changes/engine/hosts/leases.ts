@@ -4,6 +4,7 @@ import { instant, MINUTE_MS, plus, type Clock, type Instant } from '../../../ker
 import { CLOCK } from '../../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../../platform/crypto/random.ts';
 import { Database, type Session, type Transaction } from '../../../platform/database/database.ts';
+import { rowWhere } from '../../../platform/database/entity-rows.ts';
 import { Lease, type Job } from '../records/job.entity.ts';
 
 /** How long a lease lasts without renewal, and so how long the targets of a dead process stay locked. */
@@ -79,8 +80,8 @@ export class Leases {
   }
 
   /** Checks that the lease is held now, according to the committed data. @throws LeaseLost */
-  async demand({ manager }: Session, { subject, fence }: Lease): Promise<void> {
-    const held = await manager.findOneBy(Lease, { subject, fence });
+  async demand(session: Session, { subject, fence }: Lease): Promise<void> {
+    const held = await rowWhere(session, Lease, { subject, fence });
     if (!held || held.expiresAt <= this.clock.now()) throw new LeaseLost(subject);
   }
 

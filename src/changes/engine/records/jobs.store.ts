@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { In, MoreThan, Raw } from 'typeorm';
 import { withoutOutput, type CommandEvidence } from '../../rules/jobs/evidence.ts';
 import type { Session, Transaction } from '../../../platform/database/database.ts';
-import { entityRows } from '../../../platform/database/entity-rows.ts';
+import { entityRows, rowsWhere, rowWhere } from '../../../platform/database/entity-rows.ts';
 import { insertRows, updateRow } from '../../../platform/database/rows.ts';
 import { definedOnly } from '../../../platform/database/filters.ts';
 import { findPage, type Page, type PageRequest } from '../../../platform/database/page.ts';
@@ -26,7 +26,7 @@ export class JobsStore {
   constructor(private readonly archives: JobArchivesStore) {}
 
   find(session: Session, scope: Scope, id: string): Promise<Job | null> {
-    return session.manager.findOneBy(Job, { id, ...ownedBy(scope) });
+    return rowWhere(session, Job, { id, ...ownedBy(scope) });
   }
 
   /** What these jobs are about, without their large plans. */
@@ -116,7 +116,7 @@ export class JobsStore {
   }
 
   async appendEvent(tx: Transaction, event: Omit<JobEvent, 'sequence'>): Promise<void> {
-    const last = await tx.manager.findOne(JobEvent, { where: { jobId: event.jobId }, order: { sequence: 'DESC' } });
+    const [last] = await rowsWhere(tx, JobEvent, { jobId: event.jobId }, 'ORDER BY sequence DESC LIMIT 1');
     await insertRows(tx, JobEvent, { ...event, sequence: (last?.sequence ?? 0) + 1 });
   }
 
