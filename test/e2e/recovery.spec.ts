@@ -30,6 +30,11 @@ interface CheckView {
   readonly mend: string;
 }
 
+interface PlanView {
+  readonly findings: readonly (Finding & { readonly params: { readonly jobId?: string } })[];
+  readonly steps: readonly unknown[];
+}
+
 describeWorld('Recovery', {}, (world) => {
   const ids = { duo: '', pair: '' };
   /** Selects the qnetd of pair's customer. duo uses the shared one. */
@@ -40,8 +45,7 @@ describeWorld('Recovery', {}, (world) => {
   const path = (rest = ''): string => `/v1/arbiters/${world().inventory.arbiterId}${rest}`;
   const done = (job: JobView): void => expect(job.state, stepsOf(job)).toBe('done');
   const ofArbiter = (kind: string, options = {}) => ({ kind, arbiterId: world().inventory.arbiterId, options });
-  const planned = (request: object) =>
-    world().client.post<{ findings: Finding[]; steps: unknown[] }>('/v1/jobs', { ...request, dryRun: true });
+  const planned = (request: object) => world().client.post<PlanView>('/v1/jobs', { ...request, dryRun: true });
   const processesOf = async (host: LabHost, units: readonly string[]): Promise<string> =>
     (await host.run(['systemctl', 'show', '-p', 'MainPID', '--value', ...units])).stdout;
   const failedChecks = async (kind: 'arbiters' | 'clusters', id: string): Promise<CheckView[]> =>
@@ -51,12 +55,22 @@ describeWorld('Recovery', {}, (world) => {
 
   const backUp = (name: string): Promise<void> => copyDatabase(world().service, name);
   const restore = (name: string): Promise<RestoreView> => restoreCopy(world().service, name);
+  /** The service tests a standby as soon as no cluster needs that host any more. Meanwhile that qnetd cannot be prepared. */
+  const plannedAfterStandbyTest = async (request: object): Promise<PlanView> => {
+    const plan = await planned(request);
+    const jobId = plan.findings.find(({ code }) => code === 'change_in_progress')?.params.jobId;
+    if (jobId === undefined) return plan;
+    expect(await world().client.jobEnd(jobId)).toMatchObject({ kind: 'sync-standby', state: 'done' });
+    return planned(request);
+  };
   /** The records match the hosts: no job finds anything to change. */
   const expectNothingToDo = async (): Promise<void> => {
     const preparations = [{}, own].map((options) => ofArbiter('prepare-arbiter', options));
     const reconciliations = Object.values(ids).map((clusterId) => ({ kind: 'reconcile', clusterId }));
-    for (const request of [...preparations, ...reconciliations])
-      expect(await planned(request), JSON.stringify(request)).toMatchObject({ allowed: true, steps: [] });
+    for (const request of [...preparations, ...reconciliations]) {
+      const plan = await plannedAfterStandbyTest(request);
+      expect(plan, JSON.stringify([request, plan.findings])).toMatchObject({ allowed: true, steps: [] });
+    }
   };
 
   it('begins with a shared qnetd and one of a customer, each with a cluster', async () => {
