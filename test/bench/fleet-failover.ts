@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 import { deserialize } from 'node:v8';
 import { z } from 'zod';
 import type { Replacement } from '../e2e/arbiter-life.ts';
-import type { Finding } from '../e2e/client.ts';
+import type { Client, Finding } from '../e2e/client.ts';
 import { until } from '../lab/waiting.ts';
 import { readCosts } from './fleet-failover/costs.ts';
 import { SimulatedFleet, type FleetState } from './fleet-failover/fleet.ts';
@@ -38,6 +38,17 @@ interface CampaignView {
   readonly state: string;
   readonly progress: { readonly members: Readonly<Record<string, number>> };
 }
+
+interface MemberView {
+  readonly finding: Finding | null;
+}
+
+const membersOf = async (client: Client, campaignId: string, cursor = ''): Promise<MemberView[]> => {
+  const { items, nextCursor } = await client.get<{ items: MemberView[]; nextCursor: string | null }>(
+    `/v1/campaigns/${campaignId}/members?limit=500${cursor && `&cursor=${cursor}`}`,
+  );
+  return nextCursor === null ? items : [...items, ...(await membersOf(client, campaignId, nextCursor))];
+};
 
 const measure = async (directory: string, to: z.output<typeof successor>) => {
   const saved = deserialize(readFileSync(join(directory, 'hosts'))) as FleetState;
@@ -72,9 +83,7 @@ const measure = async (directory: string, to: z.output<typeof successor>) => {
     const endedAt = Date.now();
     const profileFile = values.profile ? `bench-results/fleet-failover-${to}.cpuprofile` : null;
     const { cpuMs } = await ask({ kind: 'end', profileFile });
-    const { items: members } = await client.get<{ items: { finding: Finding | null }[] }>(
-      `/v1/campaigns/${campaignId}/members?limit=500`,
-    );
+    const members = await membersOf(client, campaignId);
     const times = [...votedAt.values()].map((at) => secondsOf(at - begunAt));
     return {
       to,

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { revokedNickname } from '../../../src/corosync/qnetd/nss.ts';
 import type { ToolOutput } from '../../../src/kernel/tool-output.ts';
 import { DONE, FakeCluster, refusing, sha256, told } from '../../features/fake-cluster.ts';
 import { report } from '../../unit/corosync/facts/frames.ts';
@@ -43,6 +44,8 @@ export class SimulatedArbiter implements SimulatedHost {
   readonly #hasClients: (place: string) => boolean;
   readonly #cores = new Slots(CORES);
   readonly #lock = new Slots(1);
+  /** The serials that each database refuses, one per line. If they were missing, the service would install them again every minute. */
+  readonly #refused = new Map<string, string>();
 
   constructor(address: string, world: Surroundings, hasClients: (place: string) => boolean, saved?: ArbiterState) {
     this.address = address;
@@ -58,6 +61,7 @@ export class SimulatedArbiter implements SimulatedHost {
   async run({ script: { name }, args }: ScriptCall): Promise<ToolOutput> {
     if (!/^(cluster|instance|arbiter)-/.test(args[0] ?? '')) {
       await this.#spend(name, args.length * READING_MS_PER_QNETD);
+      if (name === 'look-refusals.sh') return told(this.#refused.get(args[0] ?? '') ?? '');
       return told(report(this.#read(name, args.slice(2)), args[0] ?? ''));
     }
     const askedAt = performance.now();
@@ -76,10 +80,12 @@ export class SimulatedArbiter implements SimulatedHost {
     if (costs) await this.#cores.use(() => wait(costOf(costs.arbiter, name) + moreMs));
   }
 
-  #change(name: string, [first = '']: readonly string[]): ToolOutput {
+  #change(name: string, [first = '', second = '']: readonly string[]): ToolOutput {
     const { databases, running } = this.state;
     if (name === 'request-key.sh') return told(TEMPLATE.serverRequest);
     if (name === 'install-certificates.sh') databases.set(/\/(\d+)\//.exec(first)?.[1] ?? '', basename(first));
+    if (name === 'distrust-certificate.sh')
+      this.#refused.set(first, `${this.#refused.get(first) ?? ''}${second.replace(revokedNickname(''), '')}\n`);
     if (name === 'start-instance.sh') running.add(first);
     if (name === 'stop-instance.sh' || name === 'park-instance.sh') running.delete(first);
     return DONE;

@@ -10,10 +10,13 @@ import { SimulatedFleet } from './fleet.ts';
 
 export const PATIENTLY = { withinMs: 3_600_000, everyMs: 1_000 };
 
-export const startService = (dataDirectory: string, roundTripMs: number): Promise<MeasuredService> =>
+/** Otherwise the readings of the first clusters slow down the onboarding of the later ones. */
+const FEW_READINGS = { UMPIRE_ARBITER_EVERY_SECONDS: '300', UMPIRE_NODES_EVERY_SECONDS: '3600' };
+
+export const startService = (dataDirectory: string, roundTripMs: number, env = {}): Promise<MeasuredService> =>
   startMeasured(
     dataDirectory,
-    { UMPIRE_BENCH_ROUND_TRIP_MS: String(roundTripMs) },
+    { ...env, UMPIRE_BENCH_ROUND_TRIP_MS: String(roundTripMs) },
     new URL('./service.ts', import.meta.url),
   );
 
@@ -21,7 +24,7 @@ export const startService = (dataDirectory: string, roundTripMs: number): Promis
 export const setUp = async (directory: string, count: number): Promise<void> => {
   using fleet = new SimulatedFleet(count);
   await fleet.listen();
-  const { service } = await startService(join(directory, 'data'), 0);
+  const { service } = await startService(join(directory, 'data'), 0, FEW_READINGS);
   const { client } = service;
   const create = async (path: string, body: object): Promise<string> =>
     (await client.post<{ id: string }>(`/v1/${path}`, body)).id;
