@@ -1,20 +1,23 @@
 import { existsSync } from 'node:fs';
 import { AwaitsApproval, UmpireError, Unreachable, type Problem } from '../../client/umpire.ts';
-import { REPLACED_MARK } from '../kernel/standby-copy.ts';
+import { COPY_DIRECTORY, REPLACED_MARK } from '../kernel/standby-copy.ts';
 import { unsaid } from '../kernel/unsaid.ts';
 import { Stop } from './exit.ts';
 import { quoted } from './find.ts';
 import { findingsText } from './terminal/terminal.ts';
 import { indented } from './terminal/text.ts';
 
+const withoutService = (): string => {
+  if (existsSync(REPLACED_MARK)) return 'The standby has taken over from this server, so Umpire stays stopped here.';
+  if (!existsSync(COPY_DIRECTORY)) return 'The votes continue without the service.';
+  return 'This server is a standby, so Umpire is stopped here. If the first server is lost: sudo umpire take-over --old-host-is-off';
+};
+
 /** Why something failed and what to do, for people. */
 export const failureText = (thrown: unknown): string => {
   if (thrown instanceof AwaitsApproval)
     return `${thrown.message} They can run: umpire approve ${quoted(thrown.approval.subject)}`;
-  if (thrown instanceof Unreachable && existsSync(REPLACED_MARK))
-    return `${thrown.message.replace(/\.?$/, '.')}\nThe standby has taken over from this server, so Umpire stays stopped here.`;
-  if (thrown instanceof Unreachable)
-    return `${thrown.message.replace(/\.?$/, '.')}\nThe votes continue without the service.`;
+  if (thrown instanceof Unreachable) return `${thrown.message.replace(/\.?$/, '.')}\n${withoutService()}`;
   if (!(thrown instanceof UmpireError)) return thrown instanceof Error ? thrown.message : String(thrown);
   const { detail, remedy, requestId, status } = thrown.problem;
   if (status === 401) return `${detail} Run "umpire login".`;

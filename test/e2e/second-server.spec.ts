@@ -72,6 +72,7 @@ describeManual('second-server', 'arbiter', (manual) => {
     await servers.pointNameAt(servers.first);
     expect(await reader.follows('second-server', 'umpire status')).toMatch(/is ready. Its copy of Umpire is .* old/);
     expect(await stateOfUmpire(servers.second)).toBe('inactive');
+    expect(await onSecond.sees('umpire status')).toContain('This server is a standby');
     expect(await runningQnetds(servers.second)).toBe(0);
     const token = /UMPIRE_ADMIN_TOKEN=(.*)/.exec(await servers.first.readFile('/etc/umpire.env'))?.[1] ?? '';
     const input = [key.trim(), token, MAIL_PASSWORD, btoa(MAIL_PASSWORD).slice(0, 30)].join('\n');
@@ -119,10 +120,12 @@ describeManual('second-server', 'arbiter', (manual) => {
   it('restores the records and the settings with the key file, and costs no vote meanwhile', async () => {
     const pids = async () => (await servers.second.run('pgrep -x corosync-qnetd')).stdout;
     const before = await pids();
+    await onSecond.saves('other-key', await servers.second.readFile('/etc/umpire-kek'));
     const said = await onSecond.types(TAKE_OVER, {
       meanwhile: async (running) => {
-        await running.answer(/Enter stops:/, '/etc/umpire-kek');
-        await running.answer(/not the key file of the first server[^]*Enter stops:/, key.trim());
+        await running.answer(/Enter stops:/, 'other-key');
+        await running.answer(/not the key file of the first server[^]*Enter stops:/, '~/other-key');
+        await running.answer(/(not the key file of the first server[^]*){2}Enter stops:/, key.trim());
       },
     });
     expect(said).toMatch(/clusters: 2[^]*This server has taken over/);

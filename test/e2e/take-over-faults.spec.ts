@@ -163,12 +163,14 @@ describeManual('take-over-faults', 'arbiter', (manual) => {
     async (step, hasBegun) => {
       if (step === 'looks for the first server') {
         await servers.first.powerOn();
-        await servers.second.writeFile('/root/kek', await servers.first.readFile('/etc/umpire-kek'), 0o600);
+        const key = await servers.first.readFile('/etc/umpire-kek');
+        await servers.second.writeFile('/root/kek', key, 0o600);
+        await servers.second.writeFile('/root/from-notepad', `\uFEFF\r\n ${key.trim()} \r\n\r\n`, 0o600);
         await servers.first.powerOff();
       }
       // Until the qnetds run, DNS would hide a second arbiter from the nodes, and from the boot guard.
       if (step === 'has installed the key file') await servers.pointNameAt(servers.second);
-      const killed = `systemd-run -q --collect -u take-over ${TAKE_OVER} --key-file /root/kek --yes
+      const killed = `systemd-run -q --collect -u take-over ${TAKE_OVER} --key-file /root/from-notepad --yes
         until ${hasBegun}; do systemctl -q is-active take-over || exit 1; done
         systemctl kill -s KILL take-over`;
       await servers.second.run(killed, { timeoutMs: LONG.timeout });

@@ -18,7 +18,7 @@ const DONE = `This server has taken over. "umpire status" shows what needs atten
 It has no standby yet. The first server or a fresh one can become that: umpire add standby root@HOST
 If somebody else may get the disk of the first server, see /manual/how-to/second-server#afterwards`;
 
-const WITHOUT_KEY = 'Restored, without the settings. Next: sudo umpire lost-key reset, and then this command again.';
+const WITHOUT_KEY = 'Restored, without the settings. Do not repeat the take-over. Next: sudo umpire lost-key reset';
 
 const requireStandby = ({ terminal }: Session, { oldHostIsOff }: TakeOverFlags): void => {
   if (terminal.format !== 'text') throw wrongUsage('This command has no --json, --csv or --quiet.');

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, rmSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Umpire } from '../../../client/umpire.ts';
 import { COPY_DIRECTORY } from '../../kernel/standby-copy.ts';
@@ -23,7 +24,7 @@ const ENTERED_KEY = join(COPY_DIRECTORY, 'entered-key');
 
 const HOW_TO_GO_ON = `The votes do not need it, but nobody watches them until you run:
   sudo umpire take-over --old-host-is-off --key-file FILE
-If no copy of /etc/umpire-kek exists any more, see /manual/how-to/second-server#if-the-key-file-is-lost`;
+Only if no copy of /etc/umpire-kek exists any more, use --without-key instead. Every key and CA must then be replaced.`;
 
 const isReadable = (path: string): boolean => {
   try {
@@ -34,16 +35,16 @@ const isReadable = (path: string): boolean => {
   }
 };
 
+/** The restore runs in the root directory, and no shell has seen a path that is typed at the question. */
+const pathOf = (typed: string, directory: string): string => {
+  const user = process.env['SUDO_USER'];
+  const home = user ? spawnSync('getent', ['passwd', user], { encoding: 'utf8' }).stdout.split(':')[5] : undefined;
+  return resolve(directory, typed.startsWith('~/') ? join(home ?? homedir(), typed.slice(2)) : typed);
+};
+
 /** @param keyFile empty for a key file that is on this server already @returns false if it is not the right one */
-const restoreWith = async (keyFile: string, { withoutKey, backup }: RecordFlags): Promise<boolean> => {
-  const flags = withoutKey ? ['--without-key'] : [];
-  const exitCode = await runLocal([
-    'restore-copy',
-    ...flags,
-    '--',
-    keyFile && resolve(keyFile),
-    backup ? resolve(backup) : '',
-  ]);
+const restoreWith = async (keyFile: string, { withoutKey, backup = '' }: RecordFlags): Promise<boolean> => {
+  const exitCode = await runLocal(['restore-copy', ...(withoutKey ? ['--without-key'] : []), '--', keyFile, backup]);
   if (exitCode === EXIT.yes || exitCode === EXIT.usage) return exitCode === EXIT.yes;
   const advice = `The votes continue. Fix that, or choose another file of ${COPY_DIRECTORY}/backups with --backup, and run this again.`;
   throw new Stop(EXIT.no, 'failed', advice);
@@ -60,16 +61,19 @@ const restoreWithText = async (text: string, flags: RecordFlags): Promise<boolea
 };
 
 /** @param given a path, or the key itself @returns why it did not work; null if it did */
-const tryKey = async (given: string, flags: RecordFlags): Promise<string | null> => {
-  const isKey = KEY_TEXT.test(given);
-  // What was typed may be a damaged key, so it is not repeated.
-  if (!isKey && !isReadable(given)) return 'That is neither a file that can be read, nor a key.';
-  const isRestored = await (isKey ? restoreWithText(given, flags) : restoreWith(given, flags));
+const tryKey = async (given: string, directory: string, flags: RecordFlags): Promise<string | null> => {
+  const path = KEY_TEXT.test(given) ? null : pathOf(given, directory);
+  // What was typed at the question may be a damaged key, so it is not repeated.
+  if (path !== null && !isReadable(path))
+    return given === flags.keyFile ? `${path} cannot be read.` : 'That is neither a file that can be read, nor a key.';
+  const isRestored = await (path === null ? restoreWithText(given, flags) : restoreWith(path, flags));
   return isRestored ? null : 'That is not the key file of the first server.';
 };
 
 /** @throws Stop without the key file */
-export const restoreRecords = async (terminal: Terminal, flags: RecordFlags): Promise<void> => {
+export const restoreRecords = async (terminal: Terminal, asked: RecordFlags): Promise<void> => {
+  const directory = process.cwd();
+  const flags = { ...asked, backup: asked.backup && pathOf(asked.backup, directory) };
   // The settings of the installed service count, whatever this shell or its directory has.
   process.chdir('/');
   for (const name of ['UMPIRE_DATA', 'DATABASE_URL', 'UMPIRE_KEK_FILE']) Reflect.deleteProperty(process.env, name);
@@ -82,7 +86,7 @@ export const restoreRecords = async (terminal: Terminal, flags: RecordFlags): Pr
         )
       : '';
   for (let given = flags.keyFile ?? (await ask()); given !== ''; given = await ask()) {
-    const problem = await tryKey(given, flags);
+    const problem = await tryKey(given, directory, flags);
     if (problem === null) return;
     terminal.say(problem);
   }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { COPY_DIRECTORY, type AboutCopy } from '../../kernel/standby-copy.ts';
-import { SECOND_MS } from '../../kernel/time.ts';
+import { MINUTE_MS, SECOND_MS } from '../../kernel/time.ts';
 import { EXIT, Stop } from '../exit.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { counted } from '../terminal/text.ts';
@@ -14,6 +14,7 @@ import { lookUpName, nameText } from './names.ts';
 const POLL_MS = 2 * SECOND_MS;
 /** A device tries again every few seconds, so nodes that are still missing after this time have another problem. */
 const QUIET_MS = 30 * SECOND_MS;
+const NAME_MINUTES = 5;
 
 /** Runs the program that the first server has put beside the copies of its qnetds. */
 const runVotes = (mode: 'start' | 'count'): string => {
@@ -30,9 +31,11 @@ const readAbout = (): AboutCopy => {
   }
 };
 
-/** A person at the terminal is changing DNS meanwhile, and nothing that follows works before that. */
+/** A person at the terminal is changing DNS meanwhile, and the tunnels cannot return before that. */
 const showNodes = async (terminal: Terminal, about: AboutCopy, isNameHere: boolean): Promise<void> => {
   let isWaitingForName = !isNameHere;
+  if (isWaitingForName && terminal.canAsk)
+    terminal.say(`Waiting for that, for up to ${NAME_MINUTES} minutes. The records follow then in any case.`);
   let shown = -1;
   let changedAt = performance.now();
   for (;;) {
@@ -45,7 +48,8 @@ const showNodes = async (terminal: Terminal, about: AboutCopy, isNameHere: boole
     }
     if (nodes > shown) changedAt = performance.now();
     shown = nodes;
-    if (performance.now() - changedAt > QUIET_MS && !(isWaitingForName && terminal.canAsk))
+    const patienceMs = isWaitingForName && terminal.canAsk ? NAME_MINUTES * MINUTE_MS : QUIET_MS;
+    if (performance.now() - changedAt > patienceMs)
       return terminal.say('The others connect by themselves as soon as their DNS leads them here.');
     await pause(POLL_MS);
   }
