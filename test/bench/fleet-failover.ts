@@ -122,3 +122,6 @@ for (const to of z.array(successor).parse(values.to.split(','))) {
   writeFileSync('bench-results/fleet-failover.json', `${JSON.stringify(runs, null, 2)}\n`);
   if (run.withVote < run.clusters || (run.seconds.last ?? Infinity) > GOAL_SECONDS) process.exitCode = 1;
 }
+// Something in the simulated fleet keeps the event loop alive.
+temporary.remove();
+process.exit();
