@@ -5210,7 +5210,7 @@ export type NewStandby = {
      */
     hostKeyFingerprint: string;
     /**
-     * Whether it gets the key file too. Whoever takes that server then has every secret.
+     * Whether it gets the key file too. Anyone who gains access to that server can then read every secret.
      */
     copiesKey?: boolean;
 };

@@ -11,7 +11,7 @@ export const newStandby = newArbiter
     copiesKey: z
       .boolean()
       .default(false)
-      .describe('Whether it gets the key file too. Whoever takes that server then has every secret.'),
+      .describe('Whether it gets the key file too. Anyone who gains access to that server can then read every secret.'),
   })
   .meta({ id: 'NewStandby' });
 export type NewStandby = z.output<typeof newStandby>;

@@ -4,7 +4,7 @@ import { isOver, type Member } from './campaign.ts';
 import { withRoom } from './in-flight.ts';
 import type { Move, Situation } from './next-move.ts';
 
-/* A rebuild or a promotion. Whoever waits has no vote, so a failure must hold up only the clusters that it concerns. */
+/* A rebuild or a promotion. A waiting cluster has no vote, so a failure must hold up only the clusters that it concerns. */
 
 export interface FailoverSituation extends Pick<Situation, 'members' | 'pace' | 'inFlight' | 'now'> {
   readonly campaignId: string;

@@ -96,7 +96,7 @@ export const addStandbyCommand = (add: Command): void => {
     .description(
       'Makes a server with the package installed the standby of the arbiter on this server, and a stopped copy of Umpire. It then gets every backup, with the settings. You can repeat it, to test the copy or to change --copy-key.',
     )
-    .option('--copy-key', 'also send the key file; whoever takes that server then has every secret')
+    .option('--copy-key', 'also send the key file; anyone who gains access to that server can then read every secret')
     .option('--detach', 'do not wait until everything is copied and tested')
     .action(action(addStandby));
 };

@@ -27,7 +27,7 @@ const requireStandby = ({ terminal }: Session, { oldHostIsOff }: TakeOverFlags):
     throw new Stop(
       EXIT.no,
       'no_standby',
-      'This server is no standby. Run this on the one that "umpire add standby" has set up.',
+      'This server is not a standby. Run this on the one that "umpire add standby" has set up.',
     );
   if (!oldHostIsOff)
     throw wrongUsage(

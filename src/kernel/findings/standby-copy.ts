@@ -30,7 +30,7 @@ export const STANDBY_COPY = {
     see: SEE,
   },
   standby_took_over: {
-    script: (host: string) => `${host} has taken over as the arbiter, so it is no standby.`,
+    script: (host: string) => `${host} has taken over as the arbiter, so it is no longer a standby.`,
     remedy:
       'Use the Umpire on that host, and make this server its standby. If that take-over is long past, delete `/var/lib/umpire-standby/took-over` there.',
     see: SEE,
