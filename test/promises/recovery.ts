@@ -38,7 +38,7 @@ export const RECOVERY: readonly SafetyPromise[] = [
       {
         what: 'lets the replaced server start',
         file: 'src/corosync/scripts/ask-standby.sh',
-        from: 'took-over) remember_replacement; break ;;',
+        from: 'took-over) remember_replacement; return 1 ;;',
         to: 'took-over) break ;;',
       },
     ],

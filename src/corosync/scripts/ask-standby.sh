@@ -26,12 +26,13 @@ is_name_unmoved() {
   [ -n "$found" ] && ! printf '%s\n' "$found" | grep -qxFf "$home/addresses"
 }
 
+# Fails if the standby has taken over, also on a disk that cannot store that.
 ask() {
   await_sshd
   until [ -e /run/umpire/unrivalled ]; do
     case $(ssh -n -F "$home/ssh_config" standby 2>/dev/null | tail -n 1) in
     standby) break ;;
-    took-over) remember_replacement; break ;;
+    took-over) remember_replacement; return 1 ;;
     esac
     ! is_name_unmoved || break
     echo "umpire: waiting, because the standby does not answer, and $name may lead to it. If it has not taken over: touch /run/umpire/unrivalled"
@@ -49,7 +50,9 @@ fi
 exec 8<"$home/key"
 flock 8
 read -r ssh_port name <"$home/place"
-[ -e "$asked" ] || [ -e "$home/replaced" ] || { ask && : >"$asked"; }
-[ -e "$home/replaced" ] || exit 0
+if [ ! -e "$home/replaced" ] && { [ -e "$asked" ] || ask; }; then
+  touch "$asked"
+  exit 0
+fi
 echo 'umpire: not started, because the standby has taken over from this server'
 exit 75

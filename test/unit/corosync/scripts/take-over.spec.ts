@@ -143,6 +143,15 @@ describe('the first server at its boot', () => {
     expect(await ask(host)).toBe(75);
   });
 
+  it('starts nothing after a take-over, even if it cannot store that (invariant 32)', async () => {
+    const host = firstServer();
+    host.prints('ssh', '*', 'took-over');
+    host.chmod(ASK, 0o555);
+    const exitCodes = [await ask(host), await ask(host)];
+    host.chmod(ASK, 0o755);
+    expect(exitCodes).toEqual([75, 75]);
+  });
+
   it('asks once in each boot, and only when its sshd listens (invariant 32)', async () => {
     const host = firstServer();
     host.on('ss', '*', 'echo ss >>/tmp/calls; [ "$(grep -c ss /tmp/calls)" -lt 3 ] || echo LISTEN; exit');
