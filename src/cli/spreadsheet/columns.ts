@@ -1,4 +1,5 @@
 import { wrongUsage } from '../exit.ts';
+import { isData } from './data-rows.ts';
 import { groupedColumns } from './grouped-columns.ts';
 import { HEADING_ROWS, stacksOf } from './groups.ts';
 import { headingKey, meaningOf, namesOtherThing, withoutBrackets, type Field, type Meaning } from './headings.ts';
@@ -104,14 +105,18 @@ const hasLowerHeadings = (upper: Headings, { row, columns }: Headings): boolean 
 
 /** The first of the rows that fit best, or the last of those that continue it: headings can take several rows. */
 export const headingsOf = (table: Table, chosen: Chosen): Headings | undefined => {
-  const candidates = table.rows.slice(0, TITLE_ROWS).map((row) => ({ row, columns: columnsOf(row, table, chosen) }));
-  const [best] = candidates.toSorted((a, b) => score(b.columns) - score(a.columns));
+  const rows = table.rows.slice(0, TITLE_ROWS);
+  const candidates = rows.map((row) => {
+    const columns = columnsOf(row, table, chosen);
+    return { row, columns, data: isData(row, rows, (at) => columns[at]?.isChosen ?? false) };
+  });
+  const [best] = candidates.filter(({ data }) => data === 'no').toSorted((a, b) => score(b.columns) - score(a.columns));
   if (!best || score(best.columns) === 0) return undefined;
   const customerAt = best.columns.findIndex(({ field }) => field === 'customer');
   let last = best;
   for (let line = best.row.line + 1; line < best.row.line + HEADING_ROWS; line++) {
     const below = candidates.find(({ row }) => row.line === line);
-    if (!below || hasIpAddress(below.row)) break;
+    if (!below || below.data === 'yes') break;
     if (hasLowerHeadings(best, below)) last = below;
     // Only a row of groups may come between. It names no customer.
     else if (

@@ -16,7 +16,7 @@ export type Field = (typeof FIELDS)[number];
 
 const NODE = '(?:node|host|server|knoten|noeud|serveur|hote|pve)s?';
 const ADDRESS =
-  '(?:(?:ssh|management|mgmt)?(?:ipv?[46]?)?(?:address|adresse|addresses|adressen|adresses|addr)?(?:ip)?|hostname|fqdn|dnsname|url)';
+  '(?:(?:ssh|management|mgmt)?(?:ipv?[46]?)?(?:address|adresse|addresses|adressen|adresses|addr)?(?:ip)?|(?:hostname|fqdn|dnsname)(?:(?:or|oder|ou)?ip(?:address|adresse)?)?|ip(?:address|adresse)?(?:or|oder|ou)?(?:hostname|fqdn|dnsname)|url)';
 const CUSTOMER =
   '(?:customer|client|company|kunde|kunden|firma|mandant|unternehmen|societe|entreprise|organi[sz]ation|tenant)';
 

@@ -10,6 +10,7 @@ import {
   type Headings,
 } from './columns.ts';
 import { csvTable, delimitersIn, linesOf } from './csv.ts';
+import { unknownHeadingsOf } from './data-rows.ts';
 import { decoded, isWestern, unknownEncoding } from './encodings.ts';
 import { isZip, requireReadableKind, requireSmallFile } from './file-kinds.ts';
 import { Remarks } from './remarks.ts';
@@ -35,10 +36,14 @@ export interface SheetFlags {
 /** Each is read by itself, which takes a while. */
 const MAX_TABS = 100;
 
-const noHeadings = (): Stop =>
-  wrongUsage(
-    'No row has a heading for the addresses of the nodes, such as "Address", "IP" or "Node 1". Add one, or name the column with --column address=HEADING.',
+/** @param found for each separator or worksheet, the headings that were not understood */
+const noHeadings = (found: readonly string[][]): Stop => {
+  const [headings = []] = found.toSorted((a, b) => b.length - a.length);
+  const list = headings.length > 0 ? ` The headings are: ${headings.join(', ')}` : '';
+  return wrongUsage(
+    `No row has a heading for the addresses of the nodes, such as "Address", "IP" or "Node 1". Add one, or name the column with --column address=HEADING.${list}`,
   );
+};
 
 const sheetOf = ({ unit, rows }: Table, headings: Headings, chosen: Chosen, notes: readonly string[]): Sheet => {
   requireChosenColumns(headings, chosen);
@@ -66,20 +71,30 @@ const confirmWestern = ({ rows }: Table, { row: headingRow, columns }: Headings)
     : [];
 };
 
+const rowsSplit = ({ rows }: Table): number => rows.filter(({ cells }) => cells.length > 1).length;
+
 const readText = (bytes: Uint8Array, { column: chosen = new Map(), sheet, encoding }: SheetFlags): Sheet => {
   if (sheet !== undefined) throw wrongUsage('--sheet is for workbooks, but this is a text file.');
   const { text, isAssumed } = decoded(bytes, encoding);
   const lines = linesOf(text);
   const beginning = lines.slice(0, TITLE_ROWS);
-  const [best] = delimitersIn(beginning)
-    .flatMap((delimiter) => {
-      const headings = headingsOf(csvTable(beginning, delimiter, { isPreview: true }), chosen);
+  const previews = delimitersIn(beginning).map((delimiter) => ({
+    delimiter,
+    table: csvTable(beginning, delimiter, { isPreview: true }),
+  }));
+  const [best] = previews
+    .flatMap(({ delimiter, table }) => {
+      const headings = headingsOf(table, chosen);
       return headings ? [{ ...headings, delimiter }] : [];
     })
     .toSorted(
       (a, b) => score(b.columns) - score(a.columns) || a.row.line - b.row.line || b.columns.length - a.columns.length,
     );
-  if (!best) throw noHeadings();
+  if (!best) {
+    // With a wrong separator, the first row that has several cells may be any row.
+    const [nearest] = previews.toSorted((a, b) => rowsSplit(b.table) - rowsSplit(a.table));
+    throw noHeadings(nearest ? [unknownHeadingsOf(nearest.table.rows)] : []);
+  }
   const table = csvTable(lines, best.delimiter);
   return sheetOf(table, best, chosen, isAssumed ? confirmWestern(table, best) : []);
 };
@@ -101,15 +116,19 @@ const readWorkbook = async (bytes: Uint8Array, { column: chosen = new Map(), she
   const { Workbook } = await import('./xlsx/workbook.ts');
   const workbook = new Workbook(bytes);
   const lists: Tab[] = [];
+  const unknown: string[][] = [];
   let first: { table: Table; headings: Headings; tab: Tab } | undefined;
   for (const tab of tabsToSearch(workbook.tabs, sheet)) {
     const table = workbook.tableOf(tab);
     const headings = headingsOf(table, chosen);
-    if (!headings) continue;
+    if (!headings) {
+      unknown.push(unknownHeadingsOf(table.rows.slice(0, TITLE_ROWS)));
+      continue;
+    }
     lists.push(tab);
     first ??= { table, headings, tab };
   }
-  if (!first) throw noHeadings();
+  if (!first) throw noHeadings(unknown);
   if (lists.length > 1)
     throw wrongUsage(`The worksheets ${namesOf(lists)} could each be the list. Choose one with --sheet NAME.`);
   if (first.table.isTooWide)

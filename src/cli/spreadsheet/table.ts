@@ -44,7 +44,8 @@ export const clean = (text: string): string =>
 
 export const textsOf = ({ cells }: Row): string[] => cells.map(({ text }) => text);
 
-export const hasIpAddress = ({ cells }: Row): boolean =>
-  cells.some(({ text }) => /\b\d{1,3}(\.\d{1,3}){3}\b/.test(text));
+const IP_ADDRESS = /\b\d{1,3}(\.\d{1,3}){3}\b|\b[\da-f]{4}(:[\da-f]{1,4}){0,6}::|\b([\da-f]{1,4}:){7}[\da-f]/i;
+
+export const hasIpAddress = ({ cells }: Row): boolean => cells.some(({ text }) => IP_ADDRESS.test(text));
 
 export const isFilled = ({ cells }: Row): boolean => cells.some(({ text }) => text !== '');

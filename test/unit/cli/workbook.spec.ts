@@ -72,6 +72,9 @@ describe('a workbook', () => {
     ['a number with a thousands separator', { value: 4711, style: { numFmt: '#,##0.00' } }, '4711'],
     ['a number with leading zeros', { value: 47, style: { numFmt: '00000' } }, '00047'],
     ['a number with a prefix', { value: 47, style: { numFmt: '"K-"0' } }, 'K-47'],
+    ['a text with a suffix', { value: 'k1', style: { numFmt: '@".bakery.example"' } }, 'k1.bakery.example'],
+    ['a text with a prefix', { value: 'a', style: { numFmt: '0;-0;"a;b";[Red]\\K-@_)* ' } }, 'K-a'],
+    ['a text in the format of numbers', { value: 'a', style: { numFmt: '"K@"0' } }, 'a'],
     ['a formula', { formula: '4700+11', formulaResult: 4711 }, '4711'],
   ])('may have %s as the reference', async (_, cell, id) => {
     const rows = [

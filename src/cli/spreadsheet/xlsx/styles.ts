@@ -4,7 +4,7 @@ import { childOf, childrenOf, elementsIn, numberIn, type Element } from './xml.t
 export interface Style {
   readonly isStruck: boolean;
   readonly isDate: boolean;
-  /** Of numbers, unless it is one of the built-in formats. */
+  /** Unless it is one of the built-in formats. */
   readonly format?: string;
 }
 

@@ -36,6 +36,18 @@ const numberText = (value: number, format = ''): string => {
   return Number.isInteger(value) && ADDS_TEXT.test(format) ? formatValue(value, format) : String(value);
 };
 
+/**
+ * A format such as @".example" adds to a text. It applies if its last section has an @ (ECMA-376, part 1, 18.8.31). Colours, fills and
+ * spacing add nothing.
+ */
+const shownText = (value: string, format = ''): string => {
+  const parts: string[] = format.match(/"[^"]*"|\[[^\]]*\]|[\\_*].|./gsu) ?? [];
+  const section = parts.slice(parts.lastIndexOf(';') + 1);
+  if (value.trim() === '' || !section.includes('@')) return value;
+  const literalOf = (part: string): string => (/^[[_*]/.test(part) ? '' : part.replace(/^"(.*)"$|^\\(.)$/su, '$1$2'));
+  return section.map((part) => (part === '@' ? value : literalOf(part))).join('');
+};
+
 /** Some libraries store 0 for every formula, and leave the calculation to the program that opens the file. */
 const hasOnlyPlaceholders = ({ sheet, isStale }: Worksheet): boolean =>
   isStale && sheet.cells.every((cells = []) => cells.every((cell) => !cell?.formula || cell.value === 0));
@@ -48,7 +60,7 @@ const contentOf = ({ value, type, formula }: StoredCell, style: Style | undefine
     return { text: String(value).toUpperCase(), flaw: 'is a truth value. Write text instead' };
   if (type === 'd') return { text: String(value).slice(0, 10), flaw: IS_A_DATE };
   if (type === 'e') return { text: String(value), flaw: 'is an error of the spreadsheet' };
-  if (typeof value === 'string') return { text: clean(value) };
+  if (typeof value === 'string') return { text: clean(shownText(value, style?.format)) };
   if (style?.isDate) return { text: new Date(epoch + value * DAY_MS).toJSON()?.slice(0, 10) ?? '?', flaw: IS_A_DATE };
   return { text: clean(numberText(value, style?.format)) };
 };
