@@ -1,3 +1,5 @@
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
 import type { Output } from './command.ts';
 import { command } from './command.ts';
 import type { Lab } from './lab.ts';
@@ -14,6 +16,8 @@ export class SshSession {
   readonly calls: RecordedCall[] = [];
   private readonly lab: Lab;
   private readonly opened: string[] = [];
+  /** Sessions that run at once must not close each other's connection to the arbiter. */
+  private readonly id = randomBytes(3).toString('hex');
 
   constructor(lab: Lab) {
     this.lab = lab;
@@ -72,6 +76,8 @@ export class SshSession {
   }
 
   private ssh(args: readonly string[]): string[] {
-    return this.lab.network.inController(['ssh', '-F', this.lab.paths.sshConfig, ...args]);
+    const { sshConfig, run } = this.lab.paths;
+    const socket = `ControlPath=${join(run, `ssh-${this.id}-%h`)}`;
+    return this.lab.network.inController(['ssh', '-F', sshConfig, '-o', socket, ...args]);
   }
 }
