@@ -79,7 +79,7 @@ export const addArbiterJobs = (program: Command): void => {
   jobCommand(program, 'redirect <arbiter>', "let a customer's nodes reach their qnetd on port 443")
     .requiredOption('--customer <name>', 'whose qnetd is meant')
     .option('--from <addresses>', "the fixed addresses or CIDR ranges of the customer's sites", several)
-    .option('--port <port>', 'another port than 443', Number)
+    .option('--port <port>', 'a port from 1 to 1023, instead of 443', Number)
     .addOption(new Option('--off', "go back to the qnetd's own port").conflicts(['from', 'port']))
     .action(action(redirect));
   jobCommand(program, 'retire <arbiter>', 'stop the qnetd of a customer that has no clusters there, and delete its key')

@@ -128,6 +128,15 @@ describe('a job request', () => {
     expect(app.hosts.calls).toEqual([]);
   });
 
+  it.each([0, 8444, 'https'])('says which ports a redirect can have, and %s is not one', async (port) => {
+    await start();
+    const options = { customerId: app.customerId, port };
+    const { body } = await ask({ kind: 'redirect', arbiterId: app.arbiterId, options }).expect(400);
+    expect(body.findings).toMatchObject([
+      { code: 'invalid_field', message: expect.stringContaining('from 1 to 1023') },
+    ]);
+  });
+
   it('is refused with 404 for a cluster or an arbiter that does not exist', async () => {
     await start();
     await ask({ kind: 'onboard', clusterId: ABSENT }).expect(404);

@@ -24,14 +24,19 @@ import { CLOCK } from '../../../platform/clock/clock.ts';
 import { Database } from '../../../platform/database/database.ts';
 
 const HTTPS_PORT = 443;
-/** Higher ports are left to the qnetds themselves. */
 const HIGHEST_PORT = 1023;
+const PORT_RANGE = `Choose a port from 1 to ${HIGHEST_PORT}, such as ${HTTPS_PORT}. The higher ones are left to the qnetds themselves.`;
 const LOOK_MS = 20 * SECOND_MS;
 
 const options = z.strictObject({
   customerId: z.uuid().toLowerCase().describe('The customer whose nodes are to dial another port.'),
   on: z.boolean().default(true).describe('false goes back to the own port of the qnetd.'),
-  port: z.int().min(1).max(HIGHEST_PORT).optional().describe('The port to dial: 443, or that of the present redirect.'),
+  port: z
+    .int(PORT_RANGE)
+    .min(1)
+    .max(HIGHEST_PORT)
+    .optional()
+    .describe('The port to dial: 443, or that of the present redirect.'),
   sources: ranges.describe(
     "The fixed addresses and CIDR ranges from which the customer's nodes reach the arbiter. They replace the previous ones. Required the first time.",
   ),
