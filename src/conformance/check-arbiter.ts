@@ -24,7 +24,9 @@ import { fingerprintOfKey } from '../platform/crypto/ssh-keys.ts';
 import { Database } from '../platform/database/database.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { PortFirewalls } from '../votes/evaluate/port-firewalls.ts';
+import { foreignAddressesIn } from '../votes/rules/client-addresses.ts';
 import { NewestViews } from '../votes/store/newest-views.ts';
+import { VotesStore } from '../votes/store/votes.store.ts';
 import { CompareRevocations } from './compare-revocations.ts';
 import { REVOCATION_CHECK } from './rules/revocation-check.ts';
 import { ConformanceStore } from './conformance.store.ts';
@@ -49,6 +51,7 @@ export class CheckArbiter {
     private readonly oldHosts: CheckOldHosts,
     private readonly revocations: CompareRevocations,
     private readonly views: NewestViews,
+    private readonly votes: VotesStore,
     private readonly firewalls: PortFirewalls,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -140,10 +143,13 @@ export class CheckArbiter {
         facts: found.facts,
         now: this.clock.now(),
         database: await this.installed.read(session, database),
-        clusters: expected.map(({ name, nodes }) => ({
-          name,
-          nodes: nodes.map(({ id, nodeId }) => ({ nodeId, addresses: addresses.get(id) ?? [] })),
-        })),
+        clusters: await Promise.all(
+          expected.map(async ({ id: clusterId, name, nodes }) => ({
+            name,
+            nodes: nodes.map(({ id, nodeId }) => ({ nodeId, addresses: addresses.get(id) ?? [] })),
+            foreignAddresses: foreignAddressesIn(await this.votes.findState(this.database.read, EVERYTHING, clusterId)),
+          })),
+        ),
         guard: {
           arbiter: arbiter.name,
           port: instance.port,

@@ -55,6 +55,12 @@ add chain ip mtu output { type filter hook output priority 0; }
 add rule ip mtu output icmp type destination-unreachable drop
 `;
 
+const NO_UPLINKS = `
+add table ip uplinks
+add chain ip uplinks outbound { type nat hook postrouting priority 90; }
+flush chain ip uplinks outbound
+`;
+
 /** The router in front of a cluster that has its own private network. */
 export class Site {
   readonly name: string;
@@ -100,6 +106,22 @@ export class Site {
     const next = address ?? this.addressNumber((Number(old.split('.').at(-1)) % 254) + 1);
     await this.network.ip(this.router, [`addr del ${old}/16 dev eth0`, `addr add ${next}/16 dev eth0`]);
     return next;
+  }
+
+  /**
+   * Gives these hosts an outside address each, as a router with several uplinks does. Open connections stay on their old one.
+   * @param numbers the last number of the outside address, by the address of the host
+   * @returns the outside addresses
+   */
+  async spreadOverUplinks(numbers: Readonly<Record<string, number>>): Promise<string[]> {
+    const uplinks = Object.entries(numbers).map(([host, number]) => ({ host, address: this.addressNumber(number) }));
+    await this.network.ip(
+      this.router,
+      uplinks.map(({ address }) => `addr replace ${address}/16 dev eth0`),
+    );
+    const rules = uplinks.map(({ host, address }) => `oifname eth0 ip saddr ${host} snat to ${address};`);
+    await this.network.nft(this.router, `${NO_UPLINKS}table ip uplinks { chain outbound { ${rules.join(' ')} }; }`);
+    return uplinks.map(({ address }) => address);
   }
 
   /** Blocks everything between the site and the controller, which cuts tunnels and the way to the bastion, but no vote. */

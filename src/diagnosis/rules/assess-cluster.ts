@@ -25,11 +25,13 @@ import {
   twoVotes,
 } from './node-causes.ts';
 import { withWindow } from './restricted.ts';
+import { renumberedNodes } from './renumbered-nodes.ts';
 import { uninvitedNodes } from './tunnel-causes.ts';
 
 /** What costs votes comes before what only hides them. */
 const RULES: readonly CauseRule[] = [
   forcedVotes,
+  renumberedNodes,
   uninvitedNodes,
   fullDisks,
   absentNodes,

@@ -129,6 +129,6 @@ export const blockedConnections: CauseRule = (facts) => {
 export const unknownClients: CauseRule = (facts) => {
   // A node that was added by hand is an unknown client too.
   if (has(facts, 'unexpected_member')) return [];
-  const isFound = unauthorisedClientsIn(facts.vote.findings).length > 0;
+  const isFound = unauthorisedClientsIn(facts.vote.findings).some(({ code }) => code !== 'client_at_new_address');
   return isFound ? [ofCluster(facts, 'unknown_client', { key: KEYS.clients(facts.id) })] : [];
 };

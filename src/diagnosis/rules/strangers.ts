@@ -12,6 +12,9 @@ const UNAUTHORISED_CODES: readonly string[] = [
   'cluster_listed_twice',
 ];
 
+const isUnauthorised = ({ code, params }: Finding): boolean =>
+  code === 'client_at_new_address' ? params['isConfirmed'] !== true : UNAUTHORISED_CODES.includes(code);
+
 /** Without `info` findings, which explain why a client is not a stranger. */
 export const unauthorisedClientsIn = (findings: readonly Finding[]): readonly Finding[] =>
-  findings.filter(({ code, severity }) => severity !== 'info' && UNAUTHORISED_CODES.includes(code));
+  findings.filter((finding) => finding.severity !== 'info' && isUnauthorised(finding));

@@ -145,13 +145,19 @@ export const VOTE_ARBITER = {
   client_from_elsewhere: {
     message: clientFromElsewhere,
     remedy:
-      "A client connects from an address that its node does not have. If packets are translated on the way (VPN, NAT), all clients of the cluster come from one address, and this is only an info. Otherwise somebody has the node's certificate: find out who is at that address. Bring all nodes back first, because a cluster with one node left needs this vote. Then rotate the cluster, and revoke the old certificate. Until a node was checked over SSH, only its registered address is known.",
+      "A client connects from an address that its node does not have. If packets are translated on the way (VPN, NAT), the node confirms that the client is its own, and this is only an info. Otherwise somebody has the node's certificate: find out who is at that address. Bring all nodes back first, because a cluster with one node left needs this vote. Then rotate the cluster, and revoke the old certificate. Until a node was checked over SSH, only its registered address is known.",
   },
   client_unconfirmed: {
     message: (subject: string, { address }: { address: string }) =>
       `The arbiter lists a client at ${address} as ${subject}, and the node has not confirmed that this is its connection. That is normal for some seconds after the site's line was interrupted or its address has changed.`,
     remedy:
       "Wait half a minute: the site's address may have changed. If it lasts, check that the service can reach the node.",
+  },
+  client_at_new_address: {
+    message: (subject: string, { address, isConfirmed }: { address: string; isConfirmed: boolean }) =>
+      `Umpire no longer finds ${subject} at its address, and its certificate connects to the arbiter from ${address}. ${isConfirmed ? 'Another node confirms that this is its connection.' : 'No node confirms that this is its connection.'}`,
+    remedy:
+      "If the node has this address now, run `umpire reconcile --address` with the addresses of all renumbered nodes. Otherwise somebody has the node's certificate: find out who is at that address.",
   },
   site_address_changed: {
     message: (subject: string, { address, before }: { address: string; before: string }) =>

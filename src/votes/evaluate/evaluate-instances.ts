@@ -2,9 +2,10 @@ import { Inject, Injectable } from '@nestjs/common';
 import { hasElapsed, isInFuture } from '../../kernel/clock-change.ts';
 import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
 import { ClustersStore, type ClusterAtInstance } from '../../inventory/clusters/clusters.store.ts';
-import { comesFrom } from '../rules/addresses.ts';
+import { comesFrom, outsideAddressOf } from '../rules/addresses.ts';
+import { foreignAddressesIn } from '../rules/client-addresses.ts';
 import type { RegisteredCluster } from '../rules/imposters.ts';
-import { instanceState, type InstanceCondition, type ArbiterViewContent } from '../rules/instance-state.ts';
+import { instanceState, type ArbiterViewContent } from '../rules/instance-state.ts';
 import { foldedName } from '../rules/changed-clusters.ts';
 import { MINUTE_MS, type Clock, type Instant } from '../../kernel/time.ts';
 import { findingsKey } from '../../kernel/findings-key.ts';
@@ -25,7 +26,7 @@ const REEVALUATE_AFTER_MS = MINUTE_MS;
 /** Evaluates each qnetd instance from its newest view: whether it answers, and whether unauthorised clients are connected. */
 @Injectable()
 export class EvaluateInstances {
-  private readonly evaluated = new Map<string, { readonly at: Instant; readonly state: InstanceCondition }>();
+  private readonly evaluated = new Map<string, { readonly at: Instant; readonly isSettled: boolean }>();
 
   constructor(
     private readonly database: Database,
@@ -60,7 +61,7 @@ export class EvaluateInstances {
 
   private isDue({ source, isChanged }: ReadInstance): boolean {
     const last = this.evaluated.get(source.instanceId);
-    return isChanged || last?.state !== 'ok' || hasElapsed(last.at, REEVALUATE_AFTER_MS, this.clock.now());
+    return isChanged || !last?.isSettled || hasElapsed(last.at, REEVALUATE_AFTER_MS, this.clock.now());
   }
 
   /** @returns null if the stored row says the same */
@@ -68,12 +69,12 @@ export class EvaluateInstances {
     const session = this.database.read;
     const view = await this.views.of(source);
     if (!view) throw new Error(`qnetd ${source.instanceId} has never been read`);
-    const registered = await this.registeredAt(source, view.content);
+    const { registered, awaitsVote } = await this.registeredAt(source, view.content);
     const unit = await this.stopped.unitOf(source.instanceId, view.content);
     const { state, findings, clients } = instanceState(view.content, registered, unit);
     const at = this.clock.now();
     const known = await this.votes.findInstanceState(session, source.instanceId);
-    this.evaluated.set(source.instanceId, { at, state });
+    this.evaluated.set(source.instanceId, { at, isSettled: state === 'ok' && !awaitsVote });
     const isChanged =
       known?.state !== state || findingsKey(known.findings) !== findingsKey(findings) || isInFuture(known.judgedAt, at);
     const shown = JSON.stringify([source.arbiterId, clients, findings]);
@@ -90,26 +91,36 @@ export class EvaluateInstances {
     };
   }
 
-  /** Loads the other addresses of a node only if its client does not come from the registered one. */
+  /**
+   * Loads the other addresses of a node only if its client does not come from the registered one. If it comes from none of them, the
+   * vote decides whose it is. For a node that is known to be behind a router, only the vote reports that.
+   */
   private async registeredAt(
     { instanceId }: InstanceSource,
     { reading }: ArbiterViewContent,
-  ): Promise<RegisteredCluster[]> {
+  ): Promise<{ registered: RegisteredCluster[]; awaitsVote: boolean }> {
     const listed = new Map((reading.kind === 'known' ? reading.value : []).map(({ name, clients }) => [name, clients]));
     const registered: RegisteredCluster[] = [];
+    let awaitsVote = false;
     const yielder = new EventLoopYielder();
-    for (const { name, nodes } of await this.clustersAt(instanceId, [...listed.keys()])) {
+    for (const { id, name, nodes } of await this.clustersAt(instanceId, [...listed.keys()])) {
       await yielder.yieldIfDue();
       const known: RegisteredCluster['nodes'][number][] = [];
+      let isInDoubt = false;
       for (const node of nodes) {
         const clients = listed.get(name)?.filter(({ nodeId }) => nodeId === node.nodeId) ?? [];
         const isElsewhere = clients.some((client) => !comesFrom(client, [node.address]));
         const heard = isElsewhere ? await this.views.addressesOf(node) : [];
-        known.push({ nodeId: node.nodeId, wayIn: node.wayIn, addresses: [node.address, ...heard] });
+        const one = { nodeId: node.nodeId, wayIn: node.wayIn, addresses: [node.address, ...heard] };
+        known.push(one);
+        isInDoubt ||=
+          outsideAddressOf(one) === null && clients.some((client) => comesFrom(client, one.addresses) === false);
       }
-      registered.push({ name, nodes: known });
+      const vote = isInDoubt ? await this.votes.findState(this.database.read, EVERYTHING, id) : null;
+      registered.push({ name, nodes: known, foreignAddresses: foreignAddressesIn(vote) });
+      awaitsVote ||= isInDoubt;
     }
-    return registered;
+    return { registered, awaitsVote };
   }
 
   /** A node at the other qnetd of a move may have nothing but that vote, and must not be reported as a stranger (invariant 40). */

@@ -1,16 +1,23 @@
 import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
+import type { Finding } from '../../kernel/finding.ts';
 import { isWithin } from '../../kernel/ip-range.ts';
 import { isVerified, plainAddress } from './addresses.ts';
 import type { ClusterViews } from './views.ts';
 import type { VoteState } from './vote-state.ts';
 
+const SUSPECT_CODES = ['client_from_elsewhere', 'client_unconfirmed', 'client_at_new_address'];
+
 /** The nodes whose clients connect from an unexpected address, unless they are known to be their own. */
 const suspectsIn = ({ findings }: Pick<VoteState, 'findings'>): readonly string[] =>
   findings
-    .filter(
-      ({ code, severity }) => ['client_from_elsewhere', 'client_unconfirmed'].includes(code) && severity !== 'info',
-    )
+    .filter(({ code, severity }) => SUSPECT_CODES.includes(code) && severity !== 'info')
     .map(({ subject }) => subject);
+
+/** The addresses of the clients that the vote has found not to be those of their nodes. */
+export const foreignAddressesIn = (vote: { readonly findings: readonly Finding[] } | null): readonly string[] =>
+  (vote?.findings ?? [])
+    .filter(({ code, severity }) => code === 'client_from_elsewhere' && severity !== 'info')
+    .flatMap(({ params }) => [params['addresses']].flat().map((address) => plainAddress(String(address))));
 
 export const hasSuspects = (vote: Pick<VoteState, 'findings'>): boolean => suspectsIn(vote).length > 0;
 

@@ -1,11 +1,13 @@
 import type { QnetdClient, QnetdCluster } from '../../corosync/tools/qnetd-tool.ts';
 import { isStandIn } from '../../corosync/qnetd/voting.ts';
 import { error, info, warning, type Finding } from '../../kernel/finding.ts';
-import { comesFrom, isVerified, outsideAddressOf, plainAddress, shareOneAddress } from './addresses.ts';
+import { comesFrom, isVerified, plainAddress, shareOneAddress } from './addresses.ts';
 
 /** A registered cluster that may connect to an instance. */
 export interface RegisteredCluster {
   readonly name: string;
+  /** See `foreignAddressesIn`. A caller that cannot wait for the vote to ask the nodes leaves it out, so that every new address counts. */
+  readonly foreignAddresses?: readonly string[];
   readonly nodes: readonly {
     /** null until the node has first been read. Until then no client of this cluster can be called unexpected. */
     readonly nodeId: number | null;
@@ -24,15 +26,15 @@ interface Claim {
   readonly registered: RegisteredCluster | undefined;
   /** Whether it comes from an address of the node that it claims to be; null if that cannot be compared. */
   readonly isAtHome: boolean | null;
-  /** It seems to connect through an address translation, whose outside address may have changed. */
-  readonly isTranslated: boolean;
+  /** Whether it may come from another address. */
+  readonly isTolerated: boolean;
   /** How many clients of its cluster claim to be this node, including itself. */
   readonly sameNode: number;
 }
 
 /** @param owner the client to which the address of this one rightly belongs */
 const findingsOf = (claim: Claim, owner: Claim | undefined): Finding[] => {
-  const { client, listed, registered, isAtHome, isTranslated, sameNode } = claim;
+  const { client, listed, registered, isAtHome, isTolerated, sameNode } = claim;
   const { name } = listed;
   const params = { cluster: name, nodeId: client.nodeId, address: client.address, detail: { port: client.port } };
   const findings: Finding[] = [];
@@ -40,8 +42,8 @@ const findingsOf = (claim: Claim, owner: Claim | undefined): Finding[] => {
   if (!registered) findings.push(error('client_of_unknown_cluster', name, params));
   else if (!registered.nodes.some(({ nodeId }) => nodeId === null || nodeId === client.nodeId))
     findings.push(error('unexpected_client', name, params));
-  // Behind a router, only the node can tell whether the client is its own, which `clientComesFromItsNode` asks it.
-  if (isAtHome === false) findings.push((isTranslated ? info : warning)('client_from_elsewhere', name, params));
+  // Only the node can tell whether the client is its own, which `clientComesFromItsNode` asks it.
+  if (isAtHome === false) findings.push((isTolerated ? info : warning)('client_from_elsewhere', name, params));
   if (owner && !isAtHome) {
     const other = { otherCluster: owner.listed.name, otherNodeId: owner.client.nodeId };
     findings.push(error('client_appears_twice', name, { ...params, ...other }));
@@ -59,8 +61,10 @@ const claimsIn = (listed: QnetdCluster, registered: RegisteredCluster | undefine
   return listed.clients.map((client) => {
     const node = registered?.nodes.find(({ nodeId }) => nodeId === client.nodeId);
     const isAtHome = node ? comesFrom(client, node.addresses) : null;
-    const isTranslated = haveOneAddress || (areVerified && node !== undefined && outsideAddressOf(node) !== null);
-    return { client, listed, registered, isAtHome, isTranslated, sameNode: byNode.get(client.nodeId)?.length ?? 0 };
+    const address = plainAddress(client.address);
+    const isForeign = registered?.foreignAddresses?.includes(address) ?? !(haveOneAddress || address === node?.wayIn);
+    const isTolerated = areVerified && !isForeign;
+    return { client, listed, registered, isAtHome, isTolerated, sameNode: byNode.get(client.nodeId)?.length ?? 0 };
   });
 };
 

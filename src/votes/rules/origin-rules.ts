@@ -1,15 +1,23 @@
 import type { QnetdClient } from '../../corosync/tools/qnetd-tool.ts';
+import { GATE_FAILURES } from '../../kernel/findings/ssh.ts';
+import { SECOND_MS } from '../../kernel/time.ts';
 import { comesFrom, isVerified, outsideAddressOf, plainAddress, shareOneAddress } from './addresses.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
-import { isConnected } from './opinion.ts';
+import { isConnected, rowVote } from './opinion.ts';
 import { about, clientsOf, ownCluster, type NodeRule } from './rule.ts';
 import { voteInfo, voteWarning } from './vote-finding.ts';
 
 /** Whose client it is that does not come from an address of its node. */
-type Origin = 'own' | 'unconfirmed' | 'foreign';
+type Origin = 'own' | 'unconfirmed' | 'renumbered' | 'renumbered-or-foreign' | 'foreign';
 
 /** qnetd lists a lost connection for up to one and a half heartbeats (`QNETD_DEFAULT_DPD_INTERVAL_COEFFICIENT`). */
 const HEARTBEATS_TO_DROP = 2;
+
+/** A node that starts connects to qnetd some seconds before it has joined its cluster. */
+const JOIN_MS = 5 * SECOND_MS;
+
+/** These come from a host that has shown the node's key. */
+const ANSWERS_OF_THE_NODE: readonly string[] = ['ssh_authentication_failed', ...GATE_FAILURES];
 
 /**
  * Whether the node says that it is connected. qnetd refuses a second client for a node
@@ -32,27 +40,51 @@ const originAtLastAddress = (evidence: Evidence, node: NodeEvidence, dropMs: num
   return wasAskedAfter(evidence, node, dropMs) ? 'foreign' : 'unconfirmed';
 };
 
+/** Nodes exchange their flags. A node whose device casts the vote is connected, so the listed client is its own. */
+const isSeenVoting = ({ nodes }: Evidence, { nodeId }: NodeEvidence): boolean =>
+  nodes.some(({ quorum }) => valueOf(quorum)?.members.some((row) => row.nodeId === nodeId && rowVote(row) === 'cast'));
+
+/** Umpire reaches the node directly, has known its client at the node's own address, and no longer finds the node there. */
+const hasLeftItsAddress = (node: NodeEvidence): boolean =>
+  node.quorum.kind === 'unreachable' &&
+  !ANSWERS_OF_THE_NODE.includes(node.quorum.finding.code) &&
+  !node.isRouted &&
+  outsideAddressOf(node) === null;
+
 /**
  * After the site's address has changed, its nodes reconnect one after another, and often cannot be read meanwhile. If another node is
- * still at another address when qnetd would have dropped a lost connection, the site's address has not changed.
+ * still at another address when qnetd would have dropped a lost connection, the site's address has not changed. That proves nothing
+ * about a site that is known to have several.
  */
+const originWithoutWitness = (evidence: Evidence, dropMs: number): Origin => {
+  const list = evidence.clustersUnchanged;
+  const hasLasted = list !== null && list.to - list.from >= dropMs;
+  const hasSeveral = new Set(evidence.nodes.flatMap((node) => outsideAddressOf(node) ?? [])).size > 1;
+  return hasLasted && !hasSeveral && !shareOneAddress(ownCluster(evidence)?.clients ?? []) ? 'foreign' : 'unconfirmed';
+};
+
+/** The node itself decides. If it does not tell, the members of its cluster do. */
 const originAtNewAddress = (evidence: Evidence, node: NodeEvidence, dropMs: number): Origin => {
   const says = saysConnected(node);
   if (says !== null) return wasAskedAfter(evidence, node) ? (says ? 'own' : 'foreign') : 'unconfirmed';
-  const list = evidence.clustersUnchanged;
-  const hasLasted = list !== null && list.to - list.from >= dropMs;
-  return hasLasted && !shareOneAddress(ownCluster(evidence)?.clients ?? []) ? 'foreign' : 'unconfirmed';
+  const hasLeft = hasLeftItsAddress(node);
+  if (isSeenVoting(evidence, node)) return hasLeft ? 'renumbered' : 'unconfirmed';
+  const isBehindRouter = node.isRouted || outsideAddressOf(node) !== null;
+  const witnesses = evidence.nodes.filter(({ quorum }) => quorum.kind === 'known');
+  if (witnesses.length === 0 && isBehindRouter) return originWithoutWitness(evidence, dropMs);
+  const waitMs = isBehindRouter ? dropMs : JOIN_MS;
+  if (witnesses.length > 0 && !witnesses.some((one) => wasAskedAfter(evidence, one, waitMs))) return 'unconfirmed';
+  return hasLeft ? 'renumbered-or-foreign' : 'foreign';
 };
 
-/** Behind an address translation, all clients show their certificates and come from one address. */
+/** Behind an address translation, all clients show their certificates, and usually come from one address. */
 const originOf = (evidence: Evidence, node: NodeEvidence, client: QnetdClient): Origin => {
   const clients = ownCluster(evidence)?.clients ?? [];
   if (shareOneAddress(clients) && clients.length > 1) return 'own';
-  const last = outsideAddressOf(node);
-  if (last === null || !clients.every(isVerified) || clientsOf(evidence, node).length > 1)
-    return shareOneAddress(clients) && saysConnected(node) ? 'own' : 'foreign';
+  if (!clients.every(isVerified) || clientsOf(evidence, node).length > 1) return 'foreign';
   const dropMs = HEARTBEATS_TO_DROP * Math.max(...clients.map(({ heartbeatMs }) => heartbeatMs));
-  return (plainAddress(client.address) === last ? originAtLastAddress : originAtNewAddress)(evidence, node, dropMs);
+  const isAtLastAddress = plainAddress(client.address) === outsideAddressOf(node);
+  return (isAtLastAddress ? originAtLastAddress : originAtNewAddress)(evidence, node, dropMs);
 };
 
 /** The node's client comes from an address of the node, or from that of the router in front of it. */
@@ -65,6 +97,8 @@ export const clientComesFromItsNode: NodeRule = (evidence, node) => {
   if (origin === 'foreign') return voteWarning('client_from_elsewhere', about(node), { addresses });
   const [address, before] = [plainAddress(client.address), outsideAddressOf(node)];
   if (origin === 'unconfirmed') return voteWarning('client_unconfirmed', about(node), { address });
+  if (origin !== 'own')
+    return voteWarning('client_at_new_address', about(node), { address, isConfirmed: origin === 'renumbered' });
   if (before !== null && before !== address) return voteInfo('site_address_changed', about(node), { address, before });
   // A node that needs a route is expected to be behind a router.
   return node.isRouted ? null : voteInfo('client_from_elsewhere', about(node), { addresses });

@@ -84,6 +84,7 @@ export const VOTE_FINDING_CODES = [
   'client_not_verified',
   'client_from_elsewhere',
   'client_unconfirmed',
+  'client_at_new_address',
   'site_address_changed',
   'client_undecided',
   'client_vote_refused',

@@ -96,6 +96,7 @@ describe('a site behind a router', () => {
 
   it('has an intruder if one node stays at the old address, although no reading changes any more', async () => {
     await listed(OLD, NEW);
+    await failToReach(1);
     await listed(OLD, NEW, 25);
     await failToReach(2);
     expect(await intruders()).toMatchObject([{ code: 'client_from_elsewhere', subject: addressOf(2) }]);

@@ -6,7 +6,7 @@ import { unauthorisedClientsIn } from '../../../src/diagnosis/rules/strangers.ts
 import { nodeId, type ClusterName } from '../../../src/kernel/names.ts';
 import { instant } from '../../../src/kernel/time.ts';
 import { deviceFor } from '../../../src/votes/rules/arithmetic.ts';
-import { clientAddresses } from '../../../src/votes/rules/client-addresses.ts';
+import { clientAddresses, foreignAddressesIn } from '../../../src/votes/rules/client-addresses.ts';
 import { voteState } from '../../../src/votes/rules/evaluate-vote.ts';
 import { instanceState } from '../../../src/votes/rules/instance-state.ts';
 import type { ArbiterView, ClusterViews, NodeView } from '../../../src/votes/rules/views.ts';
@@ -177,7 +177,9 @@ describe.each(RELEASES)('what real daemons show on Debian %s', (release) => {
         const views = viewsOf({ ...content, ...timed(list.from, list.to) }, nodes, waysIn);
         const vote = voteState(views);
         const known = views.inventory.nodes.map((node) => ({ ...node, addresses: [node.address] }));
-        const instance = instanceState(content, [{ name: CLUSTER, nodes: known }]);
+        const instance = instanceState(content, [
+          { name: CLUSTER, nodes: known, foreignAddresses: foreignAddressesIn(vote) },
+        ]);
         for (const [id, address] of clientAddresses(views, vote, [])) waysIn.set(id, address);
         return { findings: [...vote.findings, ...instance.findings], views, waysIn };
       });

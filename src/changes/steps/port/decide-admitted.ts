@@ -42,6 +42,7 @@ export class DecideAdmitted {
     const known = nodes.map(async (node) => ({
       nodeId: node.nodeId,
       addresses: [node.address, ...(await this.views.addressesOf(node))],
+      wayIn: node.wayIn,
       isRouted: node.via !== null,
     }));
     return { name, nodes: await Promise.all(known) };

@@ -16,6 +16,21 @@ export const CLUSTER = {
       next: 'Cherchez qui utilise l’adresse indiquée dans les constats. Un tel client peut prendre la voix.',
     }),
   },
+  renumbered: {
+    allowance: 'none',
+    en: ({ hosts, isPlural, detail }) => ({
+      what: `${isPlural ? `Do ${hosts} have new addresses` : `Does ${hosts} have a new address`}? Umpire gets no answer at the old ${isPlural ? 'ones' : 'one'}, and the arbiter is called from ${detail}.`,
+      next: 'If so, let Umpire catch up with the change. If not, somebody else has a certificate of the cluster, and can take the vote away: find out who is there.',
+    }),
+    de: ({ hosts, isPlural, detail }) => ({
+      what: `${isPlural ? `Haben ${hosts} neue Adressen` : `Hat ${hosts} eine neue Adresse`}? Umpire erhält unter ${isPlural ? 'den' : 'der'} alten keine Antwort, und der Arbiter wird von ${detail} angesprochen.`,
+      next: 'Wenn ja, lassen Sie Umpire die Änderung übernehmen. Wenn nicht, hat jemand anderes ein Zertifikat des Clusters und kann die Stimme wegnehmen: Finden Sie heraus, wer dort ist.',
+    }),
+    fr: ({ hosts, isPlural, detail }) => ({
+      what: `${hosts} ${isPlural ? 'ont-ils de nouvelles adresses' : 'a-t-il une nouvelle adresse'} ? Umpire n’obtient aucune réponse ${isPlural ? 'aux anciennes' : 'à l’ancienne'}, et l’arbitre est appelé depuis ${detail}.`,
+      next: 'Si oui, laissez Umpire prendre en compte le changement. Sinon, quelqu’un d’autre détient un certificat du cluster et peut prendre la voix : cherchez qui s’y trouve.',
+    }),
+  },
   cluster_changed: {
     allowance: 'none',
     traits: ['causedByJobs'],

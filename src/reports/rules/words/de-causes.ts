@@ -67,6 +67,7 @@ export const DE_CAUSES = {
   client_not_verified: 'Zertifikat nicht geprüft',
   client_from_elsewhere: 'Verbindung von einer unerwarteten Adresse',
   client_unconfirmed: 'Verbindung vom Knoten nicht bestätigt',
+  client_at_new_address: 'neue Adresse eines Knotens',
   site_address_changed: 'neue Adresse des Standorts',
   client_undecided: 'Arbiter unentschieden',
   client_vote_refused: 'Arbiter hat die Stimme verweigert',

@@ -68,6 +68,7 @@ export const EN_CAUSES = {
   client_not_verified: 'certificate not verified',
   client_from_elsewhere: 'connection from an unexpected address',
   client_unconfirmed: 'connection not confirmed by the node',
+  client_at_new_address: 'new address of a node',
   site_address_changed: 'new address of the site',
   client_undecided: 'arbiter undecided',
   client_vote_refused: 'arbiter refused the vote',

@@ -67,6 +67,7 @@ export const FR_CAUSES = {
   client_not_verified: 'certificat non vérifié',
   client_from_elsewhere: 'connexion depuis une adresse inattendue',
   client_unconfirmed: 'connexion non confirmée par le nœud',
+  client_at_new_address: 'nouvelle adresse d’un nœud',
   site_address_changed: 'nouvelle adresse du site',
   client_undecided: 'arbitre indécis',
   client_vote_refused: 'vote refusé par l’arbitre',

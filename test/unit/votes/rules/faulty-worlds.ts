@@ -44,8 +44,8 @@ export const singleFaults: readonly SingleFault[] = [
   {
     world: 'the client of node 2 comes from an unknown address',
     fault: withClient(2, { address: '10.66.6.6' }),
-    state: 'at-risk',
-    says: 'client_from_elsewhere',
+    state: 'unknown',
+    says: 'client_unconfirmed',
   },
   { world: 'the arbiter was never read', fault: withoutArbiter, state: 'unknown', says: 'arbiter_not_read' },
   { world: "the arbiter's view is stale", fault: staleArbiter, state: 'unknown', says: 'arbiter_view_stale' },

@@ -10,6 +10,7 @@ import {
   addressOf,
   CLUSTER,
   faults,
+  unchangedFor,
   withClient,
   withClients,
   withClusters,
@@ -114,7 +115,16 @@ describe('an unauthorised client is found in a single reading', () => {
       'unexpected_client',
       'unexpected_client',
     ],
-    ['from elsewhere', withClient(1, { address: '10.66.6.6' }), 'client_from_elsewhere', 'client_from_elsewhere'],
+    [
+      'from elsewhere, while its node is not connected',
+      faults(
+        withClient(1, { address: '10.66.6.6' }),
+        withNet(1, { state: 'connecting', tlsActive: null }),
+        unchangedFor(0),
+      ),
+      'client_from_elsewhere',
+      'client_from_elsewhere',
+    ],
   ])('one %s: on the arbiter and on the cluster', (_what, fault, atArbiter, onCluster) => {
     const seen = codesAfter(fault);
     expect(seen.state).toBe('degraded');
@@ -170,7 +180,7 @@ describe('translated addresses', () => {
   });
 
   it('are not suspect if one of two nodes is lost and the other reports that it is connected', () => {
-    const evidence = faults(translated, withStatus({}))(world({ nodeCount: 2, down: [2] }));
+    const evidence = faults(translated, unchangedFor(0), withStatus({}))(world({ nodeCount: 2, down: [2] }));
     expect(unauthorisedClientsIn(voteState(evidence).findings)).toEqual([]);
     expect(unauthorisedClientsIn(instanceState(parseReading(evidence), registered).findings)).toEqual([]);
     expect(voteState(evidence).findings.map(({ code }) => code)).toContain('client_from_elsewhere');
@@ -178,7 +188,9 @@ describe('translated addresses', () => {
 
   it('are suspect if the remaining node is not connected, and the advice is not to revoke first', () => {
     const away = withNet(1, { state: 'connecting', tlsActive: null });
-    const { findings } = voteState(faults(translated, away, withStatus({}))(world({ nodeCount: 2, down: [2] })));
+    const { findings } = voteState(
+      faults(translated, away, unchangedFor(0), withStatus({}))(world({ nodeCount: 2, down: [2] })),
+    );
     expect(unauthorisedClientsIn(findings)).toMatchObject([
       { code: 'client_from_elsewhere', message: expect.stringMatching(/when all nodes of the cluster are up/) },
     ]);
@@ -201,7 +213,10 @@ describe('translated addresses', () => {
         ),
       });
     expect(ofCluster(elsewhere, told('node'))).toEqual({ state: 'ok', codes: [] });
-    expect(ofCluster(elsewhere, told('push')).codes).toContain('client_from_elsewhere');
+    expect(ofCluster(elsewhere, told('push'))).toEqual({
+      state: 'unknown',
+      codes: ['node_not_read', 'client_unconfirmed'],
+    });
   });
 });
 

@@ -388,7 +388,8 @@ describe('the findings', () => {
       'node_output_excessive',
       'device_held',
       'device_in_hand_over',
-      'client_unconfirmed',
+      'client_from_elsewhere',
+      'client_at_new_address',
       'site_address_changed',
     ]);
     expect(new Set(VOTE_FINDING_CODES).size).toBe(VOTE_FINDING_CODES.length);
