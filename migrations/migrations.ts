@@ -74,6 +74,7 @@ import { PastOutages1764000096000 } from './1764000096000-past-outages.ts';
 import { Guests1764000097000 } from './1764000097000-guests.ts';
 import { MemberRetries1764000097500 } from './1764000097500-member-retries.ts';
 import { StandbyCopies1764000098000 } from './1764000098000-standby-copies.ts';
+import { TunnelAddresses1764000098500 } from './1764000098500-tunnel-addresses.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -153,4 +154,5 @@ export const MIGRATIONS = [
   Guests1764000097000,
   MemberRetries1764000097500,
   StandbyCopies1764000098000,
+  TunnelAddresses1764000098500,
 ];

@@ -109,8 +109,12 @@ restore_settings() { [ -z "$tunnel_address" ] || [ ! -e "$SETTINGS.before-instal
 
 confirm_tunnel_address() {
   [ -n "$tunnel_address" ] || return 0
+  former=$(sed -nE 's/^[[:space:]]*(export[[:space:]]+)?UMPIRE_TUNNEL_ADDRESS[[:space:]]*=//p' "$SETTINGS.before-install" |
+    tail -n 1 | tr -d "\"' \t\r")
   rm "$SETTINGS.before-install"
   echo "Nodes can call in at $tunnel_address. Open its port, 443 unless you gave another, in your firewall."
+  [ -z "$former" ] || [ "${former%:443}" = "${tunnel_address%:443}" ] ||
+    echo "Warning: nodes that have a tunnel still call $former. Keep that working until you have moved them: umpire tunnels move" >&2
 }
 
 # Earlier units let systemd read the file, and it skips some lines. A DATABASE_URL among them would now lead to an empty database.

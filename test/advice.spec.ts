@@ -76,6 +76,8 @@ const IN_SUITES = Object.entries({
   '../features/standby/copy.spec.ts':
     'no_local_arbiter standby_took_over standby_copy_failed standby_cannot_check vote_name_ttl_long',
   'site-upkeep.spec.ts': 'router_is_a_guest router_apart qnetd_outdated device_start_refused node_not_checked',
+  'site-addresses.spec.ts': 'client_at_new_address',
+  'tunnel-changes.spec.ts': 'tunnels_use_old_address tunnel_address_not_proven tunnel_address_not_written',
   'split-alerts.spec.ts': 'nodes_on_two_qnetds device_held',
   'stranded.spec.ts': 'previous_qnetd_away move_unfinished',
   'vote-address.spec.ts': 'vote_address_taken rebuild_needed vote_address_unclear vote_path_closed vote_path_unproven',

@@ -782,6 +782,14 @@ export const operationsOn = (connection: Connection) => ({
     rotate: (id: Ref, body: T.TokenRotation = {}, options?: CallOptions) =>
       connection.json<T.IssuedToken>('POST', '/v1/tokens/{id}/rotate', { ...options, refs: [id], body }),
   },
+  tunnelAddress: {
+    /** Get the address of the tunnel server. Shows which nodes still call another one. Needs the scope `admin`. */
+    get: (options?: CallOptions) =>
+      connection.json<T.TunnelAddress>('GET', '/v1/tunnel-address', { ...options }),
+    /** Move the tunnels to the address of the tunnel server. Each node keeps its old address unless a test call to the new one works. Repeat it to try the failed nodes at once. Needs the scope `admin`. */
+    move: (body: T.TunnelMove = {}, options?: CallOptions) =>
+      connection.json<T.TunnelAddress>('POST', '/v1/tunnel-address/move', { ...options, body }),
+  },
   tunnelKeys: {
     /** Switch to the new keys without some nodes. These cannot call in again until somebody runs a command on them. It is refused if others are missing too. Needs the scope `admin`. */
     force: (body: T.TunnelKeySwitch, options?: CallOptions) =>

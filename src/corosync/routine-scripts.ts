@@ -37,6 +37,7 @@ export const ROUTINE_SCRIPTS: Readonly<Record<string, Routine>> = {
   'try-port.sh': taking(HOST, NUMBER),
   'look-conformance-node.sh': taking(READ),
   'look-access.sh': taking(READ),
+  'look-tunnel.sh': taking(READ),
   'look-traces.sh': taking(READ),
   'gather-certificates.sh': taking(`${READ}(;${LIVE}(;(${OWN}|${CA}))?)?`),
 

@@ -49,10 +49,8 @@ export const AGENT = composed('agent', 'device-hold', 'agent');
 /** The forced command of Umpire's key on a restricted node. */
 export const UMPIRE_GATE = load('umpire-gate');
 
-/** An enrolling node gets a copy, so that a person can remove the tunnel. */
+/** An enrolling node gets these: a copy with which a person can remove the tunnel, and a function that reads the settings of sshd. */
 export const REMOVE_TUNNEL = load('remove-tunnel');
-
-/** The function with which an enrolling node reads the settings of its sshd. */
 export const SSHD_SETTINGS = load('sshd-settings');
 
 /** The part of a take-over that starts the votes. It is sent as a payload of `putCopy`. */
@@ -112,6 +110,7 @@ export const SCRIPTS = {
   lookGates: reading('look-gates', 'signs'),
   lookRejoin: reading('look-rejoin', 'version-exit'),
   lookLogin: reading('look-login'),
+  lookTunnel: reading('look-tunnel'),
   lookTraces: reading('look-traces', 'qnetd-instance', 'service-address'),
   historyMark: reading('history-mark'),
   discoverCluster: reading('discover-cluster', 'ring-members', 'proxmox'),
@@ -239,7 +238,8 @@ export const SCRIPTS = {
   installAgent: changing('install-agent'),
   startAgent: changing('start-agent'),
   removeAgent: changing('remove-agent'),
-  trustTunnelKeys: changing('trust-tunnel-keys', 'install-file'),
+  trustTunnelKeys: changing('trust-tunnel-keys', 'install-file', 'test-call'),
+  moveTunnel: changing('move-tunnel', 'install-file', 'test-call'),
   removeTunnel: changing('remove-tunnel', 'service-address', 'key-lines', 'gate-removal', 'remove-unused-gate'),
 } as const;
 

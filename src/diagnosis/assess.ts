@@ -173,7 +173,9 @@ export class Assess {
     const login: Login | null = reasons.includes(LOGIN_REFUSED) ? await this.store.login(session, credentialId) : null;
     const failed = via !== null && reasons.some(isJumpHostFailure) ? [via] : [];
     const [jumpHost] = (await this.names.of(session, EVERYTHING, 'jumpHost', failed)).values();
-    return { subject, name: name ?? address, jumpHost, isRefused: refusedIds.has(id), login };
+    const isTunnelOpen =
+      via !== null && reasons.includes('ssh_connection_refused') && (await this.store.isTunnel(session, via));
+    return { subject, name: name ?? address, jumpHost, isTunnelOpen, isRefused: refusedIds.has(id), login };
   }
 
   private async jobOn(cluster: ClusterWithNodes, instance: QnetdInstance | undefined): Promise<ClusterFacts['job']> {

@@ -116,6 +116,10 @@ export class DiagnosisStore {
     return (await plainRows(session, sql, [clusterId])).length > 0;
   }
 
+  async isTunnel(session: Session, routeId: string): Promise<boolean> {
+    return (await plainRows(session, 'SELECT id FROM tunnels WHERE id = ?', [routeId])).length > 0;
+  }
+
   /** Whether a node answers through its tunnel. */
   async hasWorkingTunnel(session: Session): Promise<boolean> {
     const sql = `SELECT t.id FROM ${CALLING_IN} AND ${ANSWERS} LIMIT 1`;

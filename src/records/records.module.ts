@@ -22,9 +22,11 @@ import { ExchangeKeys } from './ssh-keys/exchange-keys.ts';
 import { KeyRotationController } from './ssh-keys/key-rotation.controller.ts';
 import { KeyRotations } from './ssh-keys/key-rotations.ts';
 import { ProveGroup } from './ssh-keys/prove-group.ts';
+import { AddressChange } from './tunnel-keys/address-change.ts';
 import { ContinueReplacement } from './tunnel-keys/continue-replacement.ts';
 import { KeyReplacement } from './tunnel-keys/key-replacement.ts';
 import { TrustedKeysStore } from './tunnel-keys/trusted-keys.store.ts';
+import { TunnelAddressController } from './tunnel-keys/tunnel-address.controller.ts';
 import { TunnelKeysController } from './tunnel-keys/tunnel-keys.controller.ts';
 import { UpdateNode } from './tunnel-keys/update-node.ts';
 
@@ -43,7 +45,7 @@ import { UpdateNode } from './tunnel-keys/update-node.ts';
     RenewalModule,
     AlertsModule,
   ],
-  controllers: [ForgetController, KeyRotationController, TunnelKeysController],
+  controllers: [ForgetController, KeyRotationController, TunnelKeysController, TunnelAddressController],
   providers: [
     ProveGroup,
     ExchangeKeys,
@@ -51,6 +53,7 @@ import { UpdateNode } from './tunnel-keys/update-node.ts';
     TrustedKeysStore,
     KeyReplacement,
     UpdateNode,
+    AddressChange,
     ContinueReplacement,
     ForgetStore,
     RefuseCertificates,

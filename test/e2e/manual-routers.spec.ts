@@ -14,6 +14,7 @@ describeManual('manual-routers', 'server', (manual) => {
     const { lab, reader, server } = manual;
     await manual.publishNames({
       'umpire.msp.example': server.address,
+      'votes.new.example': server.address,
       'bastion.bank.example': await lab.site('bank').outsideAddress(),
     });
     await manual.linkCommand();
@@ -31,6 +32,15 @@ describeManual('manual-routers', 'server', (manual) => {
     expect(await reader.follows('routers', 'umpire invitations')).toMatch(/^Dental +open +2 /m);
     expect(await reader.follows('routers', 'umpire invitations revoke')).toContain('Revoked 1 invitation of Dental.');
     await reader.types('umpire invite --customer Dental --cancel');
+  });
+
+  it('changes the name of the tunnel server', async () => {
+    const { lab, reader } = manual;
+    const moving = await reader.follows('routers', 'sudo umpire install --tunnel-address votes.new.example');
+    expect(moving).toContain('Warning: nodes that have a tunnel still call umpire.msp.example');
+    expect(await reader.follows('routers', 'umpire tunnels move')).toContain('Every node calls votes.new.example:443');
+    for (const node of lab.cluster('dental').nodes)
+      expect(await node.readFile('/etc/umpire-tunnel/ssh_config')).toContain('HostName votes.new.example');
   });
 
   it('replaces the keys of the tunnel server', async () => {

@@ -99,6 +99,7 @@ const EVENTS = [
   events('tunnel.process-logged-in').with<{ remoteAddress: string }>(),
   events('tunnel.deleted').with<Tunnel & { reason: string }>(),
   events('tunnel.key-change-begun', 'tunnel.keys-changed').with<Tunnel & { trustedKeys: readonly string[] }>(),
+  events('tunnel.move-requested', 'tunnel.moved').with<Tunnel & { address: string }>(),
   events('tunnel-keys.replacement-begun').with<{ fingerprints: readonly string[] }>(),
   events('tunnel-keys.switched').with<{ fingerprints: readonly string[]; lockedOut: readonly string[] }>(),
   events('signer.added', 'signer.removed').with<{ signerId: string; name: string; fingerprint: string }>(),

@@ -106,6 +106,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     blocks.join('\n\n'),
     ...others,
     ...outdated,
+    ...(summary.oldTunnelAddress ? [findingsText([summary.oldTunnelAddress])] : []),
     ...invitations.map(invitationText),
     ...silenceLines(summary),
     ...standbyCopyLines(summary.standbyCopy),

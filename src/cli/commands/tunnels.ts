@@ -6,6 +6,7 @@ import { EXIT, Stop } from '../exit.ts';
 import { idOf } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
 import type { Session } from '../session.ts';
+import { addMoveTunnels } from './move-tunnels.ts';
 import { addReplaceTunnelKeys } from './replace-tunnel-keys.ts';
 
 const tunnelsOf = async (session: Session, customer: string | undefined): Promise<Tunnel[]> =>
@@ -57,4 +58,5 @@ export const addTunnels = (program: Command): void => {
     .option('--customer <name>', 'whose node it is')
     .action(action(deleteTunnel));
   addReplaceTunnelKeys(tunnels);
+  addMoveTunnels(tunnels);
 };

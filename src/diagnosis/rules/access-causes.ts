@@ -18,7 +18,7 @@ import {
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
-import { missingTunnels } from './tunnel-causes.ts';
+import { missingTunnels, tunnelsWithoutSshd } from './tunnel-causes.ts';
 
 /** Whether SSH gets through to no node. */
 const isSilent = (facts: ClusterFacts): boolean =>
@@ -78,7 +78,9 @@ export const unseenHosts: CauseRule = (facts) => {
   const uncalled = without(unreachableBecause(facts, isTunnelMissing), nodesWith(facts, 'node_offline'));
   const routed = [...behind, ...uncalled];
   // At a dark site, the jump host and the tunnels are only more things that are off.
-  const isCalling = findingsOf(facts, 'node_unreachable').some(({ params }) => 'calls' in params);
+  const isCalling =
+    facts.nodes.some(({ isTunnelOpen }) => isTunnelOpen) ||
+    findingsOf(facts, 'node_unreachable').some(({ params }) => 'calls' in params);
   if (isSilent(facts) && !isCalling && (routed.length === 0 || has(facts, 'cluster_absent_at_arbiter')))
     return [silentSite(facts)];
   const key = KEYS.access(facts.id);
@@ -91,6 +93,8 @@ export const unseenHosts: CauseRule = (facts) => {
     unreachableBecause(facts, (code) => code === 'ssh_connection_refused'),
     explained,
   );
+  const calling = closed.filter(({ isTunnelOpen }) => isTunnelOpen);
+  const stopped = without(closed, calling);
   const confirm = umpireCommand(['keys', 'confirm', pathOf(facts), '--from', '-']);
   const unreadable = without(nodesWith(facts, 'node_unreadable', 'qdevice_unreadable'), [
     ...explained,
@@ -104,7 +108,8 @@ export const unseenHosts: CauseRule = (facts) => {
     ...ofNodes(facts, 'host_key_changed', changed, { key, action: confirm }),
     ...refusedLogins(facts, refusing, key),
     ...closedGates(facts, gated, key),
-    ...ofNodes(facts, 'ssh_refused', closed, { key, action: onHosts(namesOf(closed), 'systemctl start ssh') }),
+    ...tunnelsWithoutSshd(facts, calling, key),
+    ...ofNodes(facts, 'ssh_refused', stopped, { key, action: onHosts(namesOf(stopped), 'systemctl start ssh') }),
     ...ofNodes(facts, 'node_unreachable', without(nodesWith(facts, 'node_unreachable'), [...explained, ...closed]), {
       key,
     }),

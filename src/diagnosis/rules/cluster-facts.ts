@@ -22,6 +22,8 @@ export interface KnownNode {
   readonly name: string;
   /** The name of its jump host; only known while that fails. */
   readonly jumpHost?: string;
+  /** Whether it calls in, and refuses the connection that comes through its tunnel. */
+  readonly isTunnelOpen?: boolean;
   /** Whether qnetd refuses its certificate at a handshake. */
   readonly isRefused: boolean;
   /** Umpire's SSH login there; only known while the node refuses it. */

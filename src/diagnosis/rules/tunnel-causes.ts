@@ -18,7 +18,12 @@ import {
   type KnownNode,
 } from './cluster-facts.ts';
 
-const invitation = (facts: ClusterFacts): Action => umpireCommand(['invite', '--cluster', pathOf(facts)]);
+const invitation = (facts: ClusterFacts, nodes = 1): Action =>
+  umpireCommand(['invite', '--cluster', pathOf(facts), ...(nodes > 1 ? ['--nodes', String(nodes)] : [])]);
+
+/** Tunnels of earlier versions do not follow sshd, and none follows it to another address. */
+export const tunnelsWithoutSshd = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] =>
+  ofNodes(facts, 'tunnel_misses_sshd', nodes, { key, action: invitation(facts, nodes.length) });
 
 /** It may have been disabled too. If it runs already, its journal says why it cannot connect. A reinstalled node has none. */
 const startTunnel = (facts: ClusterFacts): string =>

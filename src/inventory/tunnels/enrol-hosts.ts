@@ -20,7 +20,7 @@ import { enrolmentScript } from './enrolment-texts.ts';
 import { OwnServer } from './own-server.ts';
 import { flawOfKey, flawOfLine, flawOfOwners, parseReport, spendsLine, type HostReport } from './rules/enrolment.ts';
 import { keysIn, TunnelKeys } from './tunnel-keys.ts';
-import type { InvitationLine } from './tunnel.entity.ts';
+import { calling, type InvitationLine } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 
 const WAIT_MS = 20_000;
@@ -81,7 +81,7 @@ export class EnrolHosts {
     const report = parseReport(command);
     if (!report) return refusal('Umpire does not understand the name, address or port that this host reports.');
     const credential = await this.credentials.ofCustomer(AS_SERVICE, line.customerId, 'root');
-    return retryIfDuplicate(() => this.database.write((tx) => this.enrol(tx, host, report, credential, live)));
+    return retryIfDuplicate(() => this.database.write((tx) => this.enrol(tx, host, report, credential, server, live)));
   }
 
   private async script(server: Endpoint, token: string): Promise<Answer> {
@@ -104,6 +104,7 @@ export class EnrolHosts {
     { token, fingerprint, remoteAddress }: InvitedHost,
     report: HostReport,
     { id: credentialId, publicKey }: SshCredential,
+    server: Endpoint,
     live: LiveTunnels,
   ): Promise<Answer> {
     const now = this.clock.now();
@@ -120,7 +121,7 @@ export class EnrolHosts {
     const id = enrolled?.id ?? randomUUIDv7();
     // Before the commit, because a tunnel from an earlier line may be connected already, or call at any moment.
     live.beginSetup(id);
-    const values = { invitationId, hostname, address, sshPort, credentialId, enrolledAt: now };
+    const values = { invitationId, hostname, address, sshPort, credentialId, enrolledAt: now, ...calling(server) };
     if (enrolled) await this.store.update(tx, id, { ...values, version: enrolled.version + 1 });
     else await this.store.insert(tx, { ...values, id, customerId, fingerprint, wasUsed: false, version: 1 });
     const isSpent = line.tunnelId !== null || spendsLine(line, enrolled);

@@ -7,6 +7,7 @@ import { RUN_IF_PROVEN } from '../../platform/tunnel/answer-proof.ts';
 import type { ServerKey } from '../../platform/tunnel/server-key.ts';
 
 const ENROL = loadScript(new URL('./scripts/enrol.sh', import.meta.url));
+const CONNECT = loadScript(new URL('./scripts/connect.sh', import.meta.url));
 const PROXY = loadScript(new URL('./scripts/proxy.sh', import.meta.url));
 
 const assignments = (values: Readonly<Record<string, string>>): string =>
@@ -69,6 +70,7 @@ export const enrolmentScript = ({ server: { host, port }, publicKeys, token, pro
     token,
     process_name: processName,
     known_hosts: knownHosts(publicKeys),
+    connect: CONNECT.text,
     removal: REMOVE_TUNNEL.text,
   };
   return `{\n${assignments(values)}${SSHD_SETTINGS.text}${ENROL.text}}`;

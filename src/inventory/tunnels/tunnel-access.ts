@@ -104,6 +104,15 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
     else this.hub = this.processes.connect(place, () => this.keys.get(name));
   }
 
+  /** Nodes learn of a new port through their tunnels, so the old one stays open for them. If ports are mapped, only the operator can do that. */
+  private async formerPorts(address: Endpoint, place: ServerHere): Promise<number[]> {
+    const called = await this.store.calledPorts(this.database.read);
+    if (called.includes(null)) await this.database.write((tx) => this.store.fillCalledPorts(tx, address.port));
+    return place.port === address.port
+      ? called.filter((port) => port !== null).filter((port) => port !== place.port)
+      : [];
+  }
+
   private async startServer(address: Endpoint, place: ServerHere, key: SshKeyPair): Promise<void> {
     const warn = throttled((line) => this.log.warn(line));
     const server: TunnelServer = new TunnelServer({
@@ -120,8 +129,12 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
       onFault: (thrown) => this.log.error(thrown),
     });
     this.hub = server;
-    const { port, isSeparate } = await server.listen(place.host, place.port);
+    const former = await this.formerPorts(address, place);
+    const { port, formerPorts, isSeparate } = await server.listen(place.host, place.port, former);
     this.log.log(`the tunnel server listens on port ${port}, with the key ${key.fingerprint}`);
+    for (const one of former)
+      if (formerPorts.includes(one)) this.log.log(`it also listens on port ${one}, which some nodes still call`);
+      else this.log.warn(`some nodes still call port ${one}, but the tunnel server cannot listen there`);
     if (isSeparate) this.log.log('the tunnel listener runs as another user than the service');
     else this.log.warn(SAME_USER);
     if (place.forProcesses) this.processServer = await this.processes.serve(server, key, place.forProcesses);

@@ -1,9 +1,15 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
+import { endpointText, type Endpoint } from '../../platform/config/tunnel-config.ts';
 import { count, flag, id, instant, json, text, word } from '../../platform/database/columns.ts';
 import { table, type Row } from '../../platform/database/table.ts';
 
 export type TrustedKeys = 'former' | 'former-and-current' | 'current-and-next';
+
+export interface NodeFailure {
+  readonly finding: Finding;
+  readonly at: Instant;
+}
 
 /** A host that may call in. Whether it is connected is not stored. */
 export const Tunnel = table('tunnels', {
@@ -23,11 +29,27 @@ export const Tunnel = table('tunnels', {
   /** Which keys of the tunnel server the host trusts; null for just the current ones. */
   trustedKeys: word<TrustedKeys>().nullable().optional(),
   /** Why the last attempt to change that has failed. */
-  keyFailure: json<{ readonly finding: Finding; readonly at: Instant }>().nullable().optional(),
+  keyFailure: json<NodeFailure>().nullable().optional(),
+  /** Where the host calls the tunnel server, as `endpointText`. Earlier versions did not store it, so their hosts are asked. */
+  calledAddress: text().nullable().optional(),
+  /** The port of that address, but never from the host's word: the server listens there. */
+  calledPort: count().nullable().optional(),
+  /** The address to which a person has told it to move. */
+  wantedAddress: text().nullable().optional(),
+  /** Why the last attempt to read or change its address has failed. */
+  addressFailure: json<NodeFailure>().nullable().optional(),
   version: count(),
   enrolledAt: instant(),
 });
 export type Tunnel = Row<typeof Tunnel>;
+
+/** For a host that has just been given this address of the tunnel server. */
+export const calling = (server: Endpoint) => ({
+  calledAddress: endpointText(server),
+  calledPort: server.port,
+  wantedAddress: null,
+  addressFailure: null,
+});
 
 /** The single-use token in one line of an invitation. */
 export const InvitationLine = table('invitation_lines', {

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { LessThan, MoreThan } from 'typeorm';
+import { IsNull, LessThan, MoreThan } from 'typeorm';
 import { narrowed, ownedBy, type Scope } from '../../kernel/scope.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
@@ -55,6 +55,16 @@ export class TunnelsStore {
   abandoned(session: Session, before: Instant): Promise<Tunnel[]> {
     const isUnused = `id IN (SELECT id FROM tunnels EXCEPT SELECT via FROM nodes)`;
     return entityRows(session, Tunnel, `WHERE (was_used OR enrolled_at < ?) AND ${isUnused}`, [before]);
+  }
+
+  /** The ports of the tunnel server that hosts call; null for a host of an earlier version. */
+  async calledPorts(session: Session): Promise<(number | null)[]> {
+    const rows = await plainRows(session, 'SELECT DISTINCT called_port AS port FROM tunnels', []);
+    return rows.map(({ port }) => (port === null ? null : Number(port)));
+  }
+
+  fillCalledPorts(tx: Transaction, calledPort: number): Promise<void> {
+    return updateRow(tx, Tunnel, { calledPort: IsNull() }, { calledPort });
   }
 
   insert(tx: Transaction, tunnel: Tunnel): Promise<void> {

@@ -1,5 +1,9 @@
+import { command } from './actions.ts';
 import type { Declarations } from './declaration.ts';
 import { quoteScript } from './sentences.ts';
+
+/** `names` are clusters, and nodes that are in none yet. */
+type OldAddresses = { readonly addresses: readonly string[]; readonly names: readonly string[]; readonly more: number };
 
 export const TUNNELS = {
   tunnels_off: {
@@ -21,6 +25,24 @@ export const TUNNELS = {
   tunnel_keys_not_written: {
     script: quoteScript,
     remedy: 'Make `/etc/umpire-tunnel` on the node writable, then run `umpire tunnels replace-keys` again.',
+  },
+  tunnels_use_old_address: {
+    message: (_subject: string, { addresses, names, more }: OldAddresses) =>
+      `These still call in at ${addresses.join(' or ')}, which is no longer the address of the tunnel server: ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}.`,
+    remedy: 'Keep the old address working until they have moved. Each node tests the new one first.',
+    action: command('tunnels', 'move'),
+    see: ['how-to/routers.md#change-the-name-or-the-port'],
+  },
+  tunnel_address_not_proven: {
+    script: quoteScript,
+    remedy:
+      'The node still calls the old address. Check that its site resolves the new name and lets the port out, then run `umpire tunnels move` again.',
+    see: ['how-to/routers.md#change-the-name-or-the-port'],
+  },
+  tunnel_address_not_written: {
+    script: quoteScript,
+    remedy:
+      'Make `/etc/umpire-tunnel` on the node writable, then run `umpire tunnels move` again. If its files were edited, give it a new line with `umpire invite --cluster`.',
   },
   tunnel_keys_still_needed: {
     refusal: () => 'A node or an invitation that you have not named still needs the old keys of the tunnel server.',

@@ -10,6 +10,9 @@ export interface Endpoint {
   readonly port: number;
 }
 
+/** As in `UMPIRE_TUNNEL_ADDRESS`, but always with the port. */
+export const endpointText = ({ host, port }: Endpoint): string => `${host.includes(':') ? `[${host}]` : host}:${port}`;
+
 /** Without a host, all addresses. */
 export interface ListenAddress {
   readonly host?: string;

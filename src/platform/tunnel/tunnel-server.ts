@@ -15,12 +15,14 @@ import { TunnelFailure, type TunnelHub, type TunnelState } from './tunnel-hub.ts
 const RESTART_MS = { first: 1_000, longest: 16_000 };
 
 const listenAnswer = z.union([
-  z.object({ port: z.int(), uid: z.int().optional() }),
+  z.object({ port: z.int(), formerPorts: z.array(z.int()).default([]), uid: z.int().optional() }),
   z.object({ code: z.string().regex(/^\w{1,32}$/) }),
 ]);
 
 export interface Listening {
   readonly port: number;
+  /** Those of the former ports that were free. */
+  readonly formerPorts: readonly number[];
   /** Whether the listener runs as another user than the service. */
   readonly isSeparate: boolean;
 }
@@ -49,6 +51,7 @@ export class TunnelServer implements TunnelHub {
   private readonly options: TunnelServerOptions;
   private readonly closing = new AbortController();
   private key: ServerKey;
+  private formerPorts: readonly number[] = [];
   private link: ServeListener['link'] | null = null;
   private listenerEnded: Promise<unknown> = Promise.resolve();
   private restarts: Promise<void> = Promise.resolve();
@@ -58,8 +61,12 @@ export class TunnelServer implements TunnelHub {
     this.key = new ServerKey(options.key);
   }
 
-  /** @param name undefined for all addresses */
-  async listen(name: string | undefined, port: number): Promise<Listening> {
+  /**
+   * @param name undefined for all addresses
+   * @param formerPorts further ports, which it does without if they are taken
+   */
+  async listen(name: string | undefined, port: number, formerPorts: readonly number[] = []): Promise<Listening> {
+    this.formerPorts = formerPorts;
     // The listener may open no connection, not even to a name server.
     const found = name === undefined ? name : await lookup(name).catch((cause: NodeJS.ErrnoException) => cause);
     if (found instanceof Error) throw cannotListen(port, found.code);
@@ -99,8 +106,11 @@ export class TunnelServer implements TunnelHub {
     this.link = link;
     this.listenerEnded = ended.finally(() => onClosing[Symbol.dispose]());
     await link.ask('offer', this.key.publicKey);
-    const { data } = listenAnswer.safeParse(await link.ask('listen', { host, port, limits }));
-    if (data && 'port' in data) return { port: data.port, isSeparate: data.uid !== process.getuid?.() };
+    const { data } = listenAnswer.safeParse(
+      await link.ask('listen', { host, port, formerPorts: this.formerPorts, limits }),
+    );
+    if (data && 'port' in data)
+      return { port: data.port, formerPorts: data.formerPorts, isSeparate: data.uid !== process.getuid?.() };
     link.close();
     await this.listenerEnded;
     throw data ? cannotListen(port, data.code) : new Error(ENDED_EARLY);

@@ -12,15 +12,25 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import type { Repeat } from '../../platform/clock/repeat.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
+import { endpointText } from '../../platform/config/tunnel-config.ts';
+import { AddressChange } from './address-change.ts';
 import { KeyReplacement } from './key-replacement.ts';
-import { hasSettled, isDue, trustsFormerKeys } from './rules/progress.ts';
+import { hasSettled, isDue, isMoveDue, trustsFormerKeys } from './rules/progress.ts';
 import { UpdateNode } from './update-node.ts';
 
 const NODES_AT_ONCE = 16;
 
 type Step = (visit: Visit) => Promise<void>;
 
-/** Carries a replacement of the tunnel server's keys as far as it can go. A node that is away is updated when it calls in again. */
+const forEachNode = async (due: readonly Tunnel[], update: (tunnel: Tunnel) => Promise<void>): Promise<void> => {
+  const tunnels = due.values();
+  const takeTunnels = async (): Promise<void> => {
+    for (const tunnel of tunnels) await update(tunnel);
+  };
+  await Promise.all(Array.from({ length: NODES_AT_ONCE }, takeTunnels));
+};
+
+/** Carries a replacement of the tunnel server's keys or address as far as it can go. A node that is away is updated when it calls in again. */
 @Injectable()
 export class ContinueReplacement {
   private readonly repeat: Repeat;
@@ -29,6 +39,7 @@ export class ContinueReplacement {
 
   constructor(
     private readonly replacement: KeyReplacement,
+    private readonly addresses: AddressChange,
     private readonly update: UpdateNode,
     private readonly keys: TunnelKeys,
     private readonly access: TunnelAccess,
@@ -55,6 +66,20 @@ export class ContinueReplacement {
 
   /** @returns null if nothing is due */
   private async nextStep(): Promise<Step | null> {
+    return (await this.nextKeyStep()) ?? this.nextAddressStep();
+  }
+
+  private async nextAddressStep(): Promise<Step | null> {
+    const server = this.config.tunnels?.address;
+    if (!server) return null;
+    const outdated = await this.addresses.outdated(server);
+    const due = outdated.filter((tunnel) => isMoveDue(tunnel, endpointText(server), this.clock.now()));
+    return due.length > 0
+      ? (visit) => forEachNode(due, (tunnel) => this.addresses.update(visit, tunnel, server))
+      : null;
+  }
+
+  private async nextKeyStep(): Promise<Step | null> {
     const { keys, outdated, invitations } = await this.replacement.progress();
     const now = this.clock.now();
     if (this.config.tunnels?.server.runs === 'elsewhere' && !hasSettled(keys.replacedAt, now)) return null;
@@ -66,12 +91,9 @@ export class ContinueReplacement {
   private async updateNodes(visit: Visit, due: readonly Tunnel[], keys: KeySet): Promise<void> {
     await this.access.offerCurrentKey();
     const obstacle = due.some(trustsFormerKeys) ? await this.backUp(keys) : null;
-    const tunnels = due.values();
-    const takeTunnels = async (): Promise<void> => {
-      for (const tunnel of tunnels)
-        await (obstacle ? this.update.storeFailure(tunnel, obstacle) : this.update.run(visit, tunnel, keys));
-    };
-    await Promise.all(Array.from({ length: NODES_AT_ONCE }, takeTunnels));
+    await forEachNode(due, (tunnel) =>
+      obstacle ? this.update.storeFailure(tunnel, obstacle) : this.update.run(visit, tunnel, keys),
+    );
   }
 
   /** Earlier backups have only the former keys, so nodes lose these only after another backup. @returns why none was made */

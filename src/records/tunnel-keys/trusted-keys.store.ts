@@ -15,13 +15,18 @@ export interface OpenInvitation {
   readonly expiresAt: Instant;
 }
 
-/** Which keys of the tunnel server each node and each invitation trusts. */
+/** Which keys of the tunnel server each node and each invitation trusts, and where each node calls it. */
 @Injectable()
 export class TrustedKeysStore {
   /** The tunnels whose nodes do not trust exactly the keys that the server has, oldest first. */
   outdated(session: Session, hasNextKeys: boolean): Promise<Tunnel[]> {
     const where = hasNextKeys ? WITHOUT_NEXT : 'trusted_keys IS NOT NULL';
     return entityRows(session, Tunnel, `WHERE ${where} ORDER BY id`, []);
+  }
+
+  /** The tunnels that are not known to call this address, oldest first. */
+  notCalling(session: Session, address: string): Promise<Tunnel[]> {
+    return entityRows(session, Tunnel, 'WHERE called_address IS NULL OR called_address <> ? ORDER BY id', [address]);
   }
 
   /** Their unused lines trust only the key that was in use when they were made. */

@@ -47,11 +47,10 @@ export class UpdateNode {
     const { id: tunnelId, customerId, hostname: name, fingerprint } = tunnel;
     const data = { tunnelId, name, fingerprint, trustedKeys: fingerprintsIn(keys) };
     const payload = { PAYLOAD_KNOWN_HOSTS: knownHosts(keysIn(keys).map(({ publicKey }) => publicKey)) };
-    const node = await this.store.nodeBehind(this.database.read, tunnelId);
-    const missingWindow = node && (await this.groups.missingWindow(node.clusterId));
+    const missingWindow = await this.missingWindow(tunnel);
     if (missingWindow) return this.storeFailure(tunnel, missingWindow);
     try {
-      await visit(node ?? asEnrolled(tunnel), async (session) => {
+      await visit(await this.hostBehind(tunnel), async (session) => {
         await this.database.write((tx) =>
           this.audit.record(tx, THE_SERVICE, customerId, { kind: 'tunnel.key-change-begun', data }),
         );
@@ -66,6 +65,16 @@ export class UpdateNode {
       if (fingerprintsIn(await this.keys.hold(tx)).join() !== data.trustedKeys.join()) return;
       await this.tunnels.update(tx, tunnelId, { trustedKeys: keys.next ? 'current-and-next' : null, keyFailure: null });
     });
+  }
+
+  async hostBehind(tunnel: Tunnel): Promise<HostRef> {
+    return (await this.store.nodeBehind(this.database.read, tunnel.id)) ?? asEnrolled(tunnel);
+  }
+
+  /** @returns null unless the node is restricted, and no window is open */
+  async missingWindow({ id }: Tunnel): Promise<Finding | null> {
+    const node = await this.store.nodeBehind(this.database.read, id);
+    return node && this.groups.missingWindow(node.clusterId);
   }
 
   storeFailure({ id }: Tunnel, finding: Finding): Promise<void> {

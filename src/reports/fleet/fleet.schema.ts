@@ -3,6 +3,7 @@ import { ALERT_SEVERITIES } from '../../alerts/rules/rule.ts';
 import { notificationsStateSchema } from '../../delivery/silence/silence.schema.ts';
 import { presentCopy, standbyCopySchema } from '../../failover/standby-copy.schema.ts';
 import { warning } from '../../kernel/finding.ts';
+import { MAX_NAMED } from '../../kernel/in-order.ts';
 import { iso, isoOrNull } from '../../kernel/time.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import type { BadCluster, InstanceHealth } from './fleet.store.ts';
@@ -63,6 +64,9 @@ export const fleetSummarySchema = resource('FleetSummary', {
   supportFiles: z
     .object({ due: count, finding: findingSchema.nullable() })
     .describe('For how many clusters this version of Umpire has files to install. That opens no alert.'),
+  oldTunnelAddress: findingSchema
+    .nullable()
+    .describe('Names the clusters whose tunnels call a former address. null if none does, and for a customer’s token.'),
   alerts: z.object({ critical: count, error: count, warning: count, info: count }).describe('Open alerts by severity.'),
   notifications: notificationsStateSchema,
   standbyCopy: standbyCopySchema
@@ -112,6 +116,15 @@ const presentArbiters = (instances: readonly InstanceHealth[]) => ({
   outdated: outdatedAmong(instances),
 });
 
+/** Nodes that have not been asked yet count only if another one shows that the address has changed. */
+const oldAddressOf = (tunnels: FleetSummary['unmovedTunnels']) => {
+  const addresses = [...new Set(tunnels.flatMap(({ address }) => address ?? []))].toSorted().slice(0, MAX_NAMED);
+  if (addresses.length === 0) return null;
+  const all = [...new Set(tunnels.map(({ customer, name }) => `${customer}/${name}`))].toSorted();
+  const names = all.slice(0, MAX_NAMED);
+  return warning('tunnels_use_old_address', 'Umpire', { addresses, names, more: all.length - names.length });
+};
+
 export const presentFleet = ({
   at,
   needsAttention,
@@ -120,6 +133,7 @@ export const presentFleet = ({
   instances,
   jobs,
   supportDue,
+  unmovedTunnels,
   openAlerts,
   notifications,
   standbyCopy,
@@ -138,6 +152,7 @@ export const presentFleet = ({
     due: supportDue,
     finding: supportDue > 0 ? warning('support_files_due', 'Umpire', { clusters: supportDue }) : null,
   },
+  oldTunnelAddress: oldAddressOf(unmovedTunnels),
   alerts: totals(ALERT_SEVERITIES, openAlerts, (open) => open),
   notifications,
   standbyCopy: standbyCopy && presentCopy(standbyCopy),

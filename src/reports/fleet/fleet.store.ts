@@ -11,6 +11,7 @@ import type { State } from '../../votes/rules/vote-state.ts';
 import { instant, type Instant } from '../../kernel/time.ts';
 import { Job } from '../../changes/engine/records/job.entity.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
+import { endpointText } from '../../platform/config/tunnel-config.ts';
 import type { Session } from '../../platform/database/database.ts';
 import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
 import { customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
@@ -100,6 +101,20 @@ const LAST_READINGS = `SELECT i.id, (SELECT ${lastAtOf('r')} FROM readings r
 const SUPPORT_DUE = `SELECT COUNT(*) AS clusters FROM conformance_results c
   WHERE due > 0 AND kind = 'cluster' AND ${OF_SCOPE}`;
 
+const UNMOVED_TUNNELS = `SELECT c.called_address AS address, o.name AS customer, COALESCE(k.name, c.hostname) AS name
+  FROM tunnels c JOIN customers o ON o.id = c.customer_id
+  LEFT JOIN nodes n ON n.via = c.id LEFT JOIN clusters k ON k.id = n.cluster_id
+  WHERE c.called_address IS NULL OR c.called_address <> ?`;
+
+/** A tunnel that is not known to call the address of the tunnel server. */
+export type UnmovedTunnel = {
+  /** null until a node of an earlier version has been asked. */
+  readonly address: string | null;
+  readonly customer: string;
+  /** Of its cluster, or else of its host. */
+  readonly name: string;
+};
+
 @Injectable()
 export class FleetStore {
   constructor(@Inject(CONFIG) private readonly config: Config) {}
@@ -155,6 +170,11 @@ export class FleetStore {
   async supportDue(session: Session, scope: Scope): Promise<number> {
     const [row] = await plainRows(session, SUPPORT_DUE, [customerOf(scope), customerOf(scope)]);
     return Number(row?.['clusters']);
+  }
+
+  async unmovedTunnels(session: Session): Promise<UnmovedTunnel[]> {
+    const { tunnels } = this.config;
+    return tunnels ? plainRows<UnmovedTunnel>(session, UNMOVED_TUNNELS, [endpointText(tunnels.address)]) : [];
   }
 
   /** Includes frozen jobs. */

@@ -10,7 +10,7 @@ import { FindSilence, type NotificationsState } from '../../delivery/silence/fin
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { FleetStore, type FleetVotes, type InstanceHealth, type JobCount } from './fleet.store.ts';
+import { FleetStore, type FleetVotes, type InstanceHealth, type JobCount, type UnmovedTunnel } from './fleet.store.ts';
 
 const WORST = 10;
 
@@ -21,6 +21,7 @@ export interface FleetSummary extends FleetVotes {
   readonly jobs: readonly JobCount[];
   /** The number of clusters whose support files are due. */
   readonly supportDue: number;
+  readonly unmovedTunnels: readonly UnmovedTunnel[];
   readonly openAlerts: readonly (readonly [AlertSeverity, number])[];
   readonly notifications: NotificationsState;
   /** null for a customer, and unless Umpire's own server is an arbiter. */
@@ -62,6 +63,18 @@ export class SummariseFleet {
       (instances ?? []).some(({ row }) => row?.state !== 'ok') ||
       jobs.some(({ state }) => state === 'frozen');
     const standbyCopy = scope.kind === 'all' ? await this.standby.status() : null;
-    return { at, ...votes, instances, jobs, supportDue, openAlerts, notifications, standbyCopy, needsAttention };
+    const unmovedTunnels = scope.kind === 'all' ? await this.fleet.unmovedTunnels(session) : [];
+    return {
+      at,
+      ...votes,
+      instances,
+      jobs,
+      supportDue,
+      unmovedTunnels,
+      openAlerts,
+      notifications,
+      standbyCopy,
+      needsAttention,
+    };
   }
 }

@@ -23,6 +23,8 @@ export const RECORD_ROUTES: Readonly<Record<string, Row>> = {
   'post /v1/tunnel-keys/replacement': admin('/v1/tunnel-keys/replacement', { own: 403, msp: 409 }),
   'post /v1/tunnel-keys/retry': admin('/v1/tunnel-keys/retry', { own: 403, msp: 409 }),
   'post /v1/tunnel-keys/switch': admin('/v1/tunnel-keys/switch', { own: 403, msp: 409, body: () => ({ without: [] }) }),
+  'get /v1/tunnel-address': admin('/v1/tunnel-address', { own: 403, msp: 409 }),
+  'post /v1/tunnel-address/move': admin('/v1/tunnel-address/move', { own: 403, msp: 409, body: () => ({}) }),
   'post /v1/jump-hosts': admin('/v1/jump-hosts', {
     own: 201,
     body: ({ customerId, credentialId }) => ({ name: randomUUID(), customerId, address: 'jump.example', credentialId }),

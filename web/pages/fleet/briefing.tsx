@@ -45,7 +45,8 @@ const Due = ({
   maintenance,
   renewals: { due, failing },
   supportFiles,
-}: Briefing & Pick<FleetSummary, 'supportFiles'>) => (
+  oldTunnelAddress,
+}: Briefing & Pick<FleetSummary, 'supportFiles' | 'oldTunnelAddress'>) => (
   <Section title={t('Next {days} days', { days })}>
     {failing > 0 && (
       <a href="/certificates">
@@ -68,8 +69,10 @@ const Due = ({
         {t('{n} renewal runs by itself.|{n} renewals run by themselves.', { n: due - failing })}
       </a>
     )}
-    <Findings of={[supportFiles.finding]} />
-    {maintenance.total + due + failing + supportFiles.due === 0 && <p>{t('No maintenance or renewal is due.')}</p>}
+    <Findings of={[supportFiles.finding, oldTunnelAddress]} />
+    {maintenance.total + due + failing + supportFiles.due === 0 && !oldTunnelAddress && (
+      <p>{t('No maintenance or renewal is due.')}</p>
+    )}
   </Section>
 );
 
@@ -104,7 +107,7 @@ export const WithBriefing = ({ children }: { children: ComponentChildren }) => {
       {briefing && summary && (
         <div>
           <Service {...briefing} standbyCopy={summary.standbyCopy} />
-          <Due {...briefing} supportFiles={summary.supportFiles} />
+          <Due {...briefing} supportFiles={summary.supportFiles} oldTunnelAddress={summary.oldTunnelAddress} />
         </div>
       )}
     </div>

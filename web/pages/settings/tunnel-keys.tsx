@@ -17,6 +17,7 @@ import {
 } from '../../service/umpire.ts';
 import { dayAndTime } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
+import { UnmovedTunnels } from './tunnel-address.tsx';
 
 const EVERY_MS = 5_000;
 
@@ -129,20 +130,23 @@ export const TunnelServerKeys = () => {
   const failure = error instanceof Unreachable ? undefined : error;
   if (!keys && failure === undefined) return null;
   return (
-    <Section title={t('Keys of the tunnel server')} actions={keys && <Actions keys={keys} />}>
-      <Failure error={failure} />
-      {keys && (
-        <>
-          <Facts
-            rows={[
-              [t('Fingerprint'), <code>{keys.fingerprint}</code>],
-              [t('Last replaced'), keys.replacedAt ? <When at={keys.replacedAt} /> : t('never')],
-            ]}
-          />
-          {keys.phase && <p>{PHASES[keys.phase]}</p>}
-          <Awaited keys={keys} />
-        </>
-      )}
-    </Section>
+    <>
+      {keys && <UnmovedTunnels />}
+      <Section title={t('Keys of the tunnel server')} actions={keys && <Actions keys={keys} />}>
+        <Failure error={failure} />
+        {keys && (
+          <>
+            <Facts
+              rows={[
+                [t('Fingerprint'), <code>{keys.fingerprint}</code>],
+                [t('Last replaced'), keys.replacedAt ? <When at={keys.replacedAt} /> : t('never')],
+              ]}
+            />
+            {keys.phase && <p>{PHASES[keys.phase]}</p>}
+            <Awaited keys={keys} />
+          </>
+        )}
+      </Section>
+    </>
   );
 };

@@ -32,6 +32,8 @@ export const MINOR_EVENTS = {
   'tunnel.deleted': 'Tunnel deleted',
   'tunnel.key-change-begun': 'Change of the tunnel keys on a node begun',
   'tunnel.keys-changed': 'Tunnel keys on a node changed',
+  'tunnel.move-requested': 'Move of a tunnel to a new address requested',
+  'tunnel.moved': 'Tunnel moved to a new address',
   'tunnel-keys.replacement-begun': 'Replacement of the tunnel keys begun',
   'tunnel-keys.switched': 'Tunnel server switched to its new keys',
   'signer.added': 'Signer added',

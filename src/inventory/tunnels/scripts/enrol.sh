@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
 # Sets up this host's tunnel to Umpire. The pasted line fetches and runs it. Umpire sets these before it: server, port, token,
-# process_name, known_hosts and removal. The line sets k, its second secret, and UMPIRE_PROXY if there is a proxy.
+# process_name, known_hosts, connect and removal. The line sets k, its second secret, and UMPIRE_PROXY if there is a proxy.
 PATH=$PATH:/usr/sbin:/sbin
 etc=/etc/umpire-tunnel
 unit=umpire-tunnel.service
@@ -118,6 +118,7 @@ REMOVAL
 
 # Each node has a pause of its own, so that they do not all call at once after Umpire has restarted.
 write_unit() {
+  printf '%s' "$connect" >"$etc/connect" || return
   cat >"/etc/systemd/system/$unit" <<UNIT && chmod 644 "/etc/systemd/system/$unit"
 # Lets Umpire at $server log in to this host as root. To remove it: sh $etc/remove
 [Unit]
@@ -126,7 +127,7 @@ After=network.target
 StartLimitIntervalSec=0
 
 [Service]
-ExecStart=$(command -v ssh) -F $etc/ssh_config -N -R 22:$sshd_at umpire
+ExecStart=/bin/sh $etc/connect ${sshd_at%:*} ${sshd_at##*:}
 Restart=always
 RestartSec=$(shuf -i 3-9 -n 1)
 CapabilityBoundingSet=

@@ -85,6 +85,7 @@ export const REQUESTS: Readonly<Record<string, object>> = {
   TicketReport: { ticket: { id: 'T-2042', state: 'closed' } },
   TokenRotation: { overlapMinutes: 60 },
   TunnelKeySwitch: { without: [] },
+  TunnelMove: {},
   WebhookChange: { state: 'disabled' },
   WindowsToClose: { customerId },
 };

@@ -43,6 +43,7 @@ export const NOUNS: Readonly<Record<string, string>> = {
   invitations: 'The lines with which nodes behind a router set up their tunnels.',
   tunnels: 'The connections that such nodes keep to the service.',
   tunnelKeys: 'The keys by which those nodes recognise the service, and their replacement.',
+  tunnelAddress: 'The address at which those nodes call the service, and their move to a new one.',
   hostKeys: 'The SSH keys by which the service recognises hosts.',
   restrictions: 'Nodes that run only what a person has signed: their signers, permits and access windows.',
   campaigns: 'The same job for many clusters, in waves.',

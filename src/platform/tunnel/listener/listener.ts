@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createServer, type AddressInfo, type Socket } from 'node:net';
+import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import ssh2, { type AuthContext, type Connection, type PublicKeyAuthContext, type ServerConfig } from 'ssh2';
 import { algorithms } from '../../ssh/algorithms.ts';
@@ -47,7 +47,7 @@ export class Listener {
   readonly closed: Promise<void>;
   private readonly options: ListenerOptions;
   private readonly service: Link<ServiceRequests, ServiceNotices>;
-  private readonly port = createServer({ noDelay: true }, (socket) => this.accept(socket));
+  private readonly ports: Server[] = [];
   private readonly ssh = new ssh2.Server(SSH_SETTINGS, (client) => this.greet(client));
   private readonly sockets = new Set<Socket>();
   private readonly tunnels = new Map<number, OfferedTunnel>();
@@ -77,19 +77,32 @@ export class Listener {
     this.closed = this.service.closed.then(() => this.close());
   }
 
-  private async listen({ host, port, limits }: ListenerRequests['listen']): Promise<object> {
+  private async listen({ host, port, formerPorts = [], limits }: ListenerRequests['listen']): Promise<object> {
     this.admission = new Admission(limits);
+    const main = await this.open(host, port);
+    if (typeof main !== 'number') return main;
+    const former = await Promise.all(formerPorts.map((one) => this.open(host, one)));
+    return {
+      port: main,
+      formerPorts: former.filter((one) => typeof one === 'number'),
+      uid: this.options.dropPrivileges(),
+    };
+  }
+
+  /** @returns the port, or the code of the error */
+  private async open(host: string | undefined, port: number): Promise<number | { code: string | undefined }> {
+    const server = createServer({ noDelay: true }, (socket) => this.accept(socket));
+    this.ports.push(server);
     try {
-      await once(this.port.listen({ host, port }), 'listening');
+      await once(server.listen({ host, port }), 'listening');
     } catch (thrown) {
       return { code: (thrown as NodeJS.ErrnoException).code };
     }
-    this.port.on('error', this.options.onFault);
-    return { port: (this.port.address() as AddressInfo).port, uid: this.options.dropPrivileges() };
+    return (server.on('error', this.options.onFault).address() as AddressInfo).port;
   }
 
   private async close(): Promise<void> {
-    const closed = new Promise((resolve) => this.port.close(resolve));
+    const closed = Promise.all(this.ports.map((port) => new Promise((resolve) => port.close(resolve))));
     for (const socket of this.sockets) socket.destroy();
     await closed;
   }

@@ -22,8 +22,13 @@ export interface Answer {
 export interface ListenerRequests {
   /** Sets the public host key for the key exchanges from now on. */
   readonly offer: string;
-  /** Without a host, on all addresses. @returns the port and the listener's user id, or the code of the error */
-  readonly listen: { readonly host: string | undefined; readonly port: number; readonly limits: AdmissionLimits };
+  /** Without a host, on all addresses. @returns the ports and the listener's user id, or the code of the error */
+  readonly listen: {
+    readonly host: string | undefined;
+    readonly port: number;
+    readonly formerPorts?: readonly number[];
+    readonly limits: AdmissionLimits;
+  };
 }
 
 export interface ListenerNotices {

@@ -36,6 +36,27 @@ export const trustsFormerKeys = ({ trustedKeys }: Pick<Outdated, 'trustedKeys'>)
 export const isDue = ({ state, keyFailure }: Outdated, now: Instant): boolean =>
   state === 'connected' && (!keyFailure || hasElapsed(keyFailure.at, RETRY_MS, now));
 
+export const MOVE_STATES = ['not-requested', 'pending', 'failed', 'absent'] as const;
+
+/** A tunnel that is not known to call the address of the server. */
+interface Unmoved {
+  readonly state: string;
+  readonly calledAddress?: string | null | undefined;
+  readonly wantedAddress?: string | null | undefined;
+  readonly addressFailure?: Outdated['keyFailure'];
+}
+
+/** Nobody has to ask for a reading. */
+export const moveStateOf = (tunnel: Unmoved, address: string): (typeof MOVE_STATES)[number] => {
+  if (tunnel.calledAddress && tunnel.wantedAddress !== address) return 'not-requested';
+  if (tunnel.state !== 'connected') return 'absent';
+  return tunnel.addressFailure ? 'failed' : 'pending';
+};
+
+export const isMoveDue = (tunnel: Unmoved, address: string, now: Instant): boolean =>
+  moveStateOf(tunnel, address) !== 'not-requested' &&
+  isDue({ state: tunnel.state, keyFailure: tunnel.addressFailure }, now);
+
 /** Whether a tunnel server in another process has had the time to take up the current keys. */
 export const hasSettled = (replacedAt: Instant | null, now: Instant): boolean =>
   replacedAt === null || hasElapsed(replacedAt, SETTLE_MS, now);

@@ -70,6 +70,8 @@ const sshd = (settings: Partial<typeof SSHD> = {}): Step =>
 export const ENROLLING = all(root, sshd(), prints('ssh', '* enrol *', ENROLLED));
 
 const KNOWN_HOSTS = '/etc/umpire-tunnel/known_hosts';
+const TUNNEL_CONFIG = '/etc/umpire-tunnel/ssh_config';
+const PROXY = '/etc/umpire-tunnel/proxy';
 const sshSays = (line: string): Step => on('ssh', '*', `printf '%s\\r\\n' '${line}' >&2; exit 255`);
 
 export const LOGIN_TABLES: readonly Table[] = [
@@ -113,6 +115,41 @@ export const LOGIN_TABLES: readonly Table[] = [
       ['the keys cannot be put into /run', 'run_not_written', fails('mv', '*/run/umpire/known_hosts')],
       ['the file cannot be replaced', 'tunnel_keys_not_written', fails('mv', `*${KNOWN_HOSTS}`)],
     ],
+  },
+  {
+    title: 'move-tunnel.sh',
+    given: all(
+      file(TUNNEL_CONFIG, 'Host umpire\n  HostName old.example\n  Port 443\n'),
+      file(PROXY, "request='CONNECT old.example:443 HTTP/1.1\\r\\nHost: old.example:443\\r\\n\\r\\n'\n"),
+      sshSays('node@umpire: Permission denied (publickey).'),
+    ),
+    run: change(SCRIPTS.moveTunnel, ['2001:db8::1', '2222']),
+    does: [PROXY, TUNNEL_CONFIG],
+    cases: [
+      [
+        'another server has the address',
+        'tunnel_address_not_proven: [2001:db8::1]:2222',
+        sshSays('Host key verification failed.'),
+      ],
+      [
+        'the settings were edited',
+        'tunnel_address_not_written: ssh_config',
+        file(TUNNEL_CONFIG, 'HostName=old.example\n'),
+      ],
+      ['the proxy’s program was edited', 'tunnel_address_not_written: proxy', file(PROXY, 'exec nc old.example 443\n')],
+      ['the proxy’s program cannot be put into /run', 'run_not_written', fails('mv', '*/run/umpire/proxy')],
+      ['the proxy’s program cannot be replaced', 'tunnel_address_not_written', fails('mv', `*${PROXY}`)],
+    ],
+  },
+  {
+    title: 'move-tunnel.sh without a proxy',
+    given: all(
+      file(TUNNEL_CONFIG, 'Host umpire\n  HostName old.example\n  Port 443\n'),
+      sshSays('node@umpire: Permission denied (publickey).'),
+    ),
+    run: change(SCRIPTS.moveTunnel, ['new.example', '443']),
+    does: [TUNNEL_CONFIG],
+    cases: [['the settings cannot be replaced', 'tunnel_address_not_written', fails('mv', `*${TUNNEL_CONFIG}`)]],
   },
   {
     title: 'enrol.sh',
