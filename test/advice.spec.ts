@@ -26,6 +26,7 @@ const IN_SUITES = Object.entries({
   '../unit/platform/tunnel/tunnel-server.spec.ts': 'tunnel_contested',
   'backup.spec.ts': 'revocations_in_force',
   'bad-worlds.ts': 'same_node_id',
+  'changed-sites.spec.ts': 'uses_other_qnetd takes_cluster_back config_reverted',
   'conformance.spec.ts': `port_open_to_nodes_only key_file_private no_foreign_ca client_certificate_valid tls_demanded
     server_certificate_valid client_certificates_demanded database_ours no_stock_certificate no_other_qnetd
     process_unprivileged clients_verified no_customer_key tls_in_config tls_in_corosync device_points_at_instance

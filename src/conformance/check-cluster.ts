@@ -10,6 +10,7 @@ import { runChecks, type CheckedNow, type Probed } from './rules/check.ts';
 import { instanceProbe } from './rules/instance-probe.ts';
 import { CLUSTER_CHECKS, NODE_CHECKS, type NodeSeen } from './rules/node-checks.ts';
 import { nodeProbe } from './rules/node-probe.ts';
+import { withoutRefusedJobs } from './rules/pending-file.ts';
 import { placeOf } from '../corosync/qnetd/instance-place.ts';
 import { DatabaseDirectory, TrustFlags } from '../corosync/qnetd/nss.ts';
 import { RefuseOldHosts } from '../failover/refuse-old-hosts.ts';
@@ -57,8 +58,12 @@ export class CheckCluster {
       return [subjectOf(node, served.cluster.nodes), version ?? null] as const;
     });
     const unreachable = nodes.flatMap(({ probed }) => ('unreachable' in probed ? probed.unreachable : []))[0] ?? null;
+    const probes = nodes.flatMap(({ probed }) => ('seen' in probed ? probed.seen.probe : []));
+    const ofNodes = nodes.flatMap(({ node, probed }) =>
+      runChecks(NODE_CHECKS, subjectOf(node, served.cluster.nodes), probed),
+    );
     return [
-      ...nodes.flatMap(({ node, probed }) => runChecks(NODE_CHECKS, subjectOf(node, served.cluster.nodes), probed)),
+      ...withoutRefusedJobs(ofNodes, probes),
       ...(await this.restriction.run(served.cluster, to)),
       ...runChecks(CLUSTER_CHECKS, served.cluster.name, { seen: { versions: new Map(versions), unreachable } }),
     ];

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { Assess, type ClusterAndVote } from '../diagnosis/assess.ts';
 import { DiagnosisStore } from '../diagnosis/diagnosis.store.ts';
 import { concernsAnyCluster, showsQuorumProblem } from '../diagnosis/rules/assess-cluster.ts';
-import type { Assessment } from '../diagnosis/rules/cause.ts';
+import { causeIs, type Assessment } from '../diagnosis/rules/cause.ts';
 import type { Vote } from '../diagnosis/rules/cluster-facts.ts';
 import { voteNow } from '../diagnosis/stored-vote.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
@@ -44,8 +44,9 @@ export class GatherEvidence {
     for (const id of new Set(ids)) {
       const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, id);
       if (!arbiter) continue;
-      subjects.set(id, { id, name: arbiter.name, customer: null, nodes: [] });
       const assessment = await this.assess.arbiter(arbiter);
+      const isAway = causeIs(assessment?.causes[0]?.code, 'hostAway');
+      subjects.set(id, { id, name: arbiter.name, customer: null, nodes: [], isAway });
       if (assessment) assessments.set(id, assessment);
     }
     return { subjects, assessments };
@@ -65,12 +66,23 @@ export class GatherEvidence {
       const known = vote && showsQuorumProblem(vote) ? vote : (reportedVote(own, vote === null) ?? vote);
       return known ? [{ cluster, vote: known }] : [];
     });
-    const subjectOf = ({ id, name, customerId, nodes, restriction }: ClusterWithNodes): [string, Subject] => [
+    const subjectOf = ({
+      id,
+      name,
+      kind,
+      customerId,
+      nodes,
+      restriction,
+      jobId,
+    }: ClusterWithNodes): [string, Subject] => [
       id,
       {
         id,
         name,
+        kind,
         nodes,
+        findings: voteNow(stored.get(id), this.clock.now()).findings,
+        lock: jobId === null ? null : { action: null },
         isRestricted: Boolean(restriction),
         customer: { id: customerId, name: customers.get(customerId) ?? '' },
       },

@@ -184,7 +184,7 @@ const statusOf = (key: string, alert: Alert, { subjects, assessments }: Evidence
   const subject = subjectOf(alert, subjects);
   if (typeof status !== 'string' || ownKeyOf(alert) !== key || alert.clearedAt !== null || !subject) return status;
   if (!isQuorumRule(alert.rule)) return assessAlert(alert, subject, key);
-  // An alert about the quorum is not cleared while a report is missing, but one quorate node shows that the cluster runs again.
-  const isRunningAgain = alert.rule === 'vote_lost' && assessment?.meaning === 'vote_unconfirmed';
-  return isRunningAgain ? { ...assessment, key } : 'unknown';
+  // An alert about the quorum is not cleared while a report is missing, but the nodes that answer may show that its words are outdated.
+  const isOutdated = assessment?.meaning === 'vote_unconfirmed' || assessment?.meaning === 'not_as_recorded';
+  return alert.rule === 'vote_lost' && isOutdated ? { ...assessment, key } : 'unknown';
 };

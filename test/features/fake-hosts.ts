@@ -280,6 +280,7 @@ export class FakeHosts {
       files: told([...(node.hasCertificates ? DATABASE_FILES : []), ...handOverFiles(node)].join('')),
       database: told(node.hasCertificates ? `link ${linkOf(node) ?? ''}\n` : 'absent\n'),
       wanted: node.startsAtBoot ? told('/lib/systemd/system/corosync-qdevice.service\n') : NO_LINK,
+      obstacle: told(node.runsDevice || node.hasCertificates ? '' : 'device_not_installed\n'),
       hold: told(node.handOver.isHeld ? 'brief\n' : ''),
       support: told(node.hasSupport ? `files ${SUPPORT_DIGEST}\nalone\nsupervisor\n` : 'files none\n'),
       means: this.withoutMeans ? { exitCode: 127, stdout: '', stderr: '' } : told('/usr/bin/tstclnt\n/usr/bin/perl\n'),

@@ -1,9 +1,11 @@
 import { parse } from '../../corosync/conf/parse.ts';
 import { readConf, type ConfView } from '../../corosync/conf/read.ts';
+import type { FileAndRunning } from '../../corosync/conf/reverted.ts';
 import { guestsOf, routerGuestsOf, type Guest } from '../../corosync/facts/guests.ts';
 import { hostFacts, type HostFacts } from '../../corosync/facts/host-facts.ts';
+import { runningNameOf, runningVersionOf } from '../../corosync/facts/node-facts.ts';
 import { isPveClusterStopped } from '../../corosync/facts/pve-cluster.ts';
-import { runningNodesOf } from '../../corosync/facts/running-nodes.ts';
+import { runningDeviceOf, runningNodesOf } from '../../corosync/facts/running-nodes.ts';
 import { answer, base64Answer, listing, type Sections } from '../../corosync/facts/sections.ts';
 import { supportState, type SupportState } from '../../corosync/facts/support-state.ts';
 import { sbdFacts, type SbdFacts } from '../../corosync/sbd/sbd-facts.ts';
@@ -18,6 +20,7 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
   readonly config: ConfView | null;
   /** The running values of `quorum.device.…`, by key; null if they could not be read. */
   readonly running: ReadonlyMap<string, string> | null;
+  readonly file: FileAndRunning;
   /** Whether an unfinished hand-over tells the device where to connect, instead of corosync.conf. */
   readonly hasStoredSide: boolean;
   /** The guests of the whole Proxmox VE cluster; null if they could not be read. */
@@ -36,6 +39,7 @@ export interface NodeProbe extends Pick<HostFacts, 'clockOffsetMs' | 'machineId'
 }
 
 export const nodeProbe = (sections: Sections, askedAt: Instant, clockMarginMs = 0): NodeProbe => {
+  const running = runningDeviceOf(answer(sections, 'cmap'));
   return {
     ...hostFacts(sections, askedAt),
     clockMarginMs,
@@ -43,7 +47,15 @@ export const nodeProbe = (sections: Sections, askedAt: Instant, clockMarginMs = 
     guests: guestsOf(sections),
     routers: routerGuestsOf(sections),
     isPveClusterStopped: isPveClusterStopped(sections),
-    running: cmapOf(answer(sections, 'cmap')),
+    running,
+    file: {
+      config: base64Answer(sections, 'config'),
+      master: base64Answer(sections, 'pveConfig'),
+      runningVersion: runningVersionOf(answer(sections, 'runningVersion')),
+      runningName: runningNameOf(answer(sections, 'runningVersion')),
+      runningNodes: runningNodesOf(listing(sections, 'cmap')),
+      runningDevice: running,
+    },
     hasStoredSide: answer(sections, 'side') !== null,
     keyMode: /^([0-7]{3,4}) \S*\/key4\.db$/m.exec(answer(sections, 'modes') ?? '')?.[1] ?? null,
     bootObstacles: bootObstaclesOf(sections),
@@ -59,16 +71,4 @@ const configOf = (sections: Sections): ConfView | null => {
   const conf = parse(atob(base64));
   const view = conf.ok ? readConf(conf.value, runningNodesOf(listing(sections, 'cmap'))) : conf;
   return view.ok ? view.value : null;
-};
-
-const MAX_KEYS = 1_000;
-
-/** `quorum.device.net.tls (str) = required` */
-const cmapOf = (text: string | null): ReadonlyMap<string, string> | null => {
-  const lines = (text ?? '').split('\n', MAX_KEYS);
-  const pairs = lines.flatMap((line) => {
-    const [, key, value] = /^(quorum\.device\.[a-z0-9_.]{1,200}) \(\w+\) = (.{0,255})$/.exec(line) ?? [];
-    return key === undefined || value === undefined ? [] : [[key, value] as const];
-  });
-  return pairs.length === 0 ? null : new Map(pairs);
 };

@@ -7,7 +7,7 @@ import { deviceSection, type NetDevice } from './net-device.ts';
 import { DEFAULT_PORT } from './read-device.ts';
 import { countNodes } from './read-nodes.ts';
 import { replaced, rewrite, without, withValue } from './rewrite.ts';
-import { item, styleOf } from './style.ts';
+import { item, styleOf, type Style } from './style.ts';
 import { isWithin, type CorosyncConf, type Entry, type Item, type Section } from './tree.ts';
 import { itemsOf, sectionsOf } from './walk.ts';
 
@@ -46,12 +46,17 @@ export const addDevice = (
 ): Result<{ readonly conf: CorosyncConf; readonly setAside: SetAside }> => {
   const obstacles = deviceObstacles(conf, { algorithm: device.algorithm });
   if (obstacles.length > 0) return fail(...obstacles);
-  const last = quorumSections(conf).length - 1;
-  const changed = changeQuorumSections(conf, (section, index) => {
-    const kept = section.entries.filter((entry) => !yieldsToDevice(entry));
-    return { ...section, entries: index === last ? [...kept, deviceSection(device, styleOf(section))] : kept };
-  });
+  const changed = withDeviceSection(conf, (style) => deviceSection(device, style));
   return succeed({ conf: changed, setAside: linesToSetAside(conf) });
+};
+
+/** The edit of `addDevice`, without its checks. */
+export const withDeviceSection = (conf: CorosyncConf, device: (style: Style) => Section): CorosyncConf => {
+  const last = quorumSections(conf).length - 1;
+  return changeQuorumSections(conf, (section, index) => {
+    const kept = section.entries.filter((entry) => !yieldsToDevice(entry));
+    return { ...section, entries: index === last ? [...kept, device(styleOf(section))] : kept };
+  });
 };
 
 /**

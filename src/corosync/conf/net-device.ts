@@ -38,23 +38,26 @@ export const netDevice = (
  * The device as a section, indented like the section it goes into. The keys are in alphabetical order, as Proxmox
  * VE writes them (PVE/Corosync.pm:write_conf), so its tools leave them where they are.
  */
-export const deviceSection = (device: NetDevice, style: Style): Section => {
-  const inner = { ...style, indent: style.indent + style.unit };
-  const innermost = { ...style, indent: inner.indent + style.unit };
-  const net = section('net', inner, [
-    item('algorithm', device.algorithm, innermost),
-    item('host', device.host, innermost),
-    ...(device.port === DEFAULT_PORT ? [] : [item('port', String(device.port), innermost)]),
-    item('tls', device.tls, innermost),
-  ]);
-  const votes = device.votes === null ? [] : [item('votes', String(device.votes), inner)];
-  return section('device', style, [item('model', 'net', inner), net, ...votes]);
+export const deviceSection = ({ algorithm, host, port, tls, votes }: NetDevice, style: Style): Section => {
+  const net = { algorithm, host, tls, ...(port !== DEFAULT_PORT && { port }) };
+  const values: PathValue[] = [
+    [['model'], 'net'],
+    ...Object.entries(net).map(([key, value]): PathValue => [['net', key], String(value)]),
+  ];
+  return sectionOf('device', votes === null ? values : [...values, [['votes'], String(votes)]], style);
 };
 
-const section = (name: string, { indent, lineEnd }: Style, entries: Section['entries']): Section => ({
-  kind: 'section',
-  name,
-  opening: `${indent}${name} {${lineEnd}`,
-  entries,
-  closing: `${indent}}${lineEnd}`,
-});
+type PathValue = readonly [path: readonly string[], value: string];
+
+/** A section with these values in alphabetical order, and with the subsections that their paths name. */
+export const sectionOf = (name: string, values: readonly PathValue[], style: Style): Section => {
+  const { indent, unit, lineEnd } = style;
+  const inner = { ...style, indent: indent + unit };
+  const byKey = [...Map.groupBy(values, ([path]) => path[0] ?? '')].toSorted(([a], [b]) => (a < b ? -1 : 1));
+  const entries = byKey.map(([key, own]) => {
+    const below = own.map(([path, value]): PathValue => [path.slice(1), value]);
+    const [path, value] = below[0] ?? [[], ''];
+    return path.length === 0 ? item(key, value, inner) : sectionOf(key, below, inner);
+  });
+  return { kind: 'section', name, opening: `${indent}${name} {${lineEnd}`, entries, closing: `${indent}}${lineEnd}` };
+};

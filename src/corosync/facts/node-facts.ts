@@ -82,5 +82,5 @@ export const runningVersionOf = (text: string | null): string | null =>
   /^totem\.config_version \(\w+\) = (\d+)$(?!\n(?!totem\.|nodelist\.))/m.exec(text ?? '')?.[1] ??
   (runningNameOf(text) === null || text?.includes('totem.config_version') ? null : '0');
 
-const runningNameOf = (text: string | null): string | null =>
+export const runningNameOf = (text: string | null): string | null =>
   /^totem\.cluster_name \(str\) = (.+)$/m.exec(text ?? '')?.[1] ?? null;

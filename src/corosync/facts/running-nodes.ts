@@ -11,3 +11,15 @@ export const runningNodesOf = (text: string): readonly RunningNode[] => {
     return [{ address, nodeId, isLocal: values.get('local_node_pos') === position }];
   });
 };
+
+const MAX_KEYS = 1_000;
+
+/** Reads lines such as `quorum.device.net.tls (str) = required`. @returns null if there is none */
+export const runningDeviceOf = (text: string | null): ReadonlyMap<string, string> | null => {
+  const lines = (text ?? '').split('\n', MAX_KEYS);
+  const pairs = lines.flatMap((line) => {
+    const [, key, value] = /^(quorum\.device\.[a-z0-9_.]{1,200}) \(\w+\) = (.{0,255})$/.exec(line) ?? [];
+    return key === undefined || value === undefined ? [] : [[key, value] as const];
+  });
+  return pairs.length === 0 ? null : new Map(pairs);
+};

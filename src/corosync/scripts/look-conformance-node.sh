@@ -9,12 +9,16 @@ section addresses ip -o addr show scope global
 section packages packages corosync corosync-qdevice
 section config base64 -w0 /etc/corosync/corosync.conf
 section cmap corosync-cmapctl quorum.device. nodelist.
+section runningVersion corosync-cmapctl totem.config_version totem.cluster_name
 section side test -e /etc/corosync/qdevice/umpire-side
 section modes modes
 section boot boot_obstacles corosync-qdevice.service corosync.service
 section support support_state
 section sbd sbd_state
-if is_proxmox; then section pveStopped pve_cluster_is_stopped; fi
+if is_proxmox; then
+  section pveStopped pve_cluster_is_stopped
+  section pveConfig base64 -w0 /etc/pve/corosync.conf
+fi
 if [ -d /etc/pve/nodes ]; then
   section guests guests
   section routers router_guests

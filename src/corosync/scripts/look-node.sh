@@ -17,7 +17,7 @@ case $code in
 0) grep -q '^State:.*Connected$' "$out" || explain_disconnection ;;
 137) explain_disconnection ;;
 esac
-if [ "$device_code" = 3 ]; then
+if [ "$device_code" = 3 ] || [ "$device_code" = 127 ]; then
   section obstacle obstacle_to_daemons
 elif ! grep -q '^State:.*Connected$' "$out"; then
   section obstacle obstacle_to_connection

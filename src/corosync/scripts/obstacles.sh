@@ -1,9 +1,27 @@
 # shellcheck shell=sh
 # What outside corosync keeps a node from its vote. Each function prints one word or nothing: a figure would make every reading a new one.
 
-# corosync exits when it cannot store its ring id there (corosync_ring_id_store in main.c).
+# /proc/locks identifies files by inode, so a match only counts if the holder has that file open.
+package_manager_runs() {
+  lock=/var/lib/dpkg/lock-frontend
+  # shellcheck disable=SC2013 # one word a process
+  for holder in $(awk -v inode=":$(stat -c %i $lock 2>/dev/null)\$" '$4 == "WRITE" && $6 ~ inode { print $5 }' /proc/locks); do
+    # shellcheck disable=SC3013 # not POSIX, but in each shell that Debian has as sh
+    for open in "/proc/$holder/fd"/*; do [ ! "$open" -ef $lock ] || return 0; done
+  done
+  return 1
+}
+
+# corosync exits when it cannot store its ring id (corosync_ring_id_store in main.c). Debian's package stops the device when it is
+# unpacked, which in a release upgrade is minutes before it is configured.
 obstacle_to_daemons() {
-  timeout -s KILL 1 df -P -k /var/lib/corosync | awk 'NR == 2 && $4 < 1024 { print "disk_full" }'
+  if timeout -s KILL 1 df -P -k /var/lib/corosync | awk 'NR == 2 && $4 < 1024 { full = 1 } END { exit !full }'; then
+    echo disk_full
+  elif package_manager_runs; then
+    echo package_manager_running
+  elif ! command -v corosync-qdevice-tool >/dev/null || [ ! -e /etc/corosync/qdevice/net/nssdb ]; then
+    echo device_not_installed
+  fi
 }
 
 device_has_connection() { timeout -s KILL 1 ss -Htnp state established | grep -qF '"corosync-qdevic"'; }

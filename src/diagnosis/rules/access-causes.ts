@@ -6,6 +6,7 @@ import {
   findingsOf,
   has,
   namesOf,
+  nodesBehind,
   nodesIn,
   nodesWith,
   ofCluster,
@@ -100,6 +101,8 @@ export const unseenHosts: CauseRule = (facts) => {
     ...explained,
     ...nodesWith(facts, 'device_not_alive'),
     ...pausingDevices(facts),
+    ...nodesBehind(facts, 'device_not_installed'),
+    ...nodesBehind(facts, 'package_manager_running'),
   ]);
   return [
     ...ofNodes(facts, 'tunnel_contested', contested, { key }),

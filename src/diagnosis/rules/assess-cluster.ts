@@ -3,10 +3,12 @@ import { hasProbablyStopped } from '../../votes/rules/split-brain.ts';
 import { isUnproven } from '../../votes/rules/verdict.ts';
 import { unseenHosts } from './access-causes.ts';
 import { BEHIND_WITH_CHECKS, CUT_OFF } from './access.ts';
+import { advise } from './advice.ts';
 import { causeIs, KEYS, type Assessment, type Cause, type Meaning } from './cause.ts';
 import {
   causeOfFrozenJob,
   continueJob,
+  findingsOf,
   has,
   ifWindowsForbidden,
   ofCluster,
@@ -14,7 +16,7 @@ import {
   type ClusterFacts,
   type Vote,
 } from './cluster-facts.ts';
-import { blockedConnections, failedArbiter, unknownClients } from './connection-causes.ts';
+import { blockedConnections, failedArbiter, otherQnetd, unknownClients } from './connection-causes.ts';
 import {
   absentNodes,
   changedCluster,
@@ -24,7 +26,6 @@ import {
   stoppedDevices,
   twoVotes,
 } from './node-causes.ts';
-import { withWindow } from './restricted.ts';
 import { renumberedNodes } from './renumbered-nodes.ts';
 import { uninvitedNodes } from './tunnel-causes.ts';
 
@@ -38,6 +39,7 @@ const RULES: readonly CauseRule[] = [
   frozenGuests,
   stoppedDevices,
   failedArbiter,
+  otherQnetd,
   blockedConnections,
   unknownClients,
   changedCluster,
@@ -67,7 +69,9 @@ const causesIn = (facts: ClusterFacts): readonly Cause[] => {
   return RULES.flatMap((rule) => rule(facts)).filter(({ code }) => !(isChanging && causeIs(code, 'causedByJobs')));
 };
 
-const meaningOfUnknown = ({ vote: { findings } }: ClusterFacts, first: Cause): Meaning => {
+const meaningOfUnknown = (facts: ClusterFacts, first: Cause): Meaning => {
+  const { findings } = facts.vote;
+  if (findingsOf(facts, 'node_is_another').length === facts.nodes.length) return 'not_as_recorded';
   if (first.key === KEYS.tunnels) return 'votes_unaffected';
   if (findings.length > 0 && !isUnproven(findings.map(({ code }) => code))) return 'vote_unconfirmed';
   return first.code === 'only_tunnel_absent' ? 'voted_but_unseen' : 'unknown';
@@ -80,6 +84,7 @@ const meaningOf = (facts: ClusterFacts, first: Cause): Meaning => {
   if (state === 'lost') return 'stopped';
   if (hasProbablyStopped(facts.vote)) return 'probably_stopped';
   if (state === 'unknown') return meaningOfUnknown(facts, first);
+  if (first.code === 'other_qnetd') return 'voted_elsewhere';
   if (has(facts, 'one_failure_from_loss')) return 'next_failure_stops_it';
   return presence === 'absent' ? 'vote_missing' : 'still_quorate';
 };
@@ -93,12 +98,14 @@ export const assessCluster = (facts: ClusterFacts): Assessment | null => {
   if (state === 'ok') return null;
   const isAboutQuorum = showsQuorumProblem(facts.vote);
   if (facts.isUmpireCutOff && state === 'unknown' && !isAboutQuorum) return CUT_OFF;
-  const [first = remainingCause(facts), ...others] = causesIn(facts);
-  if (first === null) return BEHIND_WITH_CHECKS;
+  const { job, vote } = facts;
+  const named = causesIn(facts);
+  const lock = job?.isOnCluster ? { action: job.isFrozen ? continueJob(facts, job) : null } : null;
+  const conditions = { ...facts, findings: vote.findings, lock };
+  const causes = advise(named.length > 0 ? named : [remainingCause(facts) ?? []].flat(), vote.findings, conditions);
+  const [first] = causes;
+  if (!first) return BEHIND_WITH_CHECKS;
   const key = isAboutQuorum ? KEYS.quorum(facts.id) : first.key;
-  const causes = [first, ...others].map((cause) =>
-    facts.isRestricted ? withWindow(cause, facts.customer.name) : cause,
-  );
   return { key, causes, meaning: meaningOf(facts, first) };
 };
 

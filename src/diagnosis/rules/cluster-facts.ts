@@ -129,11 +129,12 @@ export const ifWindowsForbidden = ({ job, nodes }: ClusterFacts): Partial<Cause>
 export const continueJob = (facts: ClusterFacts, { id, finding }: NonNullable<ClusterFacts['job']>): Action =>
   ifWindowsForbidden(facts)?.action ?? signForJob(finding, facts.customer.name) ?? retry(pathOf(facts), id);
 
+export const reconcile = (cluster: Pick<ClusterFacts, 'id' | 'name' | 'customer'>): Action =>
+  umpireCommand(['reconcile', pathOf(cluster)], jobRequest('reconcile', { clusterId: cluster.id }));
+
 /** A frozen job blocks every other job on its cluster, so it has to end first. */
 export const repair = (facts: ClusterFacts): Action =>
-  facts.job?.isFrozen && facts.job.isOnCluster
-    ? continueJob(facts, facts.job)
-    : umpireCommand(['reconcile', pathOf(facts)], jobRequest('reconcile', { clusterId: facts.id }));
+  facts.job?.isFrozen && facts.job.isOnCluster ? continueJob(facts, facts.job) : reconcile(facts);
 
 export const ofCluster = (facts: ClusterFacts, code: CauseCode, rest: Partial<Cause> = {}): Cause => ({
   code,

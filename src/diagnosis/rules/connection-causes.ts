@@ -35,12 +35,22 @@ export const failedArbiter: CauseRule = (facts) => {
   return arbiterCauses({ ...facts.arbiter, login: null }, failures);
 };
 
+export const otherQnetd: CauseRule = (facts) =>
+  findingsOf(facts, 'uses_other_qnetd').map(({ params: { host, port, isConnected } }) =>
+    ofCluster(facts, isConnected ? 'other_qnetd' : 'other_qnetd_silent', {
+      detail: `${String(host)}:${String(port)}`,
+      action: repair(facts),
+      alternative: umpireCommand(['forget', pathOf(facts)]).command,
+    }),
+  );
+
 /** The nodes whose device runs but has no connection, according to themselves or to qnetd. */
 const disconnectedNodes = (facts: ClusterFacts): KnownNode[] => {
   const unlisted = has(facts, 'cluster_absent_at_arbiter') ? facts.nodes : nodesWith(facts, 'client_absent');
   const explained = nodesWith(
     facts,
     'node_offline',
+    'node_is_another',
     'corosync_down',
     'qdevice_down',
     'device_not_alive',
@@ -95,7 +105,7 @@ const reasonForDisconnection = (facts: ClusterFacts, nodes: readonly KnownNode[]
 
 /** Only while qnetd answers Umpire: otherwise the missing connections are its consequence. */
 export const blockedConnections: CauseRule = (facts) => {
-  if (failedArbiter(facts).length > 0) return [];
+  if (failedArbiter(facts).length > 0 || has(facts, 'uses_other_qnetd')) return [];
   if (facts.arbiter.hasWrongClock && disconnectedNodes(facts).length > 0)
     return [ofArbiter(facts.arbiter, 'arbiter_clock_wrong')];
   const redirect = redirectCause(facts);

@@ -22,6 +22,7 @@ import {
   type ClusterFacts,
   type KnownNode,
 } from './cluster-facts.ts';
+import { withoutFormerNodes } from './refusals.ts';
 
 const listIn = ({ params }: Finding, name: string): string[] => [params[name] ?? []].flat().map(String);
 
@@ -105,7 +106,9 @@ const LIST_LARGEST = 'du -xhd 3 "$(findmnt -no TARGET -T /var/lib/corosync)" | s
 export const fullDisks: CauseRule = (facts) =>
   withCommand(facts, 'node_disk_full', nodesBehind(facts, 'disk_full'), LIST_LARGEST);
 
-export const absentNodes: CauseRule = (facts) => {
+/** A node that was taken out of corosync.conf is a change of the cluster, and must not be brought back. */
+export const absentNodes: CauseRule = (known) => {
+  const facts = { ...known, vote: { ...known.vote, findings: withoutFormerNodes(known.vote.findings) } };
   const stopped = findingsOf(facts, 'corosync_down');
   const outdated = nodesIn(
     facts,
@@ -131,7 +134,7 @@ export const absentNodes: CauseRule = (facts) => {
     ...withCommand(
       facts,
       'corosync_stopped',
-      without(withoutCorosync, outdated),
+      without(withoutCorosync, [...outdated, ...nodesBehind(facts, 'package_manager_running')]),
       'systemctl start corosync corosync-qdevice',
     ),
     ...withCommand(
@@ -161,10 +164,19 @@ const startDevice = (facts: ClusterFacts, nodes: readonly KnownNode[]): Action =
 
 /** The device of a node that is out of the cluster is a consequence, unless the node itself reports that it has stopped. */
 export const stoppedDevices: CauseRule = (facts) => {
-  const stopped = nodesWith(facts, 'qdevice_down');
+  const upgrading = nodesBehind(facts, 'package_manager_running');
+  const bare = without(
+    nodesBehind(facts, 'device_not_installed'),
+    nodesWith(facts, 'corosync_down', 'device_not_configured', 'device_held', 'device_in_hand_over'),
+  );
+  const stopped = without(nodesWith(facts, 'qdevice_down'), [...upgrading, ...bare]);
   // A device that has just started answers, but is not alive until it has a vote, or its first attempt to connect has failed.
   // One that waits for a name server does not answer, but killing it would not help.
-  const unanswered = without(nodesWith(facts, 'qdevice_unreadable'), nodesBehind(facts, 'name_not_resolved'));
+  const unanswered = without(nodesWith(facts, 'qdevice_unreadable'), [
+    ...nodesBehind(facts, 'name_not_resolved'),
+    ...upgrading,
+    ...bare,
+  ]);
   const hung = nodesWith(facts, 'device_not_alive').filter((node) => unanswered.includes(node));
   return [
     ...ofNodes(facts, 'device_held', nodesWith(facts, 'device_held'), {
@@ -172,6 +184,8 @@ export const stoppedDevices: CauseRule = (facts) => {
       ...ifWindowsForbidden(facts),
     }),
     ...ofNodes(facts, 'device_removed', nodesWith(facts, 'device_not_configured'), { action: repair(facts) }),
+    ...ofNodes(facts, 'packages_changing', upgrading),
+    ...ofNodes(facts, 'device_not_installed', bare, { action: repair(facts) }),
     ...ofNodes(facts, 'device_stopped', stopped, { action: startDevice(facts, stopped) }),
     ...withCommand(
       facts,

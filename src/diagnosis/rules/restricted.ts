@@ -4,15 +4,6 @@ import { allowWindows, SIGN_SCRIPTS, windowCommand } from '../../kernel/findings
 import { isForbiddenByOwner } from '../../kernel/permit.ts';
 import type { Cause } from './cause.ts';
 
-/** The kinds of job that a cause may advise, and that need a window on a restricted cluster. */
-const NEED_WINDOW: readonly unknown[] = ['onboard', 'reconcile', 'offboard'];
-
-/** For a cause on a restricted cluster. */
-export const withWindow = (cause: Cause, customerName: string): Cause =>
-  NEED_WINDOW.includes(cause.action?.request?.body['kind'])
-    ? { ...cause, windowCommand: windowCommand(customerName).command }
-    : cause;
-
 /** @param frozen the finding of a frozen job @returns null unless the job only waits for a permit */
 export const signForJob = (frozen: Finding | null | undefined, customerName: string | null): Action | null => {
   const { permits, cause, minutes = 0 } = frozen?.params ?? {};

@@ -1,10 +1,11 @@
 import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
+import { advise, whileUnseen, type Conditions } from '../../diagnosis/rules/advice.ts';
 import { arbiterCauses, ofArbiter, unknownClientAt } from '../../diagnosis/rules/arbiter-causes.ts';
 import { KEYS, type Assessment, type Cause, type CauseCode } from '../../diagnosis/rules/cause.ts';
 import { causeOfFrozenJob, pathOf, retry } from '../../diagnosis/rules/cluster-facts.ts';
 import { rotate } from '../../diagnosis/rules/connection-causes.ts';
 import { sidesIn } from '../../diagnosis/rules/node-causes.ts';
-import { forbiddenWindows, signForJob, withWindow } from '../../diagnosis/rules/restricted.ts';
+import { forbiddenWindows, signForJob } from '../../diagnosis/rules/restricted.ts';
 import { jobRequest, onHosts, umpireCommand, type Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { SIGN_SCRIPTS } from '../../kernel/findings/actions.ts';
@@ -40,13 +41,12 @@ export interface Member {
 }
 
 /** The cluster or the arbiter that an alert is about. */
-export interface Subject {
-  readonly id: string;
-  readonly name: string;
+export interface Subject extends Omit<Conditions, 'customer'> {
   /** null for an arbiter. */
   readonly customer: { readonly id: string; readonly name: string } | null;
   readonly nodes: readonly { readonly address: string; readonly name: string | null }[];
-  readonly isRestricted?: boolean;
+  /** It is an arbiter, and its host does not answer. */
+  readonly isAway?: boolean;
 }
 
 /** For alerts about the service itself. */
@@ -165,6 +165,8 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
 /** For an alert that the assessment of its cluster or arbiter does not explain. */
 export const assessAlert = (alert: Member, subject: Subject, key: string): Assessment => {
   const cause = causeOf(alert, subject, key);
-  const advised = subject.isRestricted && subject.customer ? withWindow(cause, subject.customer.name) : cause;
-  return { key, causes: [advised], meaning: alertRule(alert.rule).meaning };
+  const { customer, isAway } = subject;
+  const asItIs = isAway ? whileUnseen(cause, 'arbiter') : cause;
+  const causes = customer ? advise([cause], alert.findings, { ...subject, customer }) : [asItIs];
+  return { key, causes, meaning: alertRule(alert.rule).meaning };
 };

@@ -70,6 +70,10 @@ export const severityOf = (
 const causesIn = ({ causes }: Assessment): string =>
   JSON.stringify(causes.map(({ code, culprits, action }) => [code, culprits, action?.command]));
 
+/** People who were told to wait hear when the job can run. */
+const isUnblocked = ({ causes: [now] }: Assessment, { causes: [known] }: Assessment): boolean =>
+  known?.blocked !== undefined && now?.blocked === undefined;
+
 const culpritsIn = ({ causes }: Assessment): string[] => causes.flatMap(({ culprits }) => culprits);
 
 /** A mute covers only the hosts that people were told about. */
@@ -90,7 +94,10 @@ const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
   const isStable = now - changedAt >= (isReturning ? ALLOWANCE_MS.unseen : STABLE_MS);
   if (isWorse(severity, notified.severity)) return isStable || !wasDark;
   if (assessment.meaning === 'ran_twice' && notified.assessment.meaning !== 'ran_twice') return isStable;
-  const isNews = severity !== notified.severity || causesIn(assessment) !== causesIn(notified.assessment);
+  const isNews =
+    severity !== notified.severity ||
+    causesIn(assessment) !== causesIn(notified.assessment) ||
+    isUnblocked(assessment, notified.assessment);
   const isPaced = updateSentAt === null || now - updateSentAt >= UPDATE_EVERY_MS;
   const isMuted = now < (mutedUntil ?? now) && !hasNewCulprit(assessment, notified.assessment);
   return isNews && isStable && isPaced && !isMuted;

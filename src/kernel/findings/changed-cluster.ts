@@ -64,6 +64,20 @@ export const CHANGED_CLUSTER = {
       `${describeVersionExit(subject, params)} This job only brings the node back. If the vote is not ok afterwards, run "umpire reconcile" again.`,
     remedy: 'The job only brings that node back. Run another one if the vote is not `ok` afterwards.',
   },
+  config_reverted: {
+    message: (_subject: string, { nodes }: { nodes: readonly string[] }) =>
+      `corosync.conf on ${nodes.join(', ')} has been replaced by a file without the device that corosync runs. This job only writes the device and the version back, and reloads nothing. If a tool such as Ansible did that, correct its template, or it will happen again.`,
+    remedy:
+      'Make the tool leave `corosync.conf` alone, or give its template the device and the version of the repaired file. Whatever else the tool has changed takes effect at the next reload.',
+    see: ['how-to/nodes.md#a-tool-manages-corosyncconf'],
+  },
+  takes_cluster_back: {
+    message: (subject: string, { host, port, isConnected }: { host: string; port: number; isConnected: boolean }) =>
+      `"${subject}" ${isConnected ? 'gets its vote from' : 'is set to'} the qnetd at ${host}:${port}, which is not the one on record. Reconciling takes the cluster away from it. If another provider or tool is meant to give the vote, run "umpire forget" instead.`,
+    remedy:
+      'Continue only if this service is meant to give the vote. Otherwise run `umpire forget`. A campaign passes over such a cluster: reconcile it by itself.',
+    see: ['how-to/nodes.md#another-qnetd-gives-the-vote'],
+  },
   node_cannot_rejoin: {
     message: (subject: string, params: Versions & Detail) =>
       `${describeVersionExit(subject, params)} Umpire does not repair that, because ${params.detail}. If the node belongs to this cluster, copy /etc/corosync/corosync.conf to it from a member, and run "systemctl reset-failed; systemctl restart corosync" there.`,

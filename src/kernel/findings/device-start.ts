@@ -1,5 +1,5 @@
 import { capitalised } from '../capitalised.ts';
-import { onCluster, onNode, type Circumstances } from './actions.ts';
+import { onCluster, onNode, reconcile, type Circumstances } from './actions.ts';
 import type { Declarations } from './declaration.ts';
 import { messageByReason, quoteScript } from './sentences.ts';
 
@@ -13,17 +13,28 @@ export interface StoppedDevice {
   readonly reason?: string;
   /** Another tool has set the device up, so no job starts it. */
   readonly isForeign?: boolean;
+  readonly obstacle?: string;
 }
 
-export const startAdvice = ({ isForeign }: StoppedDevice): string =>
-  isForeign
+export const cannotStart = ({ obstacle }: { readonly obstacle?: unknown } = {}): boolean =>
+  obstacle === 'package_manager_running' || obstacle === 'device_not_installed';
+
+export const startAdvice = ({ isForeign, obstacle }: StoppedDevice): string => {
+  if (obstacle === 'package_manager_running') return 'Wait until apt or dpkg has ended there.';
+  if (obstacle === 'device_not_installed') return 'Its package or its certificate is missing. Run "umpire reconcile".';
+  return isForeign
     ? `Run "${START_DEVICE_AS_ROOT}" there.`
     : `Run "umpire start-device". If Umpire cannot reach the node, run "${START_DEVICE_AS_ROOT}" there. If it stops again, run "umpire reconcile": a new or reinstalled node has no certificate, and an edited device may have wrong settings.`;
+};
 
 export const DEVICE_STOPPED = {
-  remedy: `Run \`umpire start-device\`, or \`${START_DEVICE_AS_ROOT}\` on the node if Umpire cannot reach it. If it stops again, as it does on a new or reinstalled node, run \`umpire reconcile\`.`,
-  action: (circumstances: Circumstances) =>
-    (circumstances.params?.['isForeign'] ? onNode(START_DEVICE_AS_ROOT) : onCluster('start-device'))(circumstances),
+  remedy: `While apt or dpkg is at work on the node, wait. Otherwise run \`umpire start-device\`, or \`${START_DEVICE_AS_ROOT}\` on the node if Umpire cannot reach it. If it stops again, as it does on a new or reinstalled node, run \`umpire reconcile\`.`,
+  action: (circumstances: Circumstances) => {
+    const { isForeign, obstacle } = circumstances.params ?? {};
+    if (obstacle === 'package_manager_running') return null;
+    if (obstacle === 'device_not_installed') return reconcile(circumstances);
+    return (isForeign ? onNode(START_DEVICE_AS_ROOT) : onCluster('start-device'))(circumstances);
+  },
 };
 
 export const DEVICE_START = {
@@ -36,6 +47,7 @@ export const DEVICE_START = {
       'other-arbiter': (subject, { arbiters }: { arbiters: readonly string[] }) =>
         `The cluster has not finished changing its arbiter (${arbiters.join(', ')}), and it is not certain which one ${subject} uses. No device is started. ${SPLIT_BRAIN} ${RECONCILE}`,
       'no-device': (subject) => `corosync.conf on ${subject} has no device, or cannot be read. ${RECONCILE}`,
+      'no-package': (subject) => `The package corosync-qdevice is not installed on ${subject}. ${RECONCILE}`,
       'no-certificate': (subject) => `The device on ${subject} cannot start without a certificate. ${RECONCILE}`,
     }),
     remedy:

@@ -14,11 +14,13 @@ export const notOnboarded = messageByReason({
 /** In a vote state: corosync has exited over its file, or `reason` is the code of what its tool reported. */
 type Stopped =
   | { readonly reason: 'config_outdated'; readonly detail: Versions & { readonly command: string } }
-  | { readonly reason: string; readonly hasDevice: boolean };
+  | { readonly reason: string; readonly hasDevice: boolean; readonly obstacle?: string };
 
 export const corosyncDown = (subject: string, params: Stopped | { readonly reason?: never } = {}): string => {
   if ('detail' in params)
     return `${describeVersionExit(subject, params.detail)} Run "${params.detail.command}", which gives the node the current file and starts corosync.`;
+  if ('obstacle' in params && params.obstacle === 'package_manager_running')
+    return `Neither corosync nor corosync-qdevice answers on ${subject}. Wait until apt or dpkg has ended there.`;
   return 'hasDevice' in params
     ? `Neither corosync nor corosync-qdevice answers on ${subject}. Run "systemctl start corosync${params.hasDevice ? ' corosync-qdevice' : ''}" there. If the node has left the cluster, run "umpire reconcile" instead.`
     : `corosync does not run on ${subject}. Start it, and wait until all nodes are online.`;

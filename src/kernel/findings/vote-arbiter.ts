@@ -56,6 +56,14 @@ export const VOTE_ARBITER = {
     action: reconcile,
     see: ['how-to/lost-arbiter.md#a-cluster-was-left-behind'],
   },
+  uses_other_qnetd: {
+    message: (_subject: string, { host, port, isConnected }: { host: string; port: number; isConnected: boolean }) =>
+      `The cluster ${isConnected ? 'gets its vote' : 'gets no answer'} from the qnetd at ${host}:${port}, which is not the one on record. If another provider or tool is meant to give the vote, run "umpire forget". Otherwise run "umpire reconcile", which takes the cluster back.`,
+    remedy:
+      'Another provider, or a tool such as `pvecm qdevice setup`, has pointed the cluster at its own qnetd. If that is intended, run `umpire forget`. Otherwise `umpire reconcile` takes the cluster back.',
+    action: reconcile,
+    see: ['how-to/nodes.md#another-qnetd-gives-the-vote'],
+  },
   arbiter_not_read: {
     message: (_subject: string, { isForeign }: { isForeign: boolean }) =>
       isForeign

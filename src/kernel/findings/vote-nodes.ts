@@ -3,7 +3,7 @@ import { SECOND_MS } from '../time.ts';
 import { onNode, reconcile } from './actions.ts';
 import { clientNotVerified } from './clients.ts';
 import { type Declarations } from './declaration.ts';
-import { DEVICE_STOPPED, startAdvice, type StoppedDevice } from './device-start.ts';
+import { cannotStart, DEVICE_STOPPED, startAdvice, type StoppedDevice } from './device-start.ts';
 import type { Detail } from './sentences.ts';
 import { describeDaemonDown, describeUnparsed, type ToolExit, type UnparsedOutput } from './tool-failures.ts';
 import { repairAdvice, type Repair } from './votes.ts';
@@ -30,6 +30,8 @@ interface Absence {
   readonly reason?: AbsenceReason;
   /** Its corosync has only just started. */
   readonly isStarting?: boolean;
+  /** It is no longer in corosync.conf. */
+  readonly hasLeft?: boolean;
 }
 
 export const VOTE_NODES = {
@@ -119,7 +121,7 @@ export const VOTE_NODES = {
       'An option is set that does not work together with a device. corosync will not start with this file again. Remove the option, unless the file has no `quorum.device` section.',
   },
   device_held: {
-    message: (subject: string, params: Repair & { isStopped: boolean }) => {
+    message: (subject: string, params: Repair & StoppedDevice & { isStopped: boolean }) => {
       const effect = params.isStopped
         ? 'the node gets no vote from the arbiter'
         : 'it will not start again once it stops';
@@ -134,7 +136,7 @@ export const VOTE_NODES = {
     remedy: 'A job is pointing the device at another qnetd, which takes a few seconds. Wait for it to end.',
   },
   device_not_configured: {
-    message: (subject: string) =>
+    message: (subject: string, _params: StoppedDevice = {}) =>
       `The quorum device is missing from corosync.conf on ${subject}, so the arbiter's vote does not count there. Another tool has removed it. Run "umpire reconcile" to restore it, or "umpire offboard" to do without it. Do not change the other quorum options until then: without the device, two nodes need two_node.`,
     remedy:
       'Another tool removed the device from `corosync.conf`, for example `pvecm qdevice remove`. `umpire reconcile` restores it; `umpire offboard` accepts that it is gone. Leave `two_node` as it is: without the device, two nodes need it.',
@@ -158,12 +160,14 @@ export const VOTE_NODES = {
       'The device hangs or was killed. While all nodes are online: `systemctl kill -s KILL corosync-qdevice; systemctl restart corosync-qdevice`.',
   },
   qdevice_unreadable: {
-    message: (subject: string, params: UnparsedOutput | NotRead) =>
-      'exitCode' in params
-        ? describeUnparsed(params)
-        : `The output of corosync-qdevice-tool on ${subject} could not be read, so the state of the device is unknown: ${params.detail}`,
+    message: (subject: string, params: UnparsedOutput | (NotRead & StoppedDevice)) => {
+      if ('exitCode' in params) return describeUnparsed(params);
+      const unknown = `The output of corosync-qdevice-tool on ${subject} could not be read, so the state of the device is unknown`;
+      return cannotStart(params) ? `${unknown}. ${startAdvice(params)}` : `${unknown}: ${params.detail}`;
+    },
     remedy: 'Run `corosync-qdevice-tool -sv` on that node, and look at what it prints.',
-    action: onNode('corosync-qdevice-tool -sv'),
+    action: (circumstances) =>
+      (cannotStart(circumstances.params) ? DEVICE_STOPPED.action : onNode('corosync-qdevice-tool -sv'))(circumstances),
   },
   device_not_connected: {
     message: (subject: string, { state, host, port }: { state: string; host: string; port: number; reason?: string }) =>

@@ -1,8 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { placeOf } from '../../corosync/qnetd/instance-place.ts';
+import { ArbitersStore } from '../../inventory/arbiters/arbiters.store.ts';
 import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
-import { votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
+import { portsOf, votePortOf } from '../../inventory/arbiters/rules/redirect.ts';
 import { voteAddressOf } from '../../inventory/arbiters/rules/vote-address.ts';
 import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { nodeId, type ClusterName } from '../../kernel/names.ts';
@@ -21,7 +22,7 @@ import { PortFirewalls } from './port-firewalls.ts';
 import type { NewestView } from '../store/newest-view.ts';
 import { NewestViews } from '../store/newest-views.ts';
 import type { NodeViewContent } from '../store/raw-reading.ts';
-import { withForeignDevice } from '../rules/foreign-device.ts';
+import { showsDevice, withForeignDevice } from '../rules/foreign-device.ts';
 import { nodeSource, stockSource, type InstanceSource, type NodeSource, type Source } from '../store/source.ts';
 import { StoppedUnits } from './stopped-units.ts';
 
@@ -43,6 +44,7 @@ export class EvaluateVotes {
   constructor(
     private readonly database: Database,
     private readonly clusters: ClustersStore,
+    private readonly arbiters: ArbitersStore,
     private readonly dependencies: DependenciesStore,
     private readonly stopped: StoppedUnits,
     private readonly customers: CustomersStore,
@@ -99,13 +101,26 @@ export class EvaluateVotes {
     }));
   }
 
-  /** Votes are evaluated often, so the customer is loaded only if a finding has a command that names the cluster. */
-  async stateOf({ name, customerId }: ClusterWithNodes, views: ClusterViews): Promise<VoteState> {
+  /** Votes are evaluated often, so the customer and the qnetd are loaded only if a finding needs them. */
+  async stateOf(cluster: ClusterWithNodes, views: ClusterViews): Promise<VoteState> {
     const vote = voteState(views);
-    if (!hasRepairCommand(vote)) return vote;
-    const customer = await this.customers.find(this.database.read, EVERYTHING, customerId);
-    const path = customer ? `${customer.name}/${name}` : name;
-    return voteState({ ...views, inventory: { ...views.inventory, path } });
+    const mayUseOtherQnetd =
+      cluster.state === 'onboarded' &&
+      views.nodes.some(showsDevice) &&
+      vote.findings.some(({ code }) => code === 'cluster_absent_at_arbiter' || code === 'qdevice_down');
+    if (!mayUseOtherQnetd && !hasRepairCommand(vote)) return vote;
+    const customer = await this.customers.find(this.database.read, EVERYTHING, cluster.customerId);
+    const path = customer ? `${customer.name}/${cluster.name}` : cluster.name;
+    const qnetd = mayUseOtherQnetd ? await this.recordedQnetd(cluster) : undefined;
+    return voteState({ ...views, inventory: { ...views.inventory, path, qnetd } });
+  }
+
+  private async recordedQnetd({ arbiterId, instanceId }: ClusterWithNodes): Promise<Inventory['qnetd']> {
+    const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, arbiterId);
+    const instance = await this.arbiters.findInstance(this.database.read, instanceId);
+    return arbiter && instance
+      ? { host: voteAddressOf(arbiter), port: votePortOf(instance), ports: portsOf(instance) }
+      : undefined;
   }
 
   /** The evidence about a cluster that is not onboarded. Older views than its record may show a device that was removed since. */

@@ -25,6 +25,13 @@ const reasonOf = (evidence: Evidence, node: NodeEvidence, reference: QuorumStatu
   return wasShutDown(evidence, node, reference) ? 'shut_down' : null;
 };
 
+/** The devices of the members have it no longer on their list of nodes. */
+const hasLeft = ({ nodes }: Evidence, { nodeId }: NodeEvidence, { members }: QuorumStatus): boolean =>
+  nodes
+    .flatMap((node) => valueOf(node.device) ?? [])
+    .filter((daemon) => members.some((member) => member.nodeId === daemon.nodeId))
+    .some(({ configuredNodes }) => !configuredNodes.some((listed) => listed.nodeId === nodeId));
+
 /** The node is a member of the partition from which the figures are taken. */
 export const isOnline: NodeRule = (evidence, node) => {
   const { reference } = evidence;
@@ -39,5 +46,6 @@ export const isOnline: NodeRule = (evidence, node) => {
     address: node.address,
     ...(reason && { reason }),
     ...(isStarting && { isStarting }),
+    ...(hasLeft(evidence, node, reference) && { hasLeft: true }),
   });
 };

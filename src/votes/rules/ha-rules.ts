@@ -1,7 +1,8 @@
+import { isGateFailure } from '../../kernel/findings/ssh.ts';
 import { ARM_HA } from '../../kernel/findings/watchdogs.ts';
 import { valueOf, type NodeEvidence, type Evidence } from './evidence.ts';
 import { opinionOf } from './opinion.ts';
-import type { ClusterRule } from './rule.ts';
+import { clientsOf, type ClusterRule } from './rule.ts';
 import { voteError, voteInfo } from './vote-finding.ts';
 
 const isQuorate = ({ quorum }: NodeEvidence): boolean => {
@@ -9,7 +10,18 @@ const isQuorate = ({ quorum }: NodeEvidence): boolean => {
   return status !== null && opinionOf(status) === 'quorate';
 };
 
-const answers = ({ quorum }: NodeEvidence): boolean => ['known', 'down', 'unreadable'].includes(quorum.kind);
+/** Without pve-cluster, a node refuses root's key, and is offline for Proxmox VE. Its sshd, its corosync or its device still answers. */
+const showsLife = (evidence: Evidence, node: NodeEvidence): boolean => {
+  const { quorum, nodeId } = node;
+  const reason = quorum.kind === 'unreachable' ? quorum.finding.code : '';
+  return (
+    ['known', 'down', 'unreadable'].includes(quorum.kind) ||
+    reason === 'ssh_authentication_failed' ||
+    isGateFailure(reason) ||
+    clientsOf(evidence, node).length > 0 ||
+    (evidence.reference?.members ?? []).some((member) => member.nodeId === nodeId)
+  );
+};
 
 /** Without quorum, a node's copy of HA's status is out of date, and cannot be changed. */
 const reporterIn = ({ nodes }: Evidence): NodeEvidence | undefined =>
@@ -34,7 +46,7 @@ export const hasNoFrozenGuests: ClusterRule = (evidence) => {
   const guests = frozenGuests.map(({ id }) => id);
   const nodes = [...new Set(frozenGuests.map(({ node }) => node))];
   // Such a node has released its watchdog, so its guests may still run, and would then run twice (invariant 40).
-  const isRunning = evidence.nodes.some((node) => nodes.includes(node.name) && answers(node));
+  const isRunning = evidence.nodes.some((node) => nodes.includes(node.name) && showsLife(evidence, node));
   const command = `${isDisarmed ? `${ARM_HA}; ` : ''}${recoveryOf(guests)}`;
   return voteError('guests_frozen', evidence.inventory.clusterName, {
     guests,

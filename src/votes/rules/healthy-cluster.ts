@@ -9,6 +9,7 @@ import { haIsArmed, hasNoFrozenGuests } from './ha-rules.ts';
 import { deviceIsNotHeld } from './hold-rules.ts';
 import * as onNode from './node-rules.ts';
 import { clientComesFromItsNode } from './origin-rules.ts';
+import { usesNoOtherQnetd } from './other-qnetd.ts';
 import * as risk from './risk-rules.ts';
 import { type ClusterRule, type NodeRule } from './rule.ts';
 import * as view from './view-rules.ts';
@@ -28,6 +29,7 @@ const clusterRules: readonly ClusterRule[] = [
   hasNoFrozenGuests,
   haIsArmed,
   usesRecordedQnetd,
+  usesNoOtherQnetd,
   view.arbiterAnswers,
   view.arbiterRequiresTls,
   atArbiter.isListedOnce,

@@ -56,7 +56,7 @@ export const pveClusterRuns: NodeRule = (_evidence, node) =>
 
 /** The running configuration of the node still contains the device. */
 export const deviceIsConfigured: NodeRule = (_evidence, node) =>
-  node.lacksItsDevice ? voteError('device_not_configured', about(node)) : null;
+  node.lacksItsDevice ? voteError('device_not_configured', about(node), withObstacle(node)) : null;
 
 /** The node's own row shows a device that is registered, alive and voting, and its votes are really counted. */
 export const castsTheVote: NodeRule = ({ inventory }, node) => {
@@ -65,7 +65,7 @@ export const castsTheVote: NodeRule = ({ inventory }, node) => {
   const row = status && ownRow(status);
   if (device === null || !status) return null;
   if (!row || rowVote(row) === 'not-registered') {
-    return voteError('device_not_registered', about(node), ifForeign(inventory));
+    return voteError('device_not_registered', about(node), { ...ifForeign(inventory), ...withObstacle(node) });
   }
   if (row.device !== null && row.device !== 'not-registered' && !row.device.alive) {
     return voteError('device_not_alive', about(node));

@@ -1,4 +1,5 @@
 import type { Finding } from '../../kernel/finding.ts';
+import { ifOthersDialElsewhere } from './other-qnetd.ts';
 import { repairOf } from './repair.ts';
 import { about, ifForeign, ownCluster, withObstacle, type ClusterRule, type NodeRule } from './rule.ts';
 import { voteError, voteInfo, voteWarning, type VoteFinding, type VoteFindingCode } from './vote-finding.ts';
@@ -95,12 +96,14 @@ export const nodeAnswers: NodeRule = ({ inventory }, node) => {
 };
 
 /** The device daemon of the node answers. Only for clusters with a device, and for nodes that were read. */
-export const deviceDaemonAnswers: NodeRule = ({ inventory }, node) => {
+export const deviceDaemonAnswers: NodeRule = (evidence, node) => {
+  const { inventory } = evidence;
   if (inventory.device === null || node.quorum.kind !== 'known') return null;
   if (node.device.kind === 'down') {
     return voteError('qdevice_down', about(node), {
       reason: node.device.finding.code,
       ...ifForeign(inventory),
+      ...ifOthersDialElsewhere(evidence),
       ...withObstacle(node),
     });
   }

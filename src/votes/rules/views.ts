@@ -45,6 +45,8 @@ export interface Inventory {
   readonly device: Device | null;
   /** The cluster is not onboarded, and `device` is the one that another tool gave it. */
   readonly isForeign?: boolean;
+  /** Only known while a device is stopped, or the arbiter does not list the cluster. */
+  readonly qnetd?: RecordedQnetd;
   /** The qnetds on former hosts of its arbiter at which the cluster was left behind. */
   readonly formerQnetds?: readonly FormerQnetd[];
   /** The qnetds besides the recorded one between which a move is open, or was given up. */
@@ -57,6 +59,14 @@ export interface Inventory {
   readonly hasJob?: boolean;
   /** Missing if the port of its qnetd has none, or nothing suggests that it matters. */
   readonly firewall?: PortFirewall & { readonly nodes: readonly FirewalledNode[] };
+}
+
+/** What the nodes may dial to reach the qnetd on record. */
+export interface RecordedQnetd {
+  readonly host: string;
+  /** The one that they should dial. */
+  readonly port: number;
+  readonly ports: readonly number[];
 }
 
 export interface FormerQnetd {

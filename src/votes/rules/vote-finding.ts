@@ -26,6 +26,7 @@ export const VOTE_FINDING_CODES = [
   // whether the arbiter was seen
   'uses_former_host',
   'move_unfinished',
+  'uses_other_qnetd',
   'arbiter_not_read',
   'arbiter_view_stale',
   'arbiter_unreadable',

@@ -191,7 +191,7 @@ describe('the diagnosis of findings from real daemons', () => {
 
   it('does not say that a device hangs if it answers, although it is not alive before its first attempt has ended', () => {
     const starting = [found('device_not_alive', TWO), disconnected(TWO), found('client_absent', TWO)];
-    expect(diagnose(...starting)?.what).toBe('duo-2 is not connected to qnetd, and Umpire does not know why.');
+    expect(diagnose(...starting)?.what).toBe('duo-2 is not connected to qnetd.');
     expect(diagnose(found('device_not_alive', TWO))).toMatchObject({ cause: 'views_differ', action: null });
     const silent = found('qdevice_unreadable', TWO, { reason: 'qdevice_hung' });
     expect(diagnose(found('device_not_alive', TWO), silent)).toMatchObject({ cause: 'device_hung' });

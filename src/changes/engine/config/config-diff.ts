@@ -18,7 +18,7 @@ const shown = ({ base64 }: ConfigText): string =>
 export const configChangesIn = (steps: readonly Pick<PlannedStep, 'name' | 'input'>[]): FileChange[] =>
   steps
     // The input is empty after an erasure.
-    .filter(({ name, input }) => name === 'guard-config' && 'after' in input)
+    .filter(({ name, input }) => ['guard-config', 'restore-file'].includes(name) && 'after' in input)
     .map(({ input }) => {
       const change = input as unknown as ConfigChange;
       const path = configPathOf(change);

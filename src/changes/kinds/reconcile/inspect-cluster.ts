@@ -3,6 +3,7 @@ import type { Certificate } from '../../../certificates/certificate.entity.ts';
 import { CertificatesStore } from '../../../certificates/certificates.store.ts';
 import { seenCertificates } from '../../../certificates/seen-certificates.ts';
 import type { Sections } from '../../../corosync/facts/sections.ts';
+import { placeOf } from '../../../corosync/qnetd/instance-place.ts';
 import { DatabaseDirectory, Nickname } from '../../../corosync/qnetd/nss.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import { DependenciesStore } from '../../../inventory/arbiters/dependencies.store.ts';
@@ -25,6 +26,7 @@ import type { Member } from './node-records.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
 import { nameOf } from './rules/membership.ts';
 import { isClientOf } from './rules/rules.ts';
+import { takeBackFindings } from './take-back.ts';
 import type { ReconcilingSituation } from './rules/situation.ts';
 import type { ReadConfig } from '../../rules/gates/node-config.ts';
 import { portsOf, votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
@@ -101,9 +103,15 @@ export class InspectCluster {
     const usesStockQnetd = before !== null && seenArbiter(before)?.database === 'database' && connected.length > 0;
     const found: FoundCluster = { name, kind, nodes: members.map(({ record }) => record) };
     const otherQnetd = unseen.length === 0 ? other : null;
+    const ours = [arbiter, other, before?.place.key === placeOf(target.instance).key ? before : null];
+    const isServed = ours.some((qnetd) => qnetd && clientsOf(qnetd, name).length > 0);
     return succeed(
       { situation, found, members, certificates: [...certificates, ...unrecorded], otherQnetd, usesStockQnetd },
-      [...census.findings, ...unseen.map((finding): Finding => ({ ...finding, severity: 'warning' }))],
+      [
+        ...census.findings,
+        ...(onboarded && !isServed ? takeBackFindings(request, members) : []),
+        ...unseen.map((finding): Finding => ({ ...finding, severity: 'warning' })),
+      ],
     );
   }
 

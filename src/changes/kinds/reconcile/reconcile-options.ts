@@ -51,6 +51,10 @@ export const reconcileOptions = z.strictObject({
     .describe(
       'Confirms that the former host of the arbiter is off and stays off. Needed only if its certificate expires.',
     ),
+  takeBack: z
+    .boolean()
+    .default(true)
+    .describe('With false, the job is refused if the cluster uses the qnetd of another provider or tool.'),
   acceptOddNodeRisk,
   restoreAfterSeconds,
   ...watchdogOptions,

@@ -5,6 +5,7 @@ import { CheckDeparture } from './check-departure.ts';
 import { InspectCluster, type Inspection } from './inspect-cluster.ts';
 import { reconcileOptions, type ReconcileOptions } from './reconcile-options.ts';
 import { planRejoin } from './rejoin-step.ts';
+import { planRestore } from './restore-file.ts';
 import { retireStockQnetd } from './retire-stock-qnetd.ts';
 import { revocationStages, type Revocation } from './revocation-stages.ts';
 import { nodesToEnable } from './rules/boot.ts';
@@ -70,6 +71,10 @@ export class Reconcile implements JobKind<ReconcileOptions> {
     if (!inspected.ok) return planAgainst(inspected.findings, request, to.value);
     const { situation } = inspected.value;
     if (situation.nodes.length === 1) return planForSurvivor(request.target, inspected.value, inspected.findings);
+    // A request for more must not end as done after just that.
+    const asksForMore = situation.isNewThere || situation.dead.length > 0 || situation.nodesWillChange;
+    const restoring = asksForMore ? null : await planRestore(inspected.value);
+    if (restoring) return restoring;
     const { decision, findings, quorum } = decideReconciliation(situation);
     if (!decision) return refusal(findings, quorum);
     const leaving = await this.departure.run(clusterOf(request.target), to.value, request.options.oldHostIsOff);

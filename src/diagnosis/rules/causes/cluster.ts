@@ -64,7 +64,7 @@ export const CLUSTER = {
   },
   views_differ: {
     allowance: 'interruption',
-    traits: ['passing', 'whileReconnecting'],
+    traits: ['unexplained', 'passing', 'whileReconnecting'],
     en: ({ subject }) => ({
       what: `The nodes of ${subject} and the arbiter do not agree on its vote.`,
       next: 'Wait a minute, because the membership may just be changing. If this lasts, check the network between the nodes.',
@@ -78,8 +78,27 @@ export const CLUSTER = {
       next: 'Attendez une minute, car les membres sont peut-être en train de changer. Si cela dure, vérifiez le réseau entre les nœuds.',
     }),
   },
+  /** Findings are in English, and say first what was found, then what to do. */
+  named_by_finding: {
+    allowance: 'interruption',
+    traits: ['passing', 'whileReconnecting'],
+    en: ({ subject, detail }) => {
+      const [found = '', ...rest] = detail.split(/(?<=\.) (?=[A-Z])/);
+      const what = `${subject} has a problem with its vote: ${found.replace(/\.$/, '')}.`;
+      return { what, next: rest.join(' ') || 'Follow the advice of that finding.' };
+    },
+    de: ({ subject, detail }) => ({
+      what: `${subject} hat ein Problem mit seiner Stimme.`,
+      next: `Folgen Sie dem Befund „${detail}“.`,
+    }),
+    fr: ({ subject, detail }) => ({
+      what: `${subject} a un problème avec sa voix.`,
+      next: `Suivez le constat « ${detail} ».`,
+    }),
+  },
   reason_unknown: {
     allowance: 'interruption',
+    traits: ['unexplained'],
     en: ({ subject }) => ({
       what: `${subject} has a problem with its vote, and Umpire does not know why.`,
       next: 'Read the findings, which say what Umpire sees. Until this is over, do not restart any node.',

@@ -1,4 +1,5 @@
 import type { Meaning } from '../cause.ts';
+import type { Blocker } from '../refusals.ts';
 
 /** All sentences of diagnoses in one language. */
 export interface Words {
@@ -8,6 +9,8 @@ export interface Words {
   readonly meanings: Readonly<Record<Meaning, string>>;
   /** Follows a meaning that may be out of date. */
   readonly unseen: string;
+  /** Follows a `next` whose job would be refused now. */
+  readonly blockers: Readonly<Record<Blocker, string>>;
   /** Follows a `next` whose command needs a window. */
   needsWindow(command: string): string;
   /** What a customer can do about a fault of the arbiter. */

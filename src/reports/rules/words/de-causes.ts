@@ -12,6 +12,7 @@ export const DE_CAUSES = {
   unexpected_device: 'ein unerwartetes Device',
   guests_frozen: 'Gäste von HA eingefroren',
   ha_disarmed: 'HA ausgesetzt',
+  uses_other_qnetd: 'anderer qnetd in Gebrauch',
   arbiter_not_read: 'Arbiter noch nicht geprüft',
   arbiter_view_stale: 'kein aktueller Bericht vom Arbiter',
   arbiter_unreadable: 'Antwort des Arbiters unlesbar',

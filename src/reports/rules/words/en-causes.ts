@@ -13,6 +13,7 @@ export const EN_CAUSES = {
   unexpected_device: 'an unexpected device',
   guests_frozen: 'guests frozen by HA',
   ha_disarmed: 'HA disarmed',
+  uses_other_qnetd: 'another qnetd in use',
   arbiter_not_read: 'arbiter not checked yet',
   arbiter_view_stale: 'no recent report from the arbiter',
   arbiter_unreadable: 'arbiter’s answer unreadable',

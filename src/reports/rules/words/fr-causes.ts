@@ -12,6 +12,7 @@ export const FR_CAUSES = {
   unexpected_device: 'périphérique inattendu',
   guests_frozen: 'invités gelés par la HA',
   ha_disarmed: 'HA désarmée',
+  uses_other_qnetd: 'autre qnetd utilisé',
   arbiter_not_read: 'arbitre pas encore observé',
   arbiter_view_stale: 'aucune observation récente de l’arbitre',
   arbiter_unreadable: 'réponse de l’arbitre illisible',

@@ -18,9 +18,10 @@ interface Node {
   readonly log?: readonly string[];
   readonly socket?: string;
   readonly freeKiB?: number;
+  readonly hasCertificate?: boolean;
 }
 
-const read = async ({ device, log = [], socket = '', freeKiB = 0 }: Node): Promise<Sections> => {
+const read = async ({ device, log = [], socket = '', freeKiB = 0, hasCertificate = true }: Node): Promise<Sections> => {
   await using host = await ScriptHost.make();
   const printing = (...lines: readonly string[]): string => `cat <<'TEXT'\n${lines.join('\n')}\nTEXT`;
   await host.program('corosync-qdevice-tool', device === 'stopped' ? 'exit 3' : printing(`State:\t\t\t${device}`));
@@ -28,13 +29,17 @@ const read = async ({ device, log = [], socket = '', freeKiB = 0 }: Node): Promi
   await host.program('ss', printing(socket));
   await host.program('df', printing('Filesystem 1024-blocks Used Available', `/dev/sda1 9000 9000 ${freeKiB} 100% /`));
   await host.program('sleep', ':');
-  const text = SCRIPTS.lookNode.text.replaceAll('/run/umpire-look', `${host.directory}/look`);
+  const text = SCRIPTS.lookNode.text
+    .replaceAll('/run/umpire-look', `${host.directory}/look`)
+    .replaceAll('/var/lib/dpkg/lock-frontend', `${host.directory}/lock-frontend`)
+    .replaceAll('/etc/corosync/qdevice/net/nssdb', hasCertificate ? host.directory : `${host.directory}/none`);
   return readSections((await host.runAlone(text, NONCE)).stdout, NONCE);
 };
 
 describe('the reading of a node', () => {
   it.each<[string, Node]>([
     ['disk_full', { device: 'stopped' }],
+    ['device_not_installed', { device: 'stopped', freeKiB: 20_000, hasCertificate: false }],
     ['name_not_resolved', { device: 'Connecting', log: UNRESOLVED }],
     ['handshake_stalls', { device: 'Connecting', log: [TIMEOUT], socket: SOCKET }],
   ])('finds %s', async (obstacle, node) => expect(obstacleIn(await read(node))).toBe(obstacle));

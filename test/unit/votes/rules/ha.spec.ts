@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { haSymptoms } from '../../../../src/alerts/rules/ha-symptoms.ts';
 import { voteState } from '../../../../src/votes/rules/evaluate-vote.ts';
-import type { ClusterViews } from '../../../../src/votes/rules/views.ts';
-import { addressOf, NOW, withHaPause, withoutPveCluster, world } from './worlds.ts';
+import type { ClusterViews, NodeView } from '../../../../src/votes/rules/views.ts';
+import { anyError } from '../../any-finding.ts';
+import { addressOf, NOW, unreachable, withHaPause, withoutPveCluster, world } from './worlds.ts';
 
 const frozenOn = (node: string, isDisarmed = false) => ({ isDisarmed, frozenGuests: [{ id: 'vm:101', node }] });
 const FROZEN = frozenOn(addressOf(2));
@@ -10,6 +11,8 @@ const DISARMED = { isDisarmed: true, frozenGuests: [] };
 const SURVIVOR = world({ nodeCount: 2, down: [2] });
 const SPLIT = world({ nodeCount: 2, partitions: [[1], [2]] });
 
+const refusingLogin = (view: NodeView): NodeView =>
+  'unreachable' in view ? { ...view, unreachable: anyError('ssh_authentication_failed', '', 'Refused.') } : view;
 const frozenIn = (evidence: ClusterViews) => voteState(evidence).findings.find(({ code }) => code === 'guests_frozen');
 const verdictsOn = (evidence: ClusterViews): string[] =>
   haSymptoms({ ...voteState(evidence), clusterName: 'duo', judgedAt: NOW }).map(({ verdict }) => verdict);
@@ -33,6 +36,14 @@ describe('guests that HA has frozen (invariant 37)', () => {
     const finding = frozenIn(withHaPause(1, FROZEN)(SPLIT));
     expect(finding?.params).toEqual({ guests: ['vm:101'], nodes: [addressOf(2)] });
     expect(finding?.message).not.toContain('ha-manager');
+  });
+
+  it.each([
+    ['is a member', unreachable(2)(world({ nodeCount: 2 }))],
+    ['is connected to the arbiter', unreachable(2)(SPLIT)],
+    ['refuses the login', { ...SURVIVOR, nodes: SURVIVOR.nodes.map(refusingLogin) }],
+  ])('come without a command if their node cannot be read, but %s (invariant 40)', (_, evidence) => {
+    expect(frozenIn(withHaPause(1, FROZEN)(evidence))?.params).toEqual({ guests: ['vm:101'], nodes: [addressOf(2)] });
   });
 
   it('do not count if only a node without quorum reports them', () => {

@@ -370,7 +370,7 @@ describe('the findings', () => {
   ];
   const all = worlds.flatMap((evidence) => voteState(evidence).findings);
 
-  it('cover every code except the infos above, those about agents (pushes.spec.ts), output (features/votes/odd-nodes.spec.ts), two votes and holds (split-brain.spec.ts), HA (ha.spec.ts), moves (unfinished-move.spec.ts), routers (origins.spec.ts) and the firewall (../firewall)', () => {
+  it('cover every code except the infos above, those about agents (pushes.spec.ts), output (features/votes/odd-nodes.spec.ts), two votes and holds (split-brain.spec.ts), HA (ha.spec.ts), moves (unfinished-move.spec.ts), other qnetds (diagnosis/advice.spec.ts), routers (origins.spec.ts) and the firewall (../firewall)', () => {
     const reached = new Set<string>(all.map((finding) => finding.code));
     expect(VOTE_FINDING_CODES.filter((code) => !reached.has(code))).toEqual([
       'two_quorate_partitions',
@@ -380,6 +380,7 @@ describe('the findings', () => {
       'guests_frozen',
       'ha_disarmed',
       'move_unfinished',
+      'uses_other_qnetd',
       'arbiter_accepts_plaintext',
       'config_versions_differ',
       'firewall_behind_nat',

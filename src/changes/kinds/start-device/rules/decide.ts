@@ -29,7 +29,8 @@ export interface StartDecision {
  */
 export const decideStart = (situation: StartSituation): StartDecision => {
   const seen = seenNodes(situation.nodes);
-  const stopped = seen.filter((node) => deviceStateOf(node) === 'stopped');
+  // A device outlives the removal of its package.
+  const stopped = seen.filter((node) => deviceStateOf(node) === 'stopped' || lacksPackage(node));
   const unreachable = situation.nodes.flatMap(whyUnreachable);
   const unable = stopped.flatMap((node) => whyUnable(node) ?? []);
   const start = stopped.filter((node) => whyUnable(node) === null);
@@ -46,10 +47,13 @@ export const decideStart = (situation: StartSituation): StartDecision => {
   };
 };
 
+const lacksPackage = ({ facts }: SeenNode): boolean => !facts.packages.has('corosync-qdevice');
+
 const whyUnable = (node: SeenNode): Finding | null => {
   const { address, facts } = node;
   if (!facts.isRoot) return error('missing_rights', address);
   if (facts.units.get('corosync.service')?.active !== 'active') return configOutdated(node) ?? corosyncDown(address);
+  if (lacksPackage(node)) return error('device_start_refused', address, { reason: 'no-package' });
   return facts.database === 'absent' ? error('device_start_refused', address, { reason: 'no-certificate' }) : null;
 };
 

@@ -31,7 +31,8 @@ export const onboarded = ({ dead = [], ...wish }: OffboardingWish = {}): Offboar
     const isDead = dead.includes(index + 1);
     const views = isDead ? {} : viewsOf(nodeCount, dead, index + 1);
     const units = new Map([...facts.units, ['corosync-qdevice.service', { active: 'active', enabled: 'enabled' }]]);
-    const told = { ...facts, config, pve, units, runningVersion: decision.after.version, ...views };
+    const packages = new Map([...facts.packages, ['corosync-qdevice', '3.0.3-1']]);
+    const told = { ...facts, config, pve, units, packages, runningVersion: decision.after.version, ...views };
     return { id, address, nodeId: index + 1, isDead, found: { facts: told } };
   });
   return {

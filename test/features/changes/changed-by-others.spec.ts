@@ -1,0 +1,97 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { cmapOf } from '../../../src/corosync/conf/cmap.ts';
+import { parse } from '../../../src/corosync/conf/parse.ts';
+import { addressOf, CLUSTER_NAME, told, type FakeNode } from '../fake-cluster.ts';
+import { created, startJobsApp, type JobsApp } from './jobs-app.ts';
+
+let app: JobsApp;
+let first: FakeNode, second: FakeNode, template: string, onboarded: string;
+
+const request = () => ({ kind: 'reconcile', clusterId: app.clusterId });
+const reconcile = async () => app.ended(await created(app.admin, '/v1/jobs', request(), 202));
+const planOf = async (options: object = {}) =>
+  (
+    await app.admin
+      .post('/v1/jobs')
+      .send({ ...request(), options, dryRun: true })
+      .expect(200)
+  ).body;
+
+beforeEach(async () => {
+  app = await startJobsApp();
+  [first, second] = [app.hosts.cluster.node(addressOf(1)), app.hosts.cluster.node(addressOf(2))];
+  template = first.config;
+  await app.ended(await app.onboard());
+  onboarded = first.config;
+  app.hosts.calls.length = 0;
+});
+afterEach(() => app.close());
+
+describe('a corosync.conf that a tool has put back', () => {
+  beforeEach(() => {
+    const conf = parse(onboarded);
+    const running = [...cmapOf(conf.ok ? conf.value : expect.fail())].map(
+      ([key, { text }]) => `${key} (str) = ${text}\n`,
+    );
+    const linesOf = (prefix: string): string => running.filter((line) => line.startsWith(prefix)).join('');
+    for (const node of [first, second]) {
+      node.config = template;
+      const names = linesOf('totem.config_version') + linesOf('totem.cluster_name') + linesOf('nodelist.');
+      app.hosts.printed.set(node.address, { cmap: told(linesOf('quorum.device.')), runningVersion: told(names) });
+    }
+  });
+
+  it('is only written, and the plan shows how', async () => {
+    expect((await planOf()).changes[0].diff).toContain('+  device {');
+    expect(await reconcile()).toMatchObject({ state: 'done', findings: [{ code: 'config_reverted' }] });
+    expect([first.config, second.config]).toEqual([onboarded, onboarded]);
+    expect(new Set(app.hosts.changes.map(({ script }) => script))).toEqual(new Set(['swap-config.sh']));
+  });
+
+  it('keeps an edit that somebody makes meanwhile, and the other node gets its file back (invariants 9, 12)', async () => {
+    const edited = `${template}# mine\n`;
+    app.hosts.before('swap-config.sh', () => void (second.config = edited), second.address);
+    expect(await reconcile()).toMatchObject({ state: 'undone', finding: { code: 'config_changed' } });
+    expect([first.config, second.config]).toEqual([template, edited]);
+  });
+
+  it('is not touched while a node is away, or by a request for more (invariant 3)', async () => {
+    expect(await planOf({ nodesWillChange: true })).toMatchObject({ allowed: false });
+    app.hosts.cluster.down.add(2);
+    expect(await planOf()).toMatchObject({ allowed: false });
+  });
+});
+
+describe('a cluster at another qnetd', () => {
+  const dial = (host: string, isListed: boolean): void => {
+    for (const node of [first, second]) {
+      const { stdout } = app.hosts.cluster.viewOf(node).device;
+      node.config = onboarded.replace(/host: .*/, `host: ${host}`);
+      app.hosts.printed.set(node.address, { device: told(stdout.replace('10.77.0.2', host)) });
+    }
+    if (!isListed) for (const node of [first, second]) node.instance = '5999';
+  };
+
+  it('is taken back only after a question, and never by a campaign', async () => {
+    dial('192.0.2.9', false);
+    expect(await planOf()).toMatchObject({
+      allowed: true,
+      findings: expect.arrayContaining([expect.objectContaining({ code: 'takes_cluster_back' })]),
+    });
+    const campaign = { kind: 'move', reason: 'a test', selector: { everything: true } };
+    const id = await created(app.admin, '/v1/campaigns', campaign, 202);
+    await vi.waitFor(async () => {
+      await app.tick('drive-campaigns');
+      const { items } = (await app.admin.get(`/v1/campaigns/${id}/members`).expect(200)).body;
+      expect(items).toMatchObject([
+        { state: 'refused', finding: { code: 'takes_cluster_back', subject: CLUSTER_NAME } },
+      ]);
+    });
+    expect(app.hosts.changes).toEqual([]);
+  });
+
+  it('is not one that reaches its own qnetd by an earlier address', async () => {
+    dial('earlier.example', true);
+    expect(await planOf({ takeBack: false })).toMatchObject({ allowed: true });
+  });
+});
