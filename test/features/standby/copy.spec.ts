@@ -1,3 +1,4 @@
+import { createSecretKey, randomBytes } from 'node:crypto';
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -5,6 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { SCRIPTS } from '../../../src/corosync/scripts.ts';
 import { DAY_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
+import { Keyring } from '../../../src/platform/crypto/kek.ts';
 import { VERSION } from '../../../src/platform/version.ts';
 import { SettingsFiles } from '../../../src/standby/settings-files.ts';
 import { Sandbox } from '../../unit/corosync/scripts/sandbox/sandbox.ts';
@@ -129,6 +131,18 @@ onEachDatabase('The copy of Umpire on a standby', (start) => {
     expect(await round()).toEqual(['look-copy.sh']);
     await app.admin.post('/v1/freeze').send({ reason: 'a test' }).expect(200);
     expect(await round(DAY_MS)).toEqual([]);
+  });
+
+  it('gets the settings again under a new key, because no re-keying reaches them', async () => {
+    const keysOfCopy = () =>
+      [...second.files().keys()].flatMap((path) => second.read(path)?.match(/^v1:\w{16}:/) ?? []);
+    await add();
+    const keyring = app.umpire.app.get(Keyring);
+    expect(keysOfCopy()).toEqual([`v1:${keyring.current.id}:`]);
+    const next = { id: randomBytes(8).toString('hex'), key: createSecretKey(randomBytes(32)) };
+    vi.spyOn(keyring, 'current', 'get').mockReturnValue(next);
+    await round();
+    expect(keysOfCopy()).toEqual([`v1:${next.id}:`]);
   });
 
   it('gets a large backup whole, and nothing of one that was interrupted', async () => {

@@ -10,6 +10,9 @@ const SRC = join(import.meta.dirname, '../../../../src');
 /** The tables and columns that the source seals to, written on one line or two. */
 const PLACE = /table: '([a-z_]+)',\s*column: '([a-z_]+)'/g;
 
+/** Sealed into a file on the standby, and in no table. `standby/copy.spec.ts` shows that it follows a new key. */
+const STANDBY_SETTINGS = 'standby_copies.settings';
+
 const sources = readdirSync(SRC, { recursive: true, withFileTypes: true })
   .filter((entry) => entry.isFile() && entry.name.endsWith('.ts'))
   .map((entry) => readFileSync(join(entry.parentPath, entry.name), 'utf8'));
@@ -29,13 +32,14 @@ describe('the sealed columns', () => {
       [...text.matchAll(PLACE)].map(([, table, column]) => `${table}.${column}`),
     );
     expect(places.length).toBeGreaterThanOrEqual(5);
-    expect([...new Set(places)].toSorted()).toEqual(known);
+    expect([...new Set(places)].toSorted()).toEqual([...known, STANDBY_SETTINGS].toSorted());
   });
 
   it('are named in every file that seals', () => {
     const sealing = sources.filter((text) => /import \{[^}]*\b(?:seal|unseal)\b[^}]*\} from/.test(text));
     expect(sealing.length).toBeGreaterThanOrEqual(5);
-    for (const text of sealing) expect(text).toMatch(/column: 'sealed_|\b(?:sealedKeyPlace)\b|SealedText|SealedStore/);
+    for (const text of sealing)
+      expect(text).toMatch(/column: 'sealed_|\b(?:sealedKeyPlace|COPIED_SETTINGS)\b|SealedText|SealedStore/);
   });
 
   it('are all filled by the re-keying test, so a new one is covered too', async () => {
