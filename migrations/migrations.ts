@@ -75,6 +75,7 @@ import { Guests1764000097000 } from './1764000097000-guests.ts';
 import { MemberRetries1764000097500 } from './1764000097500-member-retries.ts';
 import { StandbyCopies1764000098000 } from './1764000098000-standby-copies.ts';
 import { TunnelAddresses1764000098500 } from './1764000098500-tunnel-addresses.ts';
+import { ReusableInvitations1764000099500 } from './1764000099500-reusable-invitations.ts';
 
 /** Every migration, oldest first. One that was released is never changed: a new one follows it. */
 export const MIGRATIONS = [
@@ -155,4 +156,5 @@ export const MIGRATIONS = [
   MemberRetries1764000097500,
   StandbyCopies1764000098000,
   TunnelAddresses1764000098500,
+  ReusableInvitations1764000099500,
 ];

@@ -23,7 +23,7 @@ import { JumpHost } from './inventory/jump-hosts/jump-host.entity.ts';
 import { HostKey } from './inventory/hosts/host-key.entity.ts';
 import { InstallationRow } from './inventory/hosts/installation.entity.ts';
 import { SshCredential } from './inventory/hosts/ssh-credential.entity.ts';
-import { InvitationLine, Tunnel, TunnelKey } from './inventory/tunnels/tunnel.entity.ts';
+import { InvitationLine, SetupScript, Tunnel, TunnelKey } from './inventory/tunnels/tunnel.entity.ts';
 import { PermitRow, Signer } from './inventory/permits/permit.entity.ts';
 import { JobArchive } from './changes/engine/archive/job-archive.entity.ts';
 import { Job, JobEvent, JobStep, Lease, TranscriptEntry } from './changes/engine/records/job.entity.ts';
@@ -109,6 +109,7 @@ export const ENTITIES = [
   SentLabels,
   Tunnel,
   InvitationLine,
+  SetupScript,
   TunnelKey,
   Signer,
   PermitRow,

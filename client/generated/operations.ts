@@ -420,7 +420,7 @@ export const operationsOn = (connection: Connection) => ({
   },
   invitations: {
     /** Invite nodes to call in. Each node runs one line, which sets up its tunnel. Needs the scope `operate`. */
-    create: (body: T.NewInvitation, options?: CallOptions) =>
+    create: (body: T.NewInvitation = {}, options?: CallOptions) =>
       connection.json<T.IssuedInvitation>('POST', '/v1/invitations', { ...options, body }),
     /** Revoke an invitation. Hosts that have enrolled keep their tunnels. To see which, get the invitation afterwards. Needs the scope `operate`. */
     delete: (id: Ref, options?: CallOptions) =>
@@ -428,7 +428,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get an invitation. Shows which nodes have called in. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.Invitation>('GET', '/v1/invitations/{id}', { ...options, refs: [id] }),
-    /** List invitations. Each is listed until a week after its hour has ended. Needs the scope `read`. */
+    /** List invitations. Each is listed until a week after it has expired. Needs the scope `read`. */
     list: (query?: T.InvitationsListData['query'], options?: CallOptions) =>
       connection.json<T.InvitationPage>('GET', '/v1/invitations', { ...options, query }),
     /** The items of all pages of `list`. */
@@ -572,7 +572,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Continue an onboarding. Reads the nodes, registers the cluster, starts the customer’s qnetd if there is none, and makes the plan, as far as that is possible now. Repeating it is harmless. Needs the scope `operate`. */
     continue: (id: Ref, body: T.OnboardingInput = {}, options?: CallOptions) =>
       connection.json<T.Onboarding>('POST', '/v1/onboardings/{id}/continue', { ...options, refs: [id], body }),
-    /** Begin to onboard a cluster. Give the address of a node, or ask for an invitation. A new customer needs the scope `admin`. If an unfinished onboarding has the same node or cluster, you get that one. Needs the scope `operate`. */
+    /** Begin to onboard a cluster. Give the address of a node, ask for an invitation, or name a waiting cluster. A new customer needs the scope `admin`. If an unfinished onboarding has the same node or cluster, you get that one. Needs the scope `operate`. */
     create: (body: T.NewOnboarding = {}, options?: CallOptions) =>
       connection.json<T.Onboarding>('POST', '/v1/onboardings', { ...options, body }),
     /** Delete an onboarding. Its invitations are revoked. Its customer, cluster, tunnels and job stay as they are. Needs the scope `operate`. */
@@ -846,6 +846,14 @@ export const operationsOn = (connection: Connection) => ({
     /** Ask what a failure would do. Name the nodes that fail, whether the arbiter does, and how the network is split. The answer starts from the cluster as it is now. Needs the scope `read`. */
     whatIf: (id: Ref, query?: T.VotesWhatIfData['query'], options?: CallOptions) =>
       connection.json<T.WhatIf>('GET', '/v1/clusters/{id}/what-if', { ...options, refs: [id], query }),
+  },
+  waitingClusters: {
+    /** Read the waiting hosts now. Only those whose cluster cannot be onboarded yet. Umpire also does this by itself. Needs the scope `operate`. */
+    check: (options?: CallOptions) =>
+      connection.json<T.WaitingClusters>('POST', '/v1/waiting-clusters/check', { ...options }),
+    /** List the clusters that wait for approval. Their hosts have run the line of a reusable invitation. No host is contacted. Needs the scope `read`. */
+    list: (query?: T.WaitingClustersListData['query'], options?: CallOptions) =>
+      connection.json<T.WaitingClusters>('GET', '/v1/waiting-clusters', { ...options, query }),
   },
   webhooks: {
     /** Add a webhook. Its requests are signed as Standard Webhooks describes. Needs the scope `admin`. */

@@ -33,7 +33,7 @@ export type AuditEvent = {
      */
     leafHash: string;
     at: string;
-    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -941,7 +941,6 @@ export type JumpHostChange = {
 };
 
 export type NewInvitation = {
-    customerId: string;
     /**
      * How many lines to make: one for each node.
      */
@@ -950,6 +949,36 @@ export type NewInvitation = {
      * The HTTP proxy through which the nodes call, as `http://[USER:PASSWORD@]HOST:PORT`.
      */
     proxy?: string;
+    customerId?: string;
+    /**
+     * Instead of `customerId`: a name. A new one is added, with the scope `admin`.
+     */
+    customer?: string;
+    /**
+     * Instead of `nodes`: one line for all nodes of the customer. See `waitingClusters.list` for them.
+     */
+    reusable?: {
+        /**
+         * How many hosts may use it.
+         */
+        hosts?: number;
+        /**
+         * How long it works. Hosts that nobody has approved by then are dropped.
+         */
+        validSeconds?: number;
+        /**
+         * For their clusters. By default as in `onboardings.create`.
+         */
+        arbiterId?: string;
+    };
+    /**
+     * The registered cluster that the nodes have joined; only for `revokeEarlier`.
+     */
+    clusterId?: string;
+    /**
+     * Revokes the customer’s earlier reusable invitations, or those with the same `clusterId`.
+     */
+    revokeEarlier?: boolean;
 };
 
 export type IssuedInvitation = {
@@ -972,7 +1001,11 @@ export type IssuedInvitation = {
      */
     state: 'open' | 'used' | 'expired' | 'revoked';
     /**
-     * How many lines it has.
+     * Whether all nodes run the same line.
+     */
+    reusable: boolean;
+    /**
+     * For how many hosts it was made.
      */
     nodes: number;
     /**
@@ -986,7 +1019,7 @@ export type IssuedInvitation = {
      */
     tunnels: Array<Tunnel>;
     /**
-     * One for each node, to be run there as root. Each works for one node.
+     * To be run as root: one for each node, or a reusable one for all.
      */
     lines: Array<string>;
 };
@@ -1009,6 +1042,10 @@ export type Tunnel = {
     address: string;
     sshPort: number;
     /**
+     * Where it called from when it enrolled, if that is known.
+     */
+    outsideAddress: string | null;
+    /**
      * Of the node’s SSH host key. The node has proven that it holds this key.
      */
     fingerprint: string;
@@ -1028,6 +1065,10 @@ export type Tunnel = {
      * Whether a registered node has had it as its route. This is set with a short delay.
      */
     wasUsed: boolean;
+    /**
+     * Whether it has used a reusable invitation, and its cluster has not been approved yet.
+     */
+    waits: boolean;
     version: number;
     enrolledAt: string;
 };
@@ -1060,7 +1101,11 @@ export type Invitation = {
      */
     state: 'open' | 'used' | 'expired' | 'revoked';
     /**
-     * How many lines it has.
+     * Whether all nodes run the same line.
+     */
+    reusable: boolean;
+    /**
+     * For how many hosts it was made.
      */
     nodes: number;
     /**
@@ -3198,6 +3243,10 @@ export type NewOnboarding = {
      */
     clusterId?: string;
     /**
+     * Instead of `nodes` and a customer: one from `waitingClusters.list`.
+     */
+    waitingClusterId?: string;
+    /**
      * The login name on the hosts: root, or a user with NOPASSWD sudo.
      */
     user?: string;
@@ -3423,6 +3472,10 @@ export type FurtherLines = {
      * The HTTP proxy through which the nodes call, as `http://[USER:PASSWORD@]HOST:PORT`.
      */
     proxy?: string;
+    /**
+     * Whether its earlier lines stop working.
+     */
+    revokeEarlier?: boolean;
 };
 
 export type OnboardingApproval = {
@@ -3430,6 +3483,64 @@ export type OnboardingApproval = {
      * The `outline` of the plan that you have read.
      */
     confirmed: Array<string>;
+};
+
+export type WaitingClusters = {
+    items: Array<WaitingCluster>;
+};
+
+export type WaitingCluster = {
+    /**
+     * Give it to `onboardings.create` as `waitingClusterId`.
+     */
+    id: string;
+    customerId: string;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    customerName: string | null;
+    /**
+     * As its hosts report it; null until one has been read.
+     */
+    name: string | null;
+    /**
+     * `reading`: Umpire has not asked the host yet. `incomplete`: a node has not called in. `held`: it conflicts with another cluster, and is never approved with the others. `blocked`: a host cannot be read, or the last plan or job has failed. `ready`: it waits for a person. `running`: its job runs.
+     */
+    state: 'reading' | 'incomplete' | 'held' | 'blocked' | 'ready' | 'running';
+    /**
+     * Whether `onboardings.create` accepts it now.
+     */
+    canOnboard: boolean;
+    nodes: Array<WaitingNode>;
+    findings: Array<Finding>;
+    /**
+     * Set once an onboarding has registered it for its plan.
+     */
+    clusterId: string | null;
+    /**
+     * null if it no longer exists, or the token may not see it.
+     */
+    clusterName: string | null;
+    /**
+     * When its hosts are dropped, unless it has been approved.
+     */
+    expiresAt: string;
+};
+
+export type WaitingNode = {
+    name: string;
+    /**
+     * null if it has not called in, or its peers do not confirm it.
+     */
+    tunnelId: string | null;
+    /**
+     * Its own main address, as it has reported it.
+     */
+    address: string | null;
+    /**
+     * Where it has called from.
+     */
+    outsideAddress: string | null;
 };
 
 export type NewCampaign = {
@@ -5941,7 +6052,7 @@ export type Activity = {
      */
     leafHash: string;
     at: string;
-    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+    kind: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
     customerId: string | null;
     /**
      * null if it no longer exists, or the token may not see it.
@@ -6311,7 +6422,7 @@ export type AuditListData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         customerId?: string;
         /**
          * Only what was done with this token, or by this user of the identity provider.
@@ -6846,6 +6957,15 @@ export type OnboardingsListData = {
     url: '/v1/onboardings';
 };
 
+export type WaitingClustersListData = {
+    body?: never;
+    path?: never;
+    query?: {
+        customerId?: string;
+    };
+    url: '/v1/waiting-clusters';
+};
+
 export type CampaignsListData = {
     body?: never;
     path?: never;
@@ -7289,7 +7409,7 @@ export type AuditActivityData = {
          * `nextCursor` from the previous page.
          */
         cursor?: string;
-        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
+        kind?: 'customer.created' | 'customer.changed' | 'customer.deleted' | 'customer.erasure-begun' | 'status-page.shared' | 'status-page.withdrawn' | 'customer.erased' | 'token.created' | 'token.revoked' | 'token.rotated' | 'sign-in-link.created' | 'sign-in-link.used' | 'subject.refused' | 'subject.admitted' | 'approval.asked' | 'approval.approved' | 'approval.rejected' | 'approval.refused' | 'agent-token.created' | 'agent-token.revoked' | 'ssh-credential.created' | 'ssh-credential.changed' | 'ssh-credential.deleted' | 'ssh-credential.rotation-begun' | 'ssh-credential.rotation-cancelled' | 'ssh-credential.key-switched' | 'ssh-credential.rotation-ended' | 'ssh-credential.host-change-begun' | 'node.added' | 'node.changed' | 'node.deleted' | 'node.key-removed' | 'node.access-left' | 'jump-host.registered' | 'jump-host.changed' | 'jump-host.deleted' | 'host-key.seen' | 'host-key.confirmed' | 'invitation.created' | 'invitation.revoked' | 'tunnel.enrolled' | 'tunnel.process-logged-in' | 'tunnel.removal-begun' | 'tunnel.deleted' | 'tunnel.key-change-begun' | 'tunnel.keys-changed' | 'tunnel.move-requested' | 'tunnel.moved' | 'tunnel-keys.replacement-begun' | 'tunnel-keys.switched' | 'signer.added' | 'signer.removed' | 'routine-scripts.signed' | 'access-window.opened' | 'access-window.closed' | 'arbiter.registered' | 'arbiter.changed' | 'arbiter.stop-ordered' | 'arbiter.deleted' | 'standby-copy.requested' | 'instance.prepared' | 'instance.created' | 'instance.deleted' | 'instance.unprepared' | 'instance.firewalled' | 'instance.opened' | 'instance.redirected' | 'proofs.started' | 'proofs.ended' | 'ca.created' | 'ca.found' | 'ca.issuing' | 'ca.issuing-withdrawn' | 'ca.distrusted' | 'ca.key-shredded' | 'ca.key-left-in-token' | 'sealing.rekey-begun' | 'sealing.rekeyed' | 'sealing.key-lost' | 'cluster.registered' | 'cluster.changed' | 'cluster.deleted' | 'cluster.forgotten' | 'cluster.guest-not-needed' | 'cluster.guest-needed' | 'cluster.moved' | 'cluster.followed' | 'cluster.onboarded' | 'cluster.reconciled' | 'cluster.device-removed' | 'cluster.offboarded' | 'cluster.device-restored' | 'cluster.restricted' | 'cluster.restriction-lifted' | 'node.leftovers-cleared' | 'certificate.reserved' | 'certificate.issued' | 'certificate.installed' | 'certificate.superseded' | 'certificate.discarded' | 'certificate.revoked' | 'certificate.revocation-ordered' | 'certificate.revocation-withdrawn' | 'certificate.revocation-found' | 'certificate.expired' | 'certificate.seen' | 'revocation-list.outdated' | 'revocation-list.signed' | 'job.requested' | 'job.ended' | 'job.cancelled' | 'job.retried' | 'job.undo-requested' | 'job.abandoned' | 'job.taken-over' | 'step.started' | 'step.undo-started' | 'onboarding.created' | 'onboarding.changed' | 'onboarding.deleted' | 'maintenance.planned' | 'maintenance.ended' | 'maintenance.cancelled' | 'freeze.set' | 'freeze.released' | 'backup.requested' | 'restore.noticed' | 'restore.compared' | 'webhook.created' | 'webhook.changed' | 'webhook.deleted' | 'webhook.secret-rotated' | 'webhook.test-requested' | 'webhook.disabled' | 'mail-recipient.created' | 'mail-recipient.changed' | 'mail-recipient.deleted' | 'mail-recipient.test-requested' | 'delivery.requested-again' | 'alert.opened' | 'alert.updated' | 'alert.resolved' | 'alert.ticket-changed' | 'alert.taken' | 'alert.given-back' | 'alert.note-changed' | 'alert.guests-checked' | 'alert.muted' | 'incident.opened' | 'incident.updated' | 'incident.resolved' | 'incident.ticket-changed' | 'incident.taken' | 'incident.given-back' | 'incident.note-changed' | 'incident.muted' | 'alert-rule.set' | 'alert-rule.reset' | 'campaign.started' | 'campaign.member-begun' | 'campaign.phase-begun' | 'campaign.stopped' | 'campaign.paused' | 'campaign.resumed' | 'campaign.aborted' | 'campaign.done' | 'renewal-policy.set' | 'renewal-policy.reset' | 'rotation-schedule.created' | 'rotation-schedule.deleted' | 'rotation.asked' | 'report.requested' | 'report.deleted' | 'report-schedule.created' | 'report-schedule.deleted' | 'conformance.changed' | 'vote.changed';
         customerId?: string;
         /**
          * Only what was done with this token, or by this user of the identity provider.

@@ -17,6 +17,7 @@ import { addFleet } from './commands/fleet.ts';
 import { addFreeze } from './commands/freeze.ts';
 import { addGuests } from './commands/guests.ts';
 import { addHistory } from './commands/history.ts';
+import { addImport } from './commands/import.ts';
 import { addInvitations } from './commands/invitations.ts';
 import { addInvite } from './commands/invite.ts';
 import { addJobs } from './commands/jobs.ts';
@@ -51,7 +52,7 @@ import { addVoteAddress } from './commands/vote-address.ts';
 const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
   'See what is going on:': [addStatus, addVote, addGuests, addHistory, addConformance, addCheck, addWait],
   'Be on call:': [addAlerts, addMaintenance, addNotify],
-  'Add clusters:': [addInvite, addInvitations, addOnboard, addFleet],
+  'Add clusters:': [addInvite, addInvitations, addOnboard, addImport, addFleet],
   'Look after clusters:': [addClusterJobs, addCampaign],
   'Limit what Umpire may do on nodes:': [addRestrict, addWindow],
   'Look after arbiters:': [addArbiterJobs, addVoteAddress, addProofs, addReplaceArbiter],

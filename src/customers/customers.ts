@@ -4,12 +4,14 @@ import type { Actor } from '../kernel/actor.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
 import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
 import { error, warning, type Finding } from '../kernel/finding.ts';
-import { conflict, forbidden, notFound } from '../kernel/refusal.ts';
+import { nameKey } from '../kernel/folded.ts';
+import { conflict, forbidden, invalid, notFound } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { isForeignKeyViolation, isUniqueViolation } from '../platform/database/constraint.ts';
 import { Database, type Transaction } from '../platform/database/database.ts';
+import { lockNameIfShared } from '../platform/database/rows.ts';
 import type { Customer } from './customer.entity.ts';
 import type { CustomerChange, NewCustomer } from './customers.schema.ts';
 import { CustomersStore, type CustomerWithRefs, type ExternalRef } from './customers.store.ts';
@@ -17,6 +19,11 @@ import { demandApprovalsWaived } from './requires-approval.ts';
 import { isMistakable } from './rules/mistakable-name.ts';
 
 type CleanUp = (tx: Transaction, actor: Actor, customerId: string) => Promise<void>;
+
+const requireProvider = ({ scope }: Caller): void => {
+  if (scope.kind === 'customer')
+    throw forbidden('forbidden', { detail: 'A customer’s token cannot create customers.' });
+};
 
 @Injectable()
 export class Customers {
@@ -31,23 +38,38 @@ export class Customers {
 
   /** @throws a problem: 403 for a customer's own token, 409 `external_ref_taken` */
   async register(caller: Caller, asked: NewCustomer): Promise<CustomerWithRefs> {
-    if (caller.scope.kind === 'customer')
-      throw forbidden('forbidden', { detail: 'A customer’s token cannot create customers.' });
+    requireProvider(caller);
     const before = await findFromEarlierAttempt(caller, (scope, id) =>
       this.customers.find(this.database.read, scope, id),
     );
     if (before) return before;
+    return this.database.write((tx) => this.insert(tx, caller, asked)).catch(explainTakenRef);
+  }
+
+  /**
+   * The id of the customer with this name. Two requests at once get the same one.
+   * @throws a problem: 400 for namesakes; 403 if it is new, and the caller may not add one
+   */
+  findOrAdd(caller: Caller, name: string): Promise<string> {
+    return this.database.write(async (tx) => {
+      await lockNameIfShared(tx, `customer ${nameKey(name)}`);
+      const [named, namesake] = await this.customers.called(tx, caller.scope, name);
+      if (namesake) throw invalid(error('onboarding_unclear', 'customer', { reason: 'namesakes' }));
+      if (named) return named.id;
+      if (!caller.scopes.includes('admin')) throw forbidden('missing_scope', { scope: 'admin' });
+      requireProvider(caller);
+      return (await this.insert(tx, caller, { name, externalRefs: [], requiresApproval: false })).id;
+    });
+  }
+
+  private async insert(tx: Transaction, caller: Caller, asked: NewCustomer): Promise<CustomerWithRefs> {
     const now = this.clock.now();
     const { name, requiresApproval, externalRefs, notes = null } = asked;
     const id = caller.newResourceId ?? randomUUIDv7();
     const customer = { id, name, requiresApproval, notes, version: 1, createdAt: now, updatedAt: now };
-    const registering = this.database.write(async (tx) => {
-      await this.demandFreeRefs(tx, externalRefs, null);
-      await this.customers.insert(tx, customer, externalRefs);
-      const event = { kind: 'customer.created', data: { customerId: customer.id, name } } as const;
-      await this.audit.record(tx, caller.actor, customer.id, event);
-    });
-    await registering.catch(explainTakenRef);
+    await this.demandFreeRefs(tx, externalRefs, null);
+    await this.customers.insert(tx, customer, externalRefs);
+    await this.audit.record(tx, caller.actor, id, { kind: 'customer.created', data: { customerId: id, name } });
     return { ...customer, externalRefs };
   }
 

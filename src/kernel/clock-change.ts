@@ -17,3 +17,7 @@ export const hasElapsed = (since: number, waitMs: number, now: Instant): boolean
 
 /** Whether the passing of time may be a reason to do what cannot be undone, such as deleting old rows. */
 export const isTrusted = (clock: Clock): boolean => clock.isSteady?.() ?? true;
+
+/** The same for the time that has passed since a moment, which needs no right clock, only one that has not jumped. */
+export const isTrustedSince = (clock: Clock, since: Instant): boolean =>
+  isTrusted(clock) || (clock.steadySince?.() ?? Infinity) <= since;

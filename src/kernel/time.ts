@@ -6,6 +6,8 @@ export interface Clock {
   now(): Instant;
   /** Whether it has run for a while without a jump. A clock that a test sets need not tell. */
   isSteady?(): boolean;
+  /** The time from which it has run without a jump. */
+  steadySince?(): Instant;
 }
 
 export const instant = (epochMs: number): Instant => {

@@ -1,7 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { mayDo } from '../access/rules/permission.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
-import { Customers } from '../customers/customers.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClusterReferences } from '../inventory/clusters/cluster-references.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
@@ -9,7 +7,7 @@ import { isSamePlace, type Place } from '../inventory/hosts/rules/place.ts';
 import { SshCredentials } from '../inventory/hosts/ssh-credentials.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { error } from '../kernel/finding.ts';
-import { forbidden, invalid } from '../kernel/refusal.ts';
+import { invalid } from '../kernel/refusal.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
 import { Database } from '../platform/database/database.ts';
 import type { NewOnboarding } from './onboardings.schema.ts';
@@ -22,7 +20,6 @@ export class ChooseDefaults {
   constructor(
     private readonly database: Database,
     private readonly customers: CustomersStore,
-    private readonly newCustomers: Customers,
     private readonly arbiters: ArbitersStore,
     private readonly clusters: ClustersStore,
     private readonly references: ClusterReferences,
@@ -44,12 +41,6 @@ export class ChooseDefaults {
     const referred = await this.customers.findByRef(read, caller.scope, { system, id });
     if (!referred) throw invalid(error('reference_not_found', 'customer', { what: 'customer' }));
     return referred.id;
-  }
-
-  /** Needs the same scope as adding a customer by itself. */
-  async addCustomer(caller: Caller, name: string): Promise<string> {
-    if (!mayDo(caller.scopes, 'admin')) throw forbidden('missing_scope', { scope: 'admin' });
-    return (await this.newCustomers.register(caller, { name, externalRefs: [], requiresApproval: false })).id;
   }
 
   /** The cluster that has a node at one of these places. Customers often use the same private addresses, so only their own count. */

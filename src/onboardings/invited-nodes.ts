@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { InvitationsStore } from '../inventory/tunnels/invitations.store.ts';
 import { Invitations, type NewInvitation } from '../inventory/tunnels/invitations.ts';
 import { RevokeInvitations } from '../inventory/tunnels/revoke-invitations.ts';
 import { countUnused } from '../inventory/tunnels/rules/invitation-state.ts';
@@ -35,6 +36,7 @@ export class InvitedNodes {
     private readonly revocation: RevokeInvitations,
     private readonly tunnels: Tunnels,
     private readonly store: TunnelsStore,
+    private readonly lines: InvitationsStore,
     @Inject(CONFIG) private readonly config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
@@ -48,15 +50,19 @@ export class InvitedNodes {
     return { id, lines: lines.map((line) => line.reveal()) };
   }
 
-  async revoke(tx: Transaction, actor: Actor, invitationIds: readonly string[]): Promise<void> {
-    for (const invitationId of invitationIds)
-      await this.revocation.run(tx, actor, { invitationId }, 'onboarding deleted');
+  async revoke(
+    tx: Transaction,
+    actor: Actor,
+    invitationIds: readonly string[],
+    reason: 'onboarding deleted' | 'replaced',
+  ): Promise<void> {
+    for (const invitationId of invitationIds) await this.revocation.run(tx, actor, { invitationId }, reason);
   }
 
   async of(invitationIds: readonly string[]): Promise<{ enrolled: InvitedNode[]; unusedLines: number }> {
     const { read } = this.database;
     const tunnels = await Promise.all(invitationIds.map((invitationId) => this.store.matching(read, { invitationId })));
-    const lines = await Promise.all(invitationIds.map((id) => this.store.linesOf(read, EVERYTHING, id)));
+    const lines = await Promise.all(invitationIds.map((id) => this.lines.linesOf(read, EVERYTHING, id)));
     const all = tunnels.flat();
     const withStates = all.length > 0 ? await this.tunnels.withStates(all) : [];
     return {

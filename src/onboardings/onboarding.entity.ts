@@ -17,6 +17,8 @@ export interface Given {
   readonly invitedNodes: number;
   /** Whether a `restrict` job follows the vote. Missing in rows from older releases. */
   readonly restricted?: boolean;
+  /** Of a cluster that was waiting. Its hosts may be a stranger's, so they must not bring in another name or further nodes. */
+  readonly waitingName?: string;
   /** For the job. */
   readonly options: Readonly<Record<string, unknown>>;
 }

@@ -17,10 +17,15 @@ import { PruneOnboardings } from './prune-onboardings.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
 import { RegisterCluster } from './register-cluster.ts';
 import { RestrictAfterVote } from './restrict-after-vote.ts';
+import { DropWaitingHosts } from './waiting/drop-waiting-hosts.ts';
+import { ReadWaitingHosts } from './waiting/read-waiting-hosts.ts';
+import { WaitingClusters } from './waiting/waiting-clusters.ts';
+import { WaitingController } from './waiting/waiting.controller.ts';
+import { WaitingStore } from './waiting/waiting.store.ts';
 
 @Module({
   imports: [CustomersModule, HostsModule, TunnelsModule, ArbitersModule, ClustersModule, JobsModule],
-  controllers: [OnboardingsController],
+  controllers: [OnboardingsController, WaitingController],
   providers: [
     OnboardingsStore,
     Onboardings,
@@ -33,6 +38,10 @@ import { RestrictAfterVote } from './restrict-after-vote.ts';
     RestrictAfterVote,
     PreviewOnboarding,
     PruneOnboardings,
+    WaitingStore,
+    WaitingClusters,
+    ReadWaitingHosts,
+    DropWaitingHosts,
   ],
 })
 export class OnboardingsModule {}

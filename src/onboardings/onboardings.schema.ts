@@ -3,7 +3,7 @@ import { jobSchema, planSchema } from '../changes/engine/records/jobs.schema.ts'
 import { newNode } from '../inventory/clusters/clusters.schema.ts';
 import { MAX_NODES } from '../inventory/clusters/rules/discovery.ts';
 import { fingerprintField, newCredential } from '../inventory/hosts/hosts.schema.ts';
-import { newInvitation } from '../inventory/tunnels/tunnels.schema.ts';
+import { lineOptions } from '../inventory/tunnels/tunnels.schema.ts';
 import { iso } from '../kernel/time.ts';
 import { pageOf, pageQuery } from '../platform/http/paging.ts';
 import { resource } from '../platform/http/resource.ts';
@@ -32,7 +32,7 @@ const restricted = z
     'A `restrict` job follows by itself once the cluster has its vote. The plan is refused if that job would be.',
   );
 
-const WAYS = ['nodes', 'invitation', 'clusterId'] as const;
+const WAYS = ['nodes', 'invitation', 'clusterId', 'waitingClusterId'] as const;
 
 export const newOnboarding = z
   .strictObject({
@@ -40,8 +40,9 @@ export const newOnboarding = z
     customer: label.describe('Instead of `customerId`: a name, or a reference such as psa:4711. A new name is added.'),
     arbiterId: uuid.describe('By default the arbiter of the customer’s other clusters, or else the only one.'),
     nodes,
-    invitation: newInvitation.omit({ customerId: true }).describe('Instead of `nodes`: let the nodes call in.'),
+    invitation: lineOptions.describe('Instead of `nodes`: let the nodes call in.'),
     clusterId: uuid.describe('Instead of `nodes` and a customer: a cluster that is registered.'),
+    waitingClusterId: uuid.describe('Instead of `nodes` and a customer: one from `waitingClusters.list`.'),
     user: newCredential.shape.user,
     credentialId: uuid.describe('By default as in `credentials.defaultFor`.'),
     hostKeys,
@@ -53,13 +54,14 @@ export const newOnboarding = z
     const has = (field: keyof typeof body): boolean => body[field] !== undefined;
     const refuse = (field: string, message: string): void =>
       context.addIssue({ code: 'custom', path: [field], message });
-    if (WAYS.filter(has).length !== 1) refuse('nodes', 'give exactly one of nodes, invitation and clusterId');
+    if (WAYS.filter(has).length !== 1)
+      refuse('nodes', 'give exactly one of nodes, invitation, clusterId and waitingClusterId');
     for (const field of (['user', 'credentialId', 'hostKeys'] as const).filter(has))
       if (!has('nodes')) refuse(field, 'is only for nodes');
     if (has('user') && has('credentialId')) refuse('user', 'give either user or credentialId');
-    if (has('clusterId'))
-      for (const field of (['customerId', 'customer', 'arbiterId'] as const).filter(has))
-        refuse(field, 'is already on record for this cluster');
+    const recorded = ['customerId', 'customer', ...(has('clusterId') ? (['arbiterId'] as const) : [])] as const;
+    if (has('clusterId') || has('waitingClusterId'))
+      for (const field of recorded.filter(has)) refuse(field, 'is already on record for this cluster');
     else if (has('customerId') === has('customer')) refuse('customer', 'give either customer or customerId');
   })
   .meta({ id: 'NewOnboarding' });
@@ -84,7 +86,11 @@ export const onboardingInput = z
   .meta({ id: 'OnboardingInput' });
 export type OnboardingInput = NonNullable<z.output<typeof onboardingInput>>;
 
-export const furtherLines = newInvitation.pick({ proxy: true }).optional().meta({ id: 'FurtherLines' });
+export const furtherLines = lineOptions
+  .pick({ proxy: true })
+  .extend({ revokeEarlier: z.boolean().optional().describe('Whether its earlier lines stop working.') })
+  .optional()
+  .meta({ id: 'FurtherLines' });
 export type FurtherLines = NonNullable<z.output<typeof furtherLines>>;
 
 export const onboardingApproval = z

@@ -18,6 +18,7 @@ import { OnboardingsStore } from './onboardings.store.ts';
 import { ReadOnboarding } from './read-onboarding.ts';
 import { placesOf } from './rules/places.ts';
 import { isOver } from './rules/stage.ts';
+import { WaitingClusters } from './waiting/waiting-clusters.ts';
 
 /** With the lines for its nodes, which are not stored. */
 export interface WithLines {
@@ -39,6 +40,7 @@ export class Onboardings implements OnModuleInit {
     private readonly read: ReadOnboarding,
     private readonly defaults: ChooseDefaults,
     private readonly invited: InvitedNodes,
+    private readonly waiting: WaitingClusters,
     private readonly clusters: ClustersStore,
     private readonly customers: Customers,
     private readonly audit: AuditStore,
@@ -50,9 +52,10 @@ export class Onboardings implements OnModuleInit {
   }
 
   /** A request for the same first node or the same cluster as an unfinished onboarding goes to that one. */
-  async create(caller: Caller, asked: NewOnboarding): Promise<WithLines> {
+  async create(caller: Caller, request: NewOnboarding): Promise<WithLines> {
     const before = await findFromEarlierAttempt(caller, (scope, id) => this.store.find(this.database.read, scope, id));
     if (before) return { id: before.id, lines: [] };
+    const { asked, waitingName } = await this.waiting.resolve(caller.scope, request);
     if (asked.invitation) this.invited.requireTunnels();
     const subject = await this.subjectOf(caller, asked);
     const nodes = placesOf(asked.nodes);
@@ -63,6 +66,7 @@ export class Onboardings implements OnModuleInit {
         ...withInput(given, asked),
         credentialId: credentialId ?? given.credentialId,
         restricted: asked.restricted ?? given.restricted,
+        waitingName: waitingName ?? given.waitingName,
       });
       await this.change(caller, unfinished.id, edit, subject.arbiterId);
       return { id: unfinished.id, lines: [] };
@@ -82,6 +86,7 @@ export class Onboardings implements OnModuleInit {
         invitationIds: invitation ? [invitation.id] : [],
         invitedNodes: lines.length,
         restricted: asked.restricted,
+        waitingName,
         options: asked.options ?? {},
       },
       progress: { stage: invitation ? 'calling-in' : 'ready', findings: [] },
@@ -109,12 +114,16 @@ export class Onboardings implements OnModuleInit {
     );
   }
 
-  /** New lines for the nodes that are missing. The earlier ones stay valid. */
-  async invite(caller: Caller, id: string, { proxy }: FurtherLines): Promise<WithLines> {
+  /** New lines for the nodes that are missing. */
+  async invite(caller: Caller, id: string, { proxy, revokeEarlier }: FurtherLines): Promise<WithLines> {
     const { onboarding, missingNodes: nodes } = await this.read.withId(caller.scope, id);
     if (nodes === 0) throw conflict('wrong_stage', { reason: 'none-missing' });
     const invitation = await this.invited.invite(caller, { customerId: onboarding.customerId, nodes, proxy });
     await this.change(caller, id, (given) => ({ ...given, invitationIds: [...given.invitationIds, invitation.id] }));
+    if (revokeEarlier)
+      await this.database.write((tx) =>
+        this.invited.revoke(tx, caller.actor, onboarding.given.invitationIds, 'replaced'),
+      );
     return { id, lines: invitation.lines };
   }
 
@@ -124,7 +133,7 @@ export class Onboardings implements OnModuleInit {
       demandMatch(ifMatch, onboarding.version);
       await this.store.delete(tx, { id });
       await this.record(tx, caller, 'deleted', onboarding);
-      await this.invited.revoke(tx, caller.actor, onboarding.given.invitationIds);
+      await this.invited.revoke(tx, caller.actor, onboarding.given.invitationIds, 'onboarding deleted');
     });
   }
 
@@ -140,7 +149,7 @@ export class Onboardings implements OnModuleInit {
     }
     const knownId = await this.defaults.customerId(caller, asked);
     const arbiterId = await this.defaults.arbiterId(caller, knownId, asked.arbiterId);
-    const customerId = knownId ?? (await this.defaults.addCustomer(caller, asked.customer ?? ''));
+    const customerId = knownId ?? (await this.customers.findOrAdd(caller, asked.customer ?? ''));
     return { customerId, arbiterId, clusterId: null };
   }
 

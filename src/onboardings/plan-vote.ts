@@ -6,6 +6,7 @@ import { isAllowed, refusal, type Plan } from '../changes/rules/jobs/plan.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { info } from '../kernel/finding.ts';
 import type { Given, Planned } from './onboarding.entity.ts';
+import { claimChanged } from './waiting/rules/holds.ts';
 
 /** Plans the job that gives a registered cluster its vote. A device that the cluster already has is taken over. */
 @Injectable()
@@ -16,7 +17,7 @@ export class PlanVote {
   async run(
     caller: Caller,
     clusterId: string,
-    { options, restricted }: Pick<Given, 'options' | 'restricted'>,
+    { options, restricted, waitingName, nodes = [] }: Pick<Given, 'options'> & Partial<Given>,
   ): Promise<Planned | null> {
     const planOf = async (kind: JobKindName, given = options): Promise<Plan | null> => {
       const requested = await this.requestJob.run(caller, { kind, clusterId, options: given, dryRun: true });
@@ -26,6 +27,9 @@ export class PlanVote {
     const kind = first?.findings.some(({ code }) => code === 'device_already_there') ? 'reconcile' : 'onboard';
     const plan = kind === 'onboard' ? first : await planOf(kind);
     if (!plan) return null;
+    const hasOtherNode = plan.nodes?.some(({ via }) => !nodes.some((node) => node.via === via));
+    if (waitingName !== undefined && hasOtherNode)
+      return { kind, plan: presentPlan(refusal([claimChanged(waitingName)])) };
     const restriction = restricted && isAllowed(plan) ? await planOf('restrict', {}) : null;
     return { kind, plan: restriction ? followedBy(plan, restriction) : presentPlan(plan) };
   }

@@ -7,6 +7,7 @@ import type { Planned } from './onboarding.entity.ts';
 import type { NewOnboarding } from './onboardings.schema.ts';
 import { PlanVote } from './plan-vote.ts';
 import { placesOf } from './rules/places.ts';
+import { WaitingClusters } from './waiting/waiting-clusters.ts';
 
 export interface Preview {
   readonly customerId: string | null;
@@ -26,9 +27,11 @@ export class PreviewOnboarding {
     private readonly clusters: ClustersStore,
     private readonly defaults: ChooseDefaults,
     private readonly planVote: PlanVote,
+    private readonly waiting: WaitingClusters,
   ) {}
 
-  async run(caller: Caller, asked: NewOnboarding): Promise<Preview> {
+  async run(caller: Caller, request: NewOnboarding): Promise<Preview> {
+    const { asked } = await this.waiting.resolve(caller.scope, request);
     if (asked.clusterId !== undefined) return this.ofCluster(caller, asked.clusterId, asked);
     const customerId = await this.defaults.customerId(caller, asked);
     const first = placesOf(asked.nodes).slice(0, 1);

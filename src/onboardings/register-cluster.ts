@@ -16,6 +16,7 @@ import type { Progress } from './onboarding.entity.ts';
 import type { OnboardingInput } from './onboardings.schema.ts';
 import type { OnboardingState } from './read-onboarding.ts';
 import { stageAfter } from './rules/stage.ts';
+import { claimChanged } from './waiting/rules/holds.ts';
 
 type Outcome = { readonly clusterId: string; readonly findings: readonly Finding[] } | Progress;
 
@@ -66,6 +67,9 @@ export class RegisterCluster {
         return { stage: 'calling-in', findings: [], found: foundIn({ ...draft, nodes }), tunnelIds };
       }
       const found = foundIn(draft);
+      const isAsClaimed = draft.name === given.waitingName && draft.nodes.length === places.length;
+      if (given.waitingName !== undefined && !isAsClaimed)
+        return { stage: 'blocked', findings: [claimChanged(given.waitingName)], tunnelIds };
       const byAnotherNode = await this.findOnRecord(caller, customerId, draft.nodes);
       if (byAnotherNode) return byAnotherNode;
       const twin = await this.twinOf(caller, draft);

@@ -6,7 +6,7 @@ import { AGAIN_MS as SCAN_MS } from '../certificates/scan-host.ts';
 import { LEASE_MS as JOB_LEASE_MS } from '../changes/engine/hosts/leases.ts';
 import { EVERY_MS as CONFORMANCE_MS } from '../conformance/rules/judge.ts';
 import { EVERY_MS as GUESTS_MS } from '../guests/rules/next-state.ts';
-import { INVITATION_MS } from '../inventory/tunnels/rules/enrolment.ts';
+import { INVITATION_MS, MAX_INVITATION_MS } from '../inventory/tunnels/rules/enrolment.ts';
 import { POSTPONED_MS } from '../campaigns/begin-member.ts';
 import { LONGEST_PAUSE_MS as RENEWAL_PAUSE_MS } from '../renewal/rules/back-off.ts';
 import { LONGEST_REST_MS } from '../renewal/rules/progress.ts';
@@ -73,10 +73,13 @@ export const STORED_TIMES: Readonly<Record<string, Readonly<Record<string, Treat
   arbiters: { created_at: RECORD },
   clusters: { created_at: RECORD, updated_at: past("state = 'registered'") },
   maintenance_windows: { created_at: RECORD, from_at: GIVEN, to_at: GIVEN },
-  invitation_lines: { expires_at: limited(INVITATION_MS) },
+  invitation_lines: {
+    expires_at: [limited(INVITATION_MS, 'host_limit IS NULL'), limited(MAX_INVITATION_MS, 'host_limit IS NOT NULL')],
+  },
+  setup_scripts: { expires_at: limited(MAX_INVITATION_MS) },
   signers: { created_at: RECORD },
   permits: { issued_at: handled('inventory/permits/rules/stored-permits.ts'), ends_at: GIVEN, closed_at: RECORD },
-  tunnels: { enrolled_at: past() },
+  tunnels: { enrolled_at: past(), waits_until: limited(MAX_INVITATION_MS) },
   tunnel_keys: { replaced_at: handled('records/tunnel-keys/rules/progress.ts') },
 
   certificate_authorities: {

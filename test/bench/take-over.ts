@@ -29,7 +29,7 @@ const umpire = (host: LabHost, args: string) => host.run(`/usr/local/bin/umpire 
 
 const inviteSite = async (lab: Lab): Promise<void> => {
   const { stdout, stderr } = await umpire(lab.arbiter, 'invite --customer s1 --no-wait');
-  const lines = (stdout + stderr).match(/^.*User \w+.*$/gm) ?? [];
+  const lines = (stdout + stderr).match(/^.*umpire-setup\.sh.*$/gm) ?? [];
   for (const [at, node] of lab.cluster('s1').nodes.entries()) await node.run(['bash', '-c', lines[at] ?? 'false']);
   await umpire(lab.arbiter, 'invite --customer s1 --yes');
   await lab.arbiter.run("ssh-keygen -q -t ed25519 -N '' -C anna -f /root/.ssh/anna");

@@ -78,7 +78,7 @@ describe.skipIf(labObstacle() !== null)('The tunnel listener of an installed Ump
 
   it('is restarted and killed in the middle of a job, which gives the cluster its vote', async () => {
     const service = await pidOf('umpire');
-    const lines = (await umpire('invite --customer ACME --no-wait 2>&1')).match(/^.*User \w+.*$/gm) ?? [];
+    const lines = (await umpire('invite --customer ACME --no-wait 2>&1')).match(/^.*umpire-setup\.sh.*$/gm) ?? [];
     for (const [index, node] of nodes.entries()) await node.run(['bash', '-c', lines[index] ?? 'false']);
     const starts = nodes.map((node) => pausing(node, 'systemctl', "'start corosync-qdevice.service'"));
     const whileStarting = await Promise.all(starts);

@@ -96,7 +96,7 @@ describeManual('manual-containers', 'arbiter', (manual) => {
     it('keeps a login when the container is replaced, and lets nodes call in on port 443', async () => {
       const pasteLines = async (inviting: Running): Promise<void> => {
         await inviting.says(/Waiting for 2 nodes/);
-        const lines = inviting.out.match(/^.*User \w+.*$/gm) ?? [];
+        const lines = inviting.out.match(/^.*umpire-setup\.sh.*$/gm) ?? [];
         for (const [position, node] of manual.lab.cluster('dental').nodes.entries())
           await node.run(['bash', '-c', lines[position] ?? 'false']);
       };

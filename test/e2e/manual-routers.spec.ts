@@ -5,7 +5,7 @@ import { describeManual } from './manual/describe-manual.ts';
 describeManual('manual-routers', 'server', (manual) => {
   const pasteLines = async (inviting: Running): Promise<void> => {
     await inviting.says(/Waiting for 2 nodes/);
-    const lines = inviting.out.match(/^.*User \w+.*$/gm) ?? [];
+    const lines = inviting.out.match(/^.*umpire-setup\.sh.*$/gm) ?? [];
     for (const [position, node] of manual.lab.cluster('dental').nodes.entries())
       await node.run(['bash', '-c', lines[position] ?? 'false']);
   };

@@ -111,7 +111,7 @@ describeWorld('A fault outside corosync gets its true cause', OPTIONS, (world) =
     using user = new User({ UMPIRE_URL: world().client.url, UMPIRE_TOKEN: TOKEN });
     const running = user.start(...(action?.command.split(' ').slice(1) ?? []), '--yes');
     await running.says(/Waiting for 1 node to call in/);
-    await node.run(['bash', '-c', /^.*User \w+.*$/m.exec(running.out)?.[0] ?? 'false']);
+    await node.run(['bash', '-c', /^.*umpire-setup\.sh.*$/m.exec(running.out)?.[0] ?? 'false']);
     const { exitCode, out, err } = await running.ended();
     expect(exitCode, out + err).toBe(0);
     await untilWell();

@@ -147,7 +147,7 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
   const invite = async (hosts: readonly LabHost[], ...flags: string[]): Promise<string> => {
     const command = user.start('invite', '--yes', ...flags);
     await command.says(/Waiting for \d nodes? to call in/);
-    const lines = command.out.match(/^.*User \w+.*$/gm) ?? [];
+    const lines = command.out.match(/^.*umpire-setup\.sh.*$/gm) ?? [];
     expect(lines).toHaveLength(hosts.length);
     for (const [index, host] of hosts.entries()) await host.run(['bash', '-c', lines[index] ?? '']);
     return passed(await command.ended());

@@ -45,7 +45,7 @@ describeWorld('A site that is patched and repaired', { env: TUNNELS_ON, isolatio
   const invite = async (hosts: readonly LabHost[], ...words: string[]): Promise<string> => {
     const running = user.start(...words, '--yes');
     await running.says(/Waiting for \d nodes? to call in/);
-    const lines = running.out.match(/^.*User \w+.*$/gm) ?? [];
+    const lines = running.out.match(/^.*umpire-setup\.sh.*$/gm) ?? [];
     for (const [index, host] of hosts.entries()) await host.run(['bash', '-c', lines[index] ?? 'false']);
     const { exitCode, out, err } = await running.ended();
     expect(exitCode, out + err).toBe(0);
@@ -212,7 +212,7 @@ describeWorld('A site that is patched and repaired', { env: TUNNELS_ON, isolatio
   it('prints a command for a deleted tunnel that removes no other (invariant 40)', async () => {
     const { host } = acme.spare;
     await expect.poll(() => umpire(0, 'tunnels'), PATIENTLY).not.toContain(host.name);
-    const line = /^.*User \w+.*$/m.exec(await umpire(0, 'invite', '--cluster', 'office', '--no-wait'))?.[0];
+    const line = /^.*umpire-setup\.sh.*$/m.exec(await umpire(0, 'invite', '--cluster', 'office', '--no-wait'))?.[0];
     await host.run(['bash', '-c', line ?? 'false']);
     const commands = hostCommandsIn(await umpire(0, 'tunnels', 'delete', host.name, '--yes'));
     await expectHarmless(commands);

@@ -58,7 +58,9 @@ describe.skipIf(labObstacle() !== null)('Hosts whose sshd prints mixed case, and
     const { nodes } = lab.cluster('duo');
     await succeeds("ssh-keygen -q -t ed25519 -N '' -f /root/signer");
     const invite = 'umpire invite --customer ACME --restricted --key /root/signer --yes';
-    const lines = (await succeeds(`${invite} --no-wait`)).split('\n').filter((line) => line.startsWith('echo '));
+    const lines = (await succeeds(`${invite} --no-wait`))
+      .split('\n')
+      .filter((line) => line.includes('umpire-setup.sh'));
     for (const [index, node] of nodes.entries()) await node.run(['bash', '-c', lines[index] ?? 'false']);
     expect(await succeeds(invite)).toContain('is restricted');
     for (const node of nodes) expect(await hasVote(node), node.name).toBe(true);

@@ -15,7 +15,7 @@ export const pastingOn =
   (nodes: readonly LabHost[]) =>
   async (inviting: Running): Promise<void> => {
     await inviting.says(/Waiting for 2 nodes/);
-    const lines = inviting.out.match(/^.*User \w+.*$/gm) ?? [];
+    const lines = inviting.out.match(/^.*umpire-setup\.sh.*$/gm) ?? [];
     for (const [position, node] of nodes.entries()) await node.run(['bash', '-c', lines[position] ?? 'false']);
   };
 

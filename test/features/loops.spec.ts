@@ -46,6 +46,8 @@ const IF_CONFIGURED = { 'record-sealing-keys': 60, 'sweep-tunnels': 10 };
 const IN_WORKERS_IF_CONFIGURED = {
   'divide-arbiters': 1,
   'replace-tunnel-keys': 10,
+  'read-waiting-hosts': 5,
+  'drop-waiting-hosts': 60,
   'resume-jobs': 15,
   'send-heartbeat': 20,
   'make-backups': 60,

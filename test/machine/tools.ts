@@ -14,6 +14,7 @@ export interface Tool {
 /** The lab installs its own packages. */
 const TOOLS: readonly Tool[] = [
   { name: 'alertmanager', programs: ['prometheus-alertmanager'], packages: ['prometheus-alertmanager'] },
+  { name: 'ansible', programs: ['ansible-playbook'], packages: ['ansible-core'] },
   { name: 'chromium', programs: ['chromium'], packages: ['chromium'] },
   { name: 'deb', programs: ['dpkg-deb', 'lintian', 'man'], packages: ['dpkg', 'lintian', 'man-db'] },
   { name: 'manual', programs: ['curl', 'jq'], packages: ['curl', 'jq'] },

@@ -43,4 +43,28 @@ export const HOSTS: readonly SafetyPromise[] = [
       },
     ],
   },
+  {
+    never:
+      '**Give the holder of a leaked command a place in a cluster, or approve a cluster in bulk that takes the name or a node of another**. Hosts are grouped only if [each vouches for the other](../explanation/security.md#a-leaked-command), and nothing changes before a person approves.',
+    invariants: [33],
+    proofs: [
+      ['unit/onboardings/waiting.spec.ts', 'hosts that wait'],
+      ['features/onboardings/waiting.spec.ts', 'are not registered under another name than the one that was listed'],
+      ['e2e/leaked-command.spec.ts', 'A reusable command that has leaked'],
+    ],
+    mutations: [
+      {
+        what: 'groups a host with the one that it claims as its peer',
+        file: 'src/onboardings/waiting/rules/groups.ts',
+        from: 'vouchesFor(other, host) && vouchesFor(host, other)',
+        to: 'vouchesFor(host, other)',
+      },
+      {
+        what: 'lets a waiting cluster take the name of a registered one',
+        file: 'src/onboardings/waiting/rules/holds.ts',
+        from: 'joined ?? named',
+        to: 'joined',
+      },
+    ],
+  },
 ];

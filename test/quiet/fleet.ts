@@ -114,7 +114,7 @@ export class Fleet {
     const whose = ['--customer', customer, '--arbiter', arbiter.name];
     if (isDirect) await this.umpire('onboard', ...whose, `root@${nodes[0].address}`, ...TRUSTING);
     else {
-      const lines = (await this.umpire('invite', ...whose, '--no-wait')).match(/^.*User \w+.*$/gm) ?? [];
+      const lines = (await this.umpire('invite', ...whose, '--no-wait')).match(/^.*umpire-setup\.sh.*$/gm) ?? [];
       for (const [index, node] of nodes.entries()) await node.run(['bash', '-c', lines[index] ?? 'false']);
       await this.umpire('invite', ...whose, '--yes');
     }

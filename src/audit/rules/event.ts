@@ -93,10 +93,11 @@ const EVENTS = [
     fingerprint: string;
     byCustomer?: true;
   }>(),
-  events('invitation.created').with<{ invitationId: string; lines: number; expiresAt: string }>(),
+  events('invitation.created').with<{ invitationId: string; lines: number; expiresAt: string; hosts?: number }>(),
   events('invitation.revoked').with<{ invitationId: string; reason: string }>(),
   events('tunnel.enrolled').with<Tunnel & { invitationId: string; remoteAddress: string }>(),
   events('tunnel.process-logged-in').with<{ remoteAddress: string }>(),
+  events('tunnel.removal-begun').with<Tunnel>(),
   events('tunnel.deleted').with<Tunnel & { reason: string }>(),
   events('tunnel.key-change-begun', 'tunnel.keys-changed').with<Tunnel & { trustedKeys: readonly string[] }>(),
   events('tunnel.move-requested', 'tunnel.moved').with<Tunnel & { address: string }>(),

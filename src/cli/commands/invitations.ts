@@ -25,10 +25,15 @@ const list = async (session: Session, customer: string | undefined): Promise<voi
       'made by': ({ tokenName }) => tokenName,
       'called in': (invitation) => hostsOf(invitation).join(', '),
       id: ({ id }) => id,
+      reusable: ({ reusable }) => (reusable ? 'yes' : ''),
     },
     none: 'There was no invitation in the last week.',
   });
 };
+
+/** A reusable line that is used up still lets its hosts call in again. */
+const stillWorks = ({ state, reusable, expiresAt }: Invitation): boolean =>
+  state === 'open' || (state === 'used' && reusable && Date.parse(expiresAt) > Date.now());
 
 /** The invitation with this id, or the open ones of the customer with this name. */
 const findInvitations = async (session: Session, text: string): Promise<Invitation[]> => {
@@ -36,7 +41,7 @@ const findInvitations = async (session: Session, text: string): Promise<Invitati
   const named = all.find(({ id }) => id === text.toLowerCase());
   if (named) return [named];
   const customer = await find(session, text, 'customer');
-  const open = all.filter(({ customerId, state }) => customerId === customer.id && state === 'open');
+  const open = all.filter((one) => one.customerId === customer.id && stillWorks(one));
   if (open.length > 0) return open;
   const look = `See which hosts have called in: umpire invitations ${quoted(customer.name)}`;
   throw new Stop(EXIT.no, 'no_invitation', oneLine(`${customer.name} has no open invitation. ${look}`));

@@ -10,11 +10,13 @@ import { awaitRestriction } from '../onboarding/await-restriction.ts';
 import { unfinishedInvitations } from '../onboarding/invitations.ts';
 import { inviteNode, type LineFlags } from '../onboarding/invite-node.ts';
 import { Records } from '../onboarding/records.ts';
+import { reusableRequest, showReusable, withReuseFlags, type ReuseFlags } from '../onboarding/reusable-invitation.ts';
 import { ensureRoutineSigned } from '../permits/sign-routine.ts';
 import type { Session } from '../session.ts';
 import { giveVote, withOnboardFlags } from './onboard.ts';
 
-interface InviteFlags extends LineFlags {
+interface InviteFlags extends LineFlags, ReuseFlags {
+  readonly reusable?: boolean;
   readonly customer?: string;
   readonly cluster?: string;
   readonly arbiter?: string;
@@ -26,12 +28,34 @@ const aCount = (text: string): number => {
   return Number(text);
 };
 
+const customerIn = ({ customer }: InviteFlags): string => {
+  if (!customer?.trim()) throw wrongUsage('Say with --customer whose cluster this is.');
+  return customer.trim();
+};
+
+const inviteAll = async (session: Session, flags: InviteFlags): Promise<ExitCode> => {
+  const { umpire, terminal } = session;
+  const name = customerIn(flags);
+  const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
+  const customer = (await Records.of(umpire)).customer(name);
+  const revokeEarlier = !flags.new;
+  const earlier = customer && revokeEarlier ? await collect(umpire.invitations.all({ customerId: customer.id })) : [];
+  const whose = customer ? { customerId: customer.id } : { customer: name };
+  const invitation = await umpire.invitations.create({ ...whose, ...reusableRequest(flags, arbiterId), revokeEarlier });
+  if (!customer && terminal.format !== 'names') terminal.say(`Added the customer ${name}.`);
+  showReusable(
+    session,
+    invitation,
+    earlier.some(({ reusable, state }) => reusable && state === 'open'),
+  );
+  return EXIT.yes;
+};
+
 /** With new lines if nodes are missing, because the earlier ones are not stored. */
 const begin = async (session: Session, flags: InviteFlags): Promise<Onboarding> => {
   const { umpire, terminal } = session;
   const { nodes, proxy, restricted } = flags;
-  const name = flags.customer?.trim();
-  if (!name) throw wrongUsage('Say with --customer whose cluster this is.');
+  const name = customerIn(flags);
   const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
   const customer = (await Records.of(umpire)).customer(name);
   const earlier = customer && !flags.new ? await collect(umpire.onboardings.all({ customerId: customer.id })) : [];
@@ -47,7 +71,9 @@ const begin = async (session: Session, flags: InviteFlags): Promise<Onboarding> 
   const current = isRegistered
     ? unfinished
     : await umpire.onboardings.continue(unfinished, { arbiterId, startQnetd: false });
-  return current.missingNodes > 0 ? umpire.onboardings.invite(current, { proxy }) : current;
+  if (current.missingNodes === 0) return current;
+  if (current.unusedLines > 0) terminal.say('Its earlier lines no longer work.');
+  return umpire.onboardings.invite(current, { proxy, revokeEarlier: true });
 };
 
 const leftoversOf = ({ clusterName, customerName, unusedLines }: Onboarding): string[] => [
@@ -98,6 +124,8 @@ const finish = async (
 const invite = async (session: Session, flags: InviteFlags): Promise<ExitCode> => {
   const { terminal } = session;
   const { customer, cluster } = flags;
+  if (flags.reusable) return inviteAll(session, flags);
+  if ((flags.hosts ?? flags.validFor) !== undefined) throw wrongUsage('--hosts and --valid-for need --reusable.');
   if (flags.cancel) return cancel(session, customer);
   if (cluster !== undefined) return inviteNode(session, customer ? `${customer}/${cluster}` : cluster, flags);
   // Nobody should be asked for a key only after the nodes have called in.
@@ -113,7 +141,7 @@ const invite = async (session: Session, flags: InviteFlags): Promise<ExitCode> =
 };
 
 export const addInvite = (program: Command): void => {
-  withOnboardFlags(program.command('invite'))
+  withReuseFlags(withOnboardFlags(program.command('invite')))
     .summary('give a cluster behind a router its vote')
     .description(
       'Prints one line for the root shell of each node. The nodes then call in, and their cluster gets its vote. If it is interrupted, run it again.',
@@ -126,10 +154,22 @@ export const addInvite = (program: Command): void => {
         'restricted',
       ]),
     )
+    .addOption(
+      new Option('--reusable', 'print one command for all nodes of the customer, and do not wait').conflicts([
+        'cluster',
+        'nodes',
+        'cancel',
+        'plan',
+        'restricted',
+        'firewall',
+        'acceptOddNodeRisk',
+        'adjustSbd',
+      ]),
+    )
     .option('--arbiter <name>', "by default that of the customer's other clusters, or the only one")
     .option('--nodes <count>', 'how many lines to print at first; by default 2, or 1 with --cluster', aCount)
     .option('--proxy <url>', 'the HTTP proxy that the nodes have to call through')
-    .option('--new', 'invite another cluster or node, instead of continuing with the last one')
+    .option('--new', 'invite another cluster or node, instead of continuing with the last one and revoking its lines')
     .addOption(
       new Option('--cancel', "give up the customer's unfinished invitation, and revoke its lines").conflicts([
         'cluster',
@@ -138,6 +178,9 @@ export const addInvite = (program: Command): void => {
       ]),
     )
     .option('--no-wait', 'only print the lines')
-    .addHelpText('after', '\nExample:\n  umpire invite --customer "ACME GmbH"')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  umpire invite --customer "ACME GmbH"\n  umpire invite --customer Dental --reusable -q',
+    )
     .action(action(invite));
 };

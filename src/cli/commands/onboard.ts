@@ -1,7 +1,7 @@
-import { InvalidArgumentError, Option, type Command } from 'commander';
+import { Option, type Command } from 'commander';
 import type { Cluster } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
-import { EXIT, Stop, worstOf, wrongUsage, type ExitCode } from '../exit.ts';
+import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
 import { findCluster } from '../find.ts';
 import type { Login } from '../hosts/login.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
@@ -10,18 +10,13 @@ import { withJobFlags } from '../jobs/run-job.ts';
 import { reportUnrestricted } from '../onboarding/await-restriction.ts';
 import { enrol } from '../onboarding/enrol.ts';
 import { GiveVotes, type OnboardFlags } from '../onboarding/give-votes.ts';
+import { onboardWaiting } from '../onboarding/onboard-waiting.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Wanted } from '../onboarding/survey.ts';
 import { signingKeyOption } from '../permits/choose-key.ts';
 import { warnOfSilence } from '../receivers/receivers.ts';
 import type { Session } from '../session.ts';
-import type { Chosen } from '../spreadsheet/columns.ts';
-import { FIELDS, headingKey } from '../spreadsheet/headings.ts';
-import { readClusters } from '../spreadsheet/read-clusters.ts';
-import type { SheetFlags } from '../spreadsheet/read-sheet.ts';
-import type { Defaults } from '../spreadsheet/wanted-in-row.ts';
-import { table } from '../terminal/terminal.ts';
-import { counted, fullName } from '../terminal/text.ts';
+import { fullName } from '../terminal/text.ts';
 
 export interface ClusterFlags extends TrustFlags {
   readonly customer?: string;
@@ -81,7 +76,11 @@ export const wantedAt = (
   };
 };
 
-const onboard = async (session: Session, names: string[], flags: ClusterFlags & OnboardFlags): Promise<ExitCode> => {
+type Flags = ClusterFlags & OnboardFlags & { readonly waiting?: boolean };
+
+const onboard = async (session: Session, names: string[], flags: Flags): Promise<ExitCode> => {
+  if (flags.waiting) return onboardWaiting(session, names, flags);
+  if (names.length === 0) throw wrongUsage('Name a cluster or the address of a node, or add --waiting.');
   const trust = new Trust(session, flags);
   const [name = ''] = names;
   const isAddress = names.length > 1 || name.includes('@') || (flags.customer !== undefined && /[.:]/.test(name));
@@ -128,80 +127,20 @@ export const giveVote = async (
   return exitCode;
 };
 
-const aColumn = (text: string, earlier: Chosen = new Map()): Chosen => {
-  const [, name = '', heading = ''] = /^(\w+)=(.+)$/.exec(text) ?? [];
-  const field = name === 'ignore' ? null : FIELDS.find((one) => one.toLowerCase() === name.toLowerCase());
-  if (field === undefined)
-    throw new InvalidArgumentError(`Write FIELD=HEADING, where FIELD is one of ${FIELDS.join(', ')} or ignore.`);
-  return new Map([...earlier, [headingKey(heading), field]]);
-};
-
-type ImportFlags = ClusterFlags & OnboardFlags & Defaults & SheetFlags & { check?: boolean };
-
-const READ_COLUMNS = {
-  from: ({ where }: Wanted) => where,
-  customer: ({ customer }: Wanted) => customer,
-  reference: ({ reference }: Wanted) => reference && `${reference.system}:${reference.id}`,
-  name: ({ name }: Wanted) => name,
-  nodes: ({ nodes }: Wanted) =>
-    nodes
-      .map(
-        ({ user, address, sshPort }) =>
-          `${user ? `${user}@` : ''}${address}${sshPort === 22 ? '' : ` port ${sshPort}`}`,
-      )
-      .join(', '),
-  arbiter: ({ arbiter }: Wanted) => arbiter,
-};
-
-const importSheet = async (session: Session, file: string, flags: ImportFlags): Promise<ExitCode> => {
-  const { terminal } = session;
-  const wanted = await readClusters(terminal, file, flags);
-  const columns = wanted.some(({ via }) => via) ? { ...READ_COLUMNS, via: ({ via }: Wanted) => via } : READ_COLUMNS;
-  if (flags.check)
-    return (
-      terminal.show({
-        json: { items: wanted },
-        rows: wanted,
-        columns,
-        text: table(wanted, columns),
-      }),
-      EXIT.yes
-    );
-  const trust = new Trust(session, flags);
-  const enrolled = await enrol(session, trust, wanted, { isPlan: flags.plan === true, willOnboard: true });
-  if (flags.plan && enrolled.clusters.length === 0) return enrolled.exitCode;
-  const waiting = enrolled.clusters.filter(({ state }) => state !== 'onboarded');
-  const { exitCode, results } = await new GiveVotes(session, trust, flags).to(waiting, enrolled.mayPrepare);
-  const onboarded =
-    enrolled.clusters.length -
-    waiting.length +
-    results.filter((result) => 'state' in result && result.state === 'done').length;
-  const restriction = flags.restricted ? reportUnrestricted(session, enrolled.clusters) : EXIT.yes;
-  const outcome = worstOf([exitCode, enrolled.exitCode, restriction]);
-  const rest = outcome === EXIT.yes ? '' : ' Fix what is listed above, and run the same command again.';
-  terminal.done(`Onboarded: ${onboarded} of ${counted(enrolled.clusters.length, 'registered cluster')}.${rest}`, {
-    items: results,
-  });
-  if (!flags.plan) await warnOfSilence(session);
-  return outcome;
-};
-
 export const addOnboard = (program: Command): void => {
-  withOnboardFlags(withClusterFlags(program.command('onboard <cluster...>')))
+  withOnboardFlags(withClusterFlags(program.command('onboard [cluster...]')))
     .summary('give a cluster its vote')
     .description('Gives a cluster its vote. Name a registered cluster, or give user@address of one node of a new one.')
+    .addOption(
+      new Option('--waiting', 'those that have called in with a reusable command: all, or the named ones').conflicts([
+        'via',
+        'credential',
+        'ref',
+        'hostKeys',
+        'identity',
+      ]),
+    )
     .option('--ref <system:id>', 'the id of a new customer in your ticket system')
     .addHelpText('after', '\nExample:\n  umpire onboard --customer "ACME GmbH" --arbiter 192.0.2.2 root@192.0.2.11')
     .action(action(onboard));
-  withOnboardFlags(withClusterFlags(program.command('import <file>')))
-    .summary('onboard the clusters in a spreadsheet')
-    .description(
-      'Onboards the clusters in an Excel workbook (.xlsx) or a CSV file of up to 5 MiB. Each row needs a customer and the address of one node. Rows that are hidden, struck through or begin with # are left out. If anything is unclear, nothing is imported.',
-    )
-    .option('--column <field=heading>', `what a column means: ${FIELDS.join(', ')} or ignore`, aColumn)
-    .option('--sheet <name>', 'the worksheet, if several have a list')
-    .option('--encoding <name>', 'of a CSV file that is not Unicode, such as windows-1250, macintosh or cp850')
-    .option('--ref-system <name>', "the system that the customers' numbers come from", 'psa')
-    .option('--check', 'only read the file, and show what was understood')
-    .action(action(importSheet));
 };

@@ -1,10 +1,12 @@
 import { Option, type Command } from 'commander';
 import {
+  UmpireError,
   type ClustersListData,
   type ClusterWithVote,
   type FleetSummary,
   type Freeze,
   type Incident,
+  type WaitingCluster,
 } from '../../../client/umpire.ts';
 import { action, collect } from '../command.ts';
 import { yesIf, type ExitCode } from '../exit.ts';
@@ -12,6 +14,7 @@ import { idOf, pathOf } from '../find.ts';
 import { clustersInMaintenance } from '../in-maintenance.ts';
 import { silenceLines } from '../receivers/receivers.ts';
 import { invitationText, unfinishedInvitations } from '../onboarding/invitations.ts';
+import { waitingLines } from '../onboarding/waiting-text.ts';
 import { readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
 import { briefingText } from '../terminal/briefing.ts';
@@ -65,9 +68,19 @@ const NOT_HANDLED = { takenBy: null, ticket: null, mutedUntil: null };
 
 const keyOf = ({ id, vote }: ClusterWithVote): string => vote?.diagnosis?.key ?? id;
 
+/** A service of version 1.1 or older has no such list. */
+const waitingClusters = async ({ umpire }: Session): Promise<WaitingCluster[]> => {
+  try {
+    return (await umpire.waitingClusters.list()).items;
+  } catch (thrown) {
+    if (thrown instanceof UmpireError && thrown.status === 404) return [];
+    throw thrown;
+  }
+};
+
 const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode> => {
   const { umpire, terminal } = session;
-  const [summary, freeze, clusters, open, unready, onboardings, inMaintenance] = await Promise.all([
+  const [summary, freeze, clusters, open, unready, onboardings, inMaintenance, waiting] = await Promise.all([
     umpire.fleet.summary(),
     umpire.freeze.get(),
     collect(umpire.clusters.all({ state: 'not-ok', sort: 'trouble', limit: 500 })),
@@ -75,6 +88,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     readinessTrouble(session),
     umpire.onboardings.list({ limit: RECENT_ONBOARDINGS }),
     clustersInMaintenance(session),
+    waitingClusters(session),
   ]);
   const incidents = open.toSorted((a, b) => urgencyOf(a) - urgencyOf(b));
   const lasting = new Map(
@@ -110,10 +124,11 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     ...invitations.map(invitationText),
     ...silenceLines(summary),
     ...standbyCopyLines(summary.standbyCopy),
+    ...waitingLines(waiting),
     ...(briefing ? ['', briefingText(briefing)] : []),
   ].join('\n');
   terminal.show({
-    json: { summary, freeze, clusters, incidents, invitations, briefing },
+    json: { summary, freeze, clusters, incidents, invitations, waiting, briefing },
     rows: clusters,
     columns,
     nameOf: pathOf,

@@ -50,7 +50,8 @@ export class GiveVotes {
     this.access = new RecordedAccess(session, trust);
   }
 
-  async to(all: readonly Cluster[], mayPrepare: boolean): Promise<Outcome> {
+  /** @param overview of the clusters whose plans are allowed; it comes just before the question */
+  async to(all: readonly Cluster[], mayPrepare: boolean, overview?: (allowed: Cluster[]) => string): Promise<Outcome> {
     const { session, flags } = this;
     if (flags.plan) return this.preview(all);
     if (flags.restricted) await ensureRoutineSigned(session, flags.key);
@@ -62,6 +63,7 @@ export class GiveVotes {
     if (refused.length > 0) this.failures.push(EXIT.no);
     if (allowed.length === 0) return { exitCode: worstOf(this.failures), results: planned.map(({ plan }) => plan) };
 
+    if (overview) session.terminal.say(overview(allowed.map(({ cluster }) => cluster)));
     const toClose = flags.firewall ? this.withoutFirewall(ready) : [];
     if (toClose.length > 0)
       session.terminal.say(

@@ -46,12 +46,14 @@ const reconciliation = (
   },
 });
 
-/** The customer's nodes that have called in, and belong neither to a cluster nor to an onboarding yet. */
+/** The customer's nodes that have called in, and belong neither to a cluster nor to an onboarding yet. One that waits may be a stranger's. */
 const calledInBefore = async ({ umpire }: Session, { customerId, nodes }: Cluster): Promise<Tunnel[]> => {
   const tunnels = await collect(umpire.tunnels.all({ customerId }));
   const onboardings = await collect(umpire.onboardings.all({ customerId }));
   const taken = [...nodes, ...onboardings.flatMap((onboarding) => onboarding.nodes)].map(({ via }) => via);
-  return tunnels.filter(({ id, state, wasUsed }) => state === 'connected' && !wasUsed && !taken.includes(id));
+  return tunnels.filter(
+    ({ id, state, wasUsed, waits }) => state === 'connected' && !wasUsed && !waits && !taken.includes(id),
+  );
 };
 
 /** How many nodes still have to call in. Those that have may be meant for another cluster of the customer. */
@@ -76,7 +78,9 @@ export const inviteNode = async (session: Session, name: string, flags: LineFlag
   if (names) terminal.say(oneLine(`Continuing with ${names}. For another node, add --new.`));
   const nodes = await countMissing(session, cluster, tunnels, flags);
   if (nodes > 0 || tunnels.length === 0) {
-    const invitation = await umpire.invitations.create({ customerId: cluster.customerId, nodes, proxy: flags.proxy });
+    const { id: clusterId, customerId } = cluster;
+    const request = { customerId, clusterId, nodes, proxy: flags.proxy, revokeEarlier: !flags.new };
+    const invitation = await umpire.invitations.create(request);
     showLines(session, invitation);
     const next = `umpire reconcile ${quoted(pathOf(cluster))}`;
     if (!flags.wait) {

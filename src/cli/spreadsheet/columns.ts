@@ -1,5 +1,5 @@
 import { wrongUsage } from '../exit.ts';
-import { isData } from './data-rows.ts';
+import { isData, widthOf } from './data-rows.ts';
 import { groupedColumns } from './grouped-columns.ts';
 import { HEADING_ROWS, stacksOf } from './groups.ts';
 import { headingKey, meaningOf, namesOtherThing, withoutBrackets, type Field, type Meaning } from './headings.ts';
@@ -79,9 +79,13 @@ const columnsOf = (row: Row, table: Table, chosen: Chosen): Column[] => {
   });
 };
 
-/** How many different things the columns tell; 0 without an address. */
+/** How many different things the columns tell. */
+export const fieldsIn = (columns: readonly Partial<Meaning>[]): number =>
+  new Set(columns.flatMap(({ field }) => field ?? [])).size;
+
+/** The same, but 0 without an address. */
 export const score = (columns: readonly Partial<Meaning>[]): number =>
-  columns.some(({ field }) => field === 'address') ? new Set(columns.flatMap(({ field }) => field ?? [])).size : 0;
+  columns.some(({ field }) => field === 'address') ? fieldsIn(columns) : 0;
 
 /** "pve1" and "node-2" would be headings too, but are more likely hosts. */
 const isAddressHeading = (text: string): boolean =>
@@ -126,6 +130,18 @@ export const headingsOf = (table: Table, chosen: Chosen): Headings | undefined =
       break;
   }
   return last;
+};
+
+/** For a list of customers without addresses. A title such as "Customers" is narrower than the row below it. */
+export const customerHeadingsOf = (table: Table, chosen: Chosen): Headings | undefined => {
+  const rows = table.rows.slice(0, TITLE_ROWS);
+  const candidates = rows
+    .map((row) => ({ row, columns: columnsOf(row, table, chosen) }))
+    .filter(({ row, columns }, at) => {
+      const isTitle = widthOf(row) === 1 && widthOf(rows[at + 1] ?? row) > 1;
+      return !isTitle && !hasIpAddress(row) && columns.some(({ field }) => field === 'customer');
+    });
+  return candidates.toSorted((a, b) => fieldsIn(b.columns) - fieldsIn(a.columns))[0];
 };
 
 export const requireChosenColumns = ({ columns }: Headings, chosen: Chosen): void => {

@@ -6,9 +6,12 @@ import { hasIpAddress, textsOf, type Row } from './table.ts';
 /** "pve1", "Server" and "SSH" are headings of addresses, but also the name, the type and the protocol of a host. */
 const SINGLE_WORD = /^(?!ip|.*(ip\d*$|add?r|name|fqdn|url))[\w-]+$/i;
 const LOGIN = /\broot\b|\w@\w|\b[a-z][\w-]+\.[a-z]{2,}\b/;
+const HOST = /^root@|^(\w+@)?[a-z][\w-]*(\d|(\.[\w-]+)+)(:\d+)?$/i;
+/** A web site, or a mail address. */
+const NO_HOST = /^www\.|^(?!root@)\w+@/i;
 const SECRET = /passw|kennwort|mot de passe|secret|^pwd?$/i;
 
-const widthOf = ({ cells }: Row): number => cells.filter(({ text, isContinued }) => text && !isContinued).length;
+export const widthOf = ({ cells }: Row): number => cells.filter(({ text, isContinued }) => text && !isContinued).length;
 
 const hasLogin = (row: Row): boolean => textsOf(row).some((text) => LOGIN.test(text) && !meaningOf(text));
 
@@ -35,6 +38,13 @@ export const isData = (
   if (hasLogin(row) || above.some(hasSecret)) return 'yes';
   return above.some((upper) => widthOf(upper) >= Math.max(2, widthOf(row))) ? 'perhaps' : 'no';
 };
+
+/** Whether a column that is not imported may have addresses, under a heading that is not understood. */
+export const mayHaveAddresses = (rows: readonly Row[], isImported: (at: number) => boolean): boolean =>
+  rows.some(
+    (row) =>
+      hasIpAddress(row) || textsOf(row).some((text, at) => !isImported(at) && HOST.test(text) && !NO_HOST.test(text)),
+  );
 
 /** For a list without a heading for addresses: its first row that is no title, if data follows and it has no name such as "pve1". */
 export const unknownHeadingsOf = (rows: readonly Row[]): string[] => {

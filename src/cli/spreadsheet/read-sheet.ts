@@ -1,16 +1,17 @@
 import { nameKey } from '../../kernel/folded.ts';
 import { wrongUsage, type Stop } from '../exit.ts';
 import {
+  customerHeadingsOf,
+  fieldsIn,
   headingsOf,
   requireChosenColumns,
-  score,
   TITLE_ROWS,
   type Chosen,
   type Column,
   type Headings,
 } from './columns.ts';
 import { csvTable, delimitersIn, linesOf } from './csv.ts';
-import { unknownHeadingsOf } from './data-rows.ts';
+import { mayHaveAddresses, unknownHeadingsOf } from './data-rows.ts';
 import { decoded, isWestern, unknownEncoding } from './encodings.ts';
 import { isZip, requireReadableKind, requireSmallFile } from './file-kinds.ts';
 import { Remarks } from './remarks.ts';
@@ -28,6 +29,8 @@ export interface Sheet {
 
 /** What the user has said about the file. */
 export interface SheetFlags {
+  /** Customers without an address are meant to be invited. */
+  readonly invite?: boolean;
   readonly column?: Chosen;
   readonly sheet?: string;
   readonly encoding?: string;
@@ -41,7 +44,7 @@ const noHeadings = (found: readonly string[][]): Stop => {
   const [headings = []] = found.toSorted((a, b) => b.length - a.length);
   const list = headings.length > 0 ? ` The headings are: ${headings.join(', ')}` : '';
   return wrongUsage(
-    `No row has a heading for the addresses of the nodes, such as "Address", "IP" or "Node 1". Add one, or name the column with --column address=HEADING.${list}`,
+    `No row has a heading for the addresses of the nodes, such as "Address", "IP" or "Node 1". Add one, or name the column with --column address=HEADING. For customers whose nodes are to call in, add --invite.${list}`,
   );
 };
 
@@ -73,7 +76,21 @@ const confirmWestern = ({ rows }: Table, { row: headingRow, columns }: Headings)
 
 const rowsSplit = ({ rows }: Table): number => rows.filter(({ cells }) => cells.length > 1).length;
 
-const readText = (bytes: Uint8Array, { column: chosen = new Map(), sheet, encoding }: SheetFlags): Sheet => {
+/** Finds the headings in a table, if it is a list of one kind. */
+type FindHeadings = (table: Table) => Headings | undefined;
+
+/** A list with addresses comes first. Without `--invite`, one of customers must have nothing that may be an address. */
+const findersFor = ({ column: chosen = new Map(), invite }: SheetFlags): FindHeadings[] => [
+  (table) => headingsOf(table, chosen),
+  (table) => {
+    const headings = customerHeadingsOf(table, chosen);
+    const below = table.rows.filter(({ line }) => line > (headings?.row.line ?? 0));
+    return invite || !mayHaveAddresses(below, (at) => Boolean(headings?.columns[at]?.field)) ? headings : undefined;
+  },
+];
+
+const readText = (bytes: Uint8Array, flags: SheetFlags): Sheet => {
+  const { column: chosen = new Map(), sheet, encoding } = flags;
   if (sheet !== undefined) throw wrongUsage('--sheet is for workbooks, but this is a text file.');
   const { text, isAssumed } = decoded(bytes, encoding);
   const lines = linesOf(text);
@@ -82,14 +99,17 @@ const readText = (bytes: Uint8Array, { column: chosen = new Map(), sheet, encodi
     delimiter,
     table: csvTable(beginning, delimiter, { isPreview: true }),
   }));
-  const [best] = previews
-    .flatMap(({ delimiter, table }) => {
-      const headings = headingsOf(table, chosen);
-      return headings ? [{ ...headings, delimiter }] : [];
-    })
-    .toSorted(
-      (a, b) => score(b.columns) - score(a.columns) || a.row.line - b.row.line || b.columns.length - a.columns.length,
-    );
+  const [best] = findersFor(flags).flatMap((find) =>
+    previews
+      .flatMap(({ delimiter, table }) => {
+        const headings = find(table);
+        return headings ? [{ ...headings, delimiter }] : [];
+      })
+      .toSorted(
+        (a, b) =>
+          fieldsIn(b.columns) - fieldsIn(a.columns) || a.row.line - b.row.line || b.columns.length - a.columns.length,
+      ),
+  );
   if (!best) {
     // With a wrong separator, the first row that has several cells may be any row.
     const [nearest] = previews.toSorted((a, b) => rowsSplit(b.table) - rowsSplit(a.table));
@@ -111,22 +131,24 @@ const tabsToSearch = (tabs: readonly Tab[], sheet: string | undefined): Tab[] =>
   return found;
 };
 
-const readWorkbook = async (bytes: Uint8Array, { column: chosen = new Map(), sheet }: SheetFlags): Promise<Sheet> => {
+const readWorkbook = async (bytes: Uint8Array, flags: SheetFlags): Promise<Sheet> => {
+  const { column: chosen = new Map(), sheet } = flags;
   // No other command should pay for loading the reader.
   const { Workbook } = await import('./xlsx/workbook.ts');
   const workbook = new Workbook(bytes);
   const lists: Tab[] = [];
   const unknown: string[][] = [];
   let first: { table: Table; headings: Headings; tab: Tab } | undefined;
-  for (const tab of tabsToSearch(workbook.tabs, sheet)) {
-    const table = workbook.tableOf(tab);
-    const headings = headingsOf(table, chosen);
-    if (!headings) {
-      unknown.push(unknownHeadingsOf(table.rows.slice(0, TITLE_ROWS)));
-      continue;
+  for (const [round, find] of findersFor(flags).entries()) {
+    if (first) break;
+    for (const tab of tabsToSearch(workbook.tabs, sheet)) {
+      const table = workbook.tableOf(tab);
+      const headings = find(table);
+      if (!headings && round === 0) unknown.push(unknownHeadingsOf(table.rows.slice(0, TITLE_ROWS)));
+      if (!headings) continue;
+      lists.push(tab);
+      first ??= { table, headings, tab };
     }
-    lists.push(tab);
-    first ??= { table, headings, tab };
   }
   if (!first) throw noHeadings(unknown);
   if (lists.length > 1)

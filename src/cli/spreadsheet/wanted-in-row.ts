@@ -20,6 +20,8 @@ export interface Defaults {
   readonly arbiter?: string;
   readonly credential?: string;
   readonly via?: string;
+  /** Whether a row without an address is a customer to invite, although the list has a column for addresses. */
+  readonly invite?: boolean;
   /** The system that the numbers of customers belong to. */
   readonly refSystem: string;
 }
@@ -113,6 +115,10 @@ export const wantedInRow = ({ line, cells }: Row, sheet: Sheet, defaults: Defaul
   });
   const reference = one('reference');
   const via = one('via') ?? defaults.via;
+  const addresses = all('address');
+  const hasAddress = addresses.some(({ text, link }) => text !== '' || link !== undefined);
+  if (!hasAddress && addresses.length > 0 && !defaults.invite)
+    throw wrongUsage('It has no address of a node. If its nodes are to call in, add --invite.');
   return {
     where: `${unit} ${line}`,
     customer,
@@ -121,7 +127,7 @@ export const wantedInRow = ({ line, cells }: Row, sheet: Sheet, defaults: Defaul
     credential: one('credential') ?? defaults.credential,
     via: NO_JUMP_HOST.test(via ?? '') ? undefined : via,
     name: one('name'),
-    nodes: nodesIn(all('address'), remark).map(withLogin),
+    nodes: hasAddress ? nodesIn(addresses, remark).map(withLogin) : [],
     hostKeys: all('hostKey').flatMap(hostKeysIn),
   };
 };

@@ -62,8 +62,7 @@ export class Terminal {
     if (this.format === 'json') return this.json(json);
     if (this.format === 'csv') {
       const cells = rows.map((row) => Object.values(columns).map((cell) => cell(row)));
-      const cast = { string: printable };
-      return void process.stdout.write(stringify([Object.keys(columns), ...cells], { escape_formulas: true, cast }));
+      return void process.stdout.write(csvText([Object.keys(columns), ...cells]));
     }
     const name = nameOf ?? columns['name'] ?? Object.values(columns)[0];
     if (this.format === 'names') return rows.forEach((row) => this.print(oneLine(String(name?.(row) ?? ''))));
@@ -108,6 +107,9 @@ export class Terminal {
     return keepsSpaces ? lines.join('\n') : lines.join('\n').trim();
   }
 }
+
+export const csvText = (rows: readonly (readonly unknown[])[]): string =>
+  stringify([...rows], { escape_formulas: true, cast: { string: printable } });
 
 /** @param width of the terminal; without one nothing is cut off */
 export const table = <Row>(rows: readonly Row[], columns: Columns<Row>, width?: number): string => {

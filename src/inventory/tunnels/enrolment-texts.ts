@@ -1,14 +1,19 @@
 import { REMOVE_TUNNEL, SSHD_SETTINGS } from '../../corosync/scripts.ts';
 import { quoted } from '../../kernel/shell-word.ts';
 import type { Endpoint } from '../../platform/config/tunnel-config.ts';
+import { sha256 } from '../../platform/crypto/digest.ts';
 import { Secret } from '../../platform/crypto/secret.ts';
 import { loadScript } from '../../platform/ssh/script.ts';
-import { RUN_IF_PROVEN } from '../../platform/tunnel/answer-proof.ts';
+import { DOWNLOAD } from '../../platform/tunnel/answer-proof.ts';
 import type { ServerKey } from '../../platform/tunnel/server-key.ts';
 
+const ABOUT = loadScript(new URL('./scripts/about.sh', import.meta.url));
 const ENROL = loadScript(new URL('./scripts/enrol.sh', import.meta.url));
 const CONNECT = loadScript(new URL('./scripts/connect.sh', import.meta.url));
 const PROXY = loadScript(new URL('./scripts/proxy.sh', import.meta.url));
+
+/** Only root can write there, and it is gone after a reboot. */
+const SCRIPT_FILE = '/run/umpire-setup.sh';
 
 const assignments = (values: Readonly<Record<string, string>>): string =>
   Object.entries(values)
@@ -30,23 +35,32 @@ export interface LineParts {
   readonly key: ServerKey;
   readonly token: Secret;
   readonly proxy: URL | null;
+  readonly script: string;
 }
 
+/** The listener ends every answer with a line break. */
+const digestOf = (script: string): string => sha256(`${script}\n`);
+
+/** The user name with which a line downloads the script. It is no secret, but a stranger cannot guess it. */
+export const idOfScript = (script: string): string => digestOf(script).slice(0, 16);
+
 /**
- * The line that a person pastes. It goes to `sh` as input, so it works in any shell and the token is in no list of arguments. It fetches
- * and checks the whole script before it runs any of it, and fails if `ssh` does.
+ * The line that a person pastes: download, check, run. Without the last part, it only leaves the script to be read. It works in any
+ * shell, and each has `echo` built in, so the secrets are in no list of arguments.
  */
-export const pastedLine = ({ server, key, token, proxy }: LineParts): Secret => {
-  const program = proxy && Buffer.from(proxyProgram(proxy, server)).toString('base64');
-  const ssh = [
-    'ssh -F /dev/stdin -i /etc/ssh/ssh_host_ed25519_key -o IdentitiesOnly=yes -o StrictHostKeyChecking=yes',
+export const pastedLine = ({ server, key, token, proxy, script }: LineParts): Secret => {
+  const download = [
+    'ssh -nF none -i /etc/ssh/ssh_host_ed25519_key -o BatchMode=yes',
     `-o "KnownHostsCommand=/bin/echo * ssh-ed25519 ${key.publicKey}"`,
-    ...(program ? ['-o ProxyCommand="bash -c \\"\\$UMPIRE_PROXY\\""'] : []),
-    `-p ${server.port} ${server.host} script`,
+    ...(proxy ? ['-o ProxyCommand="bash -c \\"\\$UMPIRE_PROXY\\""'] : []),
+    `-p ${server.port} ${idOfScript(script)}@${server.host} ${DOWNLOAD} >${SCRIPT_FILE}`,
   ].join(' ');
-  const exports = program ? `export SHELL=/bin/sh UMPIRE_PROXY="$(echo ${program}|base64 -d)"; ` : '';
-  const secret = key.secretOfLine(token.reveal()).reveal();
-  return new Secret(`echo '${exports}k=${secret}; s=$(echo User ${token.reveal()}|${ssh}) && ${RUN_IF_PROVEN}' | sh`);
+  const check = `echo "${digestOf(script)}  ${SCRIPT_FILE}" | sha256sum -c --quiet`;
+  const run = `echo ${token.reveal()}.${key.secretOfLine(token.reveal()).reveal()} | sh ${SCRIPT_FILE}`;
+  const line = [download, check, run].join(' && ');
+  if (!proxy) return new Secret(line);
+  const program = Buffer.from(proxyProgram(proxy, server)).toString('base64');
+  return new Secret(`echo 'export SHELL=/bin/sh UMPIRE_PROXY="$(echo ${program}|base64 -d)"; ${line}' | sh`);
 };
 
 /** A node's `known_hosts`, with which it trusts the tunnel server. */
@@ -57,21 +71,25 @@ export interface ScriptParts {
   readonly server: Endpoint;
   /** The server's, as in `known_hosts`. */
   readonly publicKeys: readonly string[];
-  readonly token: string;
   /** See `OwnServer`. */
   readonly processName: string;
+  readonly isReusable: boolean;
+  /** Only for a line of version 1.1 or older. Any other gives it to the script as input. */
+  readonly token?: string;
 }
 
-/** The script that the line fetches. The shell reads a group to its end before it runs it, so half of it does nothing. */
-export const enrolmentScript = ({ server: { host, port }, publicKeys, token, processName }: ScriptParts): string => {
+/** The script that the line downloads. The shell reads a group to its end before it runs it, so half of it does nothing. */
+export const enrolmentScript = ({ server, publicKeys, processName, isReusable, token = '' }: ScriptParts): string => {
   const values = {
-    server: host,
-    port: String(port),
+    server: server.host,
+    port: String(server.port),
+    is_reusable: isReusable ? 'yes' : 'no',
     token,
     process_name: processName,
     known_hosts: knownHosts(publicKeys),
     connect: CONNECT.text,
     removal: REMOVE_TUNNEL.text,
   };
-  return `{\n${assignments(values)}${SSHD_SETTINGS.text}${ENROL.text}}`;
+  const parts = [ABOUT.text, '{\n', assignments(values), SSHD_SETTINGS.text, ENROL.text, '}'];
+  return parts.join('').replaceAll(/^ *# shellcheck .*\n/gm, '');
 };

@@ -25,7 +25,11 @@ export class InvitationsController {
   @Post()
   @Operation('invitations.create', 'Invite nodes to call in', 'Each node runs one line, which sets up its tunnel.')
   @Requires('operate')
-  @Answers(201, 'The invitation. Its lines are shown only this once, and work for an hour.', issuedInvitationSchema)
+  @Answers(
+    201,
+    'The invitation. Its lines are shown only this once. They work for an hour, unless it is reusable.',
+    issuedInvitationSchema,
+  )
   @LocatedIn('/v1/invitations')
   async create(@TheCaller() caller: Caller, @Body({ schema: newInvitation }) body: NewInvitation) {
     const { lines, ...invitation } = await this.invitations.create(caller, body);
@@ -33,7 +37,7 @@ export class InvitationsController {
   }
 
   @Get()
-  @Operation('invitations.list', 'List invitations', 'Each is listed until a week after its hour has ended.')
+  @Operation('invitations.list', 'List invitations', 'Each is listed until a week after it has expired.')
   @Requires('read')
   @Answers(200, 'The invitations, newest first, without their lines.', invitationPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: tunnelQuery }) query: z.output<typeof tunnelQuery>) {

@@ -1,34 +1,50 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
-import { THE_SERVICE } from '../../kernel/actor.ts';
+import { Customers } from '../../customers/customers.ts';
+import { THE_SERVICE, type Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { demandMatch } from '../../kernel/expected-version.ts';
-import { conflict, notFound, unauthenticated } from '../../kernel/refusal.ts';
-import type { Scope } from '../../kernel/scope.ts';
-import { iso, plus, type Clock, type Instant } from '../../kernel/time.ts';
+import { error } from '../../kernel/finding.ts';
+import { conflict, invalid, notFound, unauthenticated } from '../../kernel/refusal.ts';
+import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
+import { iso, plus, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { randomNonceText, randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { Secret } from '../../platform/crypto/secret.ts';
 import { hashToken } from '../../platform/crypto/token-hash.ts';
-import { Database } from '../../platform/database/database.ts';
+import { Database, type Transaction } from '../../platform/database/database.ts';
 import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { ServerKey } from '../../platform/tunnel/server-key.ts';
-import { pastedLine } from './enrolment-texts.ts';
+import { ArbitersStore } from '../arbiters/arbiters.store.ts';
+import { idOfScript, pastedLine } from './enrolment-texts.ts';
+import { InvitationsStore } from './invitations.store.ts';
 import { RevokeInvitations } from './revoke-invitations.ts';
-import { INVITATION_MS } from './rules/enrolment.ts';
+import { INVITATION_MS, isReusable } from './rules/enrolment.ts';
 import { countUnused, stateOfInvitation, type InvitationState } from './rules/invitation-state.ts';
+import { SetupScripts } from './setup-scripts.ts';
 import { TunnelKeys } from './tunnel-keys.ts';
 import type { InvitationLine } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
 import { Tunnels, type TunnelWithState } from './tunnels.ts';
 
 export interface NewInvitation {
-  readonly customerId: string;
+  readonly customerId?: string | undefined;
+  /** Instead of `customerId`. A new name is added. */
+  readonly customer?: string | undefined;
   readonly nodes: number;
   /** The URL of an HTTP proxy. It may contain a password, so it is not stored. */
   readonly proxy?: string | undefined;
+  readonly reusable?: Reuse | undefined;
+  readonly clusterId?: string | undefined;
+  readonly revokeEarlier?: boolean | undefined;
+}
+
+interface Reuse {
+  readonly hosts: number;
+  readonly validSeconds: number;
+  readonly arbiterId?: string | undefined;
 }
 
 export interface Invitation {
@@ -37,7 +53,8 @@ export interface Invitation {
   /** Who has made it. */
   readonly tokenId: string | null;
   readonly state: InvitationState;
-  /** How many lines it has. */
+  readonly reusable: boolean;
+  /** For how many hosts it was made. */
   readonly nodes: number;
   readonly unusedLines: number;
   readonly expiresAt: Instant;
@@ -46,13 +63,19 @@ export interface Invitation {
   readonly tunnels: readonly TunnelWithState[];
 }
 
+type Purpose = Pick<InvitationLine, 'customerId' | 'hostLimit' | 'clusterId'>;
+
 /** Invitations for a customer's nodes to call in. */
 @Injectable()
 export class Invitations {
   constructor(
     private readonly database: Database,
-    private readonly store: TunnelsStore,
-    private readonly customers: CustomersStore,
+    private readonly store: InvitationsStore,
+    private readonly tunnelsStore: TunnelsStore,
+    private readonly customersStore: CustomersStore,
+    private readonly customers: Customers,
+    private readonly arbiters: ArbitersStore,
+    private readonly scripts: SetupScripts,
     private readonly tunnels: Tunnels,
     private readonly keys: TunnelKeys,
     private readonly revocation: RevokeInvitations,
@@ -66,25 +89,46 @@ export class Invitations {
    * @throws a problem: `tunnels_off`, or 404 for a customer outside the caller's scope
    */
   async create(caller: Caller, asked: NewInvitation): Promise<Invitation & { readonly lines: readonly Secret[] }> {
-    const { customerId, nodes } = asked;
-    if (!(await this.customers.find(this.database.read, caller.scope, customerId))) throw notFound('customer');
+    const { reusable, clusterId = null } = asked;
+    if (asked.customerId !== undefined) await this.requireCustomer(caller, asked.customerId);
     if (!this.config.tunnels) throw conflict('tunnels_off');
+    await this.requireArbiter(reusable?.arbiterId);
+    // Last, so that a request that is refused leaves no new customer behind.
+    const customerId = asked.customerId ?? (await this.customers.findOrAdd(caller, asked.customer ?? ''));
     const server = this.config.tunnels.address;
     const key = new ServerKey(await this.keys.get(this.config.tunnels.key));
+    const script = await this.scripts.make({ server, isReusable: reusable !== undefined });
     const invitationId = caller.newResourceId ?? randomUUIDv7();
-    const expiresAt = plus(this.clock.now(), INVITATION_MS);
-    const tokens = Array.from({ length: nodes }, () => new Secret(randomNonceText()));
+    const expiresAt = plus(this.clock.now(), reusable ? reusable.validSeconds * SECOND_MS : INVITATION_MS);
+    const tokens = Array.from({ length: reusable ? 1 : asked.nodes }, () => new Secret(randomNonceText()));
     const proxy = asked.proxy === undefined ? null : new URL(asked.proxy);
-    const lines = tokens.map((token) => pastedLine({ server, key, token, proxy }));
+    const lines = tokens.map((token) => pastedLine({ server, key, token, proxy, script }));
     const { tokenId, actor } = caller;
-    const line = { invitationId, customerId, tokenId, tunnelId: null, isRevoked: false, expiresAt };
+    const purpose = { customerId, clusterId, hostLimit: reusable?.hosts ?? null };
+    const unused = { tunnelId: null, hostCount: 0, isRevoked: false };
+    const line = {
+      ...purpose,
+      ...unused,
+      invitationId,
+      tokenId,
+      server,
+      arbiterId: reusable?.arbiterId ?? null,
+      expiresAt,
+    };
     const rows = tokens.map((token) => ({ ...line, tokenHash: hashToken(token.reveal()) }));
     await this.database.write(async (tx) => {
       await this.store.holdLinesOfToken(tx, tokenId);
       // Those of an earlier attempt of this request were never shown.
       await this.store.deleteLines(tx, { invitationId });
+      if (asked.revokeEarlier) await this.revokeEarlier(tx, actor, purpose);
+      await this.store.storeScript(tx, { id: idOfScript(script), text: script, expiresAt });
       await this.store.insertLines(tx, rows);
-      const data = { invitationId, lines: nodes, expiresAt: iso(expiresAt) };
+      const data = {
+        invitationId,
+        lines: rows.length,
+        expiresAt: iso(expiresAt),
+        ...(reusable && { hosts: reusable.hosts }),
+      };
       await this.audit.record(tx, actor, customerId, { kind: 'invitation.created', data });
     });
     await this.requireValidToken(caller, invitationId);
@@ -111,6 +155,24 @@ export class Invitations {
     });
   }
 
+  private async requireCustomer({ scope }: Caller, id: string): Promise<void> {
+    if (!(await this.customersStore.find(this.database.read, scope, id))) throw notFound('customer');
+  }
+
+  private async requireArbiter(id: string | undefined): Promise<void> {
+    if (id !== undefined && (await this.arbiters.find(this.database.read, EVERYTHING, id))?.standbyFor !== null)
+      throw invalid(error('reference_not_found', 'reusable.arbiterId', { what: 'arbiter' }));
+  }
+
+  /** Those of the customer that are reusable too, or are meant for the same cluster. */
+  private async revokeEarlier(tx: Transaction, actor: Actor, line: Purpose): Promise<void> {
+    await this.customersStore.hold(tx, line.customerId);
+    const isAlike = (other: Purpose): boolean =>
+      isReusable(line) ? isReusable(other) : other.clusterId === line.clusterId;
+    for (const { invitationId } of (await this.store.linesOfCustomer(tx, line.customerId)).filter(isAlike))
+      await this.revocation.run(tx, actor, { invitationId }, 'replaced');
+  }
+
   /** If the token was revoked while this request ran, that has missed the new lines. */
   private async requireValidToken(caller: Caller, invitationId: string): Promise<void> {
     if (await caller.isStillValid()) return;
@@ -120,17 +182,18 @@ export class Invitations {
 
   private async withTunnels(lines: readonly InvitationLine[]): Promise<Invitation> {
     const summary = this.summaryOf(lines);
-    const tunnels = await this.store.matching(this.database.read, { invitationId: summary.id });
+    const tunnels = await this.tunnelsStore.matching(this.database.read, { invitationId: summary.id });
     return { ...summary, tunnels: tunnels.length > 0 ? await this.tunnels.withStates(tunnels) : [] };
   }
 
   /** @throws a problem: 404 if there are no lines */
   private summaryOf(lines: readonly InvitationLine[]): Omit<Invitation, 'tunnels'> {
     if (!lines[0]) throw notFound('invitation');
-    const { invitationId: id, customerId, tokenId, isRevoked, expiresAt } = lines[0];
+    const { invitationId: id, customerId, tokenId, hostLimit, isRevoked, expiresAt } = lines[0];
     const now = this.clock.now();
-    const use = { state: stateOfInvitation(lines, now), nodes: lines.length, unusedLines: countUnused(lines, now) };
+    const use = { state: stateOfInvitation(lines, now), unusedLines: countUnused(lines, now) };
+    const size = { reusable: hostLimit !== null, nodes: hostLimit ?? lines.length };
     // A host that enrols leaves the version as it is, or it could make the revocation fail.
-    return { id, customerId, tokenId, ...use, expiresAt, version: isRevoked ? 2 : 1 };
+    return { id, customerId, tokenId, ...size, ...use, expiresAt, version: isRevoked ? 2 : 1 };
   }
 }

@@ -5,15 +5,15 @@ import type { Actor } from '../../kernel/actor.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import type { Transaction } from '../../platform/database/database.ts';
-import { TunnelsStore, type LinesToRevoke } from './tunnels.store.ts';
+import { InvitationsStore, type LinesToRevoke } from './invitations.store.ts';
 
-type Reason = 'requested' | 'onboarding deleted' | 'token revoked' | 'tunnel keys replaced';
+type Reason = 'requested' | 'replaced' | 'onboarding deleted' | 'token revoked' | 'tunnel keys replaced';
 
 /** Once the transaction has committed, no host enrols with these lines. Those that have done so keep their tunnels. */
 @Injectable()
 export class RevokeInvitations implements OnModuleInit {
   constructor(
-    private readonly store: TunnelsStore,
+    private readonly store: InvitationsStore,
     private readonly hooks: RevocationHooks,
     private readonly audit: AuditStore,
     @Inject(CLOCK) private readonly clock: Clock,

@@ -5,6 +5,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Loops } from '../../platform/clock/loops.ts';
 import type { Repeat } from '../../platform/clock/repeat.ts';
 import { Database } from '../../platform/database/database.ts';
+import { InvitationsStore } from './invitations.store.ts';
 import { UNUSED_MS } from './rules/enrolment.ts';
 import { TunnelAccess } from './tunnel-access.ts';
 import { TunnelsStore } from './tunnels.store.ts';
@@ -21,6 +22,7 @@ export class SweepTunnels implements OnApplicationBootstrap, BeforeApplicationSh
   constructor(
     private readonly database: Database,
     private readonly store: TunnelsStore,
+    private readonly invitations: InvitationsStore,
     private readonly tunnels: Tunnels,
     private readonly access: TunnelAccess,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -43,8 +45,8 @@ export class SweepTunnels implements OnApplicationBootstrap, BeforeApplicationSh
     for (const { id } of await this.store.newlyUsed(this.database.read))
       await this.database.write((tx) => this.store.update(tx, id, { wasUsed: true }));
     await this.deleteAbandoned(before);
-    if (await this.store.hasLinesExpired(this.database.read, before))
-      await this.database.write((tx) => this.store.deleteLinesExpired(tx, before));
+    if (await this.invitations.hasLinesExpired(this.database.read, before))
+      await this.database.write((tx) => this.invitations.deleteLinesExpired(tx, before));
     await this.closeDeleted();
   }
 

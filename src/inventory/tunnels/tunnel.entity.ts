@@ -3,6 +3,7 @@ import type { Instant } from '../../kernel/time.ts';
 import { endpointText, type Endpoint } from '../../platform/config/tunnel-config.ts';
 import { count, flag, id, instant, json, text, word } from '../../platform/database/columns.ts';
 import { table, type Row } from '../../platform/database/table.ts';
+import type { HostReading } from './rules/host-reading.ts';
 
 export type TrustedKeys = 'former' | 'former-and-current' | 'current-and-next';
 
@@ -38,9 +39,15 @@ export const Tunnel = table('tunnels', {
   wantedAddress: text().nullable().optional(),
   /** Why the last attempt to read or change its address has failed. */
   addressFailure: json<NodeFailure>().nullable().optional(),
+  /** Where it called from when it enrolled. */
+  outsideAddress: word().nullable().optional(),
+  /** Set from its enrolment with a reusable invitation until its cluster has the vote. It is dropped at this time. */
+  waitsUntil: instant().nullable().optional(),
+  /** Only of a host that waits. */
+  reading: json<HostReading>().nullable().optional(),
   version: count(),
   enrolledAt: instant(),
-});
+}).index(['waitsUntil'], { name: 'tunnels_waiting', where: 'waits_until IS NOT NULL' });
 export type Tunnel = Row<typeof Tunnel>;
 
 /** For a host that has just been given this address of the tunnel server. */
@@ -51,19 +58,39 @@ export const calling = (server: Endpoint) => ({
   addressFailure: null,
 });
 
-/** The single-use token in one line of an invitation. */
+/** The token in one line of an invitation. A reusable invitation has a single line. */
 export const InvitationLine = table('invitation_lines', {
   tokenHash: word().primary(),
   invitationId: id().indexed(),
   customerId: id(),
   /** The API token, or the user of the identity provider, that has made the invitation. null in old rows. */
   tokenId: id().nullable(),
-  /** The tunnel that it was spent on. */
+  /** The tunnel that it was spent on. Always null if it is reusable. */
   tunnelId: id().nullable(),
+  /** How many hosts may use it; null unless it is reusable. */
+  hostLimit: count().nullable(),
+  /** How many have. A host that is deleted still counts. */
+  hostCount: count().default(0),
+  /** The address of the tunnel server that it has. null in old rows. */
+  server: json<Endpoint>().nullable(),
+  /** The registered cluster whose new node it is meant for. */
+  clusterId: id().nullable(),
+  /** Chosen for the clusters that call in with a reusable one. */
+  arbiterId: id().nullable(),
   isRevoked: flag().default(false),
   expiresAt: instant(),
 });
 export type InvitationLine = Row<typeof InvitationLine>;
+
+/** What a line downloads. The line has its SHA-256, so it must stay as it is, even after an upgrade. It has no secret. */
+export const SetupScript = table('setup_scripts', {
+  /** The beginning of that SHA-256. */
+  id: word().primary(),
+  text: text(),
+  /** When the last line that needs it expires. */
+  expiresAt: instant(),
+});
+export type SetupScript = Row<typeof SetupScript>;
 
 /** A host key of the tunnel server. The next ones exist only while nodes are being given them. */
 export const TunnelKey = table('tunnel_keys', {

@@ -1,13 +1,17 @@
 import { Module } from '@nestjs/common';
 import { AccessModule } from '../../access/access.module.ts';
 import { CustomersModule } from '../../customers/customers.module.ts';
+import { ArbitersModule } from '../arbiters/arbiters.module.ts';
 import { HostsModule } from '../hosts/hosts.module.ts';
 import { EnrolHosts } from './enrol-hosts.ts';
 import { InvitationsController } from './invitations.controller.ts';
+import { InvitationsStore } from './invitations.store.ts';
 import { Invitations } from './invitations.ts';
 import { OwnServer } from './own-server.ts';
 import { ProcessLogins } from './process-logins.ts';
+import { RecordEnrolment } from './record-enrolment.ts';
 import { RevokeInvitations } from './revoke-invitations.ts';
+import { SetupScripts } from './setup-scripts.ts';
 import { SweepTunnels } from './sweep-tunnels.ts';
 import { TunnelAccess } from './tunnel-access.ts';
 import { TunnelKeysStore } from './tunnel-keys.store.ts';
@@ -17,13 +21,16 @@ import { TunnelsStore } from './tunnels.store.ts';
 import { Tunnels } from './tunnels.ts';
 
 @Module({
-  imports: [AccessModule, CustomersModule, HostsModule],
+  imports: [AccessModule, ArbitersModule, CustomersModule, HostsModule],
   controllers: [InvitationsController, TunnelsController],
   providers: [
     TunnelsStore,
+    InvitationsStore,
     TunnelKeysStore,
     TunnelKeys,
     OwnServer,
+    SetupScripts,
+    RecordEnrolment,
     EnrolHosts,
     ProcessLogins,
     TunnelAccess,
@@ -32,6 +39,6 @@ import { Tunnels } from './tunnels.ts';
     RevokeInvitations,
     SweepTunnels,
   ],
-  exports: [TunnelsStore, TunnelKeys, TunnelAccess, Tunnels, Invitations, RevokeInvitations],
+  exports: [TunnelsStore, InvitationsStore, TunnelKeys, TunnelAccess, Tunnels, Invitations, RevokeInvitations],
 })
 export class TunnelsModule {}

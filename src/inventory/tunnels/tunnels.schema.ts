@@ -1,28 +1,61 @@
 import { z } from 'zod';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
+import { DAY_MS, SECOND_MS } from '../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../platform/http/paging.ts';
 import { resource } from '../../platform/http/resource.ts';
-import { time, uuid } from '../../platform/http/schemas.ts';
+import { label, time, uuid } from '../../platform/http/schemas.ts';
 import type { Invitation } from './invitations.ts';
+import { MAX_INVITATION_MS } from './rules/enrolment.ts';
 import { INVITATION_STATES } from './rules/invitation-state.ts';
 import type { TunnelWithState } from './tunnels.ts';
 
 /** The login is percent-encoded ASCII. */
 const PROXY = /^http:\/\/((?:[\w.~!$&*+,;=:-]|%[2-7][\da-f])+@)?([a-z\d.-]+|\[[\da-f:]+\])(:\d{1,5})?\/?$/i;
 
-export const newInvitation = z
-  .strictObject({
-    customerId: uuid,
-    nodes: z.int().min(1).max(32).default(2).describe('How many lines to make: one for each node.'),
-    proxy: z
-      .string()
-      .max(500)
-      .refine(
-        (text) => PROXY.test(text) && URL.canParse(text),
-        'must be http://HOST:PORT or http://USER:PASSWORD@HOST:PORT',
-      )
+export const lineOptions = z.strictObject({
+  nodes: z.int().min(1).max(32).default(2).describe('How many lines to make: one for each node.'),
+  proxy: z
+    .string()
+    .max(500)
+    .refine(
+      (text) => PROXY.test(text) && URL.canParse(text),
+      'must be http://HOST:PORT or http://USER:PASSWORD@HOST:PORT',
+    )
+    .optional()
+    .describe('The HTTP proxy through which the nodes call, as `http://[USER:PASSWORD@]HOST:PORT`.'),
+});
+
+const reusable = z.strictObject({
+  hosts: z.int().min(1).max(1_000).default(20).describe('How many hosts may use it.'),
+  validSeconds: z
+    .int()
+    .min(1)
+    .max(MAX_INVITATION_MS / SECOND_MS)
+    .default((7 * DAY_MS) / SECOND_MS)
+    .describe('How long it works. Hosts that nobody has approved by then are dropped.'),
+  arbiterId: uuid.optional().describe('For their clusters. By default as in `onboardings.create`.'),
+});
+
+export const newInvitation = lineOptions
+  .extend({
+    customerId: uuid.optional(),
+    customer: label.optional().describe('Instead of `customerId`: a name. A new one is added, with the scope `admin`.'),
+    reusable: reusable
       .optional()
-      .describe('The HTTP proxy through which the nodes call, as `http://[USER:PASSWORD@]HOST:PORT`.'),
+      .describe('Instead of `nodes`: one line for all nodes of the customer. See `waitingClusters.list` for them.'),
+    clusterId: uuid.optional().describe('The registered cluster that the nodes have joined; only for `revokeEarlier`.'),
+    revokeEarlier: z
+      .boolean()
+      .optional()
+      .describe('Revokes the customer’s earlier reusable invitations, or those with the same `clusterId`.'),
+  })
+  .refine(({ customerId, customer }) => (customerId === undefined) !== (customer === undefined), {
+    path: ['customerId'],
+    error: 'give either customer or customerId',
+  })
+  .refine((asked) => !asked.revokeEarlier || (asked.reusable ?? asked.clusterId) !== undefined, {
+    path: ['revokeEarlier'],
+    error: 'needs reusable or clusterId',
   })
   .meta({ id: 'NewInvitation' });
 
@@ -35,12 +68,18 @@ export const tunnelSchema = resource('Tunnel', {
   hostname: z.string(),
   address: z.string().describe('The node’s own main address, as it has reported it.'),
   sshPort: z.int(),
+  outsideAddress: z
+    .string()
+    .nullable()
+    .default(null)
+    .describe('Where it called from when it enrolled, if that is known.'),
   fingerprint: z.string().describe('Of the node’s SSH host key. The node has proven that it holds this key.'),
   credentialId: uuid.describe('The credential whose key the node has authorised.'),
   state: z
     .enum(['connected', 'absent', 'contested'])
     .describe('`contested`: two hosts with the same key keep replacing each other, so neither is used.'),
   wasUsed: z.boolean().describe('Whether a registered node has had it as its route. This is set with a short delay.'),
+  waits: z.boolean().describe('Whether it has used a reusable invitation, and its cluster has not been approved yet.'),
   version: z.int(),
   enrolledAt: time,
 });
@@ -51,7 +90,8 @@ const invitation = {
   customerId: uuid,
   tokenId: uuid.nullable().describe('The token, or the user of the identity provider, that has made it.'),
   state: z.enum(INVITATION_STATES).describe('Only with an `open` one can a further host enrol.'),
-  nodes: z.int().describe('How many lines it has.'),
+  reusable: z.boolean().describe('Whether all nodes run the same line.'),
+  nodes: z.int().describe('For how many hosts it was made.'),
   unusedLines: z.int().describe('How many further hosts could enrol.'),
   expiresAt: time,
   version: z.int(),
@@ -61,10 +101,13 @@ export const invitationSchema = resource('Invitation', invitation);
 export const invitationPageSchema = pageOf(invitationSchema);
 export const issuedInvitationSchema = resource('IssuedInvitation', {
   ...invitation,
-  lines: z.array(z.string()).describe('One for each node, to be run there as root. Each works for one node.'),
+  lines: z.array(z.string()).describe('To be run as root: one for each node, or a reusable one for all.'),
 });
 
-export const presentTunnel = (tunnel: TunnelWithState) => withIsoTimes(tunnel, 'enrolledAt');
+export const presentTunnel = (tunnel: TunnelWithState) => ({
+  ...withIsoTimes(tunnel, 'enrolledAt'),
+  waits: Boolean(tunnel.waitsUntil),
+});
 
 export const presentInvitation = ({ tunnels, ...rest }: Invitation) => ({
   ...withIsoTimes(rest, 'expiresAt'),

@@ -8,6 +8,7 @@ import { conflict, notFound } from '../../kernel/refusal.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import type { TunnelState } from '../../platform/tunnel/tunnel-hub.ts';
+import { InvitationsStore } from './invitations.store.ts';
 import { TunnelAccess } from './tunnel-access.ts';
 import type { Tunnel } from './tunnel.entity.ts';
 import { TunnelsStore } from './tunnels.store.ts';
@@ -16,7 +17,7 @@ export interface TunnelWithState extends Tunnel {
   readonly state: TunnelState;
 }
 
-type Reason = 'requested' | 'customer deleted' | 'no longer used' | 'never used';
+type Reason = 'requested' | 'customer deleted' | 'no longer used' | 'never used' | 'not approved';
 
 /** The records of tunnels. Nothing here touches a host. */
 @Injectable()
@@ -24,6 +25,7 @@ export class Tunnels implements OnModuleInit {
   constructor(
     private readonly database: Database,
     private readonly store: TunnelsStore,
+    private readonly invitations: InvitationsStore,
     private readonly access: TunnelAccess,
     private readonly customers: Customers,
     private readonly audit: AuditStore,
@@ -31,7 +33,7 @@ export class Tunnels implements OnModuleInit {
 
   onModuleInit(): void {
     this.customers.beforeDelete(async (tx, actor, customerId) => {
-      await this.store.deleteLines(tx, { customerId });
+      await this.invitations.deleteLines(tx, { customerId });
       for (const tunnel of await this.store.matching(tx, { customerId }))
         await this.remove(tx, actor, tunnel, 'customer deleted');
     });

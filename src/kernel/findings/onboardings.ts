@@ -1,11 +1,21 @@
+import { clusterJob } from './actions.ts';
 import type { Declarations } from './declaration.ts';
-import { refusalByReason } from './sentences.ts';
+import { messageByReason, refusalByReason } from './sentences.ts';
 
 const UNCLEAR = {
   namesakes: 'Several customers have this name. Rename one of them, or use its reference or its id.',
   arbiters: 'Say which arbiter casts the vote: with --arbiter, or as arbiterId.',
   'no-arbiter': 'There is no arbiter yet. Add one with "umpire add arbiter".',
 };
+
+interface Conflict {
+  readonly clusterId: string;
+  readonly cluster: string;
+  /** The command that deletes what Umpire has of the waiting cluster. */
+  readonly removal: string;
+}
+
+const ifStranger = (removal: string): string => `If it is not the customer's, run \`${removal}\`.`;
 
 export const ONBOARDINGS = {
   onboarding_unclear: {
@@ -17,10 +27,34 @@ export const ONBOARDINGS = {
     refusal: refusalByReason({
       'no-plan': 'This onboarding has no plan to approve now. Continue it first.',
       'none-missing': 'This onboarding does not wait for any node to run its line.',
+      'still-waiting': 'This cluster cannot be onboarded yet. Its state in the list of waiting clusters says why.',
       'no-addresses': 'This onboarding did not begin with the address of a node, so it takes none.',
     }),
     status: 409,
     remedy: 'Read the onboarding again. Its stage says what it waits for.',
+  },
+  waiting_cluster_held: {
+    message: messageByReason({
+      member: (_subject: string, { cluster, removal }: Conflict) =>
+        `It claims a node of the registered cluster "${cluster}". If it has joined that cluster, reconcile that one. ${ifStranger(removal)}`,
+      name: (_subject: string, { cluster, removal }: Conflict) =>
+        `It has the name of the registered cluster "${cluster}", but none of its nodes. If it replaces that cluster, remove that one first. If it is at another site, it needs another name. ${ifStranger(removal)}`,
+      twice: (subject: string, { removal }: Pick<Conflict, 'removal'>) =>
+        `Another waiting cluster of this customer is also called "${subject}". Compare their outside addresses. If both are the customer's, one needs another name. ${ifStranger(removal)}`,
+      changed: (subject: string) => `The hosts of "${subject}" now report another name or other nodes than before.`,
+    }),
+    remedy:
+      'Umpire never approves such a cluster with the others. If you do not know its hosts, a stranger may have the command: run `umpire invitations revoke CUSTOMER`.',
+    action: ({ params }) =>
+      params?.['reason'] === 'member' ? clusterJob('reconcile', String(params['clusterId'])) : null,
+    see: ['how-to/many-sites.md#clusters-that-are-left-out'],
+  },
+  waiting_node_not_seen: {
+    message: (subject: string, { member }: { member: string }) =>
+      `${member} gets no SSH host key from the ring addresses of ${subject}, so Umpire cannot confirm that node.`,
+    remedy:
+      'Start the node. If it runs, but a firewall blocks SSH between the nodes, onboard this cluster by itself with `umpire invite --customer NAME`.',
+    see: ['how-to/many-sites.md#clusters-that-are-left-out'],
   },
   restriction_follows: {
     message: () => 'Afterwards, a second job restricts the nodes. Most other jobs then need a window.',

@@ -9,14 +9,15 @@ export class SystemClock implements Clock {
   readonly #timeOfDay: () => number;
   readonly #elapsed: () => number;
   #offsetMs: number;
-  #steadyFrom: number;
+  /** In elapsed time. The start counts as a jump. */
+  #jumpedAt: number;
 
   /** @param elapsed milliseconds on a clock that nobody can set */
   constructor(timeOfDay = (): number => Date.now(), elapsed = (): number => performance.now()) {
     this.#timeOfDay = timeOfDay;
     this.#elapsed = elapsed;
     this.#offsetMs = timeOfDay() - elapsed();
-    this.#steadyFrom = elapsed() + STEADY_AFTER_MS;
+    this.#jumpedAt = elapsed();
   }
 
   now(): Instant {
@@ -24,11 +25,19 @@ export class SystemClock implements Clock {
   }
 
   isSteady(): boolean {
+    return this.msSinceJump() >= STEADY_AFTER_MS;
+  }
+
+  steadySince(): Instant {
+    return instant(Math.ceil(this.#timeOfDay() - this.msSinceJump()));
+  }
+
+  private msSinceJump(): number {
     const elapsedMs = this.#elapsed();
     const offsetMs = this.#timeOfDay() - elapsedMs;
-    if (Math.abs(offsetMs - this.#offsetMs) > JUMP_MS) this.#steadyFrom = elapsedMs + STEADY_AFTER_MS;
+    if (Math.abs(offsetMs - this.#offsetMs) > JUMP_MS) this.#jumpedAt = elapsedMs;
     this.#offsetMs = offsetMs;
-    return elapsedMs >= this.#steadyFrom;
+    return elapsedMs - this.#jumpedAt;
   }
 }
 

@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { z } from 'zod';
 import { sourceOf } from './admission.ts';
-import { withProof } from './answer-proof.ts';
+import { DOWNLOAD, withProof } from './answer-proof.ts';
 import { Link } from './link/link.ts';
 import type {
   Answer,
@@ -17,7 +17,7 @@ import type { LiveTunnel, LiveTunnels } from './live-tunnels.ts';
 import { provenKeyOf } from './login-proof.ts';
 import type { ServerKey } from './server-key.ts';
 
-/** Any other user name is the token of an invitation. */
+/** Any other user name is the token of an invitation, or the id of its script. */
 const NODE_USER = 'node';
 /** A caller may send no more than this before it is a tunnel. */
 const MAX_TEXT = 32_768;
@@ -124,7 +124,7 @@ export class ServeListener {
     if (!host || this.runningCommands >= MAX_RUNNING_COMMANDS) return null;
     this.runningCommands += 1;
     const answer = await this.services.callers.answer(host, command).finally(() => (this.runningCommands -= 1));
-    if (!answer.ok) return answer;
+    if (!answer.ok || command === DOWNLOAD) return answer;
     return { ok: true, text: withProof(command, answer.text, this.services.key().secretOfLine(host.token)) };
   }
 

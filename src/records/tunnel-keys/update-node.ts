@@ -4,6 +4,7 @@ import type { Visit } from '../../changes/engine/hosts/host-work.ts';
 import { SCRIPTS } from '../../corosync/scripts.ts';
 import { hostFailure } from '../../inventory/hosts/host-session.ts';
 import type { HostRef } from '../../inventory/hosts/reach-hosts.ts';
+import { asEnrolled } from '../../inventory/tunnels/enrolled-host.ts';
 import { knownHosts } from '../../inventory/tunnels/enrolment-texts.ts';
 import { keysIn, TunnelKeys, type KeySet } from '../../inventory/tunnels/tunnel-keys.ts';
 import type { Tunnel } from '../../inventory/tunnels/tunnel.entity.ts';
@@ -17,18 +18,6 @@ import { ProveGroup } from '../ssh-keys/prove-group.ts';
 import { TrustedKeysStore } from './trusted-keys.store.ts';
 
 const fingerprintsIn = (keys: KeySet): string[] => keysIn(keys).map(({ fingerprint }) => fingerprint);
-
-/** A host that is in no cluster yet has the login of its enrolment, and has proven its key with each call. */
-const asEnrolled = ({ id, customerId, address, sshPort, credentialId, fingerprint }: Tunnel): HostRef => ({
-  id,
-  customerId,
-  address,
-  sshPort,
-  credentialId,
-  via: id,
-  hostKeyId: '',
-  confirmedKey: fingerprint,
-});
 
 /** Makes one node trust exactly the keys that the tunnel server has. Repeating it does no harm. */
 @Injectable()

@@ -19,6 +19,7 @@ export const PAGES_OF_SUITE = {
   'manual-clusters': ['add-clusters', 'watchdogs', 'nodes', 'certificates', 'jobs', 'remove'],
   'manual-arbiters': ['arbiters', 'lost-arbiter'],
   'manual-routers': ['routers'],
+  'many-sites': ['many-sites'],
   'manual-containers': ['containers'],
   'manual-restrict': ['restrict'],
   'second-server': ['second-server', 'lost-server'],

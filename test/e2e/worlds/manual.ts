@@ -45,6 +45,12 @@ export const MANUAL: Worlds = {
     otherHosts: ['server'],
     minutes: 3,
   },
+  'many-sites': {
+    clusters: Array.from({ length: 10 }, (_, at) => `s${at + 1}:2${at < 2 ? ':pve' : ''}:nat`),
+    arbiter: 'fresh',
+    otherHosts: ['server'],
+    minutes: 10,
+  },
   'manual-containers': {
     clusters: [ACME_PVE, 'dental=dental-pve:2:nat'],
     arbiter: 'fresh:trixie',

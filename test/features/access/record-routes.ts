@@ -18,6 +18,8 @@ export const RECORD_ROUTES: Readonly<Record<string, Row>> = {
   'delete /v1/ssh-credentials/{id}': admin(credentialPath, { own: 409 }),
   'post /v1/ssh-credentials/{id}/rotation': admin((things) => `${credentialPath(things)}/rotation`, { own: 202 }),
   'delete /v1/ssh-credentials/{id}/rotation': admin((things) => `${credentialPath(things)}/rotation`, { own: 202 }),
+  'get /v1/waiting-clusters': read('/v1/waiting-clusters'),
+  'post /v1/waiting-clusters/check': operate('/v1/waiting-clusters/check'),
   // The tunnel server is off.
   'get /v1/tunnel-keys': admin('/v1/tunnel-keys', { own: 403, msp: 409 }),
   'post /v1/tunnel-keys/replacement': admin('/v1/tunnel-keys/replacement', { own: 403, msp: 409 }),

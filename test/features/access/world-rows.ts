@@ -101,13 +101,16 @@ const putGuest = async (tx: Transaction, { clock }: TestApp, { low, clusterId, c
   if (evidence) await insertRows(tx, GuestEvidenceRow, { clusterId, customerId, evidence });
 };
 
+const SINGLE_USE = { hostLimit: null, hostCount: 0, server: null, clusterId: null, arbiterId: null };
+
 const putTunnel = async (tx: Transaction, { clock }: TestApp, whose: Whose, ids: OwnRows): Promise<void> => {
   const { low, customerId } = whose;
   const { invitationId, tunnelId } = ids;
   const line = { tokenHash: low, invitationId, customerId, tunnelId, tokenId: null, isRevoked: false };
-  await insertRows(tx, InvitationLine, { ...line, expiresAt: clock.now() });
+  await insertRows(tx, InvitationLine, { ...line, ...SINGLE_USE, expiresAt: clock.now() });
   await insertRows(tx, Tunnel, {
     id: tunnelId,
+    waitsUntil: plus(clock.now(), 300 * DAY_MS),
     customerId,
     invitationId,
     hostname: `${low}-3`,

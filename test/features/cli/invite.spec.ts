@@ -42,8 +42,8 @@ it('umpire import --restricted names a cluster that has its vote and is not rest
 
 describe('umpire invite', () => {
   const linesOf = async (running: Running, count: number): Promise<string[]> => {
-    const lines = (): string[] => running.out.match(/^.*User \w+.*\n/gm) ?? [];
-    await running.says(new RegExp(String.raw`(User \w+[^]*){${count}}\n`));
+    const lines = (): string[] => running.out.match(/^.*umpire-setup\.sh.*\n/gm) ?? [];
+    await running.says(new RegExp(String.raw`(sha256sum[^]*){${count}}\n`));
     expect(lines()).toHaveLength(count);
     return lines();
   };
@@ -67,6 +67,33 @@ describe('umpire invite', () => {
       expect.stringMatching(/have called in\.[^]*\(ACME GmbH\) has its vote: .*■■│◆/),
     ]);
     expect((await shown(app.admin, '/v1/onboardings')).items).toMatchObject([{ stage: 'done' }]);
+  });
+
+  it('revokes the earlier lines when it is repeated, unless it is for another cluster or node', async () => {
+    app = await startUnregistered();
+    using user = aUser();
+    const states = async (): Promise<string[]> =>
+      (await shown(app.admin, '/v1/invitations')).items.map(({ state }: { state: string }) => state).toReversed();
+    await user.run(...INVITE, '--no-wait');
+    const { lines } = await user.json<{ lines: string[] }>(...INVITE, '--no-wait');
+    expect(await states()).toEqual(['revoked', 'open']);
+    for (const [at, line] of lines.entries()) await runLine(app, line, at + 1);
+    await user.run(...INVITE, '--yes');
+    for (const words of [
+      ['invite', '--cluster', CLUSTER_NAME, '--no-wait'],
+      [...INVITE, '--reusable'],
+    ]) {
+      for (const more of [[], [], ['--new']]) expect(await user.run(...words, ...more)).toMatchObject({ exitCode: 0 });
+      expect((await states()).slice(-3)).toEqual(['revoked', 'open', 'open']);
+    }
+    expect((await states()).filter((state) => state === 'open')).toHaveLength(4);
+  });
+
+  it('adds one customer for two first invitations at once', async () => {
+    app = await startUnregistered();
+    const request = () => app.admin.post('/v1/onboardings').send({ customer: 'New', invitation: {} }).expect(201);
+    const [one, other] = await Promise.all([request(), request()]);
+    expect(one.body.customerId).toBe(other.body.customerId);
   });
 
   it('is shown by status until it is finished or given up', async () => {
@@ -131,7 +158,7 @@ describe('umpire invite', () => {
     );
     const second = user.start(...again);
     await second.says(/Waiting for|Continuing with/);
-    expect(second.out).not.toContain('User ');
+    expect(second.out).not.toContain('umpire-setup.sh');
     expect(await second.ended()).toMatchObject({ exitCode: 0, err: expect.stringContaining('Continuing with node-3') });
 
     const third = user.start(...again, '--new');

@@ -1,6 +1,7 @@
 import { vi } from 'vitest';
 import type { Onboarding } from '../../../client/umpire.ts';
 import { SshCredentials } from '../../../src/inventory/hosts/ssh-credentials.ts';
+import { InvitationsStore } from '../../../src/inventory/tunnels/invitations.store.ts';
 import { TunnelAccess } from '../../../src/inventory/tunnels/tunnel-access.ts';
 import { TunnelsStore } from '../../../src/inventory/tunnels/tunnels.store.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
@@ -12,6 +13,7 @@ import { freePort } from '../../unit/platform/ssh/sshd.ts';
 import type { Agent } from '../app.ts';
 import { eventually, startJobsApp, type JobsApp, type Wishes } from '../changes/jobs-app.ts';
 import { addressOf } from '../fake-cluster.ts';
+import { tokenIn } from '../inventory/tunnels/calling-node.ts';
 
 export const PATH = '/v1/onboardings';
 
@@ -35,19 +37,21 @@ export const startUnregistered = async (wishes: Wishes = {}): Promise<JobsApp> =
 /** Stores what a node's enrolment would. */
 export const runLine = async ({ umpire, database, clock }: JobsApp, line: string, node: number): Promise<void> => {
   const store = umpire.app.get(TunnelsStore);
-  const tokenHash = hashToken(/User (\w+)/.exec(line)?.[1] ?? '');
-  const stored = await store.findLine(database.read, tokenHash);
+  const lines = umpire.app.get(InvitationsStore);
+  const tokenHash = hashToken(tokenIn(line));
+  const stored = await lines.findLine(database.read, tokenHash);
   if (!stored) throw new Error('this is not the line of an invitation');
-  const { customerId, invitationId } = stored;
+  const { customerId, invitationId, hostLimit, expiresAt } = stored;
   const credential = await umpire.app
     .get(SshCredentials)
     .ofCustomer({ scope: EVERYTHING, actor: THE_SERVICE }, customerId);
   const host = { hostname: `node-${node}`, address: addressOf(node), sshPort: 22, fingerprint: keyOfNode(node) };
   const id = randomUUIDv7();
   const rest = { credentialId: credential.id, wasUsed: false, version: 1, enrolledAt: clock.now() };
+  const waitsUntil = hostLimit === null ? null : expiresAt;
   await database.write(async (tx) => {
-    await store.insert(tx, { id, customerId, invitationId, ...host, ...rest });
-    await store.spendLine(tx, tokenHash, id);
+    await store.insert(tx, { id, customerId, invitationId, ...host, ...rest, waitsUntil });
+    if (hostLimit === null) await lines.spendLine(tx, tokenHash, id);
   });
 };
 

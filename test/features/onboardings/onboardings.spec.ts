@@ -12,6 +12,7 @@ import { onEachDatabase } from '../each-database.ts';
 import { addressOf, CLUSTER_NAME, told } from '../fake-cluster.ts';
 import { refusing } from '../fake-hosts.ts';
 import { codesIn, remove, shown } from '../records/requests.ts';
+import { tokenIn } from '../inventory/tunnels/calling-node.ts';
 import { keyOfNode, PATH, requestsOf, runLine, startUnregistered } from './onboardings-app.ts';
 
 const FIRST = addressOf(1);
@@ -90,7 +91,7 @@ onEachDatabase('an onboarding', (start) => {
     expect(planned).toMatchObject({ stage: 'plan', nodes: [{ via: expect.any(String) }, { via: expect.any(String) }] });
     expect((await app.admin.post(`${PATH}/${begun.id}/invite`).expect(409)).body.code).toBe('wrong_stage');
     expect((await afterJob(await approve(planned))).stage).toBe('done');
-    expect(app.logged() + app.stored().toString('latin1')).not.toContain(/User (\w+)/.exec(lines[0]!)![1]);
+    expect(app.logged() + app.stored().toString('latin1')).not.toContain(tokenIn(lines[0]!));
   });
 });
 

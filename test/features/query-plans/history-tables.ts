@@ -62,6 +62,7 @@ const SMALL_TABLES: readonly string[] = [
   'onboardings',
   'permits',
   'invitation_lines',
+  'setup_scripts',
 ];
 
 /** The tables that grow with the years. A new table is one of them unless it is listed above. */

@@ -44,6 +44,8 @@ const SCHEDULES: Readonly<Record<string, string>> = {
   'inventory/permits/prune-windows.ts': INTERVAL,
   'inventory/tunnels/sweep-tunnels.ts': STORED,
   'onboardings/prune-onboardings.ts': INTERVAL,
+  'onboardings/waiting/drop-waiting-hosts.ts': STORED,
+  'onboardings/waiting/read-waiting-hosts.ts': 'isReadingDue compares the time of each reading with hasElapsed',
   'platform/clock/repeat.ts': INTERVAL,
   'platform/clock/loops.ts': INTERVAL,
   'platform/http/event-stream.ts': INTERVAL,

@@ -28,7 +28,6 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'clusters.create',
     'clusters.delete',
     'clusters.discover',
-    'invitations.create',
     'jobs.create',
     'jobs.events',
     'renewalPolicies.update',

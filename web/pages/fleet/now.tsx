@@ -11,6 +11,7 @@ import { umpire, type FleetSummary, type Incident } from '../../service/umpire.t
 import { STATES } from '../../words/terms.ts';
 import { t } from '../../words/translate.ts';
 import { seriousAmong } from '../incidents/incident-state.ts';
+import { WaitingClusters } from '../onboarding/waiting-clusters.tsx';
 import { WithBriefing } from './briefing.tsx';
 import { ClusterList, FewClusters } from './clusters.tsx';
 import { FleetField } from './fleet-field.tsx';
@@ -97,6 +98,7 @@ export const NowPage = () => {
       )}
       <AccessWindows />
       <OpenIncidents hasTrouble={byState.ok < onboarded} />
+      <WaitingClusters />
       {onboarded > 0 && (
         <WithBriefing>
           {onboarded > MOST_ROWS ? <FleetField /> : <FewClusters most={MOST_ROWS} />}

@@ -14,6 +14,8 @@ import { umpire, type Onboarding } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 import { NewArbiterForm } from '../arbiters/new-arbiter.tsx';
 import { OpenInvitations } from './open-invitations.tsx';
+import { ReusableCommand } from './reusable-command.tsx';
+import { WaitingClusters } from './waiting-clusters.tsx';
 import { customerNameField, readArbiters } from './where.tsx';
 
 const EVERY_MS = 1_000;
@@ -54,6 +56,7 @@ const InviteStep = () => {
   if (!arbiters) return <Waiting error={error} />;
   if (Object.keys(arbiters).length === 0)
     return <NewArbiterForm onAdded={readAgain} title={t('Start with an arbiter')} />;
+  if (query()['reusable']) return <ReusableCommand customerId={customerId} />;
   const invite = async ({ customer, arbiterId, nodes, restricted, proxy }: Invitation): Promise<void> => {
     const { id, lines } = await umpire.onboardings.create({
       customer,
@@ -70,7 +73,11 @@ const InviteStep = () => {
       <Heading
         title={t('Invite a cluster')}
         lead={t('Each node runs one line, and calls Umpire. The customer’s router needs no open port.')}
-      />
+      >
+        <Action to={link('/invite', { reusable: 'yes', customerId: query()['customerId'] })}>
+          {t('One command for all nodes of a customer')}
+        </Action>
+      </Heading>
       <div class="sheet section form">
         <Form<Invitation>
           fields={[
@@ -85,6 +92,7 @@ const InviteStep = () => {
         />
       </div>
       <Unfinished customerId={customerId} />
+      <WaitingClusters />
       <OpenInvitations customerId={customerId} />
     </>
   );
@@ -103,7 +111,7 @@ const follow = async (id: string, options: { signal: AbortSignal }): Promise<Onb
 const Lines = ({ onboarding: { id, missingNodes, unusedLines } }: { onboarding: Onboarding }) => {
   const own = issued.value?.id === id ? issued.value : null;
   const renew = async ({ proxy }: Pick<Invitation, 'proxy'>): Promise<void> => {
-    issued.value = { id, lines: (await umpire.onboardings.invite(id, { proxy })).lines, proxy };
+    issued.value = { id, lines: (await umpire.onboardings.invite(id, { proxy, revokeEarlier: true })).lines, proxy };
     readAgain();
   };
   if (missingNodes === 0) return null;

@@ -29,6 +29,7 @@ export const MINOR_EVENTS = {
   'invitation.revoked': 'Invitation revoked',
   'tunnel.enrolled': 'Tunnel of a node set up',
   'tunnel.process-logged-in': 'Another process logged in to the tunnel server',
+  'tunnel.removal-begun': 'Removal of a tunnel that nobody approved begun',
   'tunnel.deleted': 'Tunnel deleted',
   'tunnel.key-change-begun': 'Change of the tunnel keys on a node begun',
   'tunnel.keys-changed': 'Tunnel keys on a node changed',

@@ -2,6 +2,8 @@ import { hostAddress } from '../../../kernel/names.ts';
 import { DAY_MS, HOUR_MS, type Instant } from '../../../kernel/time.ts';
 
 export const INVITATION_MS = HOUR_MS;
+/** For a reusable one. */
+export const MAX_INVITATION_MS = 365 * DAY_MS;
 /** How long a tunnel that no node uses, and an invitation that has expired, stay on record. */
 export const UNUSED_MS = 7 * DAY_MS;
 
@@ -36,6 +38,9 @@ interface Line {
   readonly invitationId: string;
   readonly customerId: string;
   readonly tunnelId: string | null;
+  /** null unless it is reusable. */
+  readonly hostLimit: number | null;
+  readonly hostCount: number;
   readonly isRevoked: boolean;
   readonly expiresAt: Instant;
 }
@@ -47,7 +52,23 @@ interface Enrolled {
   readonly invitationId: string | null;
   /** Whether a registered node uses its tunnel, or did. */
   readonly wasUsed: boolean;
+  readonly waitsUntil?: Instant | null | undefined;
 }
+
+export const isReusable = ({ hostLimit }: Pick<Line, 'hostLimit'>): boolean => hostLimit !== null;
+
+/** Whether a person has made it a node. A reusable line never makes such a host wait again. */
+export const isApproved = (enrolled: Enrolled | null): boolean => enrolled?.wasUsed === true && !enrolled.waitsUntil;
+
+/** Whether it counts towards the limit of a reusable line. */
+export const isFurtherHost = (line: Line, enrolled: Enrolled | null): boolean =>
+  enrolled?.invitationId !== line.invitationId && !isApproved(enrolled);
+
+/** Clones share their host keys, so it also has to have been set up with this tunnel. */
+export const isSameHost = (line: Line, enrolled: Enrolled, { hostname, formerTunnelId }: HostReport): boolean =>
+  enrolled.customerId === line.customerId &&
+  enrolled.hostname === hostname &&
+  [line.tunnelId, formerTunnelId].includes(enrolled.id);
 
 /**
  * The host that has spent a line may repeat it, because its set-up may have failed afterwards.
@@ -57,6 +78,8 @@ interface Enrolled {
 export const flawOfLine = (line: Line, enrolled: Enrolled | null, now: Instant): string | null => {
   if (line.isRevoked) return 'This line has been revoked. Ask for a new invitation.';
   if (now >= line.expiresAt) return 'This line has expired. Ask for a new invitation.';
+  if (line.hostLimit !== null && line.hostCount >= line.hostLimit && isFurtherHost(line, enrolled))
+    return 'As many hosts as this invitation allows have called in. Ask for a new one.';
   if (line.tunnelId === null || line.tunnelId === enrolled?.id) return null;
   return 'This line has been used. Each node needs a line of its own.';
 };
@@ -75,12 +98,20 @@ export const flawOfOwners = ({ customerId }: Line, owners: readonly (string | nu
   ].join('\n');
 };
 
-/** Clones share their host keys, so a known key is accepted only from the host that was set up with it. */
-export const flawOfKey = (line: Line, enrolled: Enrolled | null, report: HostReport): string | null => {
-  if (enrolled === null) return null;
+/**
+ * A known key is accepted only from the host that was set up with it. A reusable line does not record who has used it, so it takes a
+ * host of the same name for one whose set-up has failed, as long as no other holds the tunnel.
+ */
+export const flawOfKey = (
+  line: Line,
+  enrolled: Enrolled | null,
+  report: HostReport,
+  isConnected: boolean,
+): string | null => {
+  if (enrolled === null || isSameHost(line, enrolled, report)) return null;
   const isSameCustomer = enrolled.customerId === line.customerId;
-  const hasEnrolled = line.tunnelId === enrolled.id || report.formerTunnelId === enrolled.id;
-  if (isSameCustomer && hasEnrolled && report.hostname === enrolled.hostname) return null;
+  const isUnfinished = isReusable(line) && !isConnected && !enrolled.wasUsed;
+  if (isSameCustomer && isUnfinished && enrolled.hostname === report.hostname) return null;
   return [
     isSameCustomer
       ? `A host with the same SSH host key has called in before: ${enrolled.hostname}.`

@@ -5,16 +5,24 @@ export type InvitationState = (typeof INVITATION_STATES)[number];
 
 interface Line {
   readonly tunnelId: string | null;
+  /** null unless it is reusable. */
+  readonly hostLimit: number | null;
+  readonly hostCount: number;
   readonly isRevoked: boolean;
   readonly expiresAt: Instant;
 }
 
+const usesLeft = ({ tunnelId, hostLimit, hostCount }: Line): number =>
+  hostLimit === null ? Number(tunnelId === null) : hostLimit - hostCount;
+
 /** How many further hosts could enrol with these lines. */
 export const countUnused = (lines: readonly Line[], now: Instant): number =>
-  lines.filter(({ tunnelId, isRevoked, expiresAt }) => tunnelId === null && !isRevoked && now < expiresAt).length;
+  lines
+    .filter(({ isRevoked, expiresAt }) => !isRevoked && now < expiresAt)
+    .reduce((sum, line) => sum + usesLeft(line), 0);
 
 export const stateOfInvitation = (lines: readonly Line[], now: Instant): InvitationState => {
   if (lines.some(({ isRevoked }) => isRevoked)) return 'revoked';
-  if (lines.every(({ tunnelId }) => tunnelId !== null)) return 'used';
+  if (lines.every((line) => usesLeft(line) === 0)) return 'used';
   return countUnused(lines, now) > 0 ? 'open' : 'expired';
 };

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
-# Sets up this host's tunnel to Umpire. The pasted line fetches and runs it. Umpire sets these before it: server, port, token,
-# process_name, known_hosts, connect and removal. The line sets k, its second secret, and UMPIRE_PROXY if there is a proxy.
+# Sets up this host's tunnel to Umpire. Umpire sets these before it: server, port, is_reusable, token, process_name, known_hosts,
+# connect and removal. The line sets UMPIRE_PROXY if there is a proxy.
 PATH=$PATH:/usr/sbin:/sbin
 etc=/etc/umpire-tunnel
 unit=umpire-tunnel.service
@@ -8,8 +8,13 @@ host_key=/etc/ssh/ssh_host_ed25519_key
 gate=/usr/local/sbin/umpire-gate
 is_restricted=no
 
+# A reusable line ends with an exit code of sysexits.h, so that a management tool can tell what to do. Arguments: MESSAGE [EXIT-CODE]
+try_again=75
+refused=77
+unsuitable=78
 fail() {
   printf '%s\n' "$1" >&2
+  [ "$is_reusable" = no ] || exit "${2:-$unsuitable}"
   exit 1
 }
 
@@ -102,7 +107,7 @@ authorize() {
   [ -z "$(tail -c 1 "$file" 2>/dev/null)" ] || line="
 $line"
   printf '%s\n' "$line" >>"$file" ||
-    fail "$file cannot be written. On Proxmox VE, that needs quorum. Run the line again when it can."
+    fail "$file cannot be written. On Proxmox VE, that needs quorum. Run the line again when it can." $try_again
 }
 
 # The key stays, because the other nodes of a Proxmox VE cluster share the file, and need it for their own tunnels.
@@ -145,26 +150,44 @@ UNIT
 ! grep -qsxF "$process_name" /proc/[0-9]*/comm ||
   fail "This is Umpire's own server. Run the line on a node of the customer. Nothing was changed."
 command -v systemctl >/dev/null || fail 'This host has no systemd, which the tunnel needs.'
-find_sshd
+[ "$is_reusable" = no ] || [ -e /etc/corosync/corosync.conf ] || fail 'This host is not a node of a cluster. Nothing was changed.'
+# The code has two secrets: the token, and k, with which Umpire proves its answers.
+if [ -z "$token" ]; then
+  [ ! -t 0 ] || printf 'Code of the invitation: '
+  IFS=. read -r token k
+  case ${#token}.${#k}.$token$k in
+  *.*.*[!0-9a-f]*) false ;;
+  32.32.*) ;;
+  *) false ;;
+  esac || fail 'The code of the invitation is incomplete. Copy the whole line. Nothing was changed.' $refused
+fi
 umask 077
 work=$(mktemp -d) || exit
 trap 'rm -rf "$work"' EXIT
 write_client "$work" "$token" || exit
+# First, so that nobody is told to change the sshd of a host that would be refused anyway.
+ask check >/dev/null || exit
+find_sshd
 
-# The answer has the id of the tunnel, Umpire's public key, lines for the person at the node, and the proof.
+# The answer has the id of the tunnel, Umpire's public key, the server's present keys, lines for the person at the node, and the proof.
+# For a host that is set up already, it has the word "unchanged" in place of the first three.
 # shellcheck disable=SC2046 # one word for each key
 answer=$(ask enrol "$(uname -n)" "$(main_address)" "${sshd_at##*:}" "$(cat "$etc/id" 2>/dev/null || echo none)" $(fingerprints)) || exit
-is_proven enrol "$answer" || fail 'The answer is not from Umpire. Nothing was changed.'
+is_proven enrol "$answer" || fail 'The answer is not from Umpire. Nothing was changed.' $try_again
+case $answer in
+unchanged*) printf '%s\n' "$answer" | sed '1d; $d' && exit ;;
+esac
+known_hosts=$(printf '%s\n' "$answer" | grep '^umpire ssh-' || printf '%s\n' "$known_hosts")
 mkdir -p "$etc" && printf '%s\n' "$answer" | sed -n 1p >"$etc/id" || exit
 authorize "$(printf '%s\n' "$answer" | sed -n 2p)"
 {
   write_removal && write_client "$etc" node && write_unit && sync "$etc"/* "/etc/systemd/system/$unit" &&
     systemctl daemon-reload && systemctl enable --quiet "$unit" && systemctl restart "$unit"
-} || fail 'The tunnel could not be set up. Remove the cause, and run the line again.'
+} || fail 'The tunnel could not be set up. Remove the cause, and run the line again.' $try_again
 
 echo "Waiting for the tunnel to $server ..."
-ask wait >/dev/null || fail "See why with: journalctl -u $unit"
-printf '%s\n' "$answer" | sed '1,2d; $d'
+ask wait >/dev/null || fail "See why with: journalctl -u $unit" $try_again
+printf '%s\n' "$answer" | sed '1,2d; /^umpire ssh-/d; $d'
 if [ $is_restricted = no ]; then
   echo "Umpire at $server can now log in to it as root. To stop that: systemctl disable --now $unit"
 elif [ -x "$gate" ]; then

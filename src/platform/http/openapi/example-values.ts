@@ -1,94 +1,24 @@
 import { DIAGNOSIS } from './example-diagnosis.ts';
 import { GUESTS } from './example-guests.ts';
-import { PERMIT, TEXTS } from './example-texts.ts';
-
-/* The examples of the API document. They tell one story: a bakery with a two-node Proxmox VE cluster. */
+import {
+  address,
+  arbiterId,
+  clusterId,
+  credentialId,
+  cron,
+  customerId,
+  fingerprint,
+  from,
+  timeZone,
+  to,
+  url,
+} from './example-story.ts';
+import { TEXTS } from './example-texts.ts';
 
 const id = '019ab2c0-5a6e-7d3f-8a41-3c6f0d2b9e17';
-const customerId = '019ab2bf-91c4-7a02-b6d8-5e1f7c40a3d9';
-const clusterId = '019ab2c0-1d77-7c58-9f03-84b2e6a1c570';
-const arbiterId = '019ab2be-40f9-7e16-a7c5-d93b08f2641e';
-const credentialId = '019ab2be-0b35-7940-8e6a-27c1f5d8b903';
-const fingerprint = 'SHA256:uNiVztksCsDhcc0u9e8BujQXVUpKZIDTMczCvj3tD2s';
 const digest = '9f2c6a41d07be358c1a9e47f03d6b285e7104c9ab3f8d6205e91c7a4f0b3d862';
 const hash = 'nyxqQdB741jBqeR/A9ayhecQTJqz+NYgXpHHpPCz2GI=';
 const note = `umpire/5e1f7c40\n169\n${hash}\n\n— umpire/5e1f7c40 Az3grlgtzPICa5OS8npVmf1M…\n`;
-const address = '192.0.2.11';
-const cron = '0 3 * * 0';
-const timeZone = 'Europe/Berlin';
-const from = '2026-11-01T00:00:00.000Z';
-const to = '2026-12-01T00:00:00.000Z';
-const url = 'https://psa.msp.example/hooks/umpire';
-const tool = (stdout: string) => ({ exitCode: 0, stdout, stderr: '' });
-
-/** By the name of the schema. */
-export const REQUESTS: Readonly<Record<string, object>> = {
-  AgentReport: {
-    sequence: 812,
-    sentAt: from,
-    tools: { quorum: tool('Quorum information\n…'), device: tool('Qdevice information\n…') },
-  },
-  AlertChange: { taken: true, ticket: { system: 'psa', id: 'T-2042' } },
-  AlertRuleSettings: { enabled: true, severity: 'critical', afterSeconds: 60, resolveAfterSeconds: 120 },
-  ArbiterChange: { name: 'arb-fra-2' },
-  ClusterChange: { name: 'hansen-pve' },
-  CredentialChange: { name: 'all hosts' },
-  CustomerChange: { requiresApproval: true },
-  DefaultCredential: { customerId },
-  ForgetArbiter: { dryRun: true, withClusters: true },
-  ForgetCluster: { dryRun: true },
-  HostChange: { address: '192.0.2.21' },
-  HostKeyConfirmation: { fingerprint },
-  JumpHostChange: { address: '198.51.100.21' },
-  NewArbiter: { name: 'arb-fra-1', address: '192.0.2.2', credentialId, hostKeyFingerprint: fingerprint },
-  NewCampaign: { kind: 'rotation', selector: { customerId }, reason: 'An administrator has left', dryRun: true },
-  NewCluster: { customerId, arbiterId, address, hostKeys: [fingerprint] },
-  NewCredential: { name: 'all hosts', user: 'root', generate: true },
-  NewCustomer: { name: 'Bäckerei Hansen', externalRefs: [{ system: 'psa', id: '4711' }] },
-  NewDiscovery: { customerId, address, hostKeys: [fingerprint] },
-  NewErasure: { name: 'Bäckerei Hansen' },
-  NewFreeze: { reason: 'Network maintenance in Frankfurt (Anna)' },
-  NewInvitation: { customerId, nodes: 2 },
-  NewJob: { kind: 'onboard', clusterId, dryRun: true },
-  NewStandby: { name: 'second', address: '192.0.2.3', credentialId, hostKeyFingerprint: fingerprint },
-  NewJumpHost: { name: 'bastion', customerId, address: '198.51.100.20', credentialId, hostKeyFingerprint: fingerprint },
-  MailRecipientChange: { monthlyTest: true },
-  NewMailRecipient: { address: 'noc@msp.example' },
-  NewMaintenanceWindow: {
-    clusterId,
-    from: '2026-12-26T20:00:00+01:00',
-    to: '2026-12-26T22:00:00+01:00',
-    reason: 'New disks',
-  },
-  NewNode: { address: '192.0.2.13', hostKeyFingerprint: fingerprint },
-  NewOnboarding: { customerId, nodes: [{ address }], hostKeys: [fingerprint] },
-  OnboardingApproval: { confirmed: ['step write-config on pve-1'] },
-  OnboardingInput: { hostKeys: [fingerprint] },
-  FurtherLines: {},
-  NewPermit: { text: PERMIT, signature: 'U1NIU0lH' },
-  NewRefusedSubject: { subject: 'anna', reason: 'Has left the company' },
-  NewRenewalPolicy: { validityMinutes: 129_600 },
-  NewReport: { kind: 'availability', format: 'pdf', customerId, from, to },
-  NewReportSchedule: { kind: 'availability', format: 'pdf', customerId, covers: 'month', cron: '0 6 1 * *', timeZone },
-  NewRevocation: { reason: 'keyCompromise', now: true },
-  NewRotationSchedule: { customerId, cron, timeZone, durationMinutes: 120, reason: 'Sunday nights only' },
-  NewScan: { address },
-  NewSigner: { name: 'anna', publicKey: TEXTS['publicKey'] },
-  RemoveCluster: { dryRun: true },
-  NewToken: { name: 'night shift', scopes: ['operate'] },
-  NewWebhook: { name: 'ticket system', url },
-  Promotion: { oldHostIsOff: true, dryRun: true },
-  Rebuild: { hostKeyFingerprint: fingerprint, oldHostIsOff: true },
-  Rejection: { reason: 'The customer has not agreed yet' },
-  RenewalPolicyChange: { renewBeforeMinutes: 43_200 },
-  SecretRotation: { overlapHours: 24 },
-  TicketReport: { ticket: { id: 'T-2042', state: 'closed' } },
-  TokenRotation: { overlapMinutes: 60 },
-  TunnelKeySwitch: { without: [] },
-  TunnelMove: {},
-  WebhookChange: { state: 'disabled' },
-  WindowsToClose: { customerId },
-};
 
 const finding = {
   code: 'node_offline',
@@ -225,7 +155,9 @@ export const ANSWER_VALUES: Readonly<Record<string, unknown>> = {
   'MailRecipient.address': 'noc@msp.example',
   ...same('pve-1', 'Tunnel.hostname', 'OutdatedTunnel.hostname', 'UnmovedTunnel.hostname'),
   'TunnelAddress.address': 'umpire.msp.example:443',
-  'IssuedInvitation.lines': [`echo 'k=…; s=$(echo User …|ssh … umpire.msp.example script) && …' | sh`],
+  'IssuedInvitation.lines': ['ssh … download >/run/umpire-setup.sh && … && echo … | sh /run/umpire-setup.sh'],
+  ...same('pve-1', 'WaitingNode.name'),
+  outsideAddress: '203.0.113.7',
   'Customer.id': customerId,
   'AlertRule.title': 'The cluster has lost quorum',
   'Check.title': 'qnetd requires TLS',

@@ -1,4 +1,5 @@
-import { ANSWER_VALUES, REQUESTS } from './example-values.ts';
+import { REQUESTS } from './example-requests.ts';
+import { ANSWER_VALUES } from './example-values.ts';
 import { nameIn, resolved, type Components, type JsonSchema } from './json-schema.ts';
 
 /** Stands for a text that has no example yet. A test looks for it. */

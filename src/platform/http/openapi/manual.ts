@@ -40,6 +40,7 @@ export const NOUNS: Readonly<Record<string, string>> = {
   arbiters: 'The hosts that run corosync-qnetd and cast the votes.',
   jumpHosts: 'The SSH servers through which the service reaches hosts in other networks.',
   credentials: 'The SSH users and keys with which the service logs in to hosts.',
+  waitingClusters: 'The clusters that have called in with a reusable invitation, and wait for approval.',
   invitations: 'The lines with which nodes behind a router set up their tunnels.',
   tunnels: 'The connections that such nodes keep to the service.',
   tunnelKeys: 'The keys by which those nodes recognise the service, and their replacement.',

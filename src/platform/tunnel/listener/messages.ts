@@ -17,6 +17,8 @@ export interface Answer {
   readonly ok: boolean;
   /** For standard output, or else for standard error. */
   readonly text: string;
+  /** If it is not ok; 1 by default. */
+  readonly exitCode?: number;
 }
 
 export interface ListenerRequests {

@@ -64,7 +64,7 @@ export const serveInvited = ({ client, socket, login, service, fail }: Call): vo
       const reply = (answer: Answer | null): void => {
         if (!answer) return void socket.destroy();
         (answer.ok ? channel : channel.stderr).write(`${answer.text}\n`);
-        channel.exit(answer.ok ? 0 : 1);
+        channel.exit(answer.ok ? 0 : (answer.exitCode ?? 1));
         channel.end();
       };
       (service.ask('run', { login, command }) as Promise<Answer | null>).then(reply).catch(fail);

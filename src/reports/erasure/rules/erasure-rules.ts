@@ -193,6 +193,7 @@ export const ERASURE_RULES: readonly ErasureRule[] = [
   { table: 'audit_nodes', action: 'not-personal', because: 'only hashes' },
   { table: 'audit_checkpoints', action: 'not-personal', because: 'only hashes' },
   { table: 'audit_log_key', action: 'not-personal', because: 'data of the service itself' },
+  { table: 'setup_scripts', action: 'not-personal', because: 'data of the service itself' },
   { table: 'tunnel_keys', action: 'not-personal', because: 'data of the service itself' },
   { table: 'revocation_lists', action: 'not-personal', because: 'only serial numbers' },
   { table: 'found_revocations', action: 'not-personal', because: 'only serial numbers and ids' },

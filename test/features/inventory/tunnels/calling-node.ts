@@ -10,6 +10,8 @@ export interface Outcome {
   readonly output: string;
 }
 
+export const tokenIn = (line: string): string => /echo (\w{32})\.\w{32} /.exec(line)?.[1] ?? 'no token';
+
 const HOST_KEY = 'etc/ssh/ssh_host_ed25519_key';
 
 /** Runs the unit's command once, as `restart` does. */
@@ -30,9 +32,11 @@ export class CallingNode implements AsyncDisposable {
   /** @param original the node whose host key it has, if it is a clone */
   static async start(hostname: string, original?: CallingNode): Promise<CallingNode> {
     const root = mkdtempSync(join(tmpdir(), 'umpire-node-'));
-    for (const folder of ['bin', 'etc/ssh', 'etc/systemd/system']) mkdirSync(join(root, folder), { recursive: true });
+    for (const folder of ['bin', 'run', 'etc/corosync', 'etc/ssh', 'etc/systemd/system'])
+      mkdirSync(join(root, folder), { recursive: true });
     if (original) copyFileSync(join(original.root, HOST_KEY), join(root, HOST_KEY));
     const { fingerprint } = original ?? makeKey(root, HOST_KEY, 'ed25519');
+    writeFileSync(join(root, 'etc/corosync/corosync.conf'), '');
     const settings = [`HostKey ${root}/${HOST_KEY}`, `AuthorizedKeysFile ${root}/authorized_keys`];
     const sshd = await Sshd.start(['ecdsa'], settings);
     writeFileSync(join(root, 'sshd_config'), [...settings, `Port ${sshd.target.port}`, ''].join('\n'));
@@ -49,11 +53,16 @@ export class CallingNode implements AsyncDisposable {
     return new CallingNode(root, sshd, fingerprint);
   }
 
+  /** A filter that makes a script use this node's folder. */
+  get relocation(): string {
+    return `sed -e s,/etc/,${this.root}/etc/,g -e s,/proc/,${this.root}/proc/,g`;
+  }
+
   /** Runs the line of an invitation. It and its script find this node's folder in place of `/etc`, and no process of the machine. */
   paste(line: string): Promise<Outcome> {
-    const moved = line.replace('/etc/', `${this.root}/etc/`);
-    const move = `sed -e s,/etc/,${this.root}/etc/,g -e s,/proc/,${this.root}/proc/,g`;
-    return this.run(moved.replace('eval "$s"', () => `eval "$(printf %s "$s" | ${move})"`));
+    const moved = line.replaceAll(/\/(etc|run)\//g, `${this.root}/$1/`);
+    const script = `${this.root}/run/umpire-setup.sh`;
+    return this.run(moved.replace(`| sh ${script}`, () => `| sh -c "$(${this.relocation} ${script})"`));
   }
 
   /** Runs a line, and does something while its script is about to run this program. */

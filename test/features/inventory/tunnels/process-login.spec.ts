@@ -10,6 +10,7 @@ import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { freePort } from '../../../unit/platform/ssh/sshd.ts';
 import { callIn, HOST, logIn } from '../../../unit/platform/tunnel/callers.ts';
 import { startApp, type TestApp } from '../../app.ts';
+import { tokenIn } from './calling-node.ts';
 
 describe('a copy of the database with its key file', () => {
   let app: TestApp;
@@ -26,7 +27,7 @@ describe('a copy of the database with its key file', () => {
     const { lines } = (await app.admin.post('/v1/invitations').send({ customerId }).expect(201)).body;
     const nodeKey = await generateSshKey('');
     const ask = async (command: string): Promise<string> => {
-      const invited = await logIn(address.port, /User (\w+)/.exec(lines[0])![1]!, nodeKey);
+      const invited = await logIn(address.port, tokenIn(lines[0]), nodeKey);
       return new Promise((resolve) => invited.exec(command, (_failure, channel) => resolve(text(channel))));
     };
     await ask('enrol pve-1 192.168.1.11 22 none');

@@ -29,7 +29,7 @@ import { User } from '../../../cli/user.ts';
 import { ADMIN_TOKEN, type TestApp } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
-import { CallingNode } from './calling-node.ts';
+import { CallingNode, tokenIn } from './calling-node.ts';
 
 const SLOWLY = { timeout: 60_000, interval: 50 };
 
@@ -99,7 +99,7 @@ onEachDatabase('nodes that call in', (start) => {
     await expect(app.umpire.app.get(Routes).to(host, await app.customer('Other'), 'provider')).rejects.toThrow(
       /route_missing/,
     );
-    const token = /User (\w+)/.exec(lines[0]!)![1]!;
+    const token = tokenIn(lines[0]!);
     expect(app.logged() + app.stored().toString('latin1') + node.read('etc/umpire-tunnel/ssh_config')).not.toContain(
       token,
     );
@@ -145,7 +145,7 @@ onEachDatabase('nodes that call in', (start) => {
     expect(await clone.paste(line)).toEqual(refusal('same SSH host key has called in before: pve-1.'));
     const foreign = await invite(await app.customer('Foreign'));
     expect(await original.paste(foreign.lines[0]!)).toEqual(refusal('has called in for another customer'));
-    expect(await clone.paste(line.replace('User ', 'User 0'))).toEqual(refusal('Permission denied'));
+    expect(await clone.paste(line.replace(tokenIn(line), '0'.repeat(32)))).toEqual(refusal('Permission denied'));
     const otherKey = original.read('etc/ssh/ssh_host_ed25519_key.pub').split(' ')[1]!;
     expect(await clone.paste(line.replace(/AAAAC3[^"]+/, otherKey))).toEqual(refusal('verification failed'));
     appendFileSync(clone.path('sshd_config'), 'PermitRootLogin no\n');

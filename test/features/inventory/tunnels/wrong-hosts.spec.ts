@@ -5,7 +5,7 @@
 import { appendFileSync, symlinkSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { HostKey } from '../../../../src/inventory/hosts/host-key.entity.ts';
-import { TunnelsStore } from '../../../../src/inventory/tunnels/tunnels.store.ts';
+import { InvitationsStore } from '../../../../src/inventory/tunnels/invitations.store.ts';
 import { freePort, makeKey } from '../../../unit/platform/ssh/sshd.ts';
 import { startApp, type TestApp } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
@@ -110,7 +110,7 @@ it.each([
 ])('a line says why it has failed after %s, and works afterwards', async (code, text) => {
   await using node = await CallingNode.start('pve-1');
   const fault = Object.assign(new Error(`a secret fault with ${code}`), { code });
-  vi.spyOn(TunnelsStore.prototype, 'spendLine').mockRejectedValueOnce(fault);
+  vi.spyOn(InvitationsStore.prototype, 'spendLine').mockRejectedValueOnce(fault);
   const line = await expectRefusal(node, text);
   expect(app.logged()).toContain(fault.message);
   expect(await node.paste(line)).toMatchObject({ exitCode: 0 });

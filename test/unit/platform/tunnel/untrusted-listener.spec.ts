@@ -1,9 +1,12 @@
 import { spawnSync } from 'node:child_process';
+import { mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { randomBytes } from 'node:crypto';
 import type { Duplex } from 'node:stream';
 import type { ParsedKey } from 'ssh2';
 import { describe, expect, it, vi } from 'vitest';
-import { pastedLine } from '../../../../src/inventory/tunnels/enrolment-texts.ts';
+import { idOfScript, pastedLine } from '../../../../src/inventory/tunnels/enrolment-texts.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { generateSshKey, parseSshKey, type SshKeyPair } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { Link } from '../../../../src/platform/tunnel/link/link.ts';
@@ -85,26 +88,26 @@ describe('a listener that cannot be trusted', () => {
     await using test = await inPlaceOfListener();
     const key = new ServerKey(test.key);
     const server = { host: HOST, port: 1 };
-    const line = pastedLine({ server, key, token: new Secret(TOKEN), proxy: null }).reveal();
+    const script = 'read -r code; echo genuine';
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'umpire-line-'));
+    const line = pastedLine({ server, key, token: new Secret(TOKEN), proxy: null, script }).reveal();
     // A function stands in for ssh, so nothing is dialled.
     const paste = (answer: string) =>
-      spawnSync('sh', ['-c', line.replace("'", () => `'ssh() { echo "$ANSWER"; }; `)], {
+      spawnSync('sh', ['-c', `ssh() { echo "$ANSWER"; }; ${line.replaceAll('/run/', `${folder.path}/`)}`], {
         env: { PATH: process.env['PATH'], ANSWER: answer },
         encoding: 'utf8',
       });
-    vi.spyOn(test.callers, 'answer').mockResolvedValue({ ok: true, text: 'echo genuine' });
+    vi.spyOn(test.callers, 'answer').mockResolvedValue({ ok: true, text: script });
     vi.spyOn(test.callers, 'isInvited').mockResolvedValue(true);
-    const answerTo = async (token: string, command: string): Promise<string> =>
-      ((await test.link.ask('run', { login: loginAs(token, test.nodeKey), command })) as Answer).text;
-    const script = await answerTo(TOKEN, 'script');
-    expect(paste(script)).toMatchObject({ status: 0, stdout: 'genuine\n' });
+    const answerTo = async (user: string, command: string): Promise<string> =>
+      ((await test.link.ask('run', { login: loginAs(user, test.nodeKey), command })) as Answer).text;
+    expect(paste(await answerTo(idOfScript(script), 'download'))).toMatchObject({
+      status: 0,
+      stdout: 'genuine\n',
+    });
     const changed = [script.replace('genuine', 'changed'), `${script}\necho more`, 'echo bare', ''];
-    for (const answer of [...changed, await answerTo(TOKEN, 'enrol'), await answerTo('of-another-line', 'script')])
-      expect(paste(answer), answer).toMatchObject({
-        status: 1,
-        stdout: '',
-        stderr: 'The answer is not from Umpire.\n',
-      });
+    for (const answer of [...changed, await answerTo(TOKEN, 'enrol')])
+      expect(paste(answer), answer).toMatchObject({ status: 1, stdout: expect.stringMatching(/^\S+: FAILED\n$/) });
     expect(test.heard()).not.toContain(key.secretOfLine(TOKEN).reveal());
   });
 

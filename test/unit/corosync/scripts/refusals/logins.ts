@@ -44,6 +44,7 @@ const LINE_SECRET = new Secret('of-the-line');
 const SCRIPT = enrolmentScript({
   server: { host: 'umpire.example', port: 2222 },
   publicKeys: ['ssh-ed25519 AAAAserver'],
+  isReusable: false,
   token: 'token',
   processName: 'umpire-3c6f0d2b',
 });
@@ -163,7 +164,8 @@ export const LOGIN_TABLES: readonly Table[] = [
       ['sshd does not print its settings', ends(1, 'cannot be read'), fails('sshd')],
       ['sshd has no Ed25519 key', ends(1, 'as a HostKey'), sshd({ hostkey: '/etc/ssh/ssh_host_rsa_key' })],
       ['sshd does not let root log in', ends(1, 'PermitRootLogin'), sshd({ permitrootlogin: 'no' })],
-      ['the service rejects the host', ends(1, ''), fails('ssh')],
+      ['the service rejects the line', ends(1, ''), fails('ssh', '* check')],
+      ['the service rejects the host', ends(1, ''), fails('ssh', '* enrol *')],
       [
         'the key in the answer was exchanged',
         ends(1, 'not from Umpire'),

@@ -1,0 +1,181 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { AuditStore } from '../../audit/audit.store.ts';
+import { CustomersStore } from '../../customers/customers.store.ts';
+import { THE_SERVICE } from '../../kernel/actor.ts';
+import { EVERYTHING } from '../../kernel/scope.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import type { Endpoint } from '../../platform/config/tunnel-config.ts';
+import { randomUUIDv7 } from '../../platform/crypto/random.ts';
+import { retryIfDuplicate } from '../../platform/database/constraint.ts';
+import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
+import type { Answer } from '../../platform/tunnel/listener/messages.ts';
+import type { LiveTunnels } from '../../platform/tunnel/live-tunnels.ts';
+import type { InvitedHost } from '../../platform/tunnel/serve-listener.ts';
+import { HostsStore } from '../hosts/hosts.store.ts';
+import type { SshCredential } from '../hosts/ssh-credential.entity.ts';
+import { SshCredentials } from '../hosts/ssh-credentials.ts';
+import { knownHosts } from './enrolment-texts.ts';
+import { InvitationsStore } from './invitations.store.ts';
+import {
+  flawOfKey,
+  flawOfLine,
+  flawOfOwners,
+  isApproved,
+  isFurtherHost,
+  isReusable,
+  isSameHost,
+  spendsLine,
+  type HostReport,
+} from './rules/enrolment.ts';
+import { keysIn, TunnelKeys } from './tunnel-keys.ts';
+import { calling, type InvitationLine, type Tunnel } from './tunnel.entity.ts';
+import { TunnelsStore } from './tunnels.store.ts';
+
+const AS_SERVICE = { scope: EVERYTHING, actor: THE_SERVICE };
+
+export const WITHDRAWN = 'This invitation no longer exists.';
+const STILL_UNUSED = 'It had called in before, so this line is still unused. Run it on a node that has not.';
+const REGISTERED = [
+  'Umpire already has a host with this SSH host key.',
+  'If this host is a clone of that one, it needs SSH host keys of its own.',
+];
+
+/** Whoever holds a reusable line may be a stranger, so its answers name no customer. */
+const waits = (hostname: string): string =>
+  `${hostname} has called in. Its cluster stays as it is until your provider approves it.`;
+
+const accepted = (...lines: readonly string[]): Answer => ({ ok: true, text: lines.join('\n') });
+const unchanged = (...notes: readonly string[]): Answer => accepted('unchanged', ...notes, 'Nothing was changed.');
+
+interface Call {
+  readonly host: InvitedHost;
+  readonly report: HostReport;
+  /** The present address of the tunnel server. */
+  readonly server: Endpoint;
+  readonly live: LiveTunnels;
+}
+
+/** What is on record about a host that calls. */
+interface Known {
+  readonly enrolled: Tunnel | null;
+  /** Whether it has a tunnel that works, and has used a reusable line. It is then left as it is. */
+  readonly isSetUp: boolean;
+  /** See `flawOfOwners`. */
+  readonly owners: readonly (string | null)[];
+  /** Why it cannot enrol. */
+  readonly flaw: string | null;
+}
+
+/** Gives a host that has run a line its tunnel, or refuses it. */
+@Injectable()
+export class RecordEnrolment {
+  constructor(
+    private readonly database: Database,
+    private readonly tunnels: TunnelsStore,
+    private readonly invitations: InvitationsStore,
+    private readonly keys: TunnelKeys,
+    private readonly hosts: HostsStore,
+    private readonly credentials: SshCredentials,
+    private readonly customers: CustomersStore,
+    private readonly audit: AuditStore,
+    @Inject(CLOCK) private readonly clock: Clock,
+  ) {}
+
+  /** Why this host cannot use the line, as far as its key tells; null if it can. */
+  async check({ fingerprint }: InvitedHost, line: InvitationLine): Promise<string | null> {
+    const { read } = this.database;
+    const owners = await this.hosts.ownersOfKeys(read, [fingerprint]);
+    // A registered host may need nothing, and is then not refused.
+    const mayBeSetUp = isReusable(line) && owners.length > 0;
+    const flaw = mayBeSetUp ? null : flawOfLine(line, await this.tunnels.withKey(read, fingerprint), this.clock.now());
+    return flaw ?? flawOfOwners(line, owners);
+  }
+
+  async run(call: Call, line: InvitationLine): Promise<Answer> {
+    const { enrolled, isSetUp, owners, flaw } = await this.lookUp(this.database.read, call, line);
+    // A management tool runs the line again and again, also on nodes that Umpire reaches in another way, and after it has expired.
+    if (isSetUp && isApproved(enrolled)) return unchanged(`${call.report.hostname} is already set up.`);
+    if (isReusable(line) && !enrolled && owners.length > 0 && flawOfOwners(line, owners) === null)
+      return unchanged(...REGISTERED);
+    if (flaw !== null) return { ok: false, text: flaw };
+    const credential = await this.credentials.ofCustomer(AS_SERVICE, line.customerId, 'root');
+    return retryIfDuplicate(() => this.database.write((tx) => this.enrol(tx, call, line.tokenHash, credential)));
+  }
+
+  private async lookUp(session: Session, { host, report, live }: Call, line: InvitationLine): Promise<Known> {
+    const stored = await this.tunnels.withKey(session, host.fingerprint);
+    const enrolled = stored && {
+      ...stored,
+      wasUsed: stored.wasUsed || (await this.tunnels.isInUse(session, stored.id)),
+    };
+    // With keys that it has not proven, a stranger could ask whose hosts they are.
+    const keys = [host.fingerprint, ...(isReusable(line) ? [] : report.hostKeys)];
+    const owners = await this.hosts.ownersOfKeys(session, keys);
+    const isConnected = enrolled !== null && live.stateOf(enrolled.id) !== 'absent';
+    const flaw =
+      flawOfLine(line, enrolled, this.clock.now()) ??
+      flawOfOwners(line, owners) ??
+      flawOfKey(line, enrolled, report, isConnected);
+    const works = isConnected && isSameHost(line, enrolled, report) && enrolled.reading?.cluster !== null;
+    return { enrolled, isSetUp: isReusable(line) && works, owners, flaw };
+  }
+
+  /** Spends the token in the transaction that records the key. */
+  private async enrol(tx: Transaction, call: Call, tokenHash: string, credential: SshCredential): Promise<Answer> {
+    const line = await this.invitations.holdLine(tx, tokenHash);
+    if (!line) return { ok: false, text: WITHDRAWN };
+    const { enrolled, isSetUp, flaw } = await this.lookUp(tx, call, line);
+    if (flaw !== null) return { ok: false, text: flaw };
+    const { customerId, invitationId } = line;
+    const { hostname, address, sshPort } = call.report;
+    const { fingerprint, remoteAddress } = call.host;
+    const id = enrolled?.id ?? randomUUIDv7();
+    // Before the commit, because a tunnel from an earlier line may be connected already, or call at any moment.
+    if (!isSetUp) call.live.beginSetup(id);
+    const waitsUntil = isReusable(line) && !isApproved(enrolled) ? line.expiresAt : null;
+    const invited = { invitationId, outsideAddress: withoutMapping(remoteAddress), waitsUntil };
+    const setUp = {
+      hostname,
+      address,
+      sshPort,
+      credentialId: credential.id,
+      enrolledAt: this.clock.now(),
+      reading: null,
+      ...calling(line.server ?? call.server),
+    };
+    if (enrolled)
+      await this.tunnels.update(tx, id, { ...invited, ...(!isSetUp && setUp), version: enrolled.version + 1 });
+    else
+      await this.tunnels.insert(tx, { ...invited, ...setUp, id, customerId, fingerprint, wasUsed: false, version: 1 });
+    const notes = await this.spend(tx, line, id, enrolled, hostname);
+    const data = { tunnelId: id, invitationId, name: hostname, fingerprint, remoteAddress };
+    if (!isSetUp || isFurtherHost(line, enrolled))
+      await this.audit.record(tx, THE_SERVICE, customerId, { kind: 'tunnel.enrolled', data });
+    if (isSetUp) return unchanged(...notes);
+    // The script has those of the day on which the invitation was made.
+    const serverKeys = keysIn(await this.keys.all(tx)).map(({ publicKey }) => publicKey);
+    return accepted(id, credential.publicKey, knownHosts(serverKeys), ...notes);
+  }
+
+  /** @returns what the person at the node is told */
+  private async spend(
+    tx: Transaction,
+    line: InvitationLine,
+    tunnelId: string,
+    enrolled: Tunnel | null,
+    hostname: string,
+  ): Promise<string[]> {
+    if (isReusable(line)) {
+      if (isFurtherHost(line, enrolled)) await this.invitations.countHost(tx, line);
+      return [isApproved(enrolled) ? `${hostname} has called in again.` : waits(hostname)];
+    }
+    const isSpent = line.tunnelId !== null || spendsLine(line, enrolled);
+    if (isSpent) await this.invitations.spendLine(tx, line.tokenHash, tunnelId);
+    const customer = await this.customers.find(tx, EVERYTHING, line.customerId);
+    return [`${hostname} has called in for the customer "${customer?.name}".`, ...(isSpent ? [] : [STILL_UNUSED])];
+  }
+}
+
+/** A listener on both kinds of address sees an IPv4 caller as `::ffff:192.0.2.1`. */
+const withoutMapping = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/, '');

@@ -1,0 +1,95 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { HostWork, type Visit } from '../../changes/engine/hosts/host-work.ts';
+import { readCluster } from '../../inventory/clusters/read-cluster.ts';
+import type { ListedCluster } from '../../inventory/clusters/rules/discovery.ts';
+import { hostFailure } from '../../inventory/hosts/host-session.ts';
+import { Installation } from '../../inventory/hosts/installation.ts';
+import { asEnrolled } from '../../inventory/tunnels/enrolled-host.ts';
+import type { ClaimedCluster } from '../../inventory/tunnels/rules/host-reading.ts';
+import type { Tunnel } from '../../inventory/tunnels/tunnel.entity.ts';
+import { TunnelsStore } from '../../inventory/tunnels/tunnels.store.ts';
+import { fail } from '../../kernel/finding.ts';
+import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
+import type { Clock } from '../../kernel/time.ts';
+import { CLOCK } from '../../platform/clock/clock.ts';
+import { Loops } from '../../platform/clock/loops.ts';
+import { Database } from '../../platform/database/database.ts';
+import { isReadingDue } from './rules/state.ts';
+import { WaitingClusters, type WaitingCluster, type WaitingTunnel } from './waiting-clusters.ts';
+
+const HOSTS_AT_ONCE = 16;
+/** A stranger's host can say anything, and it is stored and shown. */
+const MAX_NAME_LENGTH = 100;
+const MAX_KEYS = 16;
+const MAX_FINDINGS = 3;
+
+const claimIn = ({ name, self, nodes }: ListedCluster): ClaimedCluster => ({
+  name: name.slice(0, MAX_NAME_LENGTH),
+  self,
+  nodes: nodes.map((node) => ({
+    nodeId: node.nodeId,
+    name: node.name?.slice(0, MAX_NAME_LENGTH) ?? null,
+    hostKeys: node.hostKeys.slice(0, MAX_KEYS),
+  })),
+});
+
+/** The hosts of which a reading could change something. */
+const undecidedIn = (clusters: readonly WaitingCluster[]): WaitingTunnel[] =>
+  clusters
+    .filter(({ canOnboard, state }) => !canOnboard && state !== 'running')
+    .flatMap(({ hosts }) => hosts.filter(({ isConnected }) => isConnected));
+
+/** Asks the hosts that wait about their clusters. It changes nothing on them, and tells them nothing. */
+@Injectable()
+export class ReadWaitingHosts {
+  constructor(
+    private readonly database: Database,
+    private readonly waiting: WaitingClusters,
+    private readonly tunnels: TunnelsStore,
+    private readonly work: HostWork,
+    private readonly installation: Installation,
+    @Inject(CLOCK) private readonly clock: Clock,
+    loops: Loops,
+  ) {
+    loops.add('read-waiting-hosts', (signal) => this.readDue(signal));
+  }
+
+  /** Reads those whose cluster cannot be onboarded yet, whether that is due or not. */
+  async now(scope: Scope): Promise<void> {
+    await this.read('check-waiting', undecidedIn(await this.waiting.all(scope)), new AbortController().signal);
+  }
+
+  private async readDue(stop: AbortSignal): Promise<void> {
+    const clusters = await this.waiting.all(EVERYTHING);
+    const hosts = Map.groupBy(
+      clusters.flatMap((cluster) => cluster.hosts),
+      ({ customerId }) => customerId,
+    );
+    const lastCallAt = ({ customerId }: Tunnel): number =>
+      Math.max(...(hosts.get(customerId) ?? []).map(({ enrolledAt }) => enrolledAt));
+    const due = undecidedIn(clusters).filter((host) => isReadingDue(host, lastCallAt(host), this.clock.now()));
+    await this.read('read-waiting', due, stop);
+  }
+
+  private async read(lease: string, hosts: readonly Tunnel[], stop: AbortSignal): Promise<void> {
+    if (hosts.length === 0) return;
+    await this.work.run(lease, await this.installation.id(), stop, async (visit, ended) => {
+      const queue = hosts.values();
+      const takeHosts = async (): Promise<void> => {
+        for (const host of queue) await this.readOne(visit, host, ended);
+      };
+      await Promise.all(Array.from({ length: HOSTS_AT_ONCE }, takeHosts));
+    });
+  }
+
+  private async readOne(visit: Visit, host: Tunnel, ended: AbortSignal): Promise<void> {
+    const at = this.clock.now();
+    const listed = await visit(asEnrolled(host), (session) => readCluster(session, host.address, host.sshPort)).catch(
+      (thrown: unknown) => (ended.throwIfAborted(), fail(hostFailure(thrown))),
+    );
+    const reading = listed.ok
+      ? { at, cluster: claimIn(listed.value), findings: [] }
+      : { at, cluster: null, findings: listed.findings.slice(0, MAX_FINDINGS) };
+    await this.database.write((tx) => this.tunnels.update(tx, host.id, { reading }));
+  }
+}

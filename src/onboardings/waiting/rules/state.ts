@@ -1,0 +1,58 @@
+import { hasElapsed } from '../../../kernel/clock-change.ts';
+import { error, warning, type Finding } from '../../../kernel/finding.ts';
+import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
+import type { Stage } from '../../rules/stage.ts';
+import { isComplete, type Group, type WaitingHost } from './groups.ts';
+
+export const WAITING_STATES = ['reading', 'incomplete', 'held', 'blocked', 'ready', 'running'] as const;
+
+export interface Evaluation {
+  readonly state: (typeof WAITING_STATES)[number];
+  /** Whether an onboarding may begin, or try again. */
+  readonly canOnboard: boolean;
+  readonly findings: readonly Finding[];
+}
+
+/** How far the last onboarding of the cluster has come. */
+export interface Attempt {
+  readonly stage: Stage;
+  readonly findings: readonly Finding[];
+}
+
+const REREAD_MS = 15 * MINUTE_MS;
+
+const failuresOf = ({ hostname, isConnected, reading }: WaitingHost): Finding[] =>
+  isConnected
+    ? (reading?.findings ?? []).map((finding) => ({ ...finding, subject: hostname }))
+    : [error('tunnel_absent', hostname)];
+
+/** Such a node cannot be confirmed, even if it calls in. */
+const unseenIn = ({ hosts: [first], members }: Group<WaitingHost>): Finding[] =>
+  members
+    .filter(({ host, seenKeys }) => host === null && seenKeys.length === 0)
+    .map(({ name }) => warning('waiting_node_not_seen', name, { member: first.hostname }));
+
+export const evaluateGroup = (group: Group<WaitingHost>, hold: Finding | null, attempt: Attempt | null): Evaluation => {
+  const cannot = (state: Evaluation['state'], findings: readonly Finding[] = []): Evaluation => ({
+    state,
+    canOnboard: false,
+    findings,
+  });
+  if (attempt?.stage === 'running' || attempt?.stage === 'preparing') return cannot('running');
+  if (hold) return cannot('held', [hold]);
+  const failures = group.hosts.flatMap(failuresOf);
+  if (failures.length > 0) return cannot('blocked', failures);
+  if (group.name === null) return cannot('reading');
+  if (!isComplete(group)) return cannot('incomplete', unseenIn(group));
+  const isBlocked = attempt?.stage === 'blocked' || attempt?.stage === 'access';
+  return { state: isBlocked ? 'blocked' : 'ready', canOnboard: true, findings: isBlocked ? attempt.findings : [] };
+};
+
+/**
+ * For a host whose cluster cannot be onboarded yet. Its peer may have been off when it was read.
+ * @param lastCallAt when the last host of its customer enrolled
+ */
+export const isReadingDue = ({ reading }: WaitingHost, lastCallAt: number, now: Instant): boolean =>
+  !reading ||
+  reading.at < Math.min(lastCallAt, now) ||
+  hasElapsed(reading.at, reading.cluster ? REREAD_MS : MINUTE_MS, now);

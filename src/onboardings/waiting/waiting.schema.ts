@@ -1,0 +1,52 @@
+import { z } from 'zod';
+import { iso } from '../../kernel/time.ts';
+import { resource } from '../../platform/http/resource.ts';
+import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
+import { WAITING_STATES } from './rules/state.ts';
+import type { WaitingCluster } from './waiting-clusters.ts';
+
+export const waitingQuery = z.strictObject({ customerId: uuid.optional() });
+
+const state = z
+  .enum(WAITING_STATES)
+  .describe(
+    [
+      '`reading`: Umpire has not asked the host yet.',
+      '`incomplete`: a node has not called in.',
+      '`held`: it conflicts with another cluster, and is never approved with the others.',
+      '`blocked`: a host cannot be read, or the last plan or job has failed.',
+      '`ready`: it waits for a person. `running`: its job runs.',
+    ].join(' '),
+  );
+
+const waitingNode = resource('WaitingNode', {
+  name: z.string(),
+  tunnelId: uuid.nullable().describe('null if it has not called in, or its peers do not confirm it.'),
+  address: z.string().nullable().describe('Its own main address, as it has reported it.'),
+  outsideAddress: z.string().nullable().describe('Where it has called from.'),
+});
+
+const waitingCluster = resource('WaitingCluster', {
+  id: uuid.describe('Give it to `onboardings.create` as `waitingClusterId`.'),
+  customerId: uuid,
+  name: z.string().nullable().describe('As its hosts report it; null until one has been read.'),
+  state,
+  canOnboard: z.boolean().describe('Whether `onboardings.create` accepts it now.'),
+  nodes: z.array(waitingNode),
+  findings: z.array(findingSchema),
+  clusterId: uuid.nullable().describe('Set once an onboarding has registered it for its plan.'),
+  expiresAt: time.describe('When its hosts are dropped, unless it has been approved.'),
+});
+
+export const waitingListSchema = z.object({ items: z.array(waitingCluster) }).meta({ id: 'WaitingClusters' });
+
+export const presentWaiting = ({ members, hosts: _, expiresAt, ...rest }: WaitingCluster) => ({
+  ...rest,
+  nodes: members.map(({ name, host }) => ({
+    name,
+    tunnelId: host?.id ?? null,
+    address: host?.address ?? null,
+    outsideAddress: host?.outsideAddress ?? null,
+  })),
+  expiresAt: iso(expiresAt),
+});

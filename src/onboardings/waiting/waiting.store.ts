@@ -1,0 +1,17 @@
+import { Injectable } from '@nestjs/common';
+import type { Session } from '../../platform/database/database.ts';
+import { plainRows } from '../../platform/database/plain-rows.ts';
+import type { RecordedNode } from './rules/holds.ts';
+
+const NODES = `SELECT c.id AS "clusterId", c.name AS "clusterName", c.state, n.via, k.fingerprint
+  FROM clusters c JOIN nodes n ON n.cluster_id = c.id JOIN host_keys k ON k.id = n.host_key_id WHERE c.customer_id = ?`;
+
+export type NodeOnRecord = RecordedNode & { readonly state: 'registered' | 'onboarded' };
+
+@Injectable()
+export class WaitingStore {
+  /** Callers have checked the scope. */
+  nodesOf(session: Session, customerId: string): Promise<NodeOnRecord[]> {
+    return plainRows<{ [Field in keyof NodeOnRecord]: NodeOnRecord[Field] }>(session, NODES, [customerId]);
+  }
+}
