@@ -82,14 +82,31 @@ export const unseenHosts: CauseRule = (facts) => {
   const isCalling =
     facts.nodes.some(({ isTunnelOpen }) => isTunnelOpen) ||
     findingsOf(facts, 'node_unreachable').some(({ params }) => 'calls' in params);
-  if (isSilent(facts) && !isCalling && (routed.length === 0 || has(facts, 'cluster_absent_at_arbiter')))
+  const renumbered = nodesWith(facts, 'client_at_new_address');
+  if (
+    isSilent(facts) &&
+    !isCalling &&
+    renumbered.length === 0 &&
+    (routed.length === 0 || has(facts, 'cluster_absent_at_arbiter'))
+  )
     return [silentSite(facts)];
   const key = KEYS.access(facts.id);
-  const changed = unreachableBecause(facts, (code) => code === 'host_key_mismatch');
+  const changed = without(
+    unreachableBecause(facts, (code) => code === 'host_key_mismatch'),
+    renumbered,
+  );
   const refusing = unreachableBecause(facts, (code) => code === 'ssh_authentication_failed');
   const contested = unreachableBecause(facts, (code) => code === 'tunnel_contested');
   const gated = unreachableBecause(facts, isGateFailure);
-  const explained = [...routed, ...gated, ...contested, ...changed, ...refusing, ...nodesWith(facts, 'node_offline')];
+  const explained = [
+    ...routed,
+    ...gated,
+    ...contested,
+    ...changed,
+    ...refusing,
+    ...renumbered,
+    ...nodesWith(facts, 'node_offline'),
+  ];
   const closed = without(
     unreachableBecause(facts, (code) => code === 'ssh_connection_refused'),
     explained,

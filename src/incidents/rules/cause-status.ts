@@ -6,8 +6,12 @@ import type { CauseStatus } from './review.ts';
 const BLIND: readonly Meaning[] = ['unknown', 'voted_but_unseen', 'votes_unknown', 'votes_unaffected'];
 
 /** A cluster whose own tunnels stay away must not keep the incident of the tunnel server open. */
-const mayHide = (key: string, assessment: Assessment): boolean =>
-  key === KEYS.tunnels ? isAboutUmpire(assessment.key) : BLIND.includes(assessment.meaning);
+const mayHide = (key: string, assessment: Assessment): boolean => {
+  if (key === KEYS.tunnels) return isAboutUmpire(assessment.key);
+  // New addresses explain why the nodes have seemed to be away, but not whether they have their quorum again.
+  if (assessment.causes[0]?.code === 'renumbered' && !key.startsWith(KEYS.quorum(''))) return false;
+  return BLIND.includes(assessment.meaning);
+};
 
 /** What the assessment of one cluster or arbiter says about the cause with this key. */
 export const statusIn = (key: string, assessment: Assessment | null): CauseStatus => {

@@ -8,21 +8,29 @@ import {
   addressOf,
   faults,
   readingOfNode,
+  unchangedFor,
   unreachable,
+  withClient,
   withClients,
   withQuorum,
   world,
   type Fault,
 } from '../votes/rules/worlds.ts';
 
-const causesOf = (views: ClusterViews): string[] => {
+const causesOf = (views: ClusterViews, isTunnelOpen = false): string[] => {
   const vote = voteState(views);
   const assessment = assessCluster({
     id: 'c1',
     name: 'duo',
     kind: 'corosync',
     customer: { id: 'k1', name: 'Acme' },
-    nodes: [1, 2].map((id) => ({ subject: addressOf(id), name: `duo-${id}`, isRefused: false, login: null })),
+    nodes: [1, 2].map((id) => ({
+      subject: addressOf(id),
+      name: `duo-${id}`,
+      isTunnelOpen,
+      isRefused: false,
+      login: null,
+    })),
     arbiter: { id: 'a1', name: 'fra-1' },
     qnetd: { port: 5410, unit: 'umpire-qnetd@5410.service' },
     vote: { ...vote, arbiterVote: vote.arbiter.vote },
@@ -134,5 +142,32 @@ describe('a node that was last read while its corosync was starting', () => {
   it('proves it without that vote', () => {
     const views = world({ nodeCount: 2, down: [1], disconnected: [2] });
     expect(voteState(peerStopped(withEarlyView(views))).state).toBe('lost');
+  });
+});
+
+describe('nodes that are no longer where Umpire knows them', () => {
+  const failing = (id: number, code: string): Fault =>
+    faults(unreachable(id), withNode(id, { unreachable: anyError(code, addressOf(id), 'No login.') }));
+  const movedTo = (id: number, code = 'ssh_unreachable'): Fault =>
+    faults(failing(id, code), withClient(id, { address: `10.88.0.${id}` }));
+
+  it.each<[string, Fault[], string[]]>([
+    ['one is renumbered', [movedTo(2)], ['renumbered duo-2']],
+    ['both are', [movedTo(1), movedTo(2)], ['renumbered duo-1 duo-2']],
+    ['another host has the old address', [movedTo(2, 'host_key_mismatch')], ['renumbered duo-2']],
+  ])('have one cause if %s', (_what, list, causes) => {
+    expect(causesOf(faults(...list)(HEALTHY))).toEqual(causes);
+  });
+
+  it('do not hide a client that is certain to be a stranger', () => {
+    const stranger = faults(withClient(1, { address: '10.66.6.6' }), readingOfNode(1, 'device', 'down'));
+    const causes = causesOf(faults(movedTo(2), stranger, unchangedFor(0))(HEALTHY));
+    expect(causes).toContain('unknown_client');
+    expect(causes).not.toContain('renumbered duo-2');
+  });
+
+  it('are no silent site if both refuse the login through open tunnels', () => {
+    const refusing = faults(...[1, 2].map((id) => failing(id, 'ssh_connection_refused')))(HEALTHY);
+    expect(causesOf(refusing, true)).toEqual(['tunnel_misses_sshd duo-1 duo-2']);
   });
 });

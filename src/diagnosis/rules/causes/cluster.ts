@@ -18,6 +18,7 @@ export const CLUSTER = {
   },
   renumbered: {
     allowance: 'none',
+    traits: ['doneByHand'],
     en: ({ hosts, isPlural, detail }) => ({
       what: `${isPlural ? `Do ${hosts} have new addresses` : `Does ${hosts} have a new address`}? Umpire gets no answer at the old ${isPlural ? 'ones' : 'one'}, and the arbiter is called from ${detail}.`,
       next: 'If so, let Umpire catch up with the change. If not, somebody else has a certificate of the cluster, and can take the vote away: find out who is there.',
