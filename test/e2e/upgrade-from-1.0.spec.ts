@@ -187,6 +187,18 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     expect(await conformance()).toMatchObject([CONFORMANT, ...NAMES.map(() => ({ ...CONFORMANT, due: [] }))]);
   });
 
+  it('moves the tunnels of 1.0.0 to another name and port', async () => {
+    const calling = lab.cluster('dental').nodes;
+    const address = 'votes.new.example:8443';
+    for (const node of calling) await node.run(`echo '${server.address} votes.new.example' >>/etc/hosts`);
+    expect(await umpire(`install --tunnel-address ${address}`)).toContain(`still call ${server.address}`);
+    expect(await umpire('status || :')).toMatch(/dental-pve.*tunnels_use_old_address/);
+    await expect.poll(() => umpire('tunnels move --yes || :'), SOON).toContain(`Every node calls ${address}`);
+    await run('systemctl restart umpire');
+    await expect.poll(async () => (await umpire('tunnels')).match(/connected/g)?.length, SOON).toBe(2);
+    expect(await run('ss -Hltn sport = :443')).toBe('');
+  });
+
   it('still reaches both receivers when something breaks', async () => {
     const [mails, posts] = [mail.seen.length, webhook.seen.length];
     await lab.host('dental-2').run('systemctl stop corosync-qdevice');
