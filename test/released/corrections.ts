@@ -10,7 +10,7 @@ const CORRECTIONS: readonly Correction[] = [
   { difference: /^GET \/healthz: body\.version was /, reason: 'Each release has its own version.' },
   {
     difference:
-      /^GET \/v1\/restrictions\/draft: body\.scripts(\[\d+\]\.(sha256|name) was | had 28 entries and has 30$)/,
+      /^GET \/v1\/restrictions\/draft: body\.scripts(\[\d+\]\.(sha256|name) was | had 28 entries and has 31$)/,
     reason: 'Each release has its own routine scripts.',
   },
   {
