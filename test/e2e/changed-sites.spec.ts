@@ -1,10 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Diagnosis } from '../../src/diagnosis/rules/diagnosis.ts';
 import { IN_A_SHELL, User } from '../cli/user.ts';
+import { haStateOn, startHa } from '../lab/ha.ts';
 import type { LabHost } from '../lab/host.ts';
 import { ARBITER_ADDRESS } from '../lab/plan.ts';
 import { prepareStockArbiter } from '../lab/stock-flow.ts';
 import { nextVersionOf } from '../lab/upgrade.ts';
+import { END_SSH_SESSIONS } from './fault-table/fault.ts';
 import { shortenDelays } from './fault-table/fleet.ts';
 import { Inventory } from './inventory.ts';
 import { removeDevice, setUpStockDevice } from './life/events.ts';
@@ -233,6 +235,22 @@ describeWorld('A site that somebody else changes', OPTIONS, (world) => {
       expect(codesOf(await operator.refusal('start-device'))).toEqual(['device_start_refused']);
       await follow(diagnosis);
       await untilWell(operator);
+    });
+
+    it('gets no command for frozen guests while their node is online (invariant 40)', IN_TURN, async () => {
+      const { cluster, id } = operatorOf('pve');
+      const { host } = cluster.last;
+      await startHa(cluster.hosts);
+      await cluster.first.run('ha-manager crm-command disarm-ha freeze');
+      await vi.waitFor(async () => expect(await haStateOn(cluster.first)).toBe('disarmed'), PATIENCE);
+      await host.run(`systemctl stop pve-cluster; ${END_SSH_SESSIONS}`);
+      const frozen = await vi.waitFor(async () => {
+        const { findings } = await world().client.vote(id);
+        expect(codesOf(findings)).toEqual(expect.arrayContaining(['guests_frozen', 'node_unreachable']));
+        return findings.find(({ code }) => code === 'guests_frozen');
+      }, PATIENCE);
+      expect(frozen?.message).not.toContain('ha-manager');
+      await host.run('systemctl start pve-cluster');
     });
   });
 });

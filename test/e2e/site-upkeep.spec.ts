@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Diagnosis, WhatIf } from '../../client/umpire.ts';
@@ -8,6 +9,7 @@ import { launchBrowser, Visitor } from '../browser/browser.ts';
 import { User } from '../cli/user.ts';
 import { command } from '../lab/command.ts';
 import type { LabHost } from '../lab/host.ts';
+import { Signer } from '../unit/corosync/gate/signer.ts';
 import { untilVoted } from './arbiter-life.ts';
 import { LivingCluster } from './life/living-cluster.ts';
 import { TOKEN } from './service.ts';
@@ -15,6 +17,7 @@ import { TUNNELS_ON } from './site-access.ts';
 import { PATIENTLY } from './site-customer.ts';
 import { describeWorld, watched } from './world.ts';
 
+const THOROUGH = { tags: ['thorough'], timeout: 900_000 };
 const PORT = 5410;
 const KEYS = '/etc/pve/priv/authorized_keys';
 const ROOT_KEYS = '/root/.ssh/authorized_keys';
@@ -226,6 +229,31 @@ describeWorld('A site that is patched and repaired', { env: TUNNELS_ON, isolatio
     await watched(world(), ['acme'], () => umpire(0, ...printed.split(' '), '--yes'), { nodes });
     expect(await qnetdPid()).not.toBe(before);
     await expect.poll(status, PATIENTLY).not.toContain('old program');
+    await untilOk();
+  });
+
+  it('offers to lift the restriction before it invites the successor of a dead node', THOROUGH, async () => {
+    const { keyFile } = new Signer(user.home, 'operator');
+    const restrict = (...words: string[]) => umpire(0, 'restrict', 'office', '--key', keyFile, '--yes', ...words);
+    const dead = acme.last;
+    // Umpire has the lab's key for the arbiter, so that must not open the nodes.
+    const labKey = (await readFile(`${world().lab.privateKey}.pub`, 'utf8')).split(' ')[1];
+    await acme.first.run(`others=$(grep -vF '${labKey}' ${KEYS}) && echo "$others" >${KEYS}`);
+    await restrict();
+    await umpire(0, 'window', '--customer', 'ACME', '--key', keyFile, '--yes');
+    await acme.powerOff(dead);
+    await expect
+      .poll(() => user.run('reconcile', 'office', '--dead', dead.host.name, '--yes'), PATIENTLY)
+      .toMatchObject({ exitCode: 0 });
+    await acme.remove(dead);
+    await acme.reinstall(dead);
+    await acme.add(dead);
+
+    await expect.poll(diagnosis, PATIENTLY).toMatchObject({ cause: 'node_not_invited' });
+    expect((await diagnosis())?.action?.command).toBe('umpire restrict ACME/office --lift');
+    await umpire(0, 'restrict', 'ACME/office', '--lift', '--yes');
+    await followInvitation(dead.host);
+    await restrict();
     await untilOk();
   });
 });
