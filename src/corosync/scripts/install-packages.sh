@@ -3,7 +3,12 @@
 # RECORD.brought records what apt planned to install, for a repeated run or an undo. Anything else installed meanwhile is not ours.
 record=$1.brought
 shift
-export DEBIAN_FRONTEND=noninteractive LC_ALL=C
+export DEBIAN_FRONTEND=noninteractive LC_ALL=C UMPIRE_INSTALLS=yes
+# Another job has installed them since this one was planned. The empty record keeps an undo of that job from removing them.
+# shellcheck disable=SC2016 # the braces are dpkg-query's, not the shell's
+if [ ! -e "$record" ] && [ "$(dpkg-query -W -f '${db:Status-Status}\n' "$@" 2>/dev/null | grep -cx installed)" = $# ]; then
+  mkdir -p "$(dirname "$record")" && : >"$record" && exit 0
+fi
 # This fails if any one repository does, as Proxmox VE's enterprise repository does without a subscription. The others are updated anyway.
 failure='apt-get cannot tell what it would install'
 apt-get -q -o DPkg::Lock::Timeout=30 update >&2 || failure='apt-get update failed, and the packages are not in the lists that it has'

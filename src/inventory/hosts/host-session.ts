@@ -5,6 +5,7 @@ import type { HostConnections } from '../../platform/ssh/host-connections.ts';
 import { SshFailure } from '../../platform/ssh/ssh-failure.ts';
 import type { FinishedCommand, SshConnection } from '../../platform/ssh/ssh.ts';
 import type { Payload, Script } from '../../platform/ssh/script.ts';
+import type { ChangeTurns } from './change-turns.ts';
 
 /** A host, or a script on it, refused. The finding says why. */
 export class HostRefusal extends Error {
@@ -22,6 +23,8 @@ export interface ChangeGuard {
   readonly fence: number;
   /** Called just before a change. Throws if the lease is lost or all work is frozen. */
   check(): Promise<void>;
+  /** For a host that many jobs change at once. */
+  readonly turns?: ChangeTurns;
 }
 
 /** The id of this installation of the service, which hosts record for every check and change. */
@@ -92,11 +95,14 @@ export class HostSession {
     const { guard } = this;
     if (!guard) throw new Error(`no lease to change ${this.subject}`);
     const fenced = [guard.subject, String(guard.fence), this.installation, ...args];
-    return this.run(script, async (connection) => {
-      // Checked last, because a login may take seconds.
+    const send = async (connection: SshConnection): Promise<FinishedCommand> => {
+      // Checked last, because a login and the wait for a turn may take seconds.
       await guard.check();
       return connection.script(script, fenced, { timeoutMs, payload, signal: this.signal });
-    });
+    };
+    const { turns } = guard;
+    const isLong = timeoutMs > CHANGE_MS;
+    return this.run(script, turns ? (connection) => turns.run(isLong, this.signal, () => send(connection)) : send);
   }
 
   /** A login from before a restriction was lifted still asks for the gate. Nothing has run then, so a new login tries again. */

@@ -8,6 +8,8 @@ export const JOBS: Worlds = {
   refusals: { clusters: ['duo:2', 'trio:3', 'other:2'], arbiter: 'stock', minutes: 13 },
   'before-adoption': { clusters: ['duo:2', 'pair:2'], arbiter: 'stock', minutes: 3 },
   'real-files': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 3 },
+  'first-onboardings': { clusters: ['duo:2'], arbiter: 'bare', minutes: 2 },
+  'third-node': { clusters: ['life:3:pve'], arbiter: 'fresh', minutes: 3 },
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare', minutes: 6 },
   records: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 6 },
   safeguards: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 6, isQuick: true },

@@ -11,6 +11,7 @@ import type { GatedNode } from '../run/step-gates.ts';
 import { FreezeWatch } from '../../freeze/freeze-watch.ts';
 import type { Plan } from '../../rules/jobs/plan.ts';
 import { placeOf, type InstancePlace } from '../../../corosync/qnetd/instance-place.ts';
+import { ChangeTurns } from '../../../inventory/hosts/change-turns.ts';
 import { HostSession, type ChangeGuard } from '../../../inventory/hosts/host-session.ts';
 import { Installation } from '../../../inventory/hosts/installation.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
@@ -32,6 +33,9 @@ export interface OpenSessions extends AsyncDisposable {
 /** Opens the hosts of a job for changes that are guarded by its lease and recorded in its transcript. */
 @Injectable()
 export class JobSessions {
+  /** By the address of an arbiter, so that a new host does not wait for the one that it replaces. */
+  private readonly turns = new Map<string, ChangeTurns>();
+
   constructor(
     private readonly shelf: ConnectionShelf,
     private readonly transcriber: Transcriber,
@@ -60,8 +64,12 @@ export class JobSessions {
     signal.addEventListener('abort', () => void connections.hosts.closeAll(), { once: true });
     const guard = guardUnder(keeper, this.tools.database, this.freezes);
     const addressOf = (hostId: string): string => hosts.find((host) => host.id === hostId)?.address ?? hostId;
+    const arbiterIds = [target.arbiter.id, target.nextArbiter?.id];
+    const guardOf = (hostId: string): ChangeGuard =>
+      arbiterIds.includes(hostId) ? { ...guard, turns: this.turnsAt(addressOf(hostId)) } : guard;
     return {
-      of: (hostId) => new HostSession(hostId, addressOf(hostId), connections.hosts, guard, signal, installation),
+      of: (hostId) =>
+        new HostSession(hostId, addressOf(hostId), connections.hosts, guardOf(hostId), signal, installation),
       nodes,
       instanceId: target.instance.id,
       qnetd: placeOf(target.instance),
@@ -72,6 +80,12 @@ export class JobSessions {
         await connections.hosts.closeAll();
       },
     };
+  }
+
+  private turnsAt(address: string): ChangeTurns {
+    const turns = this.turns.get(address) ?? new ChangeTurns();
+    this.turns.set(address, turns);
+    return turns;
   }
 }
 
