@@ -1,13 +1,12 @@
-import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { campaignDone, hostOf, untilVoted, type Replacement } from '../e2e/arbiter-life.ts';
 import type { Client } from '../e2e/client.ts';
 import { Inventory } from '../e2e/inventory.ts';
 import { Service } from '../e2e/service.ts';
-import type { LabHost } from '../lab/host.ts';
 import { Lab } from '../lab/lab.ts';
 import { until } from '../lab/waiting.ts';
-import { COSTS_FILE, type Costs } from './fleet-failover/costs.ts';
+import { COSTS_FILE } from './fleet-failover/costs.ts';
+import { commandsOfJob, costsOf, timeLogin, type Command } from './fleet-failover/timed-scripts.ts';
 import { done, inLab } from './vote-times/watched-rounds.ts';
 
 /*
@@ -17,39 +16,9 @@ import { done, inLab } from './vote-times/watched-rounds.ts';
 const PROMOTIONS = 6;
 const PATIENTLY = { withinMs: 300_000, everyMs: 1_000 };
 
-interface Command {
-  readonly host: string;
-  readonly command: string;
-  readonly durationMs: number;
-}
-
 const commandsOf = async (client: Client, campaignId: string): Promise<Command[]> => {
   const { items } = await client.get<{ items: { jobId: string }[] }>(`/v1/campaigns/${campaignId}/members`);
-  const jobs = items.map(({ jobId }) => client.get<{ commands: Command[] }>(`/v1/jobs/${jobId}/evidence`));
-  return (await Promise.all(jobs)).flatMap(({ commands }) => commands);
-};
-
-const shortestOf = (commands: readonly Command[]): Record<string, number> => {
-  const byScript = Map.groupBy(commands, ({ command }) => /\S+\.sh/.exec(command)?.[0] ?? command);
-  const shortest = (name: string): number => Math.min(...(byScript.get(name) ?? []).map((run) => run.durationMs));
-  return Object.fromEntries([...byScript.keys()].toSorted().map((name) => [name, shortest(name)]));
-};
-
-/** It includes the work of the client. */
-const timeLogin = (lab: Lab, { address }: LabHost): Command => {
-  const options = ['-F', '/dev/null', '-o', 'StrictHostKeyChecking=no', '-o', 'UserKnownHostsFile=/dev/null'];
-  const begunAt = performance.now();
-  execFileSync('ssh', [
-    '-q',
-    ...options,
-    '-o',
-    'KexAlgorithms=curve25519-sha256',
-    '-i',
-    lab.privateKey,
-    `root@${address}`,
-    'true',
-  ]);
-  return { host: address, command: 'login', durationMs: Math.round(performance.now() - begunAt) };
+  return (await Promise.all(items.map(({ jobId }) => commandsOfJob(client, jobId)))).flat();
 };
 
 const measure = async (): Promise<void> => {
@@ -88,12 +57,7 @@ const measure = async (): Promise<void> => {
   } finally {
     await service.stop();
   }
-  const isOfArbiter = ({ host }: Command): boolean => host === arbiter.address || host === spare.address;
-  const costs: Costs = {
-    arbiter: shortestOf(commands.filter(isOfArbiter)),
-    node: shortestOf(commands.filter((command) => !isOfArbiter(command))),
-  };
-  writeFileSync(COSTS_FILE, `${JSON.stringify(costs, null, 2)}\n`);
+  writeFileSync(COSTS_FILE, `${JSON.stringify(costsOf(commands, [arbiter, spare]), null, 2)}\n`);
 };
 
 await inLab(['duo:2'], import.meta.filename, measure, { arbiter: 'fresh', spareArbiter: true });

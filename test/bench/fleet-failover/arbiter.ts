@@ -40,6 +40,8 @@ export class SimulatedArbiter implements SimulatedHost {
   readonly state: ArbiterState;
   /** How long the lock was held in all, and the longest wait for it. */
   readonly lockMs = { held: 0, longestWait: 0 };
+  /** How long the installation of qnetd takes; 0 once it is installed. */
+  installMs = 0;
   readonly #world: Surroundings;
   readonly #hasClients: (place: string) => boolean;
   readonly #cores = new Slots(CORES);
@@ -70,9 +72,15 @@ export class SimulatedArbiter implements SimulatedHost {
       this.lockMs.longestWait = Math.max(this.lockMs.longestWait, lockedAt - askedAt);
       if (lockedAt - askedAt > LOCK_WAIT_MS) return refusing('change_in_progress');
       await this.#spend(name);
+      if (name === 'install-packages.sh') await this.#install();
       this.lockMs.held += performance.now() - lockedAt;
       return this.#change(name, args.slice(3));
     });
+  }
+
+  async #install(): Promise<void> {
+    await wait(this.installMs);
+    this.installMs = 0;
   }
 
   async #spend(name: string, moreMs = 0): Promise<void> {
@@ -115,7 +123,7 @@ export class SimulatedArbiter implements SimulatedHost {
       clock: told(`${Date.now()}\n`),
       machine: told(`${sha256(this.address).slice(0, 32)}\n`),
       addresses: told(`2: eth0    inet ${this.address}/16 scope global eth0\n`),
-      packages: told('corosync-qnetd installed 1.0\nlibnss3-tools installed 1.0\n'),
+      packages: told(this.installMs > 0 ? '' : 'corosync-qnetd installed 1.0\nlibnss3-tools installed 1.0\n'),
       space: told('Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/sda 9999999 1 9999998 1% /\n'),
       units: told(`Id=umpire-qnetd@${port}.service\nActiveState=${active}\nUnitFileState=${enabled}\n`),
       database: told(database ? `link ${database}\n` : 'absent\n'),
