@@ -45,7 +45,7 @@ if [ -e /run/umpire/change ] && read -r installation subject since </run/umpire/
     refuse other_umpire "another installation of this service ($installation) is changing $subject on this host"
   fi
 fi
-remember "$1.fence" "$2"
+[ "$2" = "$seen" ] || remember "$1.fence" "$2"
 remember change "$3 $1 $up"
 shift 3
 

@@ -13,7 +13,7 @@ group=$7
 sha256=$8
 ca=$9
 # An earlier run reached the swap, which comes after all checks.
-[ "$(readlink "$live")" = "$(basename "$stage")" ] && exit 0
+[ -L "$live" ] && [ "$(readlink "$live")" = "${stage##*/}" ] && exit 0
 [ -d "$stage" ] || refuse stage_missing "$stage no longer exists"
 printf '%s\n' "$PAYLOAD_CA" >"$stage/ca.pem"
 printf '%s\n' "$PAYLOAD_CERTIFICATE" >"$stage/own.pem"

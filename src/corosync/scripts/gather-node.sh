@@ -30,7 +30,7 @@ section runningVersion corosync-cmapctl totem.config_version totem.cluster_name 
 section quorum corosync-quorumtool -s
 # shellcheck disable=SC2154
 case $code in 0 | 2) section voteSettings vote_settings ;; esac
-corosync_has_lasted || section versionExit version_exit
+corosync_has_lasted || has_all_members || section versionExit version_exit
 # A device that qnetd refuses sleeps for up to 4.5 s before each new attempt, and does not answer meanwhile (qdevice-model-net.c).
 # The watchdog could take that for a hang, and so block the rotation that repairs it.
 section device timeout -s KILL 7 corosync-qdevice-tool -sv

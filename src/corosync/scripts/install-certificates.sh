@@ -5,4 +5,4 @@ if [ "$group" = root ] && { [ -e "$live" ] || [ -L "$live" ]; }; then
   refuse foreign_nss_database "$live was created in the meantime, but not by this service"
 fi
 if [ -L "$live" ]; then cp -P "$live" "$stage.before"; elif [ -e "$live" ]; then mv -T "$live" "$stage.before"; fi
-ln -sfn "$(basename "$stage")" "$live.new-umpire" && mv -T "$live.new-umpire" "$live"
+ln -sfn "${stage##*/}" "$live.new-umpire" && mv -T "$live.new-umpire" "$live"

@@ -6,7 +6,7 @@ section quorum timeout -s KILL 3 corosync-quorumtool -s
 # shellcheck disable=SC2154
 case $code in 0 | 2) section voteSettings vote_settings ;; esac
 if a_node_is_absent; then section membershipLog membership_log; fi
-corosync_has_lasted || section versionExit version_exit
+corosync_has_lasted || has_all_members || section versionExit version_exit
 section device timeout -s KILL 3 corosync-qdevice-tool -sv
 device_code=$code
 # A device that does not run (3) may have been removed from the configuration. One that does not answer (137) may be pausing after a

@@ -24,12 +24,14 @@ start_timer() {
 remove_timer() {
   home=/var/lib/umpire/$1
   [ -e "$home" ] || [ -e "$units/$1.timer" ] || return 0
+  # Asked while the timer is still loaded. Otherwise systemd reads all its directories again.
+  wanted_by=$(systemctl show -p WantedBy --value "$1.timer")
   systemctl stop "$1.timer" 2>/dev/null
   # The timers of earlier releases have a stamp.
   rm -f "$units/timers.target.wants/$1.timer" "$units/$1.timer" "$units/$1.service" "/var/lib/systemd/timers/stamp-$1.timer"
   [ ! -e "$home/made-wants" ] || rmdir "$units/timers.target.wants" 2>/dev/null
   # After a boot or a daemon-reload, the units stay in systemd's memory as long as it thinks that timers.target wants them.
-  [ -z "$(systemctl show -p WantedBy --value "$1.timer")" ] || systemctl daemon-reload
+  [ -z "$wanted_by" ] || systemctl daemon-reload
   rm -rf "$home"
   rmdir /var/lib/umpire 2>/dev/null || true
 }

@@ -11,9 +11,9 @@ command -v tstclnt >/dev/null || { printf 'failed\ntstclnt is not installed\n'; 
 exec perl - "$@" <<'PERL'
 use strict;
 use warnings;
-use IO::Select;
-use IO::Socket::INET;
-use IO::Socket::IP;
+# IO::Socket takes longer to load than the whole test takes.
+use Fcntl qw(F_SETFL);
+use Socket;
 
 my ($database, $host, $port, $name) = @ARGV;
 # SERVER_ERROR, its length, and among its options the error code INIT_REQUIRED.
@@ -30,8 +30,23 @@ $SIG{ALRM} = sub { tell_and_leave('failed', 'no answer within 10 seconds') };
 $SIG{PIPE} = 'IGNORE';
 alarm 10;
 
-my $qnetd = IO::Socket::IP->new(PeerHost => $host, PeerPort => $port, Timeout => 5)
-    or tell_and_leave('failed', "no connection to $host:$port: $@");
+# A name may have several addresses, and one that works is enough.
+sub dial {
+    my ($error, @targets) = Socket::getaddrinfo($host, $port, { socktype => SOCK_STREAM });
+    for my $target (@targets) {
+        my ($socket, $waiting) = (undef, '');
+        socket($socket, $target->{family}, SOCK_STREAM | Socket::SOCK_NONBLOCK, 0)
+            && (connect($socket, $target->{addr}) || $!{EINPROGRESS}) or $error = "$!", next;
+        vec($waiting, fileno $socket, 1) = 1;
+        select(undef, $waiting, undef, 5) > 0 or $error = 'Connection timed out', next;
+        $! = unpack 'i', getsockopt $socket, SOL_SOCKET, SO_ERROR;
+        return $socket if !$! && fcntl $socket, F_SETFL, 0;
+        $error = "$!";
+    }
+    tell_and_leave('failed', "no connection to $host:$port: $error");
+}
+
+my $qnetd = dial();
 syswrite $qnetd, pack('nN', 0, 12 + length $name) . pack('nnN', 0, 4, 1) . pack('nn', 1, length $name) . $name;
 my $reply = '';
 until (length $reply >= 6 && length $reply >= 6 + unpack 'x2N', $reply) {
@@ -40,7 +55,10 @@ until (length $reply >= 6 && length $reply >= 6 + unpack 'x2N', $reply) {
 tell_and_leave('failed', 'qnetd did not answer PREINIT as it should') unless 1 == unpack 'n', $reply;
 syswrite $qnetd, pack 'nNnnN', 2, 8, 0, 4, 2;
 
-my $door = IO::Socket::INET->new(Listen => 1, LocalAddr => '127.0.0.1') or tell_and_leave('failed', "no socket: $!");
+my $door;
+socket($door, PF_INET, SOCK_STREAM, 0) && bind($door, pack_sockaddr_in 0, INADDR_LOOPBACK) && listen($door, 1)
+    or tell_and_leave('failed', "no socket: $!");
+my ($door_port) = unpack_sockaddr_in getsockname $door;
 pipe my $their_in, my $to_client or die;
 pipe my $from_client, my $their_out or die;
 $child = fork;
@@ -50,23 +68,25 @@ if (!$child) {
     open STDERR, '>&', $their_out;
     close $_ for $qnetd, $to_client, $from_client;
     # The name that is asked for is the one in qnetd's own certificate.
-    exec 'tstclnt', '-h', '127.0.0.1', '-p', $door->sockport, '-a', 'Qnetd Server', '-d', "sql:$database",
+    exec 'tstclnt', '-h', '127.0.0.1', '-p', $door_port, '-a', 'Qnetd Server', '-d', "sql:$database",
         '-n', 'Cluster Cert', '-w', '';
 }
 close $_ for $their_in, $their_out;
-my $client = $door->accept or tell_and_leave('failed', 'tstclnt did not connect');
+accept my $client, $door or tell_and_leave('failed', 'tstclnt did not connect');
 syswrite $to_client, pack 'nNnnN', 8, 8, 0, 4, 3;
 
 my $said = '';
 my %peer = ($qnetd => $client, $client => $qnetd);
-my $open = IO::Select->new($qnetd, $client, $from_client);
-while (my @ready = $open->can_read) {
-    for my $from (@ready) {
+my @sources = ($qnetd, $client, $from_client);
+my $open = '';
+vec($open, fileno $_, 1) = 1 for @sources;
+while (select(my $ready = $open, undef, undef, undef) > 0) {
+    for my $from (grep { vec $ready, fileno $_, 1 } @sources) {
         my $count = sysread $from, my $bytes, 16384;
         if (!$count) {
             # The output of the client comes last.
             tell_and_leave('closed', $said =~ s/[^ -~\n]//gr) if $from == $from_client;
-            $open->remove($from);
+            vec($open, fileno $from, 1) = 0;
             shutdown $peer{$from}, 1;
             close $to_client if $from == $qnetd;
         } elsif ($from == $from_client) {

@@ -189,7 +189,7 @@ supervise() {
   done
 }
 
-mkdir -p "$runtime"
+[ -d "$runtime" ] || mkdir -p "$runtime"
 case ${1:-} in
 supervise) supervise ;;
 # The vote of a device that was replaced lasts for five seconds.
@@ -205,8 +205,7 @@ after-stop)
 after-install)
   corosync_run >"$runtime/started"
   follow_configured_name 15
-  find_device
-  [ ! -e "$runtime/name" ] || mount_hosts
+  [ ! -e "$runtime/name" ] || { find_device; mount_hosts; }
   ;;
 *) echo 'usage: umpire-supervisor supervise | before-start | after-stop | after-install' >&2 && exit 64 ;;
 esac

@@ -11,6 +11,13 @@ corosync_has_lasted() {
   [ $((${up%%.*} - ${20} / 100)) -ge 20 ]
 }
 
+# Whether the sections so far list every configured node as a member. Then corosync has not missed any other's version.
+has_all_members() {
+  # shellcheck disable=SC2154
+  awk '/^Nodes:/ { members = $2 } $1 ~ /^nodelist\.node\.[0-9]+\.nodeid$/ && !seen[$1]++ { listed++ }
+    END { exit !(listed && members >= listed) }' "$out"
+}
+
 exit_line() { timeout -s KILL 3 journalctl -q -b -o cat "$@" | grep -F 'Received config version' | tail -n 1; }
 
 # Prints the line in which corosync said so, if its last run ended that way and it has not come back with another version.
