@@ -22,6 +22,7 @@ export const PAGES_OF_SUITE = {
   'many-sites': ['many-sites'],
   'manual-containers': ['containers'],
   'manual-restrict': ['restrict'],
+  'manual-upgrades': ['upgrade-proxmox', 'upgrade-debian'],
   'second-server': ['second-server', 'lost-server'],
   'take-over-faults': [],
   'run-alone': ['run-alone'],
