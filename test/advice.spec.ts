@@ -46,6 +46,7 @@ const IN_SUITES = Object.entries({
   '../features/guests/messages.spec.ts': 'guest_unprotected guest_down',
   'ha.spec.ts': 'guests_frozen ha_disarmed',
   'hand-over.spec.ts': 'stock_qnetd_kept hand_over_too_slow',
+  'third-node.spec.ts': 'switches_to_lms',
   'hosts.spec.ts': 'arbiter_system_unsupported',
   'leaving-firewall.spec.ts': 'firewall_not_moved firewall_not_updated',
   'life/events.ts': 'rename_pending',

@@ -2912,6 +2912,10 @@ export type Plan = {
     } | null;
     allowed: boolean;
     /**
+     * What a person should be asked apart from the plan as a whole. Starting the job answers them with yes.
+     */
+    questions: Array<PlanQuestion>;
+    /**
      * What the plan says, one statement a line. Send it back unchanged as `confirmed`; its wording may change.
      */
     outline: Array<string>;
@@ -2957,6 +2961,29 @@ export type QuorumFigures = {
     nodeVotes: number;
     qdeviceVotes: number;
     nodeLossesSurvived: number;
+};
+
+export type PlanQuestion = {
+    /**
+     * That of the finding that has the reasons.
+     */
+    code: string;
+    text: string;
+    /**
+     * What to offer instead of the plan.
+     */
+    alternative: {
+        text: string;
+        /**
+         * To run in turn for the same target. One of the plan’s kind also gets the options of the plan.
+         */
+        jobs: Array<{
+            kind: 'prepare-arbiter' | 'retire-instance' | 'firewall' | 'onboard' | 'offboard' | 'move' | 'rotate' | 'verify' | 'install-agent' | 'remove-agent' | 'revoke' | 'trust-ca' | 'distrust-ca' | 'reconcile' | 'prove-arbiter' | 'sync-standby' | 'redirect' | 'start-device' | 'restrict';
+            options: {
+                [key: string]: unknown;
+            };
+        }>;
+    } | null;
 };
 
 export type Job = {

@@ -15,6 +15,7 @@ import { needsIn, offerAwaitedWindow, planInWindow } from '../permits/offer-wind
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { jobName } from './job-name.ts';
+import { askQuestions, type Alternative } from './plan-questions.ts';
 import { planDetails, planSummary, STEP_COLUMNS } from './plan-text.ts';
 
 export interface JobFlags {
@@ -75,8 +76,29 @@ export const runJob = async (session: Session, name: string, asked: NewJob, flag
   }
   const keyStays = plan.findings.find(({ code }) => code === 'key_not_removed');
   if (keyStays) terminal.say(`${keyStays.message} To remove it too: ${keyStays.action?.command ?? ''}`);
+  const alternative = await askQuestions(session, plan);
+  if (alternative) return runInstead(session, name, request, alternative, flags);
   if (request.kind !== 'verify') await confirmPlan(session, 'Continue?', plan);
   return awaitJob(session, await umpire.jobs.start({ ...request, confirmed: plan.outline }), flags);
+};
+
+/** Each job shows its own plan, and asks. */
+const runInstead = async (
+  session: Session,
+  name: string,
+  request: NewJob,
+  { jobs }: Alternative,
+  { detach, key }: JobFlags,
+): Promise<ExitCode> => {
+  if (jobs.length > 1)
+    session.terminal.say(`That takes ${jobs.length} jobs: ${jobs.map(({ kind }) => kind).join(', then ')}.`);
+  for (const job of jobs) {
+    const options = { ...(job.kind === request.kind && request.options), ...job.options };
+    const next = { ...request, kind: job.kind, options } as NewJob;
+    const exitCode = await runJob(session, name, next, { key, detach: detach && job === jobs.at(-1) });
+    if (exitCode !== EXIT.yes) return exitCode;
+  }
+  return EXIT.yes;
 };
 
 /** Follows a job to its end, and says how it ended. */

@@ -3,6 +3,7 @@ import { exitCodeOf } from '../command.ts';
 import { failureText } from '../failure.ts';
 import { EXIT, Stop, worstOf, yesIf, type ExitCode } from '../exit.ts';
 import type { Trust } from '../hosts/trust.ts';
+import { askQuestions } from '../jobs/plan-questions.ts';
 import { effectOf, planDetails, planSummary } from '../jobs/plan-text.ts';
 import { exitCodeOfJob, followInWindow, followJob, outcomeOf, showPlan, type JobFlags } from '../jobs/run-job.ts';
 import { neededWindow, planInWindow } from '../permits/offer-window.ts';
@@ -64,6 +65,7 @@ export class GiveVotes {
     if (allowed.length === 0) return { exitCode: worstOf(this.failures), results: planned.map(({ plan }) => plan) };
 
     if (overview) session.terminal.say(overview(allowed.map(({ cluster }) => cluster)));
+    for (const { plan } of allowed) await askQuestions(session, plan);
     const toClose = flags.firewall ? this.withoutFirewall(ready) : [];
     if (toClose.length > 0)
       session.terminal.say(

@@ -47,6 +47,13 @@ export const NODE_COUNT = {
     remedy:
       'Read the warnings about an odd number of nodes. Then stay without a device, add a node, or repeat this with `--accept-odd-node-risk`.',
   },
+  switches_to_lms: {
+    message: (subject: string, { nodeCount }: { nodeCount: number; isOnboarded: boolean; hasDevice: boolean }) =>
+      `With ${nodeCount} nodes, the device of "${subject}" needs the algorithm lms, which Proxmox discourages. An odd number of nodes usually does better without a device.`,
+    remedy:
+      'With `lms`, the loss of one node stops the whole cluster while the arbiter is away. Accept that, add a node, or remove the vote.',
+    see: ['how-to/nodes.md#a-third-node'],
+  },
   qdevice_single_point_of_failure: {
     message: (
       _subject: string,

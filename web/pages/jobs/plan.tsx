@@ -73,6 +73,31 @@ const usePlan = (
   return { ...answer, isCurrent: answer.key === key };
 };
 
+interface ConsentsProps {
+  readonly of: Plan['findings'];
+  /** The codes of those that are ticked. */
+  readonly given: readonly string[];
+  readonly onChange: (given: readonly string[]) => void;
+}
+
+const Consents = ({ of: findings, given, onChange }: ConsentsProps) => (
+  <>
+    {findings.map(({ code, message, remedy }) => (
+      <label class="check">
+        <input
+          type="checkbox"
+          checked={given.includes(code)}
+          onChange={() => onChange(given.includes(code) ? given.filter((one) => one !== code) : [...given, code])}
+        />
+        <span>
+          <Said text={remedy} code={`remedy:${code}`} />
+          <small lang="en">{message}</small>
+        </span>
+      </label>
+    ))}
+  </>
+);
+
 /** What a job would do. The button starts exactly the plan that is shown. */
 export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer, onStart, children }: PlanProps) => {
   const fields = JOB_OPTIONS[bare.kind];
@@ -80,6 +105,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
     Object.fromEntries(fields.flatMap(({ name: key, value }) => (value ? [[key, value]] : []))),
   );
   const [accepted, accept] = useState<readonly string[]>([]);
+  const [answered, answer] = useState<readonly string[]>([]);
   const [round, setRound] = useState(0);
   const [removesKey, setRemovesKey] = useState(false);
   const leaving = removesKey ? { removeKey: true } : {};
@@ -98,8 +124,10 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
   };
   const mustAccept = accepted.length > 0 || plan?.findings.some(({ code }) => code === 'odd_node_risk_not_accepted');
   const risks = plan?.findings.filter(({ code }) => mustAccept && ODD_RISKS.includes(code)) ?? [];
+  const questions = plan?.findings.filter(({ code }) => plan.questions.some((one) => one.code === code)) ?? [];
+  const shownApart = [...risks, ...questions];
   const findings =
-    plan?.findings.filter((finding) => !risks.includes(finding) && finding.code !== 'odd_node_risk_not_accepted') ?? [];
+    plan?.findings.filter((one) => !shownApart.includes(one) && one.code !== 'odd_node_risk_not_accepted') ?? [];
   const steps = rowsOf(plan?.steps ?? []).length;
   const lead = !isCurrent
     ? t('Reading the hosts…')
@@ -115,6 +143,11 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
       <div class="grid" aria-busy={!isCurrent}>
         <div>
           <Failure error={error ?? outdated} />
+          {questions.length > 0 && (
+            <Section title={t('This job needs your decision. Accept it to continue.')} tone="risk">
+              <Consents of={questions} given={answered} onChange={answer} />
+            </Section>
+          )}
           {findings.length > 0 && (
             <Section title={t('What Umpire found ({n})', { n: findings.length })}>
               <Findings of={findings} />
@@ -128,21 +161,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
               title={t('An odd number of nodes rarely needs an arbiter. Accept each risk to continue.')}
               tone="risk"
             >
-              {risks.map(({ code, message, remedy }) => (
-                <label class="check">
-                  <input
-                    type="checkbox"
-                    checked={accepted.includes(code)}
-                    onChange={() =>
-                      accept(accepted.includes(code) ? accepted.filter((one) => one !== code) : [...accepted, code])
-                    }
-                  />
-                  <span>
-                    <Said text={remedy} code={`remedy:${code}`} />
-                    <small lang="en">{message}</small>
-                  </span>
-                </label>
-              ))}
+              <Consents of={risks} given={accepted} onChange={accept} />
             </Section>
           )}
           {bare.kind === 'offboard' && (
@@ -154,7 +173,7 @@ export const PlanView = ({ request: bare, name, nodes, planner = JOBS, customer,
             </div>
           )}
           <Steps steps={plan?.steps ?? []} nodes={nodes} />
-          {isCurrent && plan?.allowed && steps > 0 ? (
+          {isCurrent && plan?.allowed && steps > 0 && questions.every(({ code }) => answered.includes(code)) ? (
             <Form
               fields={[DANGEROUS.includes(bare.kind) && typedConfirmation(name)]}
               button={`${JOB_KINDS[bare.kind]}: ${name}`}

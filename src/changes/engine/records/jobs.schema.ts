@@ -7,6 +7,7 @@ import { kind } from './job-requests.schema.ts';
 import type { Job, JobStep, TranscriptEntry } from './job.entity.ts';
 import { actionsOf, JOB_ACTIONS } from '../../rules/jobs/actions.ts';
 import { type Plan, isAllowed } from '../../rules/jobs/plan.ts';
+import { questionsIn } from '../../rules/jobs/questions.ts';
 import { iso, isoOrNull } from '../../../kernel/time.ts';
 import { pageOf, pageQuery } from '../../../platform/http/paging.ts';
 import { resource } from '../../../platform/http/resource.ts';
@@ -53,12 +54,30 @@ const changes = z
   )
   .describe('How corosync.conf changes.');
 
+const question = resource('PlanQuestion', {
+  code: z.string().describe('That of the finding that has the reasons.'),
+  text: z.string(),
+  alternative: z
+    .object({
+      text: z.string(),
+      jobs: z
+        .array(z.object({ kind, options: z.record(z.string(), z.unknown()) }))
+        .describe('To run in turn for the same target. One of the plan’s kind also gets the options of the plan.'),
+    })
+    .nullable()
+    .describe('What to offer instead of the plan.'),
+});
+
 export const planSchema = resource('Plan', {
   steps: z.array(plannedStep),
   changes,
   findings: z.array(findingSchema),
   quorum: z.object({ now: figures, after: figures, afterWithoutQdevice: figures }).nullable(),
   allowed: z.boolean(),
+  questions: z
+    .array(question)
+    .default([])
+    .describe('What a person should be asked apart from the plan as a whole. Starting the job answers them with yes.'),
   outline,
 });
 
@@ -127,6 +146,7 @@ export const presentPlan = (plan: Plan) => ({
   steps: plan.steps.map((step) => ({ ...step, ...wordsFor(step.name), lasting: step.lasting === true })),
   changes: configChangesIn(plan.steps),
   allowed: isAllowed(plan),
+  questions: isAllowed(plan) ? questionsIn(plan.findings) : [],
   outline: outlineOf(plan),
 });
 

@@ -67,18 +67,22 @@ const deviceIn = ({ nodes, quorum: { device } }: ConfView): Device | null =>
     votes: device.votes ?? nodes.length - 1,
   };
 
-/** A cluster that already has a device has accepted one. It is still told what lms means. */
+/** A cluster that already has a device has accepted one, so lms is not refused. But a person is asked about it (`questions.ts`). */
 const adviceOn = (
   { nodes, config, cluster, acceptOddNodeRisk }: ReconcilingSituation,
   device: Device,
 ): readonly Finding[] => {
   const nodeCount = nodes.length;
   const present = deviceIn(config.view);
-  if (!present) return adviceFor({ nodeCount, acceptOddNodeRisk: acceptOddNodeRisk || cluster.onboarded });
+  if (!present && !cluster.onboarded) return adviceFor({ nodeCount, acceptOddNodeRisk });
   if (device.algorithm !== deviceFor(nodeCount).algorithm) {
     return [warning('device_provisional', cluster.name, { nodeCount })];
   }
-  return present.algorithm === device.algorithm ? NO_FINDINGS : adviceFor({ nodeCount, acceptOddNodeRisk: true });
+  if (present?.algorithm === device.algorithm) return NO_FINDINGS;
+  const advice = adviceFor({ nodeCount, acceptOddNodeRisk: true });
+  if (device.algorithm !== 'lms' || acceptOddNodeRisk) return advice;
+  const params = { nodeCount, isOnboarded: cluster.onboarded, hasDevice: present !== null };
+  return [...advice, warning('switches_to_lms', cluster.name, params)];
 };
 
 const forecastOf = ({ nodes, config: { view } }: ReconcilingSituation, device: Device): QuorumForecast => {

@@ -7,6 +7,7 @@ import type { DeviceWork } from '../../../../../src/changes/steps/device/rules/d
 import type { ReconcilingSituation } from '../../../../../src/changes/kinds/reconcile/rules/situation.ts';
 import { configOf } from '../../../../../src/changes/rules/gates/node-config.ts';
 import { seenNodes, type SeenNode } from '../../../../../src/changes/rules/gates/situation.ts';
+import { questionsIn } from '../../../../../src/changes/rules/jobs/questions.ts';
 import type { QdeviceNet } from '../../../../../src/corosync/tools/qdevice-tool-net.ts';
 import type { QdeviceStatus } from '../../../../../src/corosync/tools/qdevice-tool.ts';
 
@@ -100,6 +101,23 @@ describe('what a cluster lacks', () => {
       edit: { how: 'in-gap' },
     });
     expect(findings.map(({ code }) => code)).toEqual(['device_provisional']);
+  });
+
+  it('asks before it switches to lms, unless that risk was accepted', () => {
+    const questions = (base: OffboardingSituation, acceptOddNodeRisk = false) =>
+      questionsIn(decideReconciliation(situation(base, { acceptOddNodeRisk })).findings);
+    const shrunk = onboarded({ nodeCount: 4, dead: [1] });
+    expect(questions(shrunk)).toMatchObject([
+      {
+        code: 'switches_to_lms',
+        alternative: { jobs: [{ options: { nodesWillChange: true } }, { kind: 'offboard' }] },
+      },
+    ]);
+    expect([questions(shrunk, true), questions(onboarded({ nodeCount: 3 })), questions(onboarded())]).toEqual([
+      [],
+      [],
+      [],
+    ]);
   });
 
   it.each([
