@@ -1,9 +1,9 @@
 import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
+import { aFewAtOnce, IN_BULK } from '../../src/cli/onboarding/a-few-at-once.ts';
 import type { Client, Finding } from '../e2e/client.ts';
 import { CLUSTER_NAME } from '../features/fake-cluster.ts';
 import { eachOf } from '../lab/waiting.ts';
@@ -15,47 +15,46 @@ import { secondsOf } from './outage/phases.ts';
 
 /*
  * The onboarding of many customers with one cluster each, on an arbiter without qnetd: `npm run bench -- fleet-onboarding [--clusters 100]
- * [--round-trip 30] [--install 30] [--profile]`. All are planned at once, which starts their qnetds, and then all are approved at once. The
- * hosts are those of `fleet-failover`, with the times of `onboarding-costs`. `--install` is how many seconds apt takes on the arbiter.
+ * [--round-trip 30] [--install 30] [--all-at-once] [--profile]`. It starts the qnetds, plans and approves through the API, as many at a
+ * time as `umpire onboard --waiting` does. The hosts are those of `fleet-failover`, with the times of `onboarding-costs`. `--install` is how
+ * many seconds apt takes on the arbiter.
  */
 const { values } = parseArgs({
   options: {
     clusters: { type: 'string', default: '100' },
     'round-trip': { type: 'string', default: '30' },
     install: { type: 'string', default: '30' },
+    'all-at-once': { type: 'boolean', default: false },
     profile: { type: 'boolean', default: false },
   },
 });
 const amount = z.coerce.number().min(0);
 const ROUND_TRIP_MS = amount.parse(values['round-trip']);
 const GOAL_SECONDS = 300;
-const POLL_MS = 2_000;
+const CLUSTERS = amount.int().parse(values.clusters);
+const AT_ONCE = values['all-at-once'] ? { qnetds: CLUSTERS, plans: CLUSTERS, jobs: CLUSTERS } : IN_BULK;
 
 interface OnboardingView {
   readonly id: string;
   readonly stage: string;
+  readonly jobId: string | null;
   readonly findings: readonly Finding[];
   readonly plan: { readonly outline: readonly string[] } | null;
 }
 
 const pathOf = ({ id }: OnboardingView): string => `/v1/onboardings/${id}`;
 
-const whileAt = async (client: Client, stage: string, onboarding: OnboardingView): Promise<OnboardingView> => {
-  if (onboarding.stage !== stage) return onboarding;
-  await wait(POLL_MS);
-  return whileAt(client, stage, await client.get(pathOf(onboarding)));
+const afterJob = async (client: Client, onboarding: OnboardingView): Promise<OnboardingView> => {
+  if (onboarding.jobId !== null) await client.jobEndStreamed(onboarding.jobId);
+  return client.get(pathOf(onboarding));
 };
 
-const plan = async (client: Client, onboarding: OnboardingView): Promise<OnboardingView> => {
-  const proceed = (): Promise<OnboardingView> => client.post(`${pathOf(onboarding)}/continue`, {});
-  const prepared = await whileAt(client, 'preparing', await proceed());
-  return prepared.stage === 'ready' ? proceed() : prepared;
-};
+const proceed = (client: Client, onboarding: OnboardingView, startQnetd: boolean): Promise<OnboardingView> =>
+  client.post(`${pathOf(onboarding)}/continue`, { startQnetd });
 
 const approve = async (client: Client, onboarding: OnboardingView): Promise<OnboardingView> => {
   if (onboarding.stage !== 'plan') return onboarding;
-  const confirmed = onboarding.plan?.outline;
-  return whileAt(client, 'running', await client.post(`${pathOf(onboarding)}/approve`, { confirmed }));
+  return afterJob(client, await client.post(`${pathOf(onboarding)}/approve`, { confirmed: onboarding.plan?.outline }));
 };
 
 const register = async (client: Client, fleet: SimulatedFleet): Promise<OnboardingView[]> => {
@@ -75,7 +74,7 @@ const register = async (client: Client, fleet: SimulatedFleet): Promise<Onboardi
 };
 
 const measure = async () => {
-  using fleet = new SimulatedFleet(amount.int().parse(values.clusters));
+  using fleet = new SimulatedFleet(CLUSTERS);
   using data = mkdtempDisposableSync(join(tmpdir(), 'umpire-onboarding-'));
   await fleet.listen();
   fleet.slowDown(readCosts(ONBOARDING_COSTS_FILE), ROUND_TRIP_MS);
@@ -88,22 +87,23 @@ const measure = async () => {
     const elapsed = (): number => secondsOf(Date.now() - begunAt);
     const onboardings = await register(client, fleet);
     const registered = elapsed();
-    const plans = await Promise.all(onboardings.map((onboarding) => plan(client, onboarding)));
+    const prepare = async (one: OnboardingView) => afterJob(client, await proceed(client, one, true));
+    await aFewAtOnce(onboardings, prepare, AT_ONCE.qnetds);
+    const prepared = elapsed();
+    const plans = await aFewAtOnce(onboardings, (one) => proceed(client, one, false), AT_ONCE.plans);
     const planned = elapsed();
-    const results = await Promise.all(plans.map((onboarding) => approve(client, onboarding)));
+    const results = await aFewAtOnce(plans, (one) => approve(client, one), AT_ONCE.jobs);
     const ended = elapsed();
     const profileFile = values.profile ? 'bench-results/fleet-onboarding.cpuprofile' : null;
     const { cpuMs, lag, rssMb } = await ask({ kind: 'end', profileFile });
     const failed = results.filter(({ stage }) => stage !== 'done');
-    const { items: incidents } = await client.get<{ items: { diagnosis: { cause: string } }[] }>('/v1/incidents');
     const { held, longestWait } = fleet.arbiter.lockMs;
     return {
       clusters: fleet.clusters.length,
       done: results.length - failed.length,
       withVote: fleet.clusters.filter(({ hasVote }) => hasVote).length,
-      seconds: { registered, planned, ended },
+      seconds: { registered, prepared, planned, ended },
       findings: [...new Set(failed.flatMap(({ findings }) => findings.map(({ code }) => code)))],
-      incidents: incidents.map(({ diagnosis }) => diagnosis.cause),
       service: { cpuSeconds: secondsOf(cpuMs), lagMs: lag, rssMb },
       lockSeconds: { held: secondsOf(held), longestWait: secondsOf(longestWait) },
       load: Number(loadavg()[1]?.toFixed(1)),

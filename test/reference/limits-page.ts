@@ -24,6 +24,7 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'finishing a step when the service is stopped': time('interruption.ts', 'STEP_GRACE_MS'),
     'the lease of a job, after which another process continues it': time('changes/engine/hosts/leases.ts', 'LEASE_MS'),
     'jobs at once': count('run-job.ts', 'AT_ONCE'),
+    'onboardings among them': count('run-job.ts', 'ONBOARDINGS_AT_ONCE'),
     'output of a command': size('ssh2-connection.ts', 'DEFAULT_MAX_OUTPUT_BYTES'),
     'characters of it in the transcript': count('transcriber.ts', 'MAX_CHARACTERS'),
     'characters of a host in a job, after which its outputs are cut shorter': count(

@@ -140,7 +140,8 @@ export const followJob = async ({ umpire, terminal }: Session, job: JobSummary, 
     if (!isOpen && !wasLost) terminal.say('The service does not answer. Waiting for it…');
     wasLost = !isOpen;
   };
-  process.once('SIGINT', leave);
+  // One listener for each job that is followed.
+  process.setMaxListeners(0).once('SIGINT', leave);
   return umpire.jobs.follow(job, { onEvent, onConnection }).finally(() => process.off('SIGINT', leave));
 };
 

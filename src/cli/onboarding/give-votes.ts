@@ -13,7 +13,7 @@ import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { guestsLine } from '../terminal/guests.ts';
 import { counted, fullName } from '../terminal/text.ts';
-import { aFewAtOnce } from './a-few-at-once.ts';
+import { aFewAtOnce, IN_BULK } from './a-few-at-once.ts';
 import { awaitRestriction } from './await-restriction.ts';
 import { RecordedAccess } from './recorded-access.ts';
 import { firewallCommand, firewallJob, type Voter } from './voter.ts';
@@ -76,7 +76,7 @@ export class GiveVotes {
       label: 'the steps and the diff',
       text,
     });
-    const jobs = (await aFewAtOnce(allowed, (one) => this.onboard(one, allowed.length > 1))).flat();
+    const jobs = (await aFewAtOnce(allowed, (one) => this.onboard(one, allowed.length > 1), IN_BULK.jobs)).flat();
     const done = new Set(jobs.filter(({ state }) => state === 'done').map(({ clusterId }) => clusterId));
     await aFewAtOnce(
       toClose.filter(({ clusters }) => clusters.some(({ id }) => done.has(id))),
@@ -121,24 +121,29 @@ export class GiveVotes {
     return arbiterName === null ? ({ id, instances: [] } as unknown as Arbiter) : this.session.umpire.arbiters.get(id);
   }
 
-  /** One after another, because the first one installs the packages. @returns those that are ready */
+  /** The first one on each arbiter goes alone, because it may need Umpire's key or install packages. @returns those that are ready */
   private async prepare(voters: readonly Voter[], mayPrepare: boolean): Promise<Voter[]> {
     const { terminal } = this.session;
-    const ready = voters.filter(({ instance }) => instance.state === 'prepared');
-    const missing = voters.filter((voter) => !ready.includes(voter));
+    const missing = voters.filter(({ instance }) => instance.state !== 'prepared');
+    const started = new Set<Voter>();
     const label = ({ arbiter, instance }: Voter): string =>
       `qnetd${instance.customerName ? ` for ${instance.customerName}` : ''} on ${arbiter.name}, port ${instance.port}`;
     if (missing.length > 0 && !mayPrepare)
       await this.session.confirm(
         `${missing.map((voter) => `There is no ${label(voter)}.\n`).join('')}Start ${missing.length > 1 ? 'them' : 'it'}?`,
       );
-    for (const voter of missing) {
+    const start = async (voter: Voter): Promise<void> => {
       terminal.say(`Starting ${label(voter)}…`);
       const [job] = await this.run(() => this.startQnetd(voter), true);
-      if (job?.state === 'done') ready.push(voter);
+      if (job?.state === 'done') started.add(voter);
       else if (job) terminal.say(outcomeOf(job));
+    };
+    for (const ofArbiter of new Set(missing.map(({ arbiter }) => arbiter))) {
+      const all = missing.filter(({ arbiter }) => arbiter === ofArbiter);
+      await aFewAtOnce(all.slice(0, 1), start);
+      await aFewAtOnce(all.slice(1), start, IN_BULK.qnetds);
     }
-    return ready;
+    return voters.filter((voter) => !missing.includes(voter) || started.has(voter));
   }
 
   private async startQnetd({ arbiter, clusters }: Voter): Promise<Job> {
@@ -159,6 +164,7 @@ export class GiveVotes {
     const planned = await aFewAtOnce(
       voters.flatMap(({ clusters }) => clusters),
       (cluster) => this.plan(cluster),
+      IN_BULK.plans,
     );
     return { planned, findings: planned.flatMap(({ plan }) => (neededWindow(plan.findings) ? plan.findings : [])) };
   }

@@ -32,6 +32,12 @@ import { RUN_JOB } from '../waking.ts';
  */
 const AT_ONCE = 200;
 
+/**
+ * Onboardings come in bulk, and write all the time. On a busy server, a hundred of them would delay each other's renewals of their leases
+ * until those are lost.
+ */
+const ONBOARDINGS_AT_ONCE = 32;
+
 /** How soon to retry a job that another runner holds, or that failed on a temporary problem. */
 const AGAIN_MS = 1_000;
 
@@ -39,6 +45,7 @@ const AGAIN_MS = 1_000;
 @Injectable()
 export class RunJob implements OnModuleInit {
   private readonly log = new Logger('jobs');
+  private onboardings = 0;
 
   constructor(
     private readonly tools: JobTools,
@@ -60,6 +67,16 @@ export class RunJob implements OnModuleInit {
   async run(jobId: string, { signal: stop }: Pick<WorkContext, 'signal'>): Promise<WorkOutcome> {
     const job = await this.unfinished(jobId);
     if (!job) return 'done';
+    if (job.kind !== 'onboard') return this.runUnderLease(job, stop);
+    // One that has begun may have left a cluster half changed, and one that is cancelled only has to end.
+    const canWait = job.state === 'queued' && !job.cancelRequested;
+    if (canWait && this.onboardings >= ONBOARDINGS_AT_ONCE) return { againInMs: AGAIN_MS };
+    this.onboardings += 1;
+    return this.runUnderLease(job, stop).finally(() => (this.onboardings -= 1));
+  }
+
+  private async runUnderLease(job: Job, stop: AbortSignal): Promise<WorkOutcome> {
+    const { id: jobId } = job;
     const askedAt = performance.now();
     const lease = await this.tools.leases.acquire(leaseSubject(job), job.id);
     if (!lease) return { againInMs: AGAIN_MS };
