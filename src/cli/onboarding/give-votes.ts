@@ -15,8 +15,9 @@ import { guestsLine } from '../terminal/guests.ts';
 import { counted, fullName } from '../terminal/text.ts';
 import { aFewAtOnce, IN_BULK } from './a-few-at-once.ts';
 import { awaitRestriction } from './await-restriction.ts';
+import { closePort, withoutFirewall } from './close-ports.ts';
 import { RecordedAccess } from './recorded-access.ts';
-import { firewallCommand, firewallJob, type Voter } from './voter.ts';
+import type { Voter } from './voter.ts';
 
 export interface OnboardFlags extends JobFlags {
   readonly acceptOddNodeRisk?: boolean;
@@ -66,7 +67,7 @@ export class GiveVotes {
 
     if (overview) session.terminal.say(overview(allowed.map(({ cluster }) => cluster)));
     for (const { plan } of allowed) await askQuestions(session, plan);
-    const toClose = flags.firewall ? this.withoutFirewall(ready) : [];
+    const toClose = flags.firewall ? withoutFirewall(session, ready) : [];
     if (toClose.length > 0)
       session.terminal.say(
         "Afterwards, the qnetd's port is closed to all but the nodes. If their site gets another address, they lose the vote.",
@@ -80,7 +81,7 @@ export class GiveVotes {
     const done = new Set(jobs.filter(({ state }) => state === 'done').map(({ clusterId }) => clusterId));
     await aFewAtOnce(
       toClose.filter(({ clusters }) => clusters.some(({ id }) => done.has(id))),
-      (voter) => this.close(voter),
+      async (voter) => this.failures.push(await closePort(session, voter)),
     );
     return { exitCode: worstOf(this.failures), results: [...jobs, ...refused] };
   }
@@ -184,17 +185,6 @@ export class GiveVotes {
     return plan ?? umpire.jobs.plan({ kind: 'onboard', clusterId: cluster.id });
   }
 
-  /** The instances whose ports are to be closed, as `--firewall` asks. A shared one is left alone, because that affects other customers. */
-  private withoutFirewall(voters: readonly Voter[]): Voter[] {
-    const { terminal } = this.session;
-    const open = voters.filter(({ instance }) => !instance.firewalled);
-    if (voters.some(({ arbiter }) => arbiter.instances.length === 0))
-      terminal.say('Only the provider can give a port a firewall, so --firewall has no effect.');
-    for (const voter of open.filter(({ instance }) => instance.customerId === null))
-      terminal.say(`Port ${voter.instance.port} is shared, so it stays open. To close it: ${firewallCommand(voter)}`);
-    return open.filter(({ instance }) => instance.customerId !== null);
-  }
-
   private async onboard({ cluster, onboarding, plan }: Planned, isQuiet: boolean): Promise<Job[]> {
     const { umpire, terminal } = this.session;
     const approve = async (): Promise<Job> => {
@@ -218,22 +208,6 @@ export class GiveVotes {
   /** The cluster has its vote, whatever becomes of this question. */
   private async guestsOf(cluster: Cluster): Promise<string | null> {
     return guestsLine(await readGuestsNow(this.session, cluster).catch(() => undefined), cluster);
-  }
-
-  /** Only now is it known from which addresses the nodes connect, so the warnings of this plan come last. */
-  private async close(voter: Voter): Promise<void> {
-    const { umpire, terminal } = this.session;
-    const request = firewallJob(voter);
-    const port = `Port ${voter.instance.port} of ${voter.arbiter.name}`;
-    try {
-      const plan = await umpire.jobs.plan(request);
-      terminal.say(planSummary(`Firewall for port ${voter.instance.port}`, plan));
-      await umpire.jobs.run({ ...request, confirmed: plan.outline });
-      terminal.say(`${port} now admits only the nodes.`);
-    } catch (thrown) {
-      terminal.say(`${port} stays open.\n${failureText(thrown)}\nTo try again: ${firewallCommand(voter)}`);
-      this.failures.push(EXIT.no);
-    }
   }
 
   /** @returns the job, or nothing if it was refused */
