@@ -170,6 +170,11 @@ describeWorld('A site that somebody else changes', OPTIONS, (world) => {
 
       expect(codesOf((await world().client.vote(operator.id)).findings)).toContain('uses_other_qnetd');
 
+      const before = await filesOf(operator);
+      const declining = user.type(action?.command ?? '');
+      await declining.answer(/Take "pair" back from the other qnetd\? \[y\/N/, 'n');
+      expect((await declining.ended()).out).toContain(`${ARBITER_ADDRESS}:5500`);
+      expect(await filesOf(operator)).toEqual(before);
       expect(await follow({ action })).toContain('takes_cluster_back');
       await untilWell(operator);
     });

@@ -76,7 +76,7 @@ describe('a cluster at another qnetd', () => {
     dial('192.0.2.9', false);
     expect(await planOf()).toMatchObject({
       allowed: true,
-      findings: expect.arrayContaining([expect.objectContaining({ code: 'takes_cluster_back' })]),
+      questions: [{ code: 'takes_cluster_back' }],
     });
     const campaign = { kind: 'move', reason: 'a test', selector: { everything: true } };
     const id = await created(app.admin, '/v1/campaigns', campaign, 202);
@@ -92,6 +92,6 @@ describe('a cluster at another qnetd', () => {
 
   it('is not one that reaches its own qnetd by an earlier address', async () => {
     dial('earlier.example', true);
-    expect(await planOf({ takeBack: false })).toMatchObject({ allowed: true });
+    expect(await planOf({ takeBack: false })).toMatchObject({ allowed: true, questions: [] });
   });
 });

@@ -18,7 +18,13 @@ const texts = new Set([
   ...ALERT_RULES.map(({ why }) => why),
   ...Object.values({ ...WARNINGS, ...PROBLEMS }),
 ]);
-const codes = new Set([...VOTE_FINDING_CODES, ...Object.keys(LINES), ...ODD_RISKS, 'switches_to_lms']);
+const codes = new Set([
+  ...VOTE_FINDING_CODES,
+  ...Object.keys(LINES),
+  ...ODD_RISKS,
+  'switches_to_lms',
+  'takes_cluster_back',
+]);
 
 describe('the fixed texts of the service', () => {
   it('do not name a finding after the check that it has failed', () => {
