@@ -30,7 +30,8 @@ describeManual('many-sites', 'server', (manual) => {
     for (const [customer, host] of hosts) {
       const enter = (await host.enter(['sh', '-c'])).map(quoted).join(' ');
       const ssh = save(host.name, `#!/bin/sh\nfor last; do :; done\nexec ${enter} "$last"\n`);
-      inventory[host.name] = { customer, ansible_ssh_executable: ssh, ansible_python_interpreter: 'python3' };
+      const whose = customer.includes("'") ? { command: commands.get(customer) } : { customer };
+      inventory[host.name] = { ...whose, ansible_ssh_executable: ssh, ansible_python_interpreter: 'python3' };
     }
     save('commands.csv', table);
     const settings = ['LC_ALL=C.UTF-8', 'ANSIBLE_PIPELINING=1', `ANSIBLE_HOME=${folder.path}`];
@@ -71,6 +72,7 @@ describeManual('many-sites', 'server', (manual) => {
     expect(first).not.toMatch(/\w{32}\.\w{32}/);
     const second = await runPlaybook(hosts);
     expect(second.match(/ok=1 +changed=0 +unreachable=0 +failed=0/g), second).toHaveLength(8);
+    expect(await runPlaybook([['Dental', nodesOf('Bakery')[0]!]])).toMatch(/Exit code 77\. .*another customer/);
   });
 
   it('runs them with a tool that only runs a script, and approves all that are complete at once', async () => {
