@@ -36,7 +36,7 @@ const claimIn = ({ name, self, nodes }: ListedCluster): ClaimedCluster => ({
 /** The hosts of which a reading could change something. */
 const undecidedIn = (clusters: readonly WaitingCluster[]): WaitingTunnel[] =>
   clusters
-    .filter(({ canOnboard, state }) => !canOnboard && state !== 'running')
+    .filter(({ state }) => state !== 'ready' && state !== 'running')
     .flatMap(({ hosts }) => hosts.filter(({ isConnected }) => isConnected));
 
 /** Asks the hosts that wait about their clusters. It changes nothing on them, and tells them nothing. */
@@ -54,7 +54,7 @@ export class ReadWaitingHosts {
     loops.add('read-waiting-hosts', (signal) => this.readDue(signal));
   }
 
-  /** Reads those whose cluster cannot be onboarded yet, whether that is due or not. */
+  /** Reads those whose cluster is not ready, whether that is due or not. */
   async now(scope: Scope): Promise<void> {
     await this.read('check-waiting', undecidedIn(await this.waiting.all(scope)), new AbortController().signal);
   }

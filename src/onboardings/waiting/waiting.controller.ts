@@ -33,7 +33,7 @@ export class WaitingController {
   @Operation(
     'waitingClusters.check',
     'Read the waiting hosts now',
-    'Only those whose cluster cannot be onboarded yet. Umpire also does this by itself.',
+    'Only those whose cluster is not ready. Umpire also does this by itself.',
   )
   @Requires('operate')
   @Answers(200, 'The clusters that wait. Nothing was changed on any host.', waitingListSchema)

@@ -96,5 +96,6 @@ onEachDatabase('Clusters that wait for approval', (start) => {
       err: expect.stringContaining('now report another name or other nodes'),
     });
     expect([await records(), app.hosts.changes]).toEqual([[0, 2], []]);
+    expect((await user.run('onboard', '--waiting', '--plan')).out).toMatch(/^Dental +another /m);
   });
 });

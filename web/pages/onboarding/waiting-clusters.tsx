@@ -68,7 +68,7 @@ export const WaitingClusters = () => {
       {items.map((cluster) => (
         <Row key={cluster.id} cluster={cluster} />
       ))}
-      {items.some(({ canOnboard }) => !canOnboard) && (
+      {items.some(({ state }) => state !== 'ready') && (
         <Action needs="operate" run={() => umpire.waitingClusters.check()}>
           {t('Check again')}
         </Action>

@@ -49,7 +49,7 @@ export const evaluateGroup = (group: Group<WaitingHost>, hold: Finding | null, a
 };
 
 /**
- * For a host whose cluster cannot be onboarded yet. Its peer may have been off when it was read.
+ * For a host whose cluster is not ready. Its peer may have been off when it was read.
  * @param lastCallAt when the last host of its customer enrolled
  */
 export const isReadingDue = ({ reading }: WaitingHost, lastCallAt: number, now: Instant): boolean =>
