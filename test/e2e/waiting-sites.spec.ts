@@ -49,7 +49,7 @@ describeWorld('A site with a reusable command', { env: TUNNELS_ON, isolation: 'p
     for (const host of acme.hosts) await host.run('systemctl restart umpire-tunnel');
     const attempt = async () => Object.values(await user.run('onboard', '--waiting', '--yes')).join();
     await expect.poll(attempt, PATIENTLY).toContain('ssh_authentication_failed');
-    await expect.poll(list, PATIENTLY).toMatch(/blocked[^]*ssh_authentication_failed/);
+    await expect.poll(list, PATIENTLY).toMatch(/blocked[^]*waiting_host_refuses_key/);
     await admin.open('/');
     await admin.sees('is blocked');
     expect(await admin.inspect('waiting')).toEqual([]);
@@ -62,7 +62,7 @@ describeWorld('A site with a reusable command', { env: TUNNELS_ON, isolation: 'p
     await admin.open('/');
     await admin.click('Show the plan');
     await admin.heading('needs a qnetd');
-    await admin.page.locator('form button[type=submit]').first().click();
+    await admin.click('Start a qnetd');
     await admin.click('Onboard: office');
     await admin.heading('done: office survives 1 loss');
     await untilVoted(acme.hosts);

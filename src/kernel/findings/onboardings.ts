@@ -49,6 +49,11 @@ export const ONBOARDINGS = {
       params?.['reason'] === 'member' ? clusterJob('reconcile', String(params['clusterId'])) : null,
     see: ['how-to/many-sites.md#clusters-that-are-left-out'],
   },
+  waiting_host_refuses_key: {
+    message: (subject: string) => `${subject} refuses Umpire's key.`,
+    remedy: "Run the customer's command there again. On Proxmox VE, `pve-cluster` has to be running.",
+    see: ['how-to/many-sites.md#clusters-that-are-left-out'],
+  },
   waiting_node_not_seen: {
     message: (subject: string, { member }: { member: string }) =>
       `${member} gets no SSH host key from the ring addresses of ${subject}, so Umpire cannot confirm that node.`,

@@ -98,13 +98,13 @@ export const NowPage = () => {
       )}
       <AccessWindows />
       <OpenIncidents hasTrouble={byState.ok < onboarded} />
-      <WaitingClusters />
       {onboarded > 0 && (
         <WithBriefing>
           {onboarded > MOST_ROWS ? <FleetField /> : <FewClusters most={MOST_ROWS} />}
           <ExposedGuests />
         </WithBriefing>
       )}
+      <WaitingClusters />
       {hasRegistered && <ClusterList step={20} />}
       <Terminal args={['status', '--briefing']} />
     </>

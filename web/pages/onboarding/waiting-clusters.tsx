@@ -69,9 +69,12 @@ export const WaitingClusters = () => {
         <Row key={cluster.id} cluster={cluster} />
       ))}
       {items.some(({ state }) => state !== 'ready') && (
-        <Action needs="operate" run={() => umpire.waitingClusters.check()}>
-          {t('Check again')}
-        </Action>
+        <div class="acts">
+          {' '}
+          <Action needs="operate" run={() => umpire.waitingClusters.check()}>
+            {t('Check again')}
+          </Action>
+        </div>
       )}
       <Terminal args={['onboard', '--waiting']} />
     </Section>

@@ -23,7 +23,11 @@ const REREAD_MS = 15 * MINUTE_MS;
 
 const failuresOf = ({ hostname, isConnected, reading }: WaitingHost): Finding[] =>
   isConnected
-    ? (reading?.findings ?? []).map((finding) => ({ ...finding, subject: hostname }))
+    ? (reading?.findings ?? []).map((finding) =>
+        finding.code === 'ssh_authentication_failed'
+          ? error('waiting_host_refuses_key', hostname)
+          : { ...finding, subject: hostname },
+      )
     : [error('tunnel_absent', hostname)];
 
 /** Such a node cannot be confirmed, even if it calls in. */
