@@ -69,11 +69,11 @@ describeWorld('A site with a reusable command', { env: TUNNELS_ON, isolation: 'p
   });
 
   it('holds a node that was replaced, until the offered command has taken it in', async () => {
-    const former = acme.last;
+    const { spare, last: former } = acme;
     await acme.stop(former);
     await acme.remove(former);
-    await acme.add(acme.spare);
-    const { host } = acme.last;
+    await acme.add(spare);
+    const { host } = spare;
     await run(host);
     await expect.poll(list, PATIENTLY).toMatch(new RegExp(`${host.name} .* held[^]*Run: umpire reconcile`));
     const offered = /Run: umpire (.*)/.exec(await list())?.[1] ?? '';
