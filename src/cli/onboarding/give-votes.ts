@@ -60,13 +60,13 @@ export class GiveVotes {
     const ready = await this.prepare(await this.votersOf(all), mayPrepare);
     const { planned } = await planInWindow(session, () => this.planAll(ready), flags);
     for (const { cluster, plan } of planned) session.terminal.say(planSummary(fullName(cluster), plan));
-    const allowed = planned.filter(({ plan }) => plan.allowed);
-    const refused = planned.filter(({ plan }) => !plan.allowed).map(({ plan }) => plan);
+    const allowed: Planned[] = [];
+    for (const one of planned) if (one.plan.allowed && (await this.accepts(one, planned.length))) allowed.push(one);
+    const refused = planned.filter((one) => !allowed.includes(one)).map(({ plan }) => plan);
     if (refused.length > 0) this.failures.push(EXIT.no);
     if (allowed.length === 0) return { exitCode: worstOf(this.failures), results: planned.map(({ plan }) => plan) };
 
     if (overview) session.terminal.say(overview(allowed.map(({ cluster }) => cluster)));
-    for (const { plan } of allowed) await askQuestions(session, plan);
     const toClose = flags.firewall ? withoutFirewall(session, ready) : [];
     if (toClose.length > 0)
       session.terminal.say(
@@ -84,6 +84,16 @@ export class GiveVotes {
       async (voter) => this.failures.push(await closePort(session, voter)),
     );
     return { exitCode: worstOf(this.failures), results: [...jobs, ...refused] };
+  }
+
+  /** Among several clusters, a no to a question about one leaves only that one out. */
+  private async accepts({ plan }: Planned, clusters: number): Promise<boolean> {
+    try {
+      return (await askQuestions(this.session, plan)) === null;
+    } catch (thrown) {
+      if (clusters > 1 && thrown instanceof Stop && thrown.code === 'declined') return false;
+      throw thrown;
+    }
   }
 
   /** Begins no onboarding. */
