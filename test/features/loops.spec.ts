@@ -47,7 +47,7 @@ const IN_WORKERS_IF_CONFIGURED = {
   'divide-arbiters': 1,
   'replace-tunnel-keys': 10,
   'read-waiting-hosts': 5,
-  'drop-waiting-hosts': 60,
+  'drop-waiting-hosts': 5,
   'resume-jobs': 15,
   'send-heartbeat': 20,
   'make-backups': 60,

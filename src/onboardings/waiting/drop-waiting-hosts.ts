@@ -41,12 +41,11 @@ export class DropWaitingHosts {
   }
 
   private async run(stop: AbortSignal): Promise<void> {
-    const expired: Tunnel[] = [];
-    for (const host of await this.tunnelsStore.waiting(this.database.read, EVERYTHING)) {
-      const node = await this.nodeOf(this.database.read, host);
-      if (node?.state === 'onboarded') await this.database.write((tx) => this.endWait(tx, host));
-      else if (this.hasExpired(host)) expired.push(host);
-    }
+    const waiting = await this.tunnelsStore.waiting(this.database.read, EVERYTHING);
+    if (waiting.length === 0) return;
+    for (const id of await this.store.withVote(this.database.read))
+      await this.database.write((tx) => this.endWait(tx, { id }));
+    const expired = waiting.filter((host) => this.hasExpired(host));
     if (expired.length === 0) return;
     await this.work.run('drop-waiting', await this.installation.id(), stop, async (visit) => {
       for (const host of expired)
@@ -78,7 +77,7 @@ export class DropWaitingHosts {
     });
   }
 
-  private endWait(tx: Transaction, { id }: Tunnel): Promise<void> {
+  private endWait(tx: Transaction, { id }: Pick<Tunnel, 'id'>): Promise<void> {
     return this.tunnelsStore.update(tx, id, { waitsUntil: null, reading: null });
   }
 

@@ -32,7 +32,7 @@ export const WORKER_LOOPS = {
   'read-guests': { every: 20 * SECOND_MS, runsIn: workers, log: 'guests' },
   'prune-onboardings': { every: HOUR_MS, runsIn: workers, log: 'onboardings' },
   'read-waiting-hosts': { every: 5 * SECOND_MS, runsIn: workersIf((config) => !!config.tunnels), log: 'onboardings' },
-  'drop-waiting-hosts': { every: MINUTE_MS, runsIn: workersIf((config) => !!config.tunnels), log: 'onboardings' },
+  'drop-waiting-hosts': { every: 5 * SECOND_MS, runsIn: workersIf((config) => !!config.tunnels), log: 'onboardings' },
   'prune-windows': { every: HOUR_MS, runsIn: workers, log: 'permits' },
   'drive-campaigns': { every: 2 * SECOND_MS, runsIn: workers, log: 'campaigns' },
   'test-arbiters': { every: MINUTE_MS, runsIn: workers, log: 'failover' },
