@@ -848,7 +848,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.WhatIf>('GET', '/v1/clusters/{id}/what-if', { ...options, refs: [id], query }),
   },
   waitingClusters: {
-    /** Read the waiting hosts now. Only those whose cluster cannot be onboarded yet. Umpire also does this by itself. Needs the scope `operate`. */
+    /** Read the waiting hosts now. Only those whose cluster is not ready. Umpire also does this by itself. Needs the scope `operate`. */
     check: (options?: CallOptions) =>
       connection.json<T.WaitingClusters>('POST', '/v1/waiting-clusters/check', { ...options }),
     /** List the clusters that wait for approval. Their hosts have run the line of a reusable invitation. No host is contacted. Needs the scope `read`. */
