@@ -109,7 +109,7 @@ describeWorld('Both ends of a tunnel move', OPTIONS, (world) => {
     await lab.site('acme').resetManagement();
     const command = await vi.waitFor(async () => {
       const { items } = await client.get<{ items: Incident[] }>('/v1/incidents?state=open');
-      const diagnosis = { cause: 'tunnel_misses_sshd', what: expect.stringMatching(/^acme-2 calls/) };
+      const diagnosis = { cause: 'ssh_refused', next: expect.stringContaining('with a new invitation') };
       expect(items, JSON.stringify(items)).toMatchObject([{ diagnosis }]);
       return items[0]?.diagnosis.action?.command ?? '';
     }, PATIENTLY);

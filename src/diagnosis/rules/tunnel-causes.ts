@@ -23,7 +23,7 @@ const invitation = (facts: ClusterFacts, nodes = 1): Action =>
 
 /** Tunnels of earlier versions do not follow sshd, and none follows it to another address. */
 export const tunnelsWithoutSshd = (facts: ClusterFacts, nodes: readonly KnownNode[], key: string): Cause[] =>
-  ofNodes(facts, 'tunnel_misses_sshd', nodes, { key, action: invitation(facts, nodes.length) });
+  ofNodes(facts, 'ssh_refused', nodes, { key, detail: 'tunnel', action: invitation(facts, nodes.length) });
 
 /** It may have been disabled too. If it runs already, its journal says why it cannot connect. A reinstalled node has none. */
 const startTunnel = (facts: ClusterFacts): string =>

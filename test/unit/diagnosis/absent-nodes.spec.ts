@@ -168,6 +168,6 @@ describe('nodes that are no longer where Umpire knows them', () => {
 
   it('are no silent site if both refuse the login through open tunnels', () => {
     const refusing = faults(...[1, 2].map((id) => failing(id, 'ssh_connection_refused')))(HEALTHY);
-    expect(causesOf(refusing, true)).toEqual(['tunnel_misses_sshd duo-1 duo-2']);
+    expect(causesOf(refusing, true)).toEqual(['ssh_refused duo-1 duo-2']);
   });
 });

@@ -67,22 +67,6 @@ export const TUNNELS = {
       next: 'La ligne perd sans doute les gros paquets. Activez le MSS clamping sur le routeur du site, ou réduisez son MTU (/manual/how-to/routers#large-packets-get-lost).',
     }),
   },
-  tunnel_misses_sshd: {
-    allowance: 'unseen',
-    traits: ['whileBooting'],
-    en: ({ hosts, isPlural }) => ({
-      what: `${hosts} ${isPlural ? 'call' : 'calls'} in, but sshd does not listen where the tunnel ends.`,
-      next: 'If sshd is stopped, run "systemctl start ssh" there. If it has moved to another port or address, set the tunnel up again with a new invitation.',
-    }),
-    de: ({ hosts, isPlural }) => ({
-      what: `${hosts} ${isPlural ? 'melden' : 'meldet'} sich, aber sshd lauscht nicht dort, wo der Tunnel endet.`,
-      next: 'Ist sshd gestoppt, führen Sie dort "systemctl start ssh" aus. Hat er einen anderen Port oder eine andere Adresse, richten Sie den Tunnel mit einer neuen Einladung neu ein.',
-    }),
-    fr: ({ hosts, isPlural }) => ({
-      what: `${hosts} ${isPlural ? 'appellent' : 'appelle'} Umpire, mais sshd n’écoute pas là où aboutit le tunnel.`,
-      next: 'Si sshd est arrêté, exécutez-y "systemctl start ssh". S’il a changé de port ou d’adresse, réinstallez le tunnel avec une nouvelle invitation.',
-    }),
-  },
   tunnel_contested: {
     allowance: 'unseen',
     traits: ['notTheTunnelServer'],
