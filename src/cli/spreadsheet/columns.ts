@@ -1,5 +1,5 @@
 import { wrongUsage } from '../exit.ts';
-import { isData, widthOf } from './data-rows.ts';
+import { hasLogin, isData, widthOf } from './data-rows.ts';
 import { groupedColumns } from './grouped-columns.ts';
 import { HEADING_ROWS, stacksOf } from './groups.ts';
 import { headingKey, meaningOf, namesOtherThing, withoutBrackets, type Field, type Meaning } from './headings.ts';
@@ -139,7 +139,7 @@ export const customerHeadingsOf = (table: Table, chosen: Chosen): Headings | und
     .map((row) => ({ row, columns: columnsOf(row, table, chosen) }))
     .filter(({ row, columns }, at) => {
       const isTitle = widthOf(row) === 1 && widthOf(rows[at + 1] ?? row) > 1;
-      return !isTitle && !hasIpAddress(row) && columns.some(({ field }) => field === 'customer');
+      return !isTitle && !hasIpAddress(row) && !hasLogin(row) && columns.some(({ field }) => field === 'customer');
     });
   return candidates.toSorted((a, b) => fieldsIn(b.columns) - fieldsIn(a.columns))[0];
 };

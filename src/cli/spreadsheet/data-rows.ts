@@ -13,7 +13,7 @@ const SECRET = /passw|kennwort|mot de passe|secret|^pwd?$/i;
 
 export const widthOf = ({ cells }: Row): number => cells.filter(({ text, isContinued }) => text && !isContinued).length;
 
-const hasLogin = (row: Row): boolean => textsOf(row).some((text) => LOGIN.test(text) && !meaningOf(text));
+export const hasLogin = (row: Row): boolean => textsOf(row).some((text) => LOGIN.test(text) && !meaningOf(text));
 
 /** A heading may give an example in brackets. */
 const hasOwnIpAddress = (row: Row): boolean =>

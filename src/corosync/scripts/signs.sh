@@ -53,7 +53,7 @@ locks() {
     case $path in
       /run/*) [ "$kind" != FLOCK ] || umpire_lock_held=yes ;;
       # On an arbiter, the job of another customer may be installing qnetd (install-packages.sh). Changes wait for that.
-      *) [ -n "${qnetd_unit:-}" ] && grep -qszxF UMPIRE_INSTALLS=yes "/proc/$pid/environ" || for open in "/proc/$pid/fd"/*; do
+      *) { [ -n "${qnetd_unit:-}" ] && grep -qszxF UMPIRE_INSTALLS=yes "/proc/$pid/environ"; } || for open in "/proc/$pid/fd"/*; do
         # shellcheck disable=SC3013 # not POSIX, but in each shell that Debian has as sh
         if [ "$open" -ef "$path" ] && read -r comm <"/proc/$pid/comm"; then
           echo "package-lock $comm $pid $path"

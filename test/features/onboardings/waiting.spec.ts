@@ -78,7 +78,7 @@ onEachDatabase('Clusters that wait for approval', (start) => {
 
   it('stay after a job that has failed, and are tried again by the same command', async () => {
     await callIn(1, 2);
-    app.hosts.before('request-key.sh', () => refusing('certificate_request_failed'));
+    app.hosts.before('request-key.sh', () => refusing('key_not_made'));
     expect(await user.run('onboard', '--waiting', '--yes')).toMatchObject({ out: expect.stringContaining('0 of 1') });
     expect(await waiting()).toMatchObject([{ state: 'blocked', canOnboard: true, findings: [{}] }]);
     expect((await user.run('status')).out).toMatch(/^Dental .* blocked$/m);

@@ -25,6 +25,11 @@ describe('a list of customers without addresses', () => {
     },
   );
 
+  it('takes no row of data for its headings, which are printed', async () => {
+    const file = 'Client,alpha,root,hunter2\nDental,beta,root,hunter3\n';
+    await expect(read(file, { invite: true })).rejects.toThrow(/^No row has a heading(?!.*hunter)/);
+  });
+
   it('is not assumed for a row whose address may have been forgotten', async () => {
     const file = 'Customer,Address\nBakery,192.0.2.11\nDental,\n';
     await expect(read(file)).rejects.toThrow(/line 3: It has no address of a node.*--invite/);

@@ -46,12 +46,14 @@ describe('a row of data', () => {
   });
 
   it.each(ROWS)('is not shown in a list without headings: %s', async (row) => {
-    expect(await shown(`${row},${PASSWORD}\n${ROWS[0]},${PASSWORD}`)).toMatch(/^No row has a heading.*=HEADING\.$/);
+    expect(await shown(`${row},${PASSWORD}\n${ROWS[0]},${PASSWORD}`)).toMatch(
+      /^No row has a heading.*=HEADING\. For customers whose nodes are to call in, add --invite\.$/,
+    );
   });
 
   it('has its headings listed if none of them is the address', async () => {
     expect(await shown(TERMIUS.replace('Hostname/IP', 'Target'))).toMatch(
-      /address=HEADING\. The headings are: Groups, Label, Tags, Target, Protocol, Port, Username, Password$/,
+      /add --invite\. The headings are: Groups, Label, Tags, Target, Protocol, Port, Username, Password$/,
     );
   });
 

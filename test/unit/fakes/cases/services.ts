@@ -39,5 +39,8 @@ export const SERVICES: readonly NodeCase[] = [
       refuses: 'agent_not_heard',
     },
   }),
+  ...onNode(call(SCRIPTS.removeTunnel), {
+    'removes it': { injected: (host) => host.write('/etc/umpire-tunnel/id') },
+  }),
   ...onNode(call(SCRIPTS.removeAgent), { 'removes it': { given, earlier: [INSTALL_AGENT], changes: { agent: null } } }),
 ];
