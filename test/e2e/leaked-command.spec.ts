@@ -71,7 +71,7 @@ describeWorld('A reusable command that has leaked', { env: TUNNELS_ON, isolation
     expect((await first.run('grep -ac umpire-setup.sh /run/seen')).stdout).not.toBe('0\n');
     expect((await first.run('grep -acFf /run/secrets /run/seen; rm /run/seen')).stdout).toBe('0\n');
 
-    await expect.poll(summary, PATIENTLY).toEqual(['dental-1 incomplete waiting_node_not_seen']);
+    await expect.poll(summary, PATIENTLY).toEqual(['dental-1 incomplete waiting_node_not_seen no-host-key']);
     await second.run('systemctl start ssh');
     await expect.poll(summary, PATIENTLY).toEqual(['dental-1 incomplete']);
     const outside = await world().lab.site('dental').outsideAddress();

@@ -36,12 +36,22 @@ describeWorld('A site with a reusable command', { env: TUNNELS_ON, isolation: 'p
     await admin.fill(/^Customer/, 'ACME');
     await admin.click('Show the command');
     command = await admin.page.locator('.command code').filter({ hasText: 'umpire-setup.sh' }).innerText();
+    await acme.last.host.run('systemctl stop corosync');
+    // Without quorum, the file of keys cannot be written.
+    await expect
+      .poll(async () => (await acme.first.run('touch /etc/pve/x', { allowFailure: true })).exitCode, PATIENTLY)
+      .toBe(1);
+    expect(await acme.first.run(['sh'], { input: command, allowFailure: true })).toMatchObject({ exitCode: 75 });
+    await acme.last.host.run('systemctl start corosync');
+    await acme.formed();
     await run(acme.first);
     await admin.sees('waits for acme-2');
     expect(await admin.inspect('reusable-command')).toEqual([]);
   });
 
   it('is blocked while a node refuses Umpire’s key, until the command has run there again', async () => {
+    // Each node has to find the sshd of the other.
+    await acme.last.host.run(`echo 'Port 2200' >/etc/ssh/sshd_config.d/port.conf && systemctl restart ssh`);
     await run(acme.last.host);
     await expect.poll(list, PATIENTLY).toMatch(/ ready$/m);
     await acme.first.run(`sed -i --follow-symlinks '/ umpire-/d' /root/.ssh/authorized_keys`);

@@ -84,6 +84,7 @@ export const inviteCustomers = async (
   const path = fileFor(flags);
   terminal.say(table(invitees, COLUMNS));
   terminal.say(oneLine(`Each gets a command for all its nodes. They go into ${path}.`));
+  if (flags.replace) terminal.say('Their earlier commands stop working, so use only that file from now on.');
   if (flags.plan) return [];
   await session.confirm(`Invite ${counted(invitees.length, 'customer')}?`);
 

@@ -1,4 +1,5 @@
 import type { WaitingCluster } from '../../../client/umpire.ts';
+import { localTime } from '../parse-time.ts';
 import { findingsText, table } from '../terminal/terminal.ts';
 import { counted, indented, oneLine } from '../terminal/text.ts';
 
@@ -44,7 +45,9 @@ export const waitingLines = (clusters: readonly WaitingCluster[]): string[] => {
   if (clusters.length === 0) return [];
   const ready = clusters.filter(({ state }) => state === 'ready');
   const shown = ready.length > MOST_READY ? clusters.filter((one) => !ready.includes(one)) : clusters;
-  const next = clusters.some(({ canOnboard }) => canOnboard) ? ' To see the plan: umpire onboard --waiting' : '';
+  const next = clusters.some(({ canOnboard }) => canOnboard) ? ' To approve them: umpire onboard --waiting' : '';
   const headline = `Waiting for approval: ${counted(clusters.length, 'cluster')}, ${ready.length} ready.${next}`;
-  return ['', headline, ...(shown.length > 0 ? [waitingText(shown)] : [])];
+  const [first = ''] = clusters.map(({ expiresAt }) => expiresAt).toSorted();
+  const expiry = `Those that nobody approves are dropped, from ${localTime(first)} on.`;
+  return ['', headline, ...(shown.length > 0 ? [waitingText(shown)] : []), expiry];
 };

@@ -40,7 +40,11 @@ export interface SheetFlags {
 const MAX_TABS = 100;
 
 /** @param found for each separator or worksheet, the headings that were not understood */
-const noHeadings = (found: readonly string[][]): Stop => {
+const noHeadings = (found: readonly string[][], { invite }: SheetFlags): Stop => {
+  if (invite)
+    return wrongUsage(
+      'No row has a heading for the customers, such as "Customer". Add one, or name the column with --column customer=HEADING. A name with a comma needs quotes.',
+    );
   const [headings = []] = found.toSorted((a, b) => b.length - a.length);
   const list = headings.length > 0 ? ` The headings are: ${headings.join(', ')}` : '';
   return wrongUsage(
@@ -113,7 +117,7 @@ const readText = (bytes: Uint8Array, flags: SheetFlags): Sheet => {
   if (!best) {
     // With a wrong separator, the first row that has several cells may be any row.
     const [nearest] = previews.toSorted((a, b) => rowsSplit(b.table) - rowsSplit(a.table));
-    throw noHeadings(nearest ? [unknownHeadingsOf(nearest.table.rows)] : []);
+    throw noHeadings(nearest ? [unknownHeadingsOf(nearest.table.rows)] : [], flags);
   }
   const table = csvTable(lines, best.delimiter);
   return sheetOf(table, best, chosen, isAssumed ? confirmWestern(table, best) : []);
@@ -150,7 +154,7 @@ const readWorkbook = async (bytes: Uint8Array, flags: SheetFlags): Promise<Sheet
       first ??= { table, headings, tab };
     }
   }
-  if (!first) throw noHeadings(unknown);
+  if (!first) throw noHeadings(unknown, flags);
   if (lists.length > 1)
     throw wrongUsage(`The worksheets ${namesOf(lists)} could each be the list. Choose one with --sheet NAME.`);
   if (first.table.isTooWide)

@@ -1,5 +1,5 @@
 import { flawInName } from '../../kernel/one-line.ts';
-import { wrongUsage } from '../exit.ts';
+import { Stop, wrongUsage } from '../exit.ts';
 import { fingerprintsIn } from '../hosts/fingerprints.ts';
 import type { Login } from '../hosts/login.ts';
 import { referenceIn } from '../onboarding/records.ts';
@@ -36,6 +36,7 @@ interface Value {
 /** What people write into a cell that has no value. */
 const NOTHING = /^([-–—?]*|n\/?a|null|none|k\.? ?a\.?|tbd|todo|dhcp|unknown|unbekannt|inconnu)$/i;
 const NO_JUMP_HOST = /^(dire[ck]t|no|nein|non)$/i;
+const NOT_REACHABLE = /^((cg-?)?nat|invite|tunnel|calls? in|(behind|hinter|derri[eè]re) .*)$/i;
 const YES_OR_NO = /^(yes|no|ja|nein|oui|non|true|false|wahr|falsch|vrai|faux|[x✓✔✗])$/i;
 /** A CSV file, or a pasted value, no longer shows that its 0 came from a formula. But none of these is called that. */
 const NAMES: readonly (Field | undefined)[] = ['customer', 'name', 'arbiter', 'credential', 'via', 'user'];
@@ -94,6 +95,24 @@ const hostKeysIn = ({ text }: Value): string[] => {
   return fingerprints;
 };
 
+/** @returns none for a customer whose nodes are to call in */
+const nodesOf = (addresses: readonly Value[], { invite }: Defaults, remark: Remark): Login[] => {
+  const isEmpty = ({ text, link }: Value): boolean =>
+    link === undefined && (text === '' || (invite === true && NOT_REACHABLE.test(text)));
+  const [first] = addresses;
+  if (!first || (invite && addresses.every(isEmpty))) return [];
+  if (addresses.every(isEmpty))
+    throw wrongUsage('It has no address of a node. If its nodes are to call in, add --invite.');
+  try {
+    return nodesIn(addresses, remark);
+  } catch (thrown) {
+    if (!invite || !(thrown instanceof Stop)) throw thrown;
+    throw wrongUsage(
+      `${thrown.message} If that column is not about nodes, add ${columnOption('ignore', first.column)}.`,
+    );
+  }
+};
+
 export const wantedInRow = ({ line, cells }: Row, sheet: Sheet, defaults: Defaults, remark: Remark): Wanted => {
   const { unit, columns } = sheet;
   // In a workbook, that is only a note beside the table.
@@ -115,10 +134,6 @@ export const wantedInRow = ({ line, cells }: Row, sheet: Sheet, defaults: Defaul
   });
   const reference = one('reference');
   const via = one('via') ?? defaults.via;
-  const addresses = all('address');
-  const hasAddress = addresses.some(({ text, link }) => text !== '' || link !== undefined);
-  if (!hasAddress && addresses.length > 0 && !defaults.invite)
-    throw wrongUsage('It has no address of a node. If its nodes are to call in, add --invite.');
   return {
     where: `${unit} ${line}`,
     customer,
@@ -127,7 +142,7 @@ export const wantedInRow = ({ line, cells }: Row, sheet: Sheet, defaults: Defaul
     credential: one('credential') ?? defaults.credential,
     via: NO_JUMP_HOST.test(via ?? '') ? undefined : via,
     name: one('name'),
-    nodes: hasAddress ? nodesIn(addresses, remark).map(withLogin) : [],
+    nodes: nodesOf(all('address'), defaults, remark).map(withLogin),
     hostKeys: all('hostKey').flatMap(hostKeysIn),
   };
 };

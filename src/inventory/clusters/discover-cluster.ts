@@ -122,7 +122,7 @@ const readNamed = async (
 ): Promise<{ cluster: ListedCluster; named: Candidate[] }> => {
   const read = async (key: HostKey) => {
     const session = open(key);
-    return { key, session, listed: await readCluster(session, key.address, key === first ? key.port : null) };
+    return { key, session, listed: await readCluster(session, key.address, key === first ? [key.port] : []) };
   };
   const all = await Promise.all([read(first), ...others.map(read)]);
   const [{ listed: cluster }] = all;

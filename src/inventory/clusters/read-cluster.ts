@@ -9,15 +9,15 @@ const READ_MS = 25_000;
 
 /**
  * Asks a node about its cluster.
- * @param sshPort the port at which the service will look for the other nodes; null if it will not, so that their keys are not needed
+ * @param sshPorts the ports at which the service will look for the other nodes; none if it will not, so that their keys are not needed
  */
 export const readCluster = (
   session: HostSession,
   address: string,
-  sshPort: number | null,
+  sshPorts: readonly number[],
 ): Promise<Result<ListedCluster>> => {
   // A router may forward the service's port to 22.
-  const args = sshPort === null ? [] : [...new Set([sshPort, 22])].map(String);
+  const args = sshPorts.length === 0 ? [] : [...new Set([...sshPorts, 22])].map(String);
   return session.read(SCRIPTS.discoverCluster, { args, timeoutMs: READ_MS }).then(
     (sections) => listedCluster(sections, address, fingerprintOfKey),
     (thrown: unknown) => fail(hostFailure(thrown)),

@@ -117,7 +117,9 @@ export class RecordEnrolment {
       flawOfLine(line, enrolled, this.clock.now()) ??
       flawOfOwners(line, owners) ??
       flawOfKey(line, enrolled, report, isConnected);
-    const works = isConnected && isSameHost(line, enrolled, report) && enrolled.reading?.cluster !== null;
+    const isCurrent =
+      isApproved(enrolled) || (enrolled?.reading?.cluster !== null && enrolled?.sshPort === report.sshPort);
+    const works = isConnected && isSameHost(line, enrolled, report) && isCurrent;
     return { enrolled, isSetUp: isReusable(line) && works, owners, flaw };
   }
 

@@ -8,14 +8,20 @@ const UNCLEAR = {
   'no-arbiter': 'There is no arbiter yet. Add one with "umpire add arbiter".',
 };
 
-interface Conflict {
-  readonly clusterId: string;
-  readonly cluster: string;
-  /** The command that deletes what Umpire has of the waiting cluster. */
+interface Held {
+  /** Its outside address. */
+  readonly from: string;
+  /** The command that deletes what Umpire has of it. */
   readonly removal: string;
 }
 
-const ifStranger = (removal: string): string => `If it is not the customer's, run \`${removal}\`.`;
+interface Conflict extends Held {
+  readonly clusterId: string;
+  readonly cluster: string;
+}
+
+const ifStranger = ({ from, removal }: Held): string =>
+  `If this one, which calls from ${from}, is not the customer's, run \`${removal}\`.`;
 
 export const ONBOARDINGS = {
   onboarding_unclear: {
@@ -35,12 +41,12 @@ export const ONBOARDINGS = {
   },
   waiting_cluster_held: {
     message: messageByReason({
-      member: (_subject: string, { cluster, removal }: Conflict) =>
-        `It claims a node of the registered cluster "${cluster}". If it has joined that cluster, reconcile that one. ${ifStranger(removal)}`,
-      name: (_subject: string, { cluster, removal }: Conflict) =>
-        `It has the name of the registered cluster "${cluster}", but none of its nodes. If it replaces that cluster, remove that one first. If it is at another site, it needs another name. ${ifStranger(removal)}`,
-      twice: (subject: string, { removal }: Pick<Conflict, 'removal'>) =>
-        `Another waiting cluster of this customer is also called "${subject}". Compare their outside addresses. If both are the customer's, one needs another name. ${ifStranger(removal)}`,
+      member: (_subject: string, { cluster, ...own }: Conflict) =>
+        `It claims a node of the registered cluster "${cluster}". If it has joined that cluster, reconcile that one. ${ifStranger(own)}`,
+      name: (_subject: string, { cluster, ...own }: Conflict) =>
+        `It has the name of the registered cluster "${cluster}", but none of its nodes. If it replaces that cluster, remove that one first. If it is at another site, it needs another name. ${ifStranger(own)}`,
+      twice: (subject: string, own: Held) =>
+        `Another waiting cluster of this customer is also called "${subject}". Compare their outside addresses. If both are the customer's, one needs another name. ${ifStranger(own)}`,
       changed: (subject: string) => `The hosts of "${subject}" now report another name or other nodes than before.`,
     }),
     remedy:
@@ -55,10 +61,14 @@ export const ONBOARDINGS = {
     see: ['how-to/many-sites.md#clusters-that-are-left-out'],
   },
   waiting_node_not_seen: {
-    message: (subject: string, { member }: { member: string }) =>
-      `${member} gets no SSH host key from the ring addresses of ${subject}, so Umpire cannot confirm that node.`,
+    message: messageByReason({
+      'not-running': (subject: string, { member }: { member: string }) =>
+        `${member} does not have ${subject} as a running member, so Umpire cannot confirm that node. Start corosync on both.`,
+      'no-host-key': (subject: string, { member }: { member: string }) =>
+        `${member} gets no SSH host key from the ring addresses of ${subject}, so Umpire cannot confirm that node. Run the command there, if it has not run yet.`,
+    }),
     remedy:
-      'Start the node. If it runs, but a firewall blocks SSH between the nodes, onboard this cluster by itself with `umpire invite --customer NAME`.',
+      'Umpire looks again every minute. If both nodes run and have called in, a firewall may block SSH between them: onboard this cluster by itself with `umpire invite --customer NAME`.',
     see: ['how-to/many-sites.md#clusters-that-are-left-out'],
   },
   restriction_follows: {

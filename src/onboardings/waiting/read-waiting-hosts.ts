@@ -9,7 +9,7 @@ import type { ClaimedCluster } from '../../inventory/tunnels/rules/host-reading.
 import type { Tunnel } from '../../inventory/tunnels/tunnel.entity.ts';
 import { TunnelsStore } from '../../inventory/tunnels/tunnels.store.ts';
 import { fail } from '../../kernel/finding.ts';
-import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
+import { EVERYTHING, onlyCustomer, type Scope } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Loops } from '../../platform/clock/loops.ts';
@@ -22,6 +22,7 @@ const HOSTS_AT_ONCE = 16;
 const MAX_NAME_LENGTH = 100;
 const MAX_KEYS = 16;
 const MAX_FINDINGS = 3;
+const MAX_PORTS = 4;
 
 const claimIn = ({ name, self, nodes }: ListedCluster): ClaimedCluster => ({
   name: name.slice(0, MAX_NAME_LENGTH),
@@ -29,6 +30,7 @@ const claimIn = ({ name, self, nodes }: ListedCluster): ClaimedCluster => ({
   nodes: nodes.map((node) => ({
     nodeId: node.nodeId,
     name: node.name?.slice(0, MAX_NAME_LENGTH) ?? null,
+    isMember: node.isMember,
     hostKeys: node.hostKeys.slice(0, MAX_KEYS),
   })),
 });
@@ -84,7 +86,10 @@ export class ReadWaitingHosts {
 
   private async readOne(visit: Visit, host: Tunnel, ended: AbortSignal): Promise<void> {
     const at = this.clock.now();
-    const listed = await visit(asEnrolled(host), (session) => readCluster(session, host.address, host.sshPort)).catch(
+    // Its peers may have their sshd on another port.
+    const others = await this.tunnels.waiting(this.database.read, onlyCustomer(host.customerId));
+    const ports = [...new Set([host, ...others].map(({ sshPort }) => sshPort))].slice(0, MAX_PORTS);
+    const listed = await visit(asEnrolled(host), (session) => readCluster(session, host.address, ports)).catch(
       (thrown: unknown) => (ended.throwIfAborted(), fail(hostFailure(thrown))),
     );
     const reading = listed.ok

@@ -30,6 +30,18 @@ describe('a list of customers without addresses', () => {
     await expect(read(file, { invite: true })).rejects.toThrow(/^No row has a heading(?!.*hunter)/);
   });
 
+  it('says what to add if --invite is not enough', async () => {
+    await expect(read('Name,ID\nBakery,1\n', { invite: true })).rejects.toThrow(/--column customer=HEADING/);
+    await expect(read('Customer,Address\nBakery,12 Main Street\n', { invite: true })).rejects.toThrow(
+      /--column ignore="Address"/,
+    );
+  });
+
+  it('takes a note in place of an address for none', async () => {
+    const file = 'Customer,Address\nBakery,NAT\nDental,behind router\n';
+    expect(await read(file, { invite: true })).toEqual(['Bakery', 'Dental']);
+  });
+
   it('is not assumed for a row whose address may have been forgotten', async () => {
     const file = 'Customer,Address\nBakery,192.0.2.11\nDental,\n';
     await expect(read(file)).rejects.toThrow(/line 3: It has no address of a node.*--invite/);

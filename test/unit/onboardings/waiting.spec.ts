@@ -9,7 +9,12 @@ const NOW = 1_800_000_000_000 as Instant;
 
 /** @param sees for each node, from id 1 on, the host whose key this one sees there */
 const host = (id: string, name: string, self: number, sees: readonly (string | null)[]): WaitingHost => {
-  const nodes = sees.map((key, at) => ({ nodeId: at + 1, name: `pve${at + 1}`, hostKeys: key ? [key] : [] }));
+  const nodes = sees.map((key, at) => ({
+    nodeId: at + 1,
+    name: `pve${at + 1}`,
+    isMember: key !== null,
+    hostKeys: key ? [key] : [],
+  }));
   const reading = { at: NOW, cluster: { name, self, nodes }, findings: [] };
   return { id, fingerprint: id, hostname: `pve${self}`, isConnected: true, reading };
 };
@@ -77,7 +82,7 @@ describe('hosts that wait', () => {
     expect(states([first, { ...second, reading: null }])).toEqual(['a1 incomplete', 'a2 reading']);
     expect(states([first, { ...second, isConnected: false }])).toEqual(['a1+a2 blocked tunnel_absent']);
     expect(states([host('a1', 'north', 1, [null, null]), second])).toEqual([
-      'a1 incomplete waiting_node_not_seen',
+      'a1 incomplete not-running',
       'a2 incomplete',
     ]);
   });
@@ -87,5 +92,6 @@ describe('hosts that wait', () => {
     const isDue = (lastCall: number, minutes: number) =>
       isReadingDue(read, NOW + lastCall, (NOW + minutes * MINUTE_MS) as Instant);
     expect([isDue(0, 14), isDue(1, 1), isDue(0, 15), isDue(0, -1)]).toEqual([false, true, true, true]);
+    expect(isReadingDue(host('a1', 'north', 1, [null, null]), NOW, (NOW + MINUTE_MS) as Instant)).toBe(true);
   });
 });

@@ -215,7 +215,7 @@ const obstaclesOfProof = async (members: readonly Reached[]): Promise<Finding[]>
 };
 
 const unreachedAsListed = async ({ witness, unreached }: Membership<Reached>): Promise<ListedNode[]> => {
-  const listed = await readCluster(witness.session, witness.address, witness.host.sshPort);
+  const listed = await readCluster(witness.session, witness.address, [witness.host.sshPort]);
   const nodes = listed.ok ? listed.value.nodes : [];
   return nodes.filter(({ nodeId }) => unreached.some((node) => node.nodeId === nodeId));
 };

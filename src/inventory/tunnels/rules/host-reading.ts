@@ -4,7 +4,7 @@ import type { ListedCluster, ListedNode } from '../../clusters/rules/discovery.t
 
 /** What a host says about its cluster. Nobody has vouched for it. */
 export interface ClaimedCluster extends Pick<ListedCluster, 'name' | 'self'> {
-  readonly nodes: readonly Pick<ListedNode, 'nodeId' | 'name' | 'hostKeys'>[];
+  readonly nodes: readonly Pick<ListedNode, 'nodeId' | 'name' | 'isMember' | 'hostKeys'>[];
 }
 
 export interface HostReading {

@@ -5,6 +5,7 @@ export interface WaitingHost {
   readonly id: string;
   readonly hostname: string;
   readonly fingerprint: string;
+  readonly outsideAddress?: string | null | undefined;
   readonly reading?: HostReading | null | undefined;
   readonly isConnected: boolean;
 }
@@ -13,6 +14,8 @@ export interface Member<Host> {
   readonly name: string;
   /** null if it has not called in, or is not confirmed. */
   readonly host: Host | null;
+  /** Whether the running corosync of the first host has it as a member. */
+  readonly isRunning: boolean;
   /** The SSH host keys that the first host sees at its ring addresses. */
   readonly seenKeys: readonly string[];
 }
@@ -41,10 +44,10 @@ const vouchesFor = (one: WaitingHost, other: WaitingHost): boolean => {
 const membersOf = <Host extends WaitingHost>(hosts: readonly [Host, ...Host[]]): Member<Host>[] => {
   const [first] = hosts;
   const nodes = claimOf(first)?.nodes;
-  if (!nodes) return [{ name: first.hostname, host: first, seenKeys: [] }];
-  return nodes.map(({ nodeId, name, hostKeys }) => {
+  if (!nodes) return [{ name: first.hostname, host: first, isRunning: false, seenKeys: [] }];
+  return nodes.map(({ nodeId, name, isMember, hostKeys }) => {
     const host = hosts.find((one) => claimOf(one)?.self === nodeId) ?? null;
-    return { name: name ?? host?.hostname ?? `node ${nodeId}`, host, seenKeys: hostKeys };
+    return { name: name ?? host?.hostname ?? `node ${nodeId}`, host, isRunning: isMember, seenKeys: hostKeys };
   });
 };
 

@@ -38,10 +38,17 @@ export const holdOf = (
   const taken = joined ?? named;
   const own = ownRecordOf(group, recorded);
   const removal = own ? `umpire remove ${own}` : hosts.map(({ id }) => `umpire tunnels delete ${id}`).join('; ');
+  const from = hosts[0].outsideAddress ?? hosts[0].hostname;
   if (taken) {
     const { clusterId, clusterName: cluster } = taken;
-    return error('waiting_cluster_held', name, { reason: joined ? 'member' : 'name', clusterId, cluster, removal });
+    return error('waiting_cluster_held', name, {
+      reason: joined ? 'member' : 'name',
+      clusterId,
+      cluster,
+      removal,
+      from,
+    });
   }
   const hasRival = groups.some((other) => other !== group && isComplete(other) && isSameName(other.name, name));
-  return hasRival ? error('waiting_cluster_held', name, { reason: 'twice', removal }) : null;
+  return hasRival ? error('waiting_cluster_held', name, { reason: 'twice', removal, from }) : null;
 };

@@ -1,3 +1,4 @@
+import type { HostReading } from '../../../inventory/tunnels/rules/host-reading.ts';
 import { hasElapsed } from '../../../kernel/clock-change.ts';
 import { error, warning, type Finding } from '../../../kernel/finding.ts';
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
@@ -34,7 +35,12 @@ const failuresOf = ({ hostname, isConnected, reading }: WaitingHost): Finding[] 
 const unseenIn = ({ hosts: [first], members }: Group<WaitingHost>): Finding[] =>
   members
     .filter(({ host, seenKeys }) => host === null && seenKeys.length === 0)
-    .map(({ name }) => warning('waiting_node_not_seen', name, { member: first.hostname }));
+    .map(({ name, isRunning }) =>
+      warning('waiting_node_not_seen', name, {
+        reason: isRunning ? 'no-host-key' : 'not-running',
+        member: first.hostname,
+      }),
+    );
 
 export const evaluateGroup = (group: Group<WaitingHost>, hold: Finding | null, attempt: Attempt | null): Evaluation => {
   const cannot = (state: Evaluation['state'], findings: readonly Finding[] = []): Evaluation => ({
@@ -52,6 +58,9 @@ export const evaluateGroup = (group: Group<WaitingHost>, hold: Finding | null, a
   return { state: isBlocked ? 'blocked' : 'ready', canOnboard: true, findings: isBlocked ? attempt.findings : [] };
 };
 
+const seesAllPeers = ({ cluster }: HostReading): boolean =>
+  cluster?.nodes.every(({ nodeId, hostKeys }) => nodeId === cluster.self || hostKeys.length > 0) ?? false;
+
 /**
  * For a host whose cluster is not ready. Its peer may have been off when it was read.
  * @param lastCallAt when the last host of its customer enrolled
@@ -59,4 +68,4 @@ export const evaluateGroup = (group: Group<WaitingHost>, hold: Finding | null, a
 export const isReadingDue = ({ reading }: WaitingHost, lastCallAt: number, now: Instant): boolean =>
   !reading ||
   reading.at < Math.min(lastCallAt, now) ||
-  hasElapsed(reading.at, reading.cluster ? REREAD_MS : MINUTE_MS, now);
+  hasElapsed(reading.at, seesAllPeers(reading) ? REREAD_MS : MINUTE_MS, now);
