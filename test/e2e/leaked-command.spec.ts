@@ -140,11 +140,12 @@ describeWorld('A reusable command that has leaked', { env: TUNNELS_ON, isolation
   });
 
   it('drops the hosts that nobody has approved when it expires, and leaves the approved ones alone', async () => {
-    const short = await invite('--valid-for', '30s');
-    expect(await run(thief[0]!)).toMatchObject({ exitCode: 77, stderr: expect.stringContaining('revoked') });
     const tunnelPid = async () => (await own[0]!.run('systemctl show -p MainPID umpire-tunnel')).stdout;
     const before = await tunnelPid();
-    for (const host of [...thief, own[0]!]) expect(await run(host, short)).toMatchObject({ exitCode: 0 });
+    const short = await invite('--valid-for', '40s');
+    const outcomes = await Promise.all([...thief, own[0]!].map((host) => run(host, short)));
+    expect(outcomes.map(({ exitCode }) => exitCode)).toEqual([0, 0, 0]);
+    expect(await run(thief[0]!)).toMatchObject({ exitCode: 77, stderr: expect.stringContaining('revoked') });
 
     const names = async () => (await user.run('tunnels', '-q')).out.trim().split('\n').toSorted();
     await expect.poll(names, PATIENTLY).toEqual(['dental-1', 'dental-2']);
