@@ -78,7 +78,13 @@ const followed = (guest: GuestRecovery, event: ClusterEvent, reports: readonly N
 /** What has become of the guests of a node that is or was down. */
 export const recoveryOf = (event: ClusterEvent, before: Knowledge, { setup, reports }: Aftermath): GuestRecovery[] => {
   const failed = new Set(setup.guests.filter(({ ha }) => ha?.state === 'error').map(({ id }) => id));
-  return (event.guests ?? guestsOn(event.nodeName ?? '', before, setup))
+  const expected = guestsOn(event.nodeName ?? '', before, setup);
+  // An event ends when Umpire loses sight of the cluster, and goes on if the journals then show that the node has stayed down.
+  const withAction = (guest: GuestRecovery): GuestRecovery =>
+    guest.state === 'down' && guest.action === null
+      ? { ...guest, action: expected.find(({ id }) => id === guest.id)?.action ?? null }
+      : guest;
+  return (event.guests?.map(withAction) ?? expected)
     .map((guest) => followed(guest, event, reports))
     .map((guest) => ({ ...guest, hasHaGivenUp: guest.state === 'down' && failed.has(guest.id) }));
 };

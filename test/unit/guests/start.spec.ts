@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { actionOf } from '../../../src/guests/rules/prediction/predict.ts';
+import { recoveryOf } from '../../../src/guests/rules/recovery.ts';
+import type { ClusterEvent } from '../../../src/votes/rules/events/event.ts';
 import { outcomesIn, Site, STORAGES } from './site.ts';
 
 let site: Site;
@@ -251,6 +253,18 @@ describe('a guest that is not under HA', () => {
       },
       { host: 'pve2', command: 'mv /etc/pve/nodes/pve1/lxc/101.conf /etc/pve/nodes/pve2/lxc/ && pct start 101' },
     ]);
+  });
+
+  it('has its command only while its node is down, also if Umpire could not see that for a moment', () => {
+    site.guest(100, SHARED, { ha: null });
+    const before = site.read();
+    const aftermath = { setup: before.setup, reports: [site.reportOf('pve2')] };
+    let guests: ClusterEvent['guests'] = null;
+    const commands = [null, site.at, null].map((to) => {
+      guests = recoveryOf({ nodeName: 'pve1', from: site.at, to, guests } as ClusterEvent, before, aftermath);
+      return guests[0]?.action?.command.endsWith('qm start 100') ?? false;
+    });
+    expect(commands).toEqual([true, false, true]);
   });
 
   it('stays down with a local disk, and is told of both reasons', () => {
