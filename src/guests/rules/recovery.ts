@@ -1,6 +1,6 @@
 import { instant, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
-import type { GuestRecovery } from '../../votes/rules/events/guest-recovery.ts';
+import { withoutActions, type GuestRecovery } from '../../votes/rules/events/guest-recovery.ts';
 import { isInUse, shouldHaRun, titleOf, type Guest, type NodeReport, type Setup } from './evidence/evidence.ts';
 import type { Knowledge } from './prediction/loss.ts';
 import { actionOf, predict, type Prediction } from './prediction/predict.ts';
@@ -61,7 +61,7 @@ const asSeenNow = (guest: GuestRecovery, event: ClusterEvent, reports: readonly 
     return at === undefined ? [] : [{ node: node.name, at }];
   });
   const [start] = starts.toSorted((a, b) => b.at - a.at);
-  if (!start) return { ...guest, state: 'down', node: null, action: event.to === null ? guest.action : null };
+  if (!start) return { ...guest, state: 'down', node: null };
   const running = { ...guest, node: start.node, action: null };
   return start.at > event.from + PRECISION_MS
     ? { ...running, state: 'restarted', restartedAt: start.at }
@@ -78,13 +78,7 @@ const followed = (guest: GuestRecovery, event: ClusterEvent, reports: readonly N
 /** What has become of the guests of a node that is or was down. */
 export const recoveryOf = (event: ClusterEvent, before: Knowledge, { setup, reports }: Aftermath): GuestRecovery[] => {
   const failed = new Set(setup.guests.filter(({ ha }) => ha?.state === 'error').map(({ id }) => id));
-  const expected = guestsOn(event.nodeName ?? '', before, setup);
-  // An event ends when Umpire loses sight of the cluster, and goes on if the journals then show that the node has stayed down.
-  const withAction = (guest: GuestRecovery): GuestRecovery =>
-    guest.state === 'down' && guest.action === null
-      ? { ...guest, action: expected.find(({ id }) => id === guest.id)?.action ?? null }
-      : guest;
-  return (event.guests?.map(withAction) ?? expected)
+  return (event.guests ?? guestsOn(event.nodeName ?? '', before, setup))
     .map((guest) => followed(guest, event, reports))
     .map((guest) => ({ ...guest, hasHaGivenUp: guest.state === 'down' && failed.has(guest.id) }));
 };
@@ -94,7 +88,11 @@ export const recoveryOf = (event: ClusterEvent, before: Knowledge, { setup, repo
  * @param events oldest first
  */
 export const recoveriesIn = (events: readonly ClusterEvent[]): GuestRecovery[] => {
-  const stopped = events.flatMap(({ guests }) => guests ?? []).filter(({ state }) => state !== 'kept_running');
+  // An event also ends when Umpire loses sight of the cluster, and another may then follow for the same failure.
+  const down = events.filter(({ kind, to }) => kind === 'node_down' && to === null).map(({ nodeName }) => nodeName);
+  const stopped = events
+    .flatMap(({ guests, nodeName }) => (down.includes(nodeName) ? guests : withoutActions(guests)) ?? [])
+    .filter(({ state }) => state !== 'kept_running');
   return [...new Map(stopped.map((guest) => [guest.id, guest])).values()].toSorted((a, b) => a.id - b.id);
 };
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { actionOf } from '../../../src/guests/rules/prediction/predict.ts';
-import { recoveryOf } from '../../../src/guests/rules/recovery.ts';
+import { recoveriesIn, recoveryOf } from '../../../src/guests/rules/recovery.ts';
 import type { ClusterEvent } from '../../../src/votes/rules/events/event.ts';
 import { outcomesIn, Site, STORAGES } from './site.ts';
 
@@ -259,12 +259,13 @@ describe('a guest that is not under HA', () => {
     site.guest(100, SHARED, { ha: null });
     const before = site.read();
     const aftermath = { setup: before.setup, reports: [site.reportOf('pve2')] };
-    let guests: ClusterEvent['guests'] = null;
-    const commands = [null, site.at, null].map((to) => {
-      guests = recoveryOf({ nodeName: 'pve1', from: site.at, to, guests } as ClusterEvent, before, aftermath);
-      return guests[0]?.action?.command.endsWith('qm start 100') ?? false;
-    });
-    expect(commands).toEqual([true, false, true]);
+    const open = { kind: 'node_down', nodeName: 'pve1', from: site.at, to: null, guests: null } as ClusterEvent;
+    const read = (event: ClusterEvent): ClusterEvent => ({ ...event, guests: recoveryOf(event, before, aftermath) });
+    const ended = read({ ...read(open), to: site.at });
+    const commands = [[read(open)], [ended], [ended, open], [{ ...ended, to: null }]].map(
+      (events) => recoveriesIn(events)[0]?.action?.command.endsWith('qm start 100') ?? false,
+    );
+    expect(commands).toEqual([true, false, true, true]);
   });
 
   it('stays down with a local disk, and is told of both reasons', () => {

@@ -22,3 +22,7 @@ export interface GuestRecovery {
   /** Starts it by hand, for as long as its node is down. */
   readonly action: { readonly host: string; readonly command: string } | null;
 }
+
+/** A guest may be started by hand only while its node is down. */
+export const withoutActions = (guests: readonly GuestRecovery[] | null | undefined): GuestRecovery[] | undefined =>
+  guests?.map((guest) => ({ ...guest, action: null }));

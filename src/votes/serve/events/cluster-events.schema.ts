@@ -4,7 +4,7 @@ import { pageOf, pageQuery } from '../../../platform/http/paging.ts';
 import { resource } from '../../../platform/http/resource.ts';
 import { time, uuid } from '../../../platform/http/schemas.ts';
 import { DOWN_CAUSES, EVENT_KINDS, EVENT_SOURCES, type ClusterEvent } from '../../rules/events/event.ts';
-import { RECOVERY_STATES, type GuestRecovery } from '../../rules/events/guest-recovery.ts';
+import { withoutActions, RECOVERY_STATES, type GuestRecovery } from '../../rules/events/guest-recovery.ts';
 
 const kind = z.enum(EVENT_KINDS);
 
@@ -74,5 +74,5 @@ export const clusterEventPageSchema = pageOf(clusterEventSchema);
 
 export const presentClusterEvent = (event: ClusterEvent) => ({
   ...withIsoTimes(event, 'from', 'fromLatest', 'to', 'learnedAt'),
-  guests: presentRecoveries(event.guests),
+  guests: presentRecoveries(event.to === null ? event.guests : withoutActions(event.guests)),
 });
