@@ -61,7 +61,9 @@ describe('an incident from opening to resolving', () => {
     const long = Array.from({ length: 40 }, (_, node) =>
       anyError('node_offline', `n${node}`, '<&> @all 🥐\n'.repeat(900)),
     );
-    await app.vote({ ...LOST, findings: [...found('quorum_lost'), ...found('quorum_differs'), ...long] });
+    const [{ address }] = (await app.admin.get(`/v1/clusters/${app.clusterId}`)).body.nodes;
+    const stopped = anyError('corosync_down', address, 'A message.');
+    await app.vote({ ...LOST, findings: [...found('quorum_lost'), stopped, ...long] });
     await pass();
     await pass(301);
     await app.vote(HEALTHY);
@@ -79,7 +81,7 @@ describe('an incident from opening to resolving', () => {
     const [opened, updated] = web.seen.map(({ body }) => body);
     for (const body of [opened, updated]) expect(body).toContain(`${PUBLIC_URL}/incidents/${incident.id}`);
     expect(opened).toContain('Bring back whatever is quickest');
-    expect(updated).toContain('umpire reconcile');
+    expect(updated).toContain('systemctl start corosync');
   });
 
   it('is one alert at PagerDuty', () => {

@@ -2,7 +2,7 @@
  * @module-tag sshd
  */
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { connect, type AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
@@ -91,7 +91,6 @@ onEachDatabase('changing the address of the tunnel server', (start) => {
   it('asks the nodes of earlier versions, but opens no port on their word', async () => {
     await using fleet = await CallingFleet.start(start);
     const [honest, edited] = [await fleet.enrol('pve-1'), await fleet.enrol('pve-2')];
-    for (const node of [honest, edited]) mkdirSync(node.path('run'));
     const claimed = await freePort();
     writeFileSync(edited.path(CONFIG), edited.read(CONFIG).replace(/Port \d+/, `Port ${claimed}`));
     await asBeforeTheUpgrade(fleet);
