@@ -27,8 +27,14 @@ const chosen = async (session: Session, names: readonly string[], flags: Waiting
   const all = byCustomer(items.filter((one) => one.customerId === (customerId ?? one.customerId)));
   const isCalled = ({ id, name, customerName }: WaitingCluster, text: string): boolean =>
     [id, name ?? id, `${customerName}/${name}`].map(nameKey).includes(nameKey(text));
-  const unknown = names.find((text) => !all.some((one) => isCalled(one, text)));
-  if (unknown !== undefined) throw new Stop(EXIT.usage, 'not_found', `No waiting cluster is called "${unknown}".`);
+  for (const text of names) {
+    const fitting = all.filter((one) => isCalled(one, text));
+    if (fitting.length === 0)
+      throw new Stop(EXIT.usage, 'not_found', `No waiting cluster is called "${text}". See "umpire status".`);
+    const choices = fitting.map((one) => `  ${waitingName(one)}  ${one.id}`).join('\n');
+    if (fitting.length > 1)
+      throw new Stop(EXIT.usage, 'ambiguous', `"${text}" fits several. Give one of these ids:\n${choices}`);
+  }
   return names.length > 0 ? all.filter((one) => names.some((text) => isCalled(one, text))) : all;
 };
 

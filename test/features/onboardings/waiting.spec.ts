@@ -88,6 +88,15 @@ onEachDatabase('Clusters that wait for approval', (start) => {
     expect([await records(), removals()]).toEqual([[1, 2], 0]);
   });
 
+  it('are not chosen by a name that several have', async () => {
+    app.hosts.ringKeys.clear();
+    await callIn(1, 2);
+    const [{ id }] = (await waiting()) as [WaitingCluster];
+    const ran = await user.run('onboard', '--waiting', CLUSTER_NAME, '--yes');
+    expect(ran).toMatchObject({ exitCode: 2, err: expect.stringContaining(id) });
+    expect(await user.run('onboard', '--waiting', id, '--yes')).toMatchObject({ exitCode: 0 });
+  });
+
   it('are not registered under another name than the one that was listed', async () => {
     await callIn(1, 2);
     for (const node of app.hosts.cluster.nodes) node.config = node.config.replace(CLUSTER_NAME, 'another');
