@@ -75,7 +75,7 @@ export const onboardWaiting = async (session: Session, names: string[], flags: W
   const registered = await aFewAtOnce(ready, (one) => register(session, one, arbiterId), REGISTERED_AT_ONCE);
   const overview = (allowed: readonly Cluster[]): string => {
     const rows = ready.filter((_, at) => registered[at]?.some((cluster) => allowed.includes(cluster)));
-    const warning = 'Whoever has a reusable command can add a cluster to this list. Approve only those that you know.';
+    const warning = 'Anyone with a reusable command can add a cluster to this list. Approve only those that you know.';
     return `\n${table(rows, WAITING_COLUMNS)}\n\n${warning}`;
   };
   // The user's own ssh has no way to these nodes.

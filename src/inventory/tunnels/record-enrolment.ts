@@ -41,7 +41,7 @@ const REGISTERED = [
   'If this host is a clone of that one, it needs SSH host keys of its own.',
 ];
 
-/** Whoever holds a reusable line may be a stranger, so its answers name no customer. */
+/** A stranger may have a reusable line, so its answers name no customer. */
 const waits = (hostname: string): string =>
   `${hostname} has called in. Its cluster stays as it is until your provider approves it.`;
 

@@ -63,7 +63,7 @@ export const WaitingClusters = () => {
   return (
     <Section
       title={t('Waiting for approval')}
-      hint={t('Whoever has a reusable command can add a cluster to this list. Approve only those that you know.')}
+      hint={t('Anyone with a reusable command can add a cluster to this list. Approve only those that you know.')}
     >
       {items.map((cluster) => (
         <Row key={cluster.id} cluster={cluster} />

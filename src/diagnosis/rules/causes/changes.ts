@@ -23,7 +23,7 @@ export const CHANGES = {
     traits: ['causedByJobs', 'doneByHand'],
     en: ({ subject, detail, alternative }) => ({
       what: `${subject} gets no answer from ${detail}, which is not its qnetd on record.`,
-      next: `If it is meant to use that qnetd, tell whoever runs it, and run "${alternative}". Otherwise take the cluster back.`,
+      next: `If it is meant to use that qnetd, tell its operator, and run "${alternative}". Otherwise take the cluster back.`,
     }),
     de: ({ subject, detail, alternative }) => ({
       what: `${subject} bekommt keine Antwort von ${detail}, und das ist nicht sein eingetragener qnetd.`,

@@ -165,7 +165,7 @@ umask 077
 work=$(mktemp -d) || exit
 trap 'rm -rf "$work"' EXIT
 write_client "$work" "$token" || exit
-# First, so that nobody is told to change the sshd of a host that would be refused anyway.
+# This comes first, so that a host that Umpire refuses gets no advice to change its sshd.
 ask check >/dev/null || exit
 find_sshd
 
