@@ -1,8 +1,8 @@
-import { runVerify, type Verdict } from './audit/verify-command.ts';
+import { runVerify, type CommandResult } from './audit/verify-command.ts';
 
 /* The part of the `umpire` command that opens the database. `cli/commands` declares and explains its arguments. */
 
-const run = async ([name, ...args]: readonly string[]): Promise<Verdict> => {
+const run = async ([name, ...args]: readonly string[]): Promise<CommandResult> => {
   if (name === 'audit' && args[0] === 'verify') return runVerify(args.slice(1));
   // These take a second to load.
   const { runBackup, runReset, runRestore } = await import('./backups/backup-commands.ts');

@@ -63,3 +63,15 @@ describe('every shell script', () => {
     expect(readFileSync(join(ROOT, path), 'utf8')).toMatch(/^(?:#!\/bin\/sh\n|# shellcheck shell=sh\b)/);
   });
 });
+
+describe('the name of an exported type', () => {
+  it('stands for at most two types', () => {
+    const declared = house
+      .filter(({ path }) => path.startsWith('src/'))
+      .flatMap(
+        ({ path }) => readFileSync(join(ROOT, path), 'utf8').match(/(?<=^export (?:type|interface|class) )\w+/gm) ?? [],
+      );
+    const overused = [...Map.groupBy(declared, String)].filter(([, types]) => types.length > 2);
+    expect(overused.map(([name]) => name)).toEqual([]);
+  });
+});

@@ -5,7 +5,7 @@ import type { Identity } from '../kernel/caller.ts';
 import { HOLDER_HEADER, holderIn } from '../kernel/holder.ts';
 import { Refusal, unauthenticated } from '../kernel/refusal.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
-import { cookieIn, demandOwnSite, SESSION_COOKIE } from '../platform/http/cookies.ts';
+import { cookieIn, requireOwnSite, SESSION_COOKIE } from '../platform/http/cookies.ts';
 import { networkOf, remoteAddressOf } from '../platform/http/remote-address.ts';
 import { AuthenticateAgent } from './authenticate-agent.ts';
 import { Lockout } from './lockout.ts';
@@ -35,13 +35,13 @@ export class Authenticate {
   async run(request: Request): Promise<Identity> {
     const cookie = sessionIn(request);
     if (cookie !== null) {
-      demandOwnSite(request, this.config.publicUrl);
+      requireOwnSite(request, this.config.publicUrl);
       return this.sessions.identify(cookie);
     }
     const shown = shownIn(request);
     // No lockout for OIDC tokens: a signature cannot be guessed, and each user presents a new token every few minutes.
     if (this.oidc.takes(shown)) return this.oidc.identify(shown);
-    const network = this.demandOpen(request, shown);
+    const network = this.requireOpen(request, shown);
     const identity = await this.identify(network, shown, holderOf(request));
     this.lockout.noteRight(network, shown);
     return identity;
@@ -52,16 +52,16 @@ export class Authenticate {
     if (sessionIn(request) !== null) return null;
     const shown = shownIn(request);
     if (this.oidc.takes(shown)) return null;
-    const network = this.demandOpen(request, shown);
+    const network = this.requireOpen(request, shown);
     const agent = await this.agents.run(shown);
     if (agent) this.lockout.noteRight(network, shown);
     return agent;
   }
 
   /** @returns the network that the request comes from */
-  private demandOpen(request: Request, shown: string): string {
+  private requireOpen(request: Request, shown: string): string {
     const network = networkOf(remoteAddressOf(request));
-    this.lockout.demandOpen(network, shown);
+    this.lockout.requireOpen(network, shown);
     return network;
   }
 

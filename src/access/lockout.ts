@@ -29,7 +29,7 @@ export class Lockout {
   }
 
   /** @param network from `networkOf` @throws a problem: 429 `locked_out` */
-  demandOpen(network: string, shown: string): void {
+  requireOpen(network: string, shown: string): void {
     const guesses = this.guesses.get(network);
     const now = this.clock.now();
     if (!guesses || !isLocked(guesses, now) || this.known.has(placeOf(network, shown))) return;

@@ -7,7 +7,7 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { retryIfDuplicate } from '../platform/database/constraint.ts';
 import { Database } from '../platform/database/database.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
 import { idOfPerson } from './oidc-tokens.ts';
 import type { RefusedSubject } from './refused-subject.entity.ts';
@@ -41,8 +41,8 @@ export class RefuseSubjects {
     await this.database.write(async (tx) => {
       const refused = await this.refusedSubjects.find(tx, id);
       if (!refused) throw notFound('refused subject');
-      demandMatch(ifMatch, refused.version);
-      demandWritten(await this.refusedSubjects.delete(tx, id));
+      requireMatch(ifMatch, refused.version);
+      requireWritten(await this.refusedSubjects.delete(tx, id));
       await this.audit.record(tx, actor, null, { kind: 'subject.admitted', data: auditData(refused) });
     });
   }

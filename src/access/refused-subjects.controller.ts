@@ -42,7 +42,7 @@ export class RefusedSubjectsController {
   )
   @LocatedIn('/v1/refused-subjects')
   async refuse(@TheCaller() caller: Caller, @Body({ schema: newRefusal }) body: NewRefusal) {
-    demandMsp(caller);
+    requireProvider(caller);
     const refused = await this.refuseSubjects.refuse(caller, body);
     return presentRefusedSubject(refused);
   }
@@ -52,7 +52,7 @@ export class RefusedSubjectsController {
   @Requires('admin')
   @Answers(200, 'The blocked users of the identity provider, newest first.', refusedSubjectPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {
-    demandMsp(caller);
+    requireProvider(caller);
     const page = await this.refusedSubjects.page(this.database.read, pageRequest(query));
     return presentPage(mapPage(page, presentRefusedSubject));
   }
@@ -62,7 +62,7 @@ export class RefusedSubjectsController {
   @Requires('admin')
   @Answers(200, 'The blocked user, and why they are blocked.', refusedSubjectSchema)
   async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    demandMsp(caller);
+    requireProvider(caller);
     const refused = await this.refusedSubjects.find(this.database.read, id);
     if (!refused) throw notFound('refused subject');
     return presentRefusedSubject(refused);
@@ -77,13 +77,13 @@ export class RefusedSubjectsController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Headers('if-match') ifMatch: string | undefined,
   ): Promise<void> {
-    demandMsp(caller);
+    requireProvider(caller);
     await this.refuseSubjects.takeBack(caller, id, ifMatch);
   }
 }
 
 /** @throws a problem: 403 for a customer's token */
-const demandMsp = ({ scope }: Caller): void => {
+const requireProvider = ({ scope }: Caller): void => {
   if (scope.kind === 'customer')
     throw forbidden('forbidden', {
       detail: 'Only the provider can manage blocked users. Use a token that is not restricted to one customer.',

@@ -3,7 +3,7 @@ import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { shownTo } from '../kernel/bearer.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
-import { demandMatch } from '../kernel/expected-version.ts';
+import { requireMatch } from '../kernel/expected-version.ts';
 import { error } from '../kernel/finding.ts';
 import { conflict, forbidden, invalid, notFound } from '../kernel/refusal.ts';
 import { iso, MINUTE_MS, parseInstant, plus, type Clock, type Instant } from '../kernel/time.ts';
@@ -86,7 +86,7 @@ export class Tokens {
       const before = await this.find(tx, caller, id);
       if (cannotGrant(caller.scopes, before.scopes).length > 0)
         throw forbidden('scope_not_yours', { reason: 'rotate' });
-      this.demandNotOfEnvironment(before);
+      this.requireNotOfEnvironment(before);
       const oldSecretUntil = plus(this.clock.now(), overlapMinutes * MINUTE_MS);
       const after: Token = {
         ...before,
@@ -109,8 +109,8 @@ export class Tokens {
   async revoke(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
       const token = await this.find(tx, caller, id);
-      demandMatch(ifMatch, token.version);
-      this.demandNotOfEnvironment(token);
+      requireMatch(ifMatch, token.version);
+      this.requireNotOfEnvironment(token);
       if (!(await this.tokens.delete(tx, id, token.version))) throw notFound('token');
       const data = { tokenId: id, name: token.name };
       await this.audit.record(tx, caller.actor, token.customerId, { kind: 'token.revoked', data });
@@ -125,7 +125,7 @@ export class Tokens {
   }
 
   /** The next start would undo any change to the token from the environment. */
-  private demandNotOfEnvironment({ origin }: Token): void {
+  private requireNotOfEnvironment({ origin }: Token): void {
     if (origin === 'boot' && this.config.adminToken !== null) throw conflict('token_of_environment');
   }
 }

@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { ownerFor, type Caller } from '../kernel/caller.ts';
-import { demandMatch } from '../kernel/expected-version.ts';
+import { requireMatch } from '../kernel/expected-version.ts';
 import { forbidden, notFound, unprocessable } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -62,10 +62,10 @@ export class AlertRules {
     asked: NewRuleSettings,
     ifMatch: string | undefined,
   ): Promise<void> {
-    demandSettable(caller, rule, customerId);
+    requireSettable(caller, rule, customerId);
     await this.database.write(async (tx) => {
       const before = await this.settings.findToChange(tx, rule, customerId);
-      if (ifMatch !== undefined) demandMatch(ifMatch, before?.version ?? 0);
+      if (ifMatch !== undefined) requireMatch(ifMatch, before?.version ?? 0);
       const version = (before?.version ?? 0) + 1;
       const updatedAt = this.clock.now();
       await this.settings.put(tx, { rule, whose: ownerKey(customerId), customerId, ...asked, version, updatedAt });
@@ -81,10 +81,10 @@ export class AlertRules {
     customerId: string | null,
     ifMatch: string | undefined,
   ): Promise<void> {
-    demandSettable(caller, rule, customerId);
+    requireSettable(caller, rule, customerId);
     await this.database.write(async (tx) => {
       const before = await this.settings.findToChange(tx, rule, customerId);
-      demandMatch(ifMatch, before?.version ?? 0);
+      requireMatch(ifMatch, before?.version ?? 0);
       if (!before) return;
       await this.settings.delete(tx, before);
       await this.audit.record(tx, caller.actor, customerId, { kind: 'alert-rule.reset', data: { rule } });
@@ -103,7 +103,7 @@ export class AlertRules {
 }
 
 /** The customer and the MSP share each alert, so a customer must not be able to disable, delay or downgrade it. */
-const demandSettable = ({ scope }: Caller, rule: AlertRuleName, customerId: string | null): void => {
+const requireSettable = ({ scope }: Caller, rule: AlertRuleName, customerId: string | null): void => {
   if (scope.kind === 'customer')
     throw forbidden('forbidden', { detail: 'A customer’s token can read alert rules, but not change them.' });
   if (customerId !== null && !canBeSetForCustomer(alertRule(rule))) throw unprocessable('rule_of_arbiters');

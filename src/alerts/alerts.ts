@@ -1,7 +1,7 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database, type Session, type Transaction } from '../platform/database/database.ts';
@@ -51,10 +51,10 @@ export class Alerts implements OnModuleInit {
   async change(caller: Caller, id: string, ifMatch: string | undefined, change: AlertNotes): Promise<Alert> {
     return this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
-      demandMatch(ifMatch, before.version);
+      requireMatch(ifMatch, before.version);
       const notes = notesOf(change, caller.actor, this.clock.now());
       const after = { ...before, ...notes, version: before.version + 1 };
-      demandWritten(await this.alerts.update(tx, after, before.version));
+      requireWritten(await this.alerts.update(tx, after, before.version));
       for (const listener of this.listeners) await listener(tx, before, notes);
       const events = eventsOf(id, change).map((event) => ({ customerId: before.customerId, event }));
       await this.audit.recordAll(tx, caller.actor, events);

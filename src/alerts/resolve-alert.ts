@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { demandWritten } from '../kernel/expected-version.ts';
+import { requireWritten } from '../kernel/expected-version.ts';
 import { conflict } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -36,7 +36,7 @@ export class ResolveAlert {
         kind: 'alert.guests-checked',
         data: { alertId: id },
       });
-      demandWritten(await this.keep.resolve(tx, alert, 'healthy', this.clock.now()));
+      requireWritten(await this.keep.resolve(tx, alert, 'healthy', this.clock.now()));
       return this.alerts.get(caller, id, tx);
     });
   }

@@ -12,7 +12,7 @@ import { sqliteFileIn } from '../platform/database/sqlite-file.ts';
 const USAGE = 'Give --key, and one of: an export, --database, --postgres. See "umpire audit verify --help".';
 
 /** The output and the exit code of the command. */
-export interface Verdict {
+export interface CommandResult {
   readonly exitCode: 0 | 1 | 2;
   readonly lines: readonly string[];
 }
@@ -21,18 +21,18 @@ export interface Verdict {
 const NOTHING_OUTSIDE =
   'NOT PROVEN without --checkpoint: that this is the original log. Somebody who can write the database can rewrite the whole log or cut off its end, and it would still verify. Pass a checkpoint that you kept elsewhere.';
 
-const good = (what: string, { known }: LogCheckOptions): Verdict => ({
+const good = (what: string, { known }: LogCheckOptions): CommandResult => ({
   exitCode: 0,
   lines: known.length > 0 ? [what] : [what, NOTHING_OUTSIDE],
 });
-const unchecked = (...lines: readonly string[]): Verdict => ({ exitCode: 2, lines });
-const tampered = (how: string): Verdict => ({ exitCode: 1, lines: [`TAMPERED: ${how}`] });
+const unchecked = (...lines: readonly string[]): CommandResult => ({ exitCode: 2, lines });
+const tampered = (how: string): CommandResult => ({ exitCode: 1, lines: [`TAMPERED: ${how}`] });
 
 /** Runs `umpire audit verify`, without a service. @param databaseUrl for `--postgres`; not an argument, because it contains a password */
 export const runVerify = async (
   args: readonly string[],
   databaseUrl = process.env['DATABASE_URL'],
-): Promise<Verdict> => {
+): Promise<CommandResult> => {
   try {
     const { values, positionals } = parseArgs({
       args: [...args],
@@ -68,7 +68,7 @@ export const runVerify = async (
 
 const textOrFile = (given: string): string => (existsSync(given) ? readFileSync(given, 'utf8') : given);
 
-const databaseVerdict = async (database: Snapshot, options: LogCheckOptions): Promise<Verdict> => {
+const databaseVerdict = async (database: Snapshot, options: LogCheckOptions): Promise<CommandResult> => {
   try {
     const verdict = await verifyDatabase(database, options);
     if (!verdict.ok) return tampered(describeBad(verdict.bad));
@@ -78,7 +78,7 @@ const databaseVerdict = async (database: Snapshot, options: LogCheckOptions): Pr
   }
 };
 
-const exportVerdict = async (path: string, options: LogCheckOptions): Promise<Verdict> => {
+const exportVerdict = async (path: string, options: LogCheckOptions): Promise<CommandResult> => {
   const stream: AsyncIterable<Uint8Array> = path === '-' ? process.stdin : createReadStream(path);
   const verdict = await verifyExport(stream, options);
   if (!verdict.ok) return tampered(describeBad(verdict.bad, verdict.line));

@@ -16,7 +16,10 @@ import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 
 /** Whose certificate it is, and in which state it was found. */
-export type Place = Pick<Certificate, 'purpose' | 'customerId' | 'arbiterId' | 'clusterId' | 'nodeId' | 'jobId'> & {
+export type CertificateUse = Pick<
+  Certificate,
+  'purpose' | 'customerId' | 'arbiterId' | 'clusterId' | 'nodeId' | 'jobId'
+> & {
   readonly state: 'installed' | 'revoked';
 };
 
@@ -35,7 +38,7 @@ export class AdoptCertificates {
     tx: Transaction,
     instanceId: string,
     seen: SeenCertificate,
-    place: Place,
+    place: CertificateUse,
   ): Promise<{ certificate: Certificate; isChanged: boolean } | null> {
     const ca = await this.issuerOf(tx, instanceId, seen);
     const { subject, serial, sha256, keySha256, validity } = seen.description;

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import type { Verdict } from '../audit/verify-command.ts';
+import type { CommandResult } from '../audit/verify-command.ts';
 import { SystemClock } from '../platform/clock/clock.ts';
 import { readConfig, type Config } from '../platform/config/config.ts';
 import { IS_EMPTY, LOG_DAMAGED, type BackupToCheck } from './check-backup.ts';
@@ -11,10 +11,10 @@ import { giveToService } from './stopped-service.ts';
 type Environment = Readonly<Record<string, string | undefined>>;
 type Entities = BackupToCheck['entities'];
 
-const done = (...lines: readonly string[]): Verdict => ({ exitCode: 0, lines });
-const wrongUsage = (line: string): Verdict => ({ exitCode: 2, lines: [line] });
+const done = (...lines: readonly string[]): CommandResult => ({ exitCode: 0, lines });
+const wrongUsage = (line: string): CommandResult => ({ exitCode: 2, lines: [line] });
 
-export const runBackup = (args: readonly string[], env: Environment): Promise<Verdict> =>
+export const runBackup = (args: readonly string[], env: Environment): Promise<CommandResult> =>
   command(args, env, [], async (config, [directory = config.backups?.directory, ...rest]) => {
     if (directory === undefined || rest.length > 0) return wrongUsage('Name one directory, or set UMPIRE_BACKUP_DIR.');
     const { kekFile } = config;
@@ -27,7 +27,7 @@ export const runBackup = (args: readonly string[], env: Environment): Promise<Ve
     return done(path, aboutKey);
   });
 
-export const runRestore = (args: readonly string[], env: Environment, entities: Entities): Promise<Verdict> =>
+export const runRestore = (args: readonly string[], env: Environment, entities: Entities): Promise<CommandResult> =>
   command(args, env, ['drill', 'without-key'], async (config, [file, ...rest], flags) => {
     if (file === undefined || rest.length > 0) return wrongUsage('Name one backup.');
     const isKeyLost = flags.has('without-key');
@@ -45,7 +45,7 @@ export const runRestore = (args: readonly string[], env: Environment, entities: 
     return done(...lines, `Restored. ${next}`);
   });
 
-export const runReset = (args: readonly string[], env: Environment, entities: Entities): Promise<Verdict> =>
+export const runReset = (args: readonly string[], env: Environment, entities: Entities): Promise<CommandResult> =>
   command(args, env, ['plan'], async (config, _arguments, flags) => {
     const run = flags.has('plan') ? listLosses : resetLostKey;
     return done(...(await run({ ...config, entities }, new SystemClock())));
@@ -56,8 +56,8 @@ export const command = async <Flag extends string>(
   args: readonly string[],
   env: Environment,
   flags: readonly Flag[],
-  run: (config: Config, positionals: readonly string[], given: ReadonlySet<Flag>) => Promise<Verdict>,
-): Promise<Verdict> => {
+  run: (config: Config, positionals: readonly string[], given: ReadonlySet<Flag>) => Promise<CommandResult>,
+): Promise<CommandResult> => {
   const { values, positionals } = parseArgs({ args: [...args], strict: false });
   const unknown = Object.keys(values).find((name) => values[name] !== true || !flags.some((flag) => flag === name));
   if (unknown !== undefined) return wrongUsage(`The option "${unknown}" is unknown, or takes no value.`);

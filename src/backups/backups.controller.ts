@@ -1,5 +1,5 @@
 import { Controller, Get, Post } from '@nestjs/common';
-import { demandMsp } from '../changes/freeze/freeze-switch.ts';
+import { requireProvider } from '../changes/freeze/freeze-switch.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { Answers, Operation } from '../platform/http/answers.ts';
 import { TheCaller } from '../platform/http/caller.ts';
@@ -16,7 +16,7 @@ export class BackupsController {
   @Requires('admin')
   @Answers(200, 'How often the service makes a backup, and when the last one was made.', backupsSchema)
   async get(@TheCaller() caller: Caller) {
-    demandMsp(caller);
+    requireProvider(caller);
     return presentBackups(await this.backups.status());
   }
 
@@ -29,7 +29,7 @@ export class BackupsController {
   @Requires('admin')
   @Answers(200, 'The backup is complete.', backupsSchema)
   async create(@TheCaller() caller: Caller) {
-    demandMsp(caller);
+    requireProvider(caller);
     await this.backups.request(caller);
     return presentBackups(await this.backups.status());
   }

@@ -47,11 +47,11 @@ export const checkBackup = async (
   { file, kekFile, isKeyLost, entities }: BackupToCheck,
   dataDirectory: string,
 ): Promise<string[]> => {
-  await demandSqlite(file);
+  await requireSqlite(file);
   const copy = sqliteFileIn(dataDirectory);
   await copyFile(file, copy);
   await chmod(copy, 0o600);
-  demandKnownVersion(file, copy);
+  requireKnownVersion(file, copy);
   const database = await openDatabase({ url: null, dataDirectory, entities, migrations: MIGRATIONS });
   const lines: string[] = [];
   try {
@@ -68,7 +68,7 @@ export const checkBackup = async (
   return lines;
 };
 
-const demandSqlite = async (path: string): Promise<void> => {
+const requireSqlite = async (path: string): Promise<void> => {
   await using file = await open(path, 'r');
   if (!(await file.stat()).isFile()) throw new Error(`${path} is not a file. Name one of the backups`);
   const begin = (await file.read(Buffer.alloc(16), 0, 16, 0)).buffer.toString('latin1');
@@ -78,7 +78,7 @@ const demandSqlite = async (path: string): Promise<void> => {
   );
 };
 
-const demandKnownVersion = (file: string, copy: string): void => {
+const requireKnownVersion = (file: string, copy: string): void => {
   let applied: string[];
   try {
     applied = migrationsIn(copy);

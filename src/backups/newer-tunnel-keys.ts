@@ -11,7 +11,7 @@ import { openFile, sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import { readBackupName, type DatabasePlace } from './make-backup.ts';
 
 /** The backup that is being restored, and where later states of its database may be. */
-export type Surroundings = DatabasePlace & Partial<Pick<Config, 'backups'>> & { readonly file: string };
+export type RestoreContext = DatabasePlace & Partial<Pick<Config, 'backups'>> & { readonly file: string };
 
 type KeyRow = Pick<TunnelKey, 'name' | 'sealedPrivateKey'> & { formerKeys: string | null; replacedAt: number | null };
 type TunnelRow = { id: string; trustedKeys: string | null };
@@ -35,7 +35,7 @@ const UPDATE_TUNNEL = 'UPDATE tunnels SET trusted_keys = :trustedKeys, key_failu
  * @param copy the backup as a database of this version
  * @returns what was done, in sentences
  */
-export const takeOverTunnelKeys = async (copy: string, around: Surroundings): Promise<string[]> => {
+export const takeOverTunnelKeys = async (copy: string, around: RestoreContext): Promise<string[]> => {
   const own = firstKeyOf(await read(copy, () => snapshotOfFile(copy)));
   const file = readKekFile(around.kekFile);
   if (!own || !file) return [];
@@ -66,7 +66,7 @@ const opens = ({ keys }: Source, keyring: Keyring): boolean => {
 };
 
 /** Newest first. */
-const sourcesIn = async ({ file, backups, dataDirectory, databaseUrl }: Surroundings): Promise<Source[]> => {
+const sourcesIn = async ({ file, backups, dataDirectory, databaseUrl }: RestoreContext): Promise<Source[]> => {
   const sources = [
     await read('the previous database', () =>
       databaseUrl === null ? snapshotOfFile(sqliteFileIn(dataDirectory)) : snapshotOfPostgres(databaseUrl),

@@ -8,11 +8,11 @@ import { openDatabase } from '../platform/database/open-database.ts';
 import { copyToPostgres } from '../platform/database/postgres-copies.ts';
 import { checkBackup, type BackupToCheck } from './check-backup.ts';
 import { backupName, flush, writeBackup, type DatabasePlace } from './make-backup.ts';
-import { takeOverTunnelKeys, type Surroundings } from './newer-tunnel-keys.ts';
+import { takeOverTunnelKeys, type RestoreContext } from './newer-tunnel-keys.ts';
 import { sqliteFileIn } from '../platform/database/sqlite-file.ts';
 import { requireStopped } from './stopped-service.ts';
 
-type Restoring = BackupToCheck & Surroundings;
+type Restoring = BackupToCheck & RestoreContext;
 
 /** Does everything that a restore does, in a temporary directory. It touches neither the service nor a host. */
 export const drill = async (backup: BackupToCheck): Promise<string[]> => {

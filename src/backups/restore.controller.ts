@@ -1,6 +1,6 @@
 import { Controller, Get, Post } from '@nestjs/common';
 import { z } from 'zod';
-import { demandMsp } from '../changes/freeze/freeze-switch.ts';
+import { requireProvider } from '../changes/freeze/freeze-switch.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { notFound } from '../kernel/refusal.ts';
 import { isoOrNull } from '../kernel/time.ts';
@@ -64,7 +64,7 @@ export class RestoreController {
     restoreSchema,
   )
   async compare(@TheCaller() caller: Caller) {
-    demandMsp(caller);
+    requireProvider(caller);
     return present(await this.notice.run('request', caller.actor));
   }
 }

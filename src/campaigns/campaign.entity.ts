@@ -1,5 +1,5 @@
 import type { Actor } from '../kernel/actor.ts';
-import type { CampaignKind, CampaignState, MemberPhase, MemberState, Pace } from './rules/campaign.ts';
+import type { CampaignKind, CampaignState, MemberPhase, MemberState, CampaignPace } from './rules/campaign.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { count, id, instant, json, text, word } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
@@ -14,7 +14,7 @@ export const Campaign = table('campaigns', {
   reason: text(),
   /** Who requested it; its jobs log this as their actor. null after the customer was erased. */
   askedBy: json<Actor>().nullable(),
-  pace: json<Pace>(),
+  pace: json<CampaignPace>(),
   /** Passed to each of its jobs. */
   options: json<Readonly<Record<string, unknown>>>(),
   state: word<CampaignState>().indexed(),

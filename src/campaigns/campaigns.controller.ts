@@ -85,7 +85,7 @@ export class CampaignsController {
   @Requires('read')
   @Answers(200, 'The campaign and its progress.', campaignSchema)
   async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    return await this.present(await this.demand(caller, id));
+    return await this.present(await this.require(caller, id));
   }
 
   @Get(':id/members')
@@ -97,7 +97,7 @@ export class CampaignsController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Query({ schema: memberQuery }) { state, phase, ...query }: z.output<typeof memberQuery>,
   ) {
-    await this.demand(caller, id);
+    await this.require(caller, id);
     const page = await this.campaigns.memberPage(this.database.read, id, { state, phase }, pageRequest(query));
     return presentPage(mapPage(page, presentMember));
   }
@@ -128,10 +128,10 @@ export class CampaignsController {
 
   private async order(caller: Caller, id: string, order: CampaignOrder) {
     await this.changeCampaign.run(caller, id, order);
-    return this.present(await this.demand(caller, id));
+    return this.present(await this.require(caller, id));
   }
 
-  private async demand({ scope }: Caller, id: string): Promise<Campaign> {
+  private async require({ scope }: Caller, id: string): Promise<Campaign> {
     const campaign = await this.campaigns.find(this.database.read, scope, id);
     if (!campaign) throw notFound('campaign');
     return campaign;

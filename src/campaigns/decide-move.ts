@@ -1,9 +1,9 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { isInFuture } from '../kernel/clock-change.ts';
 import { lossesBy } from './rules/losses.ts';
-import type { Member } from './rules/campaign.ts';
+import type { MemberFacts } from './rules/campaign.ts';
 import { nextFailoverMove } from './rules/failover.ts';
-import { nextMove, type Move, type Situation } from './rules/next-move.ts';
+import { nextMove, type CampaignAction, type Situation } from './rules/next-move.ts';
 import { CheckPermits } from '../inventory/permits/check-permits.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { instant, MINUTE_MS, type Clock, type Instant } from '../kernel/time.ts';
@@ -35,7 +35,7 @@ export class DecideMove {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  async run(campaign: Campaign, members: readonly CampaignMember[]): Promise<Move> {
+  async run(campaign: Campaign, members: readonly CampaignMember[]): Promise<CampaignAction> {
     const { state, pace } = campaign;
     if (state !== 'running') return { kind: 'wait' };
     const session = this.database.read;
@@ -49,13 +49,13 @@ export class DecideMove {
   }
 
   /** Lost votes do not count: they are missing when a failover begins, and that may be recorded only now. */
-  private async ofFailover({ id: campaignId }: Campaign, situation: Collected): Promise<Move> {
+  private async ofFailover({ id: campaignId }: Campaign, situation: Collected): Promise<CampaignAction> {
     const qnetdOwners = await this.campaigns.qnetdOwners(this.database.read, campaignId);
     const withoutPermit = await this.withoutPermit(situation.members);
     return nextFailoverMove({ ...situation, campaignId, qnetdOwners, withoutPermit });
   }
 
-  private async ofWaves(campaign: Campaign, situation: Collected): Promise<Move> {
+  private async ofWaves(campaign: Campaign, situation: Collected): Promise<CampaignAction> {
     const { members, now } = situation;
     const move = nextMove({ ...situation, state: campaign.state, losses: await this.lossesOf(campaign, members, now) });
     // Otherwise one cluster after another would be refused.
@@ -63,7 +63,7 @@ export class DecideMove {
   }
 
   /** The ids of the members that were postponed for a permit that is still missing. */
-  private async withoutPermit(members: readonly Member[]): Promise<Set<string>> {
+  private async withoutPermit(members: readonly MemberFacts[]): Promise<Set<string>> {
     const ids = new Set<string>();
     for (const member of members) {
       const [finding] = awaitedPermits([member]);
@@ -74,7 +74,7 @@ export class DecideMove {
 
   private async lossesOf(
     { id, customerId, lossesSince }: Campaign,
-    members: readonly Member[],
+    members: readonly MemberFacts[],
     now: Instant,
   ): Promise<readonly Finding[]> {
     const begun = members.filter(({ begunAt }) => begunAt !== null);

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { In } from 'typeorm';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
-import type { Pace } from './rules/campaign.ts';
+import type { CampaignPace } from './rules/campaign.ts';
 import { hasRoom, type InFlight } from './rules/in-flight.ts';
 import { Job } from '../changes/engine/records/job.entity.ts';
 import type { JobKindName } from '../changes/engine/records/job-requests.schema.ts';
@@ -50,7 +50,11 @@ export class FlightsStore {
   }
 
   /** Whether one more change may begin. Until the transaction ends, no other can begin on the same arbiter. */
-  async holdRoom(tx: Transaction, change: InFlight, pace: Pick<Pace, 'perArbiter' | 'perCustomer'>): Promise<boolean> {
+  async holdRoom(
+    tx: Transaction,
+    change: InFlight,
+    pace: Pick<CampaignPace, 'perArbiter' | 'perCustomer'>,
+  ): Promise<boolean> {
     await this.arbiters.hold(tx, change.arbiterId);
     return hasRoom(change, pace, await this.inFlight(tx));
   }

@@ -41,7 +41,7 @@ export class PlanMove {
     private readonly clusters: ClustersStore,
   ) {}
 
-  async demandPossible(session: Session, scope: Scope, { toArbiterId }: NewMove): Promise<void> {
+  async requirePossible(session: Session, scope: Scope, { toArbiterId }: NewMove): Promise<void> {
     if (scope.kind === 'customer')
       throw forbidden('forbidden', {
         detail: 'A move changes arbiters, which belong to the provider. Use a token of the provider.',

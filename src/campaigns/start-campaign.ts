@@ -97,11 +97,11 @@ export class StartCampaign {
   }
 
   private async targets(session: Session, { scope }: Caller, asked: NewClusterCampaign): Promise<readonly Cluster[]> {
-    if (asked.kind === 'move') await this.moves.demandPossible(session, scope, asked);
+    if (asked.kind === 'move') await this.moves.requirePossible(session, scope, asked);
     const { selector } = asked;
     const found = await this.campaigns.selected(session, scope, selector);
     const { clusterIds } = selector;
-    if (clusterIds === undefined) return demandSome(found);
+    if (clusterIds === undefined) return requireSome(found);
     const byId = new Map(found.map((cluster) => [cluster.id, cluster]));
     // In the order of the request, because the first ones are the canaries.
     return [...new Set(clusterIds)].map((id) => {
@@ -112,7 +112,7 @@ export class StartCampaign {
   }
 }
 
-const demandSome = (clusters: readonly Cluster[]): readonly Cluster[] => {
+const requireSome = (clusters: readonly Cluster[]): readonly Cluster[] => {
   if (clusters.length === 0) throw conflict('nothing_selected');
   return clusters;
 };

@@ -41,7 +41,7 @@ export class StartRollover {
   /** Which clusters are changed in which wave; the same in each phase that changes clusters. @throws as `run` does */
   async waves(caller: Caller, asked: NewRollover): Promise<readonly Turn[]> {
     const session = this.database.read;
-    const { instance } = await this.demand(session, caller, asked);
+    const { instance } = await this.require(session, caller, asked);
     const clusters = await this.campaigns.selected(session, EVERYTHING, { arbiterId: asked.arbiterId });
     const served = clusters.filter(({ instanceId }) => instanceId === instance.id);
     return intoWaves(served, asked.pace);
@@ -52,7 +52,7 @@ export class StartRollover {
    * @throws a problem: 404, 409 `arbiter_not_prepared`, 409 `rollover_under_way`, or what `Authorities.next` throws
    */
   async run(caller: Caller, asked: NewRollover): Promise<Campaign> {
-    const { instance, from } = await this.demand(this.database.read, caller, asked);
+    const { instance, from } = await this.require(this.database.read, caller, asked);
     const to = await this.authorities.next(from, caller.actor);
     const now = this.clock.now();
     const campaign = newCampaignOf(caller, asked, now);
@@ -72,7 +72,7 @@ export class StartRollover {
     await this.database.write(async (tx) => {
       // On PostgreSQL, where writers run in parallel, a second start waits here and then finds the first.
       await this.arbiters.findForUse(tx, instance.id);
-      await this.demand(tx, caller, asked);
+      await this.require(tx, caller, asked);
       const members = membersOf(campaign, FIRST, await this.rollovers.targets(tx, rollover, FIRST), []);
       await this.campaigns.insert(tx, campaign, members);
       await this.rollovers.insert(tx, rollover);
@@ -82,7 +82,7 @@ export class StartRollover {
     return campaign;
   }
 
-  private async demand(
+  private async require(
     session: Session,
     { scope }: Caller,
     { arbiterId, customerId }: NewRollover,

@@ -20,7 +20,7 @@ import { ConformanceStore, type ConformanceSubject } from './conformance.store.t
 import { CheckArbiter } from './check-arbiter.ts';
 import { CheckCluster, type SessionTo } from './check-cluster.ts';
 import { isUnreached, type CheckedNow } from './rules/check.ts';
-import { outcomeOf, type Outcome } from './rules/due.ts';
+import { outcomeOf, type CheckOutcome } from './rules/due.ts';
 import {
   confirmationAt,
   conformanceState,
@@ -155,7 +155,7 @@ export class ConformanceChecks {
       const now = this.clock.now();
       const before = await this.results.find(tx, EVERYTHING, id);
       const { kept, changes } = keepChecks(now, checked, before?.checks ?? []);
-      const count = (outcome: Outcome): number => kept.filter((check) => outcomeOf(check) === outcome).length;
+      const count = (outcome: CheckOutcome): number => kept.filter((check) => outcomeOf(check) === outcome).length;
       const isSoon = kept.some((check) => isUnreached(check) || needsRecheck(check));
       const row: ConformanceRow = {
         subjectId: id,

@@ -5,6 +5,7 @@ import { rowsWhere, rowWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import { insertRows, lockIfShared } from '../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../platform/database/page.ts';
+import type { ColumnsExcept } from '../platform/database/table.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { Customer, CustomerRef } from './customer.entity.ts';
 import { folded, nameKey } from '../kernel/folded.ts';
@@ -15,6 +16,8 @@ export interface ExternalRef {
 }
 
 export type CustomerWithRefs = Customer & { readonly externalRefs: readonly ExternalRef[] };
+
+type Updated = ColumnsExcept<Customer, 'createdAt'>;
 
 @Injectable()
 export class CustomersStore {
@@ -86,12 +89,8 @@ export class CustomersStore {
   /** @returns false when the row no longer has the version that the change was made on */
   async update(tx: Transaction, customer: Customer, expectedVersion: number): Promise<boolean> {
     const { id, name, requiresApproval, notes, version, updatedAt } = customer;
-    const result = await tx.manager.update(
-      Customer,
-      { id, version: expectedVersion },
-      { name, foldedName: folded(name), requiresApproval, notes, version, updatedAt },
-    );
-    return result.affected === 1;
+    const change: Updated = { name, foldedName: folded(name), requiresApproval, notes, version, updatedAt };
+    return (await tx.manager.update(Customer, { id, version: expectedVersion }, change)).affected === 1;
   }
 
   async replaceRefs(tx: Transaction, customerId: string, refs: readonly ExternalRef[]): Promise<void> {

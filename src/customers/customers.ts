@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { error, warning, type Finding } from '../kernel/finding.ts';
 import { nameKey } from '../kernel/folded.ts';
 import { conflict, forbidden, invalid, notFound } from '../kernel/refusal.ts';
@@ -15,7 +15,7 @@ import { lockNameIfShared } from '../platform/database/rows.ts';
 import type { Customer } from './customer.entity.ts';
 import type { CustomerChange, NewCustomer } from './customers.schema.ts';
 import { CustomersStore, type CustomerWithRefs, type ExternalRef } from './customers.store.ts';
-import { demandApprovalsWaived } from './requires-approval.ts';
+import { requireApprovalsWaived } from './requires-approval.ts';
 import { isMistakable } from './rules/mistakable-name.ts';
 
 type CleanUp = (tx: Transaction, actor: Actor, customerId: string) => Promise<void>;
@@ -67,7 +67,7 @@ export class Customers {
     const { name, requiresApproval, externalRefs, notes = null } = asked;
     const id = caller.newResourceId ?? randomUUIDv7();
     const customer = { id, name, requiresApproval, notes, version: 1, createdAt: now, updatedAt: now };
-    await this.demandFreeRefs(tx, externalRefs, null);
+    await this.requireFreeRefs(tx, externalRefs, null);
     await this.customers.insert(tx, customer, externalRefs);
     await this.audit.record(tx, caller.actor, id, { kind: 'customer.created', data: { customerId: id, name } });
     return { ...customer, externalRefs };
@@ -87,14 +87,14 @@ export class Customers {
       const before = await this.customers.find(tx, caller.scope, id);
       if (!before) throw notFound('customer');
       if (caller.scope.kind === 'customer') await this.requireAllowedForCustomer(tx, before, change);
-      demandMatch(ifMatch, before.version);
-      if (change.requiresApproval === false) demandApprovalsWaived(before);
+      requireMatch(ifMatch, before.version);
+      if (change.requiresApproval === false) requireApprovalsWaived(before);
       const { name = before.name, requiresApproval = before.requiresApproval } = change;
       const { externalRefs = before.externalRefs, notes = before.notes } = change;
-      await this.demandFreeRefs(tx, externalRefs, id);
+      await this.requireFreeRefs(tx, externalRefs, id);
       const version = before.version + 1;
       const after = { ...before, name, requiresApproval, externalRefs, notes, version, updatedAt: this.clock.now() };
-      demandWritten(await this.customers.update(tx, after, before.version));
+      requireWritten(await this.customers.update(tx, after, before.version));
       await this.customers.replaceRefs(tx, id, externalRefs);
       const data = { customerId: id, name, requiresApproval };
       await this.audit.record(tx, caller.actor, id, { kind: 'customer.changed', data });
@@ -113,11 +113,11 @@ export class Customers {
     const deleting = this.database.shred(async (tx) => {
       const customer = await this.customers.find(tx, caller.scope, id);
       if (!customer) throw notFound('customer');
-      demandMatch(ifMatch, customer.version);
+      requireMatch(ifMatch, customer.version);
       // Afterwards, nothing would record that erasing the history needs a second person.
-      demandApprovalsWaived(customer);
+      requireApprovalsWaived(customer);
       for (const cleanUp of this.cleanUps) await cleanUp(tx, caller.actor, id);
-      demandWritten(await this.customers.delete(tx, id, customer.version));
+      requireWritten(await this.customers.delete(tx, id, customer.version));
       const data = { customerId: id, name: customer.name };
       await this.audit.record(tx, caller.actor, id, { kind: 'customer.deleted', data });
     });
@@ -155,7 +155,7 @@ export class Customers {
       });
   }
 
-  private async demandFreeRefs(
+  private async requireFreeRefs(
     tx: Transaction,
     refs: readonly ExternalRef[],
     exceptCustomerId: string | null,

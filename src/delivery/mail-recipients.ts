@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -73,9 +73,9 @@ export class MailRecipients {
   change(caller: Caller, id: string, ifMatch: string | undefined, change: MailRecipientChange): Promise<MailRecipient> {
     return this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
-      demandMatch(ifMatch, before.version);
+      requireMatch(ifMatch, before.version);
       const after = { ...before, ...change, version: before.version + 1 };
-      demandWritten(await this.recipients.update(tx, after, before.version));
+      requireWritten(await this.recipients.update(tx, after, before.version));
       const data = { recipientId: id, address: after.address };
       await this.audit.record(tx, caller.actor, after.customerId, { kind: 'mail-recipient.changed', data });
       return after;
@@ -86,7 +86,7 @@ export class MailRecipients {
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
       const { address, customerId, version } = await this.get(caller, id, tx);
-      demandMatch(ifMatch, version);
+      requireMatch(ifMatch, version);
       if (!(await this.recipients.delete(tx, id, version))) throw notFound('mail recipient');
       await this.deliveries.deleteOf(tx, id);
       const data = { recipientId: id, address };

@@ -5,16 +5,16 @@ import type { Session, Transaction } from '../platform/database/database.ts';
 import { lockIfShared, updateRow } from '../platform/database/rows.ts';
 import type { AttemptOutcome } from './attempt-outcome.ts';
 import { PaceRow } from './pace.entity.ts';
-import { afterPauseRequest, UNUSED_PACE, type Pace } from './rules/pace.ts';
+import { afterPauseRequest, UNUSED_PACE, type ReceiverPace } from './rules/pace.ts';
 
 @Injectable()
 export class PacesStore {
-  async find(session: Session, id: string): Promise<Pace> {
+  async find(session: Session, id: string): Promise<ReceiverPace> {
     return (await session.manager.findOneBy(PaceRow, { id })) ?? UNUSED_PACE;
   }
 
   /** Reads a pace and locks it until this transaction ends. */
-  async lock(tx: Transaction, id: string): Promise<Pace> {
+  async lock(tx: Transaction, id: string): Promise<ReceiverPace> {
     await tx.manager
       .createQueryBuilder()
       .insert()
@@ -26,7 +26,7 @@ export class PacesStore {
     return tx.manager.findOneOrFail(PaceRow, { where: { id }, ...lockIfShared(tx) });
   }
 
-  update(tx: Transaction, id: string, { nextAt, pausedUntil, pauses }: Pace): Promise<void> {
+  update(tx: Transaction, id: string, { nextAt, pausedUntil, pauses }: ReceiverPace): Promise<void> {
     return updateRow(tx, PaceRow, { id }, { nextAt, pausedUntil, pauses });
   }
 

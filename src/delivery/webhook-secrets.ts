@@ -3,7 +3,7 @@ import { succeed, type Result } from '../kernel/finding.ts';
 import { HOUR_MS, plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Keyring } from '../platform/crypto/kek.ts';
-import { seal, unseal, type Place } from '../platform/crypto/sealing.ts';
+import { seal, unseal, type SealedField } from '../platform/crypto/sealing.ts';
 import { Secret } from '../platform/crypto/secret.ts';
 import type { Webhook } from './webhook.entity.ts';
 
@@ -65,7 +65,7 @@ export class WebhookSecrets {
   }
 }
 
-const urlPlace = (id: string): Place => ({ table: 'webhooks', column: 'sealed_url', id });
-const secretPlace = (id: string): Place => ({ table: 'webhooks', column: 'sealed_secret', id });
-const oldSecretPlace = (id: string): Place => ({ table: 'webhooks', column: 'sealed_old_secret', id });
-const credentialPlace = (id: string): Place => ({ table: 'webhooks', column: 'sealed_credential', id });
+const urlPlace = (id: string): SealedField => ({ table: 'webhooks', column: 'sealed_url', id });
+const secretPlace = (id: string): SealedField => ({ table: 'webhooks', column: 'sealed_secret', id });
+const oldSecretPlace = (id: string): SealedField => ({ table: 'webhooks', column: 'sealed_old_secret', id });
+const credentialPlace = (id: string): SealedField => ({ table: 'webhooks', column: 'sealed_credential', id });

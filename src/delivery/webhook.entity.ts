@@ -11,7 +11,7 @@ export const Webhook = table('webhooks', {
   sealedUrl: text().nullable(),
   format: word<FormatName>().default('umpire'),
   options: json<FormatOptions>().default('{}'),
-  /** The key or token that the receiver demands. */
+  /** The key or token that the receiver requires. */
   sealedCredential: text().nullable(),
   /** Why the receiver rejected the last message; null once it accepts one. */
   rejection: json<Finding>().nullable(),

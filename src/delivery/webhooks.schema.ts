@@ -25,7 +25,7 @@ const credential = z
   .string()
   .trim()
   .regex(/^[ -~]{1,4000}$/, 'must be printable ASCII')
-  .describe('The key or token that the receiver demands. It is encrypted, and never shown again.');
+  .describe('The key or token that the receiver requires. It is encrypted, and never shown again.');
 
 const options = z
   .strictObject({

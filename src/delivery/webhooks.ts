@@ -3,7 +3,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { conflict, invalid, notFound } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { webhookUrl } from '../kernel/webhook-url.ts';
@@ -68,7 +68,7 @@ export class Webhooks {
     // The MSP has allowed internal ranges for itself, not for its customers.
     const mayBeInside = caller.scope.kind === 'all';
     const url = await this.checkUrl(asked.url, mayBeInside);
-    demandWorkable({ url, format, options }, credential);
+    requireWorkable({ url, format, options }, credential);
     const id = caller.newResourceId ?? randomUUIDv7();
     const secret = randomWebhookSecret();
     const now = this.clock.now();
@@ -93,7 +93,7 @@ export class Webhooks {
       updatedAt: now,
     };
     await this.database.write(async (tx) => {
-      if (customerId !== null) await this.demandRoom(tx, caller, customerId);
+      if (customerId !== null) await this.requireRoom(tx, caller, customerId);
       await this.webhooks.insert(tx, webhook);
       await this.record(tx, caller, 'webhook.created', { ...webhook, url });
     });
@@ -116,13 +116,13 @@ export class Webhooks {
     const newUrl = change.url === undefined ? null : await this.checkUrl(change.url, mayBeInside);
     return this.database.write(async (tx) => {
       const before = await this.get(caller, id, tx);
-      demandMatch(ifMatch, before.version);
+      requireMatch(ifMatch, before.version);
       const { name = before.name, events = before.events, state = before.state } = change;
       const { format = before.format, options = format === before.format ? before.options : {} } = change;
       const receiver = { url: newUrl ?? before.url, format, options };
       if (receiver.url === '') throw invalid('invalid_webhook_url');
       const credential = change.credential === undefined ? this.keptCredential(before, receiver) : change.credential;
-      demandWorkable(receiver, credential);
+      requireWorkable(receiver, credential);
       if (!isSameReceiver(before, receiver)) await this.forgetReceiver.run(tx, id);
       const after: WebhookWithUrl = {
         ...before,
@@ -138,7 +138,7 @@ export class Webhooks {
         version: before.version + 1,
         updatedAt: this.clock.now(),
       };
-      demandWritten(await this.webhooks.update(tx, rowOf(after), before.version));
+      requireWritten(await this.webhooks.update(tx, rowOf(after), before.version));
       if (before.state === 'active' && state === 'disabled')
         await this.deliveries.cancelPending(tx, id, after.updatedAt);
       await this.record(tx, caller, 'webhook.changed', after);
@@ -150,8 +150,8 @@ export class Webhooks {
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
       const webhook = await this.get(caller, id, tx);
-      demandMatch(ifMatch, webhook.version);
-      demandWritten(await this.webhooks.delete(tx, id, webhook.version));
+      requireMatch(ifMatch, webhook.version);
+      requireWritten(await this.webhooks.delete(tx, id, webhook.version));
       await this.forgetReceiver.run(tx, id);
       await this.deliveries.deleteOf(tx, id);
       await this.record(tx, caller, 'webhook.deleted', webhook);
@@ -196,7 +196,7 @@ export class Webhooks {
     return read.value.href;
   }
 
-  private async demandRoom(tx: Transaction, { scope }: Caller, customerId: string): Promise<void> {
+  private async requireRoom(tx: Transaction, { scope }: Caller, customerId: string): Promise<void> {
     if (!(await this.customers.find(tx, scope, customerId))) throw notFound('customer');
     if ((await this.webhooks.countOf(tx, customerId)) >= MAX_PER_CUSTOMER)
       throw conflict('too_many_webhooks', { max: MAX_PER_CUSTOMER });
@@ -219,7 +219,7 @@ type Receiver = Pick<WebhookWithUrl, 'url' | 'format' | 'options'>;
 const isSameReceiver = (a: Receiver, b: Receiver): boolean =>
   a.format === b.format && URL.parse(a.url)?.origin === URL.parse(b.url)?.origin;
 
-const demandWorkable = ({ format, ...receiver }: Receiver, credential: string | null): void => {
+const requireWorkable = ({ format, ...receiver }: Receiver, credential: string | null): void => {
   const flaw = flawIn(format, { ...receiver, credential });
   if (flaw !== null) throw invalid('invalid_webhook_format', { detail: flaw });
 };

@@ -13,7 +13,7 @@ import { Database } from '../platform/database/database.ts';
 import { NewestViews } from '../votes/store/newest-views.ts';
 import { ArbiterClocks } from './arbiter-clocks.ts';
 import { DiagnosisStore } from './diagnosis.store.ts';
-import { isCutOff, isFallingSilent, isJumpHostFailure, isUnrecognised, type Login } from './rules/access.ts';
+import { isCutOff, isFallingSilent, isJumpHostFailure, isUnrecognised, type LoginFacts } from './rules/access.ts';
 import { assessArbiter } from './rules/arbiter-causes.ts';
 import { assessCluster } from './rules/assess-cluster.ts';
 import type { Assessment } from './rules/cause.ts';
@@ -170,7 +170,9 @@ export class Assess {
     const session = this.database.read;
     const subject = subjectOf(node, cluster.nodes);
     const reasons = vote.findings.filter((finding) => finding.subject === subject).map(reasonOf);
-    const login: Login | null = reasons.includes(LOGIN_REFUSED) ? await this.store.login(session, credentialId) : null;
+    const login: LoginFacts | null = reasons.includes(LOGIN_REFUSED)
+      ? await this.store.login(session, credentialId)
+      : null;
     const failed = via !== null && reasons.some(isJumpHostFailure) ? [via] : [];
     const [jumpHost] = (await this.names.of(session, EVERYTHING, 'jumpHost', failed)).values();
     const isTunnelOpen =

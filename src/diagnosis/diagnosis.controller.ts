@@ -35,7 +35,7 @@ export class DiagnosisController {
     diagnosedVoteSchema,
   )
   async vote(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    return this.votes.of(scope, await this.clusters.demand(this.database.read, scope, id));
+    return this.votes.of(scope, await this.clusters.require(this.database.read, scope, id));
   }
 
   @Get('arbiters/:id/diagnosis')

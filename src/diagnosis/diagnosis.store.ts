@@ -8,7 +8,7 @@ import { marks, rowsWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import type { Votes } from '../votes/rules/vote-state.ts';
 import { InstanceStateRow, VoteStateRow } from '../votes/store/vote.entity.ts';
-import { REFUSALS, type Login, type Reachability } from './rules/access.ts';
+import { REFUSALS, type LoginFacts, type Reachability } from './rules/access.ts';
 
 const REFUSES = REFUSALS.map((code) => `findings LIKE '%"${code}"%'`).join(' OR ');
 const ANSWERS = `(findings NOT LIKE '%"no_fresh_node_view"%' OR ${REFUSES})`;
@@ -60,7 +60,7 @@ export class DiagnosisStore {
     return session.manager.findOne(Job, { select: { id: true, finding: true }, where: { id, state: 'frozen' } });
   }
 
-  async login(session: Session, credentialId: string): Promise<Login | null> {
+  async login(session: Session, credentialId: string): Promise<LoginFacts | null> {
     const credential = await session.manager.findOneBy(SshCredential, { id: credentialId });
     return credential && { user: credential.user, publicKey: credential.publicKey };
   }

@@ -38,7 +38,7 @@ export class WhatIfController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Query({ schema: whatIfQuery }) query: WhatIfQuery,
   ) {
-    const cluster = await this.clusters.demand(this.database.read, scope, id);
+    const cluster = await this.clusters.require(this.database.read, scope, id);
     const answer = await this.whatIf.run(cluster, query);
     const guests = await this.guests.afterFailure(cluster, answer, failureIn(query).down ?? []);
     return { ...presentWhatIf(answer), guests: presentGuests(guests) };

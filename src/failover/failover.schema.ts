@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ProofSummary } from '../changes/rules/jobs/proof.ts';
 import type { Arbiter, QnetdInstance } from '../inventory/arbiters/arbiter.entity.ts';
-import type { Need } from '../inventory/arbiters/dependencies.store.ts';
+import type { QnetdNeed } from '../inventory/arbiters/dependencies.store.ts';
 import { addressField } from '../inventory/hosts/hosts.schema.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { iso } from '../kernel/time.ts';
@@ -82,7 +82,7 @@ export const presentTests = (
   standby: Arbiter | null,
   prepared: readonly QnetdInstance[],
   tests: readonly ArbiterTest[],
-  needs: readonly Need[],
+  needs: readonly QnetdNeed[],
   { passed, total, lastPassedAt }: ProofSummary,
 ) => {
   const resultOf = (id: string, kind: TestKind) => {

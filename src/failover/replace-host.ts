@@ -74,7 +74,7 @@ export class ReplaceHost {
       const standby = await this.store.standbyOf(this.database.read, id);
       if (!standby) throw refused([noStandby(arbiter.name)]);
       const isSaid = hasSeparateVoteAddress(arbiter) ? asked.takesVoteAddress : undefined;
-      // A person's yes counts in any case: it only adds the demand that the old host stops.
+      // A person's yes counts in any case: it only adds the condition that the old host stops.
       const takesAddress = isSaid === true || ((await this.hasVoteAddress(arbiter, standby)) ?? isSaid);
       if (takesAddress === undefined) throw conflict('vote_address_unclear', { address: voteAddressOf(arbiter) });
       return this.asSuccessor(caller, arbiter, standby, takesAddress);
@@ -142,7 +142,7 @@ export class ReplaceHost {
     );
     if (before) return { allowed: true, findings: [], campaignId: before.id };
     const service = await this.serviceOf(caller, id);
-    if (!asked.dryRun) await this.demandUnfrozen();
+    if (!asked.dryRun) await this.requireUnfrozen();
     const successor = await find(service.arbiter);
     const { arbiter: next, save } = await this.arbiters.draftChange(caller, service.arbiter, successor.host);
     const { hostKeyFingerprint: oldKey } = await this.hostOf(service.arbiter);
@@ -193,7 +193,7 @@ export class ReplaceHost {
     return { arbiter, instances, clusters: clusters.toSorted((one, other) => one.id.localeCompare(other.id)) };
   }
 
-  private async demandUnfrozen(): Promise<void> {
+  private async requireUnfrozen(): Promise<void> {
     const freeze = await this.freezes.find(this.database.read);
     if (freeze.frozen) throw refusedByFreeze(freeze);
   }

@@ -37,7 +37,7 @@ export class GuestsController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Query({ schema: guestsQuery }) { refresh }: z.output<typeof guestsQuery>,
   ) {
-    const cluster = await this.clusters.demand(this.database.read, scope, id);
+    const cluster = await this.clusters.require(this.database.read, scope, id);
     if (refresh === 'true' && cluster.kind === 'pve' && cluster.state === 'onboarded')
       await this.watch.refresh(cluster);
     return presentAnyLoss(await this.predict.afterAnyLoss(cluster));

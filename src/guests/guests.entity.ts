@@ -1,13 +1,13 @@
 import { compressedJson, id, instant, json, word } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
-import type { Evidence } from './rules/evidence/evidence.ts';
-import type { Problem, State } from './rules/next-state.ts';
+import type { GuestEvidence } from './rules/evidence/evidence.ts';
+import type { ReadingProblem, State } from './rules/next-state.ts';
 
 /** Written only when it changes. */
 export const GuestEvidenceRow = table('guest_evidence', {
   clusterId: id().primary(),
   customerId: id(),
-  evidence: compressedJson<Evidence>(),
+  evidence: compressedJson<GuestEvidence>(),
 });
 
 /** `State` explains the columns. */
@@ -17,7 +17,7 @@ export const GuestState = table('guest_states', {
   readAt: instant().nullable(),
   triedAt: instant(),
   dueAt: instant(),
-  problem: word<Problem>().nullable(),
+  problem: word<ReadingProblem>().nullable(),
   figures: compressedJson<State['figures']>(),
   tally: json<NonNullable<State['tally']>>().nullable(),
   notNeeded: json<State['notNeeded']>(),

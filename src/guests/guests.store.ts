@@ -7,7 +7,7 @@ import { rowsWhere, rowWhere } from '../platform/database/entity-rows.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import { forUpdateIfShared } from '../platform/database/rows.ts';
 import { GuestEvidenceRow, GuestState } from './guests.entity.ts';
-import type { Evidence } from './rules/evidence/evidence.ts';
+import type { GuestEvidence } from './rules/evidence/evidence.ts';
 import type { State } from './rules/next-state.ts';
 import type { Tally } from './rules/protection.ts';
 
@@ -58,7 +58,7 @@ export class GuestsStore {
     return (await rowsWhere(tx, GuestState, { clusterId }, forUpdateIfShared(tx)))[0] ?? null;
   }
 
-  async evidence(session: Session, clusterId: string): Promise<Evidence | null> {
+  async evidence(session: Session, clusterId: string): Promise<GuestEvidence | null> {
     return (await rowWhere(session, GuestEvidenceRow, { clusterId }))?.evidence ?? null;
   }
 
@@ -70,7 +70,7 @@ export class GuestsStore {
     await tx.manager.upsert(GuestState, row, ['clusterId']);
   }
 
-  async putEvidence(tx: Transaction, { id: clusterId, customerId }: Owner, evidence: Evidence): Promise<void> {
+  async putEvidence(tx: Transaction, { id: clusterId, customerId }: Owner, evidence: GuestEvidence): Promise<void> {
     await tx.manager.upsert(GuestEvidenceRow, { clusterId, customerId, evidence }, ['clusterId']);
   }
 

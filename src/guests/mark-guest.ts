@@ -25,7 +25,7 @@ export class MarkGuest {
 
   /** @throws `notFound` for a guest that the evidence does not have */
   async run({ scope, actor }: Caller, clusterId: string, guestId: number, isNeeded: boolean): Promise<void> {
-    const cluster = await this.clusters.demand(this.database.read, scope, clusterId);
+    const cluster = await this.clusters.require(this.database.read, scope, clusterId);
     const failures = singleFailures((await this.votes.run(cluster)).views, 'healthy', cluster.nodes);
     await this.database.write(async (tx) => {
       const before = await this.guests.stateForChange(tx, clusterId);

@@ -9,15 +9,15 @@ import type { WhatIfAnswer } from '../votes/rules/what-if-answer.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
 import { GuestsStore } from './guests.store.ts';
 import { failureIn, singleFailures } from './rules/failures.ts';
-import { eventsNeededSince, knowledgeOf, type Problem, type State } from './rules/next-state.ts';
-import type { Failure } from './rules/prediction/loss.ts';
+import { eventsNeededSince, knowledgeOf, type ReadingProblem, type State } from './rules/next-state.ts';
+import type { DecidedFailure } from './rules/prediction/loss.ts';
 import { NO_GUESTS, protectionOf, type Protection } from './rules/protection.ts';
 import { recoveriesIn } from './rules/recovery.ts';
 
 export interface GuestsAnswer extends Protection {
   readonly readAt: Instant | null;
   /** Why the evidence is missing, or has not been confirmed. */
-  readonly problem: Problem | 'not_onboarded' | 'not_read_yet' | null;
+  readonly problem: ReadingProblem | 'not_onboarded' | 'not_read_yet' | null;
   readonly notNeeded: readonly number[];
   /** The predictions are then about one more failure, and their nodes are those from before the first. */
   readonly isNodeDown: boolean;
@@ -58,7 +58,7 @@ export class PredictGuests {
 
   private async after(
     cluster: ClusterWithNodes,
-    failures: () => Failure[] | Promise<Failure[]>,
+    failures: () => DecidedFailure[] | Promise<DecidedFailure[]>,
   ): Promise<GuestsAnswer> {
     if (cluster.kind !== 'pve') return { ...NOTHING, verdict: 'not_applicable', problem: null };
     if (cluster.state !== 'onboarded') return { ...NOTHING, verdict: 'unknown', problem: 'not_onboarded' };

@@ -15,12 +15,12 @@ import { Watchers } from '../votes/store/watchers/watchers.ts';
 import type { NodeReport } from './rules/evidence/evidence.ts';
 import { reportIn } from './rules/evidence/read-report.ts';
 import { singleFailures } from './rules/failures.ts';
-import type { Problem, Reading } from './rules/next-state.ts';
+import type { ReadingProblem, Reading } from './rules/next-state.ts';
 
 /** The script gives up after six seconds. */
 const READ_MS = 8 * SECOND_MS;
 
-const problemOf = ({ code }: Finding): Problem => {
+const problemOf = ({ code }: Finding): ReadingProblem => {
   if (code === 'ssh_output_too_large') return 'too_large';
   return code === 'signature_needed' || code === 'window_needed' ? 'refused' : 'node_absent';
 };
@@ -46,7 +46,7 @@ export class ReadGuests {
   }
 
   /** A node that did not answer for its vote is not waited for. */
-  private async ofNode(node: Node): Promise<NodeReport | Problem> {
+  private async ofNode(node: Node): Promise<NodeReport | ReadingProblem> {
     const view = await this.views.of(nodeSource(node));
     if (view && 'unreachable' in view.content) return 'node_absent';
     try {

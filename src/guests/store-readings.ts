@@ -4,7 +4,7 @@ import { Database, type Transaction } from '../platform/database/database.ts';
 import type { ClusterEvent } from '../votes/rules/events/event.ts';
 import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.ts';
 import { GuestsStore, type Owner } from './guests.store.ts';
-import type { Evidence } from './rules/evidence/evidence.ts';
+import type { GuestEvidence } from './rules/evidence/evidence.ts';
 import { eventsNeededSince, firstState, nextState, type Reading, type State } from './rules/next-state.ts';
 
 export interface ClusterReading {
@@ -17,7 +17,7 @@ interface Change {
   readonly cluster: Owner;
   readonly before: State | null;
   readonly state: State;
-  readonly evidence: Evidence | null;
+  readonly evidence: GuestEvidence | null;
   readonly events: readonly ClusterEvent[];
 }
 

@@ -13,16 +13,16 @@ import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import { hasProbablyStopped } from '../votes/rules/split-brain.ts';
-import { isQuorumRule, type Member, type Subject } from './rules/alert-cause.ts';
+import { isQuorumRule, type MemberAlert, type Subject } from './rules/alert-cause.ts';
 
 /** What is known about clusters and arbiters now, by their ids. */
-export interface Evidence {
+export interface FleetEvidence {
   readonly subjects: ReadonlyMap<string, Subject>;
   /** None for what is healthy. */
   readonly assessments: ReadonlyMap<string, Assessment>;
 }
 
-export const subjectIdOf = ({ clusterId, arbiterId }: Pick<Member, 'clusterId' | 'arbiterId'>): string =>
+export const subjectIdOf = ({ clusterId, arbiterId }: Pick<MemberAlert, 'clusterId' | 'arbiterId'>): string =>
   clusterId ?? arbiterId ?? '';
 
 /** Finds out what is behind some alerts. */
@@ -38,7 +38,7 @@ export class GatherEvidence {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  async ofArbiters(ids: Iterable<string>): Promise<Evidence> {
+  async ofArbiters(ids: Iterable<string>): Promise<FleetEvidence> {
     const subjects = new Map<string, Subject>();
     const assessments = new Map<string, Assessment>();
     for (const id of new Set(ids)) {
@@ -52,7 +52,7 @@ export class GatherEvidence {
     return { subjects, assessments };
   }
 
-  async ofClusters(alerts: readonly Member[]): Promise<Evidence> {
+  async ofClusters(alerts: readonly MemberAlert[]): Promise<FleetEvidence> {
     const session = this.database.read;
     const byCluster = Map.groupBy(alerts, ({ clusterId }) => clusterId);
     const ids = [...byCluster.keys()].filter((id) => id !== null);
@@ -95,7 +95,7 @@ export class GatherEvidence {
  * The vote as alerts report it. A cluster that is not onboarded has no stored state. And a new alert about the quorum sends its message at
  * once, which needs the cause and the advice even if the latest reading no longer shows them.
  */
-const reportedVote = (alerts: readonly Member[], isRegistered: boolean): Vote | null => {
+const reportedVote = (alerts: readonly MemberAlert[], isRegistered: boolean): Vote | null => {
   const telling = alerts.filter(({ rule, findings, incidentId, clearedAt }) =>
     isRegistered ? clearedAt === null && concernsAnyCluster(findings) : incidentId === null && isQuorumRule(rule),
   );

@@ -6,7 +6,7 @@ import { optional } from '../platform/database/index-choice.ts';
 import type { Ticket } from '../alerts/rules/notice.ts';
 import type { AlertSeverity } from '../alerts/rules/rule.ts';
 import type { Outage } from './rules/outages.ts';
-import type { Progress } from './rules/progress.ts';
+import type { IncidentProgress } from './rules/progress.ts';
 import type { IncidentResolution, Notified } from './rules/review.ts';
 import type { Waiting } from './rules/waiting.ts';
 
@@ -20,7 +20,7 @@ export const Incident = table('incidents', {
   state: word<'open' | 'resolved'>(),
   severity: word<AlertSeverity>(),
   /** The last one that showed its cause, with what has become of that. */
-  assessment: json<Assessment & Pick<Progress, 'remaining'>>(),
+  assessment: json<Assessment & Pick<IncidentProgress, 'remaining'>>(),
   /** null if the cause is the provider's. It can then affect many customers. */
   customerId: id().nullable().indexed(),
   clusterId: id().nullable(),

@@ -6,7 +6,7 @@ import type { AuditEvent } from '../audit/rules/event.ts';
 import { readerIn } from '../diagnosis/diagnosis.schema.ts';
 import { diagnosisOf } from '../diagnosis/rules/diagnosis.ts';
 import type { Caller } from '../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { withIsoTimes } from '../kernel/iso-times.ts';
 import { forbidden, notFound } from '../kernel/refusal.ts';
 import { covers, customerOf, EVERYTHING, type Scope } from '../kernel/scope.ts';
@@ -85,10 +85,10 @@ export class Incidents implements OnModuleInit {
         throw forbidden('forbidden', {
           detail: 'This incident is the provider’s, so only the provider can change it.',
         });
-      demandMatch(ifMatch, before.version);
+      requireMatch(ifMatch, before.version);
       const notes = notesOf(change, caller.actor, this.clock.now());
       const after = { ...before, ...notes, version: before.version + 1 };
-      demandWritten(await this.incidents.update(tx, after, before.version));
+      requireWritten(await this.incidents.update(tx, after, before.version));
       // Customers see their alerts, so those of the provider's incidents get only the mute.
       await this.members.annotate(tx, id, before.customerId === null ? { mutedUntil: after.mutedUntil } : notes);
       const events = eventsOf(id, change).map((event) => ({ customerId: before.customerId, event }));
@@ -103,7 +103,7 @@ export class Incidents implements OnModuleInit {
     if (incident?.state !== 'open' || incident.clusterId !== alert.clusterId || incident.arbiterId !== alert.arbiterId)
       return;
     const { version } = incident;
-    demandWritten(await this.incidents.update(tx, { ...incident, ...notes, version: version + 1 }, version));
+    requireWritten(await this.incidents.update(tx, { ...incident, ...notes, version: version + 1 }, version));
   }
 }
 

@@ -7,7 +7,7 @@ import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import type { Alert } from '../alerts/alert.entity.ts';
 import { ruleIs } from '../alerts/rules/rule.ts';
-import { GatherEvidence, subjectIdOf, type Evidence } from './gather-evidence.ts';
+import { GatherEvidence, subjectIdOf, type FleetEvidence } from './gather-evidence.ts';
 import type { Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
@@ -15,7 +15,7 @@ import { endingEarlier, isAboutArbiterLine, movesIn, subjectOf, type Round } fro
 import { assessAlert, isQuorumRule, ownKeyOf } from './rules/alert-cause.ts';
 import { statusIn, statusOfAll } from './rules/cause-status.ts';
 import { placeAlert } from './rules/placement.ts';
-import { progressOf, type Progress } from './rules/progress.ts';
+import { progressOf, type IncidentProgress } from './rules/progress.ts';
 import { phaseOf, SETTLING_MS, type OpenIncident } from './rules/recovery.ts';
 import type { CauseStatus } from './rules/review.ts';
 import { isTooEarly } from './rules/too-early.ts';
@@ -60,7 +60,7 @@ export class PlanRound {
     const statuses = new Map([...placed].map(([key, own]) => [key, statusOfMembers(key, own, evidence)]));
     for (const incident of open.filter(isFleetWide)) statuses.set(incident.key, statusWith(incident));
     const lastingKeys = new Set([...statuses].flatMap(([key, status]) => (typeof status === 'object' ? [key] : [])));
-    const progress = new Map<string, Progress>();
+    const progress = new Map<string, IncidentProgress>();
     for (const incident of open.filter(({ customerId }) => customerId !== null)) {
       const { id, key, assessment } = incident;
       const members = placed.get(key) ?? [];
@@ -92,7 +92,7 @@ export class PlanRound {
   private async withoutEarly(
     alerts: readonly Alert[],
     open: readonly Incident[],
-    { assessments }: Evidence,
+    { assessments }: FleetEvidence,
     now: Instant,
   ): Promise<Alert[]> {
     const isArbiterNew = alerts.some(({ rule, incidentId }) => rule === 'arbiter_unreachable' && incidentId === null);
@@ -103,7 +103,7 @@ export class PlanRound {
     );
   }
 
-  private async evidenceFor(alerts: readonly Alert[], open: readonly Incident[]): Promise<Evidence> {
+  private async evidenceFor(alerts: readonly Alert[], open: readonly Incident[]): Promise<FleetEvidence> {
     const clusters = await this.gather.ofClusters(alerts);
     const ofArbiters = [...alerts, ...open.filter(isFleetWide)].filter(
       ({ clusterId }) => clusterId === null || clusters.assessments.get(clusterId)?.causes[0]?.isAboutArbiter,
@@ -126,7 +126,11 @@ const isStillBlocked = ({ clearedAt, assessment }: Incident): boolean =>
 const keepsAllAlerts = (incident: Incident, now: Instant): boolean =>
   ['lasting', 'settling'].includes(phaseOf(incident, now));
 
-const fleetWideStatus = ({ key, arbiterId }: Incident, isCutOff: boolean, { assessments }: Evidence): CauseStatus =>
+const fleetWideStatus = (
+  { key, arbiterId }: Incident,
+  isCutOff: boolean,
+  { assessments }: FleetEvidence,
+): CauseStatus =>
   statusIn(key, key === KEYS.umpire ? (isCutOff ? CUT_OFF : null) : (assessments.get(arbiterId ?? '') ?? null));
 
 const asOfNow = (
@@ -145,7 +149,7 @@ const asOfNow = (
 const placeAll = (
   alerts: readonly Alert[],
   incidents: ReadonlyMap<string, OpenIncident>,
-  { assessments }: Evidence,
+  { assessments }: FleetEvidence,
   now: Instant,
 ): Map<string, Alert[]> => {
   const opening = alerts
@@ -159,14 +163,14 @@ const placeAll = (
 };
 
 /** A job stays frozen when its cluster is well again. */
-const faultOf = (alert: Alert, { subjects, assessments }: Evidence): Assessment | null => {
+const faultOf = (alert: Alert, { subjects, assessments }: FleetEvidence): Assessment | null => {
   const subject = subjectOf(alert, subjects);
   const own = subject && ruleIs(alert.rule, 'failedWork') ? assessAlert(alert, subject, ownKeyOf(alert) ?? '') : null;
   return assessments.get(subjectIdOf(alert)) ?? own;
 };
 
 /** Stopping one side of a split brain comes before checking its guests. */
-const statusOfMembers = (key: string, members: readonly Alert[], evidence: Evidence): CauseStatus => {
+const statusOfMembers = (key: string, members: readonly Alert[], evidence: FleetEvidence): CauseStatus => {
   const statusOfThose = (isForPerson: boolean): CauseStatus =>
     statusOfAll(
       members
@@ -178,7 +182,7 @@ const statusOfMembers = (key: string, members: readonly Alert[], evidence: Evide
 };
 
 /** What one alert says about the cause of its incident. */
-const statusOf = (key: string, alert: Alert, { subjects, assessments }: Evidence): CauseStatus => {
+const statusOf = (key: string, alert: Alert, { subjects, assessments }: FleetEvidence): CauseStatus => {
   const assessment = assessments.get(subjectIdOf(alert)) ?? null;
   const status = statusIn(key, assessment);
   const subject = subjectOf(alert, subjects);

@@ -20,7 +20,7 @@ import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.t
 import { IncidentsStore } from './incidents.store.ts';
 import { groupOverlapping, pastEventsIn, periodOf } from './rules/outages.ts';
 import { coincides, isInMaintenance, isSilenced, unreported } from './rules/unreported.ts';
-import { StoreOutage, type Report } from './store-outage.ts';
+import { StoreOutage, type OutageReport } from './store-outage.ts';
 
 /** What was learned just before Umpire stopped is still reported after a downtime this long. */
 const AFTER_DOWNTIME_MS = 7 * DAY_MS;
@@ -80,7 +80,7 @@ export class ReportOutages {
     clusterId: string,
     learned: readonly ClusterEvent[],
     now: Instant,
-  ): Promise<Report | null> {
+  ): Promise<OutageReport | null> {
     const past = pastEventsIn(learned).toSorted((a, b) => a.from - b.from || a.id.localeCompare(b.id));
     const cluster = past.length === 0 ? null : await this.clusters.find(session, EVERYTHING, clusterId);
     if (cluster?.state !== 'onboarded') return null;

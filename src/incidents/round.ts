@@ -1,18 +1,18 @@
 import type { Alert } from '../alerts/alert.entity.ts';
 import { KEYS, narrowTo, type Assessment } from '../diagnosis/rules/cause.ts';
 import type { Instant } from '../kernel/time.ts';
-import { subjectIdOf, type Evidence } from './gather-evidence.ts';
+import { subjectIdOf, type FleetEvidence } from './gather-evidence.ts';
 import type { Incident } from './incident.entity.ts';
 import { assessAlert, ownKeyOf, UMPIRE, type Subject } from './rules/alert-cause.ts';
 import { ALLOWANCE_MS } from './rules/allowance.ts';
 import { belongsToQuorum } from './rules/cause-start.ts';
 import { isFollowedByFault } from './rules/next-fault.ts';
-import type { Progress } from './rules/progress.ts';
+import type { IncidentProgress } from './rules/progress.ts';
 import type { CauseStatus } from './rules/review.ts';
 import { opensNoIncident } from './rules/too-early.ts';
 
 /** Alerts that go to the incident with one key. */
-export interface Move {
+export interface AlertTransfer {
   readonly key: string;
   readonly alerts: readonly [Alert, ...Alert[]];
   /** For the incident, if it has to be opened. */
@@ -22,18 +22,18 @@ export interface Move {
 export interface Round {
   readonly now: Instant;
   readonly open: readonly Incident[];
-  readonly moves: readonly Move[];
+  readonly moves: readonly AlertTransfer[];
   /** By the key of the incident. */
   readonly statuses: ReadonlyMap<string, CauseStatus>;
   /** By the key of the incident; only for those of one customer. */
-  readonly progress: ReadonlyMap<string, Progress>;
+  readonly progress: ReadonlyMap<string, IncidentProgress>;
 }
 
 export const isAboutArbiterLine = (alert: Alert): boolean =>
   ownKeyOf(alert) === KEYS.arbiterLine(alert.arbiterId ?? '');
 
 /** What the alert blames if it is a cause by itself. */
-export const subjectOf = (alert: Alert, subjects: Evidence['subjects']): Subject | undefined =>
+export const subjectOf = (alert: Alert, subjects: FleetEvidence['subjects']): Subject | undefined =>
   alert.subjectKind === 'service'
     ? UMPIRE
     : subjects.get(isAboutArbiterLine(alert) ? (alert.arbiterId ?? '') : subjectIdOf(alert));
@@ -43,7 +43,7 @@ const openingAssessment = (
   key: string,
   alert: Alert,
   status: CauseStatus | undefined,
-  { subjects, assessments }: Evidence,
+  { subjects, assessments }: FleetEvidence,
 ): Assessment | null => {
   const ofArbiter = key === KEYS.arbiter(alert.arbiterId ?? '') ? assessments.get(alert.arbiterId ?? '') : undefined;
   const known = (ofArbiter && narrowTo(key, ofArbiter)) ?? (typeof status === 'object' ? status : null);
@@ -56,11 +56,11 @@ export const movesIn = (
   placed: ReadonlyMap<string, readonly Alert[]>,
   open: readonly Incident[],
   statuses: Round['statuses'],
-  evidence: Evidence,
+  evidence: FleetEvidence,
   now: Instant,
-): Move[] => {
+): AlertTransfer[] => {
   const idOf = new Map(open.map(({ key, id }) => [key, id]));
-  return [...placed].flatMap(([key, own]): Move[] => {
+  return [...placed].flatMap(([key, own]): AlertTransfer[] => {
     if (!idOf.has(key) && own.every((alert) => opensNoIncident(alert, now))) return [];
     const [first, ...others] = own.filter(({ incidentId }) => incidentId === null || incidentId !== idOf.get(key));
     const assessment = first && openingAssessment(key, first, statuses.get(key), evidence);
@@ -77,7 +77,7 @@ export const movesIn = (
 export const endingEarlier = (
   round: Round,
   members: ReadonlyMap<string | null, readonly Alert[]>,
-  { assessments }: Evidence,
+  { assessments }: FleetEvidence,
 ): Round => {
   const { now, open, moves, statuses } = round;
   const lasting = open.filter(({ key }) => typeof statuses.get(key) === 'object');

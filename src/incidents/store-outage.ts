@@ -12,7 +12,7 @@ import { causesOf, isAboutOutage, periodOf, type Outage } from './rules/outages.
 import { showsOnly } from './rules/unreported.ts';
 import { SendIncidentNotice } from './send-incident-notice.ts';
 
-export interface Report {
+export interface OutageReport {
   readonly outage: Outage;
   readonly customerId: string;
   readonly arbiterId: string;
@@ -36,7 +36,7 @@ export class StoreOutage {
   ) {}
 
   /** @throws Overtaken or a unique violation when another worker was faster: both rows get the id of the first event */
-  async run(tx: Transaction, report: Report, now: Instant): Promise<void> {
+  async run(tx: Transaction, report: OutageReport, now: Instant): Promise<void> {
     const { outage, rule, isSilent, carrier } = report;
     const incident = incidentOf(report, now);
     // Alertmanager drops an alarm that ends before it has been sent on, and a pager stops calling.
@@ -65,7 +65,7 @@ export class StoreOutage {
   }
 
   /** The incident of a site stays listed if it has a cluster that kept running. */
-  private async isReplaced(tx: Transaction, other: Incident, report: Report, now: Instant): Promise<boolean> {
+  private async isReplaced(tx: Transaction, other: Incident, report: OutageReport, now: Instant): Promise<boolean> {
     const { outage, customerId, during } = report;
     const keys = [KEYS.site(customerId), KEYS.cluster(outage.clusterId), KEYS.access(outage.clusterId)];
     if (!keys.includes(other.key) || !showsOnly(other, outage.events, periodOf(outage.events))) return false;
@@ -82,7 +82,7 @@ export class StoreOutage {
 
 /** As its first notice shows it. */
 const incidentOf = (
-  { outage, customerId, arbiterId, rule: { severity }, isSilent }: Report,
+  { outage, customerId, arbiterId, rule: { severity }, isSilent }: OutageReport,
   now: Instant,
 ): Incident => {
   const [{ id }] = outage.events;

@@ -18,7 +18,7 @@ import { BLANK, isNew, type Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore, type Tally } from './members.store.ts';
 import { PlanRound } from './plan-round.ts';
-import type { Move, Round } from './round.ts';
+import type { AlertTransfer, Round } from './round.ts';
 import { warnsOfShortBreaks } from './rules/frequent-breaks.ts';
 import { isAboutQuorum } from './rules/recovery.ts';
 import { finalAssessment, reviewIncident, severityOf, type IncidentResolution } from './rules/review.ts';
@@ -97,7 +97,7 @@ export class UpdateIncidents {
     }
   }
 
-  private async openFor(tx: Transaction, { key, alerts, assessment }: Move, now: Instant): Promise<Incident> {
+  private async openFor(tx: Transaction, { key, alerts, assessment }: AlertTransfer, now: Instant): Promise<Incident> {
     const last = await this.incidents.lastNotified(tx, key);
     const incident: Incident = {
       ...BLANK,

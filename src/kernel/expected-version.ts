@@ -8,7 +8,7 @@ export const versionTag = (version: number): string => `"${version}"`;
  * Refuses a change that was not based on the current version.
  * @param expected the tags sent by the caller, separated by commas; `*` matches any; undefined if it sent none
  */
-export const demandMatch = (expected: string | undefined, version: number): void => {
+export const requireMatch = (expected: string | undefined, version: number): void => {
   if (expected === undefined) {
     throw new Refusal('version-missing', 'precondition_required', refusalFor('precondition_required'));
   }
@@ -21,7 +21,7 @@ export const demandMatch = (expected: string | undefined, version: number): void
  * Refuses a change, even with `*`, if another process changed the row between the read and the update, which can happen on PostgreSQL. In that
  * case nothing was written.
  */
-export const demandWritten = (isWritten: boolean): void => {
+export const requireWritten = (isWritten: boolean): void => {
   if (!isWritten) throw changedSince();
 };
 

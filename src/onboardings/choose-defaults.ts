@@ -3,7 +3,7 @@ import { CustomersStore } from '../customers/customers.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClusterReferences } from '../inventory/clusters/cluster-references.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
-import { isSamePlace, type Place } from '../inventory/hosts/rules/place.ts';
+import { isSameEndpoint, type SshEndpoint } from '../inventory/hosts/rules/ssh-endpoint.ts';
 import { SshCredentials } from '../inventory/hosts/ssh-credentials.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { error } from '../kernel/finding.ts';
@@ -30,7 +30,7 @@ export class ChooseDefaults {
   async customerId(caller: Caller, { customerId, customer: text = '' }: NewOnboarding): Promise<string | null> {
     const { read } = this.database;
     if (customerId !== undefined) {
-      await this.references.demandCustomer(caller, customerId);
+      await this.references.requireCustomer(caller, customerId);
       return customerId;
     }
     const [named, namesake] = await this.customers.called(read, caller.scope, text);
@@ -44,8 +44,12 @@ export class ChooseDefaults {
   }
 
   /** The cluster that has a node at one of these places. Customers often use the same private addresses, so only their own count. */
-  async clusterAt({ scope }: Caller, customerId: string, places: readonly Place[]): Promise<ClusterWithNodes | null> {
-    const isNamed = (node: Place): boolean => places.some((place) => isSamePlace(place, node));
+  async clusterAt(
+    { scope }: Caller,
+    customerId: string,
+    places: readonly SshEndpoint[],
+  ): Promise<ClusterWithNodes | null> {
+    const isNamed = (node: SshEndpoint): boolean => places.some((place) => isSameEndpoint(place, node));
     const clusters = places.length > 0 ? await this.clusters.ofCustomer(this.database.read, scope, customerId) : [];
     return clusters.find(({ nodes }) => nodes.some(isNamed)) ?? null;
   }

@@ -10,7 +10,7 @@ import { onlyCustomer } from '../kernel/scope.ts';
 import { randomUUIDv7 } from '../platform/crypto/random.ts';
 import { Database } from '../platform/database/database.ts';
 import { findingsOfConflict } from './findings-of-conflict.ts';
-import type { Onboarding, Progress } from './onboarding.entity.ts';
+import type { Onboarding, OnboardingProgress } from './onboarding.entity.ts';
 import type { OnboardingInput } from './onboardings.schema.ts';
 import { OnboardingsStore } from './onboardings.store.ts';
 import { PlanVote } from './plan-vote.ts';
@@ -18,7 +18,7 @@ import { ReadOnboarding } from './read-onboarding.ts';
 import { RegisterCluster } from './register-cluster.ts';
 import { isOver, stageAfter } from './rules/stage.ts';
 
-const READY: Progress = { stage: 'ready', findings: [] };
+const READY: OnboardingProgress = { stage: 'ready', findings: [] };
 
 /**
  * Takes an onboarding as far as it can go. Nothing happens between calls, so every step has the rights of a caller, and is in the audit
@@ -58,7 +58,7 @@ export class ContinueOnboarding {
         return version === onboarding.version ? undefined : this.run(asker, id, input);
       }
       const { clusterId, findings } = outcome;
-      const { arbiterId } = await this.clusters.demand(this.database.read, caller.scope, clusterId);
+      const { arbiterId } = await this.clusters.require(this.database.read, caller.scope, clusterId);
       await this.store(onboarding, { clusterId, arbiterId, progress: { ...READY, findings } });
       return this.run(asker, id, input);
     }
@@ -90,7 +90,7 @@ export class ContinueOnboarding {
   }
 
   /** @returns null if the cluster's qnetd has been started before */
-  private async prepare(caller: Caller, cluster: ClusterWithNodes): Promise<Progress | null> {
+  private async prepare(caller: Caller, cluster: ClusterWithNodes): Promise<OnboardingProgress | null> {
     const instance = await this.arbiters.findInstance(this.database.read, cluster.instanceId);
     if (instance?.state !== 'unprepared') return null;
     return this.start(caller, {
@@ -100,7 +100,7 @@ export class ContinueOnboarding {
     });
   }
 
-  private async start(caller: Caller, job: Omit<NewJob, 'dryRun'>): Promise<Progress> {
+  private async start(caller: Caller, job: Omit<NewJob, 'dryRun'>): Promise<OnboardingProgress> {
     try {
       await this.requestJob.run(caller, { ...job, dryRun: false });
       return READY;
@@ -109,7 +109,7 @@ export class ContinueOnboarding {
     }
   }
 
-  private async plan(caller: Caller, { given }: Onboarding, cluster: ClusterWithNodes): Promise<Progress> {
+  private async plan(caller: Caller, { given }: Onboarding, cluster: ClusterWithNodes): Promise<OnboardingProgress> {
     const planned = await this.planVote.run(caller, cluster.id, given);
     if (!planned) return READY;
     const { allowed, findings } = planned.plan;

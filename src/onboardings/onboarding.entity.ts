@@ -1,5 +1,5 @@
 import type { presentPlan } from '../changes/engine/records/jobs.schema.ts';
-import type { Place } from '../inventory/hosts/rules/place.ts';
+import type { SshEndpoint } from '../inventory/hosts/rules/ssh-endpoint.ts';
 import type { Finding } from '../kernel/finding.ts';
 import { count, flag, id, instant, json } from '../platform/database/columns.ts';
 import { table, type Row } from '../platform/database/table.ts';
@@ -8,7 +8,7 @@ import type { StoredStage } from './rules/stage.ts';
 /** What the user has said so far. */
 export interface Given {
   /** Empty if the nodes are invited, or the cluster was registered before. */
-  readonly nodes: readonly Required<Place>[];
+  readonly nodes: readonly Required<SshEndpoint>[];
   /** null if the nodes are invited: their tunnels name it. */
   readonly credentialId: string | null;
   readonly hostKeys: readonly string[];
@@ -23,7 +23,7 @@ export interface Given {
   readonly options: Readonly<Record<string, unknown>>;
 }
 
-export interface FoundNode extends Required<Place> {
+export interface FoundNode extends Required<SshEndpoint> {
   readonly name: string | null;
   /** Of its host key; null if it does not answer, or nobody vouches for it. */
   readonly fingerprint: string | null;
@@ -36,7 +36,7 @@ export interface Planned {
 }
 
 /** What the last attempt to continue has found. */
-export interface Progress {
+export interface OnboardingProgress {
   readonly stage: StoredStage;
   readonly findings: readonly Finding[];
   /** As its first node describes it, until it is registered. */
@@ -57,7 +57,7 @@ export const Onboarding = table('onboardings', {
   /** Of its current job, or of the next one. Because it is stored first, a repeated request cannot start a second job. */
   jobId: id(),
   given: json<Given>(),
-  progress: json<Progress>(),
+  progress: json<OnboardingProgress>(),
   /** Counts the changes of `given`. */
   version: count(),
   createdAt: instant(),

@@ -2,9 +2,9 @@ import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { Customers } from '../customers/customers.ts';
 import { ClustersStore } from '../inventory/clusters/clusters.store.ts';
-import { isSamePlace, type Place } from '../inventory/hosts/rules/place.ts';
+import { isSameEndpoint, type SshEndpoint } from '../inventory/hosts/rules/ssh-endpoint.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
-import { demandMatch } from '../kernel/expected-version.ts';
+import { requireMatch } from '../kernel/expected-version.ts';
 import { conflict } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -130,7 +130,7 @@ export class Onboardings implements OnModuleInit {
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
       const onboarding = await this.store.hold(tx, caller.scope, id);
-      demandMatch(ifMatch, onboarding.version);
+      requireMatch(ifMatch, onboarding.version);
       await this.store.delete(tx, { id });
       await this.record(tx, caller, 'deleted', onboarding);
       await this.invited.revoke(tx, caller.actor, onboarding.given.invitationIds, 'onboarding deleted');
@@ -140,7 +140,7 @@ export class Onboardings implements OnModuleInit {
   /** The customer is added last, so that a request that is refused leaves none behind. */
   private async subjectOf(caller: Caller, asked: NewOnboarding): Promise<Subject> {
     if (asked.clusterId !== undefined) {
-      const { customerId, arbiterId, id } = await this.clusters.demand(
+      const { customerId, arbiterId, id } = await this.clusters.require(
         this.database.read,
         caller.scope,
         asked.clusterId,
@@ -156,13 +156,13 @@ export class Onboardings implements OnModuleInit {
   private async findUnfinished(
     caller: Caller,
     { customerId, clusterId: namedId }: Subject,
-    places: readonly Place[],
+    places: readonly SshEndpoint[],
   ): Promise<Onboarding | null> {
     const [first] = places;
     const clusterId = namedId ?? (await this.defaults.clusterAt(caller, customerId, places.slice(0, 1)))?.id;
     const isSame = ({ given: { nodes }, ...other }: Onboarding): boolean =>
       other.clusterId === null
-        ? first !== undefined && nodes.some((node) => isSamePlace(node, first))
+        ? first !== undefined && nodes.some((node) => isSameEndpoint(node, first))
         : other.clusterId === clusterId;
     for (const onboarding of (await this.store.createdIn(this.database.read, caller.scope, customerId)).filter(isSame))
       if (!isOver((await this.read.of(onboarding)).stage)) return onboarding;

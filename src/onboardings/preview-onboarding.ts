@@ -46,7 +46,7 @@ export class PreviewOnboarding {
     clusterId: string,
     { options = {}, restricted }: NewOnboarding,
   ): Promise<Preview> {
-    const { customerId, arbiterId } = await this.clusters.demand(this.database.read, caller.scope, clusterId);
+    const { customerId, arbiterId } = await this.clusters.require(this.database.read, caller.scope, clusterId);
     const planned = await this.planVote.run(caller, clusterId, { options, restricted });
     return { customerId, arbiterId, clusterId, jobKind: planned?.kind ?? null, plan: planned?.plan ?? null };
   }

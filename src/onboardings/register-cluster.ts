@@ -5,20 +5,20 @@ import { Clusters } from '../inventory/clusters/clusters.ts';
 import { DiscoverCluster, type ClusterDraft } from '../inventory/clusters/discover-cluster.ts';
 import { DuplicatesStore } from '../inventory/clusters/duplicates.store.ts';
 import type { NodeDraft } from '../inventory/clusters/nodes.ts';
-import type { Place } from '../inventory/hosts/rules/place.ts';
+import type { SshEndpoint } from '../inventory/hosts/rules/ssh-endpoint.ts';
 import type { Caller } from '../kernel/caller.ts';
 import { error, hasError, type Finding } from '../kernel/finding.ts';
 import { Database } from '../platform/database/database.ts';
 import { ChooseDefaults } from './choose-defaults.ts';
 import { findingsOfConflict } from './findings-of-conflict.ts';
 import type { InvitedNode } from './invited-nodes.ts';
-import type { Progress } from './onboarding.entity.ts';
+import type { OnboardingProgress } from './onboarding.entity.ts';
 import type { OnboardingInput } from './onboardings.schema.ts';
 import type { OnboardingState } from './read-onboarding.ts';
 import { stageAfter } from './rules/stage.ts';
 import { claimChanged } from './waiting/rules/holds.ts';
 
-type Outcome = { readonly clusterId: string; readonly findings: readonly Finding[] } | Progress;
+type Outcome = { readonly clusterId: string; readonly findings: readonly Finding[] } | OnboardingProgress;
 
 interface Twin {
   readonly clusterId: string;
@@ -45,7 +45,7 @@ export class RegisterCluster {
     const { customerId, arbiterId, given } = onboarding;
     const isInvited = given.invitationIds.length > 0;
     const tunnelIds = calledIn.map(({ via }) => via);
-    const places: readonly Place[] = isInvited ? calledIn : given.nodes;
+    const places: readonly SshEndpoint[] = isInvited ? calledIn : given.nodes;
     const [first, ...otherNodes] = places.map(({ address, sshPort, via }) => ({ address, sshPort, via }));
     if (!first) return { stage: 'calling-in', findings: [], tunnelIds };
     const recorded = () => this.findOnRecord(caller, customerId, [first]);
@@ -89,7 +89,11 @@ export class RegisterCluster {
     }
   }
 
-  private async findOnRecord(caller: Caller, customerId: string, places: readonly Place[]): Promise<Outcome | null> {
+  private async findOnRecord(
+    caller: Caller,
+    customerId: string,
+    places: readonly SshEndpoint[],
+  ): Promise<Outcome | null> {
     const cluster = await this.defaults.clusterAt(caller, customerId, places);
     return cluster && { clusterId: cluster.id, findings: [] };
   }
@@ -101,7 +105,7 @@ export class RegisterCluster {
     const [warning] = await this.duplicates.ofHosts(read, scope, keys, name);
     const clusterId = warning?.params['clusterId'];
     if (!warning || typeof clusterId !== 'string') return null;
-    const { customerId, name: clusterName } = await this.store.demand(read, scope, clusterId);
+    const { customerId, name: clusterName } = await this.store.require(read, scope, clusterId);
     const customerName = (await this.customers.find(read, scope, customerId))?.name ?? '';
     const params = { reason: 'registered', clusterId, detail: { clusterName, customerName } } as const;
     return { clusterId, customerId, finding: error('node_in_two_clusters', warning.subject, params) };
@@ -116,7 +120,7 @@ const namingInvited = (finding: Finding, calledIn: readonly InvitedNode[]): Find
   return error(code, subject, { cluster: String(params['cluster']), member: String(params['member']), invited });
 };
 
-const foundIn = (draft: ClusterDraft): NonNullable<Progress['found']> => ({
+const foundIn = (draft: ClusterDraft): NonNullable<OnboardingProgress['found']> => ({
   name: draft.name,
   nodes: draft.nodes.map(({ name, address, sshPort, via, hostKey: { fingerprint, status } }) => ({
     name,

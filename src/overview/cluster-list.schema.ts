@@ -113,14 +113,14 @@ export const presentVoteSummary = (stored: VoteStateRow | undefined, now: Instan
 };
 
 /** Where a cluster is in a sorted list. */
-export type Place = { readonly id: string; readonly key: string | number | null };
+export type ListPosition = { readonly id: string; readonly key: string | number | null };
 
 /** In the default order, a cursor is the same as in every other list. */
-export const cursorAt = ({ id, key }: Place, sort: Sort): string =>
+export const cursorAt = ({ id, key }: ListPosition, sort: Sort): string =>
   Buffer.from(sort === 'newest' ? id : JSON.stringify([sort, key, id])).toString('base64url');
 
 /** @throws Refusal `invalid_cursor`, also for a cursor of another order */
-export const placeIn = ({ cursor, sort, limit }: ClusterQuery): Place | null => {
+export const placeIn = ({ cursor, sort, limit }: ClusterQuery): ListPosition | null => {
   if (cursor === undefined) return null;
   if (sort === 'newest') return { id: pageRequest({ limit, cursor }).after ?? '', key: null };
   const key = sort === 'name' || sort === 'customer' ? z.string().regex(/^[^\0]*$/) : z.coerce.number().int();

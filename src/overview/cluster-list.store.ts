@@ -7,7 +7,7 @@ import type { Bound } from '../platform/database/prepared.ts';
 import { plainRows } from '../platform/database/plain-rows.ts';
 import { countsSince } from '../votes/rules/state-now.ts';
 import { VoteStateRow } from '../votes/store/vote.entity.ts';
-import type { ClusterFilter, Place, Sort } from './cluster-list.schema.ts';
+import type { ClusterFilter, ListPosition, Sort } from './cluster-list.schema.ts';
 import { conditionsOf, type Condition } from './cluster-conditions.ts';
 import type { State } from '../votes/rules/vote-state.ts';
 import { freshUntilOf } from '../votes/store/shared-times/shared-time.entity.ts';
@@ -38,7 +38,7 @@ export type Mark = Readonly<
   Record<'arbiter_id' | 'customer_id' | 'id' | 'name' | 'vote', string> & { place: number | string }
 >;
 
-const behind = (key: string | null, after: Place | null): Condition[] => {
+const behind = (key: string | null, after: ListPosition | null): Condition[] => {
   if (after === null) return [];
   return [
     key === null ? ['id < ?', after.id] : [`(${key} > ? OR (${key} = ? AND id < ?))`, after.key, after.key, after.id],
@@ -78,8 +78,8 @@ export class ClusterListStore {
     session: Session,
     scope: Scope,
     filter: ClusterFilter,
-    { sort, after, limit, now }: { sort: Sort; after: Place | null; limit: number; now: Instant },
-  ): Promise<(Place & { readonly total: number })[]> {
+    { sort, after, limit, now }: { sort: Sort; after: ListPosition | null; limit: number; now: Instant },
+  ): Promise<(ListPosition & { readonly total: number })[]> {
     const key = KEYS[sort];
     const { sql, values } = fromWhere([...conditionsOf(scope, filter, now), ...behind(key, after)], now);
     // Counting in the same pass has to buffer every match. That pays only if few match and finding them is the work.

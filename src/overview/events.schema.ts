@@ -12,7 +12,6 @@ import { listedClusterSchema } from './cluster-list.schema.ts';
 import { THING_TYPES } from './rules/concerned.ts';
 
 const TYPES = [...THING_TYPES, 'audit'] as const;
-export type EventType = (typeof TYPES)[number];
 
 const type = z.enum(TYPES);
 

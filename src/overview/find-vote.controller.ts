@@ -31,7 +31,7 @@ export class FindVoteController {
   async find(@TheCaller() { scope }: Caller, @Query({ schema: voteQuery }) { q }: VoteQuery) {
     const [hit, ...others] = exactHits(await this.search.find(this.database.read, scope, { q, type: 'cluster' }));
     if (!hit || others.length > 0) throw notFound('cluster');
-    const cluster = await this.clusters.demand(this.database.read, scope, hit.id);
+    const cluster = await this.clusters.require(this.database.read, scope, hit.id);
     return { clusterId: cluster.id, customerId: cluster.customerId, vote: await this.votes.of(scope, cluster) };
   }
 }

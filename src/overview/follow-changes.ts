@@ -28,7 +28,7 @@ interface Position {
   readonly at: number;
 }
 
-export interface Change {
+export interface LiveChange {
   /** Resuming from here repeats some changes at worst, and misses none. */
   readonly id: string;
   readonly event?: string;
@@ -62,7 +62,7 @@ export class FollowChanges {
     query: EventQuery,
     lastId: string | undefined,
     signal: AbortSignal,
-  ): AsyncGenerator<Change> {
+  ): AsyncGenerator<LiveChange> {
     const { scope } = caller;
     const session = this.database.read;
     let from = positionIn(lastId);
@@ -94,7 +94,7 @@ export class FollowChanges {
     { types, detail }: EventQuery,
     logged: readonly AuditEventRow[],
     votes: readonly Thing[],
-  ): AsyncGenerator<Omit<Change, 'id'>> {
+  ): AsyncGenerator<Omit<LiveChange, 'id'>> {
     const things = new Map(votes.map((thing) => [`${thing.type} ${thing.id}`, thing]));
     for (const row of logged) {
       if (types.includes('audit') && covers(scope, row.customerId))

@@ -11,7 +11,7 @@ import { EventStreams, type ServerEvent } from '../platform/http/event-stream.ts
 import { Requires } from '../platform/http/requires.ts';
 import { clusterPageSchema, clusterQuery, fieldSchema, type ClusterQuery } from './cluster-list.schema.ts';
 import { eventQuery, eventSchema, type EventQuery } from './events.schema.ts';
-import { FollowChanges, type Change } from './follow-changes.ts';
+import { FollowChanges, type LiveChange } from './follow-changes.ts';
 import { ListClusters } from './list-clusters.ts';
 import { hitsSchema, searchQuery, type SearchQuery } from './search.schema.ts';
 import { SearchStore } from './search.store.ts';
@@ -74,7 +74,7 @@ export class OverviewController {
   }
 
   /** Does for each event what the interceptors do for an answer. */
-  private async *checked({ scope }: Caller, changes: AsyncIterable<Change>): AsyncGenerator<ServerEvent> {
+  private async *checked({ scope }: Caller, changes: AsyncIterable<LiveChange>): AsyncGenerator<ServerEvent> {
     for await (const { id, ...change } of changes)
       if (change.event === undefined) yield { id };
       else yield { id, ...(await this.advice.fill(scope, await this.names.fill(scope, eventSchema.parse(change)))) };

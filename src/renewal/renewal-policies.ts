@@ -4,7 +4,7 @@ import { IssuingPolicy } from '../certificates/issuing-policy.ts';
 import type { Profile } from '../certificates/rules/profile.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { ownerFor, type Caller } from '../kernel/caller.ts';
-import { demandMatch } from '../kernel/expected-version.ts';
+import { requireMatch } from '../kernel/expected-version.ts';
 import { invalid, notFound, unprocessable } from '../kernel/refusal.ts';
 import type { Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
@@ -86,7 +86,7 @@ export class RenewalPolicies extends IssuingPolicy {
    */
   set(caller: Caller, key: PolicyKey, settings: RenewalSettings, ifMatch: string | undefined): Promise<void> {
     return this.write(key, async (tx, before) => {
-      if (ifMatch !== undefined) demandMatch(ifMatch, before?.version ?? 0);
+      if (ifMatch !== undefined) requireMatch(ifMatch, before?.version ?? 0);
       await this.put(tx, caller, key, settings, before);
     });
   }
@@ -94,7 +94,7 @@ export class RenewalPolicies extends IssuingPolicy {
   /** Changes some settings; the others keep the values in force. @throws a problem: as for `set`, and 428 as for every PATCH */
   change(caller: Caller, key: PolicyKey, change: PolicyChange, ifMatch: string | undefined): Promise<void> {
     return this.write(key, async (tx, before) => {
-      demandMatch(ifMatch, before?.version ?? 0);
+      requireMatch(ifMatch, before?.version ?? 0);
       const { settings } = await this.inForce(tx, key);
       const { validityMinutes = settings.validityMinutes, renewBeforeMinutes = settings.renewBeforeMinutes } = change;
       await this.put(tx, caller, key, { validityMinutes, renewBeforeMinutes }, before);
@@ -104,7 +104,7 @@ export class RenewalPolicies extends IssuingPolicy {
   /** Goes back to the default, or for a customer to everybody's policy. @throws a problem: 412 and 428 as for every DELETE, 422 as for `set` */
   reset(caller: Caller, key: PolicyKey, ifMatch: string | undefined): Promise<void> {
     return this.write(key, async (tx, before) => {
-      demandMatch(ifMatch, before?.version ?? 0);
+      requireMatch(ifMatch, before?.version ?? 0);
       if (!before) return;
       await this.policies.delete(tx, before);
       const { kind, customerId } = key;

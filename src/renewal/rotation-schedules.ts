@@ -3,7 +3,7 @@ import { AuditStore } from '../audit/audit.store.ts';
 import { FindSubject } from '../inventory/maintenance/find-subject.ts';
 import { MaintenanceStore, type WindowSubject } from '../inventory/maintenance/maintenance.store.ts';
 import { findFromEarlierAttempt, type Caller } from '../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { invalid, notFound } from '../kernel/refusal.ts';
 import { opensWithinAYear, type OpenHours } from '../kernel/schedule.ts';
 import { type Clock, DAY_MS, plus } from '../kernel/time.ts';
@@ -35,7 +35,7 @@ export class RotationSchedules {
 
   /** @throws a problem: 400 with findings for a schedule that is invalid or never opens, 404 for a subject outside the caller's scope */
   async create(caller: Caller, asked: NewSchedule): Promise<RotationSchedule> {
-    this.demandOpening(asked);
+    this.requireOpening(asked);
     return this.database.write(async (tx) => {
       const before = await findFromEarlierAttempt(caller, (scope, id) => this.schedules.find(tx, scope, id));
       if (before) return before;
@@ -64,8 +64,8 @@ export class RotationSchedules {
     await this.database.write(async (tx) => {
       const schedule = await this.schedules.find(tx, caller.scope, id);
       if (!schedule) throw notFound('rotation schedule');
-      demandMatch(ifMatch, schedule.version);
-      demandWritten(await this.schedules.delete(tx, schedule));
+      requireMatch(ifMatch, schedule.version);
+      requireWritten(await this.schedules.delete(tx, schedule));
       const event = { kind: 'rotation-schedule.deleted', data: auditData(schedule) } as const;
       await this.audit.record(tx, caller.actor, schedule.customerId, event);
       await this.renewals.recheckSchedule(tx, schedule, this.clock.now());
@@ -84,7 +84,7 @@ export class RotationSchedules {
     };
   }
 
-  private demandOpening(asked: NewSchedule): void {
+  private requireOpening(asked: NewSchedule): void {
     const read = readSchedule(asked);
     const opens = read.ok ? opensWithinAYear(read.value, this.clock.now()) : read;
     if (!opens.ok) throw invalid(opens.findings);

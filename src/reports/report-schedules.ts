@@ -3,7 +3,7 @@ import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import { THE_SERVICE } from '../kernel/actor.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import type { Result } from '../kernel/finding.ts';
 import { conflict, invalid, notFound } from '../kernel/refusal.ts';
 import { isAtMostDaily, opensWithinAYear, type Recurrence } from '../kernel/schedule.ts';
@@ -43,9 +43,9 @@ export class ReportSchedules {
 
   /** @throws Refusal for an invalid schedule, one without a date in the next year, or an unknown customer */
   async create(caller: Caller, { customerId: asked, deliver, ...options }: NewReportSchedule): Promise<ReportSchedule> {
-    const recurrence = demand(readRecurrence(options));
+    const recurrence = requireRecurrence(readRecurrence(options));
     const createdAt = this.clock.now();
-    demand(opensWithinAYear(recurrence, createdAt));
+    requireRecurrence(opensWithinAYear(recurrence, createdAt));
     const customerId = ownerFor(caller, asked);
     if (options.forEachCustomer && customerId !== null)
       throw invalid('invalid_request', {
@@ -83,8 +83,8 @@ export class ReportSchedules {
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
       const schedule = await this.get(caller, id, tx);
-      demandMatch(ifMatch, schedule.version);
-      demandWritten(await this.schedules.delete(tx, schedule));
+      requireMatch(ifMatch, schedule.version);
+      requireWritten(await this.schedules.delete(tx, schedule));
       const data = auditedSchedule(schedule);
       await this.audit.record(tx, caller.actor, schedule.customerId, { kind: 'report-schedule.deleted', data });
     });
@@ -129,7 +129,7 @@ export class ReportSchedules {
   }
 }
 
-const demand = (read: Result<Recurrence>): Recurrence => {
+const requireRecurrence = (read: Result<Recurrence>): Recurrence => {
   if (read.ok) return read.value;
   throw invalid(read.findings);
 };

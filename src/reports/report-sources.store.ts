@@ -31,7 +31,7 @@ export type TokenCreated = Pick<AuditEventRow, 'at' | 'customerId'> &
 
 export type ClusterDeleted = Pick<AuditEventRow, 'at'> & Pick<Extract<AuditEvent, { kind: 'cluster.deleted' }>, 'data'>;
 
-export interface ServedCluster extends PlainRow {
+export interface ServedClusterRow extends PlainRow {
   readonly id: string;
   readonly customerId: string;
   readonly arbiterId: string;
@@ -96,13 +96,13 @@ export class ReportSourcesStore {
   }
 
   /** Clusters that had a device at any time of the period, including deleted ones. */
-  served(session: Session, scope: Scope, { from, to }: Period, after: string): Promise<ServedCluster[]> {
+  served(session: Session, scope: Scope, { from, to }: Period, after: string): Promise<ServedClusterRow[]> {
     const customerId = customerOf(scope);
     return plainRows(session, SERVED, [after, to, customerId, customerId, from]);
   }
 
   /** Searches backwards, because the deletion of a cluster is among the last events of its customer. */
-  deletionOf(session: Session, { id, customerId }: ServedCluster): Promise<ClusterDeleted | null> {
+  deletionOf(session: Session, { id, customerId }: ServedClusterRow): Promise<ClusterDeleted | null> {
     return session.manager
       .createQueryBuilder(AuditEventRow, 'row')
       .where("row.customerId = :customerId AND row.kind = 'cluster.deleted'", { customerId })

@@ -4,7 +4,7 @@ import { AuditStore } from '../audit/audit.store.ts';
 import { CustomersStore } from '../customers/customers.store.ts';
 import type { Actor } from '../kernel/actor.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../kernel/expected-version.ts';
 import { conflict, invalid, notFound } from '../kernel/refusal.ts';
 import { EVERYTHING, type Scope } from '../kernel/scope.ts';
 import { iso, type Clock, type Period } from '../kernel/time.ts';
@@ -116,8 +116,8 @@ export class Reports implements OnModuleInit {
   async delete({ scope, actor }: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
       const report = await this.get(scope, id, tx);
-      demandMatch(ifMatch, report.version);
-      demandWritten(await this.reports.delete(tx, report, report.version));
+      requireMatch(ifMatch, report.version);
+      requireWritten(await this.reports.delete(tx, report, report.version));
       await this.audit.record(tx, actor, report.customerId, { kind: 'report.deleted', data: auditedReport(report) });
     });
   }

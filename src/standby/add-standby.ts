@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../audit/audit.store.ts';
 import { RegularBackups } from '../backups/regular-backups.ts';
 import { HostWork } from '../changes/engine/hosts/host-work.ts';
-import { demandMsp } from '../changes/freeze/freeze-switch.ts';
+import { requireProvider } from '../changes/freeze/freeze-switch.ts';
 import { FreezeStore } from '../changes/freeze/freeze.store.ts';
 import { refusedByFreeze } from '../changes/freeze/service-frozen.ts';
 import { SCRIPTS } from '../corosync/scripts.ts';
@@ -60,7 +60,7 @@ export class AddStandby {
 
   /** @returns with warnings @throws a refusal */
   async run(caller: Caller, { copiesKey, ...host }: NewStandby): Promise<{ standby: Arbiter; findings: Finding[] }> {
-    demandMsp(caller);
+    requireProvider(caller);
     const arbiter = await this.own.localArbiter();
     if (!arbiter || (await this.settings.read()) === null) throw conflict('no_local_arbiter');
     if (this.config.backups === null) throw conflict('backups_off');

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Verdict } from '../audit/verify-command.ts';
+import type { CommandResult } from '../audit/verify-command.ts';
 import { command } from '../backups/backup-commands.ts';
 import { COPY_DIRECTORY } from '../kernel/standby-copy.ts';
 import { SystemClock } from '../platform/clock/clock.ts';
@@ -14,7 +14,7 @@ export const runRestoreCopy = (
   args: readonly string[],
   env: NodeJS.ProcessEnv,
   entities: Standby['entities'],
-): Promise<Verdict> =>
+): Promise<CommandResult> =>
   command(args, env, ['without-key'], async (config, [keyFile, backup], flags) => {
     // The service must be able to enter the directories of its files.
     process.umask(0o022);

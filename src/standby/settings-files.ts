@@ -1,13 +1,13 @@
 import { readFile, stat } from 'node:fs/promises';
 import { Injectable } from '@nestjs/common';
 import { savedText } from '../kernel/saved-text.ts';
-import type { Place } from '../platform/crypto/sealing.ts';
+import type { SealedField } from '../platform/crypto/sealing.ts';
 import { filesNamedIn, type CopiedSettings } from './rules/settings.ts';
 
 export const SETTINGS_FILE = '/etc/umpire.env';
 
 /** What the encrypted settings are bound to. */
-export const COPIED_SETTINGS: Place = { table: 'standby_copies', column: 'settings', id: '' };
+export const COPIED_SETTINGS: SealedField = { table: 'standby_copies', column: 'settings', id: '' };
 
 /** Reads the settings of the installed service. */
 @Injectable()

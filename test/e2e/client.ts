@@ -97,18 +97,18 @@ export class Client {
   }
 
   /** @throws UnexpectedAnswer for anything but a success */
-  async demand<T = Record<string, unknown>>(method: string, path: string, body?: unknown): Promise<T> {
+  async require<T = Record<string, unknown>>(method: string, path: string, body?: unknown): Promise<T> {
     const answer = await this.ask<T>(method, path, body);
     if (answer.status >= 300) throw new UnexpectedAnswer(method, path, answer as Answer);
     return answer.body;
   }
 
   get<T = Record<string, unknown>>(path: string): Promise<T> {
-    return this.demand<T>('GET', path);
+    return this.require<T>('GET', path);
   }
 
   post<T = Record<string, unknown>>(path: string, body: unknown = {}): Promise<T> {
-    return this.demand<T>('POST', path, body);
+    return this.require<T>('POST', path, body);
   }
 
   job(id: string): Promise<JobView> {

@@ -81,7 +81,7 @@ describeWorld('The guests of a Proxmox VE node that loses power', { env }, (worl
     clusterId = await inventory.register('pve');
     for (const rule of ['guest_down', 'vote_at_risk']) {
       const settings = { enabled: true, severity: 'error', afterSeconds: 0, resolveAfterSeconds: 0 };
-      await client.demand('PUT', `/v1/alert-rules/${rule}`, settings);
+      await client.require('PUT', `/v1/alert-rules/${rule}`, settings);
     }
   }, 600_000);
   afterAll(() => operator?.[Symbol.dispose]());

@@ -37,7 +37,7 @@ describeWorld('Proxmox VE with a guest on each node', {}, (world) => {
 
   const alertAtOnce = (rule: string): Promise<unknown> => {
     const settings = { enabled: true, severity: 'error', afterSeconds: 0, resolveAfterSeconds: 0 };
-    return world().client.demand('PUT', `/v1/alert-rules/${rule}`, settings);
+    return world().client.require('PUT', `/v1/alert-rules/${rule}`, settings);
   };
 
   const alerted = async (): Promise<string[]> => (await openAlerts(world().client)).map(({ rule }) => rule);

@@ -30,7 +30,7 @@ describeWorld('Hosts that are restored from before their last renewal', options,
   const oldEndOf = (name: string): number | undefined => old.find(({ host }) => host === name)?.endsAt;
   const issueFor = async (days: number): Promise<void> => {
     for (const kind of ['client', 'server'])
-      await world().client.demand('PUT', `/v1/renewal-policies/${kind}`, {
+      await world().client.require('PUT', `/v1/renewal-policies/${kind}`, {
         validityMinutes: (days * DAY_MS) / MINUTE_MS,
       });
   };

@@ -61,7 +61,7 @@ export const withoutDelays = async (client: Client): Promise<void> => {
     const shipped = await client.get<{ severity: string; afterSeconds: number }>(`/v1/alert-rules/${rule}`);
     const afterSeconds = PATIENT.includes(rule) ? 0 : shipped.afterSeconds;
     const body = { enabled: true, severity: shipped.severity, afterSeconds, resolveAfterSeconds: 0 };
-    await client.demand('PUT', `/v1/alert-rules/${rule}`, body);
+    await client.require('PUT', `/v1/alert-rules/${rule}`, body);
   }
 };
 

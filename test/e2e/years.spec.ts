@@ -51,7 +51,7 @@ describeWorld('As time passes, 14-day node certificates and a 42-day arbiter cer
   beforeAll(async () => {
     const { client, inventory, lab, service } = world();
     for (const [kind, lifeMs] of Object.entries(LIFE_MS))
-      await client.demand('PUT', `/v1/renewal-policies/${kind}`, { validityMinutes: lifeMs / 60_000 });
+      await client.require('PUT', `/v1/renewal-policies/${kind}`, { validityMinutes: lifeMs / 60_000 });
     await time.takeOver(lab, service);
     const prepared = await inventory.prepareArbiter();
     expect(prepared.state, stepsOf(prepared)).toBe('done');

@@ -76,7 +76,7 @@ export const JOBS: readonly SafetyPromise[] = [
       {
         what: 'does not check for a freeze before each change',
         file: 'src/changes/engine/hosts/change-guard.ts',
-        from: '    await freezes.demandNone();\n',
+        from: '    await freezes.requireNone();\n',
         to: '',
       },
       {

@@ -5,6 +5,7 @@ import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { insertRows } from '../../platform/database/rows.ts';
+import type { ColumnsExcept } from '../../platform/database/table.ts';
 import { narrowed, ownedBy, type Scope } from '../../kernel/scope.ts';
 import { Approval } from './approval.entity.ts';
 
@@ -12,6 +13,12 @@ export interface ApprovalFilter {
   readonly state?: ApprovalState | 'expired' | undefined;
   readonly customerId?: string | undefined;
 }
+
+/** What was requested never changes. */
+type Updated = ColumnsExcept<
+  Approval,
+  'customerId' | 'kind' | 'request' | 'subject' | 'digest' | 'plan' | 'askedBy' | 'askedAt' | 'expiresAt'
+>;
 
 @Injectable()
 export class ApprovalsStore {
@@ -38,7 +45,7 @@ export class ApprovalsStore {
   /** @returns false when the row no longer has the version that the change was made on */
   async update(tx: Transaction, approval: Approval, expectedVersion: number): Promise<boolean> {
     const { id, state, decidedBy, decidedAt, reason, resultId, finding, version } = approval;
-    const change = { state, decidedBy, decidedAt, reason, resultId, finding, version };
+    const change: Updated = { state, decidedBy, decidedAt, reason, resultId, finding, version };
     return (await tx.manager.update(Approval, { id, version: expectedVersion }, change)).affected === 1;
   }
 }

@@ -35,20 +35,20 @@ export class DecideApproval {
    * @throws a problem: 403 `same_person`; 404; 409 if it was decided or has expired, its plan has changed, or its requester lost access
    */
   async approve(caller: Caller, id: string): Promise<Approval> {
-    const asked = await this.demand(caller, id);
+    const asked = await this.require(caller, id);
     if (!areTwoPeople(asked.askedBy.bearer, caller.bearer)) throw forbidden('same_person');
     const wasApproved = asked.state === 'approved' && asked.resultId === null;
     if (wasApproved && (await this.isBegun(asked))) return this.noteBegun(asked);
-    this.demandOpen(wasApproved ? { ...asked, state: 'awaiting' } : asked);
-    await this.demandRequester(asked.askedBy);
+    this.requireOpen(wasApproved ? { ...asked, state: 'awaiting' } : asked);
+    await this.requireRequester(asked.askedBy);
     const approved = wasApproved ? asked : await this.decide(caller, asked, 'approved', {});
     return this.begin(caller, approved);
   }
 
   /** The person who requested the change can reject it as well. @throws a problem: 404; 409 if it was decided or has expired */
   async reject(caller: Caller, id: string, reason: string): Promise<Approval> {
-    const asked = await this.demand(caller, id);
-    this.demandOpen(asked);
+    const asked = await this.require(caller, id);
+    this.requireOpen(asked);
     return this.decide(caller, asked, 'rejected', { reason });
   }
 
@@ -75,20 +75,20 @@ export class DecideApproval {
     return this.save(null, approval, 'approved', { resultId: approval.id });
   }
 
-  private async demand({ scope }: Caller, id: string): Promise<Approval> {
+  private async require({ scope }: Caller, id: string): Promise<Approval> {
     const approval = await this.approvals.find(this.database.read, scope, id);
     if (!approval) throw notFound('approval');
     return approval;
   }
 
-  private demandOpen({ state, expiresAt }: Approval): void {
+  private requireOpen({ state, expiresAt }: Approval): void {
     const now = stateAt(state, expiresAt, this.clock.now());
     if (now === 'expired') throw conflict('approval_expired');
     if (now !== 'awaiting') throw conflict('approval_decided', { state: now });
   }
 
   /** A request is void once its requester's token has ended or the requester is blocked. */
-  private async demandRequester({ actor: { tokenId, issuer } }: Party): Promise<void> {
+  private async requireRequester({ actor: { tokenId, issuer } }: Party): Promise<void> {
     const hasAccess =
       issuer === undefined
         ? await this.isValid(tokenId)

@@ -7,7 +7,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { demandWritten } from '../../kernel/expected-version.ts';
+import { requireWritten } from '../../kernel/expected-version.ts';
 import { conflict, forbidden, notFound } from '../../kernel/refusal.ts';
 import type { Approval } from './approval.entity.ts';
 import { ApprovableChanges, type ApprovableChange } from './approvable-change.ts';
@@ -65,7 +65,7 @@ export class WaiveApprovals implements ApprovableChange, OnModuleInit {
       if (!before) throw notFound('customer');
       const { name, version } = before;
       const after = { ...before, requiresApproval: false, version: version + 1, updatedAt: this.clock.now() };
-      demandWritten(await this.customers.update(tx, after, version));
+      requireWritten(await this.customers.update(tx, after, version));
       const data = { customerId, name, requiresApproval: false };
       await this.audit.record(tx, caller.actor, customerId, { kind: 'customer.changed', data });
     });

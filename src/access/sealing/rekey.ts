@@ -45,7 +45,7 @@ export class Rekey {
     const refreshed = this.keyring.refresh();
     if (!refreshed.ok)
       throw conflict('kek_file_unusable', { cause: refreshed.findings[0]?.message }).withFindings(refreshed.findings);
-    await this.demandEverywhere(this.keyring.current.id);
+    await this.requireEverywhere(this.keyring.current.id);
     const before = await this.sealing.run();
     await this.record(caller, { kind: 'sealing.rekey-begun', data: { keyId: before.keyId, left: leftOf(before) } });
     const resealed: Record<string, number> = {};
@@ -63,7 +63,7 @@ export class Rekey {
     return { ...after, findings: [...after.findings, ...findings.slice(0, MAX_FINDINGS)], resealed, unreadable };
   }
 
-  private async demandEverywhere(keyId: string): Promise<void> {
+  private async requireEverywhere(keyId: string): Promise<void> {
     const lacking = await this.shared.lacking(keyId);
     if (lacking.length === 0) return;
     const hosts = lacking.join(', ');

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityTarget, ObjectLiteral } from 'typeorm';
-import type { Place } from '../../platform/crypto/sealing.ts';
+import type { SealedField } from '../../platform/crypto/sealing.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 
 /** A column that holds sealed texts. */
@@ -17,7 +17,7 @@ export interface SealedColumn {
 export interface SealedText {
   readonly sealed: string;
   readonly row: Readonly<Record<string, string>>;
-  readonly place: Place;
+  readonly place: SealedField;
 }
 
 /** All columns with sealed texts have this prefix, and no others: `test/features/access/sealing/sealed-columns.spec.ts`. */

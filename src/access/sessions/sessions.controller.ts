@@ -10,7 +10,7 @@ import { iso, MINUTE_MS } from '../../kernel/time.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { callerOf, TheCaller } from '../../platform/http/caller.ts';
-import { cookieIn, cookieOptions, demandOwnSite, SESSION_COOKIE } from '../../platform/http/cookies.ts';
+import { cookieIn, cookieOptions, requireOwnSite, SESSION_COOKIE } from '../../platform/http/cookies.ts';
 import { OpenToAll, Requires } from '../../platform/http/requires.ts';
 import { resource } from '../../platform/http/resource.ts';
 import { time } from '../../platform/http/schemas.ts';
@@ -90,7 +90,7 @@ export class SessionsController {
     @Body({ schema: linkCode }) { code }: z.output<typeof linkCode>,
     @Res({ passthrough: true }) response: Response,
   ): Promise<void> {
-    demandOwnSite(request, this.config.publicUrl);
+    requireOwnSite(request, this.config.publicUrl);
     this.hand(request, response, await this.sessions.openByLink(code, (owner) => callerOf(request, owner)));
   }
 
@@ -101,7 +101,7 @@ export class SessionsController {
   async close(@Req() request: Request, @Res({ passthrough: true }) response: Response): Promise<void> {
     const cookie = cookieIn(request, SESSION_COOKIE);
     if (cookie === null) return;
-    demandOwnSite(request, this.config.publicUrl);
+    requireOwnSite(request, this.config.publicUrl);
     await this.sessions.close(cookie);
     response.clearCookie(SESSION_COOKIE, cookieOptions(request, this.config.publicUrl));
   }

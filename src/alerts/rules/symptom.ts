@@ -7,12 +7,12 @@ import type { AlertRuleName, SubjectKind } from './rule.ts';
  * `bad`: the problem exists. `fine`: there is evidence that it does not. `unclear`: neither is known, so no alert is opened and
  * none is resolved (invariant 21: unknown never counts as ok).
  */
-export type Verdict = 'bad' | 'fine' | 'unclear';
+export type SymptomVerdict = 'bad' | 'fine' | 'unclear';
 
 /** One alert rule applied to one subject. */
 export interface Symptom {
   readonly rule: AlertRuleName;
-  readonly verdict: Verdict;
+  readonly verdict: SymptomVerdict;
   /** When the problem began, as far as is known. Meaningful only for a bad verdict. */
   readonly since: Instant;
   /** Replaces the rule's default delay, but not one that an operator has set. */
@@ -37,10 +37,10 @@ export interface AlertSubject {
 /** Never changes for a rule and a subject, so that ticket systems find earlier tickets by it. */
 export const dedupKeyOf = (rule: AlertRuleName, { kind, id }: AlertSubject): string => `${rule}:${kind}:${id}`;
 
-export const bad = (holds: boolean): Verdict => (holds ? 'bad' : 'fine');
+export const bad = (holds: boolean): SymptomVerdict => (holds ? 'bad' : 'fine');
 
 /** @param isBlind whether the findings may be incomplete */
-export const verdictFrom = (found: readonly Finding[], isBlind: boolean): Verdict =>
+export const verdictFrom = (found: readonly Finding[], isBlind: boolean): SymptomVerdict =>
   found.length > 0 ? 'bad' : isBlind ? 'unclear' : 'fine';
 
 export const withCodes = (findings: readonly Finding[], codes: readonly FindingCode[]): readonly Finding[] =>

@@ -6,7 +6,7 @@ import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { AlertRuleName } from './rule.ts';
 import { unauthorisedClientsIn } from '../../diagnosis/rules/strangers.ts';
-import { bad, verdictFrom, withCodes, type Symptom, type Verdict } from './symptom.ts';
+import { bad, verdictFrom, withCodes, type Symptom, type SymptomVerdict } from './symptom.ts';
 import { ARBITER_UNSEEN_CODES, twoVoteSymptoms } from './two-vote-symptoms.ts';
 
 export interface JudgedVote {
@@ -28,7 +28,7 @@ const isVoteAbsent = ({ state, presence, findings }: JudgedVote): boolean =>
   state === 'at-risk' && (presence === 'absent' || withCodes(findings, ['qnetd_down']).length > 0);
 
 /** A missing vote has its own alert, which already says that the next failure may stop the cluster. */
-const nextFailureVerdict = (vote: JudgedVote): Verdict =>
+const nextFailureVerdict = (vote: JudgedVote): SymptomVerdict =>
   isVoteAbsent(vote)
     ? 'unclear'
     : verdictFrom(withCodes(vote.findings, ['one_failure_from_loss']), vote.lossesWithArbiter === null);
@@ -37,7 +37,7 @@ const nextFailureVerdict = (vote: JudgedVote): Verdict =>
 const isStarting = ({ findings }: JudgedVote): boolean =>
   withCodes(findings, ['quorum_lost']).some(({ params }) => params['isStarting'] === true);
 
-const lossVerdict = (vote: JudgedVote): Verdict => {
+const lossVerdict = (vote: JudgedVote): SymptomVerdict => {
   if (hasProbablyStopped(vote)) return 'bad';
   return vote.state === 'unknown' || isStarting(vote) ? 'unclear' : bad(hasStopped(vote));
 };
@@ -46,7 +46,7 @@ const lossSummary = (vote: JudgedVote): string =>
   `Cluster ${vote.clusterName} has ${hasProbablyStopped(vote) ? 'probably ' : ''}lost its quorum.`;
 
 /** A cluster whose state got worse or unknown is still at risk. */
-const riskVerdict = ({ state }: JudgedVote): Verdict =>
+const riskVerdict = ({ state }: JudgedVote): SymptomVerdict =>
   state === 'ok' ? 'fine' : state === 'at-risk' ? 'bad' : 'unclear';
 
 const OUTAGE_CODES = ['node_offline', 'corosync_down', 'qdevice_down', 'device_not_connected'] as const;
@@ -81,7 +81,7 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
     },
   };
   const symptom = (
-    verdict: Verdict,
+    verdict: SymptomVerdict,
     rule: AlertRuleName,
     began: Instant,
     summary: string,

@@ -18,7 +18,6 @@ export type RolloverPhase = (typeof ROLLOVER_PHASES)[number];
 
 /** A move or a rebuild sets up the instances, points the clusters to them, and closes their ports. */
 export const RELOCATION_PHASES = ['instances', 'clusters', 'firewalls'] as const;
-export type RelocationPhase = (typeof RELOCATION_PHASES)[number];
 
 /** A rotation and a restriction have one phase, the others several. */
 export const MEMBER_PHASES = ['rotation', ...ROLLOVER_PHASES, ...RELOCATION_PHASES, 'restriction'] as const;
@@ -39,7 +38,7 @@ export const MEMBER_STATES = ['waiting', 'under-way', 'done', 'failed', 'refused
 export type MemberState = (typeof MEMBER_STATES)[number];
 
 /** One target of a campaign: a cluster, or an arbiter where `clusterId` is null. */
-export interface Member {
+export interface MemberFacts {
   readonly id: string;
   readonly clusterId: string | null;
   readonly arbiterId: string;
@@ -59,7 +58,7 @@ export interface Member {
 }
 
 /** How fast a campaign goes. */
-export interface Pace {
+export interface CampaignPace {
   /** How many targets are changed first, as a test. */
   readonly canaries: number;
   /** How much larger each wave is than the one before; at least 1. */
@@ -74,12 +73,18 @@ export interface Pace {
  * One canary, then waves that double up to 25: after five waves, 31 clusters have shown that the change works. Two at once on an
  * arbiter, because one qnetd process serves them all; one at a time per customer, so that nobody has two clusters changing.
  */
-export const USUAL_PACE: Pace = { canaries: 1, growth: 2, largestWave: 25, perArbiter: 2, perCustomer: 1 };
+export const USUAL_PACE: CampaignPace = { canaries: 1, growth: 2, largestWave: 25, perArbiter: 2, perCustomer: 1 };
 
 /**
  * Every second counts in a failover, so all clusters follow the canaries at once. A move needs the arbiter's lock only for three short
  * scripts after the vote is back. With many more at once, those could wait longer than the 20 s that `change.sh` allows.
  */
-export const REBUILD_PACE: Pace = { canaries: 3, growth: 10_000, largestWave: 10_000, perArbiter: 40, perCustomer: 40 };
+export const REBUILD_PACE: CampaignPace = {
+  canaries: 3,
+  growth: 10_000,
+  largestWave: 10_000,
+  perArbiter: 40,
+  perCustomer: 40,
+};
 
-export const isOver = ({ state }: Pick<Member, 'state'>): boolean => state !== 'waiting' && state !== 'under-way';
+export const isOver = ({ state }: Pick<MemberFacts, 'state'>): boolean => state !== 'waiting' && state !== 'under-way';

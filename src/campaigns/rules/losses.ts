@@ -1,7 +1,7 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
 import { MINUTE_MS, SECOND_MS, iso, type Instant } from '../../kernel/time.ts';
-import type { Member } from './campaign.ts';
+import type { MemberFacts } from './campaign.ts';
 
 export interface VoteChange {
   readonly clusterId: string;
@@ -28,7 +28,7 @@ const LASTING_OF_QNETD_MS = 40 * SECOND_MS;
  * @param changes vote changes since the campaign began, in any order; also of clusters that are not members
  */
 export const lossesBy = (
-  members: readonly Member[],
+  members: readonly MemberFacts[],
   changes: readonly VoteChange[],
   now: Instant,
 ): readonly Finding[] =>
@@ -58,13 +58,13 @@ const lossOf = ({ clusterId, clusterName, at, isForeign = false }: VoteChange): 
   return error('vote_lost_during_campaign', name, { ...(isForeign ? {} : { clusterId }), at: iso(at) });
 };
 
-const isLossBy = (members: readonly Member[], absence: Absence): boolean => {
+const isLossBy = (members: readonly MemberFacts[], absence: Absence): boolean => {
   const changed = members.filter((member) => mayHaveCaused(member, absence));
   const isOfQnetd = changed.some(({ clusterId }) => clusterId === null);
   return changed.length > 0 && absence.lastedMs >= (isOfQnetd ? LASTING_OF_QNETD_MS : LASTING_MS);
 };
 
-const mayHaveCaused = ({ arbiterId, begunAt, endedAt }: Member, absence: VoteChange): boolean =>
+const mayHaveCaused = ({ arbiterId, begunAt, endedAt }: MemberFacts, absence: VoteChange): boolean =>
   arbiterId === absence.arbiterId &&
   begunAt !== null &&
   begunAt <= absence.at &&

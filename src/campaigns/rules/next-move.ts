@@ -1,19 +1,19 @@
 import { error, type Finding } from '../../kernel/finding.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { isOver, type CampaignState, type Member, type Pace } from './campaign.ts';
+import { isOver, type CampaignState, type MemberFacts, type CampaignPace } from './campaign.ts';
 import { withRoom, type InFlight } from './in-flight.ts';
 
 /** What to do with a campaign now. */
-export type Move =
-  | { readonly kind: 'begin'; readonly members: readonly Member[] }
+export type CampaignAction =
+  | { readonly kind: 'begin'; readonly members: readonly MemberFacts[] }
   | { readonly kind: 'stop'; readonly because: Finding }
   | { readonly kind: 'complete' }
   | { readonly kind: 'wait' };
 
 export interface Situation {
   readonly state: CampaignState;
-  readonly members: readonly Member[];
-  readonly pace: Pace;
+  readonly members: readonly MemberFacts[];
+  readonly pace: CampaignPace;
   /** This campaign's and others'. */
   readonly inFlight: readonly InFlight[];
   /** From `lossesBy`. */
@@ -21,13 +21,13 @@ export interface Situation {
   readonly now: Instant;
 }
 
-const WAIT: Move = { kind: 'wait' };
+const WAIT: CampaignAction = { kind: 'wait' };
 
 /**
  * Decides how a campaign continues. A wave begins after the previous one succeeded; the first failure or lost vote stops the campaign
  * (invariant 20). It depends only on stored data, so the campaign continues after a restart.
  */
-export const nextMove = (situation: Situation): Move => {
+export const nextMove = (situation: Situation): CampaignAction => {
   const { state, members, losses } = situation;
   if (state !== 'running') return WAIT;
   const failed = members.find((member) => member.state === 'failed');
@@ -43,7 +43,7 @@ export const nextMove = (situation: Situation): Move => {
  * The members of the current wave that can begin now. Until one change has succeeded, no more run at once than there are canaries: if
  * all canaries were refused, nothing has been tested yet. A change of an arbiter is no test for clusters.
  */
-const inTurn = (situation: Situation): readonly Member[] => {
+const inTurn = (situation: Situation): readonly MemberFacts[] => {
   const { members, pace } = situation;
   const wave = Math.min(...members.filter((member) => !isOver(member)).map((member) => member.wave));
   const isOfClusters = members.some((member) => member.wave === wave && member.clusterId !== null);
@@ -52,14 +52,14 @@ const inTurn = (situation: Situation): readonly Member[] => {
   return beside(situation, wave).slice(0, isProven ? Infinity : Math.max(0, pace.canaries - tried));
 };
 
-const beside = ({ members, pace, inFlight, now }: Situation, wave: number): readonly Member[] => {
+const beside = ({ members, pace, inFlight, now }: Situation, wave: number): readonly MemberFacts[] => {
   const ready = members.filter(
     (member) => member.wave === wave && member.state === 'waiting' && (member.notBefore ?? now) <= now,
   );
   return withRoom(ready, pace, inFlight);
 };
 
-const failedWithoutReason = ({ clusterId, arbiterId }: Member): Finding =>
+const failedWithoutReason = ({ clusterId, arbiterId }: MemberFacts): Finding =>
   error('campaign_member_failed', clusterId ?? arbiterId, {
     ...(clusterId === null ? {} : { clusterId }),
     arbiterId,

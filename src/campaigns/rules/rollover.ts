@@ -1,18 +1,18 @@
 import { info, type Finding } from '../../kernel/finding.ts';
 import { MINUTE_MS, iso, plus, type Instant } from '../../kernel/time.ts';
-import { ROLLOVER_PHASES, type Member, type RolloverPhase } from './campaign.ts';
+import { ROLLOVER_PHASES, type MemberFacts, type RolloverPhase } from './campaign.ts';
 
 /** What replaces the node certificates: the campaign in waves, or automatic renewal within each customer's schedule. */
 export const CLIENT_MODES = ['waves', 'renewal'] as const;
 export type ClientMode = (typeof CLIENT_MODES)[number];
 
 /** A cluster, or the arbiter where `clusterId` is null. */
-export type PhaseTarget = Pick<Member, 'clusterId' | 'arbiterId' | 'customerId'>;
+export type PhaseTarget = Pick<MemberFacts, 'clusterId' | 'arbiterId' | 'customerId'>;
 
 export interface PhaseSituation {
   readonly phase: RolloverPhase;
   /** The members of this phase. All of them have had their turn. */
-  readonly members: readonly Member[];
+  readonly members: readonly MemberFacts[];
   /** The targets that the phase has not reached yet, whether they are members or not. */
   readonly unreached: readonly PhaseTarget[];
   /** Unfinished jobs that began before the phase, and may still install what was current then. */
@@ -27,7 +27,7 @@ export interface PhaseSituation {
 
 export type PhaseMove =
   | { readonly kind: 'add'; readonly targets: readonly PhaseTarget[] }
-  | { readonly kind: 'again'; readonly members: readonly Member[] }
+  | { readonly kind: 'again'; readonly members: readonly MemberFacts[] }
   | { readonly kind: 'wait'; readonly waitsFor: readonly Finding[] }
   /** The phase has reached all targets; `overSince` has to be stored. */
   | { readonly kind: 'over' }
@@ -74,7 +74,8 @@ const resting = (phase: RolloverPhase, until: Instant): Finding =>
 const awaitsRenewal = ({ clusterId, arbiterId }: PhaseTarget): Finding =>
   info('awaits_renewal', clusterId ?? arbiterId);
 
-const notReached = ({ clusterId, arbiterId }: Member): Finding => info('phase_not_reached', clusterId ?? arbiterId);
+const notReached = ({ clusterId, arbiterId }: MemberFacts): Finding =>
+  info('phase_not_reached', clusterId ?? arbiterId);
 
 const older = (jobId: string): Finding =>
   info('older_job_under_way', jobId, {

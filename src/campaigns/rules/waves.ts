@@ -1,7 +1,7 @@
-import type { Pace } from './campaign.ts';
+import type { CampaignPace } from './campaign.ts';
 
 /** The size of each wave, canaries first; the sum is `count`. */
-export const waveSizes = (count: number, { canaries, growth, largestWave }: Pace): readonly number[] => {
+export const waveSizes = (count: number, { canaries, growth, largestWave }: CampaignPace): readonly number[] => {
   const sizes: number[] = [];
   let left = count;
   for (let size = canaries; left > 0; size = Math.min(largestWave, Math.max(size, Math.floor(size * growth)))) {
@@ -18,7 +18,7 @@ export const waveSizes = (count: number, { canaries, growth, largestWave }: Pace
  */
 export const intoWaves = <T>(
   targets: readonly T[],
-  pace: Pace,
+  pace: CampaignPace,
 ): readonly { readonly target: T; readonly wave: number }[] => {
   const waves = waveSizes(targets.length, pace).flatMap((size, wave) => Array.from({ length: size }, () => wave));
   return targets.map((target, index) => ({ target, wave: waves[index] ?? 0 }));

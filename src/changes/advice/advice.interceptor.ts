@@ -1,7 +1,7 @@
 import { Injectable, type CallHandler, type ExecutionContext, type NestInterceptor } from '@nestjs/common';
 import { catchError, mergeMap, type Observable } from 'rxjs';
 import { CommandNamesStore } from './command-names.store.ts';
-import { partsOf, placeIn, type Advice, type Place, type PlacedAdvice } from './rules/advice-in-answer.ts';
+import { partsOf, placeIn, type Advice, type AdviceSubject, type PlacedAdvice } from './rules/advice-in-answer.ts';
 import { nameAt, nodesMeant, withNodeNames, type NamedNode } from './rules/node-names.ts';
 import { UseNames } from './use-names.ts';
 import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
@@ -11,7 +11,7 @@ import type { Scope } from '../../kernel/scope.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Authenticated } from '../../platform/http/caller.ts';
 
-export const NOWHERE: Place = { clusterId: null, arbiterId: null, jobId: null };
+export const NOWHERE: AdviceSubject = { clusterId: null, arbiterId: null, jobId: null };
 const PATH = /^\/v1\/(?:clusters\/(?<clusterId>[^/?]+)|arbiters\/(?<arbiterId>[^/?]+))/;
 
 /**
@@ -40,7 +40,7 @@ export class AdviceInterceptor implements NestInterceptor {
   }
 
   /** Changes the answer in place, and returns it. */
-  async fill<Answer>(scope: Scope, answer: Answer, place: Place = NOWHERE): Promise<Answer> {
+  async fill<Answer>(scope: Scope, answer: Answer, place: AdviceSubject = NOWHERE): Promise<Answer> {
     const session = this.database.read;
     const { advice: found, steps } = partsOf(answer, place);
     const clusterIds = new Set([...found, ...steps].flatMap(({ clusterId }) => clusterId ?? []));
@@ -57,7 +57,7 @@ export class AdviceInterceptor implements NestInterceptor {
     return answer;
   }
 
-  private async filledRefusal(scope: Scope, refusal: Refusal, place: Place): Promise<Refusal> {
+  private async filledRefusal(scope: Scope, refusal: Refusal, place: AdviceSubject): Promise<Refusal> {
     const { reason, code, detail, retryAfter } = refusal;
     const findings = refusal.findings.map((finding) => ({ ...finding }));
     // The detail often repeats a message, and must then read the same.

@@ -104,7 +104,7 @@ export class JobsController {
   @Requires('read')
   @Answers(200, 'The job with its steps.', jobSchema)
   async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    const job = await this.demand(caller, id);
+    const job = await this.require(caller, id);
     return presentJob(job, await this.jobs.stepsOf(this.database.read, id));
   }
 
@@ -122,7 +122,7 @@ export class JobsController {
     @Headers('last-event-id') lastEventId: string | undefined,
     @Res() response: Response,
   ) {
-    const job = await this.demand(caller, id);
+    const job = await this.require(caller, id);
     await this.streams.send(caller, response, (signal) => this.eventsOf(caller, job, sequenceOf(lastEventId), signal));
   }
 
@@ -143,7 +143,7 @@ export class JobsController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Query({ schema: transcriptQuery }) query: z.output<typeof transcriptQuery>,
   ) {
-    const page = await this.records.transcript(caller, await this.demand(caller, id), pageRequest(query));
+    const page = await this.records.transcript(caller, await this.require(caller, id), pageRequest(query));
     return presentPage(mapPage(page, presentTranscriptEntry));
   }
 
@@ -160,7 +160,7 @@ export class JobsController {
     evidenceSchema,
   )
   async evidence(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    return presentEvidence(await this.records.evidence(await this.demand(caller, id)));
+    return presentEvidence(await this.records.evidence(await this.require(caller, id)));
   }
 
   @Post(':id/cancel')
@@ -226,7 +226,7 @@ export class JobsController {
     }
   }
 
-  private async demand({ scope }: Caller, id: string): Promise<Job> {
+  private async require({ scope }: Caller, id: string): Promise<Job> {
     const job = await this.jobs.find(this.database.read, scope, id);
     if (!job) throw notFound('job');
     return job;

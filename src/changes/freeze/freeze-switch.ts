@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { demandMatch } from '../../kernel/expected-version.ts';
+import { requireMatch } from '../../kernel/expected-version.ts';
 import { forbidden } from '../../kernel/refusal.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
@@ -11,7 +11,7 @@ import { FreezeStore } from './freeze.store.ts';
 import { FreezeWatch } from './freeze-watch.ts';
 import type { Actor } from '../../kernel/actor.ts';
 
-export const demandMsp = ({ scope }: Caller): void => {
+export const requireProvider = ({ scope }: Caller): void => {
   if (scope.kind === 'customer')
     throw forbidden('forbidden', { detail: 'A customer’s token cannot freeze or release the service.' });
 };
@@ -31,7 +31,7 @@ export class FreezeSwitch {
 
   /** Stops this process at once and the others within a second. If the service is already frozen, the first reason stays. */
   async freeze(caller: Caller, reason: string): Promise<Freeze> {
-    demandMsp(caller);
+    requireProvider(caller);
     return this.database.write((tx) => this.freezeIn(tx, caller.actor, reason));
   }
 
@@ -53,10 +53,10 @@ export class FreezeSwitch {
 
   /** Queued jobs then continue by themselves; interrupted ones wait until they are retried or undone. */
   async release(caller: Caller, ifMatch: string | undefined): Promise<void> {
-    demandMsp(caller);
+    requireProvider(caller);
     await this.database.write(async (tx) => {
       const before = await this.freezes.find(tx);
-      demandMatch(ifMatch, before.version);
+      requireMatch(ifMatch, before.version);
       if (!before.frozen) return;
       for (const condition of this.conditions) await condition(tx);
       const after = { ...before, frozen: false, reason: null, since: null, by: null, version: before.version + 1 };

@@ -37,7 +37,7 @@ export class FreezeWatch {
   }
 
   /** Checks the database now. @throws ServiceFrozen */
-  async demandNone(): Promise<void> {
+  async requireNone(): Promise<void> {
     const freeze = await this.freezes.find(this.database.read);
     if (!freeze.frozen) return;
     this.stopAll(freeze);
@@ -64,7 +64,7 @@ export class FreezeWatch {
       what: 'checking for a freeze',
       log: new Logger('freeze'),
       // If the database is down, nothing is logged here: each change on a host checks for a freeze as well, and fails.
-      run: () => this.demandNone().catch(() => undefined),
+      run: () => this.requireNone().catch(() => undefined),
     });
     polling.start();
     return polling;

@@ -108,7 +108,7 @@ export class ProveWithoutJob {
     const serial = randomSerialNumber();
     await this.tools.database.write(async (tx) => {
       await this.tools.leases.hold(tx, keeper.lease);
-      await this.context.demandUnfrozen(tx);
+      await this.context.requireUnfrozen(tx);
       await this.context.requireSameStandby(tx, job);
       await this.proofs.start(tx, job, serial);
       await series.announce(tx);

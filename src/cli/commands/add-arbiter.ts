@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { action } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { idOf } from '../find.ts';
-import { hostLabel, type Login } from '../hosts/login.ts';
+import { hostLabel, type HostLogin } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import { NewRecords } from '../onboarding/new-records.ts';
 import { Records } from '../onboarding/records.ts';
@@ -26,7 +26,7 @@ export const withArbiterFlags = (command: Command): Command =>
     .option('--standby-for <arbiter>', 'keep it ready to replace that arbiter')
     .option('--via <jump host>', 'reach it through this jump host');
 
-export const arbiterLoginOf = async (session: Session, text: string, { via }: ArbiterFlags): Promise<Login> =>
+export const arbiterLoginOf = async (session: Session, text: string, { via }: ArbiterFlags): Promise<HostLogin> =>
   via === undefined ? loginOf(text) : through(session, via, null, loginOf(text));
 
 const addArbiter = async (session: Session, text: string, flags: ArbiterFlags): Promise<void> => {

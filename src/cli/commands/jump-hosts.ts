@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { Credential, Customer } from '../../../client/umpire.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { hostLabel, type Login } from '../hosts/login.ts';
+import { hostLabel, type HostLogin } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import { jumpLoginOf } from '../onboarding/jump-logins.ts';
 import { nameKey, Records } from '../onboarding/records.ts';
@@ -28,8 +28,8 @@ export const through = async (
   session: Session,
   name: string,
   customerId: string | null,
-  login: Login,
-): Promise<Login> => {
+  login: HostLogin,
+): Promise<HostLogin> => {
   const all = await collect(session.umpire.jumpHosts.all());
   const found = all.find((one) => one.customerId === customerId && nameKey(one.name) === nameKey(name));
   if (!found) throw wrongUsage(`There is no jump host "${name}" for this host. Add it with "umpire add jump-host".`);

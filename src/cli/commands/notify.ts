@@ -14,13 +14,13 @@ import {
   nameOf,
   routesOf,
   warnOfSilence,
-  type Receiver,
+  type ListedReceiver,
 } from '../receivers/receivers.ts';
 import { sendTest } from '../receivers/send-test.ts';
 import type { Session } from '../session.ts';
 import type { Columns } from '../terminal/terminal.ts';
 
-const COLUMNS: Columns<Receiver> = {
+const COLUMNS: Columns<ListedReceiver> = {
   name: nameOf,
   format: (one) => (isWebhook(one) ? one.format : 'mail'),
   // The rest of a URL is often a secret.
@@ -38,7 +38,7 @@ const list = async (session: Session): Promise<void> => {
   if (items.length > 0) await warnOfSilence(session);
 };
 
-const test = async (session: Session, receiver: Receiver): Promise<ExitCode> => {
+const test = async (session: Session, receiver: ListedReceiver): Promise<ExitCode> => {
   const { exitCode, text, delivery } = await sendTest(session, receiver);
   session.terminal.done(text, delivery);
   return exitCode;

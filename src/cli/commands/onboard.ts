@@ -3,7 +3,7 @@ import type { Cluster } from '../../../client/umpire.ts';
 import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
 import { findCluster } from '../find.ts';
-import type { Login } from '../hosts/login.ts';
+import type { HostLogin } from '../hosts/login.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import { withJobFlags } from '../jobs/run-job.ts';
@@ -53,7 +53,7 @@ export const withOnboardFlags = (command: Command): Command =>
     .option('--restricted', 'restrict the nodes once they have their vote')
     .addOption(signingKeyOption());
 
-export const loginOf = (text: string): Login => {
+export const loginOf = (text: string): HostLogin => {
   const login = configuredLoginIn(text);
   if (!login)
     throw wrongUsage(`"${text}" is not an address. Write it like root@192.0.2.11, or root@node.example:2222.`);

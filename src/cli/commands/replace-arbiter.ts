@@ -4,7 +4,7 @@ import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { find } from '../find.ts';
 import { authoriseLocally, canAuthoriseLocally } from '../hosts/local-sshd.ts';
-import { hostLabel, type Login } from '../hosts/login.ts';
+import { hostLabel, type HostLogin } from '../hosts/login.ts';
 import { Trust, type TrustFlags } from '../hosts/trust.ts';
 import type { JobFlags } from '../jobs/run-job.ts';
 import { jumpLoginOf } from '../onboarding/jump-logins.ts';
@@ -48,7 +48,7 @@ const replace = async (session: Session, successor: Successor, flags: JobFlags):
 };
 
 /** What the user leaves out is as for the old host. */
-const newLogin = async (session: Session, arbiter: Arbiter, text?: string, via?: string): Promise<Login> => {
+const newLogin = async (session: Session, arbiter: Arbiter, text?: string, via?: string): Promise<HostLogin> => {
   const login = text === undefined ? { address: arbiter.address, sshPort: arbiter.sshPort } : loginOf(text);
   if (via !== undefined && via !== 'direct') return through(session, via, null, login);
   if (via === 'direct' || arbiter.via === null) return { ...login, via: null };

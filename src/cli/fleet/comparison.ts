@@ -7,7 +7,7 @@ import type { FleetHost } from './fleet-file.ts';
 import { confirmedKey, routeName, type FleetState } from './fleet-state.ts';
 
 /** One difference between the file and the service, and how to remove it. */
-export interface Change {
+export interface FleetChange {
   /** `job`: it changes hosts, so it gets a plan and a question of its own. */
   readonly action: 'add' | 'change' | 'job';
   readonly what: string;
@@ -41,7 +41,7 @@ const TUNNEL_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /** What `apply` would do, in the order in which it can be done. It never deletes anything. */
 export class Comparison {
-  readonly changes: Change[] = [];
+  readonly changes: FleetChange[] = [];
   readonly toOnboard: Known[] = [];
   readonly toMove: { cluster: Cluster; arbiter: Known }[] = [];
   /** By kind and name. */

@@ -1,7 +1,7 @@
 import { hostAddress, userName, usualAddress } from '../../kernel/names.ts';
 
 /** How to reach a host by SSH. */
-export interface Login {
+export interface HostLogin {
   readonly user?: string;
   readonly address: string;
   readonly sshPort: number;
@@ -38,7 +38,7 @@ export const partsIn = (text: string): Parts => {
   return { user, address: bracketed ?? plain, sshPort };
 };
 
-export const validLogin = ({ user, address: given, sshPort = 22 }: Parts): Login | null => {
+export const validLogin = ({ user, address: given, sshPort = 22 }: Parts): HostLogin | null => {
   const address = usualAddress(given);
   const isValid =
     hostAddress(address).ok && (user === undefined || userName(user).ok) && sshPort >= 1 && sshPort <= 65_535;
@@ -46,14 +46,14 @@ export const validLogin = ({ user, address: given, sshPort = 22 }: Parts): Login
 };
 
 /** `[ssh://][user@]host[:port]`, or the URL of a node's web interface. @returns null for anything else */
-export const loginIn = (text: string): Login | null => validLogin(partsIn(text));
+export const loginIn = (text: string): HostLogin | null => validLogin(partsIn(text));
 
-export const hostLabel = ({ address, sshPort }: Login): string =>
+export const hostLabel = ({ address, sshPort }: HostLogin): string =>
   sshPort === 22 ? address : `[${address}]:${sshPort}`;
 
 /** Tells hosts apart: the same address is another host behind another route. */
-export const placeOf = (login: Login): string => `${login.via ?? ''} ${hostLabel(login)}`;
+export const placeOf = (login: HostLogin): string => `${login.via ?? ''} ${hostLabel(login)}`;
 
 /** As the API takes them. */
-export const placesOf = (logins: readonly Login[]): Pick<Login, 'address' | 'sshPort' | 'via'>[] =>
+export const placesOf = (logins: readonly HostLogin[]): Pick<HostLogin, 'address' | 'sshPort' | 'via'>[] =>
   logins.map(({ address, sshPort, via }) => ({ address, sshPort, via }));

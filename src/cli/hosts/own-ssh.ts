@@ -2,13 +2,13 @@ import { spawn } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { JumpLogin, Login } from './login.ts';
+import type { JumpLogin, HostLogin } from './login.ts';
 import { configArguments, settingsOf } from './ssh-config.ts';
 
 /* The user's own `ssh`, with their keys and their configuration. */
 
 /** A host, with the key that it has presented to the service. */
-export interface PinnedHost extends Login {
+export interface PinnedHost extends HostLogin {
   readonly user: string;
   readonly fingerprint: string;
   readonly publicKey: string;
@@ -59,7 +59,7 @@ const NEWER = {
 };
 
 /** Offers the host nothing but the login, and undoes what the user has configured for interactive sessions. */
-const plainSession = (host: Login): string[] => {
+const plainSession = (host: HostLogin): string[] => {
   const settings = settingsOf(host);
   const newer = Object.entries(NEWER).filter(([name]) => settings.has(name.toLowerCase()));
   return asOptions(

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { usualAddress } from '../../kernel/names.ts';
-import { partsIn, validLogin, type Login } from './login.ts';
+import { partsIn, validLogin, type HostLogin } from './login.ts';
 
 /** The settings that `ssh -G` prints, by their names in lower case. */
 export type SshSettings = ReadonlyMap<string, string>;
@@ -36,10 +36,10 @@ export const settingsFor = (name: string, user?: string): SshSettings => {
   return new Map(lines.map(([, key = '', value = '']) => [key, value]));
 };
 
-export const settingsOf = ({ alias, address, user }: Login): SshSettings => settingsFor(alias ?? address, user);
+export const settingsOf = ({ alias, address, user }: HostLogin): SshSettings => settingsFor(alias ?? address, user);
 
 /** Like `loginIn`, but with the address, the port and the user that `ssh` would use where the text names an alias or leaves them out. */
-export const configuredLoginIn = (text: string): Login | null => {
+export const configuredLoginIn = (text: string): HostLogin | null => {
   const { user, address: name, sshPort } = partsIn(text);
   const settings = /^\w[\w.:+-]*$/.test(name) ? settingsFor(name, user) : new Map<string, string>();
   const address = usualAddress(settings.get('hostname') ?? name);
@@ -54,7 +54,7 @@ export const configuredLoginIn = (text: string): Login | null => {
 };
 
 /** The line of the user's configuration that takes `ssh` to this host by way of another one; null if it connects directly. */
-export const proxyOf = (login: Login): string | null => {
+export const proxyOf = (login: HostLogin): string | null => {
   const settings = settingsOf(login);
   const jump = settings.get('proxyjump');
   const command = settings.get('proxycommand');

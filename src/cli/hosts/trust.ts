@@ -8,7 +8,7 @@ import { addKey, addKeyToArbiter, removeKey, type KeyOutcome, type Manner } from
 import { fingerprintsIn, fingerprintsInFile, HOW_TO_COMPARE } from './fingerprints.ts';
 import { inKnownHosts } from './known-hosts.ts';
 import { LOOPBACK } from './local-sshd.ts';
-import { hostLabel, placeOf, type Login } from './login.ts';
+import { hostLabel, placeOf, type HostLogin } from './login.ts';
 import type { PinnedHost, SshFlags } from './own-ssh.ts';
 import { requireSilence } from './scan-failure.ts';
 
@@ -49,7 +49,7 @@ export class Trust {
   }
 
   /** A host with its key, as the service sees it; null if it does not answer. @throws Stop if more is known, or the user knows another key */
-  async scan(login: Login): Promise<PinnedHost | null> {
+  async scan(login: HostLogin): Promise<PinnedHost | null> {
     const { user = 'root', address, sshPort, alias, via, jump } = login;
     const { fingerprint, publicKey, finding } = await this.session.umpire.hostKeys.scan({
       address,
@@ -104,7 +104,7 @@ export class Trust {
   }
 
   /** Whether this command has tried to add a key to this host. */
-  hasTried(host: Login): boolean {
+  hasTried(host: HostLogin): boolean {
     return [...this.outcomes.keys()].some((one) => placeOf(one) === placeOf(host));
   }
 
@@ -129,7 +129,7 @@ export class Trust {
 
   /** Asks for the password of a host only once the service has turned out to need it. */
   async withAccess<Answer extends { readonly findings: readonly Finding[] }>(
-    hosts: readonly Login[],
+    hosts: readonly HostLogin[],
     ask: () => Promise<Answer>,
   ): Promise<Answer> {
     const first = await ask().catch((thrown: unknown) => {

@@ -18,7 +18,7 @@ import { withValues, type Values } from './settings.ts';
 /** null stands for no file. */
 type Content = string | Buffer | null;
 
-export interface Change {
+export interface SettingsChange {
   /** undefined removes a setting. Without any, the service is not restarted. */
   readonly values?: Values;
   /** Files that the settings name, by their paths. */
@@ -59,7 +59,7 @@ const requireAccepted = (service: InstalledService, text: string, values: Values
   throw wrongUsage(`${told}\nNothing was changed.`);
 };
 
-const apply = async (service: InstalledService, { values = {}, files = {} }: Change, trial: Trial) => {
+const apply = async (service: InstalledService, { values = {}, files = {} }: SettingsChange, trial: Trial) => {
   const { settingsFile } = service;
   const earlier = new Map<string, Content>();
   const replace = (file: string, content: Content): void => {
@@ -98,7 +98,7 @@ const apply = async (service: InstalledService, { values = {}, files = {} }: Cha
  */
 export const changeSettings = async (
   say: (text: string) => void,
-  change: Change,
+  change: SettingsChange,
   trial: Trial = () => Promise.resolve(true),
   service: InstalledService = SYSTEMD_SERVICE,
 ): Promise<boolean> => {

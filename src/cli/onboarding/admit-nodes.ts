@@ -1,6 +1,6 @@
 import type { Cluster, Onboarding, OnboardingInput } from '../../../client/umpire.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
-import { placeOf, placesOf, type Login } from '../hosts/login.ts';
+import { placeOf, placesOf, type HostLogin } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
@@ -19,7 +19,7 @@ export interface Discovered {
   readonly peers: readonly PinnedHost[];
 }
 
-const without = <Node extends Login>(nodes: readonly Node[], others: readonly Login[]): Node[] =>
+const without = <Node extends HostLogin>(nodes: readonly Node[], others: readonly HostLogin[]): Node[] =>
   nodes.filter((node) => !others.some((other) => placeOf(other) === placeOf(node)));
 
 const fingerprintsOf = (hosts: readonly PinnedHost[]): string[] => hosts.map(({ fingerprint }) => fingerprint);
@@ -102,7 +102,7 @@ export class AdmitNodes {
   /** @returns nothing unless the node presents the key that was vouched for */
   private async pin(
     { address, sshPort, via, fingerprint, confirmed }: Onboarding['nodes'][number],
-    like: Pick<Login, 'user' | 'alias' | 'jump'>,
+    like: Pick<HostLogin, 'user' | 'alias' | 'jump'>,
   ): Promise<PinnedHost[]> {
     if (fingerprint === null) return [];
     if (confirmed) this.trust.add([fingerprint]);

@@ -33,7 +33,7 @@ interface Planned {
   readonly plan: Plan;
 }
 
-export interface Outcome {
+export interface OnboardingOutcome {
   readonly exitCode: ExitCode;
   /** The job of each cluster, or its plan if none was started. */
   readonly results: readonly (Job | Plan)[];
@@ -53,7 +53,11 @@ export class GiveVotes {
   }
 
   /** @param overview of the clusters whose plans are allowed; it comes just before the question */
-  async to(all: readonly Cluster[], mayPrepare: boolean, overview?: (allowed: Cluster[]) => string): Promise<Outcome> {
+  async to(
+    all: readonly Cluster[],
+    mayPrepare: boolean,
+    overview?: (allowed: Cluster[]) => string,
+  ): Promise<OnboardingOutcome> {
     const { session, flags } = this;
     if (flags.plan) return this.preview(all);
     if (flags.restricted) await ensureRoutineSigned(session, flags.key);
@@ -97,7 +101,7 @@ export class GiveVotes {
   }
 
   /** Begins no onboarding. */
-  private async preview(clusters: readonly Cluster[]): Promise<Outcome> {
+  private async preview(clusters: readonly Cluster[]): Promise<OnboardingOutcome> {
     const { session } = this;
     const planned = await aFewAtOnce(clusters, async (cluster) => {
       const preview = await session.umpire.onboardings.preview(this.requestFor(cluster));

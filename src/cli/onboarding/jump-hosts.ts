@@ -2,7 +2,7 @@ import type { Customer, JumpHost } from '../../../client/umpire.ts';
 import { collect } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
 import { quoted } from '../find.ts';
-import { hostLabel, placeOf, type JumpLogin, type Login } from '../hosts/login.ts';
+import { hostLabel, placeOf, type JumpLogin, type HostLogin } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
 import type { Trust } from '../hosts/trust.ts';
@@ -68,7 +68,7 @@ export class JumpHosts {
   }
 
   /** @param node if given, the service tries to get through to it, and gets its key added to the jump host if that refuses it */
-  private async open(jumpHost: JumpHost, node: Login | undefined): Promise<JumpLogin | null> {
+  private async open(jumpHost: JumpHost, node: HostLogin | undefined): Promise<JumpLogin | null> {
     const { session, trust } = this;
     if (node)
       await new RecordedAccess(session, trust).to([jumpHost], async () => {

@@ -1,5 +1,5 @@
 import type { Arbiter, Credential, Customer, JumpHost } from '../../../client/umpire.ts';
-import { hostLabel, placeOf, type Login } from '../hosts/login.ts';
+import { hostLabel, placeOf, type HostLogin } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
@@ -33,12 +33,12 @@ export class NewRecords {
     return this.once(`reference ${customer.id}`, () => customers.update(customer, { externalRefs }));
   }
 
-  use(hosts: readonly Login[]): void {
+  use(hosts: readonly HostLogin[]): void {
     for (const host of hosts) this.inUse.add(placeOf(host));
   }
 
   /** Whether a host belongs to something that this command has registered. */
-  isInUse(host: Login): boolean {
+  isInUse(host: HostLogin): boolean {
     return this.inUse.has(placeOf(host));
   }
 

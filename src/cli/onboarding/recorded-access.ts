@@ -1,11 +1,11 @@
 import type { Arbiter, Finding } from '../../../client/umpire.ts';
-import { hostLabel, type Login } from '../hosts/login.ts';
+import { hostLabel, type HostLogin } from '../hosts/login.ts';
 import type { Trust } from '../hosts/trust.ts';
 import type { Session } from '../session.ts';
 import { aFewAtOnce } from './a-few-at-once.ts';
 import { jumpLoginOf } from './jump-logins.ts';
 
-type RecordedHost = Login & Pick<Arbiter, 'credentialId' | 'hostKeyId'>;
+type RecordedHost = HostLogin & Pick<Arbiter, 'credentialId' | 'hostKeyId'>;
 type Answer = { readonly findings: readonly Finding[] };
 
 /** Adds the service's key to registered hosts that refuse it, such as those where an earlier run failed to add it. */

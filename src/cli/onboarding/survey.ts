@@ -3,7 +3,7 @@ import { closestTo } from '../../kernel/closest.ts';
 import { folded } from '../../kernel/folded.ts';
 import { EXIT, Stop, wrongUsage } from '../exit.ts';
 import { fullName } from '../terminal/text.ts';
-import { hostLabel, placesOf, type Login } from '../hosts/login.ts';
+import { hostLabel, placesOf, type HostLogin } from '../hosts/login.ts';
 import type { PinnedHost } from '../hosts/own-ssh.ts';
 import { configuredLoginIn } from '../hosts/ssh-config.ts';
 import type { Trust } from '../hosts/trust.ts';
@@ -22,7 +22,7 @@ export interface Wanted {
   readonly via?: string;
   readonly name?: string;
   /** At least one of its nodes, unless they are to call in. */
-  readonly nodes: readonly Login[];
+  readonly nodes: readonly HostLogin[];
   readonly hostKeys?: readonly string[];
 }
 
@@ -42,7 +42,7 @@ export const isRecorded = (arbiter: Arbiter | PinnedHost): arbiter is Arbiter =>
 export const hasOtherName = ({ name }: Wanted, found: string): boolean =>
   name !== undefined && nameKey(name) !== nameKey(found);
 
-const unreachable = (host: Login): Stop =>
+const unreachable = (host: HostLogin): Stop =>
   new Stop(
     EXIT.no,
     'ssh_unreachable',

@@ -12,7 +12,7 @@ import { openedText, openWindow, USUAL_WINDOW_MS, type WantedWindow } from './op
 const SPARE_MS = 30 * MINUTE_MS;
 
 /** What some work needs a window for. */
-export interface Need {
+export interface WindowNeed {
   /** Missing if the work is for several customers. */
   readonly customerId?: string | undefined;
   readonly minutes: number;
@@ -20,7 +20,7 @@ export interface Need {
 }
 
 /** @returns nothing unless it is the finding of a plan that lacks a window, or of work that waits for one */
-export const needsIn = (finding: Finding | null): Need[] => {
+export const needsIn = (finding: Finding | null): WindowNeed[] => {
   if (!finding) return [];
   const { customerId, minutes, cause, refusal } = finding.params;
   if (isForbiddenByOwner(refusal)) return [];
@@ -29,7 +29,7 @@ export const needsIn = (finding: Finding | null): Need[] => {
   return [{ customerId: id, minutes: Number(minutes) || 0, message: finding.message }];
 };
 
-const windowFor = (needs: readonly Need[]): WantedWindow => {
+const windowFor = (needs: readonly WindowNeed[]): WantedWindow => {
   const [first, ...others] = new Set(needs.map(({ customerId }) => customerId));
   const neededMs = Math.max(...needs.map(({ minutes }) => minutes)) * MINUTE_MS;
   return {
@@ -47,7 +47,11 @@ export const neededWindow = (findings: readonly Finding[]): WantedWindow | null 
   return needs.length > 0 && needs.length === errors.length ? windowFor(needs) : null;
 };
 
-export const isCovered = ({ customerId, minutes }: Need, windows: readonly AccessWindow[], now = Date.now()): boolean =>
+export const isCovered = (
+  { customerId, minutes }: WindowNeed,
+  windows: readonly AccessWindow[],
+  now = Date.now(),
+): boolean =>
   windows.some(
     (window) =>
       (window.customerId ?? customerId) === customerId &&
@@ -103,7 +107,7 @@ export const planInWindow = async <Plan extends { readonly findings?: readonly F
  */
 export const offerAwaitedWindow = async (
   session: Session,
-  needs: readonly Need[],
+  needs: readonly WindowNeed[],
   keyFile?: string,
 ): Promise<boolean> => {
   if (needs.length === 0 || !canOfferWindow(session)) return false;

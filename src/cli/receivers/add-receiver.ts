@@ -1,7 +1,7 @@
 import { UmpireError } from '../../../client/umpire.ts';
 import { umpireCommand } from '../../kernel/action.ts';
 import { EXIT, wrongUsage, type ExitCode } from '../exit.ts';
-import { changeSettings, type Change } from '../installed/change-settings.ts';
+import { changeSettings, type SettingsChange } from '../installed/change-settings.ts';
 import { notOnServer } from '../installed/service.ts';
 import type { Values } from '../installed/settings.ts';
 import type { Session } from '../session.ts';
@@ -100,7 +100,7 @@ export const addReceiver = async (
   if (!settings && smtp !== undefined)
     throw notOnServer(['UMPIRE_SMTP_URL', 'UMPIRE_SMTP_PASSWORD_FILE', 'UMPIRE_MAIL_FROM']);
   if (!settings && caFile !== undefined) throw notOnServer(['NODE_EXTRA_CA_CERTS']);
-  const trust: Change = settings && caFile !== undefined ? trusting(settings, caFile) : {};
+  const trust: SettingsChange = settings && caFile !== undefined ? trusting(settings, caFile) : {};
   const ask = answersIn(terminal);
   const prepared = await prepareReceiver(session, given, flags, ask);
   if (prepared.url && smtp !== undefined) throw wrongUsage('Only an e-mail address takes --smtp.');

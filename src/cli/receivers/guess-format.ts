@@ -1,10 +1,10 @@
 import type { Webhook } from '../../../client/umpire.ts';
 
 /** A template is too much for a command line. The dashboard and the fleet file have it. */
-export type Format = Exclude<Webhook['format'], 'template'>;
+export type ReceiverFormat = Exclude<Webhook['format'], 'template'>;
 
 /** What the host and path of each receiver look like. Those that people run themselves are often named after the product. */
-const ADDRESSES: Readonly<Record<Exclude<Format, 'umpire'>, RegExp>> = {
+const ADDRESSES: Readonly<Record<Exclude<ReceiverFormat, 'umpire'>, RegExp>> = {
   slack: /^hooks\.slack(-gov)?\.com\/services\//,
   teams: /^[^/]+\.(logic\.azure|api\.powerplatform|webhook\.office)\.com\//,
   discord: /^([^/]+\.)?discord(app)?\.com\/api\/(v\d+\/)?webhooks\//,
@@ -17,7 +17,7 @@ const ADDRESSES: Readonly<Record<Exclude<Format, 'umpire'>, RegExp>> = {
   zammad: /^([^/]+\.)?zammad\./,
 };
 
-export const FORMATS = [...Object.keys(ADDRESSES), 'umpire'] as readonly Format[];
+export const FORMATS = [...Object.keys(ADDRESSES), 'umpire'] as readonly ReceiverFormat[];
 
-export const guessFormat = ({ host, pathname }: URL): Format =>
+export const guessFormat = ({ host, pathname }: URL): ReceiverFormat =>
   FORMATS.find((format) => format !== 'umpire' && ADDRESSES[format].test(host + pathname)) ?? 'umpire';

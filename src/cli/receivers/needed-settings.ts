@@ -4,7 +4,7 @@ import { isIPv4 } from 'node:net';
 import { isWithin } from '../../kernel/ip-range.ts';
 import { wrongUsage } from '../exit.ts';
 import { chainIn } from '../installed/certificate.ts';
-import type { Change } from '../installed/change-settings.ts';
+import type { SettingsChange } from '../installed/change-settings.ts';
 import { changeableSettings } from '../installed/service.ts';
 import { localUrlOf, type Values } from '../installed/settings.ts';
 import type { Session } from '../session.ts';
@@ -66,7 +66,7 @@ export const askToAllow = async (session: Session, settings: Values, url: URL): 
 };
 
 /** Node takes a single file, so the CAs that are trusted so far are copied into it. */
-export const trusting = (settings: Values, file: string, target = CA_FILE): Required<Change> => {
+export const trusting = (settings: Values, file: string, target = CA_FILE): Required<SettingsChange> => {
   const added = chainIn(file);
   if (added.length === 0) throw wrongUsage(`${file} has no certificate in PEM.`);
   const inUse = settings['NODE_EXTRA_CA_CERTS'];

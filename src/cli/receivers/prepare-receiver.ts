@@ -5,22 +5,22 @@ import { idOf } from '../find.ts';
 import { textOfFile } from '../hosts/fingerprints.ts';
 import type { Session } from '../session.ts';
 import type { Ask } from '../terminal/answers.ts';
-import { guessFormat, type Format } from './guess-format.ts';
-import type { Receiver } from './receivers.ts';
+import { guessFormat, type ReceiverFormat } from './guess-format.ts';
+import type { ListedReceiver } from './receivers.ts';
 
 export interface ReceiverFlags {
   readonly name?: string;
   readonly customer?: string;
   readonly language?: NewMailRecipient['language'];
   readonly reportsOnly?: boolean;
-  readonly format?: Format;
+  readonly format?: ReceiverFormat;
   readonly credentialFile?: string;
   readonly group?: string;
   readonly requester?: string;
 }
 
 export interface Stored {
-  readonly receiver: Receiver;
+  readonly receiver: ListedReceiver;
   readonly isNew: boolean;
   /** For checking signatures and reporting tickets, if the receiver can do that. */
   readonly secret?: string | undefined;
@@ -34,7 +34,7 @@ export interface Prepared {
   readonly store: () => Promise<Stored>;
 }
 
-const CREDENTIAL_QUESTIONS: Partial<Record<Format, string>> = {
+const CREDENTIAL_QUESTIONS: Partial<Record<ReceiverFormat, string>> = {
   pagerduty: 'The integration key:',
   jira: 'The API key of the integration:',
   gotify: 'The token of the application:',
@@ -60,7 +60,7 @@ const unusedName = (wanted: string, webhooks: readonly Webhook[]): string => {
 };
 
 const credentialFor = async (
-  format: Format,
+  format: ReceiverFormat,
   { credentialFile }: ReceiverFlags,
   ask: Ask,
 ): Promise<string | undefined> => {

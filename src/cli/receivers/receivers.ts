@@ -4,22 +4,22 @@ import { EXIT, Stop } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { oneLine } from '../terminal/text.ts';
 
-export type Receiver = Webhook | MailRecipient;
+export type ListedReceiver = Webhook | MailRecipient;
 
-export const isWebhook = (receiver: Receiver): receiver is Webhook => 'url' in receiver;
+export const isWebhook = (receiver: ListedReceiver): receiver is Webhook => 'url' in receiver;
 
-export const nameOf = (receiver: Receiver): string => (isWebhook(receiver) ? receiver.name : receiver.address);
+export const nameOf = (receiver: ListedReceiver): string => (isWebhook(receiver) ? receiver.name : receiver.address);
 
-export const routesOf = ({ umpire }: Session, receiver: Receiver) =>
+export const routesOf = ({ umpire }: Session, receiver: ListedReceiver) =>
   isWebhook(receiver) ? umpire.webhooks : umpire.mailRecipients;
 
-export const allReceivers = async ({ umpire }: Session): Promise<Receiver[]> => [
+export const allReceivers = async ({ umpire }: Session): Promise<ListedReceiver[]> => [
   ...(await collect(umpire.webhooks.all({ limit: 500 }))),
   ...(await collect(umpire.mailRecipients.all({ limit: 500 }))),
 ];
 
 /** By its name, its mail address or its id. */
-export const findReceiver = async (session: Session, text: string): Promise<Receiver> => {
+export const findReceiver = async (session: Session, text: string): Promise<ListedReceiver> => {
   const all = await allReceivers(session);
   const [one, ...others] = all.filter((each) => each.id === text || nameOf(each).toLowerCase() === text.toLowerCase());
   // The text is not quoted, because it may be a URL with a secret.

@@ -4,7 +4,7 @@ import { SECOND_MS } from '../../kernel/time.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import type { Session } from '../session.ts';
 import { oneLine } from '../terminal/text.ts';
-import { nameOf, routesOf, type Receiver } from './receivers.ts';
+import { nameOf, routesOf, type ListedReceiver } from './receivers.ts';
 
 /** Longer than an attempt takes. */
 const PATIENCE_MS = 45 * SECOND_MS;
@@ -33,7 +33,7 @@ const resultOf = (name: string, delivery: Delivery): TestResult => {
 };
 
 /** Sends a test, and waits for its first attempt. */
-export const sendTest = async (session: Session, receiver: Receiver): Promise<TestResult> => {
+export const sendTest = async (session: Session, receiver: ListedReceiver): Promise<TestResult> => {
   const routes = routesOf(session, receiver);
   const until = Date.now() + PATIENCE_MS;
   const { id } = await routes.test(receiver.id);

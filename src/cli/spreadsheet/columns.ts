@@ -3,9 +3,9 @@ import { hasLogin, isData, widthOf } from './data-rows.ts';
 import { groupedColumns } from './grouped-columns.ts';
 import { HEADING_ROWS, stacksOf } from './groups.ts';
 import { headingKey, meaningOf, namesOtherThing, withoutBrackets, type Field, type Meaning } from './headings.ts';
-import { hasIpAddress, textsOf, type Row, type Table } from './table.ts';
+import { hasIpAddress, textsOf, type SheetRow, type SheetTable } from './table.ts';
 
-export interface Column extends Partial<Meaning> {
+export interface SheetColumn extends Partial<Meaning> {
   readonly heading: string;
   /** Without the groups above it. */
   readonly ownHeading: string;
@@ -17,9 +17,9 @@ export interface Column extends Partial<Meaning> {
 export type Chosen = ReadonlyMap<string, Field | null>;
 
 export interface Headings {
-  readonly row: Row;
+  readonly row: SheetRow;
   /** One without a field is ignored. */
-  readonly columns: readonly Column[];
+  readonly columns: readonly SheetColumn[];
 }
 
 /** How far down the headings are looked for. */
@@ -27,14 +27,14 @@ export const TITLE_ROWS = 50;
 const SEVERAL: readonly Field[] = ['address', 'hostKey'];
 const DOTTED = /[\p{L}\d][.:]+[\p{L}\d]/u;
 
-export const columnOption = (field: Field | 'ignore', { heading }: Column): string =>
+export const columnOption = (field: Field | 'ignore', { heading }: SheetColumn): string =>
   `--column ${field}="${heading.replaceAll('\n', ' ')}"`;
 
 /** What is in brackets can be left out, unless another heading is then meant. */
 const isNamedBy = (key: string, heading: string, allKeys: ReadonlySet<string>): boolean =>
   headingKey(allKeys.has(key) ? heading : withoutBrackets(heading)) === key;
 
-const keysOf = (columns: readonly Column[]): Set<string> =>
+const keysOf = (columns: readonly SheetColumn[]): Set<string> =>
   new Set(columns.flatMap(({ heading, ownHeading }) => [headingKey(heading), headingKey(ownHeading)]));
 
 /** A plain "Port" or "User", or one of several "IP", can belong to the column before it. */
@@ -45,7 +45,7 @@ const doubtFromNeighbour = (field: Field, heading: string, before: string, isRep
   return isOtherHost || namesOtherThing(before) ? `may belong to "${before}"` : undefined;
 };
 
-const columnsOf = (row: Row, table: Table, chosen: Chosen): Column[] => {
+const columnsOf = (row: SheetRow, table: SheetTable, chosen: Chosen): SheetColumn[] => {
   const stacks = stacksOf(row, table.rows.slice(0, TITLE_ROWS));
   const holdsAddresses = (at: number): boolean =>
     table.rows.some(({ line, cells }) => line > row.line && DOTTED.test(cells[at]?.text ?? ''));
@@ -59,7 +59,7 @@ const columnsOf = (row: Row, table: Table, chosen: Chosen): Column[] => {
   const choiceOf = (text: string): readonly [string, Field | null] | undefined =>
     [...chosen].find(([key]) => isNamedBy(key, text, keys));
 
-  return columns.map(({ heading, ownHeading, meaning, isApart }, at): Column => {
+  return columns.map(({ heading, ownHeading, meaning, isApart }, at): SheetColumn => {
     const names = { heading, ownHeading };
     const byOwnHeading = choiceOf(ownHeading);
     // To choose "IP" says nothing about the "IP" of a backup server.
@@ -108,7 +108,7 @@ const hasLowerHeadings = (upper: Headings, { row, columns }: Headings): boolean 
 };
 
 /** The first of the rows that fit best, or the last of those that continue it: headings can take several rows. */
-export const headingsOf = (table: Table, chosen: Chosen): Headings | undefined => {
+export const headingsOf = (table: SheetTable, chosen: Chosen): Headings | undefined => {
   const rows = table.rows.slice(0, TITLE_ROWS);
   const candidates = rows.map((row) => {
     const columns = columnsOf(row, table, chosen);
@@ -133,7 +133,7 @@ export const headingsOf = (table: Table, chosen: Chosen): Headings | undefined =
 };
 
 /** For a list of customers without addresses. A title such as "Customers" is narrower than the row below it. */
-export const customerHeadingsOf = (table: Table, chosen: Chosen): Headings | undefined => {
+export const customerHeadingsOf = (table: SheetTable, chosen: Chosen): Headings | undefined => {
   const rows = table.rows.slice(0, TITLE_ROWS);
   const candidates = rows
     .map((row) => ({ row, columns: columnsOf(row, table, chosen) }))
@@ -155,7 +155,7 @@ export const requireChosenColumns = ({ columns }: Headings, chosen: Chosen): voi
     );
 };
 
-export const requireClearColumns = (columns: readonly Column[], hasDefaultCustomer: boolean): void => {
+export const requireClearColumns = (columns: readonly SheetColumn[], hasDefaultCustomer: boolean): void => {
   const doubts = columns.flatMap((column) =>
     column.field && column.doubt
       ? `"${column.heading}" ${column.doubt}. Is it the ${column.field}? Add ${columnOption(column.field, column)} or ${columnOption('ignore', column)}.`

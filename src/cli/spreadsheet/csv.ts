@@ -1,6 +1,6 @@
 import { CsvError, parse } from 'csv-parse/sync';
 import { wrongUsage } from '../exit.ts';
-import { clean, isFilled, type Cell, type Row, type Table } from './table.ts';
+import { clean, isFilled, type Cell, type SheetRow, type SheetTable } from './table.ts';
 
 const DELIMITERS = [',', ';', '\t', '|'];
 /** The parser takes seconds for more. */
@@ -36,8 +36,8 @@ const hasSwallowedRows = (text: string, delimiter: string): boolean =>
   [text.replaceAll(' ', '').at(0), text.replaceAll(' ', '').at(-1)].every((end) => end === delimiter || end === '\n');
 
 /** @param isPreview only the first lines are given, to try a separator: they may end in the middle of a cell */
-export const csvTable = (lines: readonly string[], delimiter: string, { isPreview = false } = {}): Table => {
-  const rows: Row[] = [];
+export const csvTable = (lines: readonly string[], delimiter: string, { isPreview = false } = {}): SheetTable => {
+  const rows: SheetRow[] = [];
   let end = 0;
   const addRow = (texts: string[], { lines: lastLine }: { lines: number }): null => {
     if (!isPreview && texts.some((text) => hasSwallowedRows(text, delimiter)))

@@ -1,7 +1,7 @@
 import { wrongUsage } from '../exit.ts';
-import type { Column } from './columns.ts';
+import type { SheetColumn } from './columns.ts';
 import type { Remark } from './remarks.ts';
-import type { Row } from './table.ts';
+import type { SheetRow } from './table.ts';
 
 const MARKS =
   /^[-–— ]{0,6}(["“”„‟″〃«»'‘’´`^↑⬆]( ?["“”„'‘’´`^])*|,,|\/\/(?= ?[-–—])|(?<=[-–—] ?)(\|\||II))[-–— ]{0,6}$/;
@@ -14,7 +14,12 @@ const isDitto = (text: string): boolean => text.length < 20 && (MARKS.test(text)
  * Replaces ditto marks with what they stand for.
  * @param above the row before it, unless that is left out: then nobody can tell whether it is meant or the one before
  */
-export const withoutDitto = (row: Row, above: Row | undefined, columns: readonly Column[], remark: Remark): Row => ({
+export const withoutDitto = (
+  row: SheetRow,
+  above: SheetRow | undefined,
+  columns: readonly SheetColumn[],
+  remark: Remark,
+): SheetRow => ({
   ...row,
   cells: row.cells.map((cell, at) => {
     const { field, heading = '' } = columns[at] ?? {};

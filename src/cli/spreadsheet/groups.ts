@@ -1,6 +1,6 @@
 import { kindOf, namesNode, type GroupKind } from './group-kinds.ts';
 import { headingKey, meaningOf, withoutBrackets, type Field } from './headings.ts';
-import { hasIpAddress, textsOf, type Row } from './table.ts';
+import { hasIpAddress, textsOf, type SheetRow } from './table.ts';
 
 /** A heading above other headings, such as "Backup Server" above "Hostname" and "IP". */
 export interface Group {
@@ -27,10 +27,10 @@ const isRepeated = (heading: string, headings: readonly string[]): boolean =>
   headings.indexOf(heading) !== headings.lastIndexOf(heading);
 
 /** An empty row sets a title apart, unless the headings need groups to tell their addresses apart. */
-const rowsAbove = (row: Row, rows: readonly Row[]): Row[] => {
+const rowsAbove = (row: SheetRow, rows: readonly SheetRow[]): SheetRow[] => {
   const addresses = textsOf(row).filter((text) => meaningOf(text)?.field === 'address');
   const needsGroups = new Set(addresses).size < addresses.length;
-  const above: Row[] = [];
+  const above: SheetRow[] = [];
   for (let line = row.line - 1; line > row.line - HEADING_ROWS; line--) {
     const upper = rows.find((one) => one.line === line);
     if (upper ? hasIpAddress(upper) : !needsGroups || above.length > 0) break;
@@ -40,7 +40,7 @@ const rowsAbove = (row: Row, rows: readonly Row[]): Row[] => {
 };
 
 /** A single text at the beginning of its row, unless it is clearly about the address below it. */
-const isTitle = ({ cells }: Row, headings: readonly string[]): boolean => {
+const isTitle = ({ cells }: SheetRow, headings: readonly string[]): boolean => {
   const at = cells.findIndex(({ text }) => text !== '');
   // "Contact:", and then a name.
   if (cells[0]?.text.endsWith(':') && cells.slice(2).every(({ text }) => text === '')) return true;
@@ -65,7 +65,7 @@ const standsAlone = (heading: string, { kind }: Group, headings: readonly string
  * A merged group has its own columns. Any other, as in a CSV file, goes on until something else begins.
  * @param starts where a group of a higher row begins. Those of this row are added
  */
-const groupsIn = ({ cells }: Row, headings: readonly string[], starts: Set<number>): (Group | undefined)[] => {
+const groupsIn = ({ cells }: SheetRow, headings: readonly string[], starts: Set<number>): (Group | undefined)[] => {
   /** A second "IP" may have no group, or belong to the next one, whose name need not be above its first column. */
   const mayBeOfAnother = (group: Group, at: number): boolean => {
     const next = cells.findIndex(({ text }, column) => column > at && text !== '');
@@ -108,7 +108,7 @@ const stackOf = (heading: string, above: readonly Group[]): Stack => {
 };
 
 /** @param rows the first ones of the table */
-export const stacksOf = (row: Row, rows: readonly Row[]): Stack[] => {
+export const stacksOf = (row: SheetRow, rows: readonly SheetRow[]): Stack[] => {
   const texts = textsOf(row);
   const above = hasIpAddress(row) ? [] : rowsAbove(row, rows).filter((upper) => !isTitle(upper, texts));
   const width = Math.max(texts.length, ...above.map(({ cells }) => cells.length));

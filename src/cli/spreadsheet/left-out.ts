@@ -2,7 +2,7 @@ import { wrongUsage } from '../exit.ts';
 import { score } from './columns.ts';
 import { headingKey, meaningOf, type Field } from './headings.ts';
 import type { Sheet } from './read-sheet.ts';
-import { textsOf, type Cell, type Row } from './table.ts';
+import { textsOf, type Cell, type SheetRow } from './table.ts';
 import { namesTotal } from './totals.ts';
 
 const COMMENT = /^(#|\/\/|--+\s*[\p{L}\d]|```)/u;
@@ -13,7 +13,7 @@ const PERHAPS_COMMENTED_NAME = /^([!%*~<>-]+\s*["\p{L}\d]|#\d|rem\s|\(.*\)$|\[.*
 export const SPREADSHEET_ERROR =
   /^(#(N\/?[AV]|N\/[BD]|#+|REF|NAME|NOM|NOMBRE|WERT|VALUE|VALEUR|BEZUG|NULL|NUM|ZAHL|DIV\/0|SPILL|CALC|ERROR|GETTING_DATA|[¡¿]?[\p{L}_/0]+[!?])|Err:\d+)$/iu;
 
-const cellsOf = (field: Field, { cells }: Row, { columns }: Sheet): Cell[] =>
+const cellsOf = (field: Field, { cells }: SheetRow, { columns }: Sheet): Cell[] =>
   cells.filter(({ text, isZero }, at) => columns[at]?.field === field && text !== '' && !isZero);
 
 const isComment = (text: string): boolean => COMMENT.test(text) && !SPREADSHEET_ERROR.test(text);
@@ -22,7 +22,7 @@ const isComment = (text: string): boolean => COMMENT.test(text) && !SPREADSHEET_
 const isNumbering = (text: string, { rows }: Sheet): boolean =>
   /^#\d+$/.test(text) && rows.slice(0, 100).every(({ cells }) => !/^\d/.test(cells[0]?.text ?? ''));
 
-const isCommentedOut = (row: Row, sheet: Sheet): boolean => {
+const isCommentedOut = (row: SheetRow, sheet: Sheet): boolean => {
   const first = textsOf(row).find(Boolean) ?? '';
   const customer = cellsOf('customer', row, sheet)[0]?.text ?? '';
   const addresses = cellsOf('address', row, sheet);
@@ -34,7 +34,7 @@ const isCommentedOut = (row: Row, sheet: Sheet): boolean => {
   );
 };
 
-const isStruckThrough = (row: Row, sheet: Sheet): boolean => {
+const isStruckThrough = (row: SheetRow, sheet: Sheet): boolean => {
   const addresses = cellsOf('address', row, sheet);
   const telling = addresses.length > 0 ? addresses : row.cells.filter(({ text }) => text !== '');
   return telling.every(({ isStruck }) => isStruck);
@@ -44,7 +44,7 @@ const isStruckThrough = (row: Row, sheet: Sheet): boolean => {
 const NUMBER_OR_FORMULA = /^(\d{0,5}|=(SUM|COUNTA?|SUBTOTAL)\(.*)$/i;
 
 /** A customer can be called "Total", but then it has an address. */
-const isTotal = (row: Row, sheet: Sheet): boolean => {
+const isTotal = (row: SheetRow, sheet: Sheet): boolean => {
   const hasNoAddress = cellsOf('address', row, sheet).every(
     ({ text }) => NUMBER_OR_FORMULA.test(text) || (namesTotal(text) && !/\w[.-]\w/.test(text)),
   );
@@ -59,13 +59,13 @@ const isTotal = (row: Row, sheet: Sheet): boolean => {
 };
 
 /** Formulas that were filled down further than the list that they refer to. */
-const hasOnlyZeros = ({ cells }: Row, { columns }: Sheet): boolean => {
+const hasOnlyZeros = ({ cells }: SheetRow, { columns }: Sheet): boolean => {
   const imported = cells.filter(({ text }, at) => columns[at]?.field && text !== '');
   return imported.length > 0 && imported.every(({ isZero }) => isZero);
 };
 
 /** Of headings in several rows, each row has only some, and groups in place of the others. */
-const repeatsHeadings = (row: Row, { columns }: Sheet): boolean => {
+const repeatsHeadings = (row: SheetRow, { columns }: Sheet): boolean => {
   const filled = columns.flatMap((column, at) => {
     const key = headingKey(row.cells[at]?.text ?? '');
     return column.field && key !== '' ? [{ ...column, key }] : [];
@@ -78,7 +78,7 @@ const repeatsHeadings = (row: Row, { columns }: Sheet): boolean => {
 };
 
 /** @returns why a row is not imported; undefined if it is */
-export const whyLeftOut = (row: Row, sheet: Sheet): string | undefined => {
+export const whyLeftOut = (row: SheetRow, sheet: Sheet): string | undefined => {
   if (row.isHidden) return 'hidden, or filtered out';
   if (isStruckThrough(row, sheet)) return 'struck through';
   if (repeatsHeadings(row, sheet)) return 'the headings again';
@@ -88,7 +88,7 @@ export const whyLeftOut = (row: Row, sheet: Sheet): string | undefined => {
 };
 
 /** Refuses a row that may not be meant as a cluster. */
-export const requireMeant = (row: Row, sheet: Sheet): void => {
+export const requireMeant = (row: SheetRow, sheet: Sheet): void => {
   const first = textsOf(row).find(Boolean) ?? '';
   const customer = cellsOf('customer', row, sheet)[0]?.text ?? '';
   if (PERHAPS_COMMENT.test(first) || PERHAPS_COMMENT.test(customer) || PERHAPS_COMMENTED_NAME.test(customer))

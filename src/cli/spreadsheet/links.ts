@@ -1,11 +1,11 @@
 import { wrongUsage } from '../exit.ts';
 import { loginIn, partsIn } from '../hosts/login.ts';
-import type { Column } from './columns.ts';
+import type { SheetColumn } from './columns.ts';
 import type { Remark } from './remarks.ts';
 
 /** A cell in a column of addresses. Its text is empty if it has no value. */
 export interface AddressCell {
-  readonly column: Column;
+  readonly column: SheetColumn;
   readonly text: string;
   readonly link?: string;
 }

@@ -1,5 +1,5 @@
 import { wrongUsage } from '../exit.ts';
-import { loginIn, partsIn, type Login } from '../hosts/login.ts';
+import { loginIn, partsIn, type HostLogin } from '../hosts/login.ts';
 import { columnOption } from './columns.ts';
 import { namesOtherThing, nodeNumberOf } from './headings.ts';
 import { followingLink, type AddressCell } from './links.ts';
@@ -24,7 +24,7 @@ const rankOf = (text: string): number => {
 
 const highestRank = (texts: readonly string[]): number => Math.max(RANK.nothing, ...texts.map(rankOf));
 
-const loginOf = (text: string): Login => {
+const loginOf = (text: string): HostLogin => {
   const login = loginIn(text);
   if (!login || ALMOST_IP_ADDRESS.test(login.address)) throw wrongUsage(`"${text}" is not an address or a host name.`);
   return login;
@@ -45,7 +45,7 @@ const withoutRanges = (cell: string, remark: Remark): string =>
     return `${network}${first}, ${network}${last}`;
   });
 
-const nodesInCell = (cell: string, remark: Remark): Login[] => {
+const nodesInCell = (cell: string, remark: Remark): HostLogin[] => {
   if (NUMBER.test(cell) && cell.split(',').some((part) => !loginIn(part)))
     throw wrongUsage(
       `"${cell}" is not an address. The spreadsheet may have turned it into a number or a date: format the column as text, and type it again.`,
@@ -104,7 +104,7 @@ const bestOf = (cells: readonly AddressCell[]): AddressCell[] => {
 };
 
 /** The nodes that a row names, each once. */
-export const nodesIn = (shown: readonly AddressCell[], remark: Remark): Login[] => {
+export const nodesIn = (shown: readonly AddressCell[], remark: Remark): HostLogin[] => {
   const showsAddress = highestRank(shown.map(({ text }) => text)) > RANK.bareName;
   const cells = showsAddress ? shown : shown.map((cell) => followingLink(cell, remark));
   const rank = highestRank(cells.map(({ text }) => text));

@@ -7,7 +7,7 @@ import {
   requireChosenColumns,
   TITLE_ROWS,
   type Chosen,
-  type Column,
+  type SheetColumn,
   type Headings,
 } from './columns.ts';
 import { csvTable, delimitersIn, linesOf } from './csv.ts';
@@ -15,14 +15,14 @@ import { mayHaveAddresses, unknownHeadingsOf } from './data-rows.ts';
 import { decoded, isWestern, unknownEncoding } from './encodings.ts';
 import { isZip, requireReadableKind, requireSmallFile } from './file-kinds.ts';
 import { Remarks } from './remarks.ts';
-import { hasIpAddress, type Row, type Table } from './table.ts';
+import { hasIpAddress, type SheetRow, type SheetTable } from './table.ts';
 import type { Tab } from './xlsx/workbook.ts';
 
 export interface Sheet {
-  readonly unit: Table['unit'];
-  readonly columns: readonly Column[];
+  readonly unit: SheetTable['unit'];
+  readonly columns: readonly SheetColumn[];
   /** Those below the headings. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly SheetRow[];
   /** What was decided while reading, for the user to see. */
   readonly notes: readonly string[];
 }
@@ -52,7 +52,7 @@ const noHeadings = (found: readonly string[][], { invite }: SheetFlags): Stop =>
   );
 };
 
-const sheetOf = ({ unit, rows }: Table, headings: Headings, chosen: Chosen, notes: readonly string[]): Sheet => {
+const sheetOf = ({ unit, rows }: SheetTable, headings: Headings, chosen: Chosen, notes: readonly string[]): Sheet => {
   requireChosenColumns(headings, chosen);
   // A title needs no remark, but the rows of another list do.
   const leftOut = new Remarks(unit);
@@ -63,7 +63,7 @@ const sheetOf = ({ unit, rows }: Table, headings: Headings, chosen: Chosen, note
 };
 
 /** Accepts Windows-1252 only if the headings and all that is imported read well in it. @returns a note with an example */
-const confirmWestern = ({ rows }: Table, { row: headingRow, columns }: Headings): string[] => {
+const confirmWestern = ({ rows }: SheetTable, { row: headingRow, columns }: Headings): string[] => {
   const cells = rows
     .filter(({ line }) => line >= headingRow.line)
     .flatMap(({ line, cells: all }) =>
@@ -78,10 +78,10 @@ const confirmWestern = ({ rows }: Table, { row: headingRow, columns }: Headings)
     : [];
 };
 
-const rowsSplit = ({ rows }: Table): number => rows.filter(({ cells }) => cells.length > 1).length;
+const rowsSplit = ({ rows }: SheetTable): number => rows.filter(({ cells }) => cells.length > 1).length;
 
 /** Finds the headings in a table, if it is a list of one kind. */
-type FindHeadings = (table: Table) => Headings | undefined;
+type FindHeadings = (table: SheetTable) => Headings | undefined;
 
 /** A list with addresses comes first. Without `--invite`, one of customers must have nothing that may be an address. */
 const findersFor = ({ column: chosen = new Map(), invite }: SheetFlags): FindHeadings[] => [
@@ -142,7 +142,7 @@ const readWorkbook = async (bytes: Uint8Array, flags: SheetFlags): Promise<Sheet
   const workbook = new Workbook(bytes);
   const lists: Tab[] = [];
   const unknown: string[][] = [];
-  let first: { table: Table; headings: Headings; tab: Tab } | undefined;
+  let first: { table: SheetTable; headings: Headings; tab: Tab } | undefined;
   for (const [round, find] of findersFor(flags).entries()) {
     if (first) break;
     for (const tab of tabsToSearch(workbook.tabs, sheet)) {

@@ -1,7 +1,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { Stop } from '../exit.ts';
 import type { Wanted } from '../onboarding/survey.ts';
-import type { Column } from './columns.ts';
+import type { SheetColumn } from './columns.ts';
 import { readSheet, type SheetFlags } from './read-sheet.ts';
 import { wantedClusters } from './wanted-clusters.ts';
 import type { Defaults } from './wanted-in-row.ts';
@@ -16,7 +16,7 @@ export type Message = { readonly note: string } | { readonly wanted: readonly Wa
 
 const send = (message: Message): void => parentPort?.postMessage(message);
 
-const meaningText = ({ heading, field, doubt }: Column): string =>
+const meaningText = ({ heading, field, doubt }: SheetColumn): string =>
   `"${heading}" ${field ? `${doubt ? 'may be' : 'is'} the ${field}` : 'is ignored'}`;
 
 /** What the thread of `readClusters` does. */

@@ -1,6 +1,6 @@
 import { userName } from '../../kernel/names.ts';
 import { wrongUsage } from '../exit.ts';
-import { columnOption, type Column } from './columns.ts';
+import { columnOption, type SheetColumn } from './columns.ts';
 import type { Remark } from './remarks.ts';
 
 const PROXMOX_WEB_PORT = 8006;
@@ -11,7 +11,7 @@ const OTHER_PORTS = [3128, 8007, 3389, 5900, 5403, 5404, 5405, 2224, 8000, 8080,
 const isUsualForSsh = (port: number): boolean =>
   !OTHER_PORTS.includes(port) && (port >= 1024 || String(port).includes('22'));
 
-export const sshPortIn = (text: string, column: Column, remark: Remark): number => {
+export const sshPortIn = (text: string, column: SheetColumn, remark: Remark): number => {
   const port = Number(/^(\d{1,5})([.,]0{1,2})?$/.exec(text)?.[1]);
   if (!(port >= 1 && port <= 65_535))
     throw wrongUsage(`"${text}" is not a port. If the column is not about SSH, add ${columnOption('ignore', column)}.`);

@@ -15,7 +15,7 @@ export interface Cell {
   readonly isContinued?: boolean;
 }
 
-export interface Row {
+export interface SheetRow {
   readonly line: number;
   readonly cells: readonly Cell[];
   readonly isHidden?: boolean;
@@ -24,11 +24,11 @@ export interface Row {
 }
 
 /** The cells of a text file or of a worksheet, before they have a meaning. */
-export interface Table {
+export interface SheetTable {
   /** What the user's editor counts. */
   readonly unit: 'line' | 'row';
   /** Without the empty ones. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly SheetRow[];
   readonly hiddenColumns?: ReadonlySet<number>;
   /** It has further columns, which were not read. */
   readonly isTooWide?: boolean;
@@ -42,10 +42,10 @@ export const clean = (text: string): string =>
     .replace(/[^\S\n]+/g, ' ')
     .trim();
 
-export const textsOf = ({ cells }: Row): string[] => cells.map(({ text }) => text);
+export const textsOf = ({ cells }: SheetRow): string[] => cells.map(({ text }) => text);
 
 const IP_ADDRESS = /\b\d{1,3}(\.\d{1,3}){3}\b|\b[\da-f]{4}(:[\da-f]{1,4}){0,6}::|\b([\da-f]{1,4}:){7}[\da-f]/i;
 
-export const hasIpAddress = ({ cells }: Row): boolean => cells.some(({ text }) => IP_ADDRESS.test(text));
+export const hasIpAddress = ({ cells }: SheetRow): boolean => cells.some(({ text }) => IP_ADDRESS.test(text));
 
-export const isFilled = ({ cells }: Row): boolean => cells.some(({ text }) => text !== '');
+export const isFilled = ({ cells }: SheetRow): boolean => cells.some(({ text }) => text !== '');

@@ -7,7 +7,7 @@ import { withoutDitto } from './ditto.ts';
 import { requireMeant, whyLeftOut } from './left-out.ts';
 import type { Sheet } from './read-sheet.ts';
 import { Remarks, type Remark } from './remarks.ts';
-import type { Row } from './table.ts';
+import type { SheetRow } from './table.ts';
 import { wantedInRow, type Defaults } from './wanted-in-row.ts';
 
 export interface Understood {
@@ -55,7 +55,7 @@ export const wantedClusters = (sheet: Sheet, defaults: Defaults): Understood => 
   const wanted: Wanted[] = [];
   const remarks = new Remarks(sheet.unit);
   const problems = new Remarks(sheet.unit);
-  let above: Row | undefined;
+  let above: SheetRow | undefined;
   for (const row of sheet.rows) {
     const remark: Remark = (text) => remarks.add(row.line, text);
     const reason = whyLeftOut(row, sheet);

@@ -1,10 +1,10 @@
 import { flawInName } from '../../kernel/one-line.ts';
 import { Stop, wrongUsage } from '../exit.ts';
 import { fingerprintsIn } from '../hosts/fingerprints.ts';
-import type { Login } from '../hosts/login.ts';
+import type { HostLogin } from '../hosts/login.ts';
 import { referenceIn } from '../onboarding/records.ts';
 import type { Wanted } from '../onboarding/survey.ts';
-import { columnOption, type Column } from './columns.ts';
+import { columnOption, type SheetColumn } from './columns.ts';
 import { isGarbled } from './encodings.ts';
 import type { Field } from './headings.ts';
 import { SPREADSHEET_ERROR } from './left-out.ts';
@@ -12,7 +12,7 @@ import { nodesIn } from './nodes.ts';
 import type { Sheet } from './read-sheet.ts';
 import type { Remark } from './remarks.ts';
 import { sshPortIn, sshUserIn } from './ssh-login.ts';
-import type { Cell, Row } from './table.ts';
+import type { Cell, SheetRow } from './table.ts';
 
 /** For what the sheet has no column for. */
 export interface Defaults {
@@ -28,7 +28,7 @@ export interface Defaults {
 
 /** The cell of a column that is imported. Its text is empty if it has no value. */
 interface Value {
-  readonly column: Column;
+  readonly column: SheetColumn;
   readonly text: string;
   readonly link?: string;
 }
@@ -43,7 +43,7 @@ const NAMES: readonly (Field | undefined)[] = ['customer', 'name', 'arbiter', 'c
 const ZERO = '0, as a formula gives for an empty cell';
 const MAX_CELL_LENGTH = 2_000;
 
-const textOf = (cell: Cell, column: Column, remark: Remark): string => {
+const textOf = (cell: Cell, column: SheetColumn, remark: Remark): string => {
   const { text, flaw, isStruck, perhapsStruckBy, isContinued, isZero } = cell;
   const { field, heading } = column;
   if (isContinued) return '';
@@ -96,7 +96,7 @@ const hostKeysIn = ({ text }: Value): string[] => {
 };
 
 /** @returns none for a customer whose nodes are to call in */
-const nodesOf = (addresses: readonly Value[], { invite }: Defaults, remark: Remark): Login[] => {
+const nodesOf = (addresses: readonly Value[], { invite }: Defaults, remark: Remark): HostLogin[] => {
   const isEmpty = ({ text, link }: Value): boolean =>
     link === undefined && (text === '' || (invite === true && NOT_REACHABLE.test(text)));
   const [first] = addresses;
@@ -113,7 +113,7 @@ const nodesOf = (addresses: readonly Value[], { invite }: Defaults, remark: Rema
   }
 };
 
-export const wantedInRow = ({ line, cells }: Row, sheet: Sheet, defaults: Defaults, remark: Remark): Wanted => {
+export const wantedInRow = ({ line, cells }: SheetRow, sheet: Sheet, defaults: Defaults, remark: Remark): Wanted => {
   const { unit, columns } = sheet;
   // In a workbook, that is only a note beside the table.
   if (unit === 'line' && cells.slice(columns.length).some(({ text }) => text !== ''))
@@ -127,7 +127,7 @@ export const wantedInRow = ({ line, cells }: Row, sheet: Sheet, defaults: Defaul
   const customer = customerOf(one('customer') ?? defaults.customer);
   const [port] = all('port');
   const sshPort = port?.text ? sshPortIn(port.text, port.column, remark) : 22;
-  const withLogin = ({ user = one('user'), ...node }: Login): Login => ({
+  const withLogin = ({ user = one('user'), ...node }: HostLogin): HostLogin => ({
     ...(user ? { user: sshUserIn(user, remark) } : {}),
     ...node,
     sshPort: node.sshPort === 22 ? sshPort : node.sshPort,

@@ -5,7 +5,7 @@ import type { Finding } from '../../../client/umpire.ts';
 import { unsaid } from '../../kernel/unsaid.ts';
 import { indented, oneLine, printable } from './text.ts';
 
-export type Format = 'text' | 'json' | 'csv' | 'names';
+export type OutputFormat = 'text' | 'json' | 'csv' | 'names';
 
 /** A table: for each heading, how to get its cell. */
 export type Columns<Row> = Readonly<Record<string, (row: Row) => string | number | null | undefined>>;
@@ -42,7 +42,7 @@ const coloured = (text: string, { isTTY }: NodeJS.WriteStream): string =>
 /** Results go to standard output; messages and questions go to standard error. */
 export class Terminal {
   constructor(
-    readonly format: Format,
+    readonly format: OutputFormat,
     private readonly withLinks: (text: string) => string,
   ) {}
 

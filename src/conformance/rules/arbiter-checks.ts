@@ -3,7 +3,7 @@ import { unlessConnected } from '../../kernel/guarded-commands.ts';
 import { BOOT_GUARD_CURRENT, RULES_COME_BACK } from './arbiter-files-checks.ts';
 import type { ArbiterProbe, QnetdProcess } from './arbiter-probe.ts';
 import { nodeInComment, type NamedKey } from './authorized-keys.ts';
-import { failed, met, metIf, unknown, type Check, type Verdict } from './check.ts';
+import { failed, met, metIf, unknown, type Check, type CheckVerdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';
 import { commands, quoted } from './fixes.ts';
 
@@ -32,7 +32,7 @@ const isOfCustomer =
 const withoutKey = ({ file, blob }: NamedKey): string =>
   `kept=$(grep -vF ${quoted(blob)} ${quoted(file)}) || [ "$?" -eq 1 ] && printf '%s\\n' "$kept" >${quoted(file)}`;
 
-const keysVerdict = (seen: ArbiterSeen): Verdict => {
+const keysVerdict = (seen: ArbiterSeen): CheckVerdict => {
   const read = seen.probe.keys;
   const found = seen.keys.filter(isOfCustomer(seen));
   const evidence = {
@@ -65,7 +65,7 @@ const endOf = ({ pid, unit }: QnetdProcess): string =>
     unit === null || !/^[A-Za-z0-9@_.:-]+$/.test(unit) ? `kill ${pid}` : `systemctl disable --now ${unit}`,
   );
 
-const othersVerdict = ({ name, probe: { qnetds, mainPids } }: ArbiterSeen): Verdict => {
+const othersVerdict = ({ name, probe: { qnetds, mainPids } }: ArbiterSeen): CheckVerdict => {
   if (qnetds === null || mainPids === null) return unknown({ why: 'the processes of the host could not be read' });
   const others = qnetds.filter(({ pid }) => !mainPids.has(pid));
   const remark = 'Check first which clusters it serves: corosync-qnetd-tool -l (with -p and its socket).';

@@ -1,6 +1,6 @@
 import type { Action } from '../../kernel/action.ts';
 import type { ArbiterProbe, InstalledFiles } from './arbiter-probe.ts';
-import { metIf, unknown, type Check, type Verdict } from './check.ts';
+import { metIf, unknown, type Check, type CheckVerdict } from './check.ts';
 import { byRunning } from './fixes.ts';
 
 interface Seen {
@@ -10,7 +10,7 @@ interface Seen {
 }
 
 /** The evidence is what `dueAfter` needs: other files may be those of an earlier version, but current ones must work. */
-const filesVerdict = (files: InstalledFiles | null, works: boolean, update: Action, problem: string): Verdict => {
+const filesVerdict = (files: InstalledFiles | null, works: boolean, update: Action, problem: string): CheckVerdict => {
   if (files === null) return unknown({ why: 'the files could not be read' });
   const { digest, isCurrent } = files;
   return metIf(isCurrent && works, byRunning(update, problem), { files: digest, mayBeOlder: !isCurrent });

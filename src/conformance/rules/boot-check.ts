@@ -1,6 +1,6 @@
 import { answer, type Sections } from '../../corosync/facts/sections.ts';
 import type { Action } from '../../kernel/action.ts';
-import { failed, met, unknown, type Check, type Verdict } from './check.ts';
+import { failed, met, unknown, type Check, type CheckVerdict } from './check.ts';
 
 const OBSTACLES = ['disabled', 'masked', 'missing', 'requirement-masked', 'condition-failed'] as const;
 export type BootObstacle = (typeof OBSTACLES)[number];
@@ -32,7 +32,7 @@ const adviceOn = (obstacle: BootObstacle, { unit, packageName, repair }: Daemon)
   })[obstacle];
 
 /** Whether a daemon that runs now would also run after a reboot. */
-const bootVerdict = (obstacles: readonly BootObstacle[] | null, daemon: Daemon): Verdict => {
+const bootVerdict = (obstacles: readonly BootObstacle[] | null, daemon: Daemon): CheckVerdict => {
   const { unit } = daemon;
   if (obstacles === null) return unknown({ unit, why: 'the state of the unit could not be read' });
   if (obstacles.length === 0) return met({ unit });

@@ -2,7 +2,7 @@ import type { CertificateOrigin } from '../../certificates/rules/origin.ts';
 import type { Validity } from '../../certificates/rules/validity.ts';
 import { lifeStage } from '../../certificates/rules/validity.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
-import { failed, met, metIf, unknown, type Verdict } from './check.ts';
+import { failed, met, metIf, unknown, type CheckVerdict } from './check.ts';
 import { removeCertificates, type Fix } from './fixes.ts';
 
 /** A certificate in an NSS database, compared with those that this service has issued. */
@@ -38,7 +38,7 @@ const line = ({ nickname, subject, sha256 }: InstalledCertificate): string =>
 const noneOf = (
   { host, path, certificates }: CertificateDatabase,
   isBad: (certificate: InstalledCertificate) => boolean,
-): Verdict => {
+): CheckVerdict => {
   if (certificates === null) return unknown({ database: path, ...NOT_READ });
   const bad = certificates.filter(isBad);
   const evidence = { database: path, certificates: certificates.length, found: bad.map(line) };
@@ -57,12 +57,13 @@ const noneOf = (
 const isForeign = ({ origin, belongs, isCa, trust }: InstalledCertificate): boolean =>
   origin === 'foreign' || (origin === 'ours' && !belongs && (isCa ? /[CTc]/.test(trust) : trust.includes('u')));
 
-export const noForeign = (database: CertificateDatabase): Verdict => noneOf(database, isForeign);
+export const noForeign = (database: CertificateDatabase): CheckVerdict => noneOf(database, isForeign);
 /** NSS trusts a certificate as a CA if it has the trust flags of one, even if it does not claim to be a CA. */
 const isTrustedCa = ({ isCa, trust }: InstalledCertificate): boolean => isCa || /[CTc]/.test(trust);
-export const noForeignCa = (database: CertificateDatabase): Verdict =>
+export const noForeignCa = (database: CertificateDatabase): CheckVerdict =>
   noneOf(database, (one) => isTrustedCa(one) && (one.origin === 'stock' || isForeign(one)));
-export const noStock = (database: CertificateDatabase): Verdict => noneOf(database, ({ origin }) => origin === 'stock');
+export const noStock = (database: CertificateDatabase): CheckVerdict =>
+  noneOf(database, ({ origin }) => origin === 'stock');
 
 /** The certificate that a daemon uses was issued by this service and is valid. */
 export const ownCertificate = (
@@ -70,7 +71,7 @@ export const ownCertificate = (
   nickname: string,
   fix: Fix,
   now: Instant,
-): Verdict => {
+): CheckVerdict => {
   if (certificates === null) return unknown({ database: path, ...NOT_READ });
   const shown = certificates.filter((one) => one.nickname === nickname);
   const good = (one: InstalledCertificate): boolean =>

@@ -9,26 +9,26 @@ export const CHECK_RESULTS = ['met', 'failed', 'unknown'] as const;
 export type CheckResult = (typeof CHECK_RESULTS)[number];
 
 /** The values on which a result is based: an argument list, a user id, a line. Never a secret. */
-export type Evidence = Readonly<Record<string, string | number | boolean | null | readonly string[]>>;
+export type CheckEvidence = Readonly<Record<string, string | number | boolean | null | readonly string[]>>;
 
-export type Verdict =
-  | { readonly result: 'met' | 'unknown'; readonly evidence: Evidence }
-  | { readonly result: 'failed'; readonly evidence: Evidence; readonly mend: string; readonly action?: Action };
+export type CheckVerdict =
+  | { readonly result: 'met' | 'unknown'; readonly evidence: CheckEvidence }
+  | { readonly result: 'failed'; readonly evidence: CheckEvidence; readonly mend: string; readonly action?: Action };
 
-export const met = (evidence: Evidence): Verdict => ({ result: 'met', evidence });
-export const unknown = (evidence: Evidence): Verdict => ({ result: 'unknown', evidence });
+export const met = (evidence: CheckEvidence): CheckVerdict => ({ result: 'met', evidence });
+export const unknown = (evidence: CheckEvidence): CheckVerdict => ({ result: 'unknown', evidence });
 /** For a host or daemon that could not be reached, which has an alert of its own. */
-export const unreached = ({ code, message }: Finding): Verdict => unknown({ finding: code, message });
-export const failed = (fix: Fix, evidence: Evidence): Verdict =>
+export const unreached = ({ code, message }: Finding): CheckVerdict => unknown({ finding: code, message });
+export const failed = (fix: Fix, evidence: CheckEvidence): CheckVerdict =>
   typeof fix === 'string' ? { result: 'failed', mend: fix, evidence } : { result: 'failed', ...fix, evidence };
-export const metIf = (holds: boolean, fix: Fix, evidence: Evidence): Verdict =>
+export const metIf = (holds: boolean, fix: Fix, evidence: CheckEvidence): CheckVerdict =>
   holds ? met(evidence) : failed(fix, evidence);
 
 /** A rule that hosts must meet. */
 export interface Check<Seen> {
   /** Its title is in the catalogue. */
   readonly code: CheckCode;
-  readonly check: (seen: Seen) => Verdict;
+  readonly check: (seen: Seen) => CheckVerdict;
 }
 
 /** The result of a check. */
@@ -38,7 +38,7 @@ export interface CheckedNow {
   readonly result: CheckResult;
   /** The host or the qnetd instance. */
   readonly subject: string;
-  readonly evidence: Evidence;
+  readonly evidence: CheckEvidence;
   /** How to fix it; null unless the check has failed. */
   readonly mend: string | null;
   /** If the fix is one command of Umpire. Missing in rows from older releases. */
@@ -71,7 +71,7 @@ const MAX_ITEMS = 20;
 const MAX_FIX_LENGTH = 40_000;
 
 /** The output of a host cannot be trusted, so this removes control characters and limits the length. */
-const bounded = (evidence: Evidence): Evidence =>
+const bounded = (evidence: CheckEvidence): CheckEvidence =>
   Object.fromEntries(
     Object.entries(evidence).map(([name, value]) => [
       name,
@@ -79,7 +79,7 @@ const bounded = (evidence: Evidence): Evidence =>
     ]),
   );
 
-const isList = (value: Evidence[string]): value is readonly string[] => Array.isArray(value);
+const isList = (value: CheckEvidence[string]): value is readonly string[] => Array.isArray(value);
 
 const limited = (items: readonly string[]): readonly string[] => {
   const more = items.length - MAX_ITEMS;

@@ -9,9 +9,9 @@ export interface Due {
 }
 
 /** What a result counts as. A check that is only due has not failed: nobody has done anything wrong. */
-export type Outcome = CheckResult | 'due';
+export type CheckOutcome = CheckResult | 'due';
 
-export const outcomeOf = ({ result, isDue }: Pick<CheckedNow, 'result'> & Due): Outcome =>
+export const outcomeOf = ({ result, isDue }: Pick<CheckedNow, 'result'> & Due): CheckOutcome =>
   result === 'failed' && isDue ? 'due' : result;
 
 /**

@@ -1,7 +1,7 @@
 import { STOCK_INSTANCE } from '../../corosync/qnetd/instance-place.ts';
 import { unlessDeviceIsNeeded, unlessQnetdIsNeeded } from '../../kernel/guarded-commands.ts';
 import { SECOND_MS } from '../../kernel/time.ts';
-import { failed, met, metIf, unknown, type Verdict } from './check.ts';
+import { failed, met, metIf, unknown, type CheckVerdict } from './check.ts';
 import { commands } from './fixes.ts';
 import { isAtLeast, MIN_VERSION, versionOf } from './versions.ts';
 
@@ -10,7 +10,7 @@ const RIGHT_MS = 2 * SECOND_MS;
 const WRONG_MS = 30 * SECOND_MS;
 
 /** @param marginMs how far the offset may be from the true one */
-export const clockVerdict = (host: string, offsetMs: number | null, marginMs: number): Verdict => {
+export const clockVerdict = (host: string, offsetMs: number | null, marginMs: number): CheckVerdict => {
   if (offsetMs === null) return unknown({ why: 'the time of the host could not be read' });
   const evidence = { offsetSeconds: Math.round(offsetMs / 100) / 10 };
   const [leastMs, mostMs] = [Math.abs(offsetMs) - marginMs, Math.abs(offsetMs) + marginMs];
@@ -28,7 +28,7 @@ export const clockVerdict = (host: string, offsetMs: number | null, marginMs: nu
 const unlessNeeded = (name: string, upgrade: string): string =>
   name === 'corosync-qnetd' ? unlessQnetdIsNeeded(STOCK_INSTANCE.socket, upgrade) : unlessDeviceIsNeeded(upgrade);
 
-export const versionVerdict = (host: string, name: string, installed: string | undefined): Verdict => {
+export const versionVerdict = (host: string, name: string, installed: string | undefined): CheckVerdict => {
   const version = installed === undefined ? null : versionOf(installed);
   if (installed === undefined || version === null)
     return unknown({ package: name, version: installed ?? null, why: 'dpkg does not know its version' });

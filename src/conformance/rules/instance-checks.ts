@@ -8,7 +8,7 @@ import { unauthorisedClients, type RegisteredCluster } from '../../votes/rules/i
 import type { Instant } from '../../kernel/time.ts';
 import { QNETD_STARTS_AT_BOOT } from './boot-check.ts';
 import { noForeign, noStock, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
-import { failed, met, metIf, unknown, unreached, type Check, type Evidence, type Verdict } from './check.ts';
+import { failed, met, metIf, unknown, unreached, type Check, type CheckEvidence, type CheckVerdict } from './check.ts';
 import type { InstanceProbe } from './instance-probe.ts';
 import { asPrepared, byRunning, commands } from './fixes.ts';
 import { fixedAddressesVerdict, type FirewallSeen } from './firewall-check.ts';
@@ -40,10 +40,10 @@ export interface InstanceSeen {
 const asPreparedOn = ({ arbiter, place }: InstanceSeen): string => asPrepared(arbiter, place);
 
 /** If qnetd does not run, the alert `arbiter_unreachable` already reports it. */
-const notRead = ({ facts: { status } }: InstanceSeen, evidence: Evidence): Verdict =>
+const notRead = ({ facts: { status } }: InstanceSeen, evidence: CheckEvidence): CheckVerdict =>
   status.kind === 'down' ? unreached(status.finding) : unknown(evidence);
 
-const tlsVerdict = (seen: InstanceSeen): Verdict => {
+const tlsVerdict = (seen: InstanceSeen): CheckVerdict => {
   const { facts } = seen;
   const options = facts.words && qnetdOptions(facts.words);
   const reported = facts.status.kind === 'known' ? facts.status.value.tls : null;
@@ -52,7 +52,7 @@ const tlsVerdict = (seen: InstanceSeen): Verdict => {
   return metIf(options.tls === 'req' && (reported === null || reported === 'required'), asPreparedOn(seen), evidence);
 };
 
-const clientCertificateVerdict = (seen: InstanceSeen): Verdict => {
+const clientCertificateVerdict = (seen: InstanceSeen): CheckVerdict => {
   const { facts } = seen;
   const options = facts.words && qnetdOptions(facts.words);
   const reported = facts.status.kind === 'known' ? facts.status.value.clientCertificateRequired : null;
@@ -64,7 +64,7 @@ const clientCertificateVerdict = (seen: InstanceSeen): Verdict => {
     : met(evidence);
 };
 
-const privilegeVerdict = (seen: InstanceSeen): Verdict => {
+const privilegeVerdict = (seen: InstanceSeen): CheckVerdict => {
   const { pid, userIds, capabilities } = seen.facts;
   const evidence = { pid, userIds: userIds?.join(' ') ?? null, effectiveCapabilities: capabilities };
   if (userIds === null || capabilities === null)
@@ -73,7 +73,7 @@ const privilegeVerdict = (seen: InstanceSeen): Verdict => {
 };
 
 /** Older versions of NSS do not need the variable, and ignore it. */
-const trustVerdict = (seen: InstanceSeen): Verdict => {
+const trustVerdict = (seen: InstanceSeen): CheckVerdict => {
   const { pid, isPkixDisabled, packages } = seen.facts;
   const installed = packages.get('libnss3');
   const nss = installed === undefined ? null : versionOf(installed);
@@ -85,7 +85,7 @@ const trustVerdict = (seen: InstanceSeen): Verdict => {
   return failed(byRunning(seen.rotation), evidence);
 };
 
-const verifiedVerdict = (seen: InstanceSeen): Verdict => {
+const verifiedVerdict = (seen: InstanceSeen): CheckVerdict => {
   const { clusters } = seen.facts;
   if (clusters.kind !== 'known') return unreached(clusters.finding);
   const clients = clusters.value.flatMap(({ name, clients: all }) => all.map((client) => ({ name, ...client })));
@@ -104,7 +104,7 @@ const unexpected = ({ facts, clusters }: InstanceSeen): readonly Finding[] =>
       )
     : [];
 
-const knownVerdict = (seen: InstanceSeen): Verdict => {
+const knownVerdict = (seen: InstanceSeen): CheckVerdict => {
   const { clusters } = seen.facts;
   if (clusters.kind !== 'known') return unreached(clusters.finding);
   const found = unexpected(seen);
@@ -125,7 +125,7 @@ const elsewhere = ({ facts, guard }: InstanceSeen): readonly string[] => {
 };
 
 /** If all clients are legitimate, an unknown address is that of an address translation and must be admitted. */
-const reachVerdict = (seen: InstanceSeen): Verdict => {
+const reachVerdict = (seen: InstanceSeen): CheckVerdict => {
   const { guard } = seen;
   const unnamed = elsewhere(seen);
   return unexpected(seen).length > 0
@@ -136,7 +136,7 @@ const reachVerdict = (seen: InstanceSeen): Verdict => {
 /** The warning comes while there is still time to set up another qnetd. */
 const NEARLY_FULL = 0.8;
 
-const roomVerdict = (seen: InstanceSeen): Verdict => {
+const roomVerdict = (seen: InstanceSeen): CheckVerdict => {
   const { status, openFiles } = seen.facts;
   if (status.kind !== 'known') return notRead(seen, { why: 'the status of qnetd could not be read' });
   const clients = status.value.connectedClients;
@@ -148,7 +148,7 @@ const roomVerdict = (seen: InstanceSeen): Verdict => {
 const MAX_RESTARTS = 2;
 const CALM_AFTER_S = 24 * 60 * 60;
 
-const steadyVerdict = (seen: InstanceSeen): Verdict => {
+const steadyVerdict = (seen: InstanceSeen): CheckVerdict => {
   const { restarts, ageS } = seen.facts;
   const { unit } = seen.place;
   if (restarts === null) return notRead(seen, { why: 'systemd did not say how often it has restarted qnetd' });

@@ -1,6 +1,6 @@
 import { HOUR_MS, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import { isUnreached, type CheckedNow, type CheckResult } from './check.ts';
-import { dueAfter, outcomeOf, type Due, type Outcome } from './due.ts';
+import { dueAfter, outcomeOf, type Due, type CheckOutcome } from './due.ts';
 
 /** A check result with its history. */
 export interface KeptCheck extends CheckedNow, Due {
@@ -29,8 +29,8 @@ export const conformanceState = (checks: readonly Pick<KeptCheck, 'result' | 'is
 export interface CheckChange {
   readonly code: string;
   readonly subject: string;
-  readonly from: Outcome | null;
-  readonly to: Outcome;
+  readonly from: CheckOutcome | null;
+  readonly to: CheckOutcome;
 }
 
 const keyOf = ({ code, subject }: Pick<CheckedNow, 'code' | 'subject'>): string => `${code}\n${subject}`;

@@ -8,7 +8,7 @@ export interface Question {
 }
 
 /** The table of a rule, in which its named sets are looked up. */
-export interface Place {
+export interface RuleTable {
   readonly ruleset: Ruleset;
   readonly family: string;
   readonly table: string;
@@ -26,7 +26,7 @@ export type Holds = 'always' | 'never' | 'unclear' | Sources;
 const always = (holds: boolean): Holds => (holds ? 'always' : 'never');
 
 /** The values on the right side of a condition, including those of sets; null if they are not plain values. */
-const valuesOf = (right: unknown, { ruleset, family, table }: Place): readonly unknown[] | null => {
+const valuesOf = (right: unknown, { ruleset, family, table }: RuleTable): readonly unknown[] | null => {
   if (typeof right === 'string' && right.startsWith('@'))
     return ruleset.sets.get(placeIn(family, table, right.slice(1))) ?? null;
   if (isRow(right) && Array.isArray(right['set'])) return right['set'] as unknown[];
@@ -58,7 +58,7 @@ const sourceRange = (given: unknown, family: 4 | 6): readonly [bigint, bigint] |
   return first?.family === family && last?.family === family ? [first.value, last.value] : null;
 };
 
-const ofSources = (right: unknown, negated: boolean, family: 4 | 6, place: Place): Holds => {
+const ofSources = (right: unknown, negated: boolean, family: 4 | 6, place: RuleTable): Holds => {
   const ranges = valuesOf(right, place)?.map((value) => sourceRange(value, family)) ?? [null];
   return ranges.every((range) => range !== null) ? { ranges, negated } : 'unclear';
 };
@@ -69,13 +69,13 @@ const coversPort = (given: unknown, port: number): boolean | null => {
   return typeof from === 'number' && typeof to === 'number' ? from <= port && port <= to : null;
 };
 
-const ofPort = (right: unknown, negated: boolean, port: number, place: Place): Holds => {
+const ofPort = (right: unknown, negated: boolean, port: number, place: RuleTable): Holds => {
   const covers = valuesOf(right, place)?.map((value) => coversPort(value, port)) ?? [null];
   if (covers.includes(true)) return always(!negated);
   return covers.includes(null) ? 'unclear' : always(negated);
 };
 
-const ofWords = (right: unknown, negated: boolean, wanted: readonly (string | number)[], place: Place): Holds => {
+const ofWords = (right: unknown, negated: boolean, wanted: readonly (string | number)[], place: RuleTable): Holds => {
   const values = valuesOf(right, place)?.map(bare);
   if (!values?.every((value) => typeof value === 'string' || typeof value === 'number')) return 'unclear';
   return always(values.some((value) => wanted.includes(value)) !== negated);
@@ -98,7 +98,7 @@ const ofPayload = (left: Readonly<Record<string, unknown>>, right: unknown, nega
 
 interface Asked {
   readonly question: Question;
-  readonly place: Place;
+  readonly place: RuleTable;
 }
 
 const ofMeta = (key: unknown, right: unknown, negated: boolean, { question, place }: Asked): Holds => {

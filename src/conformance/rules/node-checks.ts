@@ -10,7 +10,7 @@ import { sbdTimeouts } from '../../corosync/sbd/outlasts-device.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { DEVICE_STARTS_AT_BOOT } from './boot-check.ts';
 import { noForeignCa, ownCertificate, type CertificateDatabase } from './certificate-checks.ts';
-import { failed, met, metIf, unknown, unreached, type Check, type Verdict } from './check.ts';
+import { failed, met, metIf, unknown, unreached, type Check, type CheckVerdict } from './check.ts';
 import { clockVerdict, versionVerdict } from './host-checks.ts';
 import { byRunning, commands } from './fixes.ts';
 import type { InstanceProbe } from './instance-probe.ts';
@@ -42,20 +42,20 @@ const NO_CONFIG = { why: 'corosync.conf could not be read' };
 const NOT_RUNNING = { why: 'the running configuration of corosync could not be read' };
 const RELOAD = 'If corosync.conf is right, reload it with corosync-cfgtool -R.';
 
-const tlsInFile = ({ probe: { config }, repair }: NodeSeen): Verdict => {
+const tlsInFile = ({ probe: { config }, repair }: NodeSeen): CheckVerdict => {
   if (config === null) return unknown(NO_CONFIG);
   const tls = config.quorum.device?.net?.tls ?? null;
   return metIf(tls === 'required', byRunning(repair, 'quorum.device.net.tls must be required.'), { tls });
 };
 
-const tlsRunning = ({ probe: { running }, repair }: NodeSeen): Verdict => {
+const tlsRunning = ({ probe: { running }, repair }: NodeSeen): CheckVerdict => {
   if (running === null) return unknown(NOT_RUNNING);
   const tls = running.get('quorum.device.net.tls') ?? null;
   const fix = `The running corosync does not have quorum.device.net.tls set to required. ${RELOAD}`;
   return metIf(tls === 'required', byRunning(repair, fix), { tls });
 };
 
-const pointsAtInstance = ({ probe: { config, running, hasStoredSide }, instance, repair }: NodeSeen): Verdict => {
+const pointsAtInstance = ({ probe: { config, running, hasStoredSide }, instance, repair }: NodeSeen): CheckVerdict => {
   if (hasStoredSide)
     return failed(byRunning(repair, 'A hand-over was not finished, so the device ignores corosync.conf.'), {
       hasStoredSide,
@@ -78,7 +78,7 @@ const pointsAtInstance = ({ probe: { config, running, hasStoredSide }, instance,
   );
 };
 
-const isAsCounted = ({ probe: { config }, repair }: NodeSeen): Verdict => {
+const isAsCounted = ({ probe: { config }, repair }: NodeSeen): CheckVerdict => {
   if (config === null) return unknown(NO_CONFIG);
   const nodes = config.nodes.length;
   if (nodes === 0) return unknown({ why: 'corosync.conf lists no node' });
@@ -98,7 +98,7 @@ const isAsCounted = ({ probe: { config }, repair }: NodeSeen): Verdict => {
   );
 };
 
-const keyIsPrivate = ({ address, database, probe: { keyMode } }: NodeSeen): Verdict =>
+const keyIsPrivate = ({ address, database, probe: { keyMode } }: NodeSeen): CheckVerdict =>
   keyMode === null
     ? unknown({ why: 'the mode of key4.db could not be read' })
     : metIf(
@@ -111,7 +111,7 @@ const keyIsPrivate = ({ address, database, probe: { keyMode } }: NodeSeen): Verd
         { file: `${database.path}/key4.db`, mode: keyMode },
       );
 
-const isNotTheArbiter = ({ address, isRouted, probe, arbiter, instance }: NodeSeen): Verdict => {
+const isNotTheArbiter = ({ address, isRouted, probe, arbiter, instance }: NodeSeen): CheckVerdict => {
   if ('unreachable' in arbiter) return unreached(arbiter.unreachable);
   const guest = arbiterAmong(probe.guests ?? [], arbiter.hardwareIds);
   if (guest !== null) return failed(describeGuestArbiter(guest), { guest });
@@ -130,7 +130,7 @@ const isNotTheArbiter = ({ address, isRouted, probe, arbiter, instance }: NodeSe
   );
 };
 
-const sbdOutlasts = ({ address, probe: { config, sbd } }: NodeSeen): Verdict => {
+const sbdOutlasts = ({ address, probe: { config, sbd } }: NodeSeen): CheckVerdict => {
   if (sbd === null) return met({ sbd: 'does not depend on the device' });
   if (config === null) return unknown(NO_CONFIG);
   const { watchdog, sync, outlasts, setting } = sbdTimeouts(sbd, config.quorum.device);

@@ -1,5 +1,5 @@
 import type { Action } from '../../kernel/action.ts';
-import { failed, met, unknown, type Evidence, type Verdict } from './check.ts';
+import { failed, met, unknown, type CheckEvidence, type CheckVerdict } from './check.ts';
 import { everyAddress, contains, listed, union, without, type AddressRanges } from '../../kernel/address-ranges.ts';
 import { addressText, ipAddress, type IpAddress } from '../../kernel/ip-address.ts';
 import { ipRange } from '../../kernel/ip-range.ts';
@@ -42,7 +42,7 @@ export const ofFamily = (texts: readonly string[], family: 4 | 6): AddressRanges
   union(texts.map(ipRange).flatMap((range) => (range?.family === family ? [[range.first, range.last] as const] : [])));
 
 /** Rules that were not understood can only block more addresses. Addresses that the other rules block are therefore certainly blocked. */
-export const portVerdict = (guarded: GuardedPort): Verdict => {
+export const portVerdict = (guarded: GuardedPort): CheckVerdict => {
   const { port, ruleset, nodes, others, oldTables } = guarded;
   const expected = [...nodes].toSorted();
   const names = nodes.filter((node) => ipAddress(node) === null);
@@ -65,7 +65,7 @@ export const portVerdict = (guarded: GuardedPort): Verdict => {
       !admitted.some(({ family, addresses }) => family === address.family && contains(addresses, address.value)),
   );
   const open = admitted.filter(({ strangers }) => strangers.length > 0);
-  const evidence: Evidence = {
+  const evidence: CheckEvidence = {
     port,
     expected,
     admits: open.map(

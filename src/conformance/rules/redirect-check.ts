@@ -1,7 +1,7 @@
 import type { Redirect } from '../../inventory/arbiters/rules/redirect.ts';
 import type { Action } from '../../kernel/action.ts';
 import { union, without, type AddressRanges } from '../../kernel/address-ranges.ts';
-import { metIf, unknown, type Verdict } from './check.ts';
+import { metIf, unknown, type CheckVerdict } from './check.ts';
 import { byRunning } from './fixes.ts';
 import { conditionHolds, type Question } from './nft-condition.ts';
 import { isRow, placeIn, type Ruleset } from './nft-ruleset.ts';
@@ -28,7 +28,7 @@ const redirected = (ruleset: Ruleset, question: Question, to: number): AddressRa
   return union(sources);
 };
 
-export const redirectVerdict = ({ port, sources, to, repair }: RedirectSeen, ruleset: Ruleset | null): Verdict => {
+export const redirectVerdict = ({ port, sources, to, repair }: RedirectSeen, ruleset: Ruleset | null): CheckVerdict => {
   if (ruleset === null) return unknown({ port, why: 'the nft rules could not be read' });
   const pairs = FAMILIES.map((family) => ({
     recorded: ofFamily(sources, family),

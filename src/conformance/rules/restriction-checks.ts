@@ -3,7 +3,7 @@ import { outdatedParts, type Restriction } from '../../inventory/permits/rules/r
 import { onHosts, type Action } from '../../kernel/action.ts';
 import { SIGN_SCRIPTS } from '../../kernel/findings/actions.ts';
 import type { Instant } from '../../kernel/time.ts';
-import { failed, met, metIf, unknown, type Check, type Verdict } from './check.ts';
+import { failed, met, metIf, unknown, type Check, type CheckVerdict } from './check.ts';
 import { byRunning, quoted, type Fix } from './fixes.ts';
 
 /** What is known about a restricted node without reading it. */
@@ -27,7 +27,7 @@ export interface RestrictionSeen extends RestrictionOnRecord {
   readonly heldKeys: readonly { readonly fingerprint: string }[];
 }
 
-const opensNoShell = ({ facts: { lines }, ownKeys, heldKeys, repair }: RestrictionSeen): Verdict => {
+const opensNoShell = ({ facts: { lines }, ownKeys, heldKeys, repair }: RestrictionSeen): CheckVerdict => {
   if (lines === null) return unknown({ why: 'a file of authorized keys could not be read' });
   const ungated = linesWith(lines, heldKeys).filter(({ state }) => state !== 'gated');
   const evidence = { ungated: ungated.map(({ fingerprint, file }) => `${fingerprint} in ${file}`) };
@@ -74,7 +74,7 @@ export const REFUSED_CHECK: Check<RestrictionOnRecord> = {
 };
 
 /** A gate or signers that the service would now replace are not a fault, as long as they are what it has installed. */
-const gateAsRecorded = (seen: RestrictionSeen): Verdict => {
+const gateAsRecorded = (seen: RestrictionSeen): CheckVerdict => {
   const { facts, recorded, installation, repair } = seen;
   const { gate, identity, signers, permitIssuedAt = 0 } = facts;
   const isOurs = identity?.installation === installation && identity.customer === recorded.customer;
@@ -89,7 +89,7 @@ const gateAsRecorded = (seen: RestrictionSeen): Verdict => {
   return failed(fixOfPermit(seen, ignored), { differing: ['permit'], signers });
 };
 
-const sshdRespectsGate = ({ facts: { unsafeSettings: settings } }: RestrictionSeen): Verdict =>
+const sshdRespectsGate = ({ facts: { unsafeSettings: settings } }: RestrictionSeen): CheckVerdict =>
   settings === null
     ? unknown({ why: 'the settings of sshd could not be read' })
     : metIf(settings.length === 0, `Remove from the configuration of sshd, and reload it: ${settings.join(', ')}.`, {

@@ -1,7 +1,7 @@
 import { needsNameServer, type SupportState } from '../../corosync/facts/support-state.ts';
 import type { Action } from '../../kernel/action.ts';
 import { isDnsName } from '../../kernel/names.ts';
-import { met, metIf, unknown, type Check, type Evidence, type Verdict } from './check.ts';
+import { met, metIf, unknown, type Check, type CheckEvidence, type CheckVerdict } from './check.ts';
 import { byRunning } from './fixes.ts';
 import type { NodeProbe } from './node-probe.ts';
 
@@ -19,20 +19,20 @@ const UNREAD = { why: 'the state of the support files could not be read' };
 const RELEASED_DIGESTS: readonly string[] = ['d241e9178001874f3b52100708128e042c359601ca9b33cd0db562a7810f2efe'];
 
 /** What `dueAfter` needs. @param mayBeOlder whether an earlier version of Umpire may have left the node like this */
-const filesOf = ({ digest }: SupportState, mayBeOlder = digest === null): Evidence => ({
+const filesOf = ({ digest }: SupportState, mayBeOlder = digest === null): CheckEvidence => ({
   files: digest ?? 'none',
   mayBeOlder,
   isReleased: digest === null || RELEASED_DIGESTS.includes(digest),
 });
 
-const deviceRestarts = ({ probe: { support }, repair }: Seen): Verdict => {
+const deviceRestarts = ({ probe: { support }, repair }: Seen): CheckVerdict => {
   if (support === null) return unknown(UNREAD);
   const { isSupervised } = support;
   const problem = 'umpire-supervisor does not run, so an upgrade of corosync-qdevice would leave the device stopped.';
   return metIf(isSupervised, byRunning(repair, problem), { isSupervised, ...filesOf(support) });
 };
 
-const voteWithoutDns = ({ probe: { support, running }, repair }: Seen): Verdict => {
+const voteWithoutDns = ({ probe: { support, running }, repair }: Seen): CheckVerdict => {
   const host = running?.get('quorum.device.net.host');
   if (host === undefined) return unknown({ why: 'the address that the device dials could not be read' });
   if (!isDnsName(host)) return met({ host });
@@ -42,7 +42,7 @@ const voteWithoutDns = ({ probe: { support, running }, repair }: Seen): Verdict 
   return metIf(!needsNameServer(support, host), byRunning(repair, problem), evidence);
 };
 
-const canRunAlone = ({ probe: { support }, repair }: Seen): Verdict => {
+const canRunAlone = ({ probe: { support }, repair }: Seen): CheckVerdict => {
   if (support === null) return unknown(UNREAD);
   const problem = 'umpire-alone is missing, and "pvecm expected 1" gives no quorum to a node with a device.';
   return metIf(support.canRunAlone, byRunning(repair, problem), {
@@ -51,7 +51,7 @@ const canRunAlone = ({ probe: { support }, repair }: Seen): Verdict => {
   });
 };
 
-const filesAreCurrent = ({ probe: { support }, supportDigest, repair }: Seen): Verdict => {
+const filesAreCurrent = ({ probe: { support }, supportDigest, repair }: Seen): CheckVerdict => {
   if (support === null) return unknown(UNREAD);
   const isCurrent = support.digest === supportDigest;
   const problem = 'The support files are missing, were changed, or are those of another version of Umpire.';

@@ -2,14 +2,14 @@ import type { TestKind, TestResult } from '../../failover/rules/test-result.ts';
 import type { Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { iso, type Instant } from '../../kernel/time.ts';
-import { metIf, type Check, type Verdict } from './check.ts';
+import { metIf, type Check, type CheckVerdict } from './check.ts';
 
 interface TestSeen extends TestResult {
   /** Runs the test again. */
   readonly repeat: Action;
 }
 
-const verdictOf = ({ at, jobId, finding, repeat }: TestSeen): Verdict =>
+const verdictOf = ({ at, jobId, finding, repeat }: TestSeen): CheckVerdict =>
   metIf(
     finding === null,
     { mend: finding?.message ?? '', action: repeat },

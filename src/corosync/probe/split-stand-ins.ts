@@ -10,7 +10,7 @@ import {
   membershipMessage,
   nextAnswer,
   voteReceipt,
-  type Answer,
+  type VotingAnswer,
   type Ring,
 } from '../qnetd/voting.ts';
 import { greet, talkTo, type ProbeTarget } from './qnetd-probe.ts';
@@ -55,7 +55,7 @@ export const splitStandIns = (target: ProbeTarget, cluster: StandInCluster): Pro
 class Rebuffed extends Error {}
 
 class StandIn {
-  private readonly answers: AsyncGenerator<Answer, never>;
+  private readonly answers: AsyncGenerator<VotingAnswer, never>;
   /** The greeting has used the first two. */
   private sequenceNumber = 2;
 
@@ -92,7 +92,7 @@ class StandIn {
     await this.hear();
   }
 
-  private async hear(): Promise<Answer> {
+  private async hear(): Promise<VotingAnswer> {
     const { value: answer } = await this.answers.next();
     if (answer.kind === 'error') throw new Rebuffed(`refused a device with error ${answer.errorCode}`);
     if (answer.kind === 'unreadable') throw new Rebuffed('sent something that a device cannot read');
@@ -116,7 +116,7 @@ const secure = async (socket: Duplex, { certificate, privateKey, trustedCas }: S
   throw new Rebuffed(`shows a certificate that is not valid (${String(secured.authorizationError)})`);
 };
 
-async function* answersOn(socket: TLSSocket): AsyncGenerator<Answer, never> {
+async function* answersOn(socket: TLSSocket): AsyncGenerator<VotingAnswer, never> {
   let received = Buffer.alloc(0);
   for await (const chunk of socket as AsyncIterable<Buffer>) {
     received = Buffer.concat([received, chunk]);

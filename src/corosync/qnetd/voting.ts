@@ -26,7 +26,7 @@ export interface Ring {
   readonly nodeIds: readonly number[];
 }
 
-export type Answer =
+export type VotingAnswer =
   | { readonly kind: 'accepted' }
   | { readonly kind: 'vote'; readonly isGiven: boolean; readonly ringNumber: number; readonly sequenceNumber: number }
   | { readonly kind: 'error'; readonly errorCode: number }
@@ -70,7 +70,7 @@ export const membershipMessage = (sequenceNumber: number, ring: Ring): Uint8Arra
 export const voteReceipt = (sequenceNumber: number): Uint8Array => message(MessageType.voteInfoReply, sequenceNumber);
 
 /** The first answer in these bytes and its length; null while it is incomplete. */
-export const nextAnswer = (received: Uint8Array): { readonly answer: Answer; readonly length: number } | null => {
+export const nextAnswer = (received: Uint8Array): { readonly answer: VotingAnswer; readonly length: number } | null => {
   if (received.length < MESSAGE_HEADER_BYTES) return null;
   const view = viewOf(received);
   const length = MESSAGE_HEADER_BYTES + view.getUint32(2);
@@ -80,9 +80,9 @@ export const nextAnswer = (received: Uint8Array): { readonly answer: Answer; rea
   return { answer: options ? answerOf(view.getUint16(0), options) : UNREADABLE, length };
 };
 
-const UNREADABLE: Answer = { kind: 'unreadable' };
+const UNREADABLE: VotingAnswer = { kind: 'unreadable' };
 
-const answerOf = (type: number, options: Options): Answer => {
+const answerOf = (type: number, options: Options): VotingAnswer => {
   const errorCode = numberIn(options, OptionType.errorCode, 2);
   if (errorCode) return { kind: 'error', errorCode };
   if (type === MessageType.initReply || type === MessageType.nodeListReply) return { kind: 'accepted' };

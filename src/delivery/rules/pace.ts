@@ -14,7 +14,7 @@ export interface Limit {
 }
 
 /** How much of its limit a receiver has left. */
-export interface Pace {
+export interface ReceiverPace {
   /** When its rate allows the next message. The further that is in the past, the more may go at once. */
   readonly nextAt: Instant;
   /** Until when it has asked for a pause. */
@@ -23,7 +23,7 @@ export interface Pace {
   readonly pauses: number;
 }
 
-export const UNUSED_PACE: Pace = { nextAt: instant(0), pausedUntil: instant(0), pauses: 0 };
+export const UNUSED_PACE: ReceiverPace = { nextAt: instant(0), pausedUntil: instant(0), pauses: 0 };
 
 /** Receivers can ask for a longer pause, but notices must still arrive in useful time. */
 const LONGEST_PAUSE_MS = 6 * HOUR_MS;
@@ -35,18 +35,23 @@ const MOST_SHORT_PAUSES = 10;
 const ONE_BY_ONE_MS = MINUTE_MS;
 
 /** Unused time counts only up to a full burst. */
-const firstSlot = ({ nextAt }: Pace, { burst, everyMs }: Rate, now: Instant): Instant =>
+const firstSlot = ({ nextAt }: ReceiverPace, { burst, everyMs }: Rate, now: Instant): Instant =>
   instant(Math.max(nextAt, now - (burst - 1) * everyMs));
 
 /** How many attempts may begin now. @param underWay the attempts that have begun and not ended, in all processes */
-export const allowedAttempts = (pace: Pace, { rate, connections }: Limit, underWay: number, now: Instant): number => {
+export const allowedAttempts = (
+  pace: ReceiverPace,
+  { rate, connections }: Limit,
+  underWay: number,
+  now: Instant,
+): number => {
   if (now < pace.pausedUntil) return 0;
   const atOnce = now < pace.pausedUntil + ONE_BY_ONE_MS ? 1 : (connections ?? Infinity);
   const byRate = rate ? Math.floor((now - firstSlot(pace, rate, now)) / rate.everyMs) + 1 : Infinity;
   return Math.max(0, Math.min(atOnce - underWay, byRate));
 };
 
-export const afterAttempts = (pace: Pace, { rate }: Limit, attempts: number, now: Instant): Pace =>
+export const afterAttempts = (pace: ReceiverPace, { rate }: Limit, attempts: number, now: Instant): ReceiverPace =>
   rate ? { ...pace, nextAt: plus(firstSlot(pace, rate, now), attempts * rate.everyMs) } : pace;
 
 const pauseMs = (askedMs: number | null, earlierPauses: number): number => {
@@ -57,7 +62,7 @@ const pauseMs = (askedMs: number | null, earlierPauses: number): number => {
 };
 
 /** @param askedMs from `Retry-After`; null if the receiver has only said that it is busy */
-export const afterPauseRequest = (pace: Pace, askedMs: number | null, now: Instant): Pace => {
+export const afterPauseRequest = (pace: ReceiverPace, askedMs: number | null, now: Instant): ReceiverPace => {
   // Attempts that were under way together are refused together, which is one pause.
   const pauses = now < pace.pausedUntil ? Math.max(pace.pauses, 1) : pace.pauses + 1;
   const pausedUntil = instant(Math.max(pace.pausedUntil, now + pauseMs(askedMs, pauses - 1)));
@@ -65,5 +70,5 @@ export const afterPauseRequest = (pace: Pace, askedMs: number | null, now: Insta
 };
 
 /** When a delivery that is due at this time can be attempted at the earliest. */
-export const earliestAttempt = ({ nextAt, pausedUntil }: Pace, dueAt: Instant): Instant =>
+export const earliestAttempt = ({ nextAt, pausedUntil }: ReceiverPace, dueAt: Instant): Instant =>
   instant(Math.max(dueAt, nextAt, pausedUntil));

@@ -8,13 +8,13 @@ import { MailRecipient } from '../mail-recipient.entity.ts';
 import { isFor, type Listener } from '../rules/notice.ts';
 import { Webhook } from '../webhook.entity.ts';
 import { allRefuse, type ExpectedReceiver } from './rules/refusal.ts';
-import { silenceOf, wouldHear, type Receiver, type Silence } from './rules/silence.ts';
+import { silenceOf, wouldHear, type WatchedReceiver, type Silence } from './rules/silence.ts';
 import { SilenceStore, type Failures, type Selection } from './silence.store.ts';
 
 /** Any of these tells of a lost vote. */
 const OPENING_EVENTS = CHOSEN_EVENTS.filter((event) => event.endsWith('.opened'));
 
-type FoundReceiver = Receiver & ExpectedReceiver & Target;
+type FoundReceiver = WatchedReceiver & ExpectedReceiver & Target;
 
 export interface NotificationsState {
   readonly hasMailServer: boolean;
@@ -81,7 +81,11 @@ export class FindSilence {
   }
 }
 
-const receiverOf = (listener: Listener & Failures, name: string, obstacle: Receiver['problem']): Receiver => {
+const receiverOf = (
+  listener: Listener & Failures,
+  name: string,
+  obstacle: WatchedReceiver['problem'],
+): WatchedReceiver => {
   const { customerId, isFailing } = listener;
   const isSubscribed = OPENING_EVENTS.some((event) => isFor({ event, customerId }, listener));
   return { name, customerId, isSubscribed, problem: obstacle ?? (isFailing ? 'failing' : null) };

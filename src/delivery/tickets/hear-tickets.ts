@@ -5,7 +5,7 @@ import { EVERYTHING } from '../../kernel/scope.ts';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
-import { knowsSecret, type Proof } from '../../platform/webhook/sign.ts';
+import { knowsSecret, type SecretProof } from '../../platform/webhook/sign.ts';
 import type { Alert } from '../../alerts/alert.entity.ts';
 import { EnqueueNotice } from '../enqueue-notice.ts';
 import { isFor } from '../rules/notice.ts';
@@ -15,7 +15,7 @@ import type { Webhook } from '../webhook.entity.ts';
 import { wasSentTo, type Incident } from '../../incidents/incident.entity.ts';
 import { SendIncidentNotice } from '../../incidents/send-incident-notice.ts';
 import { SendAlertNotice } from '../../alerts/send-alert-notice.ts';
-import { KeepTickets, type Problem } from './keep-tickets.ts';
+import { KeepTickets, type TicketSubject } from './keep-tickets.ts';
 import { ticketNewsIn } from './rules/ticket.ts';
 import { TicketsStore } from './tickets.store.ts';
 
@@ -35,7 +35,7 @@ export class HearTickets {
   ) {}
 
   /** Ignores tickets that are not Umpire's, because ticket systems report all of theirs. @throws Refusal */
-  async run(webhookId: string, proof: Proof, body: { readonly dedupKey?: string | undefined }): Promise<void> {
+  async run(webhookId: string, proof: SecretProof, body: { readonly dedupKey?: string | undefined }): Promise<void> {
     const webhook = await this.webhooks.find(this.database.read, EVERYTHING, webhookId);
     const secrets = webhook?.state === 'active' ? this.secrets.signing(webhook) : null;
     if (!webhook || !secrets?.ok || !secrets.value.some((secret) => knowsSecret(proof, secret)))
@@ -57,7 +57,7 @@ export class HearTickets {
   /** Closing a ticket does not end the problem. To keep it closed, mute the incident. */
   private async reminderOf(
     tx: Transaction,
-    { alert, incident }: Problem,
+    { alert, incident }: TicketSubject,
     webhook: Webhook,
     now: Instant,
   ): Promise<Notice | null> {

@@ -17,7 +17,7 @@ import { withNews, type TicketNews } from './rules/ticket.ts';
 import { TicketsStore } from './tickets.store.ts';
 
 /** What has one key. An alert that is an incident by itself shares its key with it. */
-export interface Problem {
+export interface TicketSubject {
   readonly alert: Alert | null;
   readonly incident: Incident | null;
 }
@@ -35,7 +35,7 @@ export class KeepTickets {
   ) {}
 
   /** @returns the problem if this has closed its ticket; null otherwise, and if the webhook may not see the problem */
-  async run(tx: Transaction, webhook: Webhook, dedupKey: string, news: TicketNews): Promise<Problem | null> {
+  async run(tx: Transaction, webhook: Webhook, dedupKey: string, news: TicketNews): Promise<TicketSubject | null> {
     const scope = webhook.customerId === null ? EVERYTHING : onlyCustomer(webhook.customerId);
     const alert = await this.alerts.latest(tx, scope, dedupKey);
     const incident = await this.incidents.latest(tx, scope, dedupKey);

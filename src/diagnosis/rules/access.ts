@@ -2,7 +2,7 @@ import { GATE_FAILURES } from '../../kernel/findings/ssh.ts';
 import { quoted } from '../../kernel/shell-word.ts';
 import { KEYS, type Assessment, type CauseCode } from './cause.ts';
 
-export interface Login {
+export interface LoginFacts {
   readonly user: string;
   readonly publicKey: string;
 }
@@ -34,7 +34,7 @@ export const REFUSALS = ['ssh_authentication_failed', 'host_key_mismatch', ...GA
 const THROUGH_GATE = 'restrict,command="/usr/local/sbin/umpire-gate" ';
 
 /** The file may lack its last line break. */
-export const authorizeKey = ({ user, publicKey }: Login, isRestricted = false): string =>
+export const authorizeKey = ({ user, publicKey }: LoginFacts, isRestricted = false): string =>
   `printf '\\n%s\\n' ${quoted(`${isRestricted ? THROUGH_GATE : ''}${publicKey}`)} >> ~${user}/.ssh/authorized_keys`;
 
 /** How many hosts answer Umpire. */

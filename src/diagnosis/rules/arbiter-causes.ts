@@ -7,7 +7,7 @@ import {
   isNetworkFailure,
   isUnanswered,
   isUnrecognised,
-  type Login,
+  type LoginFacts,
 } from './access.ts';
 import { KEYS, type Assessment, type Cause, type CauseCode, type Meaning } from './cause.ts';
 import { unauthorisedClientsIn } from './strangers.ts';
@@ -18,7 +18,7 @@ export interface KnownArbiter {
   /** The name of its jump host, if it has one. */
   readonly jumpHost?: string;
   /** Umpire's SSH login there; only known while the arbiter refuses it. */
-  readonly login: Login | null;
+  readonly login: LoginFacts | null;
   /** Whether none of its clusters has the vote; only known while it does not let Umpire in. */
   readonly givesNoVotes?: boolean;
   /** The name of its standby, if that answers at its address. A rebuild is refused there. */

@@ -5,7 +5,7 @@ import type { Finding } from '../../kernel/finding.ts';
 import type { Presence } from '../../votes/rules/presence.ts';
 import type { VoteFindingCode } from '../../votes/rules/vote-finding.ts';
 import type { ArbiterVote, State } from '../../votes/rules/vote-state.ts';
-import type { Login } from './access.ts';
+import type { LoginFacts } from './access.ts';
 import { KEYS, type Cause, type CauseCode } from './cause.ts';
 import { forbiddenWindows, signForJob } from './restricted.ts';
 
@@ -27,7 +27,7 @@ export interface KnownNode {
   /** Whether qnetd refuses its certificate at a handshake. */
   readonly isRefused: boolean;
   /** Umpire's SSH login there; only known while the node refuses it. */
-  readonly login: Login | null;
+  readonly login: LoginFacts | null;
 }
 
 /** Everything known about an onboarded cluster. */

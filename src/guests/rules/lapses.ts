@@ -1,14 +1,14 @@
 import type { Instant } from '../../kernel/time.ts';
 import { titleOf, type Guest } from './evidence/evidence.ts';
 import { isProtected, type Prediction } from './prediction/predict.ts';
-import { because, type Reason, type ReasonCode } from './prediction/reasons.ts';
+import { because, type GuestReason, type ReasonCode } from './prediction/reasons.ts';
 
 /** A guest that was protected, and no longer is. */
 export interface Lapse {
   readonly guestId: number;
   readonly title: string;
   readonly since: Instant;
-  readonly reason: Reason;
+  readonly reason: GuestReason;
 }
 
 export interface Lapses {

@@ -1,10 +1,10 @@
 import { HOUR_MS, instant, MINUTE_MS, plus, type Instant } from '../../kernel/time.ts';
 import type { ClusterEvent } from '../../votes/rules/events/event.ts';
-import type { Evidence, Figures, NodeReport } from './evidence/evidence.ts';
+import type { GuestEvidence, Figures, NodeReport } from './evidence/evidence.ts';
 import type { ReportProblem } from './evidence/facts.ts';
 import { evidenceFrom } from './evidence/read-report.ts';
 import { lapsesAfter, NO_LAPSES, type Lapses } from './lapses.ts';
-import type { Failure, Knowledge } from './prediction/loss.ts';
+import type { DecidedFailure, Knowledge } from './prediction/loss.ts';
 import { EVIDENCE_LASTS_MS } from './prediction/predict.ts';
 import { protectionOf, type Tally } from './protection.ts';
 import { downGuestsIn, recoveryOf, type DownGuest } from './recovery.ts';
@@ -18,7 +18,7 @@ const AFTER_FAILURE = { everyMs: 45_000, forMs: 30 * MINUTE_MS };
 const FOLLOWED_MS = HOUR_MS;
 
 /** Why the last reading gave no new evidence. `refused`: the gate of a restricted node has no permit for the script. */
-export type Problem = ReportProblem | 'node_absent' | 'refused';
+export type ReadingProblem = ReportProblem | 'node_absent' | 'refused';
 
 /** All that is stored about the guests of a cluster, apart from the evidence. */
 export interface State {
@@ -26,7 +26,7 @@ export interface State {
   readonly readAt: Instant | null;
   readonly triedAt: Instant;
   readonly dueAt: Instant;
-  readonly problem: Problem | null;
+  readonly problem: ReadingProblem | null;
   readonly figures: Figures;
   /** For the cluster with all its votes. */
   readonly tally: Tally | null;
@@ -50,7 +50,7 @@ export const firstState = (at: Instant): State => ({
   followedSince: null,
 });
 
-export const knowledgeOf = (state: State | null, evidence: Evidence | null): Knowledge | null =>
+export const knowledgeOf = (state: State | null, evidence: GuestEvidence | null): Knowledge | null =>
   state?.readAt && evidence ? { ...evidence, ...state.figures, readAt: state.readAt } : null;
 
 /** The events that a reading may add to are those that had not ended by then. */
@@ -61,13 +61,13 @@ export const eventsNeededSince = ({ readAt, followedSince, triedAt }: State): In
 export interface Reading {
   readonly at: Instant;
   /** One for each node. */
-  readonly results: readonly (NodeReport | Problem)[];
+  readonly results: readonly (NodeReport | ReadingProblem)[];
   /** The loss of each node of the healthy cluster. */
-  readonly failures: readonly Failure[];
+  readonly failures: readonly DecidedFailure[];
 }
 
 /** Evaluates the evidence. The mark of a guest that was deleted must not pass to the next one with its id. */
-export const evaluated = (state: State, knowledge: Knowledge, failures: readonly Failure[]): State => {
+export const evaluated = (state: State, knowledge: Knowledge, failures: readonly DecidedFailure[]): State => {
   const { setup, readAt } = knowledge;
   const existing = new Set(setup.guests.map(({ id }) => id));
   const notNeeded = state.notNeeded.filter((id) => existing.has(id));
@@ -106,12 +106,12 @@ const afterFailures = (state: State, before: Knowledge, reading: Reading, events
   return { events: followed, down, followedSince: ends.length === 0 ? null : instant(Math.min(...ends)) };
 };
 
-const problemIn = (results: Reading['results']): Problem => {
+const problemIn = (results: Reading['results']): ReadingProblem => {
   const hasQuorum = results.every((result) => typeof result === 'string' || result.isQuorate);
   return results.find((result) => typeof result === 'string') ?? (hasQuorum ? 'unreadable' : 'node_absent');
 };
 
-const pauseAfter = (state: State, evidence: Evidence | null, events: readonly ClusterEvent[]): number => {
+const pauseAfter = (state: State, evidence: GuestEvidence | null, events: readonly ClusterEvent[]): number => {
   const { readAt, triedAt, problem, followedSince } = state;
   const isFresh = ({ kind, from, to }: ClusterEvent): boolean =>
     kind === 'node_down' && triedAt - (to ?? from) < AFTER_FAILURE.forMs;
@@ -129,10 +129,10 @@ const pauseAfter = (state: State, evidence: Evidence | null, events: readonly Cl
  */
 export const nextState = (
   before: State,
-  stored: Evidence | null,
+  stored: GuestEvidence | null,
   reading: Reading,
   events: readonly ClusterEvent[],
-): { readonly state: State; readonly evidence: Evidence | null; readonly events: readonly ClusterEvent[] } => {
+): { readonly state: State; readonly evidence: GuestEvidence | null; readonly events: readonly ClusterEvent[] } => {
   const { at, results, failures } = reading;
   const known = knowledgeOf(before, stored);
   const { events: followed = events, ...recovery } = (known && afterFailures(before, known, reading, events)) ?? {};

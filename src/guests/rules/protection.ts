@@ -1,5 +1,5 @@
 import type { Instant } from '../../kernel/time.ts';
-import type { Failure, Knowledge } from './prediction/loss.ts';
+import type { DecidedFailure, Knowledge } from './prediction/loss.ts';
 import { EVIDENCE_LASTS_MS, isProtected, predict, type Prediction } from './prediction/predict.ts';
 import { isRestart, rankOf } from './prediction/reasons.ts';
 import { warningsAbout, type Warning } from './prediction/warnings.ts';
@@ -51,7 +51,7 @@ const worstForEachGuest = (predictions: readonly Prediction[]): Prediction[] =>
 
 export const protectionOf = (
   knowledge: Knowledge,
-  failures: readonly Failure[],
+  failures: readonly DecidedFailure[],
   notNeeded: readonly number[],
   now: Instant,
 ): Protection => {

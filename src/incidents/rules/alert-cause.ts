@@ -17,7 +17,7 @@ import { HA_RULES } from '../../alerts/rules/ha-symptoms.ts';
 import { alertRule, ruleIs, type AlertRuleName, type AlertSeverity } from '../../alerts/rules/rule.ts';
 
 /** What incidents need to know about an open alert. */
-export interface Member {
+export interface MemberAlert {
   readonly id: string;
   readonly dedupKey: string;
   readonly rule: AlertRuleName;
@@ -54,13 +54,13 @@ export const UMPIRE: Subject = { id: '', name: 'Umpire', customer: null, nodes: 
 
 export const isQuorumRule = (rule: AlertRuleName): boolean => ruleIs(rule, 'aboutQuorum');
 
-const lineKeyOf = ({ dedupKey, customerId, arbiterId, details }: Member): string => {
+const lineKeyOf = ({ dedupKey, customerId, arbiterId, details }: MemberAlert): string => {
   if (details?.line?.extent === 'arbiter') return KEYS.arbiterLine(arbiterId ?? '');
   return details?.line?.extent === 'site' ? KEYS.siteLine(customerId ?? '') : dedupKey;
 };
 
 /** The key that an alert has whatever else is wrong. @returns null if it has that of the cause behind it */
-export const ownKeyOf = (alert: Member): string | null => {
+export const ownKeyOf = (alert: MemberAlert): string | null => {
   const { rule, dedupKey, subjectId, clusterId, arbiterId } = alert;
   if (isQuorumRule(rule) || ruleIs(rule, 'endedByPerson')) return KEYS.quorum(subjectId);
   if (rule === 'imposter') return KEYS.clients(clusterId ?? arbiterId ?? subjectId);
@@ -80,7 +80,7 @@ const adjustSbd = (path: string, clusterId: string): Action =>
 const resolve = (path: string, alertId: string): Action =>
   umpireCommand(['resolve', path], { method: 'POST', path: `/v1/alerts/${alertId}/resolve`, body: {} });
 
-const actionFor = (alert: Member, { id, name, customer }: Subject): Action | null => {
+const actionFor = (alert: MemberAlert, { id, name, customer }: Subject): Action | null => {
   const { rule, subjectId, details, findings } = alert;
   const path = customer ? pathOf({ name, customer }) : name;
   if (ruleIs(rule, 'endedByPerson')) return resolve(path, alert.id);
@@ -109,14 +109,14 @@ const causeOfDegradedQnetd = (findings: readonly Finding[], subject: Subject): C
   return arbiterCauses({ ...subject, login: null }, failures)[0]?.code;
 };
 
-const causeCodeOf = ({ rule, findings }: Member, subject: Subject): CauseCode => {
+const causeCodeOf = ({ rule, findings }: MemberAlert, subject: Subject): CauseCode => {
   if (rule === 'arbiter_degraded') return causeOfDegradedQnetd(findings, subject) ?? alertRule(rule).cause;
   if (rule === 'job_frozen') return causeOfFrozenJob(findings[0]);
   const isHalfPatched = findings.length === 1 && findings[0]?.code === 'qdevice_versions_alike';
   return isHalfPatched ? 'versions_differ' : alertRule(rule).cause;
 };
 
-const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
+const causeOf = (alert: MemberAlert, subject: Subject, key: string): Cause => {
   const code = causeCodeOf(alert, subject);
   const disk = alert.details?.disk;
   if (disk)
@@ -163,7 +163,7 @@ const causeOf = (alert: Member, subject: Subject, key: string): Cause => {
 };
 
 /** For an alert that the assessment of its cluster or arbiter does not explain. */
-export const assessAlert = (alert: Member, subject: Subject, key: string): Assessment => {
+export const assessAlert = (alert: MemberAlert, subject: Subject, key: string): Assessment => {
   const cause = causeOf(alert, subject, key);
   const { customer, isAway } = subject;
   const asItIs = isAway ? whileUnseen(cause, 'arbiter') : cause;

@@ -1,7 +1,7 @@
 import type { Assessment, CauseCode } from '../../diagnosis/rules/cause.ts';
 import { hasElapsed } from '../../kernel/clock-change.ts';
 import { HOUR_MS, type Instant } from '../../kernel/time.ts';
-import type { Member } from './alert-cause.ts';
+import type { MemberAlert } from './alert-cause.ts';
 import type { Timer } from './allowance.ts';
 
 /** An outage of one host that ended within its allowance. An incident has several if they follow each other closely. */
@@ -58,5 +58,5 @@ export const hasFrequentBreaks = (incidents: readonly SilentIncident[], now: Ins
 };
 
 /** Whether an alert warns only of breaks that are over, and of no lasting fault. */
-export const warnsOfShortBreaks = ({ rule, findings }: Pick<Member, 'rule' | 'findings'>): boolean =>
+export const warnsOfShortBreaks = ({ rule, findings }: Pick<MemberAlert, 'rule' | 'findings'>): boolean =>
   rule === 'frequent_breaks' || (rule === 'bad_line' && findings.every(({ code }) => code === 'line_reconnects'));

@@ -1,14 +1,14 @@
 import { KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
 import type { Instant } from '../../kernel/time.ts';
 import { isNewFault } from './cause-start.ts';
-import type { Progress } from './progress.ts';
+import type { IncidentProgress } from './progress.ts';
 import { isAboutQuorum } from './recovery.ts';
 import type { Reviewed } from './review.ts';
 
 interface Earlier extends Reviewed {
   readonly key: string;
   readonly clusterId: string | null;
-  readonly assessment: Assessment & Pick<Progress, 'remaining'>;
+  readonly assessment: Assessment & Pick<IncidentProgress, 'remaining'>;
 }
 
 interface Situation {

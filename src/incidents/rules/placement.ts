@@ -1,10 +1,10 @@
 import { causeIs, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import { ruleIs } from '../../alerts/rules/rule.ts';
-import { isQuorumRule, ownKeyOf, type Member } from './alert-cause.ts';
+import { isQuorumRule, ownKeyOf, type MemberAlert } from './alert-cause.ts';
 import { explainsAlerts, isPartOfRecovery, keysOfCluster, recoveryOf, type OpenIncident } from './recovery.ts';
 
-export interface Surroundings {
+export interface PlacementContext {
   /** Of the alert's cluster or arbiter; null if nothing is wrong with it now. */
   readonly assessment: Assessment | null;
   /** The incident that the alert is in. */
@@ -15,7 +15,7 @@ export interface Surroundings {
 }
 
 /** @returns the key of an incident, or nothing if it does not apply */
-type PlacementRule = (alert: Member, surroundings: Surroundings) => string | null | undefined;
+type PlacementRule = (alert: MemberAlert, surroundings: PlacementContext) => string | null | undefined;
 
 /** It takes this long at most to find that no host answers. */
 const FINDING_CUT_OFF_MS = 3 * MINUTE_MS;
@@ -92,7 +92,7 @@ const RULES: readonly PlacementRule[] = [
 ];
 
 /** @returns the key of the incident that an open alert belongs to */
-export const placeAlert = (alert: Member, surroundings: Surroundings): string => {
+export const placeAlert = (alert: MemberAlert, surroundings: PlacementContext): string => {
   for (const rule of RULES) {
     const key = rule(alert, surroundings);
     if (key) return key;

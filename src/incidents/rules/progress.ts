@@ -1,10 +1,10 @@
 import type { Assessment } from '../../diagnosis/rules/cause.ts';
-import { isQuorumRule, type Member } from './alert-cause.ts';
+import { isQuorumRule, type MemberAlert } from './alert-cause.ts';
 import { isAboutQuorum } from './recovery.ts';
 import type { CauseStatus } from './review.ts';
 
 /** What is true of an incident now, besides the cause that it is known by. */
-export interface Progress {
+export interface IncidentProgress {
   /** What is still wrong, although its own cause has ended. Until that ends too, the incident is not shown as over. */
   readonly remaining?: Assessment | undefined;
   /** Its hosts do not answer, so its cause may have ended. */
@@ -13,7 +13,7 @@ export interface Progress {
   readonly endsAs?: 'healthy' | 'merged' | undefined;
 }
 
-export interface Membership<Alert extends Member> {
+export interface Membership<Alert extends MemberAlert> {
   readonly key: string;
   /** Of its own cause. */
   readonly status: CauseStatus;
@@ -27,16 +27,16 @@ export interface Membership<Alert extends Member> {
   readonly remained: Assessment | undefined;
 }
 
-const isLasting = ({ clearedAt }: Member): boolean => clearedAt === null;
+const isLasting = ({ clearedAt }: MemberAlert): boolean => clearedAt === null;
 
 /**
  * Only for the incident of one customer. That of an arbiter is over when the arbiter is back, whatever happens to a single cluster.
  * @param faultOf what is wrong with the subject of an alert now
  */
-export const progressOf = <Alert extends Member>(
+export const progressOf = <Alert extends MemberAlert>(
   { key, status, members, leaving, lastingKeys, remained }: Membership<Alert>,
   faultOf: (alert: Alert) => Assessment | null,
-): Progress => {
+): IncidentProgress => {
   if (typeof status === 'object') return {};
   const faultsOf = (alerts: readonly Alert[]): Assessment[] => alerts.flatMap((alert) => faultOf(alert) ?? []);
   const lasting = members.filter(isLasting);

@@ -1,6 +1,6 @@
 import { causeIs, KEYS, type Cause, type CauseCode } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
-import type { Member } from './alert-cause.ts';
+import type { MemberAlert } from './alert-cause.ts';
 
 /** After a power cut or a lost quorum, the hosts come back one after another, and each seems to have a fault of its own meanwhile. */
 export const SETTLING_MS = MINUTE_MS;
@@ -51,7 +51,7 @@ export const keysOfCluster = (id: string): string[] => [KEYS.cluster(id), KEYS.a
 
 /** The keys of the incidents from which a cluster with this cause may be recovering, while they last and once they have ended. */
 const candidatesFor = (
-  { clusterId, customerId, arbiterId }: Member,
+  { clusterId, customerId, arbiterId }: MemberAlert,
   cause: Cause['code'] | undefined,
 ): Record<'lasting' | 'ended', (string | false)[]> => {
   const quorum = KEYS.quorum(clusterId ?? '');
@@ -85,12 +85,12 @@ const candidatesFor = (
 };
 
 /** The fault of one qnetd may concern only another customer. The alert would stay in that incident, and hide what happens next. */
-const mayConcern = ({ arbiterId }: Member, { key, cause }: OpenIncident): boolean =>
+const mayConcern = ({ arbiterId }: MemberAlert, { key, cause }: OpenIncident): boolean =>
   key !== KEYS.arbiter(arbiterId ?? '') || causeIs(cause, 'hostAway');
 
 /** @returns the key of the incident from which the cluster of an alert is recovering, if there is one */
 export const recoveryOf = (
-  alert: Member,
+  alert: MemberAlert,
   cause: Cause | undefined,
   open: ReadonlyMap<string, OpenIncident>,
   now: Instant,

@@ -2,7 +2,7 @@ import { causeIs, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { ruleIs } from '../../alerts/rules/rule.ts';
-import { ownKeyOf, type Member } from './alert-cause.ts';
+import { ownKeyOf, type MemberAlert } from './alert-cause.ts';
 
 /** A device gives up a dead arbiter after 8 s at the earliest, but Umpire may need 10 s, and a few more to record it for a large fleet. */
 const ARBITER_CHECK_MS = 8 * SECOND_MS;
@@ -22,21 +22,21 @@ export interface Outlook {
   readonly now: Instant;
 }
 
-const hasFinding = ({ findings }: Member, wanted: string): boolean => findings.some(({ code }) => code === wanted);
+const hasFinding = ({ findings }: MemberAlert, wanted: string): boolean => findings.some(({ code }) => code === wanted);
 
 /** A device says that it has lost the arbiter, whose last reading still lists it. */
-const contradictsArbiter = (alert: Member): boolean =>
+const contradictsArbiter = (alert: MemberAlert): boolean =>
   hasFinding(alert, 'device_not_connected') && hasFinding(alert, 'views_disagree');
 
 /** When a site's port is open again, its devices get through one after another. */
-const mayBeLastToReconnect = ({ customerId }: Member, { assessment, blocked }: Outlook): boolean => {
+const mayBeLastToReconnect = ({ customerId }: MemberAlert, { assessment, blocked }: Outlook): boolean => {
   const site = KEYS.site(customerId ?? '');
   const cause = assessment?.causes[0];
   return blocked.has(site) && causeIs(cause?.code, 'unconnected') && cause?.key !== site;
 };
 
 /** Whether a new alert waits for its incident, because the checks that are under way may show another cause. */
-export const isTooEarly = (alert: Member, outlook: Outlook): boolean => {
+export const isTooEarly = (alert: MemberAlert, outlook: Outlook): boolean => {
   const { assessment, isFallingSilent, now } = outlook;
   if (alert.incidentId !== null || ownKeyOf(alert) !== null) return false;
   const ageMs = now - alert.openedAt;
@@ -55,7 +55,7 @@ const WORSENING_MS = 5 * SECOND_MS;
  * Whether an alert is too young to open an incident by itself. The hosts are read one after another, so a critical one often follows. If
  * it ends meanwhile, its cause is no longer known, and it opens none.
  */
-export const mayWorsen = ({ rule, severity, incidentId, openedAt, clearedAt }: Member, now: Instant): boolean =>
+export const mayWorsen = ({ rule, severity, incidentId, openedAt, clearedAt }: MemberAlert, now: Instant): boolean =>
   incidentId === null &&
   ruleIs(rule, 'firstSign') &&
   severity !== 'critical' &&
@@ -68,12 +68,12 @@ const saysOnlyArbiterLacksIt = ({ code, params }: Finding): boolean =>
  * Whether an alert may rest on an old reading of the arbiter: the nodes count its vote, as when they have just reconnected. If the
  * next reading ends the alert, it opens no incident. Its `since` may be from before the break, so the time counts from its opening.
  */
-export const mayBeOutdated = (alert: Member, now: Instant): boolean =>
+export const mayBeOutdated = (alert: MemberAlert, now: Instant): boolean =>
   alert.incidentId === null &&
   hasFinding(alert, 'views_disagree') &&
   alert.findings.every(saysOnlyArbiterLacksIt) &&
   (alert.clearedAt ?? now) - alert.openedAt < SYNC_MS;
 
 /** Whether an alert waits for what follows, unless the incident that it belongs to is already open. */
-export const opensNoIncident = (alert: Member, now: Instant): boolean =>
+export const opensNoIncident = (alert: MemberAlert, now: Instant): boolean =>
   mayWorsen(alert, now) || mayBeOutdated(alert, now);

@@ -10,8 +10,15 @@ import { Cluster } from '../clusters/cluster.entity.ts';
 import { Arbiter, QnetdInstance } from './arbiter.entity.ts';
 import { rowsWhere, rowWhere } from '../../platform/database/entity-rows.ts';
 import { indexed } from '../../platform/database/index-choice.ts';
+import type { ColumnsExcept } from '../../platform/database/table.ts';
 
 /** Arbiters belong to the MSP: a customer's scope contains none. */
+/** These columns never change, or have a method of their own. */
+type UpdatedInstance = ColumnsExcept<
+  QnetdInstance,
+  'arbiterId' | 'admit' | 'serviceAddresses' | 'redirect' | 'formerHosts' | 'jobId'
+>;
+
 @Injectable()
 export class ArbitersStore {
   async find(session: Session, scope: Scope, id: string): Promise<Arbiter | null> {
@@ -133,10 +140,9 @@ export class ArbitersStore {
     await tx.manager.update(QnetdInstance, { id }, { redirect });
   }
 
-  /** Leaves out the columns that `occupy`, `release`, `changeAdmitted` and `storeRedirect` maintain. */
   async updateInstance(tx: Transaction, instance: QnetdInstance): Promise<void> {
     const { id, customerId, name, port, state, firewalled, caId, serverCertificateId } = instance;
-    const values = { customerId, name, port, state, firewalled, caId, serverCertificateId };
+    const values: UpdatedInstance = { customerId, name, port, state, firewalled, caId, serverCertificateId };
     await tx.manager.update(QnetdInstance, { id }, values);
   }
 }

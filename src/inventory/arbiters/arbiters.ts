@@ -1,13 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
-import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { error, warning, type Finding } from '../../kernel/finding.ts';
 import { QNETD_PORT } from '../../corosync/qnetd/nss.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
 import { HostKeys } from '../hosts/host-keys.ts';
 import { Routes } from '../hosts/routes.ts';
-import { isSamePlace } from '../hosts/rules/place.ts';
+import { isSameEndpoint } from '../hosts/rules/ssh-endpoint.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { isUniqueViolation } from '../../platform/database/constraint.ts';
@@ -54,7 +54,7 @@ export class Arbiters {
         arbiter: before,
         instances: await this.arbiters.instancesOf(this.database.read, caller.scope, before.id),
       };
-    await this.demandCredential(caller, asked.credentialId);
+    await this.requireCredential(caller, asked.credentialId);
     await this.routes.require(asked.via, null);
     const hostKey = await this.hostKeys.prepare(caller.scope, null, { ...asked, address: asked.address.toLowerCase() });
     const { name, address, sshPort, credentialId, standbyFor = null } = asked;
@@ -78,7 +78,7 @@ export class Arbiters {
     // Each customer's own instance is created with their first cluster.
     const instances = isolation === 'shared' ? [newInstance(id, { customerId: null, port: QNETD_PORT })] : [];
     const registering = this.database.write(async (tx) => {
-      if (standbyFor !== null) await this.demandPlaceBeside(tx, standbyFor, hostKey);
+      if (standbyFor !== null) await this.requirePlaceBeside(tx, standbyFor, hostKey);
       await this.hostKeys.insert(tx, caller.actor, hostKey);
       await this.voteAddresses.requireFree(tx, arbiter);
       await this.arbiters.insert(tx, arbiter);
@@ -101,7 +101,7 @@ export class Arbiters {
   ): Promise<{ arbiter: Arbiter; findings: Finding[] }> {
     const before = await this.arbiters.find(this.database.read, caller.scope, id);
     if (!before) throw notFound('arbiter');
-    demandMatch(ifMatch, before.version);
+    requireMatch(ifMatch, before.version);
     const { arbiter, save } = await this.draftChange(caller, before, change);
     const changing = this.database.write(async (tx) => {
       const old = await this.dependencies.machineOf(tx, before);
@@ -131,14 +131,14 @@ export class Arbiters {
   ): Promise<{ arbiter: Arbiter; save: (tx: Transaction) => Promise<void> }> {
     const arbiter = { ...before, ...change, version: before.version + 1 };
     const { id: arbiterId, name, address, credentialId } = arbiter;
-    await this.demandCredential(caller, credentialId);
+    await this.requireCredential(caller, credentialId);
     await this.routes.require(change.via, null);
     const hostKey = await this.hostKeys.prepareChange(caller.scope, before.hostKeyId, {
       ...arbiter,
       hostKeyFingerprint,
     });
     const save = async (tx: Transaction): Promise<void> => {
-      demandWritten(await this.arbiters.update(tx, arbiter, before.version));
+      requireWritten(await this.arbiters.update(tx, arbiter, before.version));
       if (hostKey) await this.hostKeys.update(tx, caller.actor, hostKey);
       const data = { arbiterId, name, address, credentialId, ...separateVoteAddress(arbiter) };
       await this.audit.record(tx, caller.actor, null, { kind: 'arbiter.changed', data });
@@ -146,7 +146,7 @@ export class Arbiters {
     return { arbiter, save };
   }
 
-  private async demandPlaceBeside(tx: Transaction, id: string, hostKey: HostKey): Promise<void> {
+  private async requirePlaceBeside(tx: Transaction, id: string, hostKey: HostKey): Promise<void> {
     await this.arbiters.hold(tx, id);
     const arbiter = await this.arbiters.find(tx, EVERYTHING, id);
     if (!arbiter) throw notFound('arbiter');
@@ -166,14 +166,14 @@ export class Arbiters {
     for (const other of await this.arbiters.all(session)) {
       const key = await this.hosts.findHostKey(session, EVERYTHING, other.hostKeyId);
       const isSame =
-        isSamePlace(other, { address, sshPort: port, via }) ||
+        isSameEndpoint(other, { address, sshPort: port, via }) ||
         (fingerprint !== null && key?.fingerprint === fingerprint);
       if (isSame && !exceptIds.includes(other.id)) return other;
     }
     return null;
   }
 
-  private async demandCredential({ scope }: Caller, id: string): Promise<void> {
+  private async requireCredential({ scope }: Caller, id: string): Promise<void> {
     const credential = await this.hosts.findCredential(this.database.read, scope, id);
     if (credential?.customerId !== null) throw wrongCredential();
   }

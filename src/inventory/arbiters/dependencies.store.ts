@@ -27,7 +27,7 @@ export interface HostedQnetd {
 }
 
 /** A cluster, and a qnetd that it needs. */
-export interface Need {
+export interface QnetdNeed {
   readonly cluster: Cluster;
   readonly dependency: Dependency;
 }
@@ -49,14 +49,14 @@ export class DependenciesStore {
     return entityRows(session, Cluster, `WHERE dependencies <> '[]' AND ${HAS_DEVICE} ORDER BY id`, []);
   }
 
-  async needs(session: Session): Promise<Need[]> {
+  async needs(session: Session): Promise<QnetdNeed[]> {
     return (await this.dependents(session)).flatMap((cluster) =>
       cluster.dependencies.filter(isNeeded).map((dependency) => ({ cluster, dependency })),
     );
   }
 
   /** Which clusters still need a qnetd on the present host of this arbiter. */
-  async needsAt(session: Session, host: Arbiter): Promise<Need[]> {
+  async needsAt(session: Session, host: Arbiter): Promise<QnetdNeed[]> {
     const machine = await this.machineOf(session, host);
     return (await this.needs(session)).filter(({ dependency }) => isSameMachine(dependency, machine));
   }

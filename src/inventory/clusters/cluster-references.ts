@@ -27,14 +27,14 @@ export class ClusterReferences {
 
   /** @throws a problem that names the first reference that does not exist for the caller */
   async check(caller: Caller, asked: Owners): Promise<Arbiter> {
-    await this.demandCustomer(caller, asked.customerId);
+    await this.requireCustomer(caller, asked.customerId);
     // A customer's token can use an arbiter that it cannot read: the provider tells the customer its id.
     const arbiter = await this.arbiters.find(this.database.read, EVERYTHING, asked.arbiterId);
     if (!arbiter) throw missing('arbiterId', 'arbiter');
     return arbiter;
   }
 
-  async demandCustomer({ scope }: Caller, id: string): Promise<void> {
+  async requireCustomer({ scope }: Caller, id: string): Promise<void> {
     if (!(await this.customers.find(this.database.read, scope, id))) throw missing('customerId', 'customer');
   }
 

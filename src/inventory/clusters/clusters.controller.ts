@@ -58,7 +58,7 @@ export class ClustersController {
   @Requires('read')
   @Answers(200, 'The cluster.', clusterSchema)
   async one(@TheCaller() caller: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
-    return this.present(caller, await this.store.demand(this.database.read, caller.scope, id));
+    return this.present(caller, await this.store.require(this.database.read, caller.scope, id));
   }
 
   @Patch(':id')

@@ -10,7 +10,7 @@ import {
   sshAccess,
   viaField,
 } from '../hosts/hosts.schema.ts';
-import { placeKey, type Place } from '../hosts/rules/place.ts';
+import { endpointKey, type SshEndpoint } from '../hosts/rules/ssh-endpoint.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import type { Node } from './cluster.entity.ts';
@@ -28,7 +28,7 @@ export const newNode = z
 export type NewNode = z.output<typeof newNode>;
 export const nodeParams = z.strictObject({ id: uuid, nodeId: uuid });
 
-const distinct = (nodes: readonly Place[]): boolean => new Set(nodes.map(placeKey)).size === nodes.length;
+const distinct = (nodes: readonly SshEndpoint[]): boolean => new Set(nodes.map(endpointKey)).size === nodes.length;
 
 const name = named(clusterName, 'totem.cluster_name from its corosync.conf, exactly as written there.');
 

@@ -5,37 +5,22 @@ import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { eachRow } from '../../platform/database/each-row.ts';
 import { entityRows, marks } from '../../platform/database/entity-rows.ts';
-import { plainRows, type PlainRow } from '../../platform/database/plain-rows.ts';
+import { plainRows } from '../../platform/database/plain-rows.ts';
 import { insertRows } from '../../platform/database/rows.ts';
 import type { Page, PageRequest } from '../../platform/database/page.ts';
 import { covers, customerOf, ownedBy, type Scope } from '../../kernel/scope.ts';
 import { type Filter, pageInScope } from '../../platform/database/filters.ts';
+import type { ColumnsExcept } from '../../platform/database/table.ts';
 import { Cluster, Node } from './cluster.entity.ts';
+import { clustersAtInstance, namesAtInstance, type ClusterAtInstance } from './clusters-at-instance.ts';
 
 export type ClusterWithNodes = Cluster & { readonly nodes: readonly Node[] };
 
-/** The part of a cluster that matters to its qnetd instance. */
-export interface ClusterAtInstance {
-  readonly id: string;
-  readonly name: string;
-  readonly nodes: readonly Pick<Node, 'id' | 'clusterId' | 'customerId' | 'nodeId' | 'address' | 'wayIn'>[];
-}
-
-interface AtInstanceRow extends PlainRow {
-  readonly id: string;
-  readonly name: string;
-  readonly customer_id: string;
-  readonly host_id: string;
-  /** PostgreSQL gives a 64-bit number as text. */
-  readonly node_id: number | string | null;
-  readonly address: string;
-  readonly way_in: string | null;
-}
-
-const IN_SCOPE = 'c.instance_id = ? AND (CAST(? AS varchar) IS NULL OR c.customer_id = ?)';
-const NAMES_AT_INSTANCE = `SELECT c.id, c.name FROM clusters c WHERE ${IN_SCOPE} ORDER BY c.id`;
-const AT_INSTANCE = `SELECT c.id, c.name, c.customer_id, n.id AS host_id, n.node_id, n.address, n.way_in
-  FROM clusters c JOIN nodes n ON n.cluster_id = c.id WHERE ${IN_SCOPE} ORDER BY c.id, n.position`;
+/** These columns never change, or have a method of their own. */
+type Updated = ColumnsExcept<
+  Cluster,
+  'customerId' | 'arbiterId' | 'instanceId' | 'kind' | 'dependencies' | 'restriction' | 'jobId' | 'createdAt'
+>;
 
 /** A query of this many rows blocks the event loop for a few milliseconds. */
 const AT_ONCE = 50;
@@ -48,7 +33,7 @@ export class ClustersStore {
   }
 
   /** @throws a refusal: 404 */
-  async demand(session: Session, scope: Scope, id: string): Promise<ClusterWithNodes> {
+  async require(session: Session, scope: Scope, id: string): Promise<ClusterWithNodes> {
     const cluster = await this.find(session, scope, id);
     if (!cluster) throw notFound('cluster');
     return cluster;
@@ -64,22 +49,9 @@ export class ClustersStore {
     return { items: await this.withNodes(session, page.items), next: page.next };
   }
 
-  /** Every cluster that an instance serves, in order of registration. Plain SQL, because it is read at nearly every check of a qnetd. */
-  async atInstance(session: Session, scope: Scope, instanceId: string): Promise<ClusterAtInstance[]> {
-    const customerId = customerOf(scope);
-    const rows = await plainRows<AtInstanceRow>(session, AT_INSTANCE, [instanceId, customerId, customerId]);
-    return [...Map.groupBy(rows, (row) => row.id)].map(([id, ofOne]) => ({
-      id,
-      name: ofOne[0]?.name ?? '',
-      nodes: ofOne.map(({ host_id, customer_id, node_id, address, way_in }) => ({
-        id: host_id,
-        clusterId: id,
-        customerId: customer_id,
-        address,
-        wayIn: way_in,
-        nodeId: node_id === null ? null : Number(node_id),
-      })),
-    }));
+  /** Every cluster that an instance serves, in order of registration. */
+  atInstance(session: Session, scope: Scope, instanceId: string): Promise<ClusterAtInstance[]> {
+    return clustersAtInstance(session, scope, instanceId);
   }
 
   /** The same clusters with all their columns. */
@@ -107,8 +79,7 @@ export class ClustersStore {
   }
 
   namesAtInstance(session: Session, scope: Scope, instanceId: string): Promise<Pick<Cluster, 'id' | 'name'>[]> {
-    const customerId = customerOf(scope);
-    return plainRows(session, NAMES_AT_INSTANCE, [instanceId, customerId, customerId]);
+    return namesAtInstance(session, scope, instanceId);
   }
 
   /** The clusters with a quorum device, whose votes are watched. */
@@ -154,7 +125,7 @@ export class ClustersStore {
   /** @returns false when the row no longer has the version that the change was made on */
   async update(tx: Transaction, cluster: Cluster, expectedVersion: number): Promise<boolean> {
     const { id, name, foldedName, state, device, setAside, version, updatedAt } = cluster;
-    const change = { name, foldedName, state, device, setAside, version, updatedAt };
+    const change: Updated = { name, foldedName, state, device, setAside, version, updatedAt };
     const result = await tx.manager.update(Cluster, { id, version: expectedVersion }, change);
     return result.affected === 1;
   }

@@ -3,7 +3,7 @@ import { RevokeAgentTokens } from '../../access/revoke-agent-tokens.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { error, hasError, type Finding } from '../../kernel/finding.ts';
 import { foldClusterName, type ClusterName } from '../../kernel/names.ts';
 import { conflict, refused } from '../../kernel/refusal.ts';
@@ -20,7 +20,7 @@ import type { ClusterChange, NewCluster } from './clusters.schema.ts';
 import { ClustersStore, type ClusterWithNodes } from './clusters.store.ts';
 import { DeleteUnusedInstance } from './delete-unused-instance.ts';
 import { DiscoverCluster, type ClusterDraft } from './discover-cluster.ts';
-import { demandNoJob, nodeRow, Nodes } from './nodes.ts';
+import { requireNoJob, nodeRow, Nodes } from './nodes.ts';
 
 /** The entries of clusters. Nothing here touches a node: jobs do that. */
 @Injectable()
@@ -104,13 +104,13 @@ export class Clusters {
     { name }: ClusterChange,
   ): Promise<ClusterWithNodes> {
     const changing = this.database.write(async (tx) => {
-      const before = await this.clusters.demand(tx, caller.scope, id);
-      demandMatch(ifMatch, before.version);
+      const before = await this.clusters.require(tx, caller.scope, id);
+      requireMatch(ifMatch, before.version);
       if (name === undefined || name === before.name) return before;
-      demandIdle(before, 'rename');
+      requireIdle(before, 'rename');
       const foldedName = foldClusterName(name as ClusterName);
       const after = { ...before, name, foldedName, version: before.version + 1, updatedAt: this.clock.now() };
-      demandWritten(await this.clusters.update(tx, after, before.version));
+      requireWritten(await this.clusters.update(tx, after, before.version));
       const data = { clusterId: id, name };
       await this.audit.record(tx, caller.actor, before.customerId, { kind: 'cluster.changed', data });
       return after;
@@ -125,9 +125,9 @@ export class Clusters {
     id: string,
     ifMatch: string | undefined,
   ): Promise<ClusterWithNodes> {
-    const cluster = await this.clusters.demand(session, scope, id);
-    demandMatch(ifMatch, cluster.version);
-    demandIdle(cluster, 'delete');
+    const cluster = await this.clusters.require(session, scope, id);
+    requireMatch(ifMatch, cluster.version);
+    requireIdle(cluster, 'delete');
     return cluster;
   }
 
@@ -161,8 +161,8 @@ export class Clusters {
   }
 }
 
-const demandIdle = (cluster: Cluster, reason: 'rename' | 'delete'): void => {
-  demandNoJob(cluster);
+const requireIdle = (cluster: Cluster, reason: 'rename' | 'delete'): void => {
+  requireNoJob(cluster);
   if (cluster.state === 'onboarded') throw conflict('cluster_onboarded', { reason, id: cluster.id });
 };
 

@@ -8,7 +8,7 @@ import { HostSession } from '../hosts/host-session.ts';
 import { ReachHosts, type HostRef } from '../hosts/reach-hosts.ts';
 import { Routes } from '../hosts/routes.ts';
 import { chooserOf } from '../hosts/rules/chooser.ts';
-import type { Place } from '../hosts/rules/place.ts';
+import type { SshEndpoint } from '../hosts/rules/ssh-endpoint.ts';
 import { ClusterReferences } from './cluster-references.ts';
 import type { NewDiscovery } from './clusters.schema.ts';
 import {
@@ -55,10 +55,12 @@ export class DiscoverCluster {
   /** @throws a refusal: 409 with findings if a named host's key is not confirmed, or it cannot be read, or it is not a node */
   async run(caller: Caller, asked: NewDiscovery): Promise<ClusterDraft> {
     const { customerId, address, sshPort = 22, via = null, otherNodes = [], hostKeys: compared = [] } = asked;
-    await this.references.demandCustomer(caller, customerId);
+    await this.references.requireCustomer(caller, customerId);
     const credentialId = await this.references.credential(caller, customerId, asked.credentialId);
     for (const place of [asked, ...otherNodes]) await this.routes.require(place.via, customerId);
-    const keyAt = async (place: Partial<Place> & Pick<Place, 'address'> & { reportedBy?: Place }): Promise<HostKey> => {
+    const keyAt = async (
+      place: Partial<SshEndpoint> & Pick<SshEndpoint, 'address'> & { reportedBy?: SshEndpoint },
+    ): Promise<HostKey> => {
       const key = await this.hostKeys.prepare(caller.scope, customerId, { sshPort, via, ...place, credentialId });
       return compared.includes(key.fingerprint ?? '')
         ? this.hostKeys.requireTrust(caller.scope, key, credentialId)
@@ -112,7 +114,7 @@ export class DiscoverCluster {
   }
 }
 
-const placeOf = ({ address, port, via }: HostKey): Required<Place> => ({ address, sshPort: port, via });
+const placeOf = ({ address, port, via }: HostKey): Required<SshEndpoint> => ({ address, sshPort: port, via });
 
 /** Asks the first host about its cluster, and each of the others which node it is. */
 const readNamed = async (

@@ -3,7 +3,7 @@ import { RevokeAgentTokens } from '../../access/revoke-agent-tokens.ts';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
@@ -15,7 +15,7 @@ import { HostKeys } from '../hosts/host-keys.ts';
 import type { HostChange } from '../hosts/hosts.schema.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
 import { Routes } from '../hosts/routes.ts';
-import { isSamePlace, type Place } from '../hosts/rules/place.ts';
+import { isSameEndpoint, type SshEndpoint } from '../hosts/rules/ssh-endpoint.ts';
 import { ClusterReferences } from './cluster-references.ts';
 import type { Cluster, Node } from './cluster.entity.ts';
 import type { NewNode } from './clusters.schema.ts';
@@ -50,11 +50,11 @@ export class Nodes {
   ) {}
 
   async add(caller: Caller, id: string, asked: NewNode): Promise<ClusterWithNodes> {
-    const cluster = await this.clusters.demand(this.database.read, caller.scope, id);
+    const cluster = await this.clusters.require(this.database.read, caller.scope, id);
     const { customerId, nodes } = cluster;
     if (nodes.some((node) => node.id === caller.newResourceId)) return cluster;
     if (nodes.length >= MAX_NODES) throw conflict('node_count_out_of_range', { reason: 'too-many', max: MAX_NODES });
-    demandFreeAddress(nodes, asked);
+    requireFreeAddress(nodes, asked);
     const [common, another] = new Set(nodes.map((node) => node.credentialId));
     const named = asked.credentialId ?? (another ? undefined : common);
     const credentialId = await this.references.credential(caller, customerId, named);
@@ -64,7 +64,7 @@ export class Nodes {
       await this.record(tx, caller.actor, 'added', cluster, node);
       await this.hostKeys.insert(tx, caller.actor, draft.hostKey);
       await this.clusters.insertNode(tx, node);
-      return this.clusters.demand(tx, caller.scope, id);
+      return this.clusters.require(tx, caller.scope, id);
     });
   }
 
@@ -76,7 +76,7 @@ export class Nodes {
   ): Promise<ClusterWithNodes> {
     const { cluster, node: before } = await this.find(caller, path, ifMatch);
     const node = { ...before, ...change };
-    demandFreeAddress(
+    requireFreeAddress(
       cluster.nodes.filter((other) => other !== before),
       node,
     );
@@ -87,7 +87,7 @@ export class Nodes {
       await this.record(tx, caller.actor, 'changed', cluster, node);
       if (hostKey) await this.hostKeys.update(tx, caller.actor, hostKey);
       await this.clusters.updateNodeAccess(tx, node);
-      return this.clusters.demand(tx, caller.scope, cluster.id);
+      return this.clusters.require(tx, caller.scope, cluster.id);
     });
   }
 
@@ -108,10 +108,10 @@ export class Nodes {
   }
 
   async find(caller: Caller, { id, nodeId }: NodePath, ifMatch: string | undefined) {
-    const cluster = await this.clusters.demand(this.database.read, caller.scope, id);
+    const cluster = await this.clusters.require(this.database.read, caller.scope, id);
     const node = cluster.nodes.find((candidate) => candidate.id === nodeId);
     if (!node) throw notFound('node');
-    demandMatch(ifMatch, cluster.version);
+    requireMatch(ifMatch, cluster.version);
     return { cluster, node };
   }
 
@@ -123,21 +123,21 @@ export class Nodes {
     node: Node,
   ): Promise<void> {
     // A job may be frozen just because a node's address has changed.
-    if (what !== 'changed') demandNoJob(cluster);
-    demandWritten(await this.clusters.touch(tx, cluster, this.clock.now()));
+    if (what !== 'changed') requireNoJob(cluster);
+    requireWritten(await this.clusters.touch(tx, cluster, this.clock.now()));
     const { id: nodeId, clusterId, address, sshPort, via, credentialId } = node;
     const data = { clusterId, nodeId, address, sshPort, ...(via && { via }), credentialId };
     await this.audit.record(tx, actor, cluster.customerId, { kind: `node.${what}`, data });
   }
 }
 
-export const demandNoJob = ({ jobId }: Cluster): void => {
+export const requireNoJob = ({ jobId }: Cluster): void => {
   if (jobId === null) return;
   throw conflict('cluster_busy', { jobId });
 };
 
-const demandFreeAddress = (others: readonly Node[], place: Place): void => {
-  if (others.some((other) => isSamePlace(other, place)))
+const requireFreeAddress = (others: readonly Node[], place: SshEndpoint): void => {
+  if (others.some((other) => isSameEndpoint(other, place)))
     throw conflict('address_taken', { address: place.address, sshPort: place.sshPort });
 };
 

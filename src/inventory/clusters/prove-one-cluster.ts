@@ -4,7 +4,7 @@ import { SCRIPTS } from '../../corosync/scripts.ts';
 import { error, type Finding } from '../../kernel/finding.ts';
 import { distinctRandomInts } from '../../platform/crypto/random.ts';
 import { hostFailure, type HostSession } from '../hosts/host-session.ts';
-import { apartFromFirst, ringConflicts, type Answer, type Conflict } from './rules/ring-conflicts.ts';
+import { apartFromFirst, ringConflicts, type MembershipAnswer, type Conflict } from './rules/ring-conflicts.ts';
 
 /** A host that is said to be a node of a cluster. */
 export interface Claimant {
@@ -14,17 +14,17 @@ export interface Claimant {
   readonly session: HostSession;
 }
 
-export interface Failure<Host> {
+export interface HostFailure<Host> {
   readonly host: Host;
   readonly finding: Finding;
 }
 
-export interface Proof<Host> {
+export interface MembershipProof<Host> {
   readonly conflicts: readonly Conflict<Host>[];
   /** The hosts that took part, but are not shown to run with the first one. That is normal in a degraded cluster. */
   readonly apart: readonly Host[];
   /** The hosts that could not take part. */
-  readonly failures: readonly Failure<Host>[];
+  readonly failures: readonly HostFailure<Host>[];
 }
 
 /** Hosts stop as soon as they have heard each other. The second attempt is for a slow host, lost datagrams, or a port that was in use. */
@@ -41,7 +41,7 @@ const PORTS = [10_000, 32_768] as const;
 export const proveOneCluster = async <Host extends Claimant>(
   hosts: readonly Host[],
   nodeCount: number = hosts.length,
-): Promise<Proof<Host>> => {
+): Promise<MembershipProof<Host>> => {
   if (hosts.length < 2) return { conflicts: [], apart: [], failures: [] };
   // Log in first, so that all scripts start at the same time.
   const unreachable = await failuresToOpen(hosts);
@@ -51,8 +51,8 @@ export const proveOneCluster = async <Host extends Claimant>(
   return { ...last, failures: [...unreachable, ...last.failures] };
 };
 
-export const failuresToOpen = async <Host extends Claimant>(hosts: readonly Host[]): Promise<Failure<Host>[]> => {
-  const failureOf = (host: Host): Promise<Failure<Host>[]> =>
+export const failuresToOpen = async <Host extends Claimant>(hosts: readonly Host[]): Promise<HostFailure<Host>[]> => {
+  const failureOf = (host: Host): Promise<HostFailure<Host>[]> =>
     host.session.open().then(
       () => [],
       (thrown: unknown) => [{ host, finding: hostFailure(thrown) }],
@@ -64,7 +64,7 @@ const attempt = async <Host extends Claimant>(
   hosts: readonly Host[],
   nodeCount: number,
   seconds: number,
-): Promise<Proof<Host>> => {
+): Promise<MembershipProof<Host>> => {
   if (hosts.length < 2) return { conflicts: [], apart: [], failures: [] };
   const ports = distinctRandomInts(hosts.length, ...PORTS);
   const results = await Promise.all(hosts.map((host, at) => ask(host, ports[at] ?? 0, ports, seconds)));
@@ -81,7 +81,7 @@ const ask = async <Host extends Claimant>(
   port: number,
   ports: readonly number[],
   seconds: number,
-): Promise<Answer<Host> | Failure<Host>> => {
+): Promise<MembershipAnswer<Host> | HostFailure<Host>> => {
   try {
     const args = [seconds, port, ...ports.filter((other) => other !== port)].map(String);
     const sections = await host.session.read(SCRIPTS.proveMembership, { args });

@@ -24,7 +24,7 @@ export class Restrictions {
 
   /** @param restriction null if it was lifted @returns whether the record has changed */
   async store(tx: Transaction, actor: Actor, clusterId: string, restriction: Restriction | null): Promise<boolean> {
-    const { name, customerId, restriction: before } = await this.clusters.demand(tx, EVERYTHING, clusterId);
+    const { name, customerId, restriction: before } = await this.clusters.require(tx, EVERYTHING, clusterId);
     if (isSameRestriction(before, restriction)) return false;
     await this.permits.storeRestriction(tx, clusterId, restriction, this.clock.now());
     await this.audit.record(

@@ -9,7 +9,7 @@ import { hostFailure } from './host-session.ts';
 import { HostsStore } from './hosts.store.ts';
 import { Routes } from './routes.ts';
 import { mostTrustedChooser } from './rules/chooser.ts';
-import type { Place } from './rules/place.ts';
+import type { SshEndpoint } from './rules/ssh-endpoint.ts';
 
 /** Finds out who has chosen the place of a host, which decides what the guard allows. */
 @Injectable()
@@ -28,7 +28,7 @@ export class Choosers {
    * registered for it, and a job of the provider does not lift the guard from a name that the customer controls.
    * @param reportedBy the node that has named the place, if the caller has not
    */
-  async of(scope: Scope, place: HostPlace, reportedBy?: Place): Promise<Chooser> {
+  async of(scope: Scope, place: HostPlace, reportedBy?: SshEndpoint): Promise<Chooser> {
     const recorded = await this.recorded(place);
     if (recorded !== null) return recorded;
     if (scope.kind === 'customer') return 'customer';
@@ -39,7 +39,7 @@ export class Choosers {
    * For a place that the caller puts on record. It reports at once what would fail at each connection.
    * @throws a refusal if the caller may not name the place
    */
-  async ofRegistration(scope: Scope, customerId: string | null, host: Place): Promise<Chooser> {
+  async ofRegistration(scope: Scope, customerId: string | null, host: SshEndpoint): Promise<Chooser> {
     if (scope.kind === 'all') return 'provider';
     const place = { customerId, address: host.address, port: host.sshPort, via: host.via ?? null };
     const chooser = await this.of(scope, place);
@@ -50,7 +50,10 @@ export class Choosers {
   }
 
   /** The private addresses of a node on the Internet are those of its site. From the server, they lead into the provider's network. */
-  private async ofReport(customerId: string | null, { address, sshPort: port, via = null }: Place): Promise<Chooser> {
+  private async ofReport(
+    customerId: string | null,
+    { address, sshPort: port, via = null }: SshEndpoint,
+  ): Promise<Chooser> {
     if ((await this.recorded({ customerId, address, port, via })) === 'customer') return 'customer';
     return via === null && (await this.guard.check(address, 'customer')).kind === 'allowed' ? 'customer' : 'node';
   }

@@ -3,7 +3,7 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import type { Chooser } from '../../kernel/chooser.ts';
-import { demandWritten } from '../../kernel/expected-version.ts';
+import { requireWritten } from '../../kernel/expected-version.ts';
 import { error, fail, succeed, type Finding, type Result } from '../../kernel/finding.ts';
 import type { HostAddress, HostKeyFingerprint } from '../../kernel/names.ts';
 import { conflict, forbidden, notFound } from '../../kernel/refusal.ts';
@@ -19,7 +19,7 @@ import { hostFailure } from './host-session.ts';
 import { HostsStore } from './hosts.store.ts';
 import { Routes } from './routes.ts';
 import { chooserOf } from './rules/chooser.ts';
-import type { Place } from './rules/place.ts';
+import type { SshEndpoint } from './rules/ssh-endpoint.ts';
 import type { OfferedHostKey } from '../../platform/ssh/host-key.ts';
 
 interface HostToRegister {
@@ -30,7 +30,7 @@ interface HostToRegister {
   /** Given by the user who registers the host, and so trusted. Without it, a user must confirm the key that the host presents. */
   readonly hostKeyFingerprint?: string;
   /** The node that has named this place, if the caller has not. */
-  readonly reportedBy?: Place | undefined;
+  readonly reportedBy?: SshEndpoint | undefined;
   /** If that is known already. */
   readonly chosenBy?: Chooser;
 }
@@ -145,7 +145,7 @@ export class HostKeys {
   }
 
   async update(tx: Transaction, actor: Actor, hostKey: HostKey): Promise<void> {
-    demandWritten(await this.hosts.updateHostKey(tx, hostKey, hostKey.version - 1));
+    requireWritten(await this.hosts.updateHostKey(tx, hostKey, hostKey.version - 1));
     if (hostKey.fingerprint !== null) await this.record(tx, actor, hostKey);
   }
 

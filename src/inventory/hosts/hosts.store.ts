@@ -4,6 +4,7 @@ import { AuditEventRow } from '../../audit/audit-event.entity.ts';
 import type { Instant } from '../../kernel/time.ts';
 import type { Session, Transaction } from '../../platform/database/database.ts';
 import { entityRows } from '../../platform/database/entity-rows.ts';
+import type { ColumnsExcept } from '../../platform/database/table.ts';
 import { insertRows, lockIfShared, updateRow } from '../../platform/database/rows.ts';
 import { findPage, type Page, type PageRequest } from '../../platform/database/page.ts';
 import { plainRows } from '../../platform/database/plain-rows.ts';
@@ -18,6 +19,8 @@ import { optional } from '../../platform/database/index-choice.ts';
 type Confirmation = Pick<HostKey, 'fingerprint' | 'byCustomer'>;
 
 /** SSH credentials and host keys, each within a scope, and the id by which hosts know this installation. */
+type UpdatedKey = ColumnsExcept<HostKey, 'customerId' | 'createdAt'>;
+
 @Injectable()
 export class HostsStore {
   async findCredential(session: Session, scope: Scope, id: string): Promise<SshCredential | null> {
@@ -161,12 +164,20 @@ export class HostsStore {
   async updateHostKey(tx: Transaction, hostKey: HostKey, expectedVersion: number): Promise<boolean> {
     const { id, address, port, via, chosenBy, status, fingerprint, changedTo, seenAt, confirmedAt } = hostKey;
     const { byCustomer, version } = hostKey;
-    const result = await tx.manager.update(
-      HostKey,
-      { id, version: expectedVersion },
-      { address, port, via, chosenBy, status, fingerprint, changedTo, seenAt, confirmedAt, byCustomer, version },
-    );
-    return result.affected === 1;
+    const change: UpdatedKey = {
+      address,
+      port,
+      via,
+      chosenBy,
+      status,
+      fingerprint,
+      changedTo,
+      seenAt,
+      confirmedAt,
+      byCustomer,
+      version,
+    };
+    return (await tx.manager.update(HostKey, { id, version: expectedVersion }, change)).affected === 1;
   }
 
   /** Does nothing if somebody has changed the key meanwhile. The version stays, so that this fails no user's change. */

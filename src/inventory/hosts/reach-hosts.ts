@@ -20,7 +20,7 @@ import { HostRefusal } from './host-session.ts';
 import { HostsStore } from './hosts.store.ts';
 import { Routes, type RoutedHost } from './routes.ts';
 import { chooserOf } from './rules/chooser.ts';
-import { isSamePlace } from './rules/place.ts';
+import { isSameEndpoint } from './rules/ssh-endpoint.ts';
 import type { SshCredential } from './ssh-credential.entity.ts';
 
 /** How to reach a registered host. Both nodes and arbiters have this shape. */
@@ -102,7 +102,7 @@ export class ReachHosts {
 
   /** Lets the list of host keys show that a host presents another key, or its own again. If this fails, the next login repeats it. */
   private async storeChange(host: HostRef, recorded: HostKey, changedTo: string | null): Promise<void> {
-    if (!isSamePlace({ ...recorded, sshPort: recorded.port }, host) || recorded.changedTo === changedTo) return;
+    if (!isSameEndpoint({ ...recorded, sshPort: recorded.port }, host) || recorded.changedTo === changedTo) return;
     await this.database.write((tx) => this.hosts.storeChangedTo(tx, recorded, changedTo)).catch(() => undefined);
   }
 

@@ -6,7 +6,7 @@ import { covers, type Scope } from '../../kernel/scope.ts';
 import { OutgoingGuard } from '../../platform/outgoing/outgoing-guard.ts';
 import { DIRECT, pinnedRoute, type Route } from '../../platform/ssh/route.ts';
 import { HostRefusal } from './host-session.ts';
-import type { Place } from './rules/place.ts';
+import type { SshEndpoint } from './rules/ssh-endpoint.ts';
 
 export interface OwnedRoute {
   readonly route: Route;
@@ -23,7 +23,7 @@ export interface RouteSource {
   /** @returns null if it has none with this id */
   find(id: string): Promise<OwnedRoute | null>;
   /** For routes that lead to one host each: where this customer's host with this key is. */
-  placeOf?(customerId: string, hostKey: string): Promise<Required<Place> | null>;
+  placeOf?(customerId: string, hostKey: string): Promise<Required<SshEndpoint> | null>;
 }
 
 export interface RoutedHost {
@@ -78,7 +78,7 @@ export class Routes {
   }
 
   /** The customer's tunnels whose hosts hold one of these keys. */
-  async tunnelsTo(customerId: string, hostKeys: readonly string[]): Promise<Required<Place>[]> {
+  async tunnelsTo(customerId: string, hostKeys: readonly string[]): Promise<Required<SshEndpoint>[]> {
     const places = this.sources.flatMap((source) => hostKeys.map(async (key) => source.placeOf?.(customerId, key)));
     return (await Promise.all(places)).flatMap((place) => place ?? []);
   }

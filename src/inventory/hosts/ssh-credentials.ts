@@ -3,7 +3,7 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import { Customers } from '../../customers/customers.ts';
 import type { Actor } from '../../kernel/actor.ts';
-import { demandMatch } from '../../kernel/expected-version.ts';
+import { requireMatch } from '../../kernel/expected-version.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { Keyring } from '../../platform/crypto/kek.ts';
@@ -106,7 +106,7 @@ export class SshCredentials implements OnModuleInit {
     const key = privateKey === undefined ? null : this.keyColumns(id, given(privateKey));
     return this.database.write(async (tx) => {
       const before = await this.hold(tx, caller, id);
-      demandMatch(ifMatch, before.version);
+      requireMatch(ifMatch, before.version);
       if (before.rotation && (key || change.user !== undefined)) throw conflict('key_rotation_under_way');
       const after = await this.hosts.changeCredential(tx, before, { ...change, ...key });
       await this.record(tx, caller.actor, 'changed', after);
@@ -118,7 +118,7 @@ export class SshCredentials implements OnModuleInit {
   async delete(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     const deleting = this.database.shred(async (tx) => {
       const credential = await this.hold(tx, caller, id);
-      demandMatch(ifMatch, credential.version);
+      requireMatch(ifMatch, credential.version);
       await this.hosts.deleteCredential(tx, id);
       await this.record(tx, caller.actor, 'deleted', credential);
     });

@@ -3,7 +3,7 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import { CustomersStore } from '../../customers/customers.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { findFromEarlierAttempt, ownerFor, type Caller } from '../../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { error } from '../../kernel/finding.ts';
 import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
 import type { Scope } from '../../kernel/scope.ts';
@@ -76,13 +76,13 @@ export class JumpHosts {
     { hostKeyFingerprint, ...change }: JumpHostChange,
   ): Promise<JumpHost> {
     const before = await this.require(this.database.read, scope, id);
-    demandMatch(ifMatch, before.version);
+    requireMatch(ifMatch, before.version);
     const jumpHost = { ...before, ...change, version: before.version + 1 };
     await this.requireCredential(scope, jumpHost.customerId, jumpHost.credentialId);
     const hostKey = await this.hostKeys.prepareChange(scope, before.hostKeyId, { ...jumpHost, hostKeyFingerprint });
     await this.database.write(async (tx) => {
       await this.requireFreeName(tx, scope, jumpHost);
-      demandWritten(await this.store.update(tx, jumpHost, before.version));
+      requireWritten(await this.store.update(tx, jumpHost, before.version));
       if (hostKey) await this.hostKeys.update(tx, actor, hostKey);
       await this.record(tx, actor, 'changed', jumpHost);
     });
@@ -92,7 +92,7 @@ export class JumpHosts {
   async delete({ scope, actor }: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
       const jumpHost = await this.require(tx, scope, id);
-      demandMatch(ifMatch, jumpHost.version);
+      requireMatch(ifMatch, jumpHost.version);
       const address = await this.store.anyUser(tx, id);
       if (address !== null) throw conflict('jump_host_in_use', { name: jumpHost.name, address });
       await this.store.delete(tx, id);

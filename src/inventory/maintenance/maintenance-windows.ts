@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import { findFromEarlierAttempt, type Caller } from '../../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { conflict, invalid, notFound } from '../../kernel/refusal.ts';
 import { parseInstant, type Clock, type Instant, type Period } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
@@ -57,11 +57,11 @@ export class MaintenanceWindows {
     await this.database.write(async (tx) => {
       const window = await this.windows.find(tx, caller.scope, windowId);
       if (!window) throw notFound('maintenance window');
-      demandMatch(ifMatch, window.version);
+      requireMatch(ifMatch, window.version);
       const now = this.clock.now();
       if (window.to <= now) throw conflict('window_over');
       const hasBegun = window.from < now;
-      demandWritten(hasBegun ? await this.windows.end(tx, window, now) : await this.windows.delete(tx, window));
+      requireWritten(hasBegun ? await this.windows.end(tx, window, now) : await this.windows.delete(tx, window));
       const { customerId, clusterId, arbiterId, reason } = window;
       await this.audit.record(tx, caller.actor, customerId, {
         kind: hasBegun ? 'maintenance.ended' : 'maintenance.cancelled',

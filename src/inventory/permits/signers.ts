@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { AuditStore } from '../../audit/audit.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { demandMatch } from '../../kernel/expected-version.ts';
+import { requireMatch } from '../../kernel/expected-version.ts';
 import { withIsoTimes } from '../../kernel/iso-times.ts';
 import { conflict, notFound, unprocessable, type Refusal } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
@@ -73,7 +73,7 @@ export class Signers {
     await this.database.write(async (tx) => {
       const signer = (await this.store.holdSigners(tx)).find((one) => one.id === id);
       if (!signer) throw notFound('signer');
-      demandMatch(ifMatch, VERSION);
+      requireMatch(ifMatch, VERSION);
       const { routine } = await this.permits.stored(tx);
       const hasSigned = routine?.signerFingerprint === signer.fingerprint;
       if (hasSigned && (await this.store.restrictedClusters(tx, EVERYTHING)).length > 0)

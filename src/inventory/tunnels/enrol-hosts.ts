@@ -4,7 +4,7 @@ import { hashToken } from '../../platform/crypto/token-hash.ts';
 import { isDiskFull } from '../../platform/database/constraint.ts';
 import { Database } from '../../platform/database/database.ts';
 import { DOWNLOAD } from '../../platform/tunnel/answer-proof.ts';
-import type { Answer } from '../../platform/tunnel/listener/messages.ts';
+import type { ListenerAnswer } from '../../platform/tunnel/listener/messages.ts';
 import type { LiveTunnels } from '../../platform/tunnel/live-tunnels.ts';
 import type { InvitedHost } from '../../platform/tunnel/serve-listener.ts';
 import { InvitationsStore } from './invitations.store.ts';
@@ -20,7 +20,7 @@ const WAIT_MS = 20_000;
 const TRY_AGAIN = 75;
 const REFUSED = 77;
 
-const refusal = (text: string): Answer => ({ ok: false, text });
+const refusal = (text: string): ListenerAnswer => ({ ok: false, text });
 const DISK_FULL = refusal("The disk of Umpire's server is full. Run the line again when it has room.");
 const FAULT = refusal('Umpire could not answer; its log says why. Run the line again when that is repaired.');
 
@@ -46,9 +46,9 @@ export class EnrolHosts {
   }
 
   /** Also after a fault of our own, because `ssh` would only say that the connection was closed. */
-  async answer(host: InvitedHost, command: string, server: Endpoint, live: LiveTunnels): Promise<Answer> {
+  async answer(host: InvitedHost, command: string, server: Endpoint, live: LiveTunnels): Promise<ListenerAnswer> {
     let line: InvitationLine | null = null;
-    const withCode = (answer: Answer, exitCode: number): Answer =>
+    const withCode = (answer: ListenerAnswer, exitCode: number): ListenerAnswer =>
       line && isReusable(line) && !answer.ok ? { ...answer, exitCode } : answer;
     try {
       if (command === DOWNLOAD) return await this.download(host.token);
@@ -60,7 +60,7 @@ export class EnrolHosts {
     }
   }
 
-  private async download(id: string): Promise<Answer> {
+  private async download(id: string): Promise<ListenerAnswer> {
     const script = await this.invitations.findScript(this.database.read, id);
     return script ? { ok: true, text: script.text } : refusal(WITHDRAWN);
   }
@@ -71,7 +71,7 @@ export class EnrolHosts {
     command: string,
     server: Endpoint,
     live: LiveTunnels,
-  ): Promise<Answer> {
+  ): Promise<ListenerAnswer> {
     const enrolled = await this.tunnels.withKey(this.database.read, host.fingerprint);
     // It has enrolled, so a line that was revoked or has expired since must not make it report a failure.
     if (command === 'wait' && enrolled?.customerId === line.customerId) {

@@ -4,7 +4,7 @@ import { CustomersStore } from '../../customers/customers.store.ts';
 import { Customers } from '../../customers/customers.ts';
 import { THE_SERVICE, type Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { demandMatch } from '../../kernel/expected-version.ts';
+import { requireMatch } from '../../kernel/expected-version.ts';
 import { error } from '../../kernel/finding.ts';
 import { conflict, invalid, notFound, unauthenticated } from '../../kernel/refusal.ts';
 import { EVERYTHING, type Scope } from '../../kernel/scope.ts';
@@ -150,7 +150,7 @@ export class Invitations {
   /** @throws a problem: 404, 412 and 428 as for every DELETE */
   async revoke({ scope, actor }: Caller, invitationId: string, ifMatch: string | undefined): Promise<void> {
     await this.database.write(async (tx) => {
-      demandMatch(ifMatch, this.summaryOf(await this.store.linesOf(tx, scope, invitationId)).version);
+      requireMatch(ifMatch, this.summaryOf(await this.store.linesOf(tx, scope, invitationId)).version);
       await this.revocation.run(tx, actor, { invitationId }, 'requested');
     });
   }

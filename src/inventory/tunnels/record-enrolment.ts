@@ -9,7 +9,7 @@ import type { Endpoint } from '../../platform/config/tunnel-config.ts';
 import { randomUUIDv7 } from '../../platform/crypto/random.ts';
 import { retryIfDuplicate } from '../../platform/database/constraint.ts';
 import { Database, type Session, type Transaction } from '../../platform/database/database.ts';
-import type { Answer } from '../../platform/tunnel/listener/messages.ts';
+import type { ListenerAnswer } from '../../platform/tunnel/listener/messages.ts';
 import type { LiveTunnels } from '../../platform/tunnel/live-tunnels.ts';
 import type { InvitedHost } from '../../platform/tunnel/serve-listener.ts';
 import { HostsStore } from '../hosts/hosts.store.ts';
@@ -45,8 +45,9 @@ const REGISTERED = [
 const waits = (hostname: string): string =>
   `${hostname} has called in. Its cluster stays as it is until your provider approves it.`;
 
-const accepted = (...lines: readonly string[]): Answer => ({ ok: true, text: lines.join('\n') });
-const unchanged = (...notes: readonly string[]): Answer => accepted('unchanged', ...notes, 'Nothing was changed.');
+const accepted = (...lines: readonly string[]): ListenerAnswer => ({ ok: true, text: lines.join('\n') });
+const unchanged = (...notes: readonly string[]): ListenerAnswer =>
+  accepted('unchanged', ...notes, 'Nothing was changed.');
 
 interface Call {
   readonly host: InvitedHost;
@@ -92,7 +93,7 @@ export class RecordEnrolment {
     return flaw ?? flawOfOwners(line, owners);
   }
 
-  async run(call: Call, line: InvitationLine): Promise<Answer> {
+  async run(call: Call, line: InvitationLine): Promise<ListenerAnswer> {
     const { enrolled, isSetUp, owners, flaw } = await this.lookUp(this.database.read, call, line);
     // A management tool runs the line again and again, also on nodes that Umpire reaches in another way, and after it has expired.
     if (isSetUp && isApproved(enrolled)) return unchanged(`${call.report.hostname} is already set up.`);
@@ -124,7 +125,12 @@ export class RecordEnrolment {
   }
 
   /** Spends the token in the transaction that records the key. */
-  private async enrol(tx: Transaction, call: Call, tokenHash: string, credential: SshCredential): Promise<Answer> {
+  private async enrol(
+    tx: Transaction,
+    call: Call,
+    tokenHash: string,
+    credential: SshCredential,
+  ): Promise<ListenerAnswer> {
     const line = await this.invitations.holdLine(tx, tokenHash);
     if (!line) return { ok: false, text: WITHDRAWN };
     const { enrolled, isSetUp, flaw } = await this.lookUp(tx, call, line);

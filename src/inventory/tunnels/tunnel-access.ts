@@ -15,7 +15,7 @@ import { startListener } from '../../platform/tunnel/start-listener.ts';
 import { TunnelFailure, type TunnelHub, type TunnelState } from '../../platform/tunnel/tunnel-hub.ts';
 import { TunnelServer } from '../../platform/tunnel/tunnel-server.ts';
 import { Routes, type OwnedRoute, type RouteSource } from '../hosts/routes.ts';
-import type { Place } from '../hosts/rules/place.ts';
+import type { SshEndpoint } from '../hosts/rules/ssh-endpoint.ts';
 import { EnrolHosts } from './enrol-hosts.ts';
 import { ProcessLogins } from './process-logins.ts';
 import { TunnelKeys } from './tunnel-keys.ts';
@@ -83,7 +83,7 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
     return { customerId: tunnel.customerId, hostKey: tunnel.fingerprint, route };
   }
 
-  async placeOf(customerId: string, hostKey: string): Promise<Required<Place> | null> {
+  async placeOf(customerId: string, hostKey: string): Promise<Required<SshEndpoint> | null> {
     const tunnel = await this.store.withKey(this.database.read, hostKey);
     if (tunnel?.customerId !== customerId) return null;
     return { address: tunnel.address, sshPort: tunnel.sshPort, via: tunnel.id };

@@ -3,7 +3,7 @@ import { AuditStore } from '../../audit/audit.store.ts';
 import { Customers } from '../../customers/customers.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { demandMatch } from '../../kernel/expected-version.ts';
+import { requireMatch } from '../../kernel/expected-version.ts';
 import { conflict, notFound } from '../../kernel/refusal.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
@@ -57,7 +57,7 @@ export class Tunnels implements OnModuleInit {
     await this.database.write(async (tx) => {
       const tunnel = await this.store.find(tx, scope, id);
       if (!tunnel) throw notFound('tunnel');
-      demandMatch(ifMatch, tunnel.version);
+      requireMatch(ifMatch, tunnel.version);
       if (await this.store.isInUse(tx, id)) throw conflict('tunnel_in_use');
       await this.remove(tx, actor, tunnel, 'requested');
     });

@@ -27,7 +27,7 @@ export const ARBITER = {
   },
   already_prepared: {
     message: (subject: string) => `"${subject}" is already prepared, so there is nothing to do.`,
-    remedy: 'Nothing to do: it has a certificate from Umpire and demands TLS.',
+    remedy: 'Nothing to do: it has a certificate from Umpire and requires TLS.',
   },
   arbiter_is_a_guest: {
     message: (_subject: string, { guest }: { guest: string }) => describeGuestArbiter(guest),

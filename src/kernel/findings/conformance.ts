@@ -60,7 +60,7 @@ export const CONFORMANCE = {
   clients_verified: {
     title: 'Each connected client has authenticated with a certificate',
     remedy:
-      'These clients connected before TLS was demanded. A restart of qnetd with `-s req` disconnects them. Find out first who they are.',
+      'These clients connected before TLS was required. A restart of qnetd with `-s req` disconnects them. Find out first who they are.',
   },
   clients_known: {
     title: 'Each connected client is a registered node and uses its own address',

@@ -141,7 +141,7 @@ export const COROSYNC_CONF = {
     message: inFile(
       'quorum.expected_votes is so high that quorum needs more than a majority of the listed nodes. Remove expected_votes; corosync counts the nodelist.',
     ),
-    remedy: '`expected_votes` demands more than a majority of the nodes. Remove it; corosync counts the nodelist.',
+    remedy: '`expected_votes` requires more than a majority of the nodes. Remove it; corosync counts the nodelist.',
   },
   ffsplit_with_odd_node_count: {
     message: inFile(

@@ -58,7 +58,7 @@ export class DropWaitingHosts {
     if (!(await this.isStillExpired(tx, host))) return false;
     const clusterId = (await this.nodeOf(tx, host))?.clusterId;
     if (clusterId !== undefined) {
-      const cluster = await this.clustersStore.demand(tx, EVERYTHING, clusterId);
+      const cluster = await this.clustersStore.require(tx, EVERYTHING, clusterId);
       const jobs = await this.jobs.page(tx, EVERYTHING, { clusterId }, { limit: 1, after: null });
       // Somebody has approved it, even if its job has failed.
       if (jobs.items.length > 0 || cluster.state === 'onboarded') return (await this.endWait(tx, host), false);

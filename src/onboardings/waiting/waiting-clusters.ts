@@ -14,7 +14,7 @@ import { OnboardingsStore } from '../onboardings.store.ts';
 import { ReadOnboarding } from '../read-onboarding.ts';
 import { groupHosts, type Group } from './rules/groups.ts';
 import { holdOf, ownRecordOf } from './rules/holds.ts';
-import { evaluateGroup, type Attempt, type Evaluation } from './rules/state.ts';
+import { evaluateGroup, type OnboardingAttempt, type Evaluation } from './rules/state.ts';
 import { WaitingStore } from './waiting.store.ts';
 
 export type WaitingTunnel = Tunnel & { readonly isConnected: boolean };
@@ -104,7 +104,7 @@ export class WaitingClusters {
     return clusters;
   }
 
-  private async attemptOf(onboarding: Onboarding | undefined): Promise<Attempt | null> {
+  private async attemptOf(onboarding: Onboarding | undefined): Promise<OnboardingAttempt | null> {
     return onboarding ? presentOnboarding(await this.read.of(onboarding)) : null;
   }
 }

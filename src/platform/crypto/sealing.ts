@@ -5,7 +5,7 @@ import { randomNonce } from './random.ts';
 import { Secret } from './secret.ts';
 
 /** Where a sealed text is stored. It cannot be opened in another row, column or table. */
-export interface Place {
+export interface SealedField {
   readonly table: string;
   readonly column: string;
   readonly id: string;
@@ -21,7 +21,7 @@ const ENVELOPE = /^v1:(?<keyId>[0-9a-f]{16}):(?<nonce>[A-Za-z0-9_-]{16}):(?<seal
  * Seals a secret for one place in the database.
  * @returns `v1:<key id>:<nonce>:<ciphertext and tag>`, the last two in base64url without padding
  */
-export const seal = (secret: Secret, place: Place, { current }: Keyring): string => {
+export const seal = (secret: Secret, place: SealedField, { current }: Keyring): string => {
   const nonce = randomNonce();
   const cipher = createCipheriv(CIPHER, current.key, nonce, { authTagLength: TAG_BYTES });
   cipher.setAAD(boundTo(place, current));
@@ -35,7 +35,7 @@ export const seal = (secret: Secret, place: Place, { current }: Keyring): string
  * @returns the secret; `seal_unreadable` if it is not a sealed text, `seal_key_unknown` if the keyring lacks its key, or `seal_broken` if it
  *   was changed or belongs elsewhere
  */
-export const unseal = (sealed: string, place: Place, keyring: Keyring): Result<Secret> => {
+export const unseal = (sealed: string, place: SealedField, keyring: Keyring): Result<Secret> => {
   const parts = ENVELOPE.exec(sealed)?.groups;
   if (parts === undefined) return refuse('seal_unreadable', place);
   const kek = keyring.find(parts['keyId'] ?? '');
@@ -52,13 +52,13 @@ export const unseal = (sealed: string, place: Place, keyring: Keyring): Result<S
 };
 
 /** Seals a text again with the current key, unless it already uses that key. Fails like `unseal`. */
-export const reseal = (sealed: string, place: Place, keyring: Keyring): Result<string> => {
+export const reseal = (sealed: string, place: SealedField, keyring: Keyring): Result<string> => {
   const opened = unseal(sealed, place, keyring);
   if (!opened.ok) return opened;
   return succeed(sealed.startsWith(`${VERSION}:${keyring.current.id}:`) ? sealed : seal(opened.value, place, keyring));
 };
 
-const decrypt = (bytes: Buffer, nonce: Buffer, place: Place, kek: Kek): string => {
+const decrypt = (bytes: Buffer, nonce: Buffer, place: SealedField, kek: Kek): string => {
   const decipher = createDecipheriv(CIPHER, kek.key, nonce, { authTagLength: TAG_BYTES });
   decipher.setAAD(boundTo(place, kek));
   decipher.setAuthTag(bytes.subarray(-TAG_BYTES));
@@ -66,8 +66,8 @@ const decrypt = (bytes: Buffer, nonce: Buffer, place: Place, kek: Kek): string =
 };
 
 /** JSON, so that two places never produce the same bytes, whatever their names contain. */
-const boundTo = ({ table, column, id }: Place, kek: Kek): Buffer =>
+const boundTo = ({ table, column, id }: SealedField, kek: Kek): Buffer =>
   Buffer.from(JSON.stringify([VERSION, kek.id, table, column, id]), 'utf8');
 
-const refuse = (code: 'seal_unreadable' | 'seal_key_unknown' | 'seal_broken', { table, column, id }: Place) =>
+const refuse = (code: 'seal_unreadable' | 'seal_key_unknown' | 'seal_broken', { table, column, id }: SealedField) =>
   fail(error(code, `${table}.${column}`, { id }));

@@ -11,6 +11,9 @@ type RowOf<Of> = {
 };
 type ValueOf<Of> = Of extends Column<infer Value> ? Value : never;
 
+/** What an update writes: every column except those that are named. So a new column cannot be forgotten. */
+export type ColumnsExcept<Values, Left extends keyof Values> = Omit<Values, 'id' | Left>;
+
 /** The type of the rows of a table, or of some columns that several tables share. */
 export type Row<Of> = Of extends Table<infer Values> ? Values : RowOf<Of>;
 

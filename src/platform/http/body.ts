@@ -25,13 +25,13 @@ const PROBLEMS: Readonly<Record<string, Problem>> = {
 
 /** Accepts JSON bodies only. A problem about an unreadable body never quotes it. */
 export const readJsonBodies = (app: INestApplication): void => {
-  app.use(demandJson);
+  app.use(requireJson);
   app.use(json({ limit: MAX_BODY_BYTES, verify: inspectBytes }));
   app.use(explainUnreadable);
   app.use(requireUsableValues);
 };
 
-const demandJson = (request: Request, _: Response, next: NextFunction): void => {
+const requireJson = (request: Request, _: Response, next: NextFunction): void => {
   // `is` returns null without a body, and false for another type.
   const isOther = request.is('application/json') === false && request.header('content-length') !== '0';
   next(isOther ? httpProblem(415, 'unsupported_media_type') : undefined);

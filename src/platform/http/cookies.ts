@@ -19,7 +19,7 @@ export const cookieOptions = (request: Request, publicUrl: string | null): Cooki
  * send `Sec-Fetch-Site` only over TLS and to localhost, but `Origin` with every request that can change something.
  * @throws a problem: 403 `cross_site`
  */
-export const demandOwnSite = (request: Request, publicUrl: string | null): void => {
+export const requireOwnSite = (request: Request, publicUrl: string | null): void => {
   const site = request.header('sec-fetch-site') ?? 'none';
   const origin = request.header('origin');
   const isOwnOrigin =

@@ -2,7 +2,7 @@ import type { NextFunction, Request, Response } from 'express';
 import { httpProblem } from './problem.ts';
 
 /** Express only notices a broken escape in the parameters of a route that it knows. */
-export const demandReadablePath = ({ path }: Request, _: Response, next: NextFunction): void => {
+export const requireReadablePath = ({ path }: Request, _: Response, next: NextFunction): void => {
   try {
     decodeURIComponent(path);
   } catch {

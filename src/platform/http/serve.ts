@@ -16,7 +16,7 @@ import { linkToManual } from './manual-link.ts';
 import { onlyHealth } from './only-health.ts';
 import { serveOpenApi, type DetailedSchemas } from './openapi/serve-openapi.ts';
 import { ProblemFilter } from './problem.filter.ts';
-import { demandReadablePath } from './readable-path.ts';
+import { requireReadablePath } from './readable-path.ts';
 import { giveRequestId } from './request-id.ts';
 import { ResourceHeaders } from './resource-headers.ts';
 import { validationPipe } from './validation.ts';
@@ -51,14 +51,14 @@ export const serveHttp = (app: NestExpressApplication, around: Around): void => 
   app.use(measureRequests(app.get(Metrics)));
   if (role === 'worker') app.use(onlyHealth);
   app.use(logRequests);
-  // There may be no TLS in front of us, so our pages must not demand it.
+  // There may be no TLS in front of us, so our pages must not require it.
   app.use(helmet({ contentSecurityPolicy: { directives: { upgradeInsecureRequests: null } } }));
   if (publicUrl !== null) app.use(linkToManual(publicUrl));
   app.use(compress());
   readJsonBodies(app);
   limitHeads(app.getHttpServer());
   app.getHttpServer().keepAliveTimeout = KEEP_ALIVE_MS;
-  app.use(dashboard(), demandReadablePath);
+  app.use(dashboard(), requireReadablePath);
   app.useGlobalPipes(validationPipe());
   const reflector = app.get(Reflector);
   app.useGlobalInterceptors(...interceptors, new ResourceHeaders(reflector), new AnswerCheck(reflector));

@@ -7,7 +7,7 @@ import { groupsIn, requiredScopes } from './dialects.ts';
 import { readJson, type IssuerKeys } from './issuer-keys.ts';
 
 /** What the browser keeps between leaving for the provider and coming back. */
-export interface Attempt {
+export interface SignInAttempt {
   readonly state: string;
   readonly nonce: string;
   readonly verifier: string;
@@ -20,7 +20,7 @@ export interface Redeemed {
   readonly accessToken: string | null;
 }
 
-export const newAttempt = (isRetry: boolean): Attempt => ({
+export const newAttempt = (isRetry: boolean): SignInAttempt => ({
   isRetry,
   state: randomNonceText(),
   nonce: randomNonceText(),
@@ -39,7 +39,7 @@ export class CodeFlow {
   }
 
   /** Where to send the browser. @throws IssuerUnavailable */
-  async begin({ state, nonce, verifier, isRetry }: Attempt, redirectUri: string): Promise<string> {
+  async begin({ state, nonce, verifier, isRetry }: SignInAttempt, redirectUri: string): Promise<string> {
     const url = new URL(await this.issuer.endpoint('authorization_endpoint'));
     const parameters = {
       response_type: 'code',
@@ -66,7 +66,7 @@ export class CodeFlow {
   }
 
   /** @returns the tokens, not yet verified, or why the provider refuses the code @throws IssuerUnavailable */
-  async redeem({ verifier }: Attempt, redirectUri: string, code: string): Promise<Redeemed | ProviderError> {
+  async redeem({ verifier }: SignInAttempt, redirectUri: string, code: string): Promise<Redeemed | ProviderError> {
     const body = new URLSearchParams({
       grant_type: 'authorization_code',
       code,

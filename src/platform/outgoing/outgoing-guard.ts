@@ -9,7 +9,7 @@ import { SYSTEM_NETWORK, type Network, type ResolvedAddress } from './network.ts
 const RESOLVE_MS = 5_000;
 
 /** A refusal names no address, so that nobody can explore the provider's network with names. */
-export type Verdict =
+export type GuardVerdict =
   | { readonly kind: 'allowed'; readonly addresses: readonly ResolvedAddress[] }
   | { readonly kind: 'refused' }
   | { readonly kind: 'unresolved' };
@@ -40,7 +40,7 @@ export class OutgoingGuard {
    * Resolves the host once. All its addresses must be allowed, because a single internal one is enough for an attack. Ask before each
    * connection, and connect only to the addresses in the verdict: DNS may answer differently a moment later.
    */
-  async check(host: string, purpose: Purpose): Promise<Verdict> {
+  async check(host: string, purpose: Purpose): Promise<GuardVerdict> {
     const [addresses, network] = await Promise.all([this.#resolve(host), this.#providerNetwork(purpose)]);
     if (addresses.length === 0) return { kind: 'unresolved' };
     const isAllowed = addresses.every(({ address }) => isAllowedAddress(address, purpose, network));

@@ -29,7 +29,7 @@ export const bullOnRedis = (url: string): Bull => {
   const producer = new Redis(url, { ...both, ...prompt });
   // Each queue on this connection reports its errors; before there is a queue, nobody needs them.
   producer.on('error', () => undefined);
-  // BullMQ demands null for a connection that blocks (redis-connection.ts, checkBlockingOptions). It watches for silence itself, and
+  // BullMQ requires null for a connection that blocks (redis-connection.ts, checkBlockingOptions). It watches for silence itself, and
   // ioredis's own timer for that would delay the end of the process.
   const worker = { ...both, url, maxRetriesPerRequest: null };
   return {

@@ -27,7 +27,7 @@ const BURST = { proven: 2, unproven: 4 };
 const SPARE_MS = { burst: 15_000, limited: 60_000 };
 const LIMIT_REMEMBERED_MS = 3_600_000;
 
-type Place = Pick<SshTarget, 'address' | 'port' | 'route'>;
+type PacedHost = Pick<SshTarget, 'address' | 'port' | 'route'>;
 type Wait = (ms: number, signal: AbortSignal | undefined) => Promise<void>;
 
 interface History {
@@ -38,7 +38,7 @@ interface History {
   limitedUntil: number;
 }
 
-const keyOf = ({ route = DIRECT, address, port }: Place): string => `${route.id} ${address} ${port}`;
+const keyOf = ({ route = DIRECT, address, port }: PacedHost): string => `${route.id} ${address} ${port}`;
 
 /**
  * Copes with hosts that limit the rate of connections. It waits such a limit out once, and from then on uses logins to that host again.
@@ -72,7 +72,7 @@ export class PacedSsh implements Ssh, AsyncDisposable {
     return this.spares.closeAll();
   }
 
-  private async paced<T>(place: Place, signal: AbortSignal | undefined, dial: () => Promise<T>): Promise<T> {
+  private async paced<T>(place: PacedHost, signal: AbortSignal | undefined, dial: () => Promise<T>): Promise<T> {
     const host = keyOf(place);
     const attempt = async (pauses = TURNED_AWAY_MS): Promise<T> => {
       try {
@@ -119,7 +119,7 @@ export class PacedSsh implements Ssh, AsyncDisposable {
     return isUp ?? (code === 'ssh_connection_refused' && connections >= BURST.unproven);
   }
 
-  private async pause({ address }: Place, ms: number, signal: AbortSignal | undefined): Promise<void> {
+  private async pause({ address }: PacedHost, ms: number, signal: AbortSignal | undefined): Promise<void> {
     if (ms > 0) await this.wait(ms, signal).catch(() => Promise.reject(new SshFailure('ssh_aborted', address)));
   }
 

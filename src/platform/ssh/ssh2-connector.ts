@@ -44,7 +44,7 @@ export class Ssh2Connector implements Ssh {
   }
 }
 
-/** ssh2 demands a name, and would try the method `none` with it if the handshake ever came so far. */
+/** ssh2 requires a name, and would try the method `none` with it if the handshake ever came so far. */
 const NO_AUTHENTICATION = { username: 'nobody', authHandler: [] };
 
 const limitsOf = ({ deadlineMs, signal }: DialOptions): Limits => ({ timeoutMs: deadlineMs, signal });

@@ -1,7 +1,7 @@
 import { verifyEd25519 } from '../crypto/ed25519.ts';
 import { sshString } from '../crypto/openssh-form.ts';
 import { fingerprintOf } from '../crypto/ssh-keys.ts';
-import type { Login } from './listener/messages.ts';
+import type { LoginRequest } from './listener/messages.ts';
 
 /** An Ed25519 key is this prefix and 32 bytes (RFC 8709, 4). No other kind is accepted, so no key from outside is parsed. */
 const ED25519_PREFIX = Buffer.from('\0\0\0\x0bssh-ed25519\0\0\0\x20', 'latin1');
@@ -22,7 +22,7 @@ export const loginRequest = (sessionId: Buffer, user: string, key: Buffer): Buff
   ]);
 
 /** @returns the fingerprint of the key that has signed for this user; null if the signature is wrong */
-export const provenKeyOf = (login: Login): string | null => {
+export const provenKeyOf = (login: LoginRequest): string | null => {
   const key = Buffer.from(login.key, 'base64');
   if (!key.subarray(0, -ED25519_BYTES).equals(ED25519_PREFIX)) return null;
   const request = loginRequest(Buffer.from(login.sessionId, 'base64'), login.user, key);

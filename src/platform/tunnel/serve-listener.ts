@@ -5,11 +5,11 @@ import { sourceOf } from './admission.ts';
 import { DOWNLOAD, withProof } from './answer-proof.ts';
 import { Link } from './link/link.ts';
 import type {
-  Answer,
+  ListenerAnswer,
   CallerKind,
   ListenerNotices,
   ListenerRequests,
-  Login,
+  LoginRequest,
   ServiceNotices,
   ServiceRequests,
 } from './listener/messages.ts';
@@ -37,7 +37,7 @@ export interface Callers {
   /** @returns the id of the tunnel of the node with this host key */
   tunnelOf(fingerprint: string): Promise<string | null>;
   isInvited(token: string): Promise<boolean>;
-  answer(host: InvitedHost, command: string): Promise<Answer>;
+  answer(host: InvitedHost, command: string): Promise<ListenerAnswer>;
 }
 
 export interface ListenerServices {
@@ -91,12 +91,12 @@ export class ServeListener {
     void this.link.closed.then(() => this.tunnels.forEach((_, call) => this.lose(call)));
   }
 
-  private async admit(given: Login): Promise<CallerKind | null> {
+  private async admit(given: LoginRequest): Promise<CallerKind | null> {
     if (given.user === NODE_USER) return (await this.tunnelOf(given)) === null ? null : 'node';
     return (await this.invitedHost(given)) && 'invited';
   }
 
-  private async tunnelOf(given: Login): Promise<string | null> {
+  private async tunnelOf(given: LoginRequest): Promise<string | null> {
     const fingerprint = given.user === NODE_USER ? this.keyOf(given) : null;
     if (fingerprint === null) return null;
     const { callers, live } = this.services;
@@ -105,21 +105,21 @@ export class ServeListener {
     return id;
   }
 
-  private async invitedHost(given: Login): Promise<InvitedHost | null> {
+  private async invitedHost(given: LoginRequest): Promise<InvitedHost | null> {
     const { user: token, remoteAddress } = given;
     const fingerprint = this.keyOf(given);
     if (fingerprint === null || !(await this.services.callers.isInvited(token))) return null;
     return { token, fingerprint, remoteAddress };
   }
 
-  private keyOf(given: Login): string | null {
+  private keyOf(given: LoginRequest): string | null {
     const fingerprint = provenKeyOf(given);
     if (fingerprint !== this.services.key().fingerprint) return fingerprint;
     this.services.onOwnKey(given.remoteAddress);
     return null;
   }
 
-  private async run({ login: given, command }: ServiceRequests['run']): Promise<Answer | null> {
+  private async run({ login: given, command }: ServiceRequests['run']): Promise<ListenerAnswer | null> {
     const host = await this.invitedHost(given);
     if (!host || this.runningCommands >= MAX_RUNNING_COMMANDS) return null;
     this.runningCommands += 1;

@@ -19,14 +19,14 @@ const mac = (secret: Secret, content: string): string => {
 };
 
 /** How a receiver shows that it has the secret. */
-export interface Proof {
+export interface SecretProof {
   readonly authorization: string | undefined;
   /** `X-Hub-Signature` of WebSub: `sha1=` or `sha256=`, and the HMAC of the body in hexadecimal. */
   readonly signature: string | undefined;
   readonly body: Buffer | undefined;
 }
 
-export const knowsSecret = ({ authorization = '', signature = '', body }: Proof, secret: Secret): boolean => {
+export const knowsSecret = ({ authorization = '', signature = '', body }: SecretProof, secret: Secret): boolean => {
   const [, algorithm, shown = ''] = /^(sha1|sha256)=([0-9a-f]+)$/.exec(signature) ?? [];
   if (algorithm && body) return isSameHash(shown, createHmac(algorithm, secret.reveal()).update(body).digest('hex'));
   return matchesTokenHash(authorization.replace(/^bearer +/i, ''), hashToken(secret.reveal()));

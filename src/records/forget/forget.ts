@@ -3,7 +3,7 @@ import { ApprovableChanges, type ApprovableChange } from '../../access/approvals
 import type { Approval } from '../../access/approvals/approval.entity.ts';
 import { RequestApproval } from '../../access/approvals/request-approval.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { demandMatch, demandWritten } from '../../kernel/expected-version.ts';
+import { requireMatch, requireWritten } from '../../kernel/expected-version.ts';
 import { hasError } from '../../kernel/finding.ts';
 import { conflict, refused, Refusal } from '../../kernel/refusal.ts';
 import { sha256 } from '../../platform/crypto/digest.ts';
@@ -77,7 +77,7 @@ export class Forget implements ApprovableChange, OnModuleInit {
   async deleteArbiter(caller: Caller, id: string, ifMatch: string | undefined): Promise<void> {
     const target = { about: 'arbiter', id } as const;
     const rows = await this.removals.find(this.database.read, caller.scope, target);
-    demandMatch(ifMatch, rows.arbiter?.version ?? 0);
+    requireMatch(ifMatch, rows.arbiter?.version ?? 0);
     if (rows.clusters.length + rows.jobs.length > 0 || rows.instances.some(({ state }) => state === 'prepared'))
       throw conflict('arbiter_not_empty', { id });
     if (rows.needs.length > 0) throw refused(hostInUse(rows.name, rows.needs));
@@ -99,7 +99,7 @@ export class Forget implements ApprovableChange, OnModuleInit {
       .write((tx) => this.removals.carryOut(tx, caller.actor, target, rows))
       .catch((thrown: unknown) => {
         // A cluster was registered for the arbiter at the same moment.
-        demandWritten(!isForeignKeyViolation(thrown));
+        requireWritten(!isForeignKeyViolation(thrown));
         throw thrown;
       });
     void this.certificates.wake();

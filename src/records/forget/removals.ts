@@ -14,7 +14,7 @@ import { ClustersStore, type ClusterWithNodes } from '../../inventory/clusters/c
 import { Clusters } from '../../inventory/clusters/clusters.ts';
 import { HostsStore } from '../../inventory/hosts/hosts.store.ts';
 import type { Actor } from '../../kernel/actor.ts';
-import { demandWritten } from '../../kernel/expected-version.ts';
+import { requireWritten } from '../../kernel/expected-version.ts';
 import { notFound } from '../../kernel/refusal.ts';
 import type { Scope } from '../../kernel/scope.ts';
 import type { Clock } from '../../kernel/time.ts';
@@ -75,7 +75,7 @@ export class Removals {
     // Jobs take the same locks in this order, so none can begin from here on.
     for (const instanceId of new Set([...instanceIds, ...clusters.map((cluster) => cluster.instanceId)]))
       await this.arbiters.findForUse(tx, instanceId);
-    for (const cluster of clusters) demandWritten(await this.clusters.touch(tx, cluster, now));
+    for (const cluster of clusters) requireWritten(await this.clusters.touch(tx, cluster, now));
     for (const job of await this.store.openJobs(tx, id, instanceIds)) await this.abandon(tx, actor, job);
     for (const certificate of await this.store.certificates(tx, arbiter ? { arbiterId: id } : { clusterId: id }))
       await this.certificates.order(tx, actor, certificate, arbiter === null);
@@ -92,7 +92,7 @@ export class Removals {
   }
 
   private async ofCluster(session: Session, scope: Scope, id: string): Promise<RemovedRows> {
-    const cluster = await this.clusters.demand(session, scope, id);
+    const cluster = await this.clusters.require(session, scope, id);
     const instance = await this.arbiters.findInstance(session, cluster.instanceId);
     const served = await this.clusters.namesAtInstance(session, scope, cluster.instanceId);
     const connected = await this.connected.of(cluster);
@@ -153,7 +153,7 @@ export class Removals {
 
   /** A frozen job can be neither continued nor undone without its hosts. */
   private async abandon(tx: Transaction, actor: Actor, frozen: Job): Promise<void> {
-    demandWritten(frozen.state === 'frozen');
+    requireWritten(frozen.state === 'frozen');
     await this.jobs.run(tx, actor, frozen, abandoned(frozen.kind, frozen.id));
     await this.alerts.resolveAll(tx, frozen.id, this.clock.now());
   }

@@ -9,7 +9,7 @@ import type { KeyRotation, SshCredential } from '../../inventory/hosts/ssh-crede
 import { SshCredentials } from '../../inventory/hosts/ssh-credentials.ts';
 import { THE_SERVICE } from '../../kernel/actor.ts';
 import type { Caller } from '../../kernel/caller.ts';
-import { demandMatch } from '../../kernel/expected-version.ts';
+import { requireMatch } from '../../kernel/expected-version.ts';
 import { conflict } from '../../kernel/refusal.ts';
 import { EVERYTHING } from '../../kernel/scope.ts';
 import { MINUTE_MS, plus, type Clock } from '../../kernel/time.ts';
@@ -77,7 +77,7 @@ export class KeyRotations {
   async cancel(caller: Caller, id: string, ifMatch: string | undefined): Promise<SshCredential> {
     const credential = await this.database.write(async (tx) => {
       const before = await this.credentials.hold(tx, caller, id);
-      demandMatch(ifMatch, before.version);
+      requireMatch(ifMatch, before.version);
       if (before.rotation?.phase !== 'installing') throw conflict('key_rotation_not_cancellable');
       await this.credentials.record(tx, caller.actor, 'rotation-cancelled', before);
       return this.hosts.changeCredential(tx, before, { rotation: this.entering('withdrawing', before.rotation) });

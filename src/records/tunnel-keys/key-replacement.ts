@@ -14,7 +14,7 @@ import { generateSshKey } from '../../platform/crypto/ssh-keys.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { TrustedKeysStore, type OpenInvitation } from './trusted-keys.store.ts';
 
-export interface Progress {
+export interface ReplacementProgress {
   readonly keys: KeySet;
   /** The tunnels whose nodes do not trust exactly these keys. */
   readonly outdated: readonly TunnelWithState[];
@@ -42,7 +42,7 @@ export class KeyReplacement {
     @Inject(CLOCK) private readonly clock: Clock,
   ) {}
 
-  async progress(): Promise<Progress> {
+  async progress(): Promise<ReplacementProgress> {
     const { read } = this.database;
     const keys = await this.keys.all(read);
     const invitations = keys.next ? await this.store.openInvitations(read, this.clock.now()) : [];

@@ -8,7 +8,7 @@ import { iso } from '../../kernel/time.ts';
 import type { TunnelConfig } from '../../platform/config/tunnel-config.ts';
 import { resource } from '../../platform/http/resource.ts';
 import { findingSchema, time, uuid } from '../../platform/http/schemas.ts';
-import type { Progress } from './key-replacement.ts';
+import type { ReplacementProgress } from './key-replacement.ts';
 import { NODE_STATES, phaseOf, PHASES, stateOf } from './rules/progress.ts';
 
 export const forcedSwitch = z
@@ -60,7 +60,7 @@ const presentTunnel = (tunnel: TunnelWithState, publicKey: string) => {
   return { id, customerId, hostname, state, finding, command };
 };
 
-export const presentProgress = ({ keys, outdated, invitations }: Progress, inUse: TunnelConfig['key']) => ({
+export const presentProgress = ({ keys, outdated, invitations }: ReplacementProgress, inUse: TunnelConfig['key']) => ({
   fingerprint: keys.current[inUse].fingerprint,
   replacedAt: keys.replacedAt === null ? null : iso(keys.replacedAt),
   phase: phaseOf(keys.next !== null, outdated),

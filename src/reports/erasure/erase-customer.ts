@@ -57,14 +57,14 @@ export class EraseCustomer {
     const at = this.clock.now();
     const customer = { customerId, name: confirmedName };
     await this.database.write(async (tx) => {
-      await this.demandErasable(tx, customerId, confirmedName);
+      await this.requireErasable(tx, customerId, confirmedName);
       await this.audit.record(tx, actor, customerId, { kind: 'customer.erasure-begun', data: customer });
     });
     const erased: Record<string, number> = {};
     const count = (table: string, rows: number) => (erased[table] = (erased[table] ?? 0) + rows);
     await this.eraseHistory(customer, count);
     const otherRuns = await this.database.shred(async (tx) => {
-      await this.demandUnused(tx, customer, 'in-use-again');
+      await this.requireUnused(tx, customer, 'in-use-again');
       for (const rule of ERASING)
         if (rule.each === undefined) count(rule.table, await this.erasure.erase(tx, rule, customerId));
       const others = (await this.erasure.runsBegun(tx, customerId)) - 1;
@@ -84,7 +84,7 @@ export class EraseCustomer {
         await yielder.yieldIfDue();
         const rows = await this.database.write(async (tx) => {
           // Otherwise a job that was created in the meantime would lose its steps while it runs.
-          await this.demandUnused(tx, customer, 'in-use-again');
+          await this.requireUnused(tx, customer, 'in-use-again');
           return this.erasePiece(tx, rule, ids);
         });
         count(rule.table, rows);
@@ -102,15 +102,15 @@ export class EraseCustomer {
   }
 
   /** A deleted customer can be erased too, because its history still exists. */
-  private async demandErasable(session: Session, customerId: string, confirmedName: string): Promise<void> {
+  private async requireErasable(session: Session, customerId: string, confirmedName: string): Promise<void> {
     const customer = await this.customers.find(session, EVERYTHING, customerId);
     const name = customer?.name ?? (await this.erasure.nameOfDeleted(session, customerId));
     if (name === null) throw notFound('customer');
     if (name !== confirmedName) throw notConfirmed();
-    await this.demandUnused(session, { customerId, name }, 'not-erasable');
+    await this.requireUnused(session, { customerId, name }, 'not-erasable');
   }
 
-  private async demandUnused(
+  private async requireUnused(
     session: Session,
     { customerId, name }: Named,
     reason: 'not-erasable' | 'in-use-again',

@@ -1,6 +1,6 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
 import { CustomersStore } from '../../customers/customers.store.ts';
-import { demandApprovalsWaived } from '../../customers/requires-approval.ts';
+import { requireApprovalsWaived } from '../../customers/requires-approval.ts';
 import { Database } from '../../platform/database/database.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { TheCaller } from '../../platform/http/caller.ts';
@@ -33,7 +33,7 @@ export class ErasureController {
     @Body({ schema: erasureRequest }) { name }: ErasureRequest,
   ) {
     const customer = await this.customers.find(this.database.read, caller.scope, id);
-    if (customer) demandApprovalsWaived(customer);
+    if (customer) requireApprovalsWaived(customer);
     return presentErasure(id, await this.eraseCustomer.run(caller, id, name));
   }
 }

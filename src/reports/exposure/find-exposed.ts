@@ -7,9 +7,9 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import { countsSince } from '../../votes/rules/state-now.ts';
 import { ExposureStore, type CandidateRow } from './exposure.store.ts';
-import { exposureOf, rankOf, type Candidate, type Verdict } from './rules/exposure.ts';
+import { exposureOf, rankOf, type Candidate, type ExposureVerdict } from './rules/exposure.ts';
 
-export interface ExposedCluster extends Verdict {
+export interface ExposedCluster extends ExposureVerdict {
   readonly clusterId: string;
   readonly customerId: string;
   readonly arbiterId: string;

@@ -5,12 +5,12 @@ import { drawStrip } from './draw-chart.ts';
 import { CAVEAT, drawBrand, drawFoot, footOf } from './draw-cover.ts';
 import { INK, legible, QUIET_INK, SHADE, TONES } from './palette.ts';
 import type { Sheet } from './sheet.ts';
-import type { Line, Style } from './type-setter.ts';
+import type { Line, TextStyle } from './type-setter.ts';
 
-const TITLE: Style = { face: 'bold', size: 20, color: INK };
-const PERIOD: Style = { face: 'regular', size: 11, color: QUIET_INK };
-const HEADLINE: Style = { face: 'bold', size: 13.5, color: INK };
-const LABEL: Style = { face: 'regular', size: 8.5, color: QUIET_INK };
+const TITLE: TextStyle = { face: 'bold', size: 20, color: INK };
+const PERIOD: TextStyle = { face: 'regular', size: 11, color: QUIET_INK };
+const HEADLINE: TextStyle = { face: 'bold', size: 13.5, color: INK };
+const LABEL: TextStyle = { face: 'regular', size: 8.5, color: QUIET_INK };
 /** The size of each figure, and its share of the width. The first two answer the main questions. */
 const FIGURES = [
   [22, 0.23],
@@ -25,7 +25,7 @@ const TEXT_SIZES = [10.5, 10, 9.5, 9, 8.5, 8, 7.5, 7, 6.5, 6];
 /** Text at its place below the top of the paragraphs. */
 interface Block {
   readonly lines: readonly Line[];
-  readonly style: Style;
+  readonly style: TextStyle;
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -65,7 +65,7 @@ const drawFigures = ({ type, left, width, accent }: Sheet, { figures }: Brief, t
   for (const [index, { label, text }] of figures.entries()) {
     const [largest, share] = FIGURES[index] ?? FIGURES[0];
     const room = share * width - 6;
-    const full: Style = { face: 'bold', size: largest, color: legible(accent) };
+    const full: TextStyle = { face: 'bold', size: largest, color: legible(accent) };
     const style = { ...full, size: largest * Math.min(1, room / (type.lines(text, full, Infinity)[0]?.width ?? room)) };
     type.draw(type.lines(text, style, Infinity), style, { x, y: baseline - style.size });
     type.draw(type.lines(label, LABEL, room, 1), LABEL, { x, y: baseline + 5 });
@@ -91,14 +91,18 @@ const layoutOf = ({ type, left, width }: Sheet, paragraphs: readonly BriefParagr
   const rules: number[] = [];
   const gap = size / 3.5;
   let y = 0;
-  const place = (text: string, style: Style, x = left, room = width, align: Block['align'] = 'left'): number => {
+  const place = (text: string, style: TextStyle, x = left, room = width, align: Block['align'] = 'left'): number => {
     const lines = type.lines(text, style, room);
     blocks.push({ lines, style, x, y, width: room, align });
     return y + lines.length * type.lineHeight(style) + gap;
   };
   for (const [index, { title, lines, rows }] of paragraphs.entries()) {
     const isLast = index === paragraphs.length - 1;
-    const body: Style = { face: 'regular', size: isLast ? Math.min(size, 8) : size, color: isLast ? QUIET_INK : INK };
+    const body: TextStyle = {
+      face: 'regular',
+      size: isLast ? Math.min(size, 8) : size,
+      color: isLast ? QUIET_INK : INK,
+    };
     const side = size * 8.6;
     y += 3 * gap;
     y = place(title, { ...body, face: 'bold', size: isLast ? body.size : size + 2 });

@@ -3,9 +3,9 @@ import { writtenDayOfYear, writtenShare } from '../rules/formats.ts';
 import type { ReportLanguage } from '../rules/report-kind.ts';
 import { HAIRLINE, QUIET_INK, SHADE, TONES } from './palette.ts';
 import type { Sheet } from './sheet.ts';
-import type { Style } from './type-setter.ts';
+import type { TextStyle } from './type-setter.ts';
 
-const LABEL: Style = { face: 'regular', size: 7.6, color: QUIET_INK };
+const LABEL: TextStyle = { face: 'regular', size: 7.6, color: QUIET_INK };
 const HEIGHT = 170;
 const SCALE = 34;
 /** Keeps small values visible. */

@@ -3,17 +3,17 @@ import { writtenCell, writtenCount, writtenDay, writtenTime } from '../rules/for
 import type { Words } from '../rules/words/words.ts';
 import { INK, legible, QUIET_INK } from './palette.ts';
 import type { Sheet } from './sheet.ts';
-import type { Style } from './type-setter.ts';
+import type { TextStyle } from './type-setter.ts';
 import type { Instant } from '../../kernel/time.ts';
 
-const TITLE: Style = { face: 'bold', size: 34, color: INK };
-const ABOUT: Style = { face: 'regular', size: 12, color: QUIET_INK };
-const CUSTOMER: Style = { face: 'bold', size: 17, color: INK };
-const PERIOD: Style = { face: 'regular', size: 12, color: INK };
-const LABEL: Style = { face: 'regular', size: 9, color: QUIET_INK };
-export const CAVEAT: Style = { face: 'bold', size: 9.5, color: INK };
-const SMALL: Style = { face: 'regular', size: 8, color: QUIET_INK };
-const HASH: Style = { face: 'mono', size: 7, color: QUIET_INK };
+const TITLE: TextStyle = { face: 'bold', size: 34, color: INK };
+const ABOUT: TextStyle = { face: 'regular', size: 12, color: QUIET_INK };
+const CUSTOMER: TextStyle = { face: 'bold', size: 17, color: INK };
+const PERIOD: TextStyle = { face: 'regular', size: 12, color: INK };
+const LABEL: TextStyle = { face: 'regular', size: 9, color: QUIET_INK };
+export const CAVEAT: TextStyle = { face: 'bold', size: 9.5, color: INK };
+const SMALL: TextStyle = { face: 'regular', size: 8, color: QUIET_INK };
+const HASH: TextStyle = { face: 'mono', size: 7, color: QUIET_INK };
 const LOGO: [width: number, height: number] = [160, 48];
 const FIGURES_PER_LINE = 5;
 const FIGURE_HEIGHT = 54;
@@ -37,7 +37,7 @@ export const drawBrand = (sheet: Sheet, { issuer, brand }: ReportDocument, { rep
   const { doc, type, left: x, width, accent } = sheet;
   doc.rect(x, top, 44, 4).fill(accent);
   if (brand.logo) doc.image(Buffer.from(brand.logo), x + width - LOGO[0], top - 6, { fit: LOGO, align: 'right' });
-  const style: Style = { face: 'bold', size: 9.5, color: legible(accent) };
+  const style: TextStyle = { face: 'bold', size: 9.5, color: legible(accent) };
   const lines = type.lines(issuer === null ? report : `${report} · ${issuer}`, style, width - LOGO[0], 1);
   return type.draw(lines, style, { x, y: top + 18 });
 };
@@ -51,7 +51,7 @@ const drawFigures = (sheet: Sheet, { summary, language }: ReportDocument, top: n
   for (const [index, figure] of summary.entries()) {
     const x = sheet.left + (index % FIGURES_PER_LINE) * slot;
     const y = top + Math.floor(index / FIGURES_PER_LINE) * FIGURE_HEIGHT;
-    const style: Style = { face: 'bold', size: 19, color: legible(sheet.accent) };
+    const style: TextStyle = { face: 'bold', size: 19, color: legible(sheet.accent) };
     const text =
       figure.kind === 'time'
         ? writtenDay(figure.value as Instant, language)

@@ -9,10 +9,10 @@ import { drawCover, periodOf } from './draw-cover.ts';
 import { drawTable } from './draw-table.ts';
 import { INK, QUIET_INK } from './palette.ts';
 import { PAGE, Sheet, UPRIGHT_PAGE } from './sheet.ts';
-import type { Style } from './type-setter.ts';
+import type { TextStyle } from './type-setter.ts';
 
-const NOTE: Style = { face: 'regular', size: 9, color: INK };
-const CHECKPOINT: Style = { face: 'mono', size: 7.4, color: QUIET_INK };
+const NOTE: TextStyle = { face: 'regular', size: 9, color: INK };
+const CHECKPOINT: TextStyle = { face: 'mono', size: 7.4, color: QUIET_INK };
 
 /**
  * Draws a longer report twice, because every page shows the number of pages. Keeping hundreds of pages in memory until it is known would

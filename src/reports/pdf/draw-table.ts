@@ -5,7 +5,7 @@ import type { ReportLanguage } from '../rules/report-kind.ts';
 import type { Words } from '../rules/words/words.ts';
 import { HAIRLINE, INK, QUIET_INK, SHADE } from './palette.ts';
 import type { Sheet } from './sheet.ts';
-import type { Line, Style } from './type-setter.ts';
+import type { Line, TextStyle } from './type-setter.ts';
 
 /** These fill some hundred pages. Nobody reads more. */
 export const MAX_ROWS_DRAWN = 5_000;
@@ -13,9 +13,9 @@ export const MAX_ROWS_DRAWN = 5_000;
 /** After these, other work gets a turn, such as writing finished pages. */
 const ROWS_PER_TURN = 50;
 
-const TITLE: Style = { face: 'bold', size: 7.6, color: QUIET_INK };
-const BODY: Style = { face: 'regular', size: 8.2, color: INK };
-const QUIET: Style = { face: 'regular', size: 8.2, color: QUIET_INK };
+const TITLE: TextStyle = { face: 'bold', size: 7.6, color: QUIET_INK };
+const BODY: TextStyle = { face: 'regular', size: 8.2, color: INK };
+const QUIET: TextStyle = { face: 'regular', size: 8.2, color: QUIET_INK };
 const GAP = 12;
 const PADDING = 3.4;
 /** Enough for the instructions of a check, the longest text in a report. Longer text is cut off here, but complete in CSV and JSON. */
@@ -74,7 +74,7 @@ const isNumber = ({ kind }: Column): boolean => kind === 'count' || kind === 'sh
 
 /** Of the title and the translated codes, which must not be broken in the middle. */
 const longestWord = ({ type }: Sheet, { title, names = {} }: Column): number => {
-  const widthsIn = (text: string, style: Style): number[] =>
+  const widthsIn = (text: string, style: TextStyle): number[] =>
     text.split(/[ -]/).map((word) => (type.lines(word, style, Infinity)[0]?.width ?? 0) + 1);
   return Math.max(...widthsIn(title, TITLE), ...Object.values(names).flatMap((name) => widthsIn(name, BODY)));
 };
@@ -137,7 +137,7 @@ const cellOf = (
   value: Cell,
   { column, width }: Placed,
   language: ReportLanguage,
-): { readonly lines: readonly Line[]; readonly style: Style } => {
+): { readonly lines: readonly Line[]; readonly style: TextStyle } => {
   const isNothing = value === null || value === '' || value === 0;
   const style = isNothing ? QUIET : BODY;
   return { lines: sheet.type.lines(writtenCell(value, column, language), style, width, MAX_LINES), style };

@@ -1,5 +1,5 @@
 import { HAIRLINE, INK, QUIET_INK } from './palette.ts';
-import { TypeSetter, type Style } from './type-setter.ts';
+import { TypeSetter, type TextStyle } from './type-setter.ts';
 
 /** A4 landscape, so that tables with ten columns stay legible. */
 export const PAGE = { width: 841.89, height: 595.28 };
@@ -10,9 +10,9 @@ const TOP = 62;
 const BOTTOM = 54;
 const FOOT = 30;
 
-const SECTION: Style = { face: 'bold', size: 15, color: INK };
-const ABOUT: Style = { face: 'regular', size: 9, color: QUIET_INK };
-const HEAD: Style = { face: 'regular', size: 8, color: QUIET_INK };
+const SECTION: TextStyle = { face: 'bold', size: 15, color: INK };
+const ABOUT: TextStyle = { face: 'regular', size: 9, color: QUIET_INK };
+const HEAD: TextStyle = { face: 'regular', size: 8, color: QUIET_INK };
 /** Longer lines are hard to read. */
 const MEASURE = 560;
 
@@ -71,7 +71,7 @@ export class Sheet {
   }
 
   /** Continues on the next page if necessary. */
-  paragraph(text: string, style: Style, width = MEASURE): void {
+  paragraph(text: string, style: TextStyle, width = MEASURE): void {
     for (const line of this.type.lines(text, style, width)) {
       this.room(this.type.lineHeight(style));
       this.y = this.type.draw([line], style, { x: this.left, y: this.y });

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 
-export interface Style {
+export interface TextStyle {
   readonly face: 'regular' | 'bold' | 'mono';
   /** In points, like all lengths here. */
   readonly size: number;
@@ -29,7 +29,7 @@ const FILES = {
 type Font = keyof typeof FILES;
 
 /** Fallbacks for characters that a face lacks: Greek, Arabic, arrows. */
-const WIDER: Readonly<Record<Style['face'], Font>> = {
+const WIDER: Readonly<Record<TextStyle['face'], Font>> = {
   regular: 'widerRegular',
   bold: 'widerBold',
   mono: 'widerRegular',
@@ -49,12 +49,12 @@ export class TypeSetter {
     for (const [name, file] of Object.entries(FILES)) doc.registerFont(name, file);
   }
 
-  lineHeight({ size }: Style): number {
+  lineHeight({ size }: TextStyle): number {
     return size * LEADING;
   }
 
   /** @param most the maximum number of lines; longer text ends in an ellipsis */
-  lines(text: string, style: Style, width: number, most = Infinity): Line[] {
+  lines(text: string, style: TextStyle, width: number, most = Infinity): Line[] {
     const lines: string[] = [];
     for (const paragraph of text.split(/\r\n|[\n\r\u2028\u2029]/)) lines.push(...this.#broken(paragraph, style, width));
     if (lines.length <= most) return lines.map((line) => this.#lineOf(line, style));
@@ -66,7 +66,7 @@ export class TypeSetter {
   /** @returns the `y` below the lines */
   draw(
     lines: readonly Line[],
-    style: Style,
+    style: TextStyle,
     { x, y, width = 0, align = 'left' }: { x: number; y: number; width?: number; align?: 'left' | 'right' },
   ): number {
     const { doc } = this;
@@ -85,7 +85,7 @@ export class TypeSetter {
   }
 
   /** Breaks at spaces, and inside words that are wider than the line. */
-  #broken(text: string, style: Style, width: number): string[] {
+  #broken(text: string, style: TextStyle, width: number): string[] {
     const lines: string[] = [];
     let line = '';
     for (const word of text.split(/(?<= )|(?<=[,;/-](?=[^\s\d]))/)) {
@@ -105,7 +105,7 @@ export class TypeSetter {
   }
 
   /** As much of the word as fits, but at least one character. */
-  #fitting(word: string, style: Style, width: number): string {
+  #fitting(word: string, style: TextStyle, width: number): string {
     const letters = [...word];
     let count = Math.max(1, Math.floor((letters.length * width) / Math.max(1, this.#widthOf(word, style))));
     const part = (): string => letters.slice(0, count).join('');
@@ -114,11 +114,11 @@ export class TypeSetter {
     return part();
   }
 
-  #widthOf(text: string, style: Style): number {
+  #widthOf(text: string, style: TextStyle): number {
     return this.#lineOf(text, style).width;
   }
 
-  #lineOf(text: string, style: Style): Line {
+  #lineOf(text: string, style: TextStyle): Line {
     const pieces: { font: Font; text: string }[] = [];
     for (const letter of text) {
       const font = this.#fontOf(letter, style.face);
@@ -143,7 +143,7 @@ export class TypeSetter {
     return (width * size) / 1000;
   }
 
-  #fontOf(letter: string, face: Style['face']): Font | null {
+  #fontOf(letter: string, face: TextStyle['face']): Font | null {
     const key = `${face}${letter}`;
     const known = this.#letters.get(key);
     if (known) return known;

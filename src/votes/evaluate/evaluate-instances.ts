@@ -1,7 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { hasElapsed, isInFuture } from '../../kernel/clock-change.ts';
 import { DependenciesStore } from '../../inventory/arbiters/dependencies.store.ts';
-import { ClustersStore, type ClusterAtInstance } from '../../inventory/clusters/clusters.store.ts';
+import type { ClusterAtInstance } from '../../inventory/clusters/clusters-at-instance.ts';
+import { ClustersStore } from '../../inventory/clusters/clusters.store.ts';
 import { comesFrom, outsideAddressOf } from '../rules/addresses.ts';
 import { foreignAddressesIn } from '../rules/client-addresses.ts';
 import type { RegisteredCluster } from '../rules/imposters.ts';

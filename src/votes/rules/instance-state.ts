@@ -25,7 +25,7 @@ export type ArbiterViewContent = Omit<ArbiterView, 'at'> & {
   readonly isRedirectMissing?: boolean;
 };
 
-const demandsTls = ({ tls }: QnetdStatus): Finding[] =>
+const requiresTls = ({ tls }: QnetdStatus): Finding[] =>
   tls === 'required' ? [] : [warning('arbiter_accepts_plaintext', 'arbiter', { tls })];
 
 /**
@@ -46,7 +46,7 @@ export const instanceState = (
     ...('finding' in evidence
       ? [evidence.kind === 'down' ? withStartAdvice(evidence.finding, unit) : evidence.finding]
       : []),
-    ...(content.status?.kind === 'known' ? demandsTls(content.status.value) : []),
+    ...(content.status?.kind === 'known' ? requiresTls(content.status.value) : []),
     ...(listed ? firstOfEachCode(unauthorisedClients(listed, registered)) : []),
     ...(content.isOutdated ? [info('qnetd_outdated', 'arbiter')] : []),
   ];

@@ -6,12 +6,12 @@ import { clientsOf } from './rule.ts';
 export type Side = readonly NodeEvidence[];
 
 /** Why a side is the one to keep. */
-export type Reason = 'runs-alone' | 'recorded-qnetd' | 'larger' | 'lowest-node-id';
+export type SideReason = 'runs-alone' | 'recorded-qnetd' | 'larger' | 'lowest-node-id';
 
 export interface Choice {
   readonly keep: Side;
   readonly stop: Side;
-  readonly reason: Reason;
+  readonly reason: SideReason;
 }
 
 const lowestId = (side: Side): number => Math.min(...side.map(({ nodeId }) => nodeId ?? Number.MAX_SAFE_INTEGER));
@@ -22,7 +22,7 @@ const standing = (evidence: Evidence, side: Side): number => {
   return clients.some((client) => effectiveVote(client) === 'ack') ? 2 : Math.min(clients.length, 1);
 };
 
-const CRITERIA: readonly (readonly [Reason, (evidence: Evidence, side: Side) => number])[] = [
+const CRITERIA: readonly (readonly [SideReason, (evidence: Evidence, side: Side) => number])[] = [
   // Its guests have run all along, so it has the newest data.
   ['runs-alone', (_, side) => Number(side.some(({ forcedVotes }) => forcedVotes === 'alone'))],
   ['recorded-qnetd', standing],
@@ -33,7 +33,7 @@ const CRITERIA: readonly (readonly [Reason, (evidence: Evidence, side: Side) => 
 /** Each criterion narrows the sides down, until one is left. The last is qnetd's own default tie-breaker. */
 export const chooseSide = (evidence: Evidence, sides: readonly Side[]): Choice => {
   let left = sides;
-  let reason: Reason = 'lowest-node-id';
+  let reason: SideReason = 'lowest-node-id';
   for (const [criterion, score] of CRITERIA) {
     if (left.length === 1) break;
     const best = Math.max(...left.map((side) => score(evidence, side)));

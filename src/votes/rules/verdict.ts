@@ -6,7 +6,7 @@ import { clientsOf, expectedQuorum, ownCluster, type ClusterRule } from './rule.
 import { voteError, voteWarning, type VoteFindingCode } from './vote-finding.ts';
 
 /** Whether a partition is quorate: proven, disproven, or neither. */
-export type Verdict = 'quorate' | 'lost' | 'unproven';
+export type QuorumVerdict = 'quorate' | 'lost' | 'unproven';
 
 const freshStatuses = (evidence: Evidence): QuorumStatus[] =>
   evidence.nodes.flatMap(({ quorum }) => (quorum.kind === 'known' ? [quorum.value] : []));
@@ -91,7 +91,7 @@ const silentDeviceVotes = ({ statuses, heardIds, deviceVotes }: Hearing, evidenc
  * Only a node's own fresh view proves that a partition is quorate. That none is quorate needs proof, too: every node reports it, or the silent
  * nodes cannot have enough votes even with all that the arbiter may have given them.
  */
-export const verdictOf = (evidence: Evidence): Verdict => {
+export const verdictOf = (evidence: Evidence): QuorumVerdict => {
   const opinions = evidence.nodes.map((node) => opinionOfNode(evidence, node));
   if (opinions.includes('quorate')) return 'quorate';
   if (!opinions.includes('inquorate')) return 'unproven';

@@ -13,7 +13,7 @@ import { Metrics } from '../../platform/metrics/metrics.ts';
 import { EvaluatedClusters } from '../evaluate/evaluated-clusters.ts';
 import { ProcessReadings } from '../evaluate/process-readings.ts';
 import { ReportSequences } from '../store/report-sequences.ts';
-import type { Report } from './reports.schema.ts';
+import type { AgentReport } from './reports.schema.ts';
 import { WatchVotes } from '../watch/watch-votes.ts';
 
 /** Findings only use the address to name the node, so it does not matter if a changed address shows up this late. */
@@ -52,7 +52,7 @@ export class AcceptReport {
    * reads its nodes itself: a report alone neither confirms a fault nor clears it.
    * @throws `notFound` if the cluster is not the agent's; `token_invalid` if the token was revoked
    */
-  async run(agent: Agent, clusterId: string, report: Report): Promise<void> {
+  async run(agent: Agent, clusterId: string, report: AgentReport): Promise<void> {
     if (agent.clusterId !== clusterId) throw notFound('cluster');
     // The number is recorded first, because that also checks whether the token is still valid. If the process dies after it, the agent
     // gets no answer and sends a new report.
@@ -62,7 +62,7 @@ export class AcceptReport {
     if (this.evaluated.claimCheck(clusterId)) await this.watch.nodesNow(clusterId);
   }
 
-  private async store(agent: Agent, { sequence, sentAt, tools }: Report): Promise<void> {
+  private async store(agent: Agent, { sequence, sentAt, tools }: AgentReport): Promise<void> {
     const address = await this.addressOf(agent);
     const { nodeId, clusterId, customerId } = agent;
     const at = this.clock.now();

@@ -4,7 +4,7 @@ import { type Agent } from '../../kernel/agent.ts';
 import { Answers, Operation } from '../../platform/http/answers.ts';
 import { RequiresAgent } from '../../platform/http/requires.ts';
 import { idParam } from '../../platform/http/schemas.ts';
-import { report, type Report } from './reports.schema.ts';
+import { report, type AgentReport } from './reports.schema.ts';
 import { AcceptReport } from './accept-report.ts';
 
 @Controller('v1/clusters/:id/readings')
@@ -22,7 +22,7 @@ export class ReportsController {
   async take(
     @TheAgent() agent: Agent,
     @Param({ schema: idParam }) { id }: { id: string },
-    @Body({ schema: report }) body: Report,
+    @Body({ schema: report }) body: AgentReport,
   ): Promise<void> {
     await this.takeReport.run(agent, id, body);
   }

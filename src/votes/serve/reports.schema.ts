@@ -28,4 +28,4 @@ export const report = z
     }),
   })
   .meta({ id: 'AgentReport' });
-export type Report = z.output<typeof report>;
+export type AgentReport = z.output<typeof report>;

@@ -44,7 +44,7 @@ export class VotesController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Query({ schema: historyQuery }) query: z.output<typeof historyQuery>,
   ) {
-    await this.demand(caller, id);
+    await this.require(caller, id);
     const filter = { from: instantOf(query.from), to: instantOf(query.to), asSeen: query.asSeen === 'true' };
     const page = await this.votes.transitions(this.database.read, caller.scope, id, filter, pageRequest(query));
     return presentPage(mapPage(page, presentTransition));
@@ -59,13 +59,13 @@ export class VotesController {
     @Param({ schema: idParam }) { id }: { id: string },
     @Query({ schema: outageQuery }) query: z.output<typeof outageQuery>,
   ) {
-    await this.demand(caller, id);
+    await this.require(caller, id);
     const filter = { clusterId: id, kind: 'node_down', from: instantOf(query.from) } as const;
     const page = await this.events.page(this.database.read, caller.scope, filter, pageRequest(query));
     return presentPage(mapPage(page, (outage) => withIsoTimes(outage, 'from', 'to')));
   }
 
-  private async demand({ scope }: Caller, id: string): Promise<ClusterWithNodes> {
+  private async require({ scope }: Caller, id: string): Promise<ClusterWithNodes> {
     const cluster = await this.clusters.find(this.database.read, scope, id);
     if (!cluster) throw notFound('cluster');
     return cluster;

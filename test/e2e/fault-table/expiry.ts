@@ -12,7 +12,7 @@ export const EXPIRY: Fault = {
   name: 'the certificates of the nodes have expired',
   inject: async ({ service, client, cluster, clusterId, customerId, arbiter, qnetd }) => {
     const policy = { validityMinutes: LIFETIME_MINUTES, renewBeforeMinutes: null };
-    await client.demand('PUT', `/v1/renewal-policies/client?customerId=${customerId}`, policy);
+    await client.require('PUT', `/v1/renewal-policies/client?customerId=${customerId}`, policy);
     const job = await client.run({ kind: 'rotate', clusterId });
     expect(job.state, stepsOf(job)).toBe('done');
     await onEach([arbiter, ...cluster.nodes], (host) => host.setClockOffset(LIFETIME_MINUTES * 60));

@@ -68,7 +68,7 @@ const LONGEST_DELAY_S = 15;
 export const shortenDelays = async (client: Client): Promise<void> => {
   const { items } = await client.get<{ items: RuleView[] }>('/v1/alert-rules');
   for (const { rule, enabled, severity, afterSeconds } of items)
-    await client.demand('PUT', `/v1/alert-rules/${rule}`, {
+    await client.require('PUT', `/v1/alert-rules/${rule}`, {
       enabled: enabled && rule !== 'not_conformant',
       severity,
       afterSeconds: Math.min(afterSeconds, LONGEST_DELAY_S),

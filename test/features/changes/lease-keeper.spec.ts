@@ -19,7 +19,7 @@ class Rows implements LeaseRows {
     return this.answer();
   }
 
-  demand(): Promise<void> {
+  require(): Promise<void> {
     return this.answer();
   }
 
@@ -86,7 +86,7 @@ describe('the lease keeper', () => {
     rows.answer = away;
     await pass(LEASE_MS - 1);
     rows.answer = () => Promise.resolve();
-    await keeper.demand(SESSION);
+    await keeper.require(SESSION);
     expect(keeper.signal.aborted).toBe(false);
   });
 
@@ -97,27 +97,27 @@ describe('the lease keeper', () => {
     slow.resolve();
     await pass(RENEW_MS);
     expect(keeper.signal.aborted).toBe(true);
-    await expect(keeper.demand(SESSION)).rejects.toBeInstanceOf(LeaseLost);
+    await expect(keeper.require(SESSION)).rejects.toBeInstanceOf(LeaseLost);
     await keeper[Symbol.asyncDispose]();
     expect(rows.released).toBe(false);
   });
 
   it('refuses a runner that wakes from a long pause before any timer has fired (invariant 11)', async () => {
     const asleep = new LeaseKeeper(rows, LEASE, performance.now() - LEASE_MS);
-    await expect(asleep.demand(SESSION)).rejects.toBeInstanceOf(LeaseLost);
+    await expect(asleep.require(SESSION)).rejects.toBeInstanceOf(LeaseLost);
     expect(asleep.signal.aborted).toBe(true);
     await asleep[Symbol.asyncDispose]();
   });
 
   it('stops all work as soon as any check finds the lease lost', async () => {
     rows.answer = () => Promise.reject(new LeaseLost('cluster-1'));
-    await expect(keeper.demand(SESSION)).rejects.toBeInstanceOf(LeaseLost);
+    await expect(keeper.require(SESSION)).rejects.toBeInstanceOf(LeaseLost);
     expect(keeper.signal.aborted).toBe(true);
   });
 
   it('passes a database error on to an explicit check, and keeps the lease', async () => {
     rows.answer = away;
-    await expect(keeper.demand(SESSION)).rejects.toThrow('the database is away');
+    await expect(keeper.require(SESSION)).rejects.toThrow('the database is away');
     expect(keeper.signal.aborted).toBe(false);
   });
 });

@@ -92,7 +92,7 @@ export class Restrictable {
   }
 
   cluster() {
-    return this.part(ClustersStore).demand(this.app.database.read, EVERYTHING, this.app.clusterId);
+    return this.part(ClustersStore).require(this.app.database.read, EVERYTHING, this.app.clusterId);
   }
 
   /** Reads the nodes over the logins that stay open. @returns those that answered */

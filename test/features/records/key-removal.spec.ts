@@ -154,7 +154,7 @@ onEachDatabase('removing the SSH key from a cluster’s nodes', (start) => {
   it('is not misled by a spare login to nodes that limit connections', async () => {
     await using limit = limitConnections(app.ssh);
     const service = app.umpire.app;
-    const { nodes } = await service.get(ClustersStore).demand(service.get(Database).read, EVERYTHING, app.clusterId);
+    const { nodes } = await service.get(ClustersStore).require(service.get(Database).read, EVERYTHING, app.clusterId);
     const logIn = () =>
       service
         .get(ReadHosts)

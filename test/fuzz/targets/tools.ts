@@ -1,5 +1,4 @@
 import type { Chance } from '../../faults/chance.ts';
-import { pvecmStatus, type PvecmStatus } from '../../../src/corosync/tools/pvecm.ts';
 import type { Tool, ToolReading } from '../../../src/corosync/tools/tool.ts';
 import type { ToolOutput } from '../../../src/kernel/tool-output.ts';
 import * as printed from '../../unit/corosync/tools/printed-tools.ts';
@@ -74,24 +73,9 @@ export const quorum: Inverse = {
   witnesses: (value) => ((value as { quorate: boolean }).quorate ? ['Quorate:          Yes'] : []),
 };
 
-const withHeader = ({ cluster }: PvecmStatus): string =>
-  cluster === null
-    ? ''
-    : `Cluster information\n-------------------\nName:             ${cluster.name}\nConfig Version:   ${cluster.configVersion ?? -1}\n` +
-      `Transport:        ${cluster.transport}\nSecure auth:      ${cluster.secureAuth}\n\n`;
-
-const pvecm: Inverse = {
-  print: (value) => {
-    const status = value as PvecmStatus;
-    return quorum.print(status.quorum).map((text) => `${withHeader(status)}${text}`);
-  },
-  forget: quorum.forget,
-};
-
 export const toolTargets: readonly Target[] = [
   target('quorumtool', 10, printed.quorum.tool, quorum, ['quorumtool', 'quorumtoolHex']),
   target('qdevice-tool', 10, printed.qdevice.tool, printed.qdevice, ['qdevice']),
   target('qnetd-status', 14, printed.qnetdStatus.tool, printed.qnetdStatus, ['qnetdStatus']),
   target('qnetd-list', 10, printed.qnetdList.tool, printed.qnetdList, ['qnetdList']),
-  target('pvecm', 8, pvecmStatus, pvecm, ['pvecm']),
 ];

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { changeSettings, type Change, type Trial } from '../../../src/cli/installed/change-settings.ts';
+import { changeSettings, type SettingsChange, type Trial } from '../../../src/cli/installed/change-settings.ts';
 import type { InstalledService } from '../../../src/cli/installed/service.ts';
 import { valuesIn, withValues } from '../../../src/cli/installed/settings.ts';
 import { allowing, isAddressOf, mailSettings, trusting } from '../../../src/cli/receivers/needed-settings.ts';
@@ -40,7 +40,7 @@ describe('a change of the settings', () => {
   const at = (name: string): string => join(folder, name);
   const contents = () => Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(at(name), 'utf8')]));
   const UNCHANGED = { env: BEFORE, old: 'old' };
-  const run = (trial?: Trial, values: Change['values'] = { A: '2' }): Promise<boolean> =>
+  const run = (trial?: Trial, values: SettingsChange['values'] = { A: '2' }): Promise<boolean> =>
     changeSettings(
       (text) => said.push(text),
       { values, files: { [at('old')]: null, [at('new')]: 'new' } },

@@ -6,7 +6,7 @@ import { assessCluster } from '../../../src/diagnosis/rules/assess-cluster.ts';
 import { causeIs, narrowTo, type Assessment } from '../../../src/diagnosis/rules/cause.ts';
 import type { ClusterFacts } from '../../../src/diagnosis/rules/cluster-facts.ts';
 import { diagnosisOf, type Diagnosis } from '../../../src/diagnosis/rules/diagnosis.ts';
-import { assessAlert, type Member } from '../../../src/incidents/rules/alert-cause.ts';
+import { assessAlert, type MemberAlert } from '../../../src/incidents/rules/alert-cause.ts';
 import type { Finding } from '../../../src/kernel/finding.ts';
 import { actionFor } from '../../../src/kernel/findings/catalogue.ts';
 import { nodeId, type ClusterName } from '../../../src/kernel/names.ts';
@@ -51,7 +51,7 @@ const factsOf = (views: ClusterViews, more: Partial<ClusterFacts> = {}): Cluster
 
 const ofAlert = (rule: AlertRuleName, facts: ClusterFacts): Assessment => {
   const { findings } = facts.vote;
-  return assessAlert({ rule, findings } as Member, { ...facts, nodes: [], findings }, 'key');
+  return assessAlert({ rule, findings } as MemberAlert, { ...facts, nodes: [], findings }, 'key');
 };
 
 /** Everything that an incident about this cluster may show: each of its keys, and each alert that no cause explains. */

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { Member } from '../../../src/incidents/rules/alert-cause.ts';
+import type { MemberAlert } from '../../../src/incidents/rules/alert-cause.ts';
 import { placeAlert } from '../../../src/incidents/rules/placement.ts';
 import { BEHIND_WITH_CHECKS } from '../../../src/diagnosis/rules/access.ts';
 import { KEYS } from '../../../src/diagnosis/rules/cause.ts';
 import { instant } from '../../../src/kernel/time.ts';
 
-const ALERT = { rule: 'vote_absent', clusterId: 'duo', customerId: 'bakery', arbiterId: 'north' } as Member;
+const ALERT = { rule: 'vote_absent', clusterId: 'duo', customerId: 'bakery', arbiterId: 'north' } as MemberAlert;
 
 const keyWhile = (openKey: string): string => {
   const open = new Map([[openKey, { key: openKey, clearedAt: null, isKnown: true, cause: 'arbiter_down' } as const]]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Member } from '../../../src/incidents/rules/alert-cause.ts';
+import type { MemberAlert } from '../../../src/incidents/rules/alert-cause.ts';
 import { placeAlert } from '../../../src/incidents/rules/placement.ts';
 import { RECOVERY_MS, SETTLING_MS } from '../../../src/incidents/rules/recovery.ts';
 import type { CauseCode, Meaning } from '../../../src/diagnosis/rules/cause.ts';
@@ -12,7 +12,7 @@ const ENDED_A_MINUTE_AGO = plus(NOW, -SETTLING_MS);
 const ENDED_LONG_AGO = plus(NOW, -RECOVERY_MS);
 
 interface Case {
-  readonly rule: Member['rule'];
+  readonly rule: MemberAlert['rule'];
   readonly cause: readonly [CauseCode, key: string];
   /** The open incidents, each with the time since which its cause is gone. */
   readonly open?: Readonly<Record<string, Instant | null>>;
@@ -34,7 +34,15 @@ const placed = ({
 }: Case): string => {
   const ids = { subjectId: 'C', customerId: 'K', clusterId: 'C', arbiterId: 'A', incidentId: current ?? null };
   const times = { since: NOW, openedAt: NOW, clearedAt: null };
-  const alert: Member = { id: '1', dedupKey: `${rule}:C`, rule, severity: 'error', findings: [], ...ids, ...times };
+  const alert: MemberAlert = {
+    id: '1',
+    dedupKey: `${rule}:C`,
+    rule,
+    severity: 'error',
+    findings: [],
+    ...ids,
+    ...times,
+  };
   const causes = [{ code, key, culprits: [], subject: 'duo', isAboutArbiter: key === 'arbiter:A', action: null }];
   const incidents = new Map(
     Object.entries(open).map(([one, clearedAt]) => [

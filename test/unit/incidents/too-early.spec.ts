@@ -1,19 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import type { Member } from '../../../src/incidents/rules/alert-cause.ts';
+import type { MemberAlert } from '../../../src/incidents/rules/alert-cause.ts';
 import { isTooEarly, mayBeOutdated, mayWorsen } from '../../../src/incidents/rules/too-early.ts';
 import type { Assessment, CauseCode } from '../../../src/diagnosis/rules/cause.ts';
 import { instant, SECOND_MS } from '../../../src/kernel/time.ts';
 
-const alertOf = (rule: Member['rule'], codes: readonly string[] = [], incidentId: string | null = null): Member =>
+const alertOf = (
+  rule: MemberAlert['rule'],
+  codes: readonly string[] = [],
+  incidentId: string | null = null,
+): MemberAlert =>
   ({
     rule,
     incidentId,
     since: instant(0),
     openedAt: instant(0),
     findings: codes.map((code) => ({ code, params: {} })),
-  }) as unknown as Member;
+  }) as unknown as MemberAlert;
 
-const waits = (alert: Member, cause: CauseCode, seconds: number, isFallingSilent = false): boolean => {
+const waits = (alert: MemberAlert, cause: CauseCode, seconds: number, isFallingSilent = false): boolean => {
   const assessment = { causes: [{ code: cause }] } as unknown as Assessment;
   return isTooEarly(alert, { assessment, isFallingSilent, blocked: new Set(), now: instant(seconds * SECOND_MS) });
 };
@@ -86,7 +90,7 @@ describe('an alert about an unreachable arbiter', () => {
 });
 
 describe.each(['next_failure_fatal', 'arbiter_unreachable'] as const)('an alert %s', (rule) => {
-  const after = (seconds: number, more: Partial<Member> = {}): boolean =>
+  const after = (seconds: number, more: Partial<MemberAlert> = {}): boolean =>
     mayWorsen({ ...alertOf(rule), ...more }, instant(seconds * SECOND_MS));
 
   it('waits 5 s for a critical one, unless it is critical itself', () => {
@@ -103,7 +107,7 @@ describe('an alert about a vote that the nodes count, but the arbiter does not l
   const saying = (nodeSays: string) => ({ code: 'views_disagree', params: { nodeSays } });
   const after = (seconds: number, more: object = {}): boolean => {
     const alert = { ...alertOf('vote_absent'), findings: [ABSENT, saying('cast'), saying('cast')], ...more };
-    return mayBeOutdated(alert as unknown as Member, instant(seconds * SECOND_MS));
+    return mayBeOutdated(alert as unknown as MemberAlert, instant(seconds * SECOND_MS));
   };
 
   it('opens an incident after 30 s, and none if it has ended by then', () => {

@@ -24,7 +24,7 @@ const Mark = ({ cluster, guest: { id, isNeeded, isProtected } }: { cluster: Clus
   );
 };
 
-const Place = ({ of: guest }: { of: GuestPrediction }) => (
+const GuestName = ({ of: guest }: { of: GuestPrediction }) => (
   <>
     {guestTitle(guest)}
     <small>{guest.node}</small>
@@ -65,7 +65,7 @@ export const GuestsSection = ({ cluster }: { cluster: Cluster }) => {
             <Table
               items={value.guests.toSorted((a, b) => rankOf(a) - rankOf(b))}
               columns={[
-                [t('Guest'), (guest) => <Place of={guest} />],
+                [t('Guest'), (guest) => <GuestName of={guest} />],
                 [t('Result'), (guest) => <Result cluster={cluster} guest={guest} />],
               ]}
             />

@@ -17,7 +17,7 @@ export type Question = {
   readonly arbiter: 'up' | 'down';
 };
 
-const Verdict = ({ cluster, answer }: { cluster: Cluster; answer: WhatIf }) => {
+const WhatIfVerdict = ({ cluster, answer }: { cluster: Cluster; answer: WhatIf }) => {
   const { verdict, outcomes, lossesSurvived } = answer;
   const count = countOf(bestOf(answer).votes);
   const harm = t('Running VMs continue, new ones cannot start, and nodes with HA reset themselves.');
@@ -92,7 +92,7 @@ export const Answer = ({ cluster, answer }: { cluster: Cluster; answer: WhatIf }
   <div>
     <p>
       {answer.from === 'healthy' && <strong>{t('If everything else were healthy:')} </strong>}
-      <Verdict cluster={cluster} answer={answer} />
+      <WhatIfVerdict cluster={cluster} answer={answer} />
     </p>
     <Findings of={answer.findings} />
     {cluster.kind === 'pve' && <LostGuests of={answer.guests} />}

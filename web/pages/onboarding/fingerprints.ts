@@ -17,7 +17,9 @@ const LINE = new RegExp(
 export const printedKeysIn = (text: string): PrintedKey[] =>
   [...text.matchAll(LINE)].map(([, fingerprint = '', host = '', type = '']) => ({ fingerprint, host, type }));
 
-export type Verdict = { readonly is: 'matches' | 'missing' } | { readonly is: 'differs'; readonly pasted: string };
+export type KeyComparison =
+  | { readonly is: 'matches' | 'missing' }
+  | { readonly is: 'differs'; readonly pasted: string };
 
 const shortName = (host: string): string | undefined => host.toLowerCase().split('.')[0];
 
@@ -26,7 +28,7 @@ const shortName = (host: string): string | undefined => host.toLowerCase().split
  * line for this host is missing or wrong.
  * @param name null for the first host, whose name is not known yet
  */
-export const verdictOn = (presented: string, name: string | null, pasted: readonly PrintedKey[]): Verdict => {
+export const verdictOn = (presented: string, name: string | null, pasted: readonly PrintedKey[]): KeyComparison => {
   if (pasted.some(({ fingerprint }) => fingerprint === presented)) return { is: 'matches' };
   const own = pasted.filter(({ host }) => name === null || shortName(host) === shortName(name));
   const meant = own.find(({ type }) => type === 'ED25519') ?? own[0];

@@ -5,7 +5,7 @@ import { may } from '../../service/session.ts';
 import { firstOf, umpire, type Credential } from '../../service/umpire.ts';
 import { quoted } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
-import type { Verdict } from './fingerprints.ts';
+import type { KeyComparison } from './fingerprints.ts';
 
 let creating: Promise<Credential> | undefined;
 
@@ -66,7 +66,7 @@ export interface ComparedHost {
   readonly name: string;
   /** null if it does not answer. */
   readonly presented: string | null;
-  readonly verdict: Verdict;
+  readonly verdict: KeyComparison;
 }
 
 const Comparison = ({ presented, verdict }: ComparedHost) => {

@@ -14,7 +14,7 @@ import { printedKeysIn, verdictOn, type PrintedKey } from './fingerprints.ts';
 import { hostIn } from './host-in.ts';
 import { ComparedHosts, PasteKeys, type ComparedHost } from './host-keys.tsx';
 
-type Place = Pick<Onboarding['namedNodes'][number], 'address' | 'sshPort'>;
+type NodeAddress = Pick<Onboarding['namedNodes'][number], 'address' | 'sshPort'>;
 
 const UNFOUND = ['node_not_vouched', 'node_not_reached'];
 
@@ -50,7 +50,7 @@ const register = async (id: string): Promise<void> => {
 
 /** For a node that the first one cannot vouch for, or that has an address or a port of its own, such as a forwarded one. */
 const NameNode = ({ onboarding: { id, namedNodes } }: { onboarding: Onboarding }) => (
-  <Form<Place>
+  <Form<NodeAddress>
     fields={[
       { name: 'address', label: t('SSH address of that node') },
       { name: 'sshPort', label: t('SSH port'), type: 'number', value: 22 },

@@ -2,7 +2,7 @@ import type { Action } from '../../../kernel/action.ts';
 import { quoted } from '../../../kernel/shell-word.ts';
 
 /** What a part of an answer is about. */
-export interface Place {
+export interface AdviceSubject {
   readonly clusterId: string | null;
   readonly arbiterId: string | null;
   readonly jobId: string | null;
@@ -25,7 +25,7 @@ interface Step {
   subjectName: string | null;
 }
 
-export interface PlacedAdvice extends Place {
+export interface PlacedAdvice extends AdviceSubject {
   readonly advice: Advice;
 }
 
@@ -48,9 +48,9 @@ const ID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/.source;
 const ONLY_ID = new RegExp(`^${ID}$`);
 
 /** The cluster, arbiter and job that these fields name, or else those of the enclosing part. */
-export const placeIn = (fields: unknown, outer: Place): Place => {
+export const placeIn = (fields: unknown, outer: AdviceSubject): AdviceSubject => {
   if (!isFields(fields)) return outer;
-  const idOf = (part: keyof Place, field: string = part): string | null => {
+  const idOf = (part: keyof AdviceSubject, field: string = part): string | null => {
     const id = field in fields ? fields[field] : outer[part];
     return typeof id === 'string' && ONLY_ID.test(id) ? id : null;
   };
@@ -60,7 +60,7 @@ export const placeIn = (fields: unknown, outer: Place): Place => {
 
 export const partsOf = (
   value: unknown,
-  outer: Place,
+  outer: AdviceSubject,
   found: PartsOfAnswer = { advice: [], steps: [] },
 ): PartsOfAnswer => {
   if (Array.isArray(value)) for (const item of value) partsOf(item, outer, found);

@@ -8,7 +8,7 @@ export const guardUnder = (keeper: LeaseKeeper, database: Database, freezes: Fre
   subject: keeper.lease.subject,
   fence: keeper.lease.fence,
   check: async () => {
-    await keeper.demand(database.read);
-    await freezes.demandNone();
+    await keeper.require(database.read);
+    await freezes.requireNone();
   },
 });

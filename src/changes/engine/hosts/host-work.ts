@@ -64,7 +64,7 @@ export class HostWork {
     using freeze = this.freezes.guard();
     let signal = freeze.signal;
     try {
-      await this.freezes.demandNone();
+      await this.freezes.requireNone();
       const askedAt = performance.now();
       const lease = await this.leases.acquire(`${kind}-${id}`, id);
       if (!lease) return null;

@@ -2,7 +2,7 @@ import type { Session } from '../../../platform/database/database.ts';
 import type { Lease } from '../records/job.entity.ts';
 import { LEASE_MS, LeaseLost, RENEW_MS, type Leases } from './leases.ts';
 
-export type LeaseRows = Pick<Leases, 'renew' | 'release' | 'demand'>;
+export type LeaseRows = Pick<Leases, 'renew' | 'release' | 'require'>;
 
 /**
  * Renews a lease while the work lasts. The lease counts as lost when the database says so, or when no renewal has succeeded for as long as
@@ -30,12 +30,12 @@ export class LeaseKeeper implements AsyncDisposable {
   }
 
   /** Checks that the lease is held now, both by the local clock and in the database. @throws LeaseLost */
-  async demand(session: Session): Promise<void> {
+  async require(session: Session): Promise<void> {
     // After a pause of the whole process, this may run before the timers do.
     if (performance.now() - this.goodSince >= LEASE_MS) this.lose();
     if (this.lost.signal.aborted) throw new LeaseLost(this.lease.subject);
     try {
-      await this.leases.demand(session, this.lease);
+      await this.leases.require(session, this.lease);
     } catch (thrown) {
       if (thrown instanceof LeaseLost) this.lose();
       throw thrown;

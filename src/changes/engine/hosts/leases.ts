@@ -80,7 +80,7 @@ export class Leases {
   }
 
   /** Checks that the lease is held now, according to the committed data. @throws LeaseLost */
-  async demand(session: Session, { subject, fence }: Lease): Promise<void> {
+  async require(session: Session, { subject, fence }: Lease): Promise<void> {
     const held = await rowWhere(session, Lease, { subject, fence });
     if (!held || held.expiresAt <= this.clock.now()) throw new LeaseLost(subject);
   }

@@ -37,7 +37,7 @@ export class JobContext {
   ) {}
 
   /** @throws a refusal: 409 while the service is frozen */
-  async demandUnfrozen(session: Session = this.database.read): Promise<void> {
+  async requireUnfrozen(session: Session = this.database.read): Promise<void> {
     const freeze = await this.freezes.find(session);
     if (freeze.frozen) throw refusedByFreeze(freeze);
   }
@@ -132,7 +132,7 @@ export class JobContext {
     transcript: (tx: Transaction) => Promise<void>,
   ): Promise<void> {
     await this.database.write(async (tx) => {
-      await this.demandUnfrozen(tx);
+      await this.requireUnfrozen(tx);
       if (kind.changes) await this.occupy(tx, caller.scope, job, target);
       await this.requireSameStandby(tx, job);
       await this.jobs.insert(tx, job, steps);

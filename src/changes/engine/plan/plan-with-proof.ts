@@ -2,7 +2,7 @@ import {
   failuresToOpen,
   proveOneCluster,
   type Claimant,
-  type Failure,
+  type HostFailure,
 } from '../../../inventory/clusters/prove-one-cluster.ts';
 import type { JobKind, PlanRequest } from '../job-kind.ts';
 import { notOneCluster, notProven } from '../../rules/gates/one-cluster.ts';
@@ -26,7 +26,7 @@ export const planWithProof = async (kind: JobKind, request: PlanRequest<unknown>
   }));
 
   // The logins begin together with those of the plan, so that a dead node is waited for only once.
-  let logins: Promise<Failure<Host>[]> | undefined;
+  let logins: Promise<HostFailure<Host>[]> | undefined;
   const openAll: typeof openHost = (hostId, subject) => {
     logins ??= failuresToOpen(hosts);
     // If the plan throws, nobody waits for them.

@@ -115,7 +115,7 @@ export class RequestJob {
       options: parseOptions(kind, asked),
       target: await this.stores.target(caller, kind, asked),
     };
-    if (!asked.dryRun) await this.stores.demandUnfrozen();
+    if (!asked.dryRun) await this.stores.requireUnfrozen();
     const busy = draft.kind.changes ? await this.stores.busy(caller.scope, kind, draft.target) : null;
     if (busy && !asked.dryRun) throw conflict(busy);
     if (busy) return { kind: 'plan', plan: refusal([busy]) };

@@ -14,7 +14,7 @@ import { JobTools } from '../job-tools.ts';
 import type { Job, JobStep } from '../records/job.entity.ts';
 import { presentJob } from '../records/jobs.schema.ts';
 import { actionsOf, EVENT_OF, whyRefused, type JobAction } from '../../rules/jobs/actions.ts';
-import { advance, type Progress } from '../../rules/jobs/progress.ts';
+import { advance, type JobProgress } from '../../rules/jobs/progress.ts';
 import { RUN_JOB } from '../waking.ts';
 import { awaitedPermit, reasonForUndo } from '../../rules/jobs/frozen.ts';
 
@@ -42,7 +42,7 @@ export class JobControl {
   cancel(caller: Caller, id: string): Promise<JobWithSteps> {
     const { database, jobs, audit, clock } = this.tools;
     return database.write(async (tx) => {
-      const { job, steps } = await this.demand(tx, caller, id);
+      const { job, steps } = await this.require(tx, caller, id);
       const { state } = progressAfter({ job, steps }, 'cancel');
       const isOver = state === 'cancelled';
       const at = clock.now();
@@ -71,7 +71,7 @@ export class JobControl {
   /** Ends a frozen job as it is. This touches no host, so it is allowed during a freeze. */
   async abandon(caller: Caller, id: string): Promise<JobWithSteps> {
     const ended = await this.tools.database.write(async (tx) => {
-      const { job, steps } = await this.demand(tx, caller, id);
+      const { job, steps } = await this.require(tx, caller, id);
       progressAfter({ job, steps }, 'abandon');
       return { job: await this.abandonJob.onRequest(tx, caller.actor, job, steps), steps };
     });
@@ -84,7 +84,7 @@ export class JobControl {
   async retryAutomatically(frozen: Job): Promise<void> {
     const { database, jobs } = this.tools;
     const isResumed = await database.write(async (tx) => {
-      const before = await this.demand(tx, { scope: EVERYTHING }, frozen.id);
+      const before = await this.require(tx, { scope: EVERYTHING }, frozen.id);
       if (before.job.version !== frozen.version || (await this.freezes.find(tx)).frozen) return false;
       await this.storeResumption(tx, THE_SERVICE, before, 'retry');
       // Each of those retries takes a new signature or another answer of a gate, so they need no limit.
@@ -96,7 +96,7 @@ export class JobControl {
 
   private async resume(caller: Caller, id: string, how: Resumption): Promise<JobWithSteps> {
     const resumed = await this.tools.database.write(async (tx) =>
-      this.storeResumption(tx, caller.actor, await this.demand(tx, caller, id), how),
+      this.storeResumption(tx, caller.actor, await this.require(tx, caller, id), how),
     );
     await this.wake(id);
     return resumed;
@@ -111,7 +111,7 @@ export class JobControl {
     const { jobs, audit, clock } = this.tools;
     const { id: jobId, kind: jobKind, customerId } = before.job;
     const after = resumedRows(before, progressAfter(before, how));
-    await this.context.demandUnfrozen(tx);
+    await this.context.requireUnfrozen(tx);
     await jobs.updateJob(tx, after.job);
     for (const step of after.steps) await jobs.updateStep(tx, step);
     await jobs.appendEvent(tx, { jobId, at: clock.now(), kind: 'job', data: presentJob(after.job, after.steps) });
@@ -124,7 +124,7 @@ export class JobControl {
     await this.queue.wake(RUN_JOB, id);
   }
 
-  private async demand(tx: Transaction, { scope }: Pick<Caller, 'scope'>, id: string): Promise<JobWithSteps> {
+  private async require(tx: Transaction, { scope }: Pick<Caller, 'scope'>, id: string): Promise<JobWithSteps> {
     const job = await this.tools.jobs.find(tx, scope, id);
     if (!job) throw notFound('job');
     return { job, steps: await this.tools.jobs.stepsOf(tx, id) };
@@ -132,7 +132,7 @@ export class JobControl {
 }
 
 /** @throws a refusal: 409 with the actions that the job accepts instead */
-const progressAfter = ({ job, steps }: JobWithSteps, action: JobAction): Progress => {
+const progressAfter = ({ job, steps }: JobWithSteps, action: JobAction): JobProgress => {
   const status = { ...job, steps };
   const next = advance(status, { kind: EVENT_OF[action] });
   if (next.ok && actionsOf(status).includes(action)) return next.value;
@@ -140,7 +140,7 @@ const progressAfter = ({ job, steps }: JobWithSteps, action: JobAction): Progres
   throw conflict(code, { detail: whyRefused(status, action) });
 };
 
-const resumedRows = ({ job, steps }: JobWithSteps, next: Progress): JobWithSteps => ({
+const resumedRows = ({ job, steps }: JobWithSteps, next: JobProgress): JobWithSteps => ({
   job: {
     ...job,
     state: next.state,
@@ -159,7 +159,7 @@ const resumedRows = ({ job, steps }: JobWithSteps, next: Progress): JobWithSteps
  * A job that moves forward again has nothing to explain. If its undo was interrupted, it shows again why it was being undone. If a
  * person requested the undo, it shows what stopped it.
  */
-const findingAfter = (job: Job, steps: readonly JobStep[], next: Progress): Finding | null => {
+const findingAfter = (job: Job, steps: readonly JobStep[], next: JobProgress): Finding | null => {
   if (next.direction === 'forward') return null;
   // Jobs frozen by earlier releases have no stored reason, and only a cancelled job may end without a finding.
   if (job.finding?.code === 'job_frozen')

@@ -1,7 +1,7 @@
 import { evidenceText } from '../../rules/jobs/evidence.ts';
 import { theJob } from '../../../kernel/actor.ts';
 import type { Finding } from '../../../kernel/finding.ts';
-import { advance, type Progress, type ProgressEvent } from '../../rules/jobs/progress.ts';
+import { advance, type JobProgress, type ProgressEvent } from '../../rules/jobs/progress.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import { sha256 } from '../../../platform/crypto/digest.ts';
 import type { Transaction } from '../../../platform/database/database.ts';
@@ -42,7 +42,7 @@ export class Journal {
     return this.currentSteps;
   }
 
-  get progress(): Progress {
+  get progress(): JobProgress {
     const { state, direction, cancelRequested } = this.currentJob;
     return { state, direction, cancelRequested, steps: this.currentSteps };
   }
@@ -215,7 +215,7 @@ export class Journal {
 }
 
 /** An illegal event is a bug. Stop here rather than record an impossible state. */
-const legal = (progress: Progress, event: ProgressEvent): Progress => {
+const legal = (progress: JobProgress, event: ProgressEvent): JobProgress => {
   const next = advance(progress, event);
   if (!next.ok) throw new Error(next.findings[0]?.message ?? 'illegal event');
   return next.value;

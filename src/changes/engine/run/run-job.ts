@@ -1,5 +1,5 @@
 import { Inject, Injectable, Logger, type OnModuleInit } from '@nestjs/common';
-import { nextMove, type Move } from '../../rules/jobs/progress.ts';
+import { nextMove, type NextAction } from '../../rules/jobs/progress.ts';
 import { waitsForHosts } from '../../rules/jobs/resumption.ts';
 import { ServiceFrozen } from '../../freeze/service-frozen.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
@@ -154,7 +154,7 @@ export class RunJob implements OnModuleInit {
     await journal.turn({ kind: 'halted' }, waitingForPermit(journal.status, wait, this.config.resumesJobs));
   }
 
-  private async make(move: Move, journal: Journal, runner: StepRunner): Promise<void> {
+  private async make(move: NextAction, journal: Journal, runner: StepRunner): Promise<void> {
     switch (move.kind) {
       case 'do':
         return runner.doAll(move.positions);

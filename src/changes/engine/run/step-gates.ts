@@ -3,7 +3,7 @@ import { nodeGlance, stepFindings, undoFindings, type GlancedNode } from '../../
 import type { Finding } from '../../../kernel/finding.ts';
 import type { Clock } from '../../../kernel/time.ts';
 import type { HostSession } from '../../../inventory/hosts/host-session.ts';
-import { proveOneCluster, type Claimant, type Proof } from '../../../inventory/clusters/prove-one-cluster.ts';
+import { proveOneCluster, type Claimant, type MembershipProof } from '../../../inventory/clusters/prove-one-cluster.ts';
 import { assumesOneCluster, notOneCluster, notProven } from '../../rules/gates/one-cluster.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { JobStep } from '../records/job.entity.ts';
@@ -21,7 +21,7 @@ const RECHECK_MS = 500;
 /** Checks the gates for a step that can affect quorum, right before it takes effect. */
 export class StepGates {
   /** The steps of a stage run in parallel, and share one proof. */
-  private proving: Promise<Proof<Claimant>> | null = null;
+  private proving: Promise<MembershipProof<Claimant>> | null = null;
 
   constructor(
     private readonly nodes: readonly GatedNode[],
@@ -30,18 +30,18 @@ export class StepGates {
   ) {}
 
   /** @throws StepFailure with the first finding if a gate is closed; LeaseLost if that interrupted the check */
-  async demandDo(signal: AbortSignal, lowersQuorum = false): Promise<void> {
+  async requireDo(signal: AbortSignal, lowersQuorum = false): Promise<void> {
     const applies = ({ code }: Finding): boolean => !lowersQuorum || code !== 'votes_missing';
-    await this.demand(async () => this.withProof(stepFindings(await this.glance(this.nodes)).filter(applies)), signal);
+    await this.require(async () => this.withProof(stepFindings(await this.glance(this.nodes)).filter(applies)), signal);
   }
 
   /** @throws StepFailure if the step's own node would lose quorum without the device */
-  async demandUndo({ hostId }: JobStep, signal: AbortSignal): Promise<void> {
+  async requireUndo({ hostId }: JobStep, signal: AbortSignal): Promise<void> {
     const own = this.nodes.filter(({ id }) => id === hostId);
-    await this.demand(async () => (await this.glance(own)).flatMap(undoFindings), signal);
+    await this.require(async () => (await this.glance(own)).flatMap(undoFindings), signal);
   }
 
-  private async demand(check: () => Promise<readonly Finding[]>, signal: AbortSignal): Promise<void> {
+  private async require(check: () => Promise<readonly Finding[]>, signal: AbortSignal): Promise<void> {
     if ((await check()).length === 0) return;
     await wait(RECHECK_MS, undefined, { signal });
     const [shut] = await check();

@@ -63,7 +63,7 @@ export class StepRunner {
       const named = this.steps.named(step.name);
       const tried = await this.attempt(position, DO_AGAIN_MS, isTransient, async () => {
         if (named.touchesQuorum?.('do', step.input, this.journal.step(position).output))
-          await this.gates.demandDo(this.sessions.signal, named.lowersQuorum?.(step.input));
+          await this.gates.requireDo(this.sessions.signal, named.lowersQuorum?.(step.input));
         const output = await named.do(this.workOf(step));
         await this.steps.watch.at('effected', step, 'do');
         return output;
@@ -89,7 +89,7 @@ export class StepRunner {
         if (step.lasting) throw new Error(`the step "${step.name}" cannot be undone`);
         const named = this.steps.named(step.name);
         if (named.touchesQuorum?.('undo', step.input, step.output))
-          await this.gates.demandUndo(step, this.sessions.signal);
+          await this.gates.requireUndo(step, this.sessions.signal);
         await named.undo?.(this.workOf(step));
         await this.steps.watch.at('effected', step, 'undo');
       });

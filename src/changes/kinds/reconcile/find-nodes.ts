@@ -16,7 +16,7 @@ import { HostsStore } from '../../../inventory/hosts/hosts.store.ts';
 import type { HostRef } from '../../../inventory/hosts/reach-hosts.ts';
 import { Routes } from '../../../inventory/hosts/routes.ts';
 import { chooserOf } from '../../../inventory/hosts/rules/chooser.ts';
-import { placeKey } from '../../../inventory/hosts/rules/place.ts';
+import { endpointKey } from '../../../inventory/hosts/rules/ssh-endpoint.ts';
 import { error, fail, succeed, type Finding, type Result } from '../../../kernel/finding.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
 import type { Clock } from '../../../kernel/time.ts';
@@ -30,13 +30,13 @@ import { configOf } from '../../rules/gates/node-config.ts';
 import { configOutdated, corosyncDown } from '../../rules/gates/node-gates.ts';
 import { notOneCluster, notProven } from '../../rules/gates/one-cluster.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
-import { withRecords, type KeysByNode, type Member, type Reached } from './node-records.ts';
+import { withRecords, type KeysByNode, type ReachedNode, type Reached } from './node-records.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
 import { isNamed, membershipFindings, membershipOf, namesOf, type Membership } from './rules/membership.ts';
 
 export interface Census {
   readonly config: ReadConfig;
-  readonly members: readonly Member[];
+  readonly members: readonly ReachedNode[];
   readonly dead: readonly ConfNode[];
 }
 
@@ -104,9 +104,9 @@ export class FindNodes {
     { name, customerId, nodes }: ClusterWithNodes,
     keys: KeysByNode,
   ): Promise<Visit[]> {
-    const tried = new Set(nodes.map(placeKey));
+    const tried = new Set(nodes.map(endpointKey));
     const untried = (hosts: readonly HostRef[]): HostRef[] =>
-      hosts.filter((host) => !tried.has(placeKey(host)) && tried.add(placeKey(host)));
+      hosts.filter((host) => !tried.has(endpointKey(host)) && tried.add(endpointKey(host)));
     const [like] = nodes;
     const { addresses, otherNodes = [] } = request.options;
     const places = [...addresses.map((address) => ({ address: address.toLowerCase() })), ...otherNodes];

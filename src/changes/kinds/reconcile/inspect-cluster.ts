@@ -22,7 +22,7 @@ import { probeArbiter } from '../../engine/hosts/probe-hosts.ts';
 import { databaseObstacle } from '../../rules/gates/database-gates.ts';
 import { seenArbiter, whyUnreachable, type ArbiterFound } from '../../rules/gates/situation.ts';
 import { FindNodes } from './find-nodes.ts';
-import type { Member } from './node-records.ts';
+import type { ReachedNode } from './node-records.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
 import { nameOf } from './rules/membership.ts';
 import { isClientOf } from './rules/rules.ts';
@@ -34,7 +34,7 @@ import { portsOf, votePortOf } from '../../../inventory/arbiters/rules/redirect.
 export interface Inspection {
   readonly situation: ReconcilingSituation;
   readonly found: FoundCluster;
-  readonly members: readonly Member[];
+  readonly members: readonly ReachedNode[];
   /** The certificates that nodes may have, with the inventory id of the node that can still use each. */
   readonly certificates: readonly { readonly certificate: Certificate; readonly holder: string | null }[];
   /** The other qnetd of a move that was given up, which accepts the same certificates as before. null if it cannot be reached. */
@@ -119,7 +119,7 @@ export class InspectCluster {
   private async probeOther(
     { target, openOther }: PlanRequest<unknown>,
     to: Destination,
-    members: readonly Member[],
+    members: readonly ReachedNode[],
   ): Promise<ArbiterFound | null> {
     const all = await this.dependencies.otherQnetdsOf(this.database.read, clusterOf(target));
     const inReach = all.filter(({ arbiter }) => new Set([arbiter.id, target.arbiter.id, to.arbiter.id]).size <= 2);
@@ -130,7 +130,10 @@ export class InspectCluster {
   }
 
   /** A job that was given up may have left these on nodes that are gone. */
-  private async unrecordedOfOthers({ id }: Cluster, members: readonly Member[]): Promise<Inspection['certificates']> {
+  private async unrecordedOfOthers(
+    { id }: Cluster,
+    members: readonly ReachedNode[],
+  ): Promise<Inspection['certificates']> {
     const unrecorded = await this.certificates.unrecordedOf(this.database.read, EVERYTHING, id);
     return unrecorded
       .filter(({ nodeId }) => !members.some((member) => member.id === nodeId))
@@ -151,7 +154,7 @@ export class InspectCluster {
 
   private async certificatesOf(
     { id }: Cluster,
-    members: readonly Member[],
+    members: readonly ReachedNode[],
     name: string,
   ): Promise<Inspection['certificates']> {
     const installed = await this.certificates.installedOf(this.database.read, EVERYTHING, id);
@@ -166,7 +169,7 @@ export class InspectCluster {
   }
 
   /** A database that cannot be read is as good as none. */
-  private async holds({ facts, session }: Member, { sha256 }: Certificate): Promise<boolean> {
+  private async holds({ facts, session }: ReachedNode, { sha256 }: Certificate): Promise<boolean> {
     if (databaseObstacle(facts.database, DatabaseDirectory.qdevice, '')) return false;
     const read = (sections: Sections) => seenCertificates(sections, 'node') ?? [];
     const found = await gatherFacts(session, SCRIPTS.gatherCertificates, this.clock, read, [

@@ -1,5 +1,5 @@
 import type { Inspection } from './inspect-cluster.ts';
-import type { Member } from './node-records.ts';
+import type { ReachedNode } from './node-records.ts';
 import { configChange, type ConfigChange } from '../../engine/config/config-change.ts';
 import { configStateOf } from '../../engine/config/running-config.ts';
 import { hostStep } from '../../engine/declare-step.ts';
@@ -19,7 +19,7 @@ import { hasError, warning } from '../../../kernel/finding.ts';
 /** What this job puts right. */
 const REPAIRED: readonly string[] = ['configs_differ', 'pve_not_in_step'];
 
-const mayBeReverted = (member: Member): boolean => {
+const mayBeReverted = (member: ReachedNode): boolean => {
   const config = configOf(member);
   if (!config?.ok) return false;
   const { configVersion, quorum } = config.value.view;
@@ -28,7 +28,7 @@ const mayBeReverted = (member: Member): boolean => {
   );
 };
 
-const fileAndRunning = async ({ facts, session }: Member): Promise<FileAndRunning> => {
+const fileAndRunning = async ({ facts, session }: ReachedNode): Promise<FileAndRunning> => {
   const cmap = await session.read(SCRIPTS.lookConformanceNode).then(
     (sections) => answer(sections, 'cmap'),
     (thrown: unknown) => hostFailure(thrown) && null,

@@ -1,4 +1,4 @@
-import type { Member } from './node-records.ts';
+import type { ReachedNode } from './node-records.ts';
 import type { ReconcileOptions } from './reconcile-options.ts';
 import { clusterOf, type PlanRequest } from '../../engine/job-kind.ts';
 import { portsOf } from '../../../inventory/arbiters/rules/redirect.ts';
@@ -9,7 +9,7 @@ import { otherVoteOf } from '../../../votes/rules/other-qnetd.ts';
 /** For an onboarded cluster that no qnetd of this service lists. Somebody else may be meant to give its vote now. */
 export const takeBackFindings = (
   { target, options }: PlanRequest<ReconcileOptions>,
-  members: readonly Member[],
+  members: readonly ReachedNode[],
 ): Finding[] => {
   const { name, dependencies } = clusterOf(target);
   const other = otherVoteOf(

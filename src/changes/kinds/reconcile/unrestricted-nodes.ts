@@ -1,4 +1,4 @@
-import type { Member } from './node-records.ts';
+import type { ReachedNode } from './node-records.ts';
 import { answer } from '../../../corosync/facts/sections.ts';
 import { SCRIPTS } from '../../../corosync/scripts.ts';
 import type { Cluster } from '../../../inventory/clusters/cluster.entity.ts';
@@ -6,7 +6,10 @@ import { hostFailure } from '../../../inventory/hosts/host-session.ts';
 import { warning, type Finding } from '../../../kernel/finding.ts';
 
 /** Names the new and the reinstalled nodes of a restricted cluster, which have no gate yet. */
-export const unrestrictedNodes = async ({ restriction }: Cluster, members: readonly Member[]): Promise<Finding[]> => {
+export const unrestrictedNodes = async (
+  { restriction }: Cluster,
+  members: readonly ReachedNode[],
+): Promise<Finding[]> => {
   if (!restriction) return [];
   const findings = members.map(({ address, session }) =>
     session.read(SCRIPTS.lookLogin).then(

@@ -64,7 +64,7 @@ export class RestrictKey {
   }
 
   private async nodesOf({ job, hostId }: Work): Promise<{ node: Node; others: Node[] }> {
-    const { nodes } = await this.clusters.demand(this.database.read, EVERYTHING, clusterIdOf(job));
+    const { nodes } = await this.clusters.require(this.database.read, EVERYTHING, clusterIdOf(job));
     const node = nodes.find(({ id }) => id === hostId);
     if (!node) throw new Error(`node ${hostId} of job ${job.id} no longer exists`);
     return { node, others: nodes.filter((other) => other !== node) };

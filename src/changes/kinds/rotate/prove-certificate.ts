@@ -2,7 +2,7 @@ import { hostStep, type ServicesOf } from '../../engine/declare-step.ts';
 import { gatherFacts } from '../../engine/hosts/gather-facts.ts';
 import { StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { nodeVoteFinding } from './rules/node-vote.ts';
-import type { Proof } from './rules/proof.ts';
+import type { RotationProof } from './rules/proof.ts';
 import { tryCertificate, type TrialInput } from '../../steps/certificates/try-certificate.ts';
 import { VOTE_S } from '../../steps/device/qdevice.ts';
 import { untilStable } from '../../steps/until-stable.ts';
@@ -15,7 +15,7 @@ import { error, type Finding } from '../../../kernel/finding.ts';
 import { CLOCK } from '../../../platform/clock/clock.ts';
 
 interface Input extends TrialInput {
-  readonly proof: Proof;
+  readonly proof: RotationProof;
   /** Identifies a restart that was already done for this certificate. */
   readonly stage: string;
   /** Node votes that must be online before a restart. */
@@ -37,7 +37,7 @@ export const proveCertificate = hostStep({
   touchesQuorum: (direction, { proof }: Input) => direction === 'do' && proof === 'restart',
 
   async do(work: HostStepWork<Input>, services): Promise<void> {
-    if (work.input.proof === 'handshake') await demandAccepted(work);
+    if (work.input.proof === 'handshake') await requireAccepted(work);
     else await restart(work);
     // A device that had lost its connection tries again within 8 s (measured). The rest is for a slow host.
     await untilStable(() => check(services, work), { patienceMs: 40_000, pauseMs: 100, signal: work.signal });
@@ -64,7 +64,7 @@ const check = async (
   return nodeVoteFinding(subject, input.clusterName, node.facts, arbiter.facts);
 };
 
-const demandAccepted = async (work: HostStepWork<Input>): Promise<void> => {
+const requireAccepted = async (work: HostStepWork<Input>): Promise<void> => {
   const trial = await tryCertificate(work, 'accepted');
   const { subject, qnetd } = work;
   if (trial.verdict === 'refused') {

@@ -1,5 +1,5 @@
 import { hasError, type Finding, type Result } from '../../../kernel/finding.ts';
-import type { QuorumForecast, Verdict } from '../jobs/plan.ts';
+import type { QuorumForecast, PlanResult } from '../jobs/plan.ts';
 import type { ReadConfig } from './config-gates.ts';
 import { configOf } from './node-config.ts';
 import { seenNodes, type ClusterSituation } from './situation.ts';
@@ -35,7 +35,7 @@ const distinct = (findings: readonly Finding[]): Finding[] => [
 export const decideConfig = <Decision>(
   { nodes }: ClusterSituation,
   { obstacles, check, forecast, edit }: ConfigChangeRules<Decision>,
-): Verdict<Decision> => {
+): PlanResult<Decision> => {
   const files = seenNodes(nodes).map((node) => ({ address: node.address, config: configOf(node) }));
   const broken = files.filter(({ config }) => config?.ok === false);
   if (broken.length > 0) {

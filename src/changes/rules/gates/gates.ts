@@ -11,16 +11,16 @@ import { seenArbiter, seenNodes, whyUnreachable, type ClusterSituation, type See
  * Why this cluster cannot be changed now, whatever the change is: hosts that could not be checked, and every gate that is closed. Each kind
  * of change adds conditions of its own.
  * @param nodeObstacles conditions of this change for each node, in addition to the gates
- * @param deviceDemanded whether the device must run on every node; by default it must if the cluster is onboarded
+ * @param isDeviceRequired whether the device must run on every node; by default it must if the cluster is onboarded
  */
 export const gateFindings = (
   situation: ClusterSituation,
   nodeObstacles: (node: SeenNode) => readonly Finding[] = () => [],
-  deviceDemanded: boolean = situation.cluster.onboarded,
+  isDeviceRequired: boolean = situation.cluster.onboarded,
 ): Finding[] => {
   const { nodes, arbiter } = situation;
   const arbiterFacts = seenArbiter(arbiter);
-  const nodeGates = deviceDemanded ? [...NODE_GATES, ...DEVICE_GATES] : NODE_GATES;
+  const nodeGates = isDeviceRequired ? [...NODE_GATES, ...DEVICE_GATES] : NODE_GATES;
   return withoutConsequences([
     ...nodes.flatMap((node) => ofNode(node, nodes, whyUnreachable(node))),
     ...(arbiter.isGone ? [] : whyUnreachable(arbiter)),

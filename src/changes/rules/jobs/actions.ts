@@ -1,5 +1,5 @@
 import { error, type Finding } from '../../../kernel/finding.ts';
-import { advance, type Progress, type ProgressEvent } from './progress.ts';
+import { advance, type JobProgress, type ProgressEvent } from './progress.ts';
 
 /** What a person can do with a job. */
 export const JOB_ACTIONS = ['cancel', 'retry', 'undo', 'abandon'] as const;
@@ -12,7 +12,7 @@ export const EVENT_OF = {
   abandon: 'abandoned',
 } as const satisfies Record<JobAction, ProgressEvent['kind']>;
 
-export interface JobStatus extends Progress {
+export interface JobStatus extends JobProgress {
   readonly id: string;
   readonly finding: Finding | null;
 }

@@ -32,7 +32,7 @@ export interface QuorumForecast {
 }
 
 /** What a change will do, or null and the reasons why it is refused. */
-export interface Verdict<Decision> {
+export interface PlanResult<Decision> {
   readonly decision: Decision | null;
   readonly findings: readonly Finding[];
   readonly quorum: QuorumForecast | null;

@@ -18,7 +18,7 @@ export interface StepProgress {
   readonly lasting?: boolean | null;
 }
 
-export interface Progress {
+export interface JobProgress {
   readonly state: JobState;
   readonly direction: Direction;
   readonly cancelRequested: boolean;
@@ -39,7 +39,7 @@ export type ProgressEvent =
   | { readonly kind: 'undo-requested' }
   | { readonly kind: 'abandoned' };
 
-export type Move =
+export type NextAction =
   | { readonly kind: 'do'; readonly positions: readonly number[] }
   | { readonly kind: 'undo'; readonly positions: readonly number[] }
   | { readonly kind: 'turn-back' }
@@ -68,7 +68,7 @@ const needsUndo = (step: StepProgress): boolean => ['running', 'done', 'failed',
  * What a runner has to do next.
  * @returns null if there is nothing to do, because the job was not taken yet or has ended
  */
-export const nextMove = (progress: Progress): Move | null => {
+export const nextMove = (progress: JobProgress): NextAction | null => {
   if (progress.state !== 'running') return null;
   return progress.direction === 'forward' ? forward(progress) : backward(progress);
 };
@@ -77,7 +77,7 @@ export const nextMove = (progress: Progress): Move | null => {
 export const isPastReturn = (steps: readonly StepProgress[]): boolean =>
   steps.some((step) => step.lasting === true && step.state !== 'pending');
 
-const forward = ({ steps, cancelRequested }: Progress): Move => {
+const forward = ({ steps, cancelRequested }: JobProgress): NextAction => {
   if (isPastReturn(steps)) {
     if (steps.some((step) => step.state === 'failed')) return { kind: 'end', as: 'frozen' };
   } else if (cancelRequested || steps.some((step) => step.state === 'failed')) return { kind: 'turn-back' };
@@ -87,7 +87,7 @@ const forward = ({ steps, cancelRequested }: Progress): Move => {
   return { kind: 'do', positions: open.filter((step) => step.stage === stage).map((step) => step.position) };
 };
 
-const backward = ({ steps, cancelRequested }: Progress): Move => {
+const backward = ({ steps, cancelRequested }: JobProgress): NextAction => {
   if (steps.some((step) => step.state === 'undo-failed')) return { kind: 'end', as: 'frozen' };
   const begun = steps.filter(needsUndo);
   if (begun.length === 0) return { kind: 'end', as: cancelRequested ? 'cancelled' : 'undone' };
@@ -95,7 +95,7 @@ const backward = ({ steps, cancelRequested }: Progress): Move => {
   return { kind: 'undo', positions: begun.filter((step) => step.stage === stage).map((step) => step.position) };
 };
 
-const illegal = (progress: Progress, event: ProgressEvent) =>
+const illegal = (progress: JobProgress, event: ProgressEvent) =>
   fail(
     error('illegal_job_event', 'job', {
       state: progress.state,
@@ -105,7 +105,7 @@ const illegal = (progress: Progress, event: ProgressEvent) =>
   );
 
 /** The progress after an event. An event that is illegal in this state returns a finding. */
-export const advance = (progress: Progress, event: ProgressEvent): Result<Progress> => {
+export const advance = (progress: JobProgress, event: ProgressEvent): Result<JobProgress> => {
   switch (event.kind) {
     case 'taken':
       return progress.state === 'queued' ? succeed({ ...progress, state: 'running' }) : illegal(progress, event);
@@ -138,7 +138,7 @@ export const advance = (progress: Progress, event: ProgressEvent): Result<Progre
  * A queued job is cancelled at once. A running one is undone after its current step, unless it already is being undone or has passed the
  * point of no return.
  */
-const cancel = (progress: Progress, event: ProgressEvent): Result<Progress> => {
+const cancel = (progress: JobProgress, event: ProgressEvent): Result<JobProgress> => {
   if (progress.state === 'queued') return succeed({ ...progress, state: 'cancelled', cancelRequested: true });
   if (progress.state !== 'running' || progress.direction === 'backward' || isPastReturn(progress.steps))
     return illegal(progress, event);
@@ -149,7 +149,7 @@ const cancel = (progress: Progress, event: ProgressEvent): Result<Progress> => {
  * A frozen job continues where it stopped, in the direction that a person chose. A step that was interrupted may or may not have taken
  * effect, so it is done again, or undone. A step that failed past the point of no return is done again, because nothing else is possible.
  */
-const thawed = (progress: Progress, direction: Direction): Progress => {
+const thawed = (progress: JobProgress, direction: Direction): JobProgress => {
   const again: Partial<Record<StepState, StepState>> = {
     'undo-failed': 'undoing',
     ...(isPastReturn(progress.steps) ? { failed: 'running' } : {}),
@@ -163,11 +163,11 @@ const thawed = (progress: Progress, direction: Direction): Progress => {
 };
 
 const moveStep = (
-  progress: Progress,
+  progress: JobProgress,
   kind: keyof typeof STEP_MOVES,
   position: number,
   event: ProgressEvent,
-): Result<Progress> => {
+): Result<JobProgress> => {
   const step = progress.steps.find((candidate) => candidate.position === position);
   const rule = STEP_MOVES[kind];
   const direction: Direction = kind.startsWith('step-') && kind !== 'step-undone' ? 'forward' : 'backward';
@@ -181,7 +181,7 @@ const moveStep = (
 };
 
 /** No step may begin before its turn. If one step of a stage fails, the others may still finish. */
-const isDue = (progress: Progress, position: number): boolean => {
+const isDue = (progress: JobProgress, position: number): boolean => {
   const move = nextMove(progress);
   return (move?.kind === 'do' || move?.kind === 'undo') && move.positions.includes(position);
 };

@@ -5,7 +5,7 @@ import type { Finding } from '../../../kernel/finding.ts';
 import type { WhyLeft } from '../../../kernel/findings/departure.ts';
 
 /** Who removes something from a node, and over which login. */
-export interface Attempt {
+export interface RemovalAttempt {
   readonly actor: Actor;
   readonly session: HostSession;
   readonly signal: AbortSignal;
@@ -24,7 +24,7 @@ export interface Access {
   /** What stays if nothing is removed from the node now. */
   untouched(node: Node, why: WhyLeft): Promise<Finding | null>;
   /** Repeating it does no harm. @returns what stays; null if nothing does */
-  remove(node: Node, attempt: Attempt): Promise<Finding | null>;
+  remove(node: Node, attempt: RemovalAttempt): Promise<Finding | null>;
   /** For a person to run on the node; null if the node has no such thing, or something else that is registered needs it. */
   commandFor(node: Node): Promise<string | null>;
 }

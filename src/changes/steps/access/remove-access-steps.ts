@@ -35,7 +35,7 @@ export const removeKeyStep = hostStep({
   uses: { database: Database, clusters: ClustersStore, keys: RemoveKey },
 
   async do(work: Work, { database, clusters, keys }): Promise<PassedOn> {
-    const { nodes } = await clusters.demand(database.read, EVERYTHING, work.input.clusterId);
+    const { nodes } = await clusters.require(database.read, EVERYTHING, work.input.clusterId);
     // Afterwards, the other nodes may refuse a new login too.
     await Promise.allSettled(nodes.filter(({ id }) => id !== work.hostId).map(({ id }) => work.hostOf(id).open()));
     return removeFrom(nodes, keys, work);
@@ -51,7 +51,7 @@ export const removeGateStep = hostStep({
   uses: { database: Database, clusters: ClustersStore, gates: RemoveGate },
 
   async do(work: Work, { database, clusters, gates }): Promise<PassedOn> {
-    const { nodes } = await clusters.demand(database.read, EVERYTHING, work.input.clusterId);
+    const { nodes } = await clusters.require(database.read, EVERYTHING, work.input.clusterId);
     return removeFrom(nodes, gates, work);
   },
 
@@ -65,7 +65,7 @@ export const removeTunnelStep = hostStep({
   uses: { database: Database, clusters: ClustersStore, tunnels: RemoveTunnel },
 
   async do(work: Work, { database, clusters, tunnels }): Promise<PassedOn> {
-    const { nodes } = await clusters.demand(database.read, EVERYTHING, work.input.clusterId);
+    const { nodes } = await clusters.require(database.read, EVERYTHING, work.input.clusterId);
     return removeFrom(nodes, tunnels, work);
   },
 
@@ -81,7 +81,7 @@ export const forgetRestriction = jobStep({
   uses: { database: Database, clusters: ClustersStore, users: KeyUsersStore, restrictions: Restrictions },
 
   async do({ job, input }: StepWork<Input>, { database, clusters, users, restrictions }): Promise<void> {
-    const { nodes } = await clusters.demand(database.read, EVERYTHING, input.clusterId);
+    const { nodes } = await clusters.require(database.read, EVERYTHING, input.clusterId);
     for (const { id } of nodes) if (!(await users.wasLeft(database.read, id))) return;
     await database.write((tx) => restrictions.store(tx, theJob(job.id), input.clusterId, null));
   },

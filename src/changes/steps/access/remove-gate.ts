@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Access, AccessVerdict, Attempt } from './access.ts';
+import type { Access, AccessVerdict, RemovalAttempt } from './access.ts';
 import { KeyUsersStore } from './key-users.store.ts';
 import { RemoveKey } from './remove-key.ts';
 import { RemoveTunnel } from './remove-tunnel.ts';
@@ -40,7 +40,7 @@ export class RemoveGate implements Access {
     return Promise.resolve(null);
   }
 
-  async remove(node: Node, { session, signal }: Attempt): Promise<Finding | null> {
+  async remove(node: Node, { session, signal }: RemovalAttempt): Promise<Finding | null> {
     if (!(await this.evaluate(node)).isRemovable) return null;
     try {
       await session.change(SCRIPTS.removeGate);

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { AuditStore } from '../../../audit/audit.store.ts';
 import type { Visit } from '../../engine/hosts/host-work.ts';
-import type { Access, AccessVerdict, Attempt } from './access.ts';
+import type { Access, AccessVerdict, RemovalAttempt } from './access.ts';
 import { accepts, AuthorizedKeys } from './authorized-keys.ts';
 import { KeyUsersStore } from './key-users.store.ts';
-import { keyLeft, keysOf, removalCommand, type KeyOnNode, type Login } from './rules/keys-on-node.ts';
+import { keyLeft, keysOf, removalCommand, type KeyOnNode, type NodeLogin } from './rules/keys-on-node.ts';
 import type { Node } from '../../../inventory/clusters/cluster.entity.ts';
 import { hostFailure } from '../../../inventory/hosts/host-session.ts';
 import { ReadHosts } from '../../../inventory/hosts/read-hosts.ts';
@@ -16,7 +16,7 @@ import { Database } from '../../../platform/database/database.ts';
 
 interface KeyVerdict extends AccessVerdict {
   readonly credential: SshCredential;
-  readonly login: Login;
+  readonly login: NodeLogin;
   readonly removable: readonly KeyOnNode[];
   readonly isNeeded: boolean;
 }
@@ -79,7 +79,7 @@ export class RemoveKey implements Access {
     return isNeeded ? null : removalCommand(login, keysOf(credential));
   }
 
-  async remove(node: Node, attempt: Attempt): Promise<Finding | null> {
+  async remove(node: Node, attempt: RemovalAttempt): Promise<Finding | null> {
     const { actor, session, signal } = attempt;
     const { credential, login, removable: keys, left } = await this.evaluate(node);
     if (keys.length === 0) return left;

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Access, AccessVerdict, Attempt } from './access.ts';
+import type { Access, AccessVerdict, RemovalAttempt } from './access.ts';
 import { KeyUsersStore } from './key-users.store.ts';
 import { gateLeft, withGateRemoval } from './rules/gate-on-node.ts';
 import { offeredCommand } from './rules/offered-command.ts';
@@ -44,7 +44,7 @@ export class RemoveTunnel implements Access {
     return isRemovable ? tunnelLeft(node, why) : left;
   }
 
-  async remove(node: Node, { actor, session, signal }: Attempt): Promise<Finding | null> {
+  async remove(node: Node, { actor, session, signal }: RemovalAttempt): Promise<Finding | null> {
     const { isRemovable, left } = await this.evaluate(node);
     if (!isRemovable) return left;
     let printed: string;

@@ -2,7 +2,7 @@ import { hostStep, type ServicesOf } from '../../engine/declare-step.ts';
 import { StepFailure, type HostStepWork } from '../../engine/step.ts';
 import { tryCertificate, type TrialInput } from './try-certificate.ts';
 import { CheckArbiterPort } from '../port/check-arbiter-port.ts';
-import { handshakeFailed, portClosed, type Attempt } from '../port/rules/findings.ts';
+import { handshakeFailed, portClosed, type FailedDial } from '../port/rules/findings.ts';
 import { connectFailureIn } from '../../../corosync/qnetd/port-test.ts';
 import { couldNotConnect, type Trial } from '../../../corosync/qnetd/trial.ts';
 import { ArbitersStore } from '../../../inventory/arbiters/arbiters.store.ts';
@@ -42,7 +42,7 @@ export const proveHandshake = hostStep({
 const attemptOf = async (
   { database, clusters }: Services,
   { job: { clusterId }, subject, hostId, input: { address, port } }: Work,
-): Promise<Attempt> => {
+): Promise<FailedDial> => {
   const cluster = clusterId === null ? null : await clusters.find(database.read, EVERYTHING, clusterId);
   return { subject, name: cluster?.nodes.find(({ id }) => id === hostId)?.name ?? null, address, port };
 };
@@ -50,7 +50,7 @@ const attemptOf = async (
 const explain = async (
   { database, arbiters, port }: Services,
   { job, host, hostOf }: Work,
-  attempt: Attempt,
+  attempt: FailedDial,
   why: string,
 ): Promise<Finding> => {
   const reason = connectFailureIn(why);

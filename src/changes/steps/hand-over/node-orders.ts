@@ -2,7 +2,7 @@ import { SCRIPTS, UMPIRE_DEVICE } from '../../../corosync/scripts.ts';
 import { readDeviceStatus, readSupersedingNumber } from '../../../corosync/tools/umpire-device.ts';
 import { HostRefusal, type HostSession } from '../../../inventory/hosts/host-session.ts';
 import { error } from '../../../kernel/finding.ts';
-import type { Answer, Order, Side } from './rules/protocol.ts';
+import type { OrderAnswer, Order, Side } from './rules/protocol.ts';
 import { sideOf, type QnetdAddress } from './rules/sides.ts';
 
 /* The orders of a hand-over as commands of `umpire-device` (corosync/scripts/umpire-device.sh). */
@@ -49,7 +49,7 @@ export const sendOrder = async (
   sides: Addresses,
   order: Order,
   onlyIfQuick = false,
-): Promise<Answer> => {
+): Promise<OrderAnswer> => {
   const printed = await (order.kind === 'hold' ? hold(host, node, order, onlyIfQuick) : run(host, node, sides, order));
   const number = readSupersedingNumber(printed);
   if (number !== null) return { kind: 'superseded', number };

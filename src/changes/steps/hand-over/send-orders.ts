@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { StepFailure } from '../../engine/step.ts';
-import { FIRST_ORDER, nextOrder, type Answer, type Goal, type Order } from './rules/protocol.ts';
+import { FIRST_ORDER, nextOrder, type OrderAnswer, type Goal, type Order } from './rules/protocol.ts';
 import { hostFailure } from '../../../inventory/hosts/host-session.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 
@@ -15,13 +15,13 @@ export interface HandOver<Node extends { readonly subject: string }> {
   /** Whether it is better given up than done so slowly that the vote expires. */
   readonly mayGiveUp?: boolean;
   /** Sends a claim, a hold or a release to one node. */
-  readonly send: (node: Node, order: Order, onlyIfQuick: boolean) => Promise<Answer>;
+  readonly send: (node: Node, order: Order, onlyIfQuick: boolean) => Promise<OrderAnswer>;
   /** What has to happen while no device runs. */
   readonly change: () => Promise<unknown>;
 }
 
 interface Replies {
-  readonly answers: readonly Answer[];
+  readonly answers: readonly OrderAnswer[];
   readonly failures: readonly Finding[];
 }
 
@@ -80,11 +80,11 @@ const repliesTo = async <Node extends { readonly subject: string }>(
   if (order.kind !== 'change') return collect(nodes.map((node) => send(node, order, false)));
   // The job has turned back since this change was begun.
   if (order.side !== goal.side) return { answers: [{ kind: 'failed' }], failures: [] };
-  return collect([change().then((): Answer => ({ kind: 'done' }))]);
+  return collect([change().then((): OrderAnswer => ({ kind: 'done' }))]);
 };
 
 /** Waits for all, so that no node depends on another one, which may have died. */
-const collect = async (pending: readonly Promise<Answer>[]): Promise<Replies> => {
+const collect = async (pending: readonly Promise<OrderAnswer>[]): Promise<Replies> => {
   const results = await Promise.allSettled(pending);
   return {
     answers: results.map((result) => (result.status === 'fulfilled' ? result.value : { kind: 'failed' })),
@@ -95,7 +95,7 @@ const collect = async (pending: readonly Promise<Answer>[]): Promise<Replies> =>
 const findingOf = (thrown: unknown): Finding => (thrown instanceof StepFailure ? thrown.finding : hostFailure(thrown));
 
 /** The hold may still arrive later. The node then refuses it, or the release that follows lifts it. */
-const within = async (ms: number, subject: string, answer: Promise<Answer>): Promise<Answer> => {
+const within = async (ms: number, subject: string, answer: Promise<OrderAnswer>): Promise<OrderAnswer> => {
   const answered = new AbortController();
   const timedOut = wait(ms, undefined, { signal: answered.signal }).then((): never => {
     throw new StepFailure(error('hand_over_too_slow', subject, { seconds: ms / 1000 }));

@@ -12,7 +12,7 @@ import type { Destination, PlanRequest } from '../../engine/job-kind.ts';
 import type { SeenNode } from '../../rules/gates/situation.ts';
 import { refusal, type Plan } from '../../rules/jobs/plan.ts';
 import { addressesToAdmit } from './firewall.ts';
-import { loopbackAddress, portClosed, portFirewalled, type Attempt } from './rules/findings.ts';
+import { loopbackAddress, portClosed, portFirewalled, type FailedDial } from './rules/findings.ts';
 import { voteAddressOf } from '../../../inventory/arbiters/rules/vote-address.ts';
 import { votePortOf } from '../../../inventory/arbiters/rules/redirect.ts';
 
@@ -54,7 +54,7 @@ export class CheckArbiterPort {
   }
 
   /** Why a connection has timed out. */
-  async explainTimeout(attempt: Attempt, target: TracedPort, node: HostSession): Promise<Finding> {
+  async explainTimeout(attempt: FailedDial, target: TracedPort, node: HostSession): Promise<Finding> {
     if (!target.instance.firewalled) return portClosed(attempt, 'timed-out');
     const [trace] = await this.tracer.run(target, [node]);
     return this.explainTrace(attempt, target, trace);
@@ -81,7 +81,7 @@ export class CheckArbiterPort {
   }
 
   private async explainTrace(
-    attempt: Attempt,
+    attempt: FailedDial,
     { instance }: TracedPort,
     trace: FirewallTrace = { result: 'unknown' },
   ): Promise<Finding> {

@@ -1,9 +1,9 @@
 import { FAILED, FUNCTIONS, keyOf, negated, OPERATORS, UNKNOWN, type Value } from './formula-values.ts';
-import { ALL_COLUMNS, ALL_ROWS, columnNumber, type Place, type Range } from './places.ts';
+import { ALL_COLUMNS, ALL_ROWS, columnNumber, type CellPosition, type Range } from './places.ts';
 import { cellsIn, MAX_COLUMNS, type Formula, type StoredCell, type StoredSheet } from './stored-sheet.ts';
 
 /** What a formula can refer to. */
-export interface Surroundings {
+export interface FormulaContext {
   /** Without a name, the formula's own. */
   readonly sheet: (name?: string) => StoredSheet | undefined;
   /** The local time, in days as the workbook counts them. */
@@ -11,12 +11,12 @@ export interface Surroundings {
 }
 
 /** Gives the result of a formula in a cell. */
-export type Calculation = (at: Place) => Value;
+export type Calculation = (at: CellPosition) => Value;
 
 interface Term {
   readonly calculate: Calculation;
   /** If it is a reference. */
-  readonly area?: (at: Place) => { readonly sheet: StoredSheet; readonly range: Range } | undefined;
+  readonly area?: (at: CellPosition) => { readonly sheet: StoredSheet; readonly range: Range } | undefined;
 }
 
 const MAX_LENGTH = 1_000;
@@ -37,7 +37,7 @@ export const valueOf = (cell: StoredCell | undefined): Value => {
 };
 
 /** A reference moves with its formula, except for what follows a $. */
-const cornerOf = (text: string, origin: Place, openRow: number): ((at: Place) => Place) => {
+const cornerOf = (text: string, origin: CellPosition, openRow: number): ((at: CellPosition) => CellPosition) => {
   const [, fixedColumn, letters = '', fixedRow, digits] = /^(\$?)([A-Z]+)(\$?)(\d*)$/i.exec(text) ?? [];
   const column = columnNumber(letters);
   return (at) => ({
@@ -46,7 +46,7 @@ const cornerOf = (text: string, origin: Place, openRow: number): ((at: Place) =>
   });
 };
 
-const referenceTo = (name: string | undefined, cells: string, origin: Place, around: Surroundings): Term => {
+const referenceTo = (name: string | undefined, cells: string, origin: CellPosition, around: FormulaContext): Term => {
   const [from = '', to = from] = cells.split(':');
   const [firstAt, lastAt] = [cornerOf(from, origin, 0), cornerOf(to, origin, ALL_ROWS - 1)];
   const sheetName = name?.replace(/^'|'$/g, '').replaceAll("''", "'");
@@ -73,7 +73,7 @@ const countIf =
     return values.includes(UNKNOWN) ? UNKNOWN : values.filter((value) => keyOf(value) === key).length;
   };
 
-const callOf = (name: string, terms: readonly Term[], { now }: Surroundings): Calculation => {
+const callOf = (name: string, terms: readonly Term[], { now }: FormulaContext): Calculation => {
   const signature = `${name} ${terms.length}`;
   if (signature === 'TODAY 0') return () => Math.floor(now);
   if (signature === 'NOW 0') return () => now;
@@ -88,7 +88,7 @@ const callOf = (name: string, terms: readonly Term[], { now }: Surroundings): Ca
 };
 
 /** Understands what people write into the rules of a list. The result of anything else is `UNKNOWN`. */
-export const calculationOf = ({ text, origin }: Formula, around: Surroundings): Calculation => {
+export const calculationOf = ({ text, origin }: Formula, around: FormulaContext): Calculation => {
   if (text.length > MAX_LENGTH) return () => UNKNOWN;
   const tokens = (text.replace(/^=/, '').match(TOKEN) ?? []).toReversed();
   let isUnderstood = true;

@@ -1,14 +1,14 @@
 import { damaged } from './damaged.ts';
 
 /** Both count from 0. */
-export interface Place {
+export interface CellPosition {
   readonly row: number;
   readonly column: number;
 }
 
 export interface Range {
-  readonly first: Place;
-  readonly last: Place;
+  readonly first: CellPosition;
+  readonly last: CellPosition;
 }
 
 export const ALL_ROWS = 1_048_576;
@@ -18,7 +18,7 @@ export const columnNumber = (letters: string): number =>
   Array.from(letters.toUpperCase()).reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0) - 1;
 
 /** @param open for what "A" or "1" leaves open, as the end of a range */
-export const placeIn = (text: string, open?: Place): Place => {
+export const placeIn = (text: string, open?: CellPosition): CellPosition => {
   const [, letters, digits] = /^\$?([A-Z]{1,3})?\$?([1-9]\d{0,6})?$/i.exec(text) ?? [];
   const row = digits ? Number(digits) - 1 : open?.row;
   const column = letters ? columnNumber(letters) : open?.column;
@@ -36,5 +36,5 @@ export const rangeIn = (text = ''): Range => {
   };
 };
 
-export const isIn = ({ first, last }: Range, { row, column }: Place): boolean =>
+export const isIn = ({ first, last }: Range, { row, column }: CellPosition): boolean =>
   row >= first.row && row <= last.row && column >= first.column && column <= last.column;

@@ -1,7 +1,7 @@
 import { wrongUsage } from '../../exit.ts';
 import { clean } from '../table.ts';
 import { damaged } from './damaged.ts';
-import { isIn, placeIn, rangeIn, type Place, type Range } from './places.ts';
+import { isIn, placeIn, rangeIn, type CellPosition, type Range } from './places.ts';
 import { plainText, richTextOf, type RichText } from './rich-text.ts';
 import { childOf, childrenOf, elementsIn, isSet, numberIn, type Element } from './xml.ts';
 
@@ -13,7 +13,7 @@ const MAX_CHARACTERS = 32_000_000;
 export interface Formula {
   readonly text: string;
   /** Where it was written. Other cells can share it. */
-  readonly origin: Place;
+  readonly origin: CellPosition;
 }
 
 export interface StoredCell {
@@ -58,7 +58,7 @@ class Formulas {
   private readonly shared = new Map<string, Formula>();
   private arrays: { range: Range; formula: Formula }[] = [];
 
-  of(cell: Element, origin: Place): Formula | undefined {
+  of(cell: Element, origin: CellPosition): Formula | undefined {
     const element = childOf(cell, 'f');
     if (this.arrays.length > 0) this.arrays = this.arrays.filter(({ range }) => range.last.row >= origin.row);
     if (!element) return this.arrays.find(({ range }) => isIn(range, origin))?.formula;
@@ -99,7 +99,7 @@ export const storedSheetIn = (xml: string, name: string, texts: readonly RichTex
   let characters = 0;
   let row = -1;
 
-  const addCell = (cell: Element, place: Place): void => {
+  const addCell = (cell: Element, place: CellPosition): void => {
     const type = cell.attributes.get('t') ?? 'n';
     const { value, strikes } = contentOf(cell, type, texts);
     const formula = formulas.of(cell, place);
@@ -148,7 +148,7 @@ export const storedSheetIn = (xml: string, name: string, texts: readonly RichTex
   return sheet;
 };
 
-export function* cellsIn({ cells }: StoredSheet, { first, last }: Range): Generator<[StoredCell, Place]> {
+export function* cellsIn({ cells }: StoredSheet, { first, last }: Range): Generator<[StoredCell, CellPosition]> {
   for (let row = first.row; row <= last.row && row < cells.length; row++) {
     const inRow = cells[row] ?? [];
     for (let column = first.column; column <= last.column && column < inRow.length; column++) {

@@ -1,6 +1,6 @@
 import { keyOf, truthOf, UNKNOWN } from './formula-values.ts';
-import { calculationOf, valueOf, type Calculation, type Surroundings } from './formula.ts';
-import { isIn, rangeIn, type Place, type Range } from './places.ts';
+import { calculationOf, valueOf, type Calculation, type FormulaContext } from './formula.ts';
+import { isIn, rangeIn, type CellPosition, type Range } from './places.ts';
 import { cellsIn, type StoredSheet } from './stored-sheet.ts';
 import { strikeOf, type Styles } from './styles.ts';
 import { childOf, childrenOf, isSet, numberIn, type Element } from './xml.ts';
@@ -13,11 +13,11 @@ interface Rule {
   /** false for one that keeps the rules after it from striking. */
   readonly strikes: boolean;
   /** undefined if Umpire cannot tell. */
-  readonly holds: (at: Place) => boolean | undefined;
+  readonly holds: (at: CellPosition) => boolean | undefined;
 }
 
 /** Whether a cell is struck through, or the name of the rule that leaves it in doubt. */
-export type Striking = (at: Place) => boolean | string;
+export type Striking = (at: CellPosition) => boolean | string;
 
 const SIGNS = new Map([
   ['equal', '='],
@@ -61,9 +61,10 @@ const conditionOf = (rule: Element, cell: string): string | undefined => {
 const lettersOf = (column: number): string =>
   column < 0 ? '' : lettersOf(Math.floor(column / 26) - 1) + String.fromCharCode(65 + (column % 26));
 
-const byCondition = (rule: Element, ranges: readonly Range[], around: Surroundings): Rule['holds'] => {
+const byCondition = (rule: Element, ranges: readonly Range[], around: FormulaContext): Rule['holds'] => {
   const corners = ranges.map(({ first }) => first);
-  const least = (key: keyof Place): number => corners.reduce((min, corner) => Math.min(min, corner[key]), Infinity);
+  const least = (key: keyof CellPosition): number =>
+    corners.reduce((min, corner) => Math.min(min, corner[key]), Infinity);
   // Programs differ in which cell the formula of several ranges is written for. Only a result that both give counts.
   const calculations = [
     ...corners.slice(0, 1),
@@ -91,7 +92,7 @@ const byRepetition = (wantsRepeated: boolean, ranges: readonly Range[], sheet: S
   };
 };
 
-const rulesIn = (format: Element, sheet: StoredSheet, styles: Styles, around: Surroundings): Rule[] =>
+const rulesIn = (format: Element, sheet: StoredSheet, styles: Styles, around: FormulaContext): Rule[] =>
   childrenOf(format, 'cfRule').flatMap((rule) => {
     // A rule in an extension has its format with it.
     const own = childOf(rule, 'dxf');
@@ -123,7 +124,7 @@ export const strikingOf = (
   sheet: StoredSheet,
   tables: readonly Element[],
   styles: Styles,
-  around: Surroundings,
+  around: FormulaContext,
 ): Striking => {
   const rules = [
     ...sheet.conditionalFormats.flatMap((format) => rulesIn(format, sheet, styles, around)),

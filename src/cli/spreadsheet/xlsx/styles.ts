@@ -1,7 +1,7 @@
 import { isDateFormat } from 'hucre';
 import { childOf, childrenOf, elementsIn, numberIn, type Element } from './xml.ts';
 
-export interface Style {
+export interface CellStyle {
   readonly isStruck: boolean;
   readonly isDate: boolean;
   /** Unless it is one of the built-in formats. */
@@ -9,7 +9,7 @@ export interface Style {
 }
 
 export interface Styles {
-  readonly ofCells: readonly Style[];
+  readonly ofCells: readonly CellStyle[];
   /** For each format that a rule can add, whether it strikes through. undefined leaves that as it is. */
   readonly added: readonly (boolean | undefined)[];
   /** The names of the table styles that strike some of the data through. */

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { nameKey } from '../../../kernel/folded.ts';
 import { otherKind } from '../file-kinds.ts';
-import type { Table } from '../table.ts';
+import type { SheetTable } from '../table.ts';
 import { Archive } from './archive.ts';
 import { damaged } from './damaged.ts';
 import { richTextOf, type RichText } from './rich-text.ts';
@@ -95,7 +95,7 @@ export class Workbook {
     return part === undefined ? undefined : storedSheetIn(this.archive.textOf(part), name, this.texts);
   }
 
-  tableOf(tab: Tab): Table {
+  tableOf(tab: Tab): SheetTable {
     const { archive, styles, isStale, epoch } = this;
     const sheet = this.storedIn(tab);
     if (!sheet) return { unit: 'row', rows: [] };

@@ -1,11 +1,11 @@
 import { formatValue } from 'hucre';
 import { wrongUsage } from '../../exit.ts';
-import { clean, isFilled, type Cell, type Table } from '../table.ts';
-import { calculationOf, type Surroundings } from './formula.ts';
-import { columnNumber, rangeIn, type Place } from './places.ts';
+import { clean, isFilled, type Cell, type SheetTable } from '../table.ts';
+import { calculationOf, type FormulaContext } from './formula.ts';
+import { columnNumber, rangeIn, type CellPosition } from './places.ts';
 import { cellsIn, type StoredCell, type StoredSheet } from './stored-sheet.ts';
 import { strikingOf, type Striking } from './striking-rules.ts';
-import type { Style, Styles } from './styles.ts';
+import type { CellStyle, Styles } from './styles.ts';
 import { numberIn, type Element } from './xml.ts';
 
 /** A worksheet, with all else that decides what it shows. */
@@ -15,7 +15,7 @@ export interface Worksheet {
   readonly tables: readonly Element[];
   /** Where its links lead, by their id. */
   readonly targets: ReadonlyMap<string, string>;
-  readonly around: Surroundings;
+  readonly around: FormulaContext;
   /** The workbook asks to be calculated when it is opened. */
   readonly isStale: boolean;
   /** When day 0 of the workbook begins. */
@@ -52,7 +52,7 @@ const shownText = (value: string, format = ''): string => {
 const hasOnlyPlaceholders = ({ sheet, isStale }: Worksheet): boolean =>
   isStale && sheet.cells.every((cells = []) => cells.every((cell) => !cell?.formula || cell.value === 0));
 
-const contentOf = ({ value, type, formula }: StoredCell, style: Style | undefined, epoch: number): Cell => {
+const contentOf = ({ value, type, formula }: StoredCell, style: CellStyle | undefined, epoch: number): Cell => {
   if (value === null)
     return { text: `=${formula?.text}`, flaw: 'is a formula without a result. Open the workbook, and save it again' };
   if (formula && value === 0) return { text: '0', isZero: true };
@@ -75,7 +75,7 @@ const shownCells = (worksheet: Worksheet): Cell[][] => {
   const { sheet, styles, tables, around, epoch } = worksheet;
   const striking = strikingOf(sheet, tables, styles, around);
   const isUncalculated = hasOnlyPlaceholders(worksheet);
-  const cellOf = (stored: StoredCell | undefined, at: Place): Cell => {
+  const cellOf = (stored: StoredCell | undefined, at: CellPosition): Cell => {
     if (!stored) return EMPTY;
     const { formula, strikes = [undefined] } = stored;
     const style = styles.ofCells[stored.style];
@@ -129,7 +129,7 @@ const sumsRowsAbove = (cell: StoredCell | undefined, column: number): boolean =>
   return columnNumber(letters) === column && Number(lastRow) <= cell.formula.origin.row;
 };
 
-export const worksheetTable = (worksheet: Worksheet): Table => {
+export const worksheetTable = (worksheet: Worksheet): SheetTable => {
   const { sheet, tables } = worksheet;
   const grid = shownCells(worksheet);
   addLinks(grid, worksheet);

@@ -12,7 +12,7 @@ type ReceiverProblem = (typeof RECEIVER_PROBLEMS)[number];
 export const SILENCE_REASONS = ['no_receiver', 'not_subscribed', ...RECEIVER_PROBLEMS, 'rule_disabled'] as const;
 type Reason = (typeof SILENCE_REASONS)[number];
 
-export interface Receiver {
+export interface WatchedReceiver {
   /** The name of a webhook, or a mail address. */
   readonly name: string;
   /** null: all customers. */
@@ -41,7 +41,7 @@ export interface Silence extends Cause {
   readonly message: string;
 }
 
-export const wouldHear = ({ isSubscribed, problem }: Receiver): boolean => isSubscribed && problem === null;
+export const wouldHear = ({ isSubscribed, problem }: WatchedReceiver): boolean => isSubscribed && problem === null;
 
 const ADD_RECEIVER = umpireCommand(['notify']);
 
@@ -55,7 +55,7 @@ const causeIn = (name: string, problem: ReceiverProblem): Cause => {
 };
 
 /** @param own the receivers for this customer and for all customers */
-const causeInReceivers = (own: readonly Receiver[], hasAny: boolean): Cause | null => {
+const causeInReceivers = (own: readonly WatchedReceiver[], hasAny: boolean): Cause | null => {
   if (own.some(wouldHear)) return null;
   for (const problem of RECEIVER_PROBLEMS) {
     const receiver = own.find((one) => one.isSubscribed && one.problem === problem);
@@ -96,7 +96,7 @@ const placeOf = (customers: Silence['customers']): string => {
  */
 export const silenceOf = (
   customers: readonly Customer[],
-  receivers: readonly Receiver[],
+  receivers: readonly WatchedReceiver[],
   settings: readonly SetRule[],
 ): Silence | null => {
   const byCustomer = Map.groupBy(receivers, ({ customerId }) => customerId);

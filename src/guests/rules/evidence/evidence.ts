@@ -126,7 +126,7 @@ export interface NodeFacts {
 }
 
 /** It changes only when somebody or something changes the cluster. */
-export interface Evidence {
+export interface GuestEvidence {
   readonly setup: Setup;
   readonly nodes: readonly NodeFacts[];
 }

@@ -1,5 +1,12 @@
 import { instant, SECOND_MS, type Instant } from '../../../kernel/time.ts';
-import { thingOf, type Evidence, type Figures, type NodeFacts, type NodeReport, type Replica } from './evidence.ts';
+import {
+  thingOf,
+  type GuestEvidence,
+  type Figures,
+  type NodeFacts,
+  type NodeReport,
+  type Replica,
+} from './evidence.ts';
 import { byId, factsIn, NO_FACT, type Fact, type Facts, type ReportProblem } from './facts.ts';
 import { NODE_NAME, setupIn } from './read-setup.ts';
 
@@ -99,7 +106,7 @@ export const reportIn = (text: string, at: Instant): NodeReport | ReportProblem 
 export const evidenceFrom = (
   reports: readonly NodeReport[],
   nodeCount: number,
-): { evidence: Evidence; figures: Figures } | null => {
+): { evidence: GuestEvidence; figures: Figures } | null => {
   const [first] = reports;
   const names = new Set(
     reports.filter(({ isQuorate, isComplete }) => isQuorate && isComplete).map(({ node }) => node.name),

@@ -1,14 +1,14 @@
 import type { Instant } from '../../../kernel/time.ts';
-import type { Evidence, Figures, Guest, NodeFacts } from '../evidence/evidence.ts';
+import type { GuestEvidence, Figures, Guest, NodeFacts } from '../evidence/evidence.ts';
 
 /** What is known about the guests of a cluster. */
-export interface Knowledge extends Evidence, Figures {
+export interface Knowledge extends GuestEvidence, Figures {
   /** When all nodes last confirmed it. */
   readonly readAt: Instant;
 }
 
 /** A failure, as the votes decide it. */
-export interface Failure {
+export interface DecidedFailure {
   /** The names of the nodes that are off. */
   readonly down: readonly string[];
   /** Those that keep their quorum; null if that is unknown. */
@@ -25,7 +25,7 @@ export interface Loss extends Knowledge {
 }
 
 /** A node without quorum keeps its guests running, unless HA runs one of them: its watchdog then resets it. */
-export const lossIn = (knowledge: Knowledge, { down, quorate }: Failure): Loss => {
+export const lossIn = (knowledge: Knowledge, { down, quorate }: DecidedFailure): Loss => {
   const { setup, nodes } = knowledge;
   const hasQuorum = (node: string): boolean => !down.includes(node) && (quorate?.includes(node) ?? true);
   const reset = setup.guests.filter(({ ha, node }) => ha !== null && !setup.isHaDisarmed && !hasQuorum(node));

@@ -1,16 +1,16 @@
 import type { Guest, HaResource, HaRule, NodeFacts } from '../evidence/evidence.ts';
 import { affinitiesIn, type Affinity } from './affinity.ts';
 import type { Loss } from './loss.ts';
-import { because, type Reason } from './reasons.ts';
+import { because, type GuestReason } from './reasons.ts';
 
 /** The nodes among which HA chooses by their load, or why it chooses none. */
-export type Placement = { readonly targets: readonly NodeFacts[] } | { readonly reason: Reason };
+export type Placement = { readonly targets: readonly NodeFacts[] } | { readonly reason: GuestReason };
 
 /** The states from which HA recovers a guest. With null, the manager is about to add it. */
 const RECOVERED = [null, 'started', 'request_start', 'request_start_balance', 'migrate', 'relocate', 'stopped'];
 const FAILED = ['error', 'fence', 'recovery'];
 
-const stateReason = ({ state }: HaResource, { setup, nodes, survivors }: Loss): Reason | null => {
+const stateReason = ({ state }: HaResource, { setup, nodes, survivors }: Loss): GuestReason | null => {
   const hasManager = ({ has }: NodeFacts): boolean => has.includes('crm');
   if (state !== null && FAILED.includes(state)) return because('ha_error', state);
   if (setup.isHaDisarmed) return because('ha_disarmed');

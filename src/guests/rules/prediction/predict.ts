@@ -1,9 +1,9 @@
 import { MINUTE_MS, type Instant } from '../../../kernel/time.ts';
 import type { GuestRecovery } from '../../../votes/rules/events/guest-recovery.ts';
 import { isInUse, shouldHaRun, type Guest } from '../evidence/evidence.ts';
-import { lossIn, type Failure, type Knowledge, type Loss } from './loss.ts';
+import { lossIn, type DecidedFailure, type Knowledge, type Loss } from './loss.ts';
 import { placementsIn, type Placement } from './placement.ts';
-import { because, isRestart, rankOf, REASONS, worstOf, type Outcome, type Reason } from './reasons.ts';
+import { because, isRestart, rankOf, REASONS, worstOf, type GuestOutcome, type GuestReason } from './reasons.ts';
 import { Starts, type Start } from './start.ts';
 
 export const EVIDENCE_LASTS_MS = 15 * MINUTE_MS;
@@ -13,16 +13,16 @@ const MOST_REASONS = 5;
 /** What a failure does to one guest. */
 export interface Prediction {
   readonly guest: Guest;
-  readonly outcome: Outcome;
+  readonly outcome: GuestOutcome;
   /** Empty only if it is protected. */
-  readonly reasons: readonly Reason[];
+  readonly reasons: readonly GuestReason[];
   /** The nodes on one of which it starts, or can be started. */
   readonly targets: readonly string[];
   /** Of the replica from which it starts. */
   readonly copyAt: Instant | null;
 }
 
-const withoutStart = (guest: Guest, reasons: readonly Reason[]): Prediction => {
+const withoutStart = (guest: Guest, reasons: readonly GuestReason[]): Prediction => {
   const outcome = worstOf(reasons.map(({ code }) => REASONS[code].outcome));
   return { guest, outcome, reasons, targets: [], copyAt: null };
 };
@@ -57,13 +57,13 @@ const afterStop = (guest: Guest, placement: Placement | null, starts: Starts, lo
 };
 
 /** Invariant 45: a guest is said to start only on evidence. What is known to stop it still holds. */
-const doubted = (prediction: Prediction, doubts: readonly Reason[]): Prediction =>
+const doubted = (prediction: Prediction, doubts: readonly GuestReason[]): Prediction =>
   doubts.length === 0 || prediction.outcome === 'stays_down'
     ? prediction
     : withoutStart(prediction.guest, [...doubts, ...prediction.reasons]);
 
 /** What a failure would do to the guests that it stops: those on the lost nodes, and those whose storage is there. */
-export const predict = (knowledge: Knowledge, failure: Failure, now: Instant): Prediction[] => {
+export const predict = (knowledge: Knowledge, failure: DecidedFailure, now: Instant): Prediction[] => {
   const loss = lossIn(knowledge, failure);
   if (loss.lost.size === 0) return [];
   const [starts, placementOf] = [new Starts(loss), placementsIn(loss)];

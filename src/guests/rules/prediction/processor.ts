@@ -1,5 +1,5 @@
 import type { Guest, NodeFacts } from '../evidence/evidence.ts';
-import { because, type Reason } from './reasons.ts';
+import { because, type GuestReason } from './reasons.ts';
 
 /** The types that are not tied to a model, with the features that decide whether a node can provide them. */
 const GENERIC_TYPES: ReadonlyMap<string, readonly string[]> = new Map([
@@ -10,7 +10,7 @@ const GENERIC_TYPES: ReadonlyMap<string, readonly string[]> = new Map([
   ['x86-64-v4', ['avx512f', 'aes']],
 ]);
 
-const cpuReasons = ({ cpuType, hasCpuFlags }: Guest, home: NodeFacts, target: NodeFacts): Reason[] => {
+const cpuReasons = ({ cpuType, hasCpuFlags }: Guest, home: NodeFacts, target: NodeFacts): GuestReason[] => {
   if (home.has.includes('kvm') && !target.has.includes('kvm')) return [because('cpu_unsupported', 'kvm')];
   const features = GENERIC_TYPES.get(cpuType ?? 'kvm64');
   const isMissing = (feature: string): boolean =>
@@ -24,7 +24,7 @@ const isOlder = (version: string | null, wanted: string | null): boolean =>
   version !== null && wanted !== null && version.localeCompare(wanted, 'en', { numeric: true }) < 0;
 
 /** Why a node could not run a virtual machine. A container simply gets fewer cores. */
-export const processorReasons = (guest: Guest, home: NodeFacts, target: NodeFacts): Reason[] => {
+export const processorReasons = (guest: Guest, home: NodeFacts, target: NodeFacts): GuestReason[] => {
   if (guest.type === 'ct') return [];
   if (guest.processors === null) return [because('setting_unknown', 'cores')];
   const hasTooFew = target.processors !== null && guest.processors > target.processors;

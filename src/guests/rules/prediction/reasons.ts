@@ -1,15 +1,15 @@
 /** Best first. `restarts_from_copy`: it starts by itself, from a replica of its disks. */
 export const OUTCOMES = ['restarts', 'restarts_from_copy', 'by_hand', 'unknown', 'stays_down'] as const;
-export type Outcome = (typeof OUTCOMES)[number];
+export type GuestOutcome = (typeof OUTCOMES)[number];
 
 interface ReasonEntry {
-  readonly outcome: Outcome;
+  readonly outcome: GuestOutcome;
   readonly why: string;
   readonly fix: string;
 }
 
 const leadsTo =
-  (outcome: Outcome) =>
+  (outcome: GuestOutcome) =>
   (why: string, fix: string): ReasonEntry => ({ outcome, why, fix });
 const [down, unknown] = [leadsTo('stays_down'), leadsTo('unknown')];
 
@@ -111,17 +111,17 @@ export const REASONS = {
 export type ReasonCode = keyof typeof REASONS;
 export const REASON_CODES = Object.keys(REASONS) as [ReasonCode, ...ReasonCode[]];
 
-export interface Reason {
+export interface GuestReason {
   readonly code: ReasonCode;
   /** The setting, storage, rule or node that it is about. */
   readonly subject: string | null;
 }
 
-export const because = (code: ReasonCode, subject: string | null = null): Reason => ({ code, subject });
+export const because = (code: ReasonCode, subject: string | null = null): GuestReason => ({ code, subject });
 
-export const rankOf = (outcome: Outcome): number => OUTCOMES.indexOf(outcome);
+export const rankOf = (outcome: GuestOutcome): number => OUTCOMES.indexOf(outcome);
 
-export const worstOf = (outcomes: readonly Outcome[]): Outcome =>
+export const worstOf = (outcomes: readonly GuestOutcome[]): GuestOutcome =>
   OUTCOMES.findLast((outcome) => outcomes.includes(outcome)) ?? 'restarts';
 
-export const isRestart = (outcome: Outcome): boolean => outcome === 'restarts' || outcome === 'restarts_from_copy';
+export const isRestart = (outcome: GuestOutcome): boolean => outcome === 'restarts' || outcome === 'restarts_from_copy';

@@ -2,15 +2,15 @@ import type { Instant } from '../../../kernel/time.ts';
 import { isInUse, thingOf, type Guest, type Need, type NodeFacts, type Storage } from '../evidence/evidence.ts';
 import type { Loss } from './loss.ts';
 import { processorReasons } from './processor.ts';
-import { because, REASONS, worstOf, type Outcome, type Reason, type ReasonCode } from './reasons.ts';
+import { because, REASONS, worstOf, type GuestOutcome, type GuestReason, type ReasonCode } from './reasons.ts';
 import { replicationsIn, type Replication } from './replication.ts';
 import { failingStorages, isAvailableOn, isShared } from './storage.ts';
 
 /** What happens when a guest is started on another node. */
 export interface Start {
   readonly node: string;
-  readonly outcome: Outcome;
-  readonly reasons: readonly Reason[];
+  readonly outcome: GuestOutcome;
+  readonly reasons: readonly GuestReason[];
   /** Of the replica from which it starts. */
   readonly copyAt: Instant | null;
 }
@@ -75,7 +75,7 @@ export class Starts {
   }
 
   /** Why a guest would stop although its own node does not. */
-  stalls({ needs }: Guest): Reason[] {
+  stalls({ needs }: Guest): GuestReason[] {
     return needs.flatMap((need) => {
       const code = need.kind === 'disk' && this.failing.get(need.name ?? '');
       return code ? [because(code, subjectOf(need))] : [];

@@ -1,5 +1,5 @@
 import type { Chooser } from '../../../kernel/chooser.ts';
-import { isSamePlace } from '../../hosts/rules/place.ts';
+import { isSameEndpoint } from '../../hosts/rules/ssh-endpoint.ts';
 
 /** A node as it was found in its cluster, and how it was reached. */
 export interface FoundNode {
@@ -49,7 +49,7 @@ const nodeChange = (
 ): string | null => {
   if (!recorded) return `${address} has joined`;
   if (recorded.address !== address) return `${recorded.address} is now reached at ${address}`;
-  if (!isSamePlace(recorded, { address, sshPort, via })) return `${address} is now reached by another port or route`;
+  if (!isSameEndpoint(recorded, { address, sshPort, via })) return `${address} is now reached by another port or route`;
   if (recorded.hostKeyId !== hostKeyId) return `${address} has a new SSH host key`;
   if (recorded.nodeId !== nodeId || recorded.name !== name)
     return `${address} is node ${nodeId ?? '?'} (${name ?? 'no name'})`;

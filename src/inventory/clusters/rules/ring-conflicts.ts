@@ -1,7 +1,7 @@
 import type { Ring } from '../../../corosync/facts/ring.ts';
 
 /** What one host reported from `prove-membership.sh`. */
-export interface Answer<Host> {
+export interface MembershipAnswer<Host> {
   readonly host: Host;
   /** null if its corosync does not run. */
   readonly ring: Ring | null;
@@ -22,7 +22,11 @@ export interface Conflict<Host> {
  * A host that claims to be one of the sender's members must get what the sender addresses to that member. So must any running node, if
  * the sender misses none. Otherwise the two may be parts of a degraded cluster, which cannot reach each other anyway.
  */
-const mustHear = <Host>({ ring }: Answer<Host>, listener: Answer<Host>, nodeCount: number): boolean =>
+const mustHear = <Host>(
+  { ring }: MembershipAnswer<Host>,
+  listener: MembershipAnswer<Host>,
+  nodeCount: number,
+): boolean =>
   ring !== null &&
   listener.nodeId !== null &&
   (ring.members.includes(listener.nodeId) || (listener.ring !== null && ring.members.length >= nodeCount));
@@ -32,8 +36,11 @@ const mustHear = <Host>({ ring }: Answer<Host>, listener: Answer<Host>, nodeCoun
  * clusters from one template share them.
  * @param nodeCount how many nodes the cluster should have
  */
-export const ringConflicts = <Host>(answers: readonly Answer<Host>[], nodeCount: number): Conflict<Host>[] => {
-  const conflictsOf = (sender: Answer<Host>): Conflict<Host>[] =>
+export const ringConflicts = <Host>(
+  answers: readonly MembershipAnswer<Host>[],
+  nodeCount: number,
+): Conflict<Host>[] => {
+  const conflictsOf = (sender: MembershipAnswer<Host>): Conflict<Host>[] =>
     answers
       .filter((other) => other !== sender && mustHear(sender, other, nodeCount) && !other.heard.includes(sender.port))
       .map((other) => ({ member: sender.host, other: other.host }));
@@ -41,7 +48,7 @@ export const ringConflicts = <Host>(answers: readonly Answer<Host>[], nodeCount:
 };
 
 /** The hosts that neither hear the first one nor are heard by it. Without a conflict, that is so if corosync did not name its members. */
-export const apartFromFirst = <Host>([first, ...others]: readonly Answer<Host>[]): Host[] =>
+export const apartFromFirst = <Host>([first, ...others]: readonly MembershipAnswer<Host>[]): Host[] =>
   others
     .filter(({ heard, port }) => first && !heard.includes(first.port) && !first.heard.includes(port))
     .map(({ host }) => host);

@@ -10,7 +10,7 @@ export interface WaitingHost {
   readonly isConnected: boolean;
 }
 
-export interface Member<Host> {
+export interface GroupMember<Host> {
   readonly name: string;
   /** null if it has not called in, or is not confirmed. */
   readonly host: Host | null;
@@ -26,7 +26,7 @@ export interface Group<Host> {
   readonly name: string | null;
   /** Oldest first. */
   readonly hosts: readonly [Host, ...Host[]];
-  readonly members: readonly Member<Host>[];
+  readonly members: readonly GroupMember<Host>[];
 }
 
 export const isComplete = ({ name, members }: Group<unknown>): boolean =>
@@ -41,7 +41,7 @@ const vouchesFor = (one: WaitingHost, other: WaitingHost): boolean => {
   return own.nodes.some(({ nodeId, hostKeys }) => nodeId === others.self && hostKeys.includes(other.fingerprint));
 };
 
-const membersOf = <Host extends WaitingHost>(hosts: readonly [Host, ...Host[]]): Member<Host>[] => {
+const membersOf = <Host extends WaitingHost>(hosts: readonly [Host, ...Host[]]): GroupMember<Host>[] => {
   const [first] = hosts;
   const nodes = claimOf(first)?.nodes;
   if (!nodes) return [{ name: first.hostname, host: first, isRunning: false, seenKeys: [] }];

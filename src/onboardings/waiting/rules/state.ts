@@ -15,7 +15,7 @@ export interface Evaluation {
 }
 
 /** How far the last onboarding of the cluster has come. */
-export interface Attempt {
+export interface OnboardingAttempt {
   readonly stage: Stage;
   readonly findings: readonly Finding[];
 }
@@ -42,7 +42,11 @@ const unseenIn = ({ hosts: [first], members }: Group<WaitingHost>): Finding[] =>
       }),
     );
 
-export const evaluateGroup = (group: Group<WaitingHost>, hold: Finding | null, attempt: Attempt | null): Evaluation => {
+export const evaluateGroup = (
+  group: Group<WaitingHost>,
+  hold: Finding | null,
+  attempt: OnboardingAttempt | null,
+): Evaluation => {
   const cannot = (state: Evaluation['state'], findings: readonly Finding[] = []): Evaluation => ({
     state,
     canOnboard: false,

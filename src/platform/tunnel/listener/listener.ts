@@ -5,7 +5,7 @@ import ssh2, { type AuthContext, type Connection, type PublicKeyAuthContext, typ
 import { algorithms } from '../../ssh/algorithms.ts';
 import { Admission, ADMISSION_LIMITS } from '../admission.ts';
 import { Link, type Handlers } from '../link/link.ts';
-import type { ListenerNotices, ListenerRequests, Login, ServiceNotices, ServiceRequests } from './messages.ts';
+import type { ListenerNotices, ListenerRequests, LoginRequest, ServiceNotices, ServiceRequests } from './messages.ts';
 import { PLACEHOLDER_KEY, useRemoteHostKey, type RemoteHostKey } from './remote-host-key.ts';
 import { serveInvited, serveNode, type Call, type OfferedTunnel } from './serve-callers.ts';
 
@@ -30,7 +30,10 @@ export interface ListenerOptions {
 }
 
 /** @returns null if the caller only asks whether its key would be accepted */
-const loginOf = ({ username, key, blob, signature }: PublicKeyAuthContext, remoteAddress: string): Login | null => {
+const loginOf = (
+  { username, key, blob, signature }: PublicKeyAuthContext,
+  remoteAddress: string,
+): LoginRequest | null => {
   if (!blob || !signature) return null;
   return {
     user: username,

@@ -3,7 +3,7 @@ import type { AdmissionLimits } from '../admission.ts';
 /* All that the listener and the service say to each other. The service also opens streams, by the number of a call. Bytes are in base64. */
 
 /** A caller's signed request to log in. The service checks it each time, so the listener cannot speak for a caller that it has not heard. */
-export interface Login {
+export interface LoginRequest {
   readonly user: string;
   readonly key: string;
   readonly sessionId: string;
@@ -13,7 +13,7 @@ export interface Login {
 
 export type CallerKind = 'node' | 'invited';
 
-export interface Answer {
+export interface ListenerAnswer {
   readonly ok: boolean;
   /** For standard output, or else for standard error. */
   readonly text: string;
@@ -42,11 +42,11 @@ export interface ServiceRequests {
   /** The hash of a key exchange. @returns the host key's signature */
   readonly sign: string;
   /** @returns the `CallerKind`, or null for a stranger */
-  readonly admit: Login;
+  readonly admit: LoginRequest;
   /** A node offers its tunnel. @returns true if it is accepted */
-  readonly tunnel: { readonly login: Login; readonly call: number };
+  readonly tunnel: { readonly login: LoginRequest; readonly call: number };
   /** An invited host runs its command. @returns the `Answer` */
-  readonly run: { readonly login: Login; readonly command: string };
+  readonly run: { readonly login: LoginRequest; readonly command: string };
 }
 
 export interface ServiceNotices {

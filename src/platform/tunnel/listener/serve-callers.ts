@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { Connection } from 'ssh2';
 import { isUsable, openChannel, type Opened } from '../../ssh/channel-stream.ts';
 import type { Link } from '../link/link.ts';
-import type { Answer, Login, ServiceNotices, ServiceRequests } from './messages.ts';
+import type { ListenerAnswer, LoginRequest, ServiceNotices, ServiceRequests } from './messages.ts';
 
 /* What each kind of caller may do. ssh2 refuses every request that has no listener here. */
 
@@ -11,7 +11,7 @@ export interface Call {
   readonly number: number;
   readonly client: Connection;
   readonly socket: Socket;
-  readonly login: Login;
+  readonly login: LoginRequest;
   readonly service: Link<ServiceRequests, ServiceNotices>;
   /** Lifts the limits of admission. */
   readonly establish: () => void;
@@ -61,13 +61,13 @@ export const serveInvited = ({ client, socket, login, service, fail }: Call): vo
     accept().once('exec', (start, _reject, { command }) => {
       const channel = start().on('error', () => socket.destroy());
       if (!isUsable(channel)) return void socket.destroy();
-      const reply = (answer: Answer | null): void => {
+      const reply = (answer: ListenerAnswer | null): void => {
         if (!answer) return void socket.destroy();
         (answer.ok ? channel : channel.stderr).write(`${answer.text}\n`);
         channel.exit(answer.ok ? 0 : (answer.exitCode ?? 1));
         channel.end();
       };
-      (service.ask('run', { login, command }) as Promise<Answer | null>).then(reply).catch(fail);
+      (service.ask('run', { login, command }) as Promise<ListenerAnswer | null>).then(reply).catch(fail);
     }),
   );
 };

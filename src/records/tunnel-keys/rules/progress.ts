@@ -9,7 +9,7 @@ export const PHASES = ['installing', 'removing'] as const;
 export type Phase = (typeof PHASES)[number];
 
 export const NODE_STATES = ['pending', 'failed', 'absent', 'locked-out'] as const;
-export type NodeState = (typeof NODE_STATES)[number];
+export type NodeKeyState = (typeof NODE_STATES)[number];
 
 /** A tunnel whose node does not trust exactly the keys that it should. */
 interface Outdated {
@@ -25,7 +25,7 @@ export const phaseOf = (hasNextKeys: boolean, outdated: readonly unknown[]): Pha
 };
 
 /** An open tunnel outlasts the switch, so a node that has only former keys is locked out only once it has to call again. */
-export const stateOf = ({ state, trustedKeys, keyFailure }: Outdated): NodeState => {
+export const stateOf = ({ state, trustedKeys, keyFailure }: Outdated): NodeKeyState => {
   if (state === 'connected') return keyFailure ? 'failed' : 'pending';
   return trustedKeys === 'former' ? 'locked-out' : 'absent';
 };

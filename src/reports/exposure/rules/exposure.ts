@@ -38,7 +38,7 @@ export interface Candidate {
   } | null;
 }
 
-export interface Verdict {
+export interface ExposureVerdict {
   readonly exposure: Exposure;
   readonly fix: Fix;
   /** The addresses of the nodes that the fix is about. */
@@ -61,7 +61,7 @@ const FOR_A_NODE: readonly Cure[] = [
   ['bring-node-back', ['node_offline', 'node_unreachable', 'node_inquorate'], 'on nodes'],
 ];
 
-const cureFor = (findings: readonly Finding[], cures: readonly Cure[]): Pick<Verdict, 'fix' | 'nodes'> => {
+const cureFor = (findings: readonly Finding[], cures: readonly Cure[]): Pick<ExposureVerdict, 'fix' | 'nodes'> => {
   for (const [fix, codes, place] of cures) {
     const subjects = findings.filter(({ code }) => codes.some((one) => one === code)).map(({ subject }) => subject);
     if (subjects.length > 0) return { fix, nodes: place ? [...new Set(subjects)] : [] };
@@ -72,7 +72,7 @@ const cureFor = (findings: readonly Finding[], cures: readonly Cure[]): Pick<Ver
 const has = (findings: readonly Finding[], code: VoteFindingCode): boolean => findings.some((one) => one.code === code);
 
 /** @returns null for a cluster that is known to survive the failure of any one node, and that of its arbiter */
-export const exposureOf = ({ isOnboarded, nodeCount, isArbiterInside, vote }: Candidate): Verdict | null => {
+export const exposureOf = ({ isOnboarded, nodeCount, isArbiterInside, vote }: Candidate): ExposureVerdict | null => {
   if (!isOnboarded) return nodeCount === 2 ? { exposure: 'unprotected', fix: 'onboard', nodes: [] } : null;
   const unknown = { exposure: 'unknown', fix: 'restore-monitoring', nodes: [] } as const;
   if (vote === null) return unknown;
@@ -93,5 +93,5 @@ export const exposureOf = ({ isOnboarded, nodeCount, isArbiterInside, vote }: Ca
 };
 
 /** Lower is more urgent; at the same urgency, cheaper. */
-export const rankOf = ({ exposure, fix }: Verdict): number =>
+export const rankOf = ({ exposure, fix }: ExposureVerdict): number =>
   EXPOSURES.indexOf(exposure) * FIXES.length + FIXES.indexOf(fix);

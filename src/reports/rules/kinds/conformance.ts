@@ -1,5 +1,5 @@
 import { clipped } from '../../../conformance/rules/check.ts';
-import type { Outcome } from '../../../conformance/rules/due.ts';
+import type { CheckOutcome } from '../../../conformance/rules/due.ts';
 import type { ConformanceState, KeptCheck } from '../../../conformance/rules/judge.ts';
 import { isWithin, type Instant, type Period } from '../../../kernel/time.ts';
 import type { Body, Figure, ReportFrame, Table } from '../document.ts';
@@ -8,7 +8,7 @@ import { CHECK_NAMES } from '../words/checks.ts';
 import type { Words as CommonWords } from '../words/words.ts';
 
 export interface CheckInReport extends Pick<KeptCheck, 'code' | 'since' | 'mend'> {
-  readonly result: Outcome;
+  readonly result: CheckOutcome;
   readonly host: string;
 }
 
@@ -85,7 +85,7 @@ const summaryOf = ({ subjects, deviations }: ConformanceData, period: Period, wo
   ];
 };
 
-const counted = (checks: readonly CheckInReport[], result: Outcome): number =>
+const counted = (checks: readonly CheckInReport[], result: CheckOutcome): number =>
   checks.filter((check) => check.result === result).length;
 
 const subjectsTable = (subjects: readonly SubjectInReport[], frame: Frame, words: Words): Table => {

@@ -1,18 +1,18 @@
 import type { Instant } from '../../../kernel/time.ts';
-import { EXPOSURES, type Verdict } from '../../exposure/rules/exposure.ts';
+import { EXPOSURES, type ExposureVerdict } from '../../exposure/rules/exposure.ts';
 import type { Body, ReportFrame } from '../document.ts';
 import { customerField, figuresOf, tableOf } from '../tables.ts';
 import type { Words } from '../words/words.ts';
 import { guestFigures, guestTables, type GuestsInReport, type UnprotectedGuest } from './guests.ts';
 
-export interface ExposedInReport extends Verdict {
+export interface ExposedInReport extends ExposureVerdict {
   readonly cluster: string;
   readonly customer: string;
   readonly arbiter: string;
   readonly since: Instant | null;
 }
 
-const adviceOf = ({ fix, nodes }: Pick<Verdict, 'fix' | 'nodes'>, words: Words): string =>
+const adviceOf = ({ fix, nodes }: Pick<ExposureVerdict, 'fix' | 'nodes'>, words: Words): string =>
   words.exposure.fixes[fix](nodes.join(', '));
 
 export interface ExposureData {

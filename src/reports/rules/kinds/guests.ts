@@ -1,4 +1,4 @@
-import type { Outcome, ReasonCode } from '../../../guests/rules/prediction/reasons.ts';
+import type { GuestOutcome, ReasonCode } from '../../../guests/rules/prediction/reasons.ts';
 import type { Tally } from '../../../guests/rules/protection.ts';
 import type { Figure, ReportFrame, Table } from '../document.ts';
 import { customerField, figuresOf, sortedByName, tableOf } from '../tables.ts';
@@ -13,7 +13,7 @@ export interface GuestsInReport extends Tally {
 
 export interface UnprotectedGuest extends Pick<GuestsInReport, 'cluster' | 'customer'> {
   readonly guest: string;
-  readonly outcome: Outcome;
+  readonly outcome: GuestOutcome;
   readonly reason: ReasonCode;
 }
 

@@ -42,7 +42,7 @@ export interface SummaryData extends Pick<Telling, 'peerOf'> {
 }
 
 type Frame = Pick<ReportFrame, 'customer' | 'language' | 'period' | 'timeZone'>;
-type Verdict = Pick<Brief, 'tone' | 'headline'>;
+type Headline = Pick<Brief, 'tone' | 'headline'>;
 
 /** One page for the owner of a business: did the cluster run, what happened, what did the vote do, and what needs doing? */
 export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body => {
@@ -73,7 +73,7 @@ export const summaryBody = (data: SummaryData, frame: Frame, words: Words): Body
 };
 
 /** Both the period and today, in the tone of the worse. A cluster that is down now comes first. */
-const verdictOf = (data: SummaryData, frame: Frame, words: Words): Verdict => {
+const verdictOf = (data: SummaryData, frame: Frame, words: Words): Headline => {
   const today = todayOf(data, frame, words);
   const period = periodOf(data, frame, words);
   const both = today.tone === 'bad' ? [today, period] : [period, today];
@@ -85,7 +85,7 @@ const periodOf = (
   { past: { clusters }, stories }: SummaryData,
   { language }: Frame,
   { summary: says }: Words,
-): Verdict => {
+): Headline => {
   const running = runningOf(clusters);
   const share = ranShareOf(running);
   const shown = (count: number): string => writtenCount(count, language);
@@ -107,7 +107,7 @@ const periodOf = (
 };
 
 /** Only Proxmox VE tells what its guests need. Of any other cluster, nothing but the quorum is known. */
-const guestsToday = (clusters: readonly GuestsInReport[], { language }: Frame, { summary: says }: Words): Verdict => {
+const guestsToday = (clusters: readonly GuestsInReport[], { language }: Frame, { summary: says }: Words): Headline => {
   const has = (verdict: GuestsInReport['verdict']): boolean => clusters.some((one) => one.verdict === verdict);
   const count = unprotectedCountOf(clusters);
   const all = clusters.reduce((sum, { counts }) => sum + counts.total, 0);
@@ -120,7 +120,7 @@ const guestsToday = (clusters: readonly GuestsInReport[], { language }: Frame, {
   return { tone: 'good', headline: has('not_applicable') ? says.keepsQuorum : says.safe };
 };
 
-const todayOf = ({ past, exposed, guests }: SummaryData, frame: Frame, words: Words): Verdict => {
+const todayOf = ({ past, exposed, guests }: SummaryData, frame: Frame, words: Words): Headline => {
   const [{ language }, says] = [frame, words.summary];
   const known = exposed.filter(({ exposure }) => exposure !== 'unknown').length;
   if (exposed.some(({ exposure }) => exposure === 'stopped')) return { tone: 'bad', headline: says.stopped };

@@ -4,7 +4,7 @@ import type { DownCause } from './event.ts';
 import { covers, inOrder, joined, stepAt, type Span } from './spans.ts';
 
 /** What a node was doing from some moment on. `latest` is set if it went down between that moment and this one. */
-export type NodeState = { readonly from: number } & (
+export type NodePhase = { readonly from: number } & (
   | {
       readonly kind: 'running';
       readonly members: readonly number[];
@@ -82,13 +82,13 @@ const withoutVoteIn = ({ from, members, entries, end }: BootPart): Span[] => {
 };
 
 /** @returns oldest first */
-export const statesInBoot = (boot: BootPart): NodeState[] => {
+export const statesInBoot = (boot: BootPart): NodePhase[] => {
   const [members, quorum, withoutVote] = [membersIn(boot), quorumIn(boot), withoutVoteIn(boot)];
   const changes = [...members, ...quorum].map(({ from }) => from);
   const moments = inOrder([...changes, ...withoutVote.flatMap(({ from, to }) => [from, to])]);
   return moments
     .filter((from) => from >= boot.from && from < Infinity)
-    .map((from): NodeState => {
+    .map((from): NodePhase => {
       const step = stepAt(members, from);
       const hasNotStarted = step === members[0];
       if (!step?.value) return { from, kind: 'down', cause: hasNotStarted ? null : 'corosync_stopped' };

@@ -1,5 +1,5 @@
 import { SECOND_MS, type Instant } from '../../../kernel/time.ts';
-import type { NodeState } from './boot-states.ts';
+import type { NodePhase } from './boot-states.ts';
 import { DOWN_CAUSES, isSameCondition, ofCluster, type Condition, type EventDraft } from './event.ts';
 import { isQuorate, LAG_MS, type Moment } from './moments.ts';
 import { joined, overlap, spanOf, without, type Span } from './spans.ts';
@@ -8,9 +8,9 @@ import { joined, overlap, spanOf, without, type Span } from './spans.ts';
 interface Question {
   readonly condition: Condition;
   /** Whether it held at a moment; null if the journals do not say. */
-  readonly holds: (states: readonly NodeState[], moment: Moment) => boolean | null;
+  readonly holds: (states: readonly NodePhase[], moment: Moment) => boolean | null;
   /** The states that explain it. */
-  readonly about: (moment: Moment) => readonly NodeState[];
+  readonly about: (moment: Moment) => readonly NodePhase[];
   /** Anything shorter is part of how corosync forms a membership, or within the error of the times. */
   readonly shortestMs: (cause: Condition['cause']) => number;
 }
@@ -27,8 +27,8 @@ const LEAD_MS = 30 * SECOND_MS;
 export const asSeenLate = (spans: readonly Span[]): Span[] =>
   joined(spans.map(({ from, to }) => ({ from: from - LEAD_MS, to: to + LAG_MS })));
 
-const statesAt = ({ nodes }: Moment): NodeState[] => [...nodes.values()];
-const isUnknown = ({ kind }: NodeState): boolean => kind === 'unknown';
+const statesAt = ({ nodes }: Moment): NodePhase[] => [...nodes.values()];
+const isUnknown = ({ kind }: NodePhase): boolean => kind === 'unknown';
 
 const NO_QUORUM: Question = {
   condition: ofCluster('no_quorum'),

@@ -11,14 +11,14 @@ import type { Reconstruction } from './reconstruct.ts';
 import { covers, inOrder, spanOf, stepAt } from './spans.ts';
 
 /** An entry of the vote history. */
-export interface Change {
+export interface HistoryEntry {
   readonly from: Instant;
   readonly state: State;
   readonly presence: Presence;
   readonly findings: readonly Finding[];
 }
 
-type Standing = Omit<Change, 'from'>;
+type Standing = Omit<HistoryEntry, 'from'>;
 
 export interface Corrections extends Reconstruction {
   readonly nodes: readonly NamedNode[];
@@ -62,7 +62,7 @@ const loggedAt = (at: number, moment: Moment, { events, nodes, clusterName, quor
 const withoutRepeats = (
   steps: readonly { from: Instant; standing: Standing }[],
   seen: readonly Standing[],
-): Change[] => {
+): HistoryEntry[] => {
   const kept: { from: Instant; standing: Standing }[] = [];
   for (const { from, standing } of steps) {
     const previous = kept.at(-1);
@@ -77,7 +77,7 @@ const withoutRepeats = (
  * journal shows, such as two votes or differing configurations, always stay. So does the present state.
  * @param seen what Umpire saw, oldest first, from the last change before the moments on
  */
-export const correctedHistory = (seen: readonly Change[], corrections: Corrections): Change[] => {
+export const correctedHistory = (seen: readonly HistoryEntry[], corrections: Corrections): HistoryEntry[] => {
   const { events, moments } = corrections;
   const [first, last] = [seen[0], seen.at(-1)];
   if (!first || !last) return [];
@@ -86,7 +86,7 @@ export const correctedHistory = (seen: readonly Change[], corrections: Correctio
   // An event can pass between two checks. The present state then holds only from its end.
   const unseenEnds = journaled.flatMap(({ from, to }) => (to && (from > last.from || last.state === 'ok') ? to : []));
   const presentSince = Math.max(last.from, ...unseenEnds);
-  const isRefutable = (change: Change, index: number): boolean =>
+  const isRefutable = (change: HistoryEntry, index: number): boolean =>
     change.presence === 'unknown' ||
     late.some(({ from, to }) => from <= change.from && (seen[index + 1]?.from ?? Infinity) <= to);
   const lasting = seen.filter((one, index) => one.state === 'ok' || (!hasTwoVotes(one) && !isRefutable(one, index)));

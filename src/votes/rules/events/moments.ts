@@ -1,14 +1,14 @@
 import { MINUTE_MS, SECOND_MS } from '../../../kernel/time.ts';
-import type { NodeState } from './boot-states.ts';
+import type { NodePhase } from './boot-states.ts';
 import type { EventDraft } from './event.ts';
 import { inOrder, overlap, spanOf, stepAt, type Span } from './spans.ts';
 
 /** The states of each node, oldest first, by its id in corosync. */
-export type StatesByNode = ReadonlyMap<number, readonly NodeState[]>;
+export type StatesByNode = ReadonlyMap<number, readonly NodePhase[]>;
 
 /** A time in which no node changed. A node that runs outside the quorate partition is down here. */
 export interface Moment extends Span {
-  readonly nodes: ReadonlyMap<number, NodeState>;
+  readonly nodes: ReadonlyMap<number, NodePhase>;
 }
 
 /** How much later than the nodes Umpire can see something begin or end. */
@@ -16,11 +16,11 @@ export const LAG_MS = 3 * MINUTE_MS;
 /** corosync needs about 7 s to give up a member. */
 const DETECTION_MS = 10 * SECOND_MS;
 
-const lists = (state: NodeState | undefined, nodeId: number): boolean =>
+const lists = (state: NodePhase | undefined, nodeId: number): boolean =>
   state?.kind === 'running' && state.members.includes(nodeId);
 
 /** A peer that has outlived a node knows when that died. One that died with it only knows that it lived nearly as long. */
-const datedByPeer = (state: NodeState, nodeId: number, peer: readonly NodeState[]): NodeState => {
+const datedByPeer = (state: NodePhase, nodeId: number, peer: readonly NodePhase[]): NodePhase => {
   if (state.kind !== 'down' || state.latest === undefined) return state;
   const lastListed = peer.findLastIndex((one) => one.from <= state.from && lists(one, nodeId));
   const change = lastListed === -1 ? undefined : peer.slice(lastListed).find((one) => !lists(one, nodeId));
@@ -38,9 +38,9 @@ const withDatedCrashes = (all: StatesByNode): StatesByNode =>
     }),
   );
 
-export const isQuorate = (state: NodeState): boolean => state.kind === 'running' && state.isQuorate;
+export const isQuorate = (state: NodePhase): boolean => state.kind === 'running' && state.isQuorate;
 
-const asPeersSeeIt = (nodeId: number, state: NodeState, peers: readonly NodeState[]): NodeState => {
+const asPeersSeeIt = (nodeId: number, state: NodePhase, peers: readonly NodePhase[]): NodePhase => {
   const quorate = peers.filter(isQuorate);
   if (state.kind === 'running' && !state.isQuorate && quorate.length > 0)
     return { from: state.from, kind: 'down', cause: 'cut_off' };
@@ -77,11 +77,11 @@ export const momentsOf = (states: StatesByNode, period: Span, recorded: readonly
   const changes = dated.flatMap(([, own]) => own.map(({ from }) => from));
   const starts = inOrder([period.from, ...changes.filter((at) => at > period.from && at < period.to)]);
   const moments = starts.map((from, index): Moment => {
-    const own = dated.map(([nodeId, all]): [number, NodeState] => [
+    const own = dated.map(([nodeId, all]): [number, NodePhase] => [
       nodeId,
       stepAt(all, from) ?? { from, kind: 'unknown' },
     ]);
-    const peersOf = (nodeId: number): NodeState[] => own.flatMap(([id, state]) => (id === nodeId ? [] : state));
+    const peersOf = (nodeId: number): NodePhase[] => own.flatMap(([id, state]) => (id === nodeId ? [] : state));
     const nodes = new Map(own.map(([nodeId, state]) => [nodeId, asPeersSeeIt(nodeId, state, peersOf(nodeId))]));
     return { from, to: starts[index + 1] ?? period.to, nodes };
   });

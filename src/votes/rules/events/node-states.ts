@@ -1,7 +1,7 @@
 import type { JournalBoot } from '../../../corosync/tools/journal.ts';
 import { SECOND_MS } from '../../../kernel/time.ts';
 import { isSameRing } from '../rings.ts';
-import { statesInBoot, type NodeState } from './boot-states.ts';
+import { statesInBoot, type NodePhase } from './boot-states.ts';
 import type { NodeCursor, NodeStatus } from './cursor.ts';
 import type { EventDraft } from './event.ts';
 import { latestDeath } from './latest-death.ts';
@@ -17,7 +17,7 @@ export interface NodeAccount {
   readonly readAt: readonly number[];
 }
 
-export interface Surroundings {
+export interface NodeContext {
   /** The time of the cursor. */
   readonly since: number;
   readonly nodeIds: readonly number[];
@@ -58,7 +58,7 @@ const placed = ({ cursor: { bootStarts }, status, boots }: NodeAccount, since: n
 /** A journal that lacks the node's present ring, or a stop of its corosync, has lost lines or never had them. */
 const agreesWithReading = (
   { id, entries }: PlacedBoot,
-  states: readonly NodeState[],
+  states: readonly NodePhase[],
   account: NodeAccount,
 ): boolean => {
   const { cursor, status } = account;
@@ -71,7 +71,7 @@ const agreesWithReading = (
   );
 };
 
-const statesOf = (boot: PlacedBoot, account: NodeAccount, { since, nodeIds, recorded }: Surroundings): NodeState[] => {
+const statesOf = (boot: PlacedBoot, account: NodeAccount, { since, nodeIds, recorded }: NodeContext): NodePhase[] => {
   const { cursor, status } = account;
   const isFirst = boot.id === cursor.bootId;
   const from = Math.max(since, boot.firstMs);
@@ -87,11 +87,11 @@ const statesOf = (boot: PlacedBoot, account: NodeAccount, { since, nodeIds, reco
 /** The last lines before a power cut may never reach the disk, so its time has only bounds. */
 const afterBoot = (
   boot: PlacedBoot,
-  last: NodeState,
+  last: NodePhase,
   next: PlacedBoot | null,
   { readAt }: NodeAccount,
-  { recorded }: Surroundings,
-): NodeState => {
+  { recorded }: NodeContext,
+): NodePhase => {
   const from = Math.max(boot.lastMs, last.from);
   if (next === null || last.kind === 'unknown') return { from, ...UNKNOWN };
   if (boot.wasShutDown && last.kind === 'down') return { from, kind: 'down', cause: 'shut_down' };
@@ -102,7 +102,7 @@ const afterBoot = (
 };
 
 /** Without a journal, a new boot id still proves that the node was down just before that boot. */
-const provenByBootId = ({ cursor, status }: NodeAccount, since: number): NodeState[] => {
+const provenByBootId = ({ cursor, status }: NodeAccount, since: number): NodePhase[] => {
   const start = cursor.bootStarts[status.bootId] ?? since;
   if (status.bootId === cursor.bootId || start - SECOND_MS <= since) return [];
   return [
@@ -112,7 +112,7 @@ const provenByBootId = ({ cursor, status }: NodeAccount, since: number): NodeSta
 };
 
 /** What a node has been doing since the cursor, oldest first. The time before the first state is unknown. */
-export const statesOfNode = (account: NodeAccount, surroundings: Surroundings): NodeState[] => {
+export const statesOfNode = (account: NodeAccount, surroundings: NodeContext): NodePhase[] => {
   const { since, nodeIds } = surroundings;
   if (account.status.mark === account.cursor.mark)
     return [{ from: since, kind: 'running', members: nodeIds, isQuorate: true, hasVote: true }];

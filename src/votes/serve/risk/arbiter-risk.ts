@@ -24,13 +24,13 @@ import {
 } from '../../rules/restart-impact.ts';
 import { stateNow } from '../../rules/state-now.ts';
 import { InstanceViews, type InstanceView } from './instance-views.ts';
-import { RiskStore, type ServedCluster } from './risk.store.ts';
+import { RiskStore, type ClusterWithVote } from './risk.store.ts';
 
 /** The part of an arbiter that the caller may see. */
 interface VisibleArbiter {
   readonly arbiter: Arbiter;
   readonly instances: readonly QnetdInstance[];
-  readonly clusters: readonly ServedCluster[];
+  readonly clusters: readonly ClusterWithVote[];
   /** The caller may see everything on this arbiter. */
   readonly isWhole: boolean;
 }
@@ -39,7 +39,7 @@ interface VisibleArbiter {
 export interface ClientRow {
   readonly instanceId: string;
   readonly clusterName: string;
-  readonly cluster: ServedCluster | null;
+  readonly cluster: ClusterWithVote | null;
   readonly client: QnetdClient;
 }
 
@@ -140,7 +140,7 @@ export class ArbiterRisk {
   }
 
   /** For a healthy cluster the stored state is enough; any other is evaluated from its newest views. */
-  private async impactOn({ id, name, vote }: ServedCluster): Promise<RestartImpact> {
+  private async impactOn({ id, name, vote }: ClusterWithVote): Promise<RestartImpact> {
     if (stateNow(vote, this.clock.now()) === 'ok') return whileOk(name);
     await this.yielder.yieldIfDue();
     const cluster = await this.clusters.find(this.database.read, EVERYTHING, id);
@@ -148,7 +148,7 @@ export class ArbiterRisk {
   }
 }
 
-const rowsOf = ({ instance, view }: InstanceView, clusters: readonly ServedCluster[]): ClientRow[] => {
+const rowsOf = ({ instance, view }: InstanceView, clusters: readonly ClusterWithVote[]): ClientRow[] => {
   if (view?.reading.kind !== 'known') return [];
   const own = clusters.filter(({ instanceId }) => instanceId === instance.id);
   const byName = new Map(own.map((cluster) => [cluster.name, cluster]));
@@ -160,13 +160,13 @@ const rowsOf = ({ instance, view }: InstanceView, clusters: readonly ServedClust
 
 const unknownImpact = (name: string): RestartImpact => notKnown(name, 'none of its nodes was read recently.');
 
-const isWatched = ({ state }: ServedCluster): boolean => state === 'onboarded';
+const isWatched = ({ state }: ClusterWithVote): boolean => state === 'onboarded';
 
 /**
  * Connected clusters whose nodes are not watched: they are not registered here or not onboarded, for example because the onboarding is
  * still running or the device was set up by hand. All that is known is that they rely on qnetd.
  */
-const unwatchedOn = ({ view }: InstanceView, own: readonly ServedCluster[]): ClusterImpact[] => {
+const unwatchedOn = ({ view }: InstanceView, own: readonly ClusterWithVote[]): ClusterImpact[] => {
   if (view?.reading.kind !== 'known') return [];
   const byName = new Map(own.map((cluster) => [cluster.name, cluster]));
   return view.reading.value.flatMap(({ name }) => {

@@ -5,14 +5,14 @@ import { ownedBy, type Scope } from '../../../kernel/scope.ts';
 import { VoteStateRow } from '../../store/vote.entity.ts';
 
 /** A cluster of an arbiter with its last evaluated vote state. */
-export interface ServedCluster extends Pick<Cluster, 'id' | 'name' | 'customerId' | 'instanceId' | 'state'> {
+export interface ClusterWithVote extends Pick<Cluster, 'id' | 'name' | 'customerId' | 'instanceId' | 'state'> {
   readonly vote: Pick<VoteStateRow, 'state' | 'freshUntil'> | null;
 }
 
 @Injectable()
 export class RiskStore {
   /** All clusters served by an arbiter. Their nodes are left out, because there may be thousands of clusters. */
-  async servedBy(session: Session, scope: Scope, arbiterId: string): Promise<ServedCluster[]> {
+  async servedBy(session: Session, scope: Scope, arbiterId: string): Promise<ClusterWithVote[]> {
     const clusters = await session.manager.find(Cluster, {
       select: { id: true, name: true, customerId: true, instanceId: true, state: true },
       where: { arbiterId, ...ownedBy(scope) },

@@ -5,7 +5,7 @@ import { theJob } from '../../../../src/kernel/actor.ts';
 import { TunnelKeys } from '../../../../src/inventory/tunnels/tunnel-keys.ts';
 import { Keyring, loadKek, type Kek } from '../../../../src/platform/crypto/kek.ts';
 import { randomKek, randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
-import { unseal, type Place } from '../../../../src/platform/crypto/sealing.ts';
+import { unseal, type SealedField } from '../../../../src/platform/crypto/sealing.ts';
 import { SealedStore } from '../../../../src/access/sealing/sealed.store.ts';
 import { must } from '../../../unit/certificates/x509/authority.ts';
 import type { TestApp } from '../../app.ts';
@@ -51,7 +51,7 @@ export const fillSealedColumns = async (app: TestApp): Promise<void> => {
 export interface Standing {
   readonly column: string;
   readonly sealed: string;
-  readonly place: Place;
+  readonly place: SealedField;
 }
 
 /** Every sealed text in the database. */

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Cluster, Discovery } from '../../../../client/umpire.ts';
 import { Node } from '../../../../src/inventory/clusters/cluster.entity.ts';
 import { Routes, type OwnedRoute } from '../../../../src/inventory/hosts/routes.ts';
-import type { Place } from '../../../../src/inventory/hosts/rules/place.ts';
+import type { SshEndpoint } from '../../../../src/inventory/hosts/rules/ssh-endpoint.ts';
 import { fingerprintOfKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { addressOf, ARBITER_ADDRESS } from '../../fake-cluster.ts';
@@ -19,7 +19,7 @@ describe('the route of a host (invariant 33)', () => {
   let credentialId: string;
   const routes = new Map<string, OwnedRoute>();
   /** By the host key of their node. */
-  const tunnels = new Map<string, Required<Place>>();
+  const tunnels = new Map<string, Required<SshEndpoint>>();
   /** The route of each login to a node. */
   const used: (string | undefined)[] = [];
 

@@ -3,7 +3,7 @@ import { judgeAlert } from '../../../../src/alerts/rules/judge.ts';
 import type { MaintenanceWindow } from '../../../../src/inventory/maintenance/rules/window.ts';
 import { alertRule } from '../../../../src/alerts/rules/rule.ts';
 import type { RuleInForce } from '../../../../src/alerts/rules/settings.ts';
-import type { Symptom, Verdict } from '../../../../src/alerts/rules/symptom.ts';
+import type { Symptom, SymptomVerdict } from '../../../../src/alerts/rules/symptom.ts';
 import { instant, plus, SECOND_MS, type Instant } from '../../../../src/kernel/time.ts';
 import { anyError } from '../../any-finding.ts';
 
@@ -18,7 +18,11 @@ export const ruleWith = (settings: Partial<RuleInForce> = {}): RuleInForce => ({
   ...settings,
 });
 
-export const symptomAt = (verdict: Verdict, since: Instant, codes: readonly string[] = ['node_offline']): Symptom => ({
+export const symptomAt = (
+  verdict: SymptomVerdict,
+  since: Instant,
+  codes: readonly string[] = ['node_offline'],
+): Symptom => ({
   rule: 'vote_at_risk',
   verdict,
   since,
@@ -35,17 +39,17 @@ export interface Written {
 
 /** The record after a change. An illegal change is a bug in the engine. */
 export const after = (record: OnRecord | null, change: AlertChange | null, now: Instant): OnRecord | null => {
-  const demand = (kind: OnRecord['kind'] | undefined): void => {
+  const expectKind = (kind: OnRecord['kind'] | undefined): void => {
     if (record?.kind !== kind) throw new Error(`${change?.kind} on ${record?.kind ?? 'nothing'}`);
   };
   switch (change?.kind) {
     case undefined:
       return record;
     case 'wait':
-      demand(undefined);
+      expectKind(undefined);
       return { kind: 'pending', since: change.since };
     case 'forget':
-      demand('pending');
+      expectKind('pending');
       return null;
     case 'open': {
       if (record?.kind === 'open') throw new Error('two are open under one key');
@@ -60,7 +64,7 @@ export const after = (record: OnRecord | null, change: AlertChange | null, now: 
       return { ...record, clearedAt, lastingSince, recurrences, essence, ...told };
     }
     case 'resolve':
-      demand('open');
+      expectKind('open');
       return null;
   }
 };
@@ -68,7 +72,7 @@ export const after = (record: OnRecord | null, change: AlertChange | null, now: 
 /** The state of the world from a given second until the next phase. */
 export interface Phase {
   readonly from: number;
-  readonly verdict: Verdict;
+  readonly verdict: SymptomVerdict;
   readonly codes?: readonly string[];
 }
 

@@ -3,21 +3,21 @@ import { describe, expect, it } from 'vitest';
 import { judgeAlert, UPDATE_EVERY_MS } from '../../../../src/alerts/rules/judge.ts';
 import type { MaintenanceWindow } from '../../../../src/inventory/maintenance/rules/window.ts';
 import type { RuleInForce } from '../../../../src/alerts/rules/settings.ts';
-import type { Verdict } from '../../../../src/alerts/rules/symptom.ts';
+import type { SymptomVerdict } from '../../../../src/alerts/rules/symptom.ts';
 import { SECOND_MS } from '../../../../src/kernel/time.ts';
 import { after, at, live, ruleWith, symptomAt, noticesIn, type Phase } from './alert-world.ts';
 import { repeats } from '../../../runner/selection.ts';
 
 const UNTIL = 1_500;
 
-const verdict = fc.constantFrom<Verdict>('bad', 'fine', 'unclear');
+const verdict = fc.constantFrom<SymptomVerdict>('bad', 'fine', 'unclear');
 const codes = fc.subarray(['a_a', 'b_b', 'c_c'], { minLength: 1 });
 const rule: fc.Arbitrary<RuleInForce> = fc
   .record({ afterSeconds: fc.integer({ min: 0, max: 120 }), resolveAfterSeconds: fc.integer({ min: 0, max: 120 }) })
   .map(ruleWith);
 
 /** Phases with these verdicts, at most the given number of seconds apart. The first begins at 0. */
-const phasesOf = (kind: fc.Arbitrary<Verdict>, longest: number): fc.Arbitrary<Phase[]> =>
+const phasesOf = (kind: fc.Arbitrary<SymptomVerdict>, longest: number): fc.Arbitrary<Phase[]> =>
   fc
     .array(fc.record({ lasts: fc.integer({ min: 1, max: longest }), verdict: kind, codes }), {
       minLength: 1,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Verdict } from '../../../../src/alerts/rules/symptom.ts';
+import type { SymptomVerdict } from '../../../../src/alerts/rules/symptom.ts';
 import { voteSymptoms, type JudgedVote } from '../../../../src/alerts/rules/vote-symptoms.ts';
 import { VOTE_FINDING_CODES } from '../../../../src/votes/rules/vote-finding.ts';
 import { anyError, anyInfo } from '../../any-finding.ts';
@@ -22,13 +22,13 @@ const vote = (change: Partial<JudgedVote> = {}): JudgedVote => ({
 });
 
 /** `rule: verdict` of each rule that is not fine. */
-const notFine = (judged: JudgedVote): Record<string, Verdict> =>
+const notFine = (judged: JudgedVote): Record<string, SymptomVerdict> =>
   Object.fromEntries(
     voteSymptoms(judged).flatMap(({ rule, verdict }) => (verdict === 'fine' ? [] : [[rule, verdict]])),
   );
 
 describe('symptoms of a vote', () => {
-  it.each<[string, Partial<JudgedVote>, Record<string, Verdict>]>([
+  it.each<[string, Partial<JudgedVote>, Record<string, SymptomVerdict>]>([
     ['all is well', {}, {}],
     [
       'lost: nothing of what was open is better for it',

@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isOver, REBUILD_PACE, type Member } from '../../../../src/campaigns/rules/campaign.ts';
+import { isOver, REBUILD_PACE, type MemberFacts } from '../../../../src/campaigns/rules/campaign.ts';
 import { nextFailoverMove, withRetry, type FailoverSituation } from '../../../../src/campaigns/rules/failover.ts';
-import type { Move } from '../../../../src/campaigns/rules/next-move.ts';
+import type { CampaignAction } from '../../../../src/campaigns/rules/next-move.ts';
 import { error } from '../../../../src/kernel/finding.ts';
 import { inFlightOf, later, member, NOON } from './members.ts';
 
-const qnetd = (customerId: string | null, state: Member['state'] = 'waiting'): Member =>
+const qnetd = (customerId: string | null, state: MemberFacts['state'] = 'waiting'): MemberFacts =>
   member(`qnetd ${customerId}`, { clusterId: null, customerId, state });
-const cluster = (customerId: string, state: Member['state'] = 'waiting'): Member =>
+const cluster = (customerId: string, state: MemberFacts['state'] = 'waiting'): MemberFacts =>
   member(`cluster ${customerId}`, { customerId, state });
 const customers = (length: number): string[] => Array.from({ length }, (_, at) => String(at));
 
 /** By default, each cluster uses the qnetd of its customer. */
-const moveOf = (members: readonly Member[], rest: Partial<FailoverSituation> = {}): Move =>
+const moveOf = (members: readonly MemberFacts[], rest: Partial<FailoverSituation> = {}): CampaignAction =>
   nextFailoverMove({
     campaignId: 'id',
     members,
@@ -24,7 +24,7 @@ const moveOf = (members: readonly Member[], rest: Partial<FailoverSituation> = {
     withoutPermit: new Set(),
     ...rest,
   });
-const begun = (move: Move): string[] => (move.kind === 'begin' ? move.members.map(({ id }) => id) : []);
+const begun = (move: CampaignAction): string[] => (move.kind === 'begin' ? move.members.map(({ id }) => id) : []);
 const stopFor = (qnetds: number, clusters: number) => ({
   kind: 'stop',
   because: { code: 'failover_incomplete', params: { qnetds, clusters } },
@@ -84,7 +84,7 @@ describe('the next move of a failover', () => {
       fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 20 }), fc.gen(), (starts, chance) => {
         const ids = customers(starts.length);
         let members = [...ids.map((id) => qnetd(id)), ...ids.map((id) => cluster(id))];
-        const change = (changed: Member): void =>
+        const change = (changed: MemberFacts): void =>
           void (members = members.map((one) => (one.id === changed.id ? changed : one)));
         let move = moveOf(members);
         for (let now = NOON; move.kind === 'begin' || move.kind === 'wait'; move = moveOf(members, { now })) {

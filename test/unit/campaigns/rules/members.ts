@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { USUAL_PACE, type Member, type Pace } from '../../../../src/campaigns/rules/campaign.ts';
+import { USUAL_PACE, type MemberFacts, type CampaignPace } from '../../../../src/campaigns/rules/campaign.ts';
 import { intoWaves } from '../../../../src/campaigns/rules/waves.ts';
 import type { InFlight } from '../../../../src/campaigns/rules/in-flight.ts';
 import { instant, type Instant } from '../../../../src/kernel/time.ts';
@@ -7,7 +7,7 @@ import { instant, type Instant } from '../../../../src/kernel/time.ts';
 export const NOON = instant(Date.parse('2026-11-22T12:00:00.000Z'));
 export const later = (ms: number): Instant => instant(NOON + ms);
 
-export const member = (id: string, change: Partial<Member> = {}): Member => ({
+export const member = (id: string, change: Partial<MemberFacts> = {}): MemberFacts => ({
   id,
   clusterId: id,
   arbiterId: 'arbiter',
@@ -23,10 +23,10 @@ export const member = (id: string, change: Partial<Member> = {}): Member => ({
 });
 
 /** The changes that these members have under way. */
-export const inFlightOf = (members: readonly Member[]): readonly InFlight[] =>
+export const inFlightOf = (members: readonly MemberFacts[]): readonly InFlight[] =>
   members.filter(({ state }) => state === 'under-way');
 
-export const anyPace: fc.Arbitrary<Pace> = fc.record({
+export const anyPace: fc.Arbitrary<CampaignPace> = fc.record({
   canaries: fc.integer({ min: 1, max: 3 }),
   growth: fc.constantFrom(1, 1.5, 2, 3),
   largestWave: fc.integer({ min: 3, max: 30 }),
@@ -35,7 +35,7 @@ export const anyPace: fc.Arbitrary<Pace> = fc.record({
 });
 
 /** A fleet with up to three arbiters and five customers, in waves. */
-export const anyFleet = (pace: Pace = USUAL_PACE): fc.Arbitrary<readonly Member[]> =>
+export const anyFleet = (pace: CampaignPace = USUAL_PACE): fc.Arbitrary<readonly MemberFacts[]> =>
   fc
     .array(fc.record({ arbiter: fc.integer({ min: 1, max: 3 }), customer: fc.integer({ min: 1, max: 5 }) }), {
       minLength: 1,

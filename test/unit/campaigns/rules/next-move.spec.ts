@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { USUAL_PACE, type Member, type Pace } from '../../../../src/campaigns/rules/campaign.ts';
+import { USUAL_PACE, type MemberFacts, type CampaignPace } from '../../../../src/campaigns/rules/campaign.ts';
 import type { InFlight } from '../../../../src/campaigns/rules/in-flight.ts';
-import { nextMove, type Move } from '../../../../src/campaigns/rules/next-move.ts';
+import { nextMove, type CampaignAction } from '../../../../src/campaigns/rules/next-move.ts';
 import { anyError } from '../../any-finding.ts';
 import { anyFleet, anyPace, inFlightOf, later, member, NOON } from './members.ts';
 import { repeats } from '../../../runner/selection.ts';
 
-const moveOf = (members: readonly Member[], pace: Pace = USUAL_PACE): Move =>
+const moveOf = (members: readonly MemberFacts[], pace: CampaignPace = USUAL_PACE): CampaignAction =>
   nextMove({ state: 'running', members, pace, inFlight: inFlightOf(members), losses: [], now: NOON });
-const begun = (move: Move): string[] => (move.kind === 'begin' ? move.members.map(({ id }) => id) : []);
+const begun = (move: CampaignAction): string[] => (move.kind === 'begin' ? move.members.map(({ id }) => id) : []);
 
 const failure = anyError('vote_not_cast', 'c1', 'No vote.');
 
@@ -79,16 +79,16 @@ describe('the next move of a campaign (invariant 20)', () => {
 });
 
 interface Run {
-  readonly members: readonly Member[];
-  readonly end: Move;
+  readonly members: readonly MemberFacts[];
+  readonly end: CampaignAction;
 }
 
 /** Simulates a campaign: each turn starts what may start, and ends one running change with success or failure. */
 const play = (
-  fleet: readonly Member[],
-  pace: Pace,
+  fleet: readonly MemberFacts[],
+  pace: CampaignPace,
   badIds: ReadonlySet<string>,
-  seen: (now: readonly Member[]) => void,
+  seen: (now: readonly MemberFacts[]) => void,
 ): Run => {
   let members = fleet;
   for (let turn = 0; turn < 1_000; turn += 1) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Member } from '../../../../src/campaigns/rules/campaign.ts';
+import type { MemberFacts } from '../../../../src/campaigns/rules/campaign.ts';
 import { ROLLOVER_PHASES, type RolloverPhase } from '../../../../src/campaigns/rules/campaign.ts';
 import {
   AGAIN_AFTER_MS,
@@ -57,7 +57,7 @@ describe('a rollover, when every member of a phase has had its turn', () => {
 
   it('retries targets that the gates refused, and reports them while it waits', () => {
     const finding = anyError('node_offline', '10.1.1.2', 'away');
-    const refused = (ago: number): Member => member('c1', { state: 'refused', endedAt: plus(NOW, -ago), finding });
+    const refused = (ago: number): MemberFacts => member('c1', { state: 'refused', endedAt: plus(NOW, -ago), finding });
     const unreached = [target('c1')];
     expect(waitsFor(at({ members: [refused(AGAIN_AFTER_MS - 1)], unreached }))).toEqual(['node_offline 10.1.1.2']);
     expect(at({ members: [refused(AGAIN_AFTER_MS)], unreached })).toEqual({

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { AGENT } from '../../../../src/corosync/scripts.ts';
-import { report, type Report } from '../../../../src/votes/serve/reports.schema.ts';
+import { report, type AgentReport } from '../../../../src/votes/serve/reports.schema.ts';
 import { printQdeviceStatus } from '../tools/print-qdevice-tool.ts';
 import { world } from '../../votes/rules/worlds.ts';
 
@@ -78,13 +78,13 @@ class RunningAgent implements AsyncDisposable {
   }
 
   /** The reports that were sent, as the service would read them. */
-  async sent(): Promise<Report[]> {
+  async sent(): Promise<AgentReport[]> {
     const names = (await readdir(join(this.directory, 'sent'))).filter((name) => /^\d+$/.test(name)).toSorted();
     const texts = await Promise.all(names.map((name) => readFile(join(this.directory, 'sent', name), 'utf8')));
     return texts.map((text) => report.parse(JSON.parse(text)));
   }
 
-  async until(count: number): Promise<Report[]> {
+  async until(count: number): Promise<AgentReport[]> {
     const end = performance.now() + 100_000;
     for (;;) {
       const sent = await this.sent();

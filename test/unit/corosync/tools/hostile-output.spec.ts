@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { pvecmStatus } from '../../../../src/corosync/tools/pvecm.ts';
 import { qdeviceTool } from '../../../../src/corosync/tools/qdevice-tool.ts';
 import { LIST_OUTPUT_LIMIT, qnetdListTool, qnetdStatusTool } from '../../../../src/corosync/tools/qnetd-tool.ts';
 import { quorumtool } from '../../../../src/corosync/tools/quorumtool.ts';
@@ -70,7 +69,7 @@ describe.each(SUBJECTS)('$name, corrupted', ({ tool, printed, print, forget }) =
 });
 
 const TOOLS: readonly (readonly [Tool<unknown>, OutputLimit])[] = [
-  ...[quorumtool, qdeviceTool, qnetdStatusTool, pvecmStatus].map((tool) => [tool, OUTPUT_LIMIT] as const),
+  ...[quorumtool, qdeviceTool, qnetdStatusTool].map((tool) => [tool, OUTPUT_LIMIT] as const),
   [qnetdListTool, LIST_OUTPUT_LIMIT],
 ];
 
@@ -203,7 +202,6 @@ describe('the largest output that is read', () => {
 describe('a tool that had to be killed, exit code 137', () => {
   it.each([
     [quorumtool, 'corosync_hung'],
-    [pvecmStatus, 'corosync_hung'],
     [qdeviceTool, 'qdevice_hung'],
     [qnetdStatusTool, 'qnetd_hung'],
     [qnetdListTool, 'qnetd_hung'],

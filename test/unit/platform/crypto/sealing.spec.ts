@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Keyring, loadKek, type Kek } from '../../../../src/platform/crypto/kek.ts';
 import { randomKek } from '../../../../src/platform/crypto/random.ts';
-import { reseal, seal, unseal, type Place } from '../../../../src/platform/crypto/sealing.ts';
+import { reseal, seal, unseal, type SealedField } from '../../../../src/platform/crypto/sealing.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 
 const freshKek = (): Kek => {
@@ -13,7 +13,7 @@ const freshKek = (): Kek => {
 };
 
 const keyring = new Keyring(freshKek());
-const place: Place = {
+const place: SealedField = {
   table: 'certificate_authorities',
   column: 'private_key',
   id: '0199f0c2-6d1a-7c3e-8b1f-0123456789ab',
@@ -21,7 +21,7 @@ const place: Place = {
 const TEXT = '-----BEGIN PRIVATE KEY-----\nnot really\n-----END PRIVATE KEY-----\n';
 const sealed = seal(new Secret(TEXT), place, keyring);
 
-const opened = (text: string, at: Place = place, by: Keyring = keyring): string => {
+const opened = (text: string, at: SealedField = place, by: Keyring = keyring): string => {
   const result = unseal(text, at, by);
   return result.ok ? result.value.reveal() : (result.findings[0]?.code ?? '');
 };
@@ -49,7 +49,7 @@ describe('sealing', () => {
     expect(new Set(texts.map((text) => text.split(':')[2])).size).toBe(texts.length);
   });
 
-  it.each<[string, Partial<Place>]>([
+  it.each<[string, Partial<SealedField>]>([
     ['row', { id: '0199f0c2-6d1a-7c3e-8b1f-0123456789ac' }],
     ['column', { column: 'token' }],
     ['table', { table: 'ssh_credentials' }],

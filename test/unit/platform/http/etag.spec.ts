@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { demandMatch, versionTag } from '../../../../src/kernel/expected-version.ts';
+import { requireMatch, versionTag } from '../../../../src/kernel/expected-version.ts';
 import { problemOf } from '../../../../src/platform/http/problem-of.ts';
 
 const statusOf = (ifMatch: string | undefined, version: number): number => {
   try {
-    demandMatch(ifMatch, version);
+    requireMatch(ifMatch, version);
     return 200;
   } catch (thrown) {
     return problemOf(thrown)?.status ?? 500;

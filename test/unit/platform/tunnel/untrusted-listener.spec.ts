@@ -10,7 +10,7 @@ import { idOfScript, pastedLine } from '../../../../src/inventory/tunnels/enrolm
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { generateSshKey, parseSshKey, type SshKeyPair } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { Link } from '../../../../src/platform/tunnel/link/link.ts';
-import type { Answer, Login } from '../../../../src/platform/tunnel/listener/messages.ts';
+import type { ListenerAnswer, LoginRequest } from '../../../../src/platform/tunnel/listener/messages.ts';
 import { loginRequest } from '../../../../src/platform/tunnel/login-proof.ts';
 import { ServerKey } from '../../../../src/platform/tunnel/server-key.ts';
 import { closing, HOST, NO_ABORT, socketPair, startServer, TOKEN } from './callers.ts';
@@ -21,7 +21,7 @@ type Anything = Record<string, unknown>;
 
 const parsed = (key: SshKeyPair): ParsedKey => parseSshKey(key.privateKey.reveal()) as ParsedKey;
 
-const loginAs = (user: string, key: SshKeyPair, signer = key): Login => {
+const loginAs = (user: string, key: SshKeyPair, signer = key): LoginRequest => {
   const sessionId = randomBytes(32);
   const blob = parsed(key).getPublicSSH();
   return {
@@ -67,11 +67,11 @@ describe('a listener that cannot be trusted', () => {
     const { link, nodeKey } = test;
     const own = await generateSshKey('');
     // The sshd of a node signs the hash of a key exchange for anybody.
-    const bySshd = (login: Login): Login => {
+    const bySshd = (login: LoginRequest): LoginRequest => {
       const signature = parsed(nodeKey).sign(Buffer.from(login.sessionId, 'base64'));
       return { ...login, signature: signature.toString('base64') };
     };
-    const forgeries = (user: string, other: string): Login[] => [
+    const forgeries = (user: string, other: string): LoginRequest[] => [
       loginAs(user, nodeKey, own),
       { ...loginAs(other, nodeKey), user },
       bySshd(loginAs(user, nodeKey)),
@@ -100,7 +100,7 @@ describe('a listener that cannot be trusted', () => {
     vi.spyOn(test.callers, 'answer').mockResolvedValue({ ok: true, text: script });
     vi.spyOn(test.callers, 'isInvited').mockResolvedValue(true);
     const answerTo = async (user: string, command: string): Promise<string> =>
-      ((await test.link.ask('run', { login: loginAs(user, test.nodeKey), command })) as Answer).text;
+      ((await test.link.ask('run', { login: loginAs(user, test.nodeKey), command })) as ListenerAnswer).text;
     expect(paste(await answerTo(idOfScript(script), 'download'))).toMatchObject({
       status: 0,
       stdout: 'genuine\n',
@@ -154,7 +154,7 @@ describe('a listener that cannot be trusted', () => {
 
   it('still gets signatures and tunnels while the commands of callers that have hung up are waiting', async () => {
     await using test = await inPlaceOfListener();
-    const { promise, resolve } = Promise.withResolvers<Answer>();
+    const { promise, resolve } = Promise.withResolvers<ListenerAnswer>();
     vi.spyOn(test.callers, 'answer').mockReturnValue(promise);
     const wait = { login: loginAs(TOKEN, test.nodeKey), command: 'wait' };
     const waiting: Promise<unknown>[] = [];

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Instant } from '../../../../src/kernel/time.ts';
-import { correctedHistory, type Change } from '../../../../src/votes/rules/events/corrected-history.ts';
+import { correctedHistory, type HistoryEntry } from '../../../../src/votes/rules/events/corrected-history.ts';
 import { anyError } from '../../any-finding.ts';
 import { NODES, reconstructed } from './accounts.ts';
 import { ModelSite } from './site-model.ts';
@@ -12,7 +12,7 @@ const corrected = (act: (site: ModelSite) => void, ...seen: readonly string[]): 
   const changes = ['-50 ok present', ...seen].map((line) => {
     const [from, state, presence, ...codes] = line.split(' ');
     const findings = codes.map((code) => anyError(code, 'pve-1', 'It is so.'));
-    return { from: (Number(from) * 1000) as Instant, state, presence, findings } as Change;
+    return { from: (Number(from) * 1000) as Instant, state, presence, findings } as HistoryEntry;
   });
   const by = { ...reconstructed(site.told, [0, 2000]), nodes: NODES, clusterName: 'acme', quorum: 2 };
   return correctedHistory(changes, by)

@@ -7,7 +7,7 @@ import { nameFindings, INSTANCE_RULES } from '../../../rules/gates/instance-rule
 import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
 import { deviceFindings, nodeObstacle } from '../../../rules/gates/own-device.ts';
 import { seenNodes, type ArbiterFound, type ClusterSituation } from '../../../rules/gates/situation.ts';
-import type { Verdict } from '../../../rules/jobs/plan.ts';
+import type { PlanResult } from '../../../rules/jobs/plan.ts';
 import { handOverObstacles, commonQnetd, type Sides } from '../../../steps/hand-over/rules/sides.ts';
 import { textsOfChange, type ConfTexts } from '../../../../corosync/conf/change.ts';
 import { withDevicePort } from '../../../../corosync/conf/edit.ts';
@@ -30,7 +30,7 @@ export interface MovingDecision extends ConfTexts {
 }
 
 /** Decides what a move will write, or why it is refused. */
-export const decideMove = (situation: MovingSituation): Verdict<MovingDecision> =>
+export const decideMove = (situation: MovingSituation): PlanResult<MovingDecision> =>
   decideConfig(situation, {
     obstacles: obstacles(situation),
     check: (config) => [

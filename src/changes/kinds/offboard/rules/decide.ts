@@ -6,7 +6,7 @@ import { withoutNulls } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
 import { arbiterLeftBehind, notGone } from '../../../rules/gates/gone-arbiter.ts';
 import { deviceFindings, nodeObstacle } from '../../../rules/gates/own-device.ts';
-import type { QuorumForecast, Verdict } from '../../../rules/jobs/plan.ts';
+import type { QuorumForecast, PlanResult } from '../../../rules/jobs/plan.ts';
 import { textsOfChange, type ConfTexts } from '../../../../corosync/conf/change.ts';
 import { removeDevice, restoresTwoNode } from '../../../../corosync/conf/edit.ts';
 import { info, succeed, warning, type Finding, type Result } from '../../../../kernel/finding.ts';
@@ -19,7 +19,7 @@ export interface OffboardingDecision extends ConfTexts {
 }
 
 /** Decides what an offboarding will write, or why it is refused. */
-export const decideOffboarding = (situation: OffboardingSituation): Verdict<OffboardingDecision> =>
+export const decideOffboarding = (situation: OffboardingSituation): PlanResult<OffboardingDecision> =>
   decideConfig(situation, {
     obstacles: [
       ...gateFindings(
@@ -41,7 +41,7 @@ export const decideOffboarding = (situation: OffboardingSituation): Verdict<Offb
   });
 
 /** For a cluster whose device another tool has removed. corosync is not touched, so the state of the cluster does not matter. */
-export const decideCleanUp = ({ cluster: { name }, arbiter, nodes }: OffboardingSituation): Verdict<never> => {
+export const decideCleanUp = ({ cluster: { name }, arbiter, nodes }: OffboardingSituation): PlanResult<never> => {
   const unreachable = 'unreachable' in arbiter.found ? arbiter.found.unreachable : null;
   const ofArbiter = arbiter.isGone ? (notGone(arbiter, nodes) ?? arbiterLeftBehind(arbiter)) : unreachable;
   return {

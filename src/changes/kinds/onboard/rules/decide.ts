@@ -7,7 +7,7 @@ import { decideConfig } from '../../../rules/gates/decide-config.ts';
 import { withoutNulls } from '../../../rules/gates/gate.ts';
 import { gateFindings } from '../../../rules/gates/gates.ts';
 import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
-import type { Verdict } from '../../../rules/jobs/plan.ts';
+import type { PlanResult } from '../../../rules/jobs/plan.ts';
 import type { HostAddress } from '../../../../kernel/names.ts';
 import { adviceFor } from '../../../../votes/rules/advice.ts';
 import { deviceFor, forecast, quorumOf, type Device } from '../../../../votes/rules/arithmetic.ts';
@@ -25,7 +25,7 @@ export interface OnboardingDecision extends ConfTexts {
 }
 
 /** Decides what an onboarding will write, or why it is refused. */
-export const decideOnboarding = (situation: OnboardingSituation): Verdict<OnboardingDecision> => {
+export const decideOnboarding = (situation: OnboardingSituation): PlanResult<OnboardingDecision> => {
   const nodeCount = situation.nodes.length;
   const { acceptOddNodeRisk } = situation;
   return decideConfig(situation, {

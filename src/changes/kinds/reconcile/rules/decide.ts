@@ -8,7 +8,7 @@ import { gateFindings } from '../../../rules/gates/gates.ts';
 import { KEPT_DEVICE_GATES } from '../../../rules/gates/kept-device-gates.ts';
 import { deviceStateOf } from '../../../rules/gates/own-device.ts';
 import { seenNodes, type SeenNode } from '../../../rules/gates/situation.ts';
-import type { QuorumForecast, Verdict } from '../../../rules/jobs/plan.ts';
+import type { QuorumForecast, PlanResult } from '../../../rules/jobs/plan.ts';
 import type { ConfigEdit, DeviceWork } from '../../../steps/device/rules/device-work.ts';
 import {
   handOverObstacles,
@@ -34,7 +34,7 @@ import { adviceFor } from '../../../../votes/rules/advice.ts';
 import { deviceFor, figures, quorumOf, type Device } from '../../../../votes/rules/arithmetic.ts';
 
 /** Decides what a cluster lacks, or why it cannot be changed now. */
-export const decideReconciliation = (situation: ReconcilingSituation): Verdict<DeviceWork> => {
+export const decideReconciliation = (situation: ReconcilingSituation): PlanResult<DeviceWork> => {
   const device = deviceWanted(situation);
   return decideConfig(situation, {
     obstacles: [

@@ -1,19 +1,19 @@
-import { proofFor, type Proof } from './proof.ts';
+import { proofFor, type RotationProof } from './proof.ts';
 import type { RotationSituation } from './situation.ts';
 import { databaseFindings, votesWithoutDevices, forecastOf } from '../../../rules/gates/database-gates.ts';
 import { seenNodes } from '../../../rules/gates/situation.ts';
-import type { Verdict } from '../../../rules/jobs/plan.ts';
+import type { PlanResult } from '../../../rules/jobs/plan.ts';
 import { hasError } from '../../../../kernel/finding.ts';
 
 export interface RotationDecision {
   /** How to prove each node's new certificate, by the node's inventory id. */
-  readonly proofs: ReadonlyMap<string, Proof>;
+  readonly proofs: ReadonlyMap<string, RotationProof>;
   /** Node votes that must be online, so that the cluster keeps quorum whatever the devices do. */
   readonly votes: number;
 }
 
 /** Decides how to rotate a cluster's certificates, or why this is refused. */
-export const decideRotation = (situation: RotationSituation): Verdict<RotationDecision> => {
+export const decideRotation = (situation: RotationSituation): PlanResult<RotationDecision> => {
   const nodes = seenNodes(situation.nodes);
   const proofs = nodes.map((node) => [node.id, proofFor(situation.proof, node)] as const);
   const findings = [...databaseFindings(situation), ...proofs.flatMap(([, proof]) => proof.findings)];

@@ -16,7 +16,7 @@ interface Credential extends PublicKey {
   readonly rotation: PublicKey | null;
 }
 
-export interface Login {
+export interface NodeLogin {
   readonly user: string;
   readonly isRestricted: boolean;
 }
@@ -41,14 +41,18 @@ export const keysOf = ({ id, rotation, ...inUse }: Credential): KeyOnNode[] =>
  * Matches the key itself, whatever its options and its comment. On Proxmox VE the file is a link into /etc/pve, and must stay one on a
  * member. A node that has left cannot write there, so it gets a file of its own. Without quorum, Proxmox VE does not restore the link.
  */
-export const removalCommand = ({ user, isRestricted }: Login, keys: readonly PublicKey[], hasLeft = false): string => {
+export const removalCommand = (
+  { user, isRestricted }: NodeLogin,
+  keys: readonly PublicKey[],
+  hasLeft = false,
+): string => {
   const script = keys.map(({ publicKey }) => `\\|${publicKey.split(' ')[1] ?? publicKey}|d`).join('; ');
   const edit = `${quoted(script)} ~${user}/.ssh/authorized_keys`;
   const inPlace = `sed -i --follow-symlinks ${edit}`;
   return withGateRemoval(hasLeft ? `{ ${inPlace} 2>/dev/null || sed -i ${edit}; }` : inPlace, isRestricted);
 };
 
-export const keyLeft = (node: LeftNode, login: Login, keys: readonly PublicKey[], why: WhyLeft): Finding =>
+export const keyLeft = (node: LeftNode, login: NodeLogin, keys: readonly PublicKey[], why: WhyLeft): Finding =>
   warning('key_left_on_node', node.address, {
     ...why,
     user: login.user,

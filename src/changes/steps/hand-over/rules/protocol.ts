@@ -24,7 +24,7 @@ export type Order = {
   readonly isChanged: boolean;
 };
 
-export type Answer =
+export type OrderAnswer =
   /** @property side after a claim: where the device of this node is; null if it is held, or on neither side */
   | { readonly kind: 'done'; readonly side?: Side | null }
   /** The node has followed someone else's order. */
@@ -39,7 +39,7 @@ export interface Goal {
 }
 
 /** `failed`: the stored order has to be repeated before anything else may be done. */
-export type Outcome = Order | 'finished' | 'failed';
+export type OrderOutcome = Order | 'finished' | 'failed';
 
 const claimAbove = (number: number): Order => ({
   kind: 'claim',
@@ -52,7 +52,7 @@ const claimAbove = (number: number): Order => ({
 export const FIRST_ORDER: Order = claimAbove(0);
 
 /** @param answers one for each node; for a change, a single one */
-export const nextOrder = (order: Order, answers: readonly Answer[], goal: Goal): Outcome => {
+export const nextOrder = (order: Order, answers: readonly OrderAnswer[], goal: Goal): OrderOutcome => {
   const higher = answers.flatMap((answer) => (answer.kind === 'superseded' ? answer.number : []));
   // Someone else has given orders, so the stored side means nothing any more.
   if (higher.length > 0) return claimAbove(Math.max(order.number, ...higher));
@@ -75,7 +75,7 @@ const following = (order: Order, kind: Order['kind']): Order => ({ ...order, kin
 const isReached = ({ side, isChanged }: Order, goal: Goal): boolean =>
   side === goal.side && (goal.change === 'none' || isChanged);
 
-const commonSide = (answers: readonly Answer[]): Side | null => {
+const commonSide = (answers: readonly OrderAnswer[]): Side | null => {
   const [first = null, ...others] = answers.map((answer) => (answer.kind === 'done' ? (answer.side ?? null) : null));
   return others.every((side) => side === first) ? first : null;
 };
@@ -87,7 +87,7 @@ const afterCompleteHold = (order: Order, goal: Goal): Order =>
   following({ ...order, side: goal.side, isChanged: false }, goal.change === 'none' ? 'release' : 'change');
 
 /** A node that did not answer may still vote on the stored side. If it has died, the others need their vote more than ever. */
-const fallBack = (order: Order): Outcome => (order.side === null ? 'failed' : following(order, 'release'));
+const fallBack = (order: Order): OrderOutcome => (order.side === null ? 'failed' : following(order, 'release'));
 
 const afterFailedChange = (order: Order, goal: Goal): Order =>
   goal.change === 'strict' ? following({ ...order, side: null }, 'hold') : following(order, 'release');

@@ -2,7 +2,7 @@ import type { ConnectFailure } from '../../../../corosync/qnetd/port-test.ts';
 import { error, type Finding } from '../../../../kernel/finding.ts';
 
 /** A node, and the port to which it cannot connect. */
-export interface Attempt {
+export interface FailedDial {
   /** The node's address. */
   readonly subject: string;
   readonly name: string | null;
@@ -10,10 +10,10 @@ export interface Attempt {
   readonly port: number;
 }
 
-const called = ({ name, subject }: Attempt): string => (name && name !== subject ? `${name} (${subject})` : subject);
+const called = ({ name, subject }: FailedDial): string => (name && name !== subject ? `${name} (${subject})` : subject);
 
 /** @param reason null if the error is not a usual one; then its text is quoted */
-export const portClosed = (attempt: Attempt, reason: ConnectFailure | null, printed = ''): Finding => {
+export const portClosed = (attempt: FailedDial, reason: ConnectFailure | null, printed = ''): Finding => {
   const { subject, address, port } = attempt;
   return error(
     'arbiter_port_closed',
@@ -23,7 +23,7 @@ export const portClosed = (attempt: Attempt, reason: ConnectFailure | null, prin
 };
 
 /** The port is closed by Umpire's own firewall, or may be, as the given finding says. */
-export const portFirewalled = (attempt: Attempt, { message, params }: Finding): Finding => {
+export const portFirewalled = (attempt: FailedDial, { message, params }: Finding): Finding => {
   const { subject, address, port } = attempt;
   return error(
     'arbiter_port_closed',
@@ -32,12 +32,12 @@ export const portFirewalled = (attempt: Attempt, { message, params }: Finding): 
   );
 };
 
-export const loopbackAddress = (attempt: Attempt): Finding => {
+export const loopbackAddress = (attempt: FailedDial): Finding => {
   const { subject, address, port } = attempt;
   return error('arbiter_address_loopback', { subject, called: called(attempt) }, { address, port });
 };
 
-export const handshakeFailed = (attempt: Attempt, why: string): Finding => {
+export const handshakeFailed = (attempt: FailedDial, why: string): Finding => {
   const { subject, address, port } = attempt;
   return error('handshake_failed', { subject, called: called(attempt) }, { why, address, port });
 };

@@ -1,4 +1,4 @@
-import type { Answer, Order, Side } from '../../../../../src/changes/steps/hand-over/rules/protocol.ts';
+import type { OrderAnswer, Order, Side } from '../../../../../src/changes/steps/hand-over/rules/protocol.ts';
 import { sideOf, type QnetdAddress } from '../../../../../src/changes/steps/hand-over/rules/sides.ts';
 import type { Node, Qnetd, Scenario, State } from './state.ts';
 import { startDevice } from './world.ts';
@@ -11,7 +11,7 @@ export type NodeOrder = Pick<Order, 'kind' | 'number' | 'side'> & { readonly cla
 const addressOf = (host: Qnetd): QnetdAddress => ({ host, port: 5403, tls: 'required' });
 
 /** @returns null if the order is still at work */
-export const obey = (state: State, scenario: Scenario, node: Node, order: NodeOrder): Answer | null => {
+export const obey = (state: State, scenario: Scenario, node: Node, order: NodeOrder): OrderAnswer | null => {
   if (!admits(scenario, node, order)) return { kind: 'superseded', number: node.number };
   node.number = order.number;
   node.claim = order.claim;
@@ -31,7 +31,7 @@ const statusOf = ({ configs }: Scenario, { held, database, side }: Node): Side |
   return sideOf({ isHeld: held, database, address: side && addressOf(side) }, sides, stage);
 };
 
-const hold = (scenario: Scenario, node: Node): Answer | null => {
+const hold = (scenario: Scenario, node: Node): OrderAnswer | null => {
   node.held = true;
   if (!node.hasLooked && !node.seesAll && scenario.seesAllNodes) return { kind: 'failed' };
   // A frozen device casts no vote between the look and the kill, so the two are one step.
@@ -41,7 +41,7 @@ const hold = (scenario: Scenario, node: Node): Answer | null => {
   return { kind: 'done' };
 };
 
-const release = (state: State, scenario: Scenario, node: Node, side: Side): Answer => {
+const release = (state: State, scenario: Scenario, node: Node, side: Side): OrderAnswer => {
   const { qnetd } = scenario.configs[side];
   if (node.device !== null && node.device !== qnetd) node.vote = false;
   node.database = side;

@@ -2,10 +2,10 @@ import {
   FIRST_ORDER,
   kindOfReload,
   nextOrder,
-  type Answer,
+  type OrderAnswer,
   type Goal,
   type Order,
-  type Outcome,
+  type OrderOutcome,
   type Side,
 } from '../../../../../src/changes/steps/hand-over/rules/protocol.ts';
 import { obey } from './node-orders.ts';
@@ -38,7 +38,7 @@ const goalOf = (scenario: Scenario, side: Side): Goal => {
 };
 
 /** The real decision, unless the scenario breaks one of its rules. */
-const decide = (scenario: Scenario, { order, goal }: Service, given: readonly Answer[]): Outcome => {
+const decide = (scenario: Scenario, { order, goal }: Service, given: readonly OrderAnswer[]): OrderOutcome => {
   let answers = given;
   if (order.kind === 'hold' && !scenario.waitsForAll && answers.some(({ kind }) => kind === 'done'))
     answers = answers.map(() => ({ kind: 'done' }));
@@ -108,7 +108,7 @@ const changeFile = (state: State, scenario: Scenario, { step }: Events, side: Si
 const orderEvents = (state: State, scenario: Scenario, events: Events): void => {
   const { step, fault } = events;
   const { order, answers, goal } = state.service;
-  const answer = (next: State, i: number, given: Answer | null): unknown =>
+  const answer = (next: State, i: number, given: OrderAnswer | null): unknown =>
     (next.service.answers = answers.with(i, given));
   answers.forEach((given, i) => {
     if (given !== null) return;
@@ -129,7 +129,7 @@ const decisionEvents = (
   state: State,
   scenario: Scenario,
   { step, fault }: Events,
-  answers: readonly Answer[],
+  answers: readonly OrderAnswer[],
 ): void => {
   const { service } = state;
   const outcome = decide(scenario, service, answers);

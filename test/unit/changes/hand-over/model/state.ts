@@ -1,4 +1,4 @@
-import type { Answer, Order, Side } from '../../../../../src/changes/steps/hand-over/rules/protocol.ts';
+import type { OrderAnswer, Order, Side } from '../../../../../src/changes/steps/hand-over/rules/protocol.ts';
 
 /*
  * A model of a hand-over, for an exhaustive search. It has no clock: whatever can happen may happen in any order, so nothing in it is safe
@@ -99,7 +99,7 @@ export interface Service {
   order: Order;
   /** What a restart would find. */
   stored: Order;
-  answers: readonly (Answer | null)[];
+  answers: readonly (OrderAnswer | null)[];
   /** Earlier holds and releases, which may still arrive. */
   sent: readonly Order[];
 }
@@ -190,7 +190,7 @@ const ofNode = (node: Node): number =>
   bit(node.hasLooked, 13) |
   bit(node.isStale, 14);
 
-const ofAnswer = (answer: Answer | null): number => {
+const ofAnswer = (answer: OrderAnswer | null): number => {
   if (answer === null) return 0;
   if (answer.kind === 'failed') return 1;
   return answer.kind === 'done' ? 2 + ofSide(answer.side) : 5 + answer.number;

@@ -1,4 +1,4 @@
-import { advance, type Progress, type ProgressEvent } from '../../../../../src/changes/rules/jobs/progress.ts';
+import { advance, type JobProgress, type ProgressEvent } from '../../../../../src/changes/rules/jobs/progress.ts';
 
 /** How many steps each stage of a job has. */
 export type Shape = readonly number[];
@@ -12,7 +12,7 @@ export const JOB_SHAPES: readonly Shape[] = [
 ];
 
 /** A newly recorded job of this shape. */
-export const job = (shape: Shape): Progress => ({
+export const job = (shape: Shape): JobProgress => ({
   state: 'queued',
   direction: 'forward',
   cancelRequested: false,
@@ -21,7 +21,7 @@ export const job = (shape: Shape): Progress => ({
     .map((stage, position) => ({ position, stage, state: 'pending' })),
 });
 
-export const keyOf = ({ state, direction, cancelRequested, steps }: Progress): string =>
+export const keyOf = ({ state, direction, cancelRequested, steps }: JobProgress): string =>
   [state, direction, cancelRequested, ...steps.map((step) => step.state)].join();
 
 const STEP_EVENTS = ['step-begun', 'step-done', 'step-failed', 'undo-begun', 'step-undone', 'undo-failed'] as const;
@@ -31,20 +31,20 @@ const JOB_EVENTS = [
 ];
 
 /** Every event there is for a job with these steps, legal now or not. */
-export const everyEvent = ({ steps }: Progress): ProgressEvent[] => [
+export const everyEvent = ({ steps }: JobProgress): ProgressEvent[] => [
   ...JOB_EVENTS.map((kind) => ({ kind })),
   ...steps.flatMap(({ position }) => STEP_EVENTS.map((kind) => ({ kind, position }))),
 ];
 
 /** Every event that a job accepts in this state, with the resulting state. */
-export const legalEvents = (progress: Progress): { readonly event: ProgressEvent; readonly next: Progress }[] =>
+export const legalEvents = (progress: JobProgress): { readonly event: ProgressEvent; readonly next: JobProgress }[] =>
   everyEvent(progress).flatMap((event) => {
     const next = advance(progress, event);
     return next.ok ? [{ event, next: next.value }] : [];
   });
 
 /** Every state reachable from this one, including itself. */
-export const reachable = (start: Progress): readonly Progress[] => {
+export const reachable = (start: JobProgress): readonly JobProgress[] => {
   const found = new Map([[keyOf(start), start]]);
   // Iterating a map also visits entries added meanwhile, so this ends when nothing new is found.
   for (const progress of found.values())
@@ -53,7 +53,7 @@ export const reachable = (start: Progress): readonly Progress[] => {
 };
 
 /** The state after these events, each of which must be legal. */
-export const walk = (start: Progress, ...events: readonly ProgressEvent[]): Progress =>
+export const walk = (start: JobProgress, ...events: readonly ProgressEvent[]): JobProgress =>
   events.reduce((progress, event) => {
     const next = advance(progress, event);
     if (!next.ok) throw new Error(`${event.kind} is not legal in ${keyOf(progress)}`);

@@ -1,15 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { advance, nextMove, type Progress } from '../../../../../src/changes/rules/jobs/progress.ts';
+import { advance, nextMove, type JobProgress } from '../../../../../src/changes/rules/jobs/progress.ts';
 import { job, JOB_SHAPES, keyOf, legalEvents, reachable, walk } from './job-worlds.ts';
 
 /** Jobs of every shape with at least one stage, where the last stage is irreversible. */
-const LASTING: readonly Progress[] = JOB_SHAPES.filter((shape) => shape.length > 0).map((shape) => {
+const LASTING: readonly JobProgress[] = JOB_SHAPES.filter((shape) => shape.length > 0).map((shape) => {
   const plain = job(shape);
   return { ...plain, steps: plain.steps.map((step) => ({ ...step, lasting: step.stage === shape.length - 1 })) };
 });
 
 const states = LASTING.flatMap(reachable);
-const isPastReturn = ({ steps }: Progress): boolean => steps.some((step) => step.lasting && step.state !== 'pending');
+const isPastReturn = ({ steps }: JobProgress): boolean =>
+  steps.some((step) => step.lasting && step.state !== 'pending');
 const past = states.filter(isPastReturn);
 
 describe('a job with lasting steps, in every state that it can reach', () => {

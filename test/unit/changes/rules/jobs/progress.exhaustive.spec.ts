@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   advance,
   nextMove,
-  type Progress,
+  type JobProgress,
   type ProgressEvent,
 } from '../../../../../src/changes/rules/jobs/progress.ts';
 import { job, keyOf, legalEvents, reachable, type Shape } from './job-worlds.ts';
@@ -22,23 +22,23 @@ const SHAPES: readonly Shape[] = Array.from({ length: MAX_STEPS + 1 }, (_, steps
 );
 
 const LAST = ['done', 'undone', 'cancelled'];
-const isEnd = ({ state }: Progress): boolean => [...LAST, 'frozen'].includes(state);
+const isEnd = ({ state }: JobProgress): boolean => [...LAST, 'frozen'].includes(state);
 
 /** A job of this shape in every reachable state. A runner's death is modelled as beginning a step again. */
 const graphOf = (shape: Shape) =>
   reachable(job(shape)).map((progress) => ({ progress, key: keyOf(progress), next: legalEvents(progress) }));
 const GRAPHS = SHAPES.map((shape) => ({ shape, graph: graphOf(shape) }));
 const nodes = GRAPHS.flatMap(({ graph }) => graph);
-const stepStates = ({ steps }: Progress) => steps.map(({ state }) => state);
+const stepStates = ({ steps }: JobProgress) => steps.map(({ state }) => state);
 
-const after = (progress: Progress, event: ProgressEvent): Progress => {
+const after = (progress: JobProgress, event: ProgressEvent): JobProgress => {
   const next = advance(progress, event);
   if (!next.ok) throw new Error(`${event.kind} is not legal in ${keyOf(progress)}`);
   return next.value;
 };
 
 /** Every state that a runner's move can lead to, for any outcome of its steps. */
-const afterMove = (progress: Progress): Progress[] => {
+const afterMove = (progress: JobProgress): JobProgress[] => {
   const move = nextMove(progress);
   if (move === null) return [];
   if (move.kind === 'turn-back') return [after(progress, { kind: 'turned-back' })];
@@ -48,7 +48,7 @@ const afterMove = (progress: Progress): Progress[] => {
       ? (['step-begun', 'step-done', 'step-failed'] as const)
       : (['undo-begun', 'step-undone', 'undo-failed'] as const);
   const begun = move.positions.reduce((now, position) => after(now, { kind: begin, position }), progress);
-  return move.positions.reduce<Progress[]>(
+  return move.positions.reduce<JobProgress[]>(
     (outcomes, position) =>
       outcomes.flatMap((now) => [after(now, { kind: well, position }), after(now, { kind: badly, position })]),
     [begun],
@@ -56,7 +56,7 @@ const afterMove = (progress: Progress): Progress[] => {
 };
 
 /** The maximum number of moves from here to an end. Throws on a cycle. */
-const movesToEnd = (progress: Progress, known: Map<string, number>, way: ReadonlySet<string>): number => {
+const movesToEnd = (progress: JobProgress, known: Map<string, number>, way: ReadonlySet<string>): number => {
   const key = keyOf(progress);
   const found = known.get(key);
   if (found !== undefined) return found;

@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import {
   advance,
   nextMove,
-  type Move,
-  type Progress,
+  type NextAction,
+  type JobProgress,
   type ProgressEvent,
 } from '../../../../../src/changes/rules/jobs/progress.ts';
 import { everyEvent, job, JOB_SHAPES, keyOf, legalEvents, reachable, walk } from './job-worlds.ts';
 
 const ENDS = ['done', 'undone', 'cancelled', 'frozen'];
-const stepStates = (progress: Progress) => progress.steps.map((step) => step.state);
+const stepStates = (progress: JobProgress) => progress.steps.map((step) => step.state);
 const states = JOB_SHAPES.flatMap((shape) => reachable(job(shape)));
 const changes = states.flatMap((progress) => legalEvents(progress).map((change) => ({ progress, ...change })));
 
 /** States from which a job can still end without further intervention. */
-const canEnd = (all: readonly Progress[]): ReadonlySet<string> => {
+const canEnd = (all: readonly JobProgress[]): ReadonlySet<string> => {
   const leadsTo = new Map(
     all.map((progress) => [keyOf(progress), legalEvents(progress).map(({ next }) => keyOf(next))]),
   );
@@ -93,7 +93,7 @@ describe('every job of up to three stages with up to two steps each, in every st
   });
 
   it('is done only with every step done, and neither undone nor cancelled with anything left to undo', () => {
-    const may: Partial<Record<Progress['state'], readonly string[]>> = {
+    const may: Partial<Record<JobProgress['state'], readonly string[]>> = {
       done: ['done'],
       undone: ['undone', 'pending'],
       cancelled: ['undone', 'pending'],
@@ -152,14 +152,14 @@ describe('every job of up to three stages with up to two steps each, in every st
 });
 
 /** The events by which a runner makes a move. */
-const eventsOf = (move: Move | null): ProgressEvent[] => {
+const eventsOf = (move: NextAction | null): ProgressEvent[] => {
   if (move === null) return [];
   if (move.kind === 'turn-back') return [{ kind: 'turned-back' }];
   if (move.kind === 'end') return [{ kind: 'ended' }];
   return move.positions.map((position) => ({ kind: move.kind === 'do' ? 'step-begun' : 'undo-begun', position }));
 };
 
-const stageOf = (progress: Progress, event: ProgressEvent): number => {
+const stageOf = (progress: JobProgress, event: ProgressEvent): number => {
   if (!('position' in event)) throw new Error(`${event.kind} is not a step event`);
   const step = progress.steps.find((candidate) => candidate.position === event.position);
   if (!step) throw new Error(`no step ${event.position}`);

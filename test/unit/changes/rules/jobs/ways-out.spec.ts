@@ -13,7 +13,7 @@ import { stoppedByFreeze, stuck, targetGone } from '../../../../../src/changes/r
 import '../../../../../src/changes/catalogue.ts';
 import { wordsFor } from '../../../../../src/changes/engine/declare-step.ts';
 import { givenUp, type GivenUpJob } from '../../../../../src/changes/rules/jobs/given-up.ts';
-import { advance, type Progress } from '../../../../../src/changes/rules/jobs/progress.ts';
+import { advance, type JobProgress } from '../../../../../src/changes/rules/jobs/progress.ts';
 import { isRetryDue, PAUSES_MS } from '../../../../../src/changes/rules/jobs/resumption.ts';
 import type { Instant } from '../../../../../src/kernel/time.ts';
 import { anyError } from '../../../any-finding.ts';
@@ -32,7 +32,7 @@ const lives = fc.record({
 });
 type Life = typeof lives extends fc.Arbitrary<infer Value> ? Value : never;
 
-const withProgress = (before: GivenUpJob, next: Progress, cause: string): GivenUpJob => ({
+const withProgress = (before: GivenUpJob, next: JobProgress, cause: string): GivenUpJob => ({
   ...before,
   ...next,
   steps: before.steps.map((step) => {

@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { ringConflicts, type Answer } from '../../../../../src/inventory/clusters/rules/ring-conflicts.ts';
+import { ringConflicts, type MembershipAnswer } from '../../../../../src/inventory/clusters/rules/ring-conflicts.ts';
 
 /** Host N sends from port N. @param members null if its corosync does not run */
-const host = (port: number, nodeId: number | null, members: number[] | null, heard: number[]): Answer<number> => ({
+const host = (
+  port: number,
+  nodeId: number | null,
+  members: number[] | null,
+  heard: number[],
+): MembershipAnswer<number> => ({
   host: port,
   port,
   nodeId,
@@ -10,7 +15,7 @@ const host = (port: number, nodeId: number | null, members: number[] | null, hea
   heard,
 });
 
-const pairsOf = (answers: Answer<number>[], nodeCount = answers.length): number[][] =>
+const pairsOf = (answers: MembershipAnswer<number>[], nodeCount = answers.length): number[][] =>
   ringConflicts(answers, nodeCount).map(({ member, other }) => [member, other]);
 
 describe('hosts that are said to be one cluster (invariant 33)', () => {
