@@ -38,6 +38,39 @@ const isBroken = (page: string, link: string): boolean => {
   return !existsSync(join(ROOT, target)) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
 };
 
+/** Without code blocks, and without the bars and dashes of tables and lists. */
+const wordsIn = (text: string): number =>
+  text
+    .replaceAll(/^ *```[^]*?^ *```/gm, '')
+    .split(/\s+/)
+    .filter((word) => /[\p{L}\p{N}_]/u.test(word)).length;
+
+/** What is written by hand for users. */
+const WRITTEN_MANUAL = PAGES.filter(
+  (page) => /^(README|docs\/)/.test(page) && !/^docs\/(reference\/|decisions\/|contributing|lab\.md)/.test(page),
+);
+
+describe('the length of the documents', () => {
+  it('is counted in words, without code and punctuation', () => {
+    expect(wordsIn('# A page\n\n```sh\numpire status\n```\n\n| one | `two` |\n|---|---|\n- ■ three')).toBe(5);
+  });
+
+  it('is under 27,000 words for the written manual', () => {
+    expect(WRITTEN_MANUAL.length).toBeGreaterThan(30);
+    expect(wordsIn(WRITTEN_MANUAL.map(textOf).join('\n'))).toBeLessThan(27_000);
+  });
+
+  it('is at most 600 words for each release after 1.1.0, which begins with what a person must do', () => {
+    const [newer = ''] = textOf('CHANGELOG.md').split(/^## 1\.1\.0$/m);
+    const releases = newer.split(/^## /m).slice(1);
+    expect(releases).not.toEqual([]);
+    for (const release of releases) {
+      expect(wordsIn(release)).toBeLessThanOrEqual(600);
+      expect(release).toMatch(/^.+\n\n### (Before|After) you upgrade\n/);
+    }
+  });
+});
+
 describe('the documents', () => {
   it.each(PAGES)('%s has no broken links', (page) => {
     expect(linksOf(page).filter((link) => isBroken(page, link))).toEqual([]);

@@ -2,6 +2,7 @@ import { DAILY_LIMITS } from '../../src/delivery/rules/mail-limits.ts';
 import type { Rate } from '../../src/delivery/rules/pace.ts';
 import { FORMATS } from '../../src/delivery/rules/receivers/formats.ts';
 import { PAUSES_MS } from '../../src/delivery/rules/retry.ts';
+import { ADMISSION_LIMITS } from '../../src/platform/tunnel/admission.ts';
 import { constant, count, formatTime, size, time } from './constants.ts';
 import { page, table } from './markdown.ts';
 
@@ -15,13 +16,18 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'storages, HA rules or resource mappings of a cluster': count('evidence/facts.ts', 'MOST_OTHER_FACTS'),
     '`corosync.conf`': `${size('conf/parse.ts', 'MAX_FILE_BYTES')}, ${count('conf/parse.ts', 'MAX_FILE_LINES')} lines`,
     'difference between the clocks of Umpire and a host': time('host-gates.ts', 'MAX_SKEW_MS'),
+    'boots in the journal of a node, since its cluster was last whole': count('tools/journal.ts', 'MOST_BOOTS'),
+    'changes in the journal of one boot': count('tools/journal.ts', 'MOST_ENTRIES'),
     'connecting to a host': time('reach-hosts.ts', 'CONNECT_MS'),
     'reading a host for a plan': time('host-session.ts', 'READ_MS'),
     'a command that changes a host': time('host-session.ts', 'CHANGE_MS'),
     'installing packages': time('install-packages.ts', 'INSTALL_MS'),
     'waiting for a tunnel or a jump host during a job': time('route-outages.ts', 'PATIENCE_MS'),
-    'until a revoked certificate is refused': time('prove-revocation.ts', 'PATIENCE_MS'),
-    'finishing a step when the service is stopped': time('interruption.ts', 'STEP_GRACE_MS'),
+    'waiting for qnetd to refuse a revoked certificate, which takes about a minute': time(
+      'prove-revocation.ts',
+      'PATIENCE_MS',
+    ),
+    'finishing a step when Umpire is stopped': time('interruption.ts', 'STEP_GRACE_MS'),
     'the lease of a job, after which another process continues it': time('changes/engine/hosts/leases.ts', 'LEASE_MS'),
     'jobs at once': count('run-job.ts', 'AT_ONCE'),
     'onboardings among them': count('run-job.ts', 'ONBOARDINGS_AT_ONCE'),
@@ -34,22 +40,38 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'characters of each such output': count('transcriber.ts', 'SHORT_CHARACTERS'),
     'a certificate request': size('request-rules.ts', 'MAX_REQUEST_BYTES'),
     'a maintenance window': time('maintenance/rules/window.ts', 'LONGEST_WINDOW_MS'),
+    'address ranges that you add to a firewall': count('port/ranges.ts', 'MAX_NAMED'),
+    'nodes that try a handshake in the test of an arbiter': count('nodes-to-try.ts', 'MAX_NODES'),
+    'an access window': time('kernel/permit.ts', 'LONGEST_WINDOW_MS'),
+    'an invitation command that is reusable': time('enrolment.ts', 'MAX_INVITATION_MS'),
     'a lost vote that does not stop a campaign': time('losses.ts', 'LASTING_MS'),
     'the same while qnetd restarts': time('losses.ts', 'LASTING_OF_QNETD_MS'),
-    'a spreadsheet': size('file-kinds.ts', 'MAX_BYTES'),
     'lines of the settings file': count('settings-lines.ts', 'MAX_LINES'),
     'characters of such a line': count('settings-lines.ts', 'MAX_LINE_LENGTH'),
+  },
+  'Lists of clusters': {
+    'a file': size('file-kinds.ts', 'MAX_BYTES'),
+    'a worksheet': `${count('stored-sheet.ts', 'MAX_ROWS')} rows, ${count('stored-sheet.ts', 'MAX_COLUMNS')} columns`,
+    'characters in a worksheet': count('stored-sheet.ts', 'MAX_CHARACTERS'),
+    'lines of a CSV file': count('csv.ts', 'MAX_LINES'),
+    'reading a file': `${count('read-clusters.ts', 'MAX_SECONDS')} s of processor time, ${count('read-clusters.ts', 'MAX_MIB')} MiB of memory`,
   },
   Requests: {
     'a body': `${size('http/body.ts', 'MAX_BODY_BYTES')}, ${count('http/body.ts', 'MAX_DEPTH')} levels`,
     'reports of an agent in a minute': count('rate-limits.ts', 'REPORTS_PER_MINUTE'),
     'time in which wrong tokens are counted': time('guesses.ts', 'WINDOW_MS'),
     'the lockout of their address (for IPv6, its /64)': time('guesses.ts', 'LOCKED_MS'),
+    'the headers of a request': `${count('oversized-heads.ts', 'MAX_KIB')} KiB`,
     'a browser session': time('sessions/sessions.ts', 'LONGEST_MS'),
     'event streams of one of your tokens, in each process': `${streams['ofProviderToken']}`,
     'of a customer’s token, and of all its tokens': `${streams['ofCustomerToken']} and ${streams['ofCustomer']}`,
     'missed events that a stream repeats': count('follow-changes.ts', 'MOST'),
     'audit exports at once, for you and for each customer': count('exports-at-once.ts', 'AT_MOST'),
+  },
+  'The tunnel port': {
+    'callers that have not logged in': `${ADMISSION_LIMITS.total}`,
+    'of those, from one address': `${ADMISSION_LIMITS.perSource}`,
+    'what such a caller gets': `${formatTime(ADMISSION_LIMITS.deadlineMs)}, ${ADMISSION_LIMITS.bytes / 1024} KiB, ${count('listener/listener.ts', 'MAX_ATTEMPTS')} attempts`,
   },
   Messages: {
     'the answer of a webhook': time('webhook-sender.ts', 'TIMEOUT_MS'),
@@ -74,14 +96,16 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'one that is attached to a mail': size('attach-report.ts', 'MAX_ATTACHED_BYTES'),
     'outages listed for a cluster': count('report-availability.ts', 'MAX_INTERRUPTIONS'),
     'outages listed in all': count('listed-interruptions.ts', 'MAX_LISTED_INTERRUPTIONS'),
+    'events listed in all, the most serious first': count('events-table.ts', 'MAX_LISTED_EVENTS'),
+    'records of each kind in the timeline of an incident': count('make-timeline.ts', 'MOST_ROWS'),
     'report schedules of a customer': count('report-schedules.ts', 'MAX_PER_CUSTOMER'),
   },
   'What is kept': {
     'a reading of a node': size('bounded-reading.ts', 'MAX_NODE_BYTES'),
-    'readings of a node in a day, and as much of its agent': size('reading-budgets.ts', 'DAILY_BYTES'),
-    'newest readings that are kept beyond that': count('reading-budgets.ts', 'NEWEST_ROWS'),
+    'the readings of a node in a day; its agent has a limit of its own': size('reading-budgets.ts', 'DAILY_BYTES'),
+    'readings that are kept beyond that limit, the newest first': count('reading-budgets.ts', 'NEWEST_ROWS'),
     'changes of a vote in a day': count('record-history.ts', 'DAILY_TRANSITIONS'),
-    'beyond that, states that last at least': time('record-history.ts', 'LASTING_MS'),
+    'the shortest state that is still kept beyond that limit': time('record-history.ts', 'LASTING_MS'),
     'events of one kind for a cluster in a day': count('cluster-events.store.ts', 'DAILY_EVENTS'),
     'messages and their deliveries': time('prune-notices.ts', 'KEPT_MS'),
     'the record of an onboarding; its cluster and jobs stay': time('prune-onboardings.ts', 'RETENTION_MS'),

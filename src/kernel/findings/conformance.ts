@@ -208,7 +208,7 @@ export const CONFORMANCE = {
   qdevice_versions_alike: {
     title: 'All nodes have the same version of corosync-qdevice',
     remedy:
-      'Upgrade the nodes with the older version, one after another. The upgrade stops the device: run `systemctl start corosync-qdevice` after each.',
+      'Upgrade the nodes with the older version, one after another, and check with `umpire vote` after each that its device runs again.',
   },
   arbiter_apart: {
     title: 'The arbiter is neither a node nor a guest of the cluster',

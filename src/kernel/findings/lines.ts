@@ -1,6 +1,6 @@
 import type { Declarations } from './declaration.ts';
 
-const see = ['how-to/incidents.md#a-bad-line'];
+const see = ['how-to/incidents.md#a-bad-connection'];
 
 export const LINES = {
   line_slow: {

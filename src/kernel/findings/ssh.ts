@@ -108,7 +108,7 @@ export const SSH = {
       `The node’s tunnel is not connected. ${calls ? FAILED_CALLS[calls] : 'That does not tell whether the node is running.'}`,
     remedy:
       'The node is off, its site has no way out, or its tunnel was stopped. On the node, see `journalctl -u umpire-tunnel`.',
-    see: ['how-to/routers.md#let-nodes-call-in'],
+    see: ['how-to/routers.md#connect-through-a-tunnel'],
   },
   tunnel_contested: {
     message: () => 'Two hosts with this node’s SSH host key keep replacing each other’s tunnel, so neither is used.',
@@ -119,7 +119,7 @@ export const SSH = {
     message: () => 'The node is reached through a tunnel, but the tunnel server is off or does not answer.',
     remedy:
       'Check `UMPIRE_TUNNEL_ADDRESS`, and the log for why the tunnel listener does not start. With several processes, check that each can reach `UMPIRE_TUNNEL_SERVER` on `UMPIRE_TUNNEL_PRIVATE_PORT`, 8751 by default.',
-    see: ['how-to/routers.md#let-nodes-call-in'],
+    see: ['how-to/routers.md#connect-through-a-tunnel'],
   },
   ssh_protocol_error: {
     message: (subject: string, { setting, supported = [] }: { setting?: string; supported?: readonly string[] } = {}) =>

@@ -10,7 +10,7 @@ export const TUNNELS = {
     refusal: () => 'Nodes cannot call in, because the tunnel server is off.',
     remedy:
       'Set `UMPIRE_TUNNEL_ADDRESS` to the name at which nodes reach Umpire: with `sudo umpire set` on its server, or in the environment of its container.',
-    see: ['how-to/routers.md#let-nodes-call-in'],
+    see: ['how-to/routers.md#connect-through-a-tunnel'],
   },
   tunnel_in_use: {
     refusal: () => 'A node is reached through this tunnel.',

@@ -123,7 +123,7 @@ export const WATCHDOGS = {
     },
     remedy:
       'HA thaws a guest only when its own node returns. Bring that node back, or power it off and run the command that `umpire vote --findings` then shows.',
-    see: ['how-to/watchdogs.md#frozen-guests'],
+    see: ['how-to/watchdogs.md#guests-in-has-state-freeze'],
   },
   ha_state_unknown: {
     message: () =>

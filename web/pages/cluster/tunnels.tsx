@@ -22,7 +22,7 @@ export const Tunnels = ({ cluster: { id, customerId, nodes } }: { cluster: Clust
       <Facts rows={tunnels.map(({ name, state }) => [name, <State is={state} />])} />
       <small>
         {t('Umpire reaches the nodes through them. The vote does not use them.')}{' '}
-        {!isWell && <a href="/manual/how-to/routers#let-nodes-call-in">{t('Open the manual')}</a>}
+        {!isWell && <a href="/manual/how-to/routers#connect-through-a-tunnel">{t('Open the manual')}</a>}
       </small>
     </Section>
   );
