@@ -20,11 +20,12 @@ import { Loops } from '../platform/clock/loops.ts';
 import { CONFIG, type Config } from '../platform/config/config.ts';
 import { Database } from '../platform/database/database.ts';
 import { ConnectionPool } from '../votes/read/connection-pool.ts';
+import { NewestViews } from '../votes/store/newest-views.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';
 import { ArbiterTestsStore } from './arbiter-tests.store.ts';
 import { RequestTest } from './request-test.ts';
 import { RoutineTests, seriesKey } from './routine-tests.ts';
-import { isDue, isRoutine, testedOn, type TestKind } from './rules/test-result.ts';
+import { isDue, isRoutine, mayBeRestarting, testedOn, type TestKind } from './rules/test-result.ts';
 import { TestResults } from './test-results.ts';
 import { CampaignsStore } from '../campaigns/campaigns.store.ts';
 
@@ -63,6 +64,7 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly campaigns: CampaignsStore,
     private readonly freezes: FreezeStore,
     private readonly watchers: Watchers,
+    private readonly views: NewestViews,
     reach: ReachHosts,
     @Inject(CONFIG) config: Config,
     @Inject(CLOCK) private readonly clock: Clock,
@@ -145,10 +147,17 @@ export class TestArbiters implements OnApplicationBootstrap, BeforeApplicationSh
       if (frozen || instance.jobId !== null) continue;
       const toTest = standby && testedOn(standby.id, await this.contents.digestOf(instance));
       const situation = { last, toTest, schedule: this.schedule, startedAt: this.startedAt, now: this.clock.now() };
-      if (!isDue(situation)) continue;
+      if (!isDue(situation) || (await this.waitsForRestart(kind, instance))) continue;
       if (isRoutine(situation)) routine.push(instance);
       else if (await this.request.asJob(kind, instance)) return;
     }
     if (routine.length > 0) this.routine.start(arbiterId, kind, routine, stop);
+  }
+
+  private async waitsForRestart(kind: TestKind, { id: instanceId, arbiterId }: QnetdInstance): Promise<boolean> {
+    const view = kind === 'prove-arbiter' ? await this.views.of({ kind: 'arbiter', instanceId, arbiterId }) : null;
+    return (
+      view !== null && view.content.reading.kind !== 'known' && mayBeRestarting(view.unchanged.from, this.clock.now())
+    );
   }
 }

@@ -1,6 +1,6 @@
 import type { Finding } from '../../kernel/finding.ts';
 import type { Recurrence } from '../../kernel/schedule.ts';
-import { HOUR_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS, type Instant } from '../../kernel/time.ts';
 
 export type { TestKind } from '../../changes/rules/jobs/proof.ts';
 
@@ -34,6 +34,9 @@ export const isDue = ({ last, toTest, schedule, startedAt, now }: TestSituation)
   if (last?.finding && now - last.at >= AGAIN_MS.failed) return true;
   return (schedule?.next(last?.at ?? startedAt) ?? Infinity) <= now;
 };
+
+/** A test during a restart of the qnetd or its host would fail, and stay an incident for an hour. */
+export const mayBeRestarting = (downSince: Instant, now: Instant): boolean => Math.abs(now - downSince) < 5 * MINUTE_MS;
 
 /** Only the schedule asks for such a test, so it needs no job if it passes. */
 export const isRoutine = ({ last, toTest }: TestSituation): boolean =>

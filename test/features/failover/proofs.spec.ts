@@ -6,7 +6,7 @@ import { Proof } from '../../../src/changes/engine/proofs/proof.entity.ts';
 import { RoutineVoteProof } from '../../../src/changes/proofs/routine-vote-proof.ts';
 import { RoutineTests } from '../../../src/failover/routine-tests.ts';
 import { THE_SERVICE } from '../../../src/kernel/actor.ts';
-import { DAY_MS, iso } from '../../../src/kernel/time.ts';
+import { DAY_MS, iso, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { sha256 } from '../../../src/platform/crypto/digest.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../src/platform/database/rows.ts';
@@ -18,6 +18,7 @@ import { created, eventually, jobsOnRecord, startJobsApp, type JobsApp } from '.
 import { onEachDatabase } from '../each-database.ts';
 import { refusing } from '../fake-hosts.ts';
 import { readJson } from '../reports/reports-app.ts';
+import { DOWN, sourcesOf } from '../votes/sources.ts';
 import { closeVotePorts } from './closed-ports.ts';
 
 interface ShownProof {
@@ -113,6 +114,20 @@ onEachDatabase('The nightly proof', (start) => {
     expect((await get(`/v1/jobs/${job.id}/transcript`)).items[0]).toMatchObject({ step: 'renew-settings' });
     await runDue();
     expect(await proofs()).toMatchObject([{ outcome: 'failed', cause: 'qnetd_refused', jobId: job.id }]);
+  });
+
+  it('waits for a qnetd that is restarting, but not for one that stays down', async () => {
+    decideSplits();
+    const { saying, keep } = sourcesOf(() => app);
+    await app.ended(await app.onboard());
+    await app.tick('read-after-job');
+    app.clock.advance(DAY_MS);
+    await keep(await saying('arbiter', (outputs) => ({ ...outputs, clients: DOWN, status: DOWN })));
+    await runDue();
+    expect(await proofs()).toEqual([]);
+    app.clock.advance(5 * MINUTE_MS);
+    await runDue();
+    expect(await proofs()).toHaveLength(1);
   });
 
   it('keeps a warning as a job only the first time', async () => {
