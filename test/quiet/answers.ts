@@ -74,19 +74,22 @@ const reportOf = async <File>(fleet: Fleet, kind: string, fields: readonly strin
   return fleet.api<File>('GET', `reports/${made.id}/file`);
 };
 
-/** Asks everything for the same period, where the route takes one. */
-export const collectAnswers = async (
+/** Asks everything for the same period, where the route takes one. @returns also the availability when all was asked */
+const askOnce = async (
   fleet: Fleet,
   site: Site,
   { from, to }: Pick<Answers, 'from' | 'to'>,
   hasEvents: boolean,
-): Promise<Answers> => {
+): Promise<[Answers, Answers['availability']]> => {
   const clusters = await listOf<Cluster>(fleet, 'clusters');
   const { id, customerId, nodes } = clusters.find(({ customerName }) => customerName === site.customer) as Cluster;
   const period = [`from=${new Date(from).toISOString()}`, `to=${new Date(to).toISOString()}`];
   const ofCustomer = [`customerId=${customerId}`, ...period];
+  const askAvailability = (): Promise<Answers['availability']> =>
+    fleet.api('GET', `clusters/${id}/availability`, ...period);
+  const availability = await askAvailability();
   const days = await fleet.api<{ clusters: [Pick<Answers, 'days'>] }>('GET', 'fleet/days', `clusterIds=${id}`);
-  return {
+  const answers: Answers = {
     from,
     to,
     nodes: nodes.map(({ name, address }) => ({ name, address })),
@@ -94,9 +97,27 @@ export const collectAnswers = async (
     history: JSON.parse(await fleet.umpire('history', site.cluster, '--since', '1d', '--json')) as Answers['history'],
     voteHistory: await listOf(fleet, `clusters/${id}/vote-history`),
     outages: await listOf(fleet, `clusters/${id}/outages`),
-    availability: await fleet.api('GET', `clusters/${id}/availability`, ...period),
+    availability,
     days: days.clusters[0].days,
     summaryReport: await reportOf(fleet, 'summary', ofCustomer),
     availabilityReport: await reportOf(fleet, 'availability', ofCustomer),
   };
+  return [answers, await askAvailability()];
+};
+
+const interruptionsIn = ({ incidents }: Answers['availability']): string =>
+  incidents.map(({ from, to, presence }) => `${presence} from ${from} to ${to}`).join(', ');
+
+/**
+ * The answers can only be compared if they are about the same record. The journals may correct it between two questions, so a site is
+ * asked once more if that has happened. A record that changes again is scored as it is.
+ */
+export const collectAnswers = async (...question: Parameters<typeof askOnce>): Promise<Answers> => {
+  const [answers, afterwards] = await askOnce(...question);
+  const [before, after] = [answers.availability, afterwards].map(interruptionsIn);
+  if (before === after) return answers;
+  process.stdout.write(
+    `The record of ${question[1].customer} changed while it was read.\n  before: ${before}\n  after: ${after}\n`,
+  );
+  return (await askOnce(...question))[0];
 };
