@@ -63,11 +63,8 @@ export const MISHAPS: readonly Mishap[] = [
   {
     name: 'a node lost its certificate',
     cause: ({ cluster }) => cluster.last.host.run('systemctl stop corosync-qdevice && rm -r /etc/corosync/qdevice'),
-    advice: { qdevice_down: /If it stops again, run "umpire reconcile"/, device_not_registered: RECONCILE },
-    follow: async (operator, finding) => {
-      await expect(runQuoted(operator.world.lab, finding)).rejects.toThrow(/corosync-qdevice/);
-      await reconcile(operator, finding);
-    },
+    advice: { qdevice_down: /certificate is missing\. Run "umpire reconcile"/, device_not_registered: RECONCILE },
+    follow: reconcile,
   },
   {
     name: 'the algorithm was edited, and the timeout is too short for a hand-over',
