@@ -54,7 +54,7 @@ of the GPL 3 are in /usr/share/common-licenses/Apache-2.0 and
   'Node.js and its libraries': noticesOfNode(),
   'Inside the command, umpire.cjs': textOf(join(release, 'dist/licenses.md')),
   'Inside the dashboard and the manual': textOf(join(release, 'dist/web/licenses.md')).replace(/^[^]*?(?=^## )/m, ''),
-  'The packages of the service': noticesOf(packagesOf(manifestsInClone)),
+  'The packages of Umpire': noticesOf(packagesOf(manifestsInClone)),
 };
 
 for (const [title, text] of Object.entries(PARTS)) process.stdout.write(`# ${title}\n\n${text}\n`);

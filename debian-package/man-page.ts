@@ -15,13 +15,13 @@ umpire \- external votes (QDevice) for many Corosync clusters
 Umpire gives Corosync clusters their external vote, renews the certificates, and watches every vote.
 Start with \fBumpire onboard\fR, \fBumpire notify\fR and \fBumpire status\fR.
 .PP
-The manual begins at \fI/usr/share/doc/umpire/README.md\fR, and the service serves it under \fI/manual/\fR.
+The manual begins at \fI/usr/share/doc/umpire/README.md\fR, and Umpire serves it under \fI/manual/\fR.
 Its page \fIhow\-to/scripts\fR explains the names, questions, output and exit codes of all commands.`;
 
 const TAIL = String.raw`.SH FILES
 .TP
 .I /etc/umpire.env
-The settings of the service.
+Umpire's settings.
 .TP
 .I /etc/umpire\-kek
 The key file. No backup can be restored without it.

@@ -21,7 +21,7 @@ umpire install --rollback
 
 Installs this version as the system service "umpire", or upgrades the installed one. Needs root and systemd.
 --arbiter         makes this server the arbiter too, which nodes dial by this name
---tunnel-address  lets nodes behind a router call in at this name, by default on port 443
+--tunnel-address  lets nodes behind a router connect to this name, by default on port 443
 --rollback        returns to the previous version, and to its database if the upgrade has migrated it
 TEXT
 }
@@ -112,9 +112,9 @@ confirm_tunnel_address() {
   former=$(sed -nE 's/^[[:space:]]*(export[[:space:]]+)?UMPIRE_TUNNEL_ADDRESS[[:space:]]*=//p' "$SETTINGS.before-install" |
     tail -n 1 | tr -d "\"' \t\r")
   rm "$SETTINGS.before-install"
-  echo "Nodes can call in at $tunnel_address. Open its port, 443 unless you gave another, in your firewall."
+  echo "Nodes can open their tunnels to $tunnel_address. Open its port, 443 unless you gave another, in your firewall."
   [ -z "$former" ] || [ "${former%:443}" = "${tunnel_address%:443}" ] ||
-    echo "Warning: nodes that have a tunnel still call $former. Keep that working until you have moved them: umpire tunnels move" >&2
+    echo "Warning: nodes that have a tunnel still use $former. Keep that working until you have moved them: umpire tunnels move" >&2
 }
 
 # Earlier units let systemd read the file, and it skips some lines. A DATABASE_URL among them would now lead to an empty database.
@@ -210,7 +210,7 @@ running_text() { if is_kept_stopped; then echo installed; else echo "running at 
 # Nodes are still watched with the scripts that were signed before.
 mention_signature() {
   as_admin restrict --json 2>/dev/null | grep -q '"signatureNeeded": true' || return 0
-  echo 'This version has other routine scripts, so the restricted nodes need one signature. Until then they are watched, but not renewed.'
+  echo 'This version has another allow-list, so the restricted nodes need one signature. Until then they are watched, but not renewed.'
   echo 'Install this version of the command on the machine that has your SSH key, and run there: umpire restrict --sign'
 }
 
@@ -224,7 +224,7 @@ roll_back() {
   fi
   point current "$older"
   rm "$BASE/previous"
-  start || fail 'The previous version does not start either. The votes continue without the service.'
+  start || fail 'The previous version does not start either. The votes continue without Umpire.'
   is_kept_stopped || echo "Umpire $(version_of "$older") is running again."
   mention_signature
 }
@@ -254,7 +254,7 @@ restart() {
   rm -r "$release"
   release=$(readlink "$BASE/current")
   systemctl stop umpire
-  start || { systemctl stop umpire; restore_settings; start || :; fail 'The service does not start with this, so nothing was changed.'; }
+  start || { systemctl stop umpire; restore_settings; start || :; fail 'Umpire does not start with this, so nothing was changed.'; }
   echo "Umpire $(version_of "$release") is $(running_text)."
 }
 
@@ -267,7 +267,7 @@ first_start() {
   [ ! -e "$BASE/current" ] || token=$(admin_token)
   touch "$release/never-started"
   point current "$release"
-  start || { systemctl stop umpire; fail "The service does not start. Correct its settings, and run this again.
+  start || { systemctl stop umpire; fail "Umpire does not start. Correct its settings, and run this again.
 For example, if its port is taken: sudo umpire set UMPIRE_LISTEN=127.0.0.1:8760"; }
   rm "$release/never-started"
   echo "Umpire $(version_of "$release") is $(running_text). Its settings are in $SETTINGS."

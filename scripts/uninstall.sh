@@ -49,7 +49,7 @@ What happens to the clusters:
 - Umpire's SSH key stays in authorized_keys on the nodes and arbiters. Agents stay too.
 TEXT
   if grep -qsE '^[^#]*UMPIRE_TUNNEL_ADDRESS' "$SETTINGS"; then
-    echo '- The tunnels to this server end. No vote passes through them. Their nodes keep trying to call in,'
+    echo '- The tunnels to this server end. No vote passes through them. Their nodes keep trying to connect,'
     echo '  until you run "sh /etc/umpire-tunnel/remove" on each.'
   fi
   echo 'To take the vote, the key, the agent and the tunnel off a cluster, first run: umpire remove NAME'
@@ -65,7 +65,7 @@ explain_after_apt() {
 # Nothing would finish or undo such a job, and in the middle of one a cluster may be without its vote.
 require_no_unfinished_job() {
   if ! jobs=$({ find_url && as_admin jobs --state running --json && as_admin jobs --state frozen --json; } 2>/dev/null); then
-    echo 'The service could not be asked whether a job is unfinished.'
+    echo 'Umpire could not be asked whether a job is unfinished.'
   elif echo "$jobs" | grep -q '"kind"'; then
     fail 'Nothing was removed, because a job is running or frozen: see "umpire jobs". Let it end first.
 To uninstall anyway, first run: systemctl stop umpire'

@@ -66,7 +66,7 @@ const endOnSignal = (umpire: Umpire, flush: () => void): void => {
 };
 
 const exitCodeOf = (thrown: unknown): number => {
-  complain(thrown instanceof Error ? thrown.message : 'the service could not start');
+  complain(thrown instanceof Error ? thrown.message : 'Umpire could not start');
   if (thrown instanceof DirectoryInUse) return EXIT_TRY_LATER;
   return thrown instanceof KekFileUnusable || thrown instanceof SchemaUnclear ? EXIT_BAD_CONFIGURATION : EXIT_FAULT;
 };

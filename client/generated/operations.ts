@@ -105,7 +105,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.ChangedArbiter>('PATCH', '/v1/arbiters/{id}', { ...options, refs: [id], body }),
   },
   audit: {
-    /** List what people did. The audit events of tokens and users, without what jobs, campaigns and the service did by themselves. Taking, muting or linking an incident with its alerts is listed once. Needs the scope `read`. */
+    /** List what people did. The audit events of tokens and users, without what jobs, campaigns and Umpire did by themselves. Taking, muting or linking an incident with its alerts is listed once. Needs the scope `read`. */
     activity: (query?: T.AuditActivityData['query'], options?: CallOptions) =>
       connection.json<T.ActivityPage>('GET', '/v1/audit/activity', { ...options, query }),
     /** The items of all pages of `activity`. */
@@ -114,7 +114,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get a checkpoint of the audit log. A signed statement of the size and content of the log. Store it elsewhere to prove later that nothing was rewritten. Needs the scope `read`. */
     checkpoint: (options?: CallOptions) =>
       connection.json<T.Checkpoint>('GET', '/v1/audit/checkpoint', { ...options }),
-    /** List stored checkpoints. The service stores one at regular intervals. Needs the scope `read`. */
+    /** List stored checkpoints. Umpire stores one at regular intervals. Needs the scope `read`. */
     checkpoints: (query?: T.AuditCheckpointsData['query'], options?: CallOptions) =>
       connection.json<T.StoredCheckpointPage>('GET', '/v1/audit/checkpoints', { ...options, query }),
     /** The items of all pages of `checkpoints`. */
@@ -123,7 +123,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Export the audit log. NDJSON is for verifying, CSV for spreadsheets, and CEF for a SIEM. Needs the scope `read`. */
     export: (query?: T.AuditExportData['query'], options?: CallOptions) =>
       connection.send('GET', '/v1/audit/export', { ...options, query }),
-    /** Get the key of the audit log. Keep it outside the service. `umpire audit verify` needs it. Needs the scope `read`. */
+    /** Get the key of the audit log. Keep it outside Umpire. `umpire audit verify` needs it. Needs the scope `read`. */
     key: (options?: CallOptions) =>
       connection.json<T.AuditKey>('GET', '/v1/audit/key', { ...options }),
     /** List audit events. Who did what, and when. Each event is recorded in the transaction that makes it. Needs the scope `read`. */
@@ -265,7 +265,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Cancel the rotation of an SSH key. Possible while the new key is still being installed. Needs the scope `admin`. */
     cancelRotation: (id: Ref, options?: CallOptions) =>
       connection.json<T.Credential>('DELETE', '/v1/ssh-credentials/{id}/rotation', { ...options, refs: [id] }),
-    /** Add an SSH credential. Let the service generate the key, and add its public key to `authorized_keys` on your hosts. Needs the scope `admin`. */
+    /** Add an SSH credential. Let Umpire generate the key, and add its public key to `authorized_keys` on your hosts. Needs the scope `admin`. */
     create: (body: T.NewCredential, options?: CallOptions) =>
       connection.json<T.Credential>('POST', '/v1/ssh-credentials', { ...options, body }),
     /** Get the SSH credential for a customer’s new nodes. Generates a key for this customer alone, unless it has one, its nodes use one of yours, or you have added one for all hosts. Needs the scope `operate`. */
@@ -363,10 +363,10 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.FleetSummary>('GET', '/v1/fleet/summary', { ...options }),
   },
   freeze: {
-    /** Get the state of the freeze. A service that starts from a restored backup is frozen too. Needs the scope `read`. */
+    /** Get the state of the change freeze. A start from a restored backup begins one too. Needs the scope `read`. */
     get: (options?: CallOptions) =>
       connection.json<T.Freeze>('GET', '/v1/freeze', { ...options }),
-    /** Release the freeze. Cancel the queued jobs that you no longer want first. Needs the scope `admin`. */
+    /** End the change freeze. Cancel the queued jobs that you no longer want first. Needs the scope `admin`. */
     release: (options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/freeze', { ...options }),
     /** Stop all jobs. The emergency stop. Votes continue, and are still watched. Needs the scope `admin`. */
@@ -391,13 +391,13 @@ export const operationsOn = (connection: Connection) => ({
     /** Get an SSH host key. Compare its fingerprint with `ssh-keygen -lf` on the host. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.HostKey>('GET', '/v1/host-keys/{id}', { ...options, refs: [id] }),
-    /** List SSH host keys. The service runs nothing on a host until its key is confirmed. Needs the scope `read`. */
+    /** List SSH host keys. Umpire runs nothing on a host until its key is confirmed. Needs the scope `read`. */
     list: (query?: T.HostKeysListData['query'], options?: CallOptions) =>
       connection.json<T.HostKeyPage>('GET', '/v1/host-keys', { ...options, query }),
     /** The items of all pages of `list`. */
     all: (query?: T.HostKeysListData['query'], options?: CallOptions) =>
       connection.all<T.HostKeyPage['items'][number]>('/v1/host-keys', { ...options, query }),
-    /** Read the SSH host key of any host. Shows the key as the service sees it, so that you can compare it before you register the host. For a customer’s token, a private address gives the finding `address_not_allowed`. Needs the scope `operate`. */
+    /** Read the SSH host key of any host. Shows the key as Umpire sees it, so that you can compare it before you register the host. For a customer’s token, a private address gives the finding `address_not_allowed`. Needs the scope `operate`. */
     scan: (body: T.NewScan, options?: CallOptions) =>
       connection.json<T.Scan>('POST', '/v1/host-keys/scan', { ...options, body }),
   },
@@ -419,13 +419,13 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.Incident>('PATCH', '/v1/incidents/{id}', { ...options, refs: [id], body }),
   },
   invitations: {
-    /** Invite nodes to call in. Each node runs one line, which sets up its tunnel. Needs the scope `operate`. */
+    /** Invite nodes to connect through a tunnel. Each node runs one command, which sets up its tunnel. Needs the scope `operate`. */
     create: (body: T.NewInvitation = {}, options?: CallOptions) =>
       connection.json<T.IssuedInvitation>('POST', '/v1/invitations', { ...options, body }),
     /** Revoke an invitation. Hosts that have enrolled keep their tunnels. To see which, get the invitation afterwards. Needs the scope `operate`. */
     delete: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/invitations/{id}', { ...options, refs: [id] }),
-    /** Get an invitation. Shows which nodes have called in. Needs the scope `read`. */
+    /** Get an invitation. Shows which nodes have connected. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.Invitation>('GET', '/v1/invitations/{id}', { ...options, refs: [id] }),
     /** List invitations. Each is listed until a week after it has expired. Needs the scope `read`. */
@@ -555,13 +555,13 @@ export const operationsOn = (connection: Connection) => ({
     /** Ask who you are. Use it to test a token, and to offer only what the token may do. Works with any valid token. */
     get: (options?: CallOptions) =>
       connection.json<T.Me>('GET', '/v1/me', { ...options }),
-    /** Sign a browser in. Turns the token of this request into a cookie, which the pages of this service can send instead. It lasts 12 hours, and ends with the token. Works with any valid token. */
+    /** Sign a browser in. Turns the token of this request into a cookie, which Umpire’s own pages can send instead. It lasts 12 hours, and ends with the token. Works with any valid token. */
     openSession: (options?: CallOptions) =>
       connection.json<void>('POST', '/session', { ...options }),
     /** Ask how to sign in. Names the identity provider from which `umpire login --sso` gets its token. Needs no token. */
     signIn: (options?: CallOptions) =>
       connection.json<T.SignIn>('GET', '/v1/sign-in', { ...options }),
-    /** Sign a browser in by a link. Turns the code of a link into a cookie. Only the pages of this service can do so. Needs no token. */
+    /** Sign a browser in by a link. Turns the code of a link into a cookie. Only Umpire’s own pages can do so. Needs no token. */
     useLink: (body: T.SignInCode, options?: CallOptions) =>
       connection.json<void>('POST', '/session/by-link', { ...options, body }),
   },
@@ -581,7 +581,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get an onboarding. Its `stage` says what it waits for. No host is contacted. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.Onboarding>('GET', '/v1/onboardings/{id}', { ...options, refs: [id] }),
-    /** Get new lines for the missing nodes. For lines that were lost or have expired, or a cluster with more nodes than were invited. Needs the scope `operate`. */
+    /** Get new invitation commands for the missing nodes. For commands that were lost or have expired, or a cluster with more nodes than were invited. Needs the scope `operate`. */
     invite: (id: Ref, body: T.FurtherLines = {}, options?: CallOptions) =>
       connection.json<T.Onboarding>('POST', '/v1/onboardings/{id}/invite', { ...options, refs: [id], body }),
     /** List onboardings. A customer’s token sees only those that the customer has begun. Needs the scope `read`. */
@@ -689,7 +689,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Compare the hosts with the database. Use it if you know that the database is out of date. No host is changed. Needs the scope `admin`. */
     compare: (options?: CallOptions) =>
       connection.json<T.Restore>('POST', '/v1/restore', { ...options }),
-    /** Get the result of the last restore. Read it before you release the freeze. Needs the scope `read`. */
+    /** Get the result of the last restore. Read it before you end the change freeze. Needs the scope `read`. */
     get: (options?: CallOptions) =>
       connection.json<T.Restore>('GET', '/v1/restore', { ...options }),
   },
@@ -697,19 +697,19 @@ export const operationsOn = (connection: Connection) => ({
     /** Add a signer. The nodes of a cluster learn of it from its next `restrict` job. Needs the scope `admin`. */
     addSigner: (body: T.NewSigner, options?: CallOptions) =>
       connection.json<T.Signer>('POST', '/v1/restrictions/signers', { ...options, body }),
-    /** Close access windows. Needs no signature, and also works during a freeze. Repeat it to ask the nodes again. Needs the scope `operate`. */
+    /** Close access windows. Needs no signature, and also works during a change freeze. Repeat it to ask the nodes again. Needs the scope `operate`. */
     closeWindows: (body: T.WindowsToClose = {}, options?: CallOptions) =>
       connection.json<T.ClosedWindows>('POST', '/v1/restrictions/close', { ...options, body }),
     /** Get the values for a permit. Write the text yourself, and read it before you sign it. The signature is what protects the nodes from this server. Needs the scope `operate`. */
     draft: (query?: T.RestrictionsDraftData['query'], options?: CallOptions) =>
       connection.json<T.PermitDraft>('GET', '/v1/restrictions/draft', { ...options, query }),
-    /** Get the restricted clusters and the open windows. The provider also sees the signers, and what has to be signed or updated. Needs the scope `read`. */
+    /** Get the restricted clusters and the open access windows. The provider also sees the signers, and what has to be signed or updated. Needs the scope `read`. */
     get: (options?: CallOptions) =>
       connection.json<T.Restrictions>('GET', '/v1/restrictions', { ...options }),
-    /** Remove a signer. Closes its windows. The nodes of a cluster accept its key until their next `restrict` job. Needs the scope `admin`. */
+    /** Remove a signer. Closes its access windows. The nodes of a cluster accept its key until their next `restrict` job. Needs the scope `admin`. */
     removeSigner: (id: Ref, options?: CallOptions) =>
       connection.json<void>('DELETE', '/v1/restrictions/signers/{id}', { ...options, refs: [id] }),
-    /** Store a signed permit. Opens an access window, or replaces the routine permit. It must have been signed in the last ten minutes. Needs the scope `operate`. */
+    /** Store a signed permit. Opens an access window, or replaces the permit of the allow-list. It must have been signed in the last ten minutes. Needs the scope `operate`. */
     storePermit: (body: T.NewPermit, options?: CallOptions) =>
       connection.json<T.Permit>('POST', '/v1/restrictions/permits', { ...options, body }),
   },
@@ -744,7 +744,7 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.Hits>('GET', '/v1/search', { ...options, query }),
   },
   service: {
-    /** Download the umpire command. One file of the same version as the service. It runs on Node 20 or newer. Needs no token. */
+    /** Download the umpire command. One file of the same version as the server. It runs on Node 20 or newer. Needs no token. */
     cli: (options?: CallOptions) =>
       connection.send('GET', '/cli', { ...options }),
     /** Check that the process is alive. Answers as long as the process runs, and names its version. Use it as a liveness probe. Needs no token. */
@@ -753,7 +753,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get Prometheus metrics. Includes the vote state of every cluster that the caller may see. Needs the scope `read`. */
     metrics: (options?: CallOptions) =>
       connection.send('GET', '/metrics', { ...options }),
-    /** Check that the service is ready. Tests the database and the queue. Use it in a load balancer. Needs no token. */
+    /** Check that Umpire is ready. Tests the database and the queue. Use it in a load balancer. Needs no token. */
     readiness: (options?: CallOptions) =>
       connection.json<T.Readiness>('GET', '/readyz', { ...options }),
   },
@@ -783,15 +783,15 @@ export const operationsOn = (connection: Connection) => ({
       connection.json<T.IssuedToken>('POST', '/v1/tokens/{id}/rotate', { ...options, refs: [id], body }),
   },
   tunnelAddress: {
-    /** Get the address of the tunnel server. Shows which nodes still call another one. Needs the scope `admin`. */
+    /** Get the address of the tunnel server. Shows which nodes still use another one. Needs the scope `admin`. */
     get: (options?: CallOptions) =>
       connection.json<T.TunnelAddress>('GET', '/v1/tunnel-address', { ...options }),
-    /** Move the tunnels to the address of the tunnel server. Each node keeps its old address unless a test call to the new one works. Repeat it to try the failed nodes at once. Needs the scope `admin`. */
+    /** Move the tunnels to the address of the tunnel server. Each node keeps its old address unless a test connection to the new one works. Repeat it to try the failed nodes at once. Needs the scope `admin`. */
     move: (body: T.TunnelMove = {}, options?: CallOptions) =>
       connection.json<T.TunnelAddress>('POST', '/v1/tunnel-address/move', { ...options, body }),
   },
   tunnelKeys: {
-    /** Switch to the new keys without some nodes. These cannot call in again until somebody runs a command on them. It is refused if others are missing too. Needs the scope `admin`. */
+    /** Switch to the new keys without some nodes. These cannot connect again until somebody runs a command on them. It is refused if others are missing too. Needs the scope `admin`. */
     force: (body: T.TunnelKeySwitch, options?: CallOptions) =>
       connection.json<T.TunnelKeys>('POST', '/v1/tunnel-keys/switch', { ...options, body }),
     /** Get the keys of the tunnel server. Shows what their replacement is waiting for. Needs the scope `admin`. */
@@ -828,7 +828,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Get the vote of a cluster. The state is `ok` only if the nodes and the arbiter have both confirmed it recently. Needs the scope `read`. */
     get: (id: Ref, options?: CallOptions) =>
       connection.json<T.Vote>('GET', '/v1/clusters/{id}/vote', { ...options, refs: [id] }),
-    /** List the changes of a vote. Time in which the service was not watching appears as `unknown`, until the journals of the nodes tell what happened. Needs the scope `read`. */
+    /** List the changes of a vote. Time in which Umpire was not watching appears as `unknown`, until the journals of the nodes tell what happened. Needs the scope `read`. */
     history: (id: Ref, query?: T.VotesHistoryData['query'], options?: CallOptions) =>
       connection.json<T.VoteChangePage>('GET', '/v1/clusters/{id}/vote-history', { ...options, refs: [id], query }),
     /** The items of all pages of `history`. */
@@ -851,7 +851,7 @@ export const operationsOn = (connection: Connection) => ({
     /** Read the waiting hosts now. Only those whose cluster is not ready. Umpire also does this by itself. Needs the scope `operate`. */
     check: (options?: CallOptions) =>
       connection.json<T.WaitingClusters>('POST', '/v1/waiting-clusters/check', { ...options }),
-    /** List the clusters that wait for approval. Their hosts have run the line of a reusable invitation. No host is contacted. Needs the scope `read`. */
+    /** List the clusters that wait for approval. Their hosts have run the command of a reusable invitation. No host is contacted. Needs the scope `read`. */
     list: (query?: T.WaitingClustersListData['query'], options?: CallOptions) =>
       connection.json<T.WaitingClusters>('GET', '/v1/waiting-clusters', { ...options, query }),
   },

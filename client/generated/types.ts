@@ -46,7 +46,7 @@ export type AuditEvent = {
 };
 
 /**
- * A token, a job, or the service itself.
+ * A token, a job, or Umpire itself.
  */
 export type Actor = {
     kind: 'token';
@@ -265,7 +265,7 @@ export type Action = {
      */
     hosts: Array<string>;
     /**
-     * Does the same as the command. null if the service cannot do it, or needs more from the user.
+     * Does the same as the command. null if Umpire cannot do it, or needs more from the user.
      */
     request: {
         method: 'POST' | 'PATCH' | 'DELETE';
@@ -650,7 +650,7 @@ export type HostKey = {
     address: string;
     port: number;
     /**
-     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
      */
     via: string | null;
     status: 'unconfirmed' | 'confirmed';
@@ -659,7 +659,7 @@ export type HostKey = {
      */
     fingerprint: string | null;
     /**
-     * The key that the host presents instead of the confirmed one. The service does not log in meanwhile.
+     * The key that the host presents instead of the confirmed one. Umpire does not log in meanwhile.
      */
     changedTo: string | null;
     seenAt: string | null;
@@ -670,12 +670,12 @@ export type HostKey = {
 
 export type NewScan = {
     /**
-     * Where the service reaches the host.
+     * Where Umpire reaches the host.
      */
     address: string;
     sshPort?: number;
     /**
-     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
      */
     via?: string | null;
 };
@@ -705,7 +705,7 @@ export type HostKeyConfirmation = {
 export type NewArbiter = {
     name: string;
     /**
-     * Where the service reaches the host by SSH.
+     * Where Umpire reaches the host by SSH.
      */
     address: string;
     /**
@@ -714,7 +714,7 @@ export type NewArbiter = {
     voteAddress?: string | null;
     sshPort?: number;
     /**
-     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
      */
     via?: string | null;
     credentialId: string;
@@ -742,7 +742,7 @@ export type Arbiter = {
     voteAddress: string | null;
     sshPort: number;
     /**
-     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
      */
     via: string | null;
     credentialId: string;
@@ -820,12 +820,12 @@ export type ArbiterPage = {
 
 export type ArbiterChange = {
     /**
-     * Where the service reaches the host.
+     * Where Umpire reaches the host.
      */
     address?: string;
     sshPort?: number;
     /**
-     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
      */
     via?: string | null;
     credentialId?: string;
@@ -850,7 +850,7 @@ export type ChangedArbiter = {
     voteAddress: string | null;
     sshPort: number;
     /**
-     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
      */
     via: string | null;
     credentialId: string;
@@ -881,7 +881,7 @@ export type NewJumpHost = {
      */
     customerId?: string | null;
     /**
-     * Where the service reaches it directly.
+     * Where Umpire reaches it directly.
      */
     address: string;
     sshPort?: number;
@@ -928,7 +928,7 @@ export type JumpHostPage = {
 
 export type JumpHostChange = {
     /**
-     * Where the service reaches the host.
+     * Where Umpire reaches the host.
      */
     address?: string;
     sshPort?: number;
@@ -942,11 +942,11 @@ export type JumpHostChange = {
 
 export type NewInvitation = {
     /**
-     * How many lines to make: one for each node.
+     * How many commands to make: one for each node.
      */
     nodes?: number;
     /**
-     * The HTTP proxy through which the nodes call, as `http://[USER:PASSWORD@]HOST:PORT`.
+     * The HTTP proxy through which the nodes connect, as `http://[USER:PASSWORD@]HOST:PORT`.
      */
     proxy?: string;
     customerId?: string;
@@ -955,7 +955,7 @@ export type NewInvitation = {
      */
     customer?: string;
     /**
-     * Instead of `nodes`: one line for all nodes of the customer. See `waitingClusters.list` for them.
+     * Instead of `nodes`: one command for all nodes of the customer. See `waitingClusters.list` for them.
      */
     reusable?: {
         /**
@@ -1001,7 +1001,7 @@ export type IssuedInvitation = {
      */
     state: 'open' | 'used' | 'expired' | 'revoked';
     /**
-     * Whether all nodes run the same line.
+     * Whether all nodes run the same command.
      */
     reusable: boolean;
     /**
@@ -1042,7 +1042,7 @@ export type Tunnel = {
     address: string;
     sshPort: number;
     /**
-     * Where it called from when it enrolled, if that is known.
+     * Where it connected from when it enrolled, if that is known.
      */
     outsideAddress: string | null;
     /**
@@ -1101,7 +1101,7 @@ export type Invitation = {
      */
     state: 'open' | 'used' | 'expired' | 'revoked';
     /**
-     * Whether all nodes run the same line.
+     * Whether all nodes run the same command.
      */
     reusable: boolean;
     /**
@@ -1147,12 +1147,12 @@ export type NewCluster = {
      */
     otherNodes?: Array<{
         /**
-         * Where the service reaches the node by SSH.
+         * Where Umpire reaches the node by SSH.
          */
         address: string;
         sshPort?: number;
         /**
-         * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+         * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
          */
         via?: string | null;
     }>;
@@ -1175,12 +1175,12 @@ export type NewCluster = {
 
 export type NewNode = {
     /**
-     * Where the service reaches the node by SSH.
+     * Where Umpire reaches the node by SSH.
      */
     address: string;
     sshPort?: number;
     /**
-     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
      */
     via?: string | null;
     /**
@@ -1235,7 +1235,7 @@ export type Node = {
     address: string;
     sshPort: number;
     /**
-     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
      */
     via: string | null;
     credentialId: string;
@@ -1302,12 +1302,12 @@ export type NewDiscovery = {
      */
     otherNodes?: Array<{
         /**
-         * Where the service reaches the node by SSH.
+         * Where Umpire reaches the node by SSH.
          */
         address: string;
         sshPort?: number;
         /**
-         * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+         * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
          */
         via?: string | null;
     }>;
@@ -1333,7 +1333,7 @@ export type Discovery = {
         address: string;
         sshPort: number;
         /**
-         * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+         * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
          */
         via: string | null;
         credentialId: string;
@@ -1350,12 +1350,12 @@ export type Discovery = {
 
 export type HostChange = {
     /**
-     * Where the service reaches the host.
+     * Where Umpire reaches the host.
      */
     address?: string;
     sshPort?: number;
     /**
-     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
      */
     via?: string | null;
     credentialId?: string;
@@ -1390,7 +1390,7 @@ export type Restrictions = {
         outdated: Array<'gate' | 'signers'> | null;
     }>;
     /**
-     * The open windows, the one that ends last first.
+     * The open access windows, the one that ends last first.
      */
     windows: Array<AccessWindow>;
     /**
@@ -1398,19 +1398,19 @@ export type Restrictions = {
      */
     signers: Array<Signer>;
     /**
-     * The routine permit. null if there is none, and for a customer’s token.
+     * The permit of the allow-list. null if there is none, and for a customer’s token.
      */
     routine: {
         signerName: string;
         signerFingerprint: string;
         issuedAt: string;
         /**
-         * The routine scripts of this version that it does not list.
+         * The scripts on this version’s allow-list that it lacks.
          */
         unsigned: Array<string>;
     } | null;
     /**
-     * Whether clusters are restricted while routine scripts are unsigned. null for a customer’s token.
+     * Whether clusters are restricted while the allow-list is not signed. null for a customer’s token.
      */
     signatureNeeded: boolean | null;
 };
@@ -1471,11 +1471,11 @@ export type PermitDraft = {
      */
     issuedAfter: string | null;
     /**
-     * For the window of one customer: each label by which its nodes know it. Otherwise empty.
+     * For the access window of one customer: each label by which its nodes know it. Otherwise empty.
      */
     customers: Array<string>;
     /**
-     * The routine scripts of the service. Compare them with your own copy, and sign only that.
+     * The scripts on Umpire’s allow-list. Compare them with your own copy, and sign only that.
      */
     scripts: Array<{
         name: string;
@@ -1495,7 +1495,7 @@ export type Permit = {
     id: string;
     kind: 'routine' | 'window';
     /**
-     * null unless it is a window for one customer.
+     * null unless it is an access window for one customer.
      */
     customerId: string | null;
     /**
@@ -1506,21 +1506,21 @@ export type Permit = {
     signerFingerprint: string;
     issuedAt: string;
     /**
-     * null for a routine permit.
+     * null for the permit of the allow-list.
      */
     until: string | null;
 };
 
 export type WindowsToClose = {
     /**
-     * Without it, all windows are closed.
+     * Without it, all access windows are closed.
      */
     customerId?: string;
 };
 
 export type ClosedWindows = {
     /**
-     * How many windows were open.
+     * How many access windows were open.
      */
     closed: number;
     /**
@@ -1580,7 +1580,7 @@ export type Certificate = {
      */
     nodeId: string | null;
     /**
-     * null if this service did not issue it.
+     * null if Umpire did not issue it.
      */
     caId: string | null;
     origin: 'ours' | 'stock' | 'foreign';
@@ -1615,7 +1615,7 @@ export type Certificate = {
      */
     revocationReason: string | null;
     /**
-     * When the service recorded its expiry.
+     * When Umpire recorded its expiry.
      */
     expiredAt: string | null;
     pem: string | null;
@@ -1682,7 +1682,7 @@ export type Authority = {
      */
     key: string;
     /**
-     * The place of the private key in a token; null if the service stores the key.
+     * The place of the private key in a token; null if Umpire stores the key.
      */
     keyUri: string | null;
     /**
@@ -1926,7 +1926,7 @@ export type NewMaintenanceWindow = {
 export type MaintenanceWindow = {
     id: string;
     /**
-     * The customer that it belongs to; null for the window of an arbiter.
+     * The customer that it belongs to; null for the maintenance window of an arbiter.
      */
     customerId: string | null;
     /**
@@ -1948,7 +1948,7 @@ export type MaintenanceWindow = {
     reason: string;
     version: number;
     /**
-     * The window excuses only outages that began after this.
+     * The maintenance window excuses only outages that began after this.
      */
     createdAt: string;
 };
@@ -2283,12 +2283,12 @@ export type NewFreeze = {
 export type Freeze = {
     frozen: boolean;
     /**
-     * null while nothing is frozen.
+     * null without a change freeze.
      */
     reason: string | null;
     since: string | null;
     /**
-     * null while nothing is frozen, and for customers’ tokens.
+     * null without a change freeze, and for customers’ tokens.
      */
     by: {
         tokenId: string;
@@ -2582,12 +2582,12 @@ export type ReconcileJob = {
          */
         otherNodes?: Array<{
             /**
-             * Where the service reaches the node by SSH.
+             * Where Umpire reaches the node by SSH.
              */
             address: string;
             sshPort?: number;
             /**
-             * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+             * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
              */
             via?: string | null;
         }>;
@@ -2655,7 +2655,7 @@ export type OffboardJob = {
          */
         removePackages?: boolean;
         /**
-         * At the end, remove the SSH key of the service and any tunnel from the nodes. It cannot log in to them afterwards.
+         * At the end, remove Umpire’s SSH key and any tunnel from the nodes. It cannot log in to them afterwards.
          */
         removeKey?: boolean;
         /**
@@ -2773,7 +2773,7 @@ export type InstallAgentJob = {
     clusterId: string;
     options?: {
         /**
-         * The URL at which the nodes reach this service. It must use https; http is allowed only for private IP addresses.
+         * The URL at which the nodes reach Umpire. It must use https; http is allowed only for private IP addresses.
          */
         reportTo: string;
     };
@@ -3243,25 +3243,25 @@ export type NewOnboarding = {
      */
     nodes?: Array<{
         /**
-         * Where the service reaches the node by SSH.
+         * Where Umpire reaches the node by SSH.
          */
         address: string;
         sshPort?: number;
         /**
-         * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+         * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
          */
         via?: string | null;
     }>;
     /**
-     * Instead of `nodes`: let the nodes call in.
+     * Instead of `nodes`: let the nodes connect through a tunnel.
      */
     invitation?: {
         /**
-         * How many lines to make: one for each node.
+         * How many commands to make: one for each node.
          */
         nodes?: number;
         /**
-         * The HTTP proxy through which the nodes call, as `http://[USER:PASSWORD@]HOST:PORT`.
+         * The HTTP proxy through which the nodes connect, as `http://[USER:PASSWORD@]HOST:PORT`.
          */
         proxy?: string;
     };
@@ -3322,7 +3322,7 @@ export type Onboarding = {
      */
     stage: 'ready' | 'calling-in' | 'host-keys' | 'access' | 'preparing' | 'plan' | 'running' | 'blocked' | 'done' | 'removed';
     /**
-     * Whether its nodes call in.
+     * Whether its nodes connect through tunnels.
      */
     invited: boolean;
     /**
@@ -3341,16 +3341,16 @@ export type Onboarding = {
         address: string;
         sshPort: number;
         /**
-         * Its jump host or tunnel; null if it is reached directly, or has not called in.
+         * Its jump host or tunnel; null if it is reached directly, or has not connected.
          */
         via: string | null;
     }>;
     /**
-     * How many invited nodes have not run their line yet.
+     * How many invited nodes have not run their invitation command yet.
      */
     missingNodes: number;
     /**
-     * How many of its lines can still be used.
+     * How many of its invitation commands can still be used.
      */
     unusedLines: number;
     /**
@@ -3367,7 +3367,7 @@ export type Onboarding = {
      */
     nodesWithoutKey: Array<string>;
     /**
-     * The key that the nodes need in `authorized_keys` of this user. null if a line adds it.
+     * The key that the nodes need in `authorized_keys` of this user. null if an invitation command adds it.
      */
     login: {
         user: string;
@@ -3395,7 +3395,7 @@ export type OnboardingNode = {
     address: string;
     sshPort: number;
     /**
-     * Its jump host or tunnel; null if it is reached directly, or has not called in.
+     * Its jump host or tunnel; null if it is reached directly, or has not connected.
      */
     via: string | null;
     /**
@@ -3461,12 +3461,12 @@ export type OnboardingInput = {
      */
     nodes?: Array<{
         /**
-         * Where the service reaches the node by SSH.
+         * Where Umpire reaches the node by SSH.
          */
         address: string;
         sshPort?: number;
         /**
-         * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+         * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
          */
         via?: string | null;
     }>;
@@ -3496,11 +3496,11 @@ export type OnboardingInput = {
 
 export type FurtherLines = {
     /**
-     * The HTTP proxy through which the nodes call, as `http://[USER:PASSWORD@]HOST:PORT`.
+     * The HTTP proxy through which the nodes connect, as `http://[USER:PASSWORD@]HOST:PORT`.
      */
     proxy?: string;
     /**
-     * Whether its earlier lines stop working.
+     * Whether its earlier invitation commands stop working.
      */
     revokeEarlier?: boolean;
 };
@@ -3531,7 +3531,7 @@ export type WaitingCluster = {
      */
     name: string | null;
     /**
-     * `reading`: Umpire has not asked the host yet. `incomplete`: a node has not called in. `held`: it conflicts with another cluster, and is never approved with the others. `blocked`: a host cannot be read, or the last plan or job has failed. `ready`: it waits for a person. `running`: its job runs.
+     * `reading`: Umpire has not asked the host yet. `incomplete`: a node has not connected. `held`: it conflicts with another cluster, and is never approved with the others. `blocked`: a host cannot be read, or the last plan or job has failed. `ready`: it waits for a person. `running`: its job runs.
      */
     state: 'reading' | 'incomplete' | 'held' | 'blocked' | 'ready' | 'running';
     /**
@@ -3557,7 +3557,7 @@ export type WaitingCluster = {
 export type WaitingNode = {
     name: string;
     /**
-     * null if it has not called in, or its peers do not confirm it.
+     * null if it has not connected, or its peers do not confirm it.
      */
     tunnelId: string | null;
     /**
@@ -3565,7 +3565,7 @@ export type WaitingNode = {
      */
     address: string | null;
     /**
-     * Where it has called from.
+     * Where it has connected from.
      */
     outsideAddress: string | null;
 };
@@ -3835,7 +3835,7 @@ export type Campaign = {
     state: 'running' | 'paused' | 'stopped' | 'done' | 'aborted';
     stoppedBecause: Finding | null;
     /**
-     * The window or signature that a running campaign waits for. It then continues by itself.
+     * The access window or signature that a running campaign waits for. It then continues by itself.
      */
     waitsFor: Finding | null;
     pace: {
@@ -4093,7 +4093,7 @@ export type NewRotationSchedule = {
      */
     timeZone: string;
     /**
-     * How long the window stays open: 15 minutes to a week.
+     * For how long renewals may begin each time: 15 minutes to a week.
      */
     durationMinutes: number;
     /**
@@ -4131,7 +4131,7 @@ export type RotationSchedule = {
      */
     timeZone: string;
     /**
-     * How long the window stays open: 15 minutes to a week.
+     * For how long renewals may begin each time: 15 minutes to a week.
      */
     durationMinutes: number;
     /**
@@ -4139,7 +4139,7 @@ export type RotationSchedule = {
      */
     reason: string;
     /**
-     * When the window opens next.
+     * When renewals may next begin.
      */
     nextAt: string | null;
     version: number;
@@ -4156,12 +4156,12 @@ export type RotationSchedulePage = {
 
 export type Rebuild = {
     /**
-     * Where the service reaches the host.
+     * Where Umpire reaches the host.
      */
     address?: string;
     sshPort?: number;
     /**
-     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
      */
     via?: string | null;
     credentialId?: string;
@@ -4417,7 +4417,7 @@ export type Vote = {
         fresh: boolean;
     }>;
     /**
-     * The line from each node to the arbiter over the last hour. A bad line does not change the state.
+     * The connection from each node to the arbiter over the last hour. A bad connection does not change the state.
      */
     lines: Array<Line>;
     /**
@@ -4857,7 +4857,7 @@ export type Incident = {
      */
     resolution: 'healthy' | 'disabled' | 'gone' | 'merged' | null;
     /**
-     * Whether its first message was sent. One that ends within its allowance sends none.
+     * Whether its first message was sent. One that ends within its grace period sends none.
      */
     notified: boolean;
     /**
@@ -4905,7 +4905,7 @@ export type NewWebhook = {
      */
     format?: 'umpire' | 'slack' | 'teams' | 'mattermost' | 'discord' | 'pagerduty' | 'jira' | 'ntfy' | 'gotify' | 'alertmanager' | 'zammad' | 'template';
     /**
-     * The key or token that the receiver demands. It is encrypted, and never shown again.
+     * The key or token that the receiver requires. It is encrypted, and never shown again.
      */
     credential?: string;
     options?: WebhookOptions;
@@ -4965,7 +4965,7 @@ export type WebhookWithSecret = {
     monthlyTest: boolean;
     state: 'active' | 'disabled';
     /**
-     * Why the service disabled it; null if a user did.
+     * Why Umpire disabled it; null if a user did.
      */
     disabledBy: Finding | null;
     /**
@@ -5012,7 +5012,7 @@ export type Webhook = {
     monthlyTest: boolean;
     state: 'active' | 'disabled';
     /**
-     * Why the service disabled it; null if a user did.
+     * Why Umpire disabled it; null if a user did.
      */
     disabledBy: Finding | null;
     /**
@@ -5251,7 +5251,7 @@ export type TunnelKeys = {
      */
     tunnels: Array<OutdatedTunnel>;
     /**
-     * The open ones that the switch waits for, because their lines contain the old key.
+     * The open ones that the switch waits for, because their commands contain the old key.
      */
     invitations: Array<AwaitedInvitation>;
 };
@@ -5265,7 +5265,7 @@ export type OutdatedTunnel = {
     customerName: string | null;
     hostname: string;
     /**
-     * `failed` is tried again every five minutes, and `absent` when it calls in. `locked-out`: it refuses the server’s key, and needs `command`.
+     * `failed` is tried again every five minutes, and `absent` when it connects. `locked-out`: it refuses the server’s key, and needs `command`.
      */
     state: 'pending' | 'failed' | 'absent' | 'locked-out';
     /**
@@ -5301,7 +5301,7 @@ export type TunnelAddress = {
      */
     address: string;
     /**
-     * Those that are not known to call it.
+     * Those that are not known to use it.
      */
     tunnels: Array<UnmovedTunnel>;
 };
@@ -5319,7 +5319,7 @@ export type UnmovedTunnel = {
      */
     calls: string | null;
     /**
-     * `failed` is tried again every five minutes, and `absent` when it calls in.
+     * `failed` is tried again every five minutes, and `absent` when it connects.
      */
     state: 'not-requested' | 'pending' | 'failed' | 'absent';
     /**
@@ -5341,7 +5341,7 @@ export type Backups = {
      */
     state: 'ok' | 'overdue' | 'missing' | 'off';
     /**
-     * null if the service makes no regular backups.
+     * null if Umpire makes no regular backups.
      */
     everyHours: number | null;
     /**
@@ -5358,7 +5358,7 @@ export type Restore = {
     cause: 'backup' | 'hosts' | 'request';
     noticedAt: string;
     /**
-     * null while the hosts are being read. The freeze cannot be released before.
+     * null while the hosts are being read. The change freeze cannot be ended before.
      */
     comparedAt: string | null;
     /**
@@ -5374,7 +5374,7 @@ export type Restore = {
 export type NewStandby = {
     name: string;
     /**
-     * Where the service reaches the host by SSH.
+     * Where Umpire reaches the host by SSH.
      */
     address: string;
     /**
@@ -5383,7 +5383,7 @@ export type NewStandby = {
     voteAddress?: string | null;
     sshPort?: number;
     /**
-     * The id of the jump host or tunnel through which the service reaches it; null for a direct connection.
+     * The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.
      */
     via?: string | null;
     credentialId: string;
@@ -5416,7 +5416,7 @@ export type AddedStandby = {
 export type FleetSummary = {
     at: string;
     /**
-     * Whether an incident lasts, a vote or a qnetd is not ok, or a job or the service is frozen.
+     * Whether an incident lasts, a vote or a qnetd is not ok, a job is frozen, or a change freeze is in force.
      */
     needsAttention: boolean;
     clusters: {
@@ -5474,7 +5474,7 @@ export type FleetSummary = {
         finding: Finding | null;
     };
     /**
-     * Names the clusters whose tunnels call a former address. null if none does, and for a customer’s token.
+     * Names the clusters whose tunnels use a former address. null if none does, and for a customer’s token.
      */
     oldTunnelAddress: Finding | null;
     /**
@@ -6125,7 +6125,7 @@ export type Briefing = {
      */
     silent: EndedIncidents;
     /**
-     * The windows that are open, or about to open.
+     * The maintenance windows that are open, or about to open.
      */
     maintenance: {
         total: number;
@@ -6431,7 +6431,7 @@ export type Problem = {
      */
     remedy: string | null;
     /**
-     * Also appears in the log of the service.
+     * Also appears in Umpire’s log.
      */
     requestId: string;
     findings?: Array<Finding>;
@@ -6713,7 +6713,7 @@ export type RestrictionsDraftData = {
     query?: {
         kind?: 'routine' | 'window';
         /**
-         * Without it, a window is for all customers.
+         * Without it, an access window is for all customers.
          */
         customerId?: string;
     };
@@ -6737,7 +6737,7 @@ export type CertificatesListData = {
         expiresBefore?: string;
         state?: 'reserved' | 'issued' | 'installed' | 'superseded' | 'discarded' | 'revoked' | 'found';
         /**
-         * Who issued it. ours: this service; stock: corosync-qnetd-certutil; foreign: anybody else.
+         * Who issued it. ours: Umpire; stock: corosync-qnetd-certutil; foreign: anybody else.
          */
         origin?: 'ours' | 'stock' | 'foreign';
         purpose?: 'server' | 'client' | 'ca' | 'unknown';
@@ -7445,7 +7445,7 @@ export type AuditActivityData = {
         from?: string;
         to?: string;
         /**
-         * all: also what jobs, campaigns and the service did.
+         * all: also what jobs, campaigns and Umpire did.
          */
         by?: 'people' | 'all';
     };

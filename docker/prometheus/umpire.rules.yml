@@ -108,8 +108,8 @@ groups:
         for: 4h
         labels: { severity: warning }
         annotations:
-          summary: 'All work on hosts has been frozen for hours'
-          description: 'GET /v1/freeze says why and by whom; DELETE releases it.'
+          summary: 'A change freeze has been in force for hours'
+          description: 'GET /v1/freeze says why and by whom; DELETE ends it.'
 
   - name: umpire-service
     rules:

@@ -181,8 +181,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: All work on hosts has been frozen for hours
-              description: 'GET /v1/freeze says why and by whom; DELETE releases it.'
+              summary: A change freeze has been in force for hours
+              description: 'GET /v1/freeze says why and by whom; DELETE ends it.'
 
   - name: Umpire down, without its database, without its queue, without its hosts
     interval: 15s

@@ -38,7 +38,7 @@ export const actorSchema = z
     z.object({ kind: z.literal('job'), jobId: uuid }),
     z.object({ kind: z.literal('service') }),
   ])
-  .meta({ id: 'Actor', description: 'A token, a job, or the service itself.' });
+  .meta({ id: 'Actor', description: 'A token, a job, or Umpire itself.' });
 
 export const auditEventSchema = resource('AuditEvent', {
   id: uuid,

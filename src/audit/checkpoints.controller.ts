@@ -36,11 +36,7 @@ export class CheckpointsController {
   ) {}
 
   @Get('key')
-  @Operation(
-    'audit.key',
-    'Get the key of the audit log',
-    'Keep it outside the service. `umpire audit verify` needs it.',
-  )
+  @Operation('audit.key', 'Get the key of the audit log', 'Keep it outside Umpire. `umpire audit verify` needs it.')
   @Requires('read')
   @Answers(200, 'The key to verify checkpoints with.', logKeySchema)
   async verifier() {
@@ -66,7 +62,7 @@ export class CheckpointsController {
   }
 
   @Get('checkpoints')
-  @Operation('audit.checkpoints', 'List stored checkpoints', 'The service stores one at regular intervals.')
+  @Operation('audit.checkpoints', 'List stored checkpoints', 'Umpire stores one at regular intervals.')
   @Requires('read')
   @Answers(200, 'The stored checkpoints, newest first.', keptCheckpointPageSchema)
   async list(@Query({ schema: pageQuery }) query: z.output<typeof pageQuery>) {

@@ -77,7 +77,7 @@ export class AdoptCluster {
       ...(await this.adoptCertificates(tx, cluster, nodes, instance)),
       ...(await this.dependencies.run(tx, seen, instance, instance.address)),
       ...(hasChanged
-        ? [differs(name, 'Its name or its nodes have changed. Run "umpire reconcile" after the release.')]
+        ? [differs(name, 'Its name or its nodes have changed. Run "umpire reconcile" after "umpire unfreeze".')]
         : []),
     ];
   }
@@ -161,7 +161,10 @@ export class AdoptCluster {
       const found = isOwn ? await this.certificates.one(tx, instance.id, seen, place) : null;
       if (!found)
         findings.push(
-          differs(name, `${node.address} has no certificate for its qnetd. Run "umpire reconcile" after the release.`),
+          differs(
+            name,
+            `${node.address} has no certificate for its qnetd. Run "umpire reconcile" after "umpire unfreeze".`,
+          ),
         );
       else if (found.isChanged)
         findings.push(adopted(name, `${node.address} has certificate ${found.certificate.serial}.`));

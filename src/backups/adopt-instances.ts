@@ -78,7 +78,7 @@ export class AdoptInstances {
       return [
         differs(
           subject,
-          `This qnetd has clusters, but its host does not start it. After the release, run "${prepareCommand(arbiter.name, instance.customerId)}".`,
+          `This qnetd has clusters, but its host does not start it. After "umpire unfreeze", run "${prepareCommand(arbiter.name, instance.customerId)}".`,
         ),
       ];
     if (!seen) {

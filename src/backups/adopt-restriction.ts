@@ -28,7 +28,7 @@ export class AdoptRestriction {
     const restriction = restrictionAmong(access, owner);
     if (restriction === undefined) return;
     const what = restriction
-      ? `It is restricted, and its nodes accept windows from these keys: ${restriction.signers.join(', ')}.`
+      ? `It is restricted, and its nodes accept access windows from these keys: ${restriction.signers.join(', ')}.`
       : 'Its restriction was lifted.';
     await adopt(fullName, async (tx): Promise<Finding[]> => {
       const dropped = droppedAmong(await this.permits.holdSigners(tx), access, recorded, owner);

@@ -23,7 +23,7 @@ export const runBackup = (args: readonly string[], env: Environment): Promise<Co
     if (directory === config.backups?.directory) await giveToService(path, directory);
     const aboutKey = (await hasKeyOf(path, kekFile))
       ? `It cannot be restored without ${kekFile}. Keep a copy of that file somewhere else.`
-      : `WARNING: it cannot be restored without the service's key file, and ${kekFile} is not that file, or cannot be read. UMPIRE_KEK_FILE in the service's settings names it.`;
+      : `WARNING: it cannot be restored without Umpire's key file, and ${kekFile} is not that file, or cannot be read. The setting UMPIRE_KEK_FILE names it.`;
     return done(path, aboutKey);
   });
 
@@ -40,8 +40,8 @@ export const runRestore = (args: readonly string[], env: Environment, entities: 
     }
     const lines = await restoreBackup(backup, new SystemClock().now());
     const next = isKeyLost
-      ? 'Before you start the service, run "umpire lost-key reset".'
-      : 'The service starts frozen: "umpire unfreeze" shows what differs on the hosts, and then releases it.';
+      ? 'Before you start Umpire, run "umpire lost-key reset".'
+      : 'Umpire starts with a change freeze: "umpire unfreeze" shows what differs on the hosts, and then ends it.';
     return done(...lines, `Restored. ${next}`);
   });
 

@@ -14,7 +14,7 @@ export class BackupsController {
   @Get()
   @Operation('backups.get', 'Get the time of the last backup', 'It says nothing about copies on other machines.')
   @Requires('admin')
-  @Answers(200, 'How often the service makes a backup, and when the last one was made.', backupsSchema)
+  @Answers(200, 'How often Umpire makes a backup, and when the last one was made.', backupsSchema)
   async get(@TheCaller() caller: Caller) {
     requireProvider(caller);
     return presentBackups(await this.backups.status());

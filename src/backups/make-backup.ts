@@ -46,7 +46,7 @@ export const makeBackup = async (
 
 export const writeBackup = async ({ dataDirectory, databaseUrl }: DatabasePlace, path: string): Promise<void> => {
   if (databaseUrl === null && !existsSync(sqliteFileIn(dataDirectory)))
-    throw new Error(`there is no database in ${dataDirectory}. Set UMPIRE_DATA or DATABASE_URL as for the service`);
+    throw new Error(`there is no database in ${dataDirectory}. Set UMPIRE_DATA or DATABASE_URL as for Umpire`);
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
   await requireSpace(dirname(path), await bytesForBackup({ dataDirectory, databaseUrl }));
   // Nobody else can enter it, so the copy is never readable for others.

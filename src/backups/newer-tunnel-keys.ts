@@ -47,7 +47,7 @@ export const takeOverTunnelKeys = async (copy: string, around: RestoreContext): 
   if (!newest) return [];
   if (!opens(newest, keyring))
     return [
-      `WARNING: the keys of the tunnel server were replaced after this backup, and ${around.kekFile} does not open the new ones in ${newest.name}. Nodes cannot call in. Add the lines of the newer key file to it, and restore again.`,
+      `WARNING: the keys of the tunnel server were replaced after this backup, and ${around.kekFile} does not open the new ones in ${newest.name}. Nodes cannot open their tunnels. Add the lines of the newer key file to it, and restore again.`,
     ];
   store(copy, newest);
   return [`keys of the tunnel server: replaced after this backup, so they are taken from ${newest.name}`];

@@ -49,7 +49,7 @@ export class NoticeRestore implements OnModuleInit {
       await this.audit.record(tx, actor, null, { kind: 'restore.noticed', data: { restoreId: id, cause } });
       return restore;
     });
-    new Logger('backups').warn(`frozen: ${REASON}`);
+    new Logger('backups').warn(`change freeze: ${REASON}`);
     this.comparison.wake();
     return noticed;
   }

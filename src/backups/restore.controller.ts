@@ -22,7 +22,9 @@ const restoreSchema = resource('Restore', {
       'backup: the database came from `umpire backup`. hosts: an arbiter knew of later events. request: a person asked.',
     ),
   noticedAt: time,
-  comparedAt: time.nullable().describe('null while the hosts are being read. The freeze cannot be released before.'),
+  comparedAt: time
+    .nullable()
+    .describe('null while the hosts are being read. The change freeze cannot be ended before.'),
   adopted: z.array(findingSchema).describe('What was changed in the records.'),
   unresolved: z.array(findingSchema).describe('What a person has to look at.'),
 });
@@ -42,7 +44,7 @@ export class RestoreController {
   ) {}
 
   @Get()
-  @Operation('restore.get', 'Get the result of the last restore', 'Read it before you release the freeze.')
+  @Operation('restore.get', 'Get the result of the last restore', 'Read it before you end the change freeze.')
   @Requires('read')
   @Answers(200, 'How the hosts differed from the database after the last restore.', restoreSchema)
   async latest(@TheCaller() { scope }: Caller) {
@@ -60,7 +62,7 @@ export class RestoreController {
   @Requires('admin')
   @Answers(
     202,
-    'The service is frozen, unfinished jobs are cancelled, and the hosts are being compared with the database.',
+    'A change freeze is in force, unfinished jobs are cancelled, and the hosts are being compared with the database.',
     restoreSchema,
   )
   async compare(@TheCaller() caller: Caller) {

@@ -15,7 +15,7 @@ export const requireStopped = async (place: DatabasePlace, now: Instant): Promis
   const { dataDirectory, databaseUrl } = place;
   if (databaseUrl !== null && (await isInUse(databaseUrl, { from: plus(now, -SILENT_MS), to: plus(now, SILENT_MS) })))
     throw new Error(
-      'a process of this service is connected to the database. Stop all of them first. One that was killed counts for three more minutes',
+      'an Umpire process is connected to the database. Stop all of them first. One that was killed counts for three more minutes',
     );
   if (!existsSync(dataDirectory)) await createDataDirectory(place);
   await using after = new AsyncDisposableStack();

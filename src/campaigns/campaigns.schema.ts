@@ -138,7 +138,7 @@ export const campaignSchema = resource('Campaign', {
   stoppedBecause: findingSchema.nullable(),
   waitsFor: findingSchema
     .nullable()
-    .describe('The window or signature that a running campaign waits for. It then continues by itself.'),
+    .describe('The access window or signature that a running campaign waits for. It then continues by itself.'),
   pace: z.object({
     canaries: z.int(),
     growth: z.number(),

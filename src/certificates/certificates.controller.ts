@@ -31,7 +31,7 @@ export class CertificatesController {
   @Requires('read')
   @Answers(
     200,
-    'All certificates that this service issued, and all others that it found on hosts, newest first.',
+    'All certificates that Umpire issued, and all others that it found on hosts, newest first.',
     certificatePageSchema,
   )
   async list(
@@ -67,7 +67,7 @@ export class CertificatesController {
   @Requires('read')
   @Answers(
     200,
-    'All generations of this service’s CAs with their revocation lists, newest first. A customer’s token sees none.',
+    'All generations of Umpire’s CAs with their revocation lists, newest first. A customer’s token sees none.',
     authorityPageSchema,
   )
   async listAuthorities(

@@ -22,7 +22,7 @@ export const certificateQuery = pageQuery.extend({
   state: state.optional(),
   origin: origin
     .optional()
-    .describe('Who issued it. ours: this service; stock: corosync-qnetd-certutil; foreign: anybody else.'),
+    .describe('Who issued it. ours: Umpire; stock: corosync-qnetd-certutil; foreign: anybody else.'),
   purpose: purpose.optional(),
 });
 export type CertificateQuery = z.output<typeof certificateQuery>;
@@ -43,7 +43,7 @@ export const certificateSchema = resource('Certificate', {
   arbiterId: uuid,
   clusterId: uuid.nullable(),
   nodeId: uuid.nullable().describe('The node that it belongs to; for a server certificate, the arbiter.'),
-  caId: uuid.nullable().describe('null if this service did not issue it.'),
+  caId: uuid.nullable().describe('null if Umpire did not issue it.'),
   origin,
   purpose,
   subject: z.string(),
@@ -57,7 +57,7 @@ export const certificateSchema = resource('Certificate', {
   notAfter: time.nullable(),
   revokedAt: time.nullable().describe('Since when it is on the revocation list of its CA.'),
   revocationReason: z.string().nullable().describe('In the terms of RFC 5280, 5.3.1.'),
-  expiredAt: time.nullable().describe('When the service recorded its expiry.'),
+  expiredAt: time.nullable().describe('When Umpire recorded its expiry.'),
   pem: z.string().nullable(),
   jobId: uuid.nullable(),
   createdAt: time.describe('For a certificate from somebody else: when it was first seen.'),
@@ -73,10 +73,7 @@ export const authoritySchema = resource('Authority', {
   subject: z.string().describe('Also the issuer, because the CA is self-signed.'),
   serial: z.string().describe('Hexadecimal.'),
   key: z.string().describe('Kind and size: `EC prime256v1`.'),
-  keyUri: z
-    .string()
-    .nullable()
-    .describe('The place of the private key in a token; null if the service stores the key.'),
+  keyUri: z.string().nullable().describe('The place of the private key in a token; null if Umpire stores the key.'),
   keyLost: z.boolean().describe('Whether hosts trust it although its private key is gone. It can issue nothing.'),
   sha256: z.string(),
   keySha256: z.string().nullable(),

@@ -9,7 +9,7 @@ import { indented } from './terminal/text.ts';
 
 const withoutService = (): string => {
   if (existsSync(REPLACED_MARK)) return 'The standby has taken over from this server, so Umpire stays stopped here.';
-  if (!existsSync(COPY_DIRECTORY)) return 'The votes continue without the service.';
+  if (!existsSync(COPY_DIRECTORY)) return 'The votes continue without Umpire.';
   return 'This server is a standby, so Umpire is stopped here. If the first server is lost: sudo umpire take-over --old-host-is-off';
 };
 

@@ -11,7 +11,7 @@ import { LOCAL_URL } from './sign-in/service-login.ts';
 
 /* The commands that work on this machine, without the API. They need the whole package, and run in a process of their own. */
 
-const SERVE_DESCRIPTION = `Runs the service until you press Ctrl-C. At its first start it signs you in.
+const SERVE_DESCRIPTION = `Runs Umpire until you press Ctrl-C. At its first start it signs you in.
 Its settings are environment variables, such as UMPIRE_DATA and UMPIRE_LISTEN.
 While it runs, it lists them at ${LOCAL_URL}/manual/reference/settings.`;
 const SERVE_USAGE = `umpire serve\n\n${SERVE_DESCRIPTION}`;
@@ -25,7 +25,7 @@ interface LocalCommand {
 
 const LOCAL: Readonly<Record<string, LocalCommand>> = {
   serve: {
-    summary: 'run the service in this terminal',
+    summary: 'run Umpire in this terminal',
     description: SERVE_DESCRIPTION,
     options: {},
   },
@@ -35,7 +35,7 @@ const LOCAL: Readonly<Record<string, LocalCommand>> = {
       'Installs this version as the system service "umpire", or upgrades the installed one. Needs root and systemd.',
     options: {
       '--arbiter <name>': 'make this server the arbiter too, which nodes dial by this name',
-      '--tunnel-address <name[:port]>': 'let nodes behind a router call in at this name, by default on port 443',
+      '--tunnel-address <name[:port]>': 'let nodes behind a router connect to this name, by default on port 443',
       '--rollback': 'return to the previous version, and to its database if the upgrade has migrated it',
     },
   },
@@ -72,7 +72,7 @@ export const isLocal = ([name = '']: readonly string[]): boolean => Object.hasOw
 const packageRoot = (): string => {
   const root = dirname(dirname(realpathSync(process.argv[1] ?? '')));
   if (existsSync(join(root, 'dist/src/main.js'))) return root;
-  throw wrongUsage('This file only talks to a running service. For this command, install the whole package.');
+  throw wrongUsage('This file only talks to a running Umpire server. For this command, install the whole package.');
 };
 
 const isReadable = (path: string): boolean => {

@@ -60,7 +60,7 @@ const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> 
   'Follow and steer jobs:': [addJobs, addApprovals, addFreeze],
   'Keep the records:': [addRecords, addTunnels, addRename, addRemove],
   'Report:': [addReport, addReportSchedules, addStatusPage, addAudit],
-  'Run the service:': [addLocal, addSet, addTls, addBackups, addTakeOver, addLostKey],
+  'Run Umpire:': [addLocal, addSet, addTls, addBackups, addTakeOver, addLostKey],
   'Sign in, and more:': [addOpen, addLogin, addColleagues, addApi, addCompletion, addHelp],
 };
 
@@ -72,7 +72,7 @@ export const makeProgram = (): Command => {
     .addOption(new Option('--json', 'print the answer as JSON').conflicts(['csv', 'quiet']))
     .addOption(new Option('--csv', 'print lists as CSV').conflicts('quiet'))
     .option('-q, --quiet', 'print only names')
-    .option('--context <name>', 'use this service')
+    .option('--context <name>', 'use this server')
     .helpCommand(false)
     .exitOverride();
   // Commander would also list the options of "audit" under "audit verify", where they have no effect.

@@ -59,7 +59,7 @@ export class Session {
     changeContexts(({ contexts }) => Object.assign(contexts[name] ?? {}, { checkedOn: today }));
     if (version.localeCompare(VERSION, 'en', { numeric: true }) > 0)
       this.terminal.say(
-        `The service runs ${version}, and this command is ${VERSION}. Get the new one from ${url ?? ''}/cli`,
+        `The server runs ${version}, and this command is ${VERSION}. Get the new one from ${url ?? ''}/cli`,
       );
   }
 }

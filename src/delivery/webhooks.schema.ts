@@ -105,7 +105,7 @@ export const webhookSchema = resource('Webhook', {
   events: z.array(z.enum(CHOSEN_EVENTS)).nullable(),
   monthlyTest,
   state: z.enum(['active', 'disabled']),
-  disabledBy: findingSchema.nullable().describe('Why the service disabled it; null if a user did.'),
+  disabledBy: findingSchema.nullable().describe('Why Umpire disabled it; null if a user did.'),
   oldSecretUntil: time.nullable().describe('When the previous secret stops signing.'),
   version: z.int(),
   createdAt: time,

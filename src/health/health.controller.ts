@@ -50,13 +50,13 @@ export class HealthController {
   @Get('readyz')
   @Operation(
     'service.readiness',
-    'Check that the service is ready',
+    'Check that Umpire is ready',
     'Tests the database and the queue. Use it in a load balancer.',
   )
   @OpenToAll()
   @Header('Cache-Control', 'no-store')
-  @Answers(200, 'Everything that the service needs is available.', ready)
-  @problemAnswer(503, 'Something that the service needs is unavailable. The findings say what.')
+  @Answers(200, 'Everything that Umpire needs is available.', ready)
+  @problemAnswer(503, 'Something that Umpire needs is unavailable. The findings say what.')
   async readyz() {
     const failures = await this.readiness.failures();
     if (failures.length > 0) throw new Refusal('unavailable', 'not_ready', refusalFor('not_ready'), failures);
@@ -85,7 +85,7 @@ export class HealthController {
   @Operation(
     'service.cli',
     'Download the umpire command',
-    'One file of the same version as the service. It runs on Node 20 or newer.',
+    'One file of the same version as the server. It runs on Node 20 or newer.',
   )
   @OpenToAll()
   @AnswersWithFile('The program. Make it executable.', 'text/javascript')

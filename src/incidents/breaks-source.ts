@@ -18,7 +18,7 @@ import type { AlertSubject, Symptom } from '../alerts/rules/symptom.ts';
 const subjectOf = ({ clusterId, arbiterId }: Incident): AlertSubject =>
   clusterId === null ? { kind: 'arbiter', id: arbiterId ?? '' } : { kind: 'cluster', id: clusterId };
 
-/** Clusters and arbiters whose incidents keep ending within their allowance. */
+/** Clusters and arbiters whose incidents keep ending within their grace period. */
 @Injectable()
 export class BreaksSource implements AlertSource {
   readonly everyMs = MINUTE_MS;

@@ -35,7 +35,7 @@ export const Incident = table('incidents', {
   resolution: word<IncidentResolution>().nullable(),
   /** null once its first notice was sent. */
   waiting: json<Waiting>().nullable().optional(),
-  /** null before the first notice, and for good if it ends within its allowance. */
+  /** null before the first notice, and for good if it ends within its grace period. */
   notified: json<Notified>().nullable(),
   /** When the last update was sent; null before the first. */
   updateSentAt: instant().nullable(),

@@ -60,7 +60,9 @@ export const incidentSchema = resource('Incident', {
     .enum(['healthy', 'disabled', 'gone', 'merged'])
     .nullable()
     .describe('As for alerts. merged: the problem is not over, and its alerts have moved to another incident.'),
-  notified: z.boolean().describe('Whether its first message was sent. One that ends within its allowance sends none.'),
+  notified: z
+    .boolean()
+    .describe('Whether its first message was sent. One that ends within its grace period sends none.'),
   notifyAt: time
     .nullable()
     .describe('When the first message is due if the problem lasts. null if it was sent, or the problem is over.'),

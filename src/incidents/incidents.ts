@@ -23,7 +23,7 @@ import { IncidentGuests } from './incident-guests.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
 import { summarise } from './rules/affected.ts';
-import { dueAt } from './rules/allowance.ts';
+import { dueAt } from './rules/grace-period.ts';
 import { causeSinceOf } from './rules/cause-start.ts';
 
 /** What the provider has noted on its own incident is not for the customers that it affects. */

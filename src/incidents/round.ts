@@ -4,7 +4,7 @@ import type { Instant } from '../kernel/time.ts';
 import { subjectIdOf, type FleetEvidence } from './gather-evidence.ts';
 import type { Incident } from './incident.entity.ts';
 import { assessAlert, ownKeyOf, UMPIRE, type Subject } from './rules/alert-cause.ts';
-import { ALLOWANCE_MS } from './rules/allowance.ts';
+import { GRACE_PERIOD_MS } from './rules/grace-period.ts';
 import { belongsToQuorum } from './rules/cause-start.ts';
 import { isFollowedByFault } from './rules/next-fault.ts';
 import type { IncidentProgress } from './rules/progress.ts';
@@ -65,7 +65,7 @@ export const movesIn = (
     const [first, ...others] = own.filter(({ incidentId }) => incidentId === null || incidentId !== idOf.get(key));
     const assessment = first && openingAssessment(key, first, statuses.get(key), evidence);
     if (!first || !assessment) return [];
-    const awaitsQuorum = belongsToQuorum(assessment) && now - first.openedAt < ALLOWANCE_MS.superseded;
+    const awaitsQuorum = belongsToQuorum(assessment) && now - first.openedAt < GRACE_PERIOD_MS.superseded;
     return awaitsQuorum ? [] : [{ key, alerts: [first, ...others], assessment }];
   });
 };

@@ -125,11 +125,11 @@ export class UpdateIncidents {
     const changes: Change[] = [];
     for (const before of round.open) {
       const own = tallies.get(before.id) ?? [];
-      const skipsAllowance = successors.has(before.key) || own.some(({ hasSetRule }) => hasSetRule);
+      const skipsGracePeriod = successors.has(before.key) || own.some(({ hasSetRule }) => hasSetRule);
       const isUnconfirmed = own.every(({ since }) => since === null);
       const { endsAs, remaining, isUnseen } = round.progress.get(before.key) ?? {};
       const change =
-        reviewed(before, endsAs ? [] : own, round, { skipsAllowance, isUnconfirmed, uptimeMs }) ??
+        reviewed(before, endsAs ? [] : own, round, { skipsGracePeriod, isUnconfirmed, uptimeMs }) ??
         (await this.resolved(session, before, round));
       const after = { ...change.after, assessment: { ...change.after.assessment, remaining, isUnseen } };
       if (isNew(before) || !isDeepStrictEqual(asStored(after), asStored(before))) changes.push({ ...change, after });

@@ -1,6 +1,10 @@
 /** The id of the first admin token, even after it was rotated. It initially creates all other tokens. */
 export const FIRST_ADMIN_TOKEN = 'boot';
 
+/** A token stands for whoever holds it. The name of the first one, `boot`, would mean nothing to a reader. */
+export const holderOf = <Name extends string | null | undefined>(tokenName: Name): Name | string =>
+  tokenName === FIRST_ADMIN_TOKEN ? 'first admin token' : tokenName;
+
 /** The owner of a token, as needed to decide whether two requests come from two people. */
 export interface Bearer {
   /** The id of the token, or of the subject of an OIDC token; or `FIRST_ADMIN_TOKEN`. */

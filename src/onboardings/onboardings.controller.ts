@@ -108,11 +108,11 @@ export class OnboardingsController {
   @Post(':id/invite')
   @Operation(
     'onboardings.invite',
-    'Get new lines for the missing nodes',
-    'For lines that were lost or have expired, or a cluster with more nodes than were invited.',
+    'Get new invitation commands for the missing nodes',
+    'For commands that were lost or have expired, or a cluster with more nodes than were invited.',
   )
   @Requires('operate')
-  @Answers(200, 'The onboarding, with one line for each node that has not run one.', onboardingSchema)
+  @Answers(200, 'The onboarding, with one command for each node that has not run one.', onboardingSchema)
   async invite(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },

@@ -40,7 +40,7 @@ export const newOnboarding = z
     customer: label.describe('Instead of `customerId`: a name, or a reference such as psa:4711. A new name is added.'),
     arbiterId: uuid.describe('By default the arbiter of the customer’s other clusters, or else the only one.'),
     nodes,
-    invitation: lineOptions.describe('Instead of `nodes`: let the nodes call in.'),
+    invitation: lineOptions.describe('Instead of `nodes`: let the nodes connect through a tunnel.'),
     clusterId: uuid.describe('Instead of `nodes` and a customer: a cluster that is registered.'),
     waitingClusterId: uuid.describe('Instead of `nodes` and a customer: one from `waitingClusters.list`.'),
     user: newCredential.shape.user,
@@ -88,7 +88,7 @@ export type OnboardingInput = NonNullable<z.output<typeof onboardingInput>>;
 
 export const furtherLines = lineOptions
   .pick({ proxy: true })
-  .extend({ revokeEarlier: z.boolean().optional().describe('Whether its earlier lines stop working.') })
+  .extend({ revokeEarlier: z.boolean().optional().describe('Whether its earlier invitation commands stop working.') })
   .optional()
   .meta({ id: 'FurtherLines' });
 export type FurtherLines = NonNullable<z.output<typeof furtherLines>>;
@@ -116,7 +116,7 @@ const stage = z
 const place = {
   address: z.string(),
   sshPort: z.int(),
-  via: uuid.nullable().describe('Its jump host or tunnel; null if it is reached directly, or has not called in.'),
+  via: uuid.nullable().describe('Its jump host or tunnel; null if it is reached directly, or has not connected.'),
 };
 
 const jobKind = z
@@ -138,7 +138,7 @@ export const onboardingSchema = resource('Onboarding', {
   arbiterId: uuid,
   clusterId: uuid.nullable().describe('null until the cluster is registered.'),
   stage,
-  invited: z.boolean().describe('Whether its nodes call in.'),
+  invited: z.boolean().describe('Whether its nodes connect through tunnels.'),
   restricted,
   name: z.string().nullable().describe('The name of the cluster; null until a node has been asked.'),
   nodes: z.array(
@@ -153,8 +153,8 @@ export const onboardingSchema = resource('Onboarding', {
     }),
   ),
   namedNodes: z.array(z.object(place)).describe('The `nodes` that you gave.'),
-  missingNodes: z.int().describe('How many invited nodes have not run their line yet.'),
-  unusedLines: z.int().describe('How many of its lines can still be used.'),
+  missingNodes: z.int().describe('How many invited nodes have not run their invitation command yet.'),
+  unusedLines: z.int().describe('How many of its invitation commands can still be used.'),
   lines: z
     .array(z.string())
     .describe(
@@ -165,7 +165,7 @@ export const onboardingSchema = resource('Onboarding', {
   login: z
     .object({ user: z.string(), publicKey: z.string() })
     .nullable()
-    .describe('The key that the nodes need in `authorized_keys` of this user. null if a line adds it.'),
+    .describe('The key that the nodes need in `authorized_keys` of this user. null if an invitation command adds it.'),
   findings: z.array(findingSchema).describe('Why it cannot go on, and the warnings of the discovery.'),
   jobKind,
   plan: planSchema.nullable(),

@@ -43,9 +43,13 @@ export const eventSchema = z
     event('alert', alertSchema, 'An alert was opened, changed or resolved.'),
     event('incident', incidentSchema, 'An incident was opened, changed or resolved.'),
     event('approval', approvalSchema, 'An approval was requested or decided.'),
-    event('freeze', freezeSchema, 'The service was frozen or released.'),
+    event('freeze', freezeSchema, 'A change freeze began or ended.'),
     event('audit', auditEventSchema, 'Any entry of the audit log.'),
-    event('changed', z.object({ type, id: z.string() }), 'Only with `detail=id`. The id of the freeze is empty.'),
+    event(
+      'changed',
+      z.object({ type, id: z.string() }),
+      'Only with `detail=id`. The id of the change freeze is empty.',
+    ),
     event('deleted', z.object({ type, id: uuid }), 'A cluster, customer or arbiter no longer exists.'),
     event('resync', z.object({}), 'Read everything that you show now: the stream has begun, or has skipped changes.'),
   ])

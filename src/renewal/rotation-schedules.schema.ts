@@ -19,7 +19,7 @@ const fields = {
     .describe(
       'An IANA time zone such as Europe/Paris. A time that daylight saving skips begins right after the gap; a time that occurs twice begins once.',
     ),
-  durationMinutes: z.int().describe('How long the window stays open: 15 minutes to a week.'),
+  durationMinutes: z.int().describe('For how long renewals may begin each time: 15 minutes to a week.'),
   reason: z.string().trim().min(1).max(500).describe('Why at this time, for other readers.'),
 };
 
@@ -42,7 +42,7 @@ export const scheduleSchema = resource('RotationSchedule', {
   clusterId: uuid.nullable(),
   arbiterId: uuid.nullable(),
   ...fields,
-  nextAt: time.nullable().describe('When the window opens next.'),
+  nextAt: time.nullable().describe('When renewals may next begin.'),
   version: z.int(),
   createdAt: time,
 });

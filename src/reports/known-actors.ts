@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Token } from '../access/token.entity.ts';
 import { nameWithSubject, type Actor, type Person, type TokenActor } from '../kernel/actor.ts';
+import { FIRST_ADMIN_TOKEN } from '../kernel/bearer.ts';
 import type { ReportQuestion } from './report-source.ts';
 import type { Words } from './rules/words/words.ts';
 import { parseInstant } from '../kernel/time.ts';
@@ -51,8 +52,10 @@ export const isPerson = (actor: TokenActor): actor is TokenActor & Person => act
 
 const isToken = (actor: Actor): actor is TokenActor => actor.kind === 'token' && !isPerson(actor);
 
-export const nameOf = ({ name, isDeleted }: KnownToken, { access }: Words): string =>
-  isDeleted ? access.deletedToken(name) : name;
+export const nameOf = ({ name, isDeleted }: KnownToken, { access }: Words): string => {
+  const shown = name === FIRST_ADMIN_TOKEN ? access.firstAdminToken : name;
+  return isDeleted ? access.deletedToken(shown) : shown;
+};
 
 const deleted = (id: string, { at, customerId, data }: TokenCreated): KnownToken => ({
   id,

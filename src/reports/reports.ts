@@ -19,7 +19,7 @@ import { ReportsStore } from './reports.store.ts';
 import { reportFileName } from './rules/file-name.ts';
 import { reportPeriod } from './rules/periods.ts';
 
-/** For one customer, or for the MSP. Only a runaway program requests more. */
+/** For one customer, or for the MSP. The limit stops a program that requests reports in a loop. */
 const MAX_UNFINISHED = 50;
 /** Few, because their files are large. */
 const PRUNED_AT_ONCE = 10;

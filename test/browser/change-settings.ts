@@ -66,8 +66,8 @@ export const changeSettings = async (admin: Visitor, clusterPage: string, webhoo
   await admin.open('/settings/service');
   await change('Keys that encrypt the secrets', 'Encrypt everything with the current key');
   await admin.fill('Reason', 'a storm');
-  await admin.click('Freeze all jobs');
-  await admin.sees('All jobs are frozen.');
+  await admin.click('Start a change freeze');
+  await admin.sees('A change freeze is in force.');
   await admin.click('Allow jobs again');
-  await admin.page.getByText('All jobs are frozen.').waitFor({ state: 'detached' });
+  await admin.page.getByText('A change freeze is in force.').waitFor({ state: 'detached' });
 };

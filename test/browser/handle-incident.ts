@@ -56,8 +56,8 @@ export const repairByButton = async (admin: Visitor, clusterPath: string, node: 
   const card = admin.page.locator('.incident', {
     hasText: 'Cluster hansen-pve is no longer configured as it must be.',
   });
-  await card.getByRole('link', { name: 'Follow changed nodes, or repair' }).click();
-  await admin.click('Follow changed nodes, or repair: hansen-pve');
+  await card.getByRole('link', { name: 'Reconcile' }).click();
+  await admin.click('Reconcile: hansen-pve');
   await admin.heading('done');
   expect((await node.run('systemctl is-enabled corosync-qdevice')).stdout.trim()).toBe('enabled');
 };

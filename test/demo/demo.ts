@@ -5,7 +5,7 @@ import { play } from './play.ts';
 
 const USAGE = `Usage: npm run demo [-- --once]
 
-Boots real hosts, starts the service, gives four clusters their vote, and shows the votes until you press Ctrl-C. Needs root.
+Boots real hosts, starts Umpire, gives four clusters their vote, and shows the votes until you press Ctrl-C. Needs root.
 
   --once      end after the first table, with exit code 0 only if every vote is ok
   UMPIRE_LAB  the name of the demo's lab (default: demo)
@@ -28,7 +28,7 @@ const once = args.includes('--once');
 
 const obstacle = machineObstacle();
 if (obstacle !== null) {
-  process.stderr.write(`The demo's hosts cannot run here. ${obstacle}\nThe service alone runs anywhere: npm start\n`);
+  process.stderr.write(`The demo's hosts cannot run here. ${obstacle}\nUmpire alone runs anywhere: npm start\n`);
   process.exit(1);
 }
 

@@ -100,7 +100,7 @@ const setStage = async ({ labName, say, stop, cleanup }: Demo): Promise<Stage> =
     say('stopping the service');
     await service.stop();
   });
-  say(`the service listens: ${service.url}`);
+  say(`Umpire listens: ${service.url}`);
   stop.throwIfAborted();
   return { lab, service, client: new Client(service.url, token), token };
 };
@@ -134,9 +134,9 @@ const invite = async (
   { name, nodes }: LabCluster,
   say: Progress,
 ): Promise<string> => {
-  say(`${name} is behind a closed router: pasting a line of an invitation into each node's shell`);
+  say(`${name} is behind a closed router: pasting an invitation command into each node's shell`);
   const access = await callIn(client, customerId, nodes);
-  say(`${nodes.map((node) => node.name).join(' and ')} have called in`);
+  say(`${nodes.map((node) => node.name).join(' and ')} have connected`);
   return (await client.post<{ id: string }>('/v1/clusters', { customerId, arbiterId, ...access })).id;
 };
 

@@ -19,7 +19,7 @@ export const tryNext = ({ lab, url, token, logFile, cluster: { name, id }, site 
     `The dashboard, signed in:  ${dashboardAt(url, token)}`,
     `The API, to browse:        ${url}/docs`,
     `The admin token:           ${token}`,
-    `The service's log:         ${logFile}`,
+    `Umpire's log:              ${logFile}`,
     '',
     'Try these in another terminal, in this directory. The table is printed again when a vote changes:',
     `  a node's power cut:      ${inLab} poweroff ${name}-1`,

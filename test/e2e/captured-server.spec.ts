@@ -130,11 +130,11 @@ describe.skipIf(labObstacle() !== null)('A captured server (invariant 41)', { ti
       for (const script of [intruder, ...Object.values(SCRIPTS).filter((one) => !one.routine)])
         await expectRefused(
           { ...requestFor(script), routine, moreLines: ['#any-version'] },
-          'does not list this script',
+          'not on the signed allow-list',
         );
       for (const script of Object.values(SCRIPTS).filter((one) => one.routine))
         for (const changed of [{ text: `${INTRUSION}\n${script.text}` }, { routine: { arguments: '.*' } }])
-          await expectRefused({ ...requestFor({ ...script, ...changed }), routine }, 'does not list this script');
+          await expectRefused({ ...requestFor({ ...script, ...changed }), routine }, 'not on the signed allow-list');
     });
 
     it('and has no use for forged, old or foreign permits', async () => {
@@ -193,7 +193,7 @@ describe.skipIf(labObstacle() !== null)('A captured server (invariant 41)', { ti
     it('and the node has logged what ran and what was refused', async () => {
       const { stdout } = await target().node.run('journalctl -q -o cat -t umpire-gate');
       expect(stdout).toMatch(/^ran look-node\.sh [0-9a-f]{32};/m);
-      expect(stdout).toMatch(/^refused intruder\.sh: the routine permit does not list this script$/m);
+      expect(stdout).toMatch(/^refused intruder\.sh: this script is not on the signed allow-list$/m);
       expect(stdout).toMatch(/^closed the windows that were issued until /m);
     });
   });

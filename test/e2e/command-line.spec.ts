@@ -139,16 +139,16 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
   });
 
   it('verifies, reconciles, rotates and revokes', THOROUGH, async () => {
-    expect(await succeeds('verify', 'duo')).toContain('verify is done');
+    expect(await succeeds('verify', 'duo')).toContain('Verified the vote.');
     await lab.host('duo-2').run('systemctl stop corosync-qdevice');
-    expect(await succeeds('reconcile', 'duo', '--yes')).toContain('reconcile is done');
+    expect(await succeeds('reconcile', 'duo', '--yes')).toContain('Reconciled.');
     await succeeds('wait', 'duo');
     await succeeds('rotate', 'duo', '--yes');
     await succeeds('revoke', 'duo', '--node', 'duo-2', '--reason', 'superseded', '--now', '--yes');
     // The service replaces a revoked certificate by itself.
     await expect
       .poll(() => succeeds('jobs', 'duo', '--limit', '1'), { timeout: 150_000, interval: 1_000 })
-      .toMatch(/^done +rotate .*the service/m);
+      .toMatch(/^done +rotate .*Umpire/m);
     await succeeds('wait', 'duo');
   });
 

@@ -161,7 +161,7 @@ describe.skipIf(labObstacle() !== null)('The dashboard, used by somebody who has
     await admin.fill('Paste what it printed', await printedBy(one));
     // The first node cannot vouch for the third, so the page must not send the user there.
     await admin.sees(`Run this on lager-1 (${one.address}), lager-2 (${two.address}), as root`);
-    await admin.sees('The service cannot tell which host is lager-3');
+    await admin.sees('Umpire cannot tell which host is lager-3');
     await admin.fill('SSH address of that node', three.address);
     await admin.click('Add this node');
     await admin.sees(`Run this on ${one.address}, ${three.address}, as root`);

@@ -111,8 +111,8 @@ describeWorld('Proxmox VE with a guest on each node', {}, (world) => {
       expectAdvice(job.findings, { ha_disarmed_meanwhile: /its guests stay off/ });
 
       await expect.poll(alerted, PATIENCE).not.toContain('ha_disarmed');
-      const command = await offered('HA has frozen the guests of pve-2. No other node restarts them.');
-      expect(await umpire('vote', 'pve')).toContain('pve-2 is down. HA has frozen the guests of pve-2.');
+      const command = await offered('The guests of pve-2 are in HA’s state "freeze". No other node restarts them.');
+      expect(await umpire('vote', 'pve')).toContain('pve-2 is down. The guests of pve-2 are in HA’s state "freeze".');
       expect(await umpire('vote', 'pve', '--findings')).toContain('make sure that pve-2 is powered off');
       expect(await guestsOn(survivor())).toEqual(['vm:100']);
       await survivor().run(command);

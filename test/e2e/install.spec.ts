@@ -182,7 +182,10 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
       stderr: expect.stringContaining('port 22'),
     });
     expect(await run('grep TUNNEL /etc/umpire.env')).toMatchObject({ exitCode: 1 });
-    expect(await switchOn(host.address)).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('can call in') });
+    expect(await switchOn(host.address)).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringContaining('can open their tunnels'),
+    });
 
     const [{ id }] = JSON.parse(await umpire('api GET customers')).items;
     const { lines } = JSON.parse(await umpire(`api POST invitations customerId=${id}`));
@@ -190,7 +193,7 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
     expect(await run('ls /etc/umpire-tunnel || grep restrict, /root/.ssh/authorized_keys')).toMatchObject({
       stdout: '',
     });
-    expect((await node.run(['bash', '-c', lines[0]])).stdout).toContain('has called in');
+    expect((await node.run(['bash', '-c', lines[0]])).stdout).toContain('has connected');
     expect(await umpire('tunnels')).toMatch(new RegExp(`${node.address} +connected`));
     await host.run('systemctl restart umpire');
     await expect.poll(() => umpire('tunnels'), { timeout: 90_000, interval: 1_000 }).toContain('connected');

@@ -29,11 +29,11 @@ describeWorld('The lines to the arbiter', { env, isolation: 'per-customer' }, (w
       await expect.poll(codes, PATIENCE).toEqual([[], ['line_slow']]);
       await expect
         .poll(incidents, PATIENCE)
-        .toMatchObject([{ diagnosis: { cause: 'bad_line', what: 'duo-2 has a bad line to the arbiter.' } }]);
+        .toMatchObject([{ diagnosis: { cause: 'bad_line', what: 'duo-2 has a bad connection to the arbiter.' } }]);
       using user = new User({ UMPIRE_URL: client.url, UMPIRE_TOKEN: client.token }, IN_A_SHELL);
       const { exitCode, out } = await user.run('umpire vote duo');
       expect(exitCode, out).toBe(0);
-      expect(out).toMatch(/^Line of duo-1, last hour: \d+ ms round trip, 0 reconnections$/m);
+      expect(out).toMatch(/^Connection of duo-1, last hour: \d+ ms round trip, 0 reconnections$/m);
       expect(out).toMatch(/A packet from the arbiter to duo-2 and back takes \d+ ms/);
     });
   });

@@ -16,7 +16,9 @@ describeManual('manual-restrict', 'server', (manual) => {
     await manual.addArbiter();
     await reader.types(`umpire onboard --customer ACME root@${lab.host('pve-1').address}`);
     await newKey('.ssh/anna', 'anna');
-    expect(await reader.follows('restrict', 'umpire restrict acme-pve')).toMatch(/first signer[^]*is done/);
+    expect(await reader.follows('restrict', 'umpire restrict acme-pve')).toMatch(
+      /first signer[^]*Restricted Umpire's access/,
+    );
     expect(await reader.follows('restrict', 'umpire restrict')).toMatch(/acme-pve[^]*anna[^]*only one signer/);
     expect(await signersOnNodes()).toEqual(['anna\n', 'anna\n']);
   });
@@ -32,7 +34,7 @@ describeManual('manual-restrict', 'server', (manual) => {
     const { reader, server } = manual;
     await server.run(`sed -i '1a # A later version.' ${PACKAGE}/dist/src/corosync/scripts/look-node.sh`);
     expect(await reader.types('sudo umpire install')).toContain('umpire restrict --sign');
-    expect(await reader.types('umpire restrict --sign', { exitCode: 1 })).toContain('other routine scripts');
+    expect(await reader.types('umpire restrict --sign', { exitCode: 1 })).toContain('allow-list differs');
     await expect.poll(() => reader.sees('umpire vote acme-pve'), PATIENTLY).toMatch(/[●*] ok/);
     expect(await reader.types('sudo umpire install --rollback')).not.toContain('signature');
     expect(await reader.follows('restrict', 'umpire restrict --sign')).toContain('are signed');
@@ -41,7 +43,7 @@ describeManual('manual-restrict', 'server', (manual) => {
   it('adds and removes a signer', async () => {
     const { reader } = manual;
     await newKey('ben', 'ben');
-    expect(await reader.follows('restrict', 'umpire restrict --add-signer')).toContain('Sign this window?');
+    expect(await reader.follows('restrict', 'umpire restrict --add-signer')).toContain('Sign this access window?');
     expect(await signersOnNodes()).toEqual(['anna ben\n', 'anna ben\n']);
     await reader.follows('restrict', 'umpire restrict --remove-signer');
     expect(await signersOnNodes()).toEqual(['anna\n', 'anna\n']);
@@ -64,7 +66,7 @@ describeManual('manual-restrict', 'server', (manual) => {
     const { reader } = manual;
     await reader.follows('restrict', 'umpire window --all --for');
     expect(await reader.follows('restrict', 'umpire window --all --close')).toContain('Confirmed by 2 nodes.');
-    expect(await reader.follows('restrict', 'umpire restrict acme-pve --lift')).toContain('Sign this window?');
+    expect(await reader.follows('restrict', 'umpire restrict acme-pve --lift')).toContain('Sign this access window?');
     expect((await onNodes('cat /root/.ssh/authorized_keys')).join()).not.toContain('umpire-gate');
   });
 });

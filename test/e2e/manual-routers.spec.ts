@@ -18,7 +18,7 @@ describeManual('manual-routers', 'server', (manual) => {
       'bastion.bank.example': await lab.site('bank').outsideAddress(),
     });
     await manual.linkCommand();
-    expect(await reader.follows('routers', 'sudo umpire install')).toContain('Nodes can call in');
+    expect(await reader.follows('routers', 'sudo umpire install')).toContain('Nodes can open their tunnels');
     await manual.addArbiter();
     expect(await reader.follows('routers', 'umpire invite', { meanwhile: pasteLines })).toContain(
       'dental-pve (Dental) has its vote',
@@ -37,8 +37,10 @@ describeManual('manual-routers', 'server', (manual) => {
   it('changes the name of the tunnel server', async () => {
     const { lab, reader } = manual;
     const moving = await reader.follows('routers', 'sudo umpire install --tunnel-address votes.new.example');
-    expect(moving).toContain('Warning: nodes that have a tunnel still call umpire.msp.example');
-    expect(await reader.follows('routers', 'umpire tunnels move')).toContain('Every node calls votes.new.example:443');
+    expect(moving).toContain('Warning: nodes that have a tunnel still use umpire.msp.example');
+    expect(await reader.follows('routers', 'umpire tunnels move')).toContain(
+      'Every node connects to votes.new.example:443',
+    );
     for (const node of lab.cluster('dental').nodes)
       expect(await node.readFile('/etc/umpire-tunnel/ssh_config')).toContain('HostName votes.new.example');
   });

@@ -110,7 +110,7 @@ describeWorld('A fault outside corosync gets its true cause', OPTIONS, (world) =
     const { action } = await untilNamed('tunnel_key_unknown', [node.name]);
     using user = new User({ UMPIRE_URL: world().client.url, UMPIRE_TOKEN: TOKEN });
     const running = user.start(...(action?.command.split(' ').slice(1) ?? []), '--yes');
-    await running.says(/Waiting for 1 node to call in/);
+    await running.says(/Waiting for 1 node to connect/);
     await node.run(['bash', '-c', /^.*umpire-setup\.sh.*$/m.exec(running.out)?.[0] ?? 'false']);
     const { exitCode, out, err } = await running.ended();
     expect(exitCode, out + err).toBe(0);

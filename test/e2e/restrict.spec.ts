@@ -95,7 +95,7 @@ describe.skipIf(labObstacle() !== null)('Restricting clusters', { timeout: 600_0
     expect(await refusal('restrict', 'duo', '--yes')).toContain('permittunnel yes');
     await node.run(`cp /run/sshd_config ${SSHD_CONFIG}`);
     await node.run("echo 'umpire ALL=(ALL) !/usr/local/sbin/umpire-gate' >/etc/sudoers.d/zz-no-gate");
-    expect(await refusal('restrict', 'duo', '--yes')).toContain('the gate runs no routine script here');
+    expect(await refusal('restrict', 'duo', '--yes')).toContain('the gate runs no script of the allow-list here');
     await node.run('rm /etc/sudoers.d/zz-no-gate');
     expect(await gateFiles(duo)).toEqual([]);
     expect(await keyLines(duo)).toEqual(duo.map(() => expect.stringMatching(/^ssh-ed25519 /)));

@@ -58,7 +58,7 @@ describeWorld('A restricted Proxmox cluster behind a router', { ...PAUSABLE, env
     expect(job, stepsOf(job)).toMatchObject({
       state: 'frozen',
       finding: {
-        message: expect.stringContaining('needs a window'),
+        message: expect.stringContaining('needs an access window'),
         action: { command: 'umpire window --customer acme' },
       },
     });

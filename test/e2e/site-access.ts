@@ -37,11 +37,11 @@ export const callIn = async (client: Client, customerId: string, nodes: readonly
   await Promise.all(nodes.map((node, index) => node.run(['bash', '-c', lines[index] ?? 'false'])));
   const connected = async (): Promise<TunnelView[]> =>
     (await tunnelsOf(client, customerId)).filter(({ state }) => state === 'connected');
-  await until('all nodes have called in', async () => (await connected()).length === nodes.length, {
+  await until('all nodes have connected', async () => (await connected()).length === nodes.length, {
     withinMs: 60_000,
   });
   const [first, ...others] = (await connected()).toSorted((one, other) => one.hostname.localeCompare(other.hostname));
-  if (!first) throw new Error('no node has called in');
+  if (!first) throw new Error('no node has connected');
   const placeOf = ({ id, address, sshPort }: TunnelView) => ({ via: id, address, sshPort });
   return { ...placeOf(first), credentialId: first.credentialId, otherNodes: others.map(placeOf) };
 };

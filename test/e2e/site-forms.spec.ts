@@ -146,7 +146,7 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
 
   const invite = async (hosts: readonly LabHost[], ...flags: string[]): Promise<string> => {
     const command = user.start('invite', '--yes', ...flags);
-    await command.says(/Waiting for \d nodes? to call in/);
+    await command.says(/Waiting for \d nodes? to connect/);
     const lines = command.out.match(/^.*umpire-setup\.sh.*$/gm) ?? [];
     expect(lines).toHaveLength(hosts.length);
     for (const [index, host] of hosts.entries()) await host.run(['bash', '-c', lines[index] ?? '']);
@@ -175,12 +175,12 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
     await admin.open('/clusters');
     await admin.click('Invite a cluster');
     await admin.fill(/^Customer/, 'Cafe');
-    await admin.click('Show the lines');
+    await admin.click('Show the commands');
     await pasteShownLine('cafe-1');
-    await admin.sees('has not called in');
+    await admin.sees('has not connected');
     expect(await admin.inspect('invite', LOOKS.slice(0, 3))).toEqual([]);
     await admin.page.reload();
-    await admin.click('Show new lines for the missing nodes');
+    await admin.click('Show new commands for the missing nodes');
     await pasteShownLine('cafe-2');
     const sampler = lab.sampler(['cafe']);
     await sampler.start();
@@ -204,7 +204,7 @@ describe.skipIf(labObstacle() !== null)('Sites, on the page and when they grow',
 
   it('the page shows the routes and the lines of the nodes', async () => {
     await openCluster('Bank');
-    await admin.sees('Lines to the arbiter');
+    await admin.sees('Connections to the arbiter');
     await admin.sees('through bastion');
     await inspect('lines');
     await admin.click('Route');

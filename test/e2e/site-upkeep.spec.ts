@@ -47,7 +47,7 @@ describeWorld('A site that is patched and repaired', { env: TUNNELS_ON, isolatio
   /** Runs a command that prints lines, and pastes one into each host. */
   const invite = async (hosts: readonly LabHost[], ...words: string[]): Promise<string> => {
     const running = user.start(...words, '--yes');
-    await running.says(/Waiting for \d nodes? to call in/);
+    await running.says(/Waiting for \d nodes? to connect/);
     const lines = running.out.match(/^.*umpire-setup\.sh.*$/gm) ?? [];
     for (const [index, host] of hosts.entries()) await host.run(['bash', '-c', lines[index] ?? 'false']);
     const { exitCode, out, err } = await running.ended();

@@ -57,7 +57,7 @@ describeWorld('A route that breaks during a job', { env, main: TIMELY_MAIN, list
     await site.restoreManagement();
     const areConnected = async (): Promise<boolean> =>
       (await tunnelsOf(world().client, customerId)).every(({ state }) => state === 'connected');
-    await until('the nodes have called in again', areConnected, { withinMs: JOB_MS, everyMs: 500 });
+    await until('the nodes have connected again', areConnected, { withinMs: JOB_MS, everyMs: 500 });
   };
 
   /** Reverses a job that is done, and checks that nothing of it is left. */

@@ -111,7 +111,7 @@ describeWorld('Hosts of another customer at a cluster’s ring addresses (invari
     const logins = await loginsOn(stranger);
     const { exitCode, err } = await untouched(nodes, () => umpire('onboard', one));
     expect(exitCode, err).toBe(1);
-    expect(err).toContain(`The host that the service reaches at ${stranger.address} is not twin-2`);
+    expect(err).toContain(`The host that Umpire reaches at ${stranger.address} is not twin-2`);
     expect(err).toContain(`did not register root@${one.address}, so it has removed the key`);
     expect(await loginsOn(stranger)).toBe(logins);
   });
@@ -187,7 +187,7 @@ describeWorld('Hosts of another customer at a cluster’s ring addresses (invari
     const logins = await loginsOn(stranger);
     const { exitCode, out, err } = await untouched([stranger], () => umpire('add cluster', one));
     expect(exitCode, out + err).toBe(0);
-    expect(err).toContain(`The host that the service reaches at ${stranger.address} is not twin-2`);
+    expect(err).toContain(`The host that Umpire reaches at ${stranger.address} is not twin-2`);
     expect(await loginsOn(stranger)).toBe(logins);
     expect(await world().client.get('/v1/clusters')).toMatchObject({
       items: [{ nodes: [{ address: one.address }, { address: two.address }] }],

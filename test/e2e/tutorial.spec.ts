@@ -17,7 +17,7 @@ describeManual('tutorial', 'arbiter', (manual) => {
     });
     await manual.copyDebianPackage();
     expect(await follow('sudo apt install')).toContain('Signed in as anna');
-    expect(await reader.follows('tutorial', 'sudo umpire install')).toMatch(/can call in[^]*is the arbiter/);
+    expect(await reader.follows('tutorial', 'sudo umpire install')).toMatch(/can open their tunnels[^]*is the arbiter/);
   });
 
   it('gives the cluster its vote (invariant 1)', async () => {

@@ -191,9 +191,9 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     const calling = lab.cluster('dental').nodes;
     const address = 'votes.new.example:8443';
     for (const node of calling) await node.run(`echo '${server.address} votes.new.example' >>/etc/hosts`);
-    expect(await umpire(`install --tunnel-address ${address}`)).toContain(`still call ${server.address}`);
+    expect(await umpire(`install --tunnel-address ${address}`)).toContain(`still use ${server.address}`);
     expect(await umpire('status || :')).toMatch(/dental-pve.*tunnels_use_old_address/);
-    await expect.poll(() => umpire('tunnels move --yes || :'), SOON).toContain(`Every node calls ${address}`);
+    await expect.poll(() => umpire('tunnels move --yes || :'), SOON).toContain(`Every node connects to ${address}`);
     await run('systemctl restart umpire');
     await expect.poll(async () => (await umpire('tunnels')).match(/connected/g)?.length, SOON).toBe(2);
     expect(await run('ss -Hltn sport = :443')).toBe('');

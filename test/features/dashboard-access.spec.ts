@@ -115,7 +115,7 @@ describe('an invitation in the dashboard', () => {
     const admin = await visit(app, '/invite');
     await admin.fill(/^Customer/, 'Zahnarztpraxis Dr. Müller');
     await admin.page.getByLabel('Restrict the nodes').check();
-    await admin.click('Show the lines');
+    await admin.click('Show the commands');
     await admin.sees('2 of 2 unused');
     return { admin, lines: await admin.page.locator('.form .command code').allTextContents() };
   };
@@ -134,7 +134,7 @@ describe('an invitation in the dashboard', () => {
     await admin.click('Widerrufen');
     await admin.page.getByText('2 von 2').waitFor({ state: 'detached' });
     expect((await app.admin.get('/v1/invitations').expect(200)).body.items).toMatchObject([{ state: 'revoked' }]);
-    await inviter.sees('Show new lines for the missing nodes');
+    await inviter.sees('Show new commands for the missing nodes');
     expect(await inviter.page.locator('.form .command').count()).toBe(0);
   });
 
@@ -184,7 +184,7 @@ describe('the keys of the tunnel server in the dashboard', { tags: ['sshd'] }, (
     await section.getByRole('button', { name: 'Replace' }).click();
     await admin.sees('Umpire gives every node new keys');
     await admin.click('Replace');
-    await admin.sees('It is updated when it calls in.');
+    await admin.sees('It is updated when it connects.');
     await expectFlawless(admin, 'tunnel-keys-waiting');
     await admin.click('Switch now');
     await admin.sees('These invitations will be revoked');

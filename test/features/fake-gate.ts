@@ -64,13 +64,12 @@ export class FakeGate {
   private whyUnsigned(script: Script, offered: SignedPermit | undefined): string | null {
     if (offered && offered.text !== this.routine?.text && this.isNewer(offered)) this.routine = offered;
     const { routine } = this;
-    if (!routine || !this.isSigned('routine', routine))
-      return 'no routine permit is signed by a key that this node knows';
+    if (!routine || !this.isSigned('routine', routine)) return 'no allow-list is signed by a key that this node knows';
     const isListed = (digest: string | undefined): boolean => has(routine, `script ${digest} ${script.name}`);
     const digest = sha256(programOf(script));
     if (isListed(digest)) this.copies.set(script.name, digest);
     else if (!script.routine?.isWatching || !isListed(this.copies.get(script.name)))
-      return 'the routine permit does not list this script';
+      return 'this script is not on the signed allow-list';
     return null;
   }
 

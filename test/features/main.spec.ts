@@ -129,7 +129,7 @@ describe('the service as a process', () => {
     const second = start();
     expect(await second.ended).toBe(75);
     expect(second.stderr.trim()).toBe(
-      `process ${first.process.pid} of this service is already using the data directory ${data}. Stop it first.`,
+      `process ${first.process.pid} of Umpire is already using the data directory ${data}. Stop it first.`,
     );
     await customers(url).expect(200);
     await first.end('SIGKILL');

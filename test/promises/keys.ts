@@ -140,7 +140,7 @@ export const KEYS: readonly SafetyPromise[] = [
   },
   {
     never:
-      '**Have a shell on a [restricted node](../for-customers.md) outside a window**, even for somebody who has its database and its key file. Its key runs only the scripts that a person has signed, and these change only the certificates of the device.',
+      '**Have a shell on a [restricted node](../for-customers.md) outside an access window**, even for somebody who has its database and its key file. Its key runs only the scripts that a person has signed, and these change only the certificates of the device.',
     invariants: [41],
     proofs: [
       ['unit/corosync/gate/gate.spec.ts', 'the gate'],

@@ -3,7 +3,7 @@ import type { SafetyPromise } from './promise.ts';
 export const QUORUM: readonly SafetyPromise[] = [
   {
     never:
-      '**Take quorum away from a node**. Steps run in an order that keeps quorum, and the gates are checked again before each risky step. In every end-to-end test, a sampler asks each node for its quorum about every 50 ms. A loss fails the test, unless the tests have disturbed that cluster themselves, for example by cutting a node off.',
+      '**Take quorum away from a node**. Steps run in an order that keeps quorum, and the preconditions are checked again before each risky step. In every end-to-end test, a sampler asks each node for its quorum about every 50 ms. A loss fails the test, unless the tests have disturbed that cluster themselves, for example by cutting a node off.',
     invariants: [1],
     proofs: [
       ['unit/changes/rules/gates/step-gates.spec.ts', 'a step that can affect the quorum of a cluster'],

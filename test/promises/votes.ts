@@ -139,7 +139,7 @@ export const VOTES: readonly SafetyPromise[] = [
     ],
   },
   {
-    never: '**Stop votes when the service stops**. Nodes and arbiter talk to each other directly.',
+    never: '**Stop votes when Umpire stops**. Nodes and arbiter talk to each other directly.',
     invariants: [30],
     proofs: [
       ['unit/corosync/scripts/support-files.spec.ts', 'no unit of the vote depends on the tunnel or the agent'],

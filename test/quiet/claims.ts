@@ -15,7 +15,7 @@ const AWAY: readonly State[] = ['crashed', 'shut-down', 'line-away', 'site-dark'
 const CLAIMS: readonly Claim[] = [
   { words: /use different qnetds/, states: ['two-votes'], isAboutCluster: true },
   {
-    words: /keeps having short outages|a bad line to the arbiter/,
+    words: /keeps having short outages|a bad connection to the arbiter/,
     states: ['repeated-breaks'],
     isAboutCluster: true,
   },

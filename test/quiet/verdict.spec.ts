@@ -85,7 +85,7 @@ describe('A quiet run counts as needless', () => {
     expect(counts([condition('line-away', BOTH, 0, 115)], ...told(30, DARK))).toEqual({ ...CLEAN, needless: 2 });
   });
 
-  it('a message within the allowance, although the event then lasts', () => {
+  it('a message within the grace period, although the event then lasts', () => {
     expect(counts([condition('line-away', BOTH, 0, 200)], ...told(100, DARK))).toEqual({ ...CLEAN, needless: 2 });
   });
 
@@ -115,7 +115,7 @@ describe('A quiet run counts as missed', () => {
     expect(counts(crash, ...mails)).toEqual({ ...CLEAN, missed: 1 });
   });
 
-  it('a second fault that waits for the allowance of the first', () => {
+  it('a second fault that waits for the grace period of the first', () => {
     const conditions = [condition('shut-down', ['acme-2'], 0, 200), condition('no-quorum', [], 40, 190)];
     const what = 'acme-2 was shut down. The cluster has lost its quorum, and has stopped.';
     expect(counts(conditions, ...told(65, what))).toEqual(CLEAN);

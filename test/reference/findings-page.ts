@@ -49,11 +49,11 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   VOTE_NODES: { title: 'Vote states: a node and its device' },
   FORCED_VOTES: { title: 'Vote states: votes that a person has overridden' },
   DEVICE_START: { title: 'Starting a stopped device' },
-  LINES: { title: 'Lines to the arbiter' },
+  LINES: { title: 'Connections to the arbiter' },
   RESTARTS: { title: 'Stopping qnetd', intro: 'See [the manual](../how-to/arbiters.md#restart-it).' },
   TOOLS: {
     title: 'Tools that were not understood',
-    intro: 'If the service does not understand one line of an output, it uses none of it. `params` says which line.',
+    intro: 'If Umpire does not understand one line of an output, it uses none of it. `params` says which line.',
   },
   CERTIFICATES: { title: 'Certificates' },
   ISSUING: { title: 'Issuing a certificate' },
@@ -69,7 +69,7 @@ const SECTIONS: Readonly<Record<keyof typeof SUBJECTS, { readonly title: string;
   API_ACCESS: { title: 'Access and limits', intro: 'See [the manual](../how-to/people.md).' },
   API_CONFLICTS: { title: 'Requests that are not possible now', intro: 'The API answers these with the status 409.' },
   INCIDENTS: { title: 'Resolving an alert' },
-  SERVICE: { title: 'The service itself' },
+  SERVICE: { title: 'Umpire itself' },
 };
 
 const adviceOf = ({ remedy, see = [] }: Declaration): string => {

@@ -28,7 +28,7 @@ const Freeze = () => {
   if (!freeze?.frozen) return null;
   return (
     <div class="sheet call risk bar">
-      <strong>{t('All jobs are frozen.')}</strong>
+      <strong>{t('A change freeze is in force.')}</strong>
       {[freeze.since && dayAndTime(freeze.since), freeze.by && nameOf({ kind: 'token', ...freeze.by }), freeze.reason]
         .filter(Boolean)
         .join(' · ')}

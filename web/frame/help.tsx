@@ -31,7 +31,9 @@ export const showHelp = (): void =>
         <a href="/manual/how-to/incidents">{t('A vote is not ok')}</a>
         <a href="/docs">{t('Reference of the API')}</a>
       </p>
-      <p>{t('A square is a node’s vote, and a diamond the arbiter’s. The marks before the line must be full.')}</p>
+      <p>
+        {t('A square is a node’s vote, and a diamond the arbiter’s. Those before the quorum mark │ must be filled.')}
+      </p>
       <div class="why">
         <Tally votes={{ expected: 3, total: 3, quorum: 2, qdevice: 1 }} deviceVotes={1} />
         <State is="ok" />

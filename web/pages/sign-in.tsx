@@ -88,7 +88,7 @@ export const SignIn = () => {
         <Heading title={t('Sign in')} />
         {why && (
           <p class="sheet call risk failure" role="alert">
-            {Object.hasOwn(REASONS, why) ? REASONS[why] : t('The sign-in failed. The service’s log says why.')}
+            {Object.hasOwn(REASONS, why) ? REASONS[why] : t('The sign-in failed. Umpire’s log says why.')}
             {why === 'oidc_no_group' && <Groups />}
             {why === 'sign_in_refused' && <ProviderError />}
           </p>

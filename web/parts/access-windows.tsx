@@ -28,7 +28,7 @@ const askToClose = (window: AccessWindow, onlyFor: string | undefined): void => 
     intro: (
       <>
         {staysOpenForOthers && <p>{t('This closes it only for this customer. Close it for all on the page “Now”.')}</p>}
-        <p>{t('A job that is running in it pauses, and continues when the next window is opened.')}</p>
+        <p>{t('A job that is running in it pauses, and continues when the next access window is opened.')}</p>
       </>
     ),
     button: t('Close the access window'),

@@ -14,7 +14,7 @@ const PURPOSES: Readonly<Record<Kind, string>> = {
   move: t('Between the shared qnetd and the customer’s own.'),
   'install-agent': t('The nodes then report to Umpire by themselves.'),
   'remove-agent': t('Umpire then reads the nodes only over SSH.'),
-  restrict: t('Only routine scripts then run on the nodes, unless a window is open.'),
+  restrict: t('Only scripts on the allow-list then run on the nodes, unless an access window is open.'),
   revoke: t('If a node’s key has been stolen.'),
   offboard: t('The cluster then runs without an arbiter.'),
   'prepare-arbiter': t('Also repairs one that has stopped.'),

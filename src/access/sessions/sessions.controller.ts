@@ -56,7 +56,7 @@ export class SessionsController {
   @Operation(
     'me.openSession',
     'Sign a browser in',
-    'Turns the token of this request into a cookie, which the pages of this service can send instead. It lasts 12 hours, and ends with the token.',
+    'Turns the token of this request into a cookie, which Umpire’s own pages can send instead. It lasts 12 hours, and ends with the token.',
   )
   @Requires('any')
   @Answers(204, 'The cookie is set.')
@@ -81,7 +81,7 @@ export class SessionsController {
   @Operation(
     'me.useLink',
     'Sign a browser in by a link',
-    'Turns the code of a link into a cookie. Only the pages of this service can do so.',
+    'Turns the code of a link into a cookie. Only Umpire’s own pages can do so.',
   )
   @OpenToAll()
   @Answers(204, 'The cookie is set.')

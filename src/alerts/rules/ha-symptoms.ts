@@ -24,7 +24,7 @@ export const haSymptoms = ({ clusterName: name, findings, judgedAt: since }: Vot
     return { rule, verdict: verdictFrom(found, isBlind), since, summary, findings: found, details: {} };
   };
   return [
-    symptom('guests_frozen', `Cluster ${name} has frozen guests, which HA does not restart.`),
+    symptom('guests_frozen', `Cluster ${name} has guests in HA’s state "freeze", which HA does not restart.`),
     symptom('ha_disarmed', `HA of cluster ${name} stays disarmed.`),
   ];
 };

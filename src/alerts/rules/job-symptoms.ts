@@ -17,7 +17,8 @@ export interface JobAtRest {
 }
 
 const outlookOf = (finding: Finding | null): string => {
-  if (isForbiddenByOwner(finding?.params['refusal'])) return 'waits until the owner of a node allows windows again';
+  if (isForbiddenByOwner(finding?.params['refusal']))
+    return 'waits until the owner of a node allows access windows again';
   return awaitedPermit(finding)
     ? 'waits until someone signs a permit'
     : 'is frozen until someone decides how to continue';

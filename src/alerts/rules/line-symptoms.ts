@@ -9,9 +9,9 @@ export interface MeasuredLines {
 }
 
 const WHOSE: Readonly<Record<Extent, string>> = {
-  node: 'has a node with a bad line to the arbiter',
-  site: 'is at a site with a bad line to the arbiter',
-  arbiter: 'uses an arbiter whose own line is bad',
+  node: 'has a node with a bad connection to the arbiter',
+  site: 'is at a site with a bad connection to the arbiter',
+  arbiter: 'uses an arbiter whose own internet connection is bad',
 };
 
 /** A line that is not measured may still be bad. */

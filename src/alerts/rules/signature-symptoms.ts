@@ -19,13 +19,13 @@ export const signatureSymptoms = (waiting: readonly WaitingRenewal[] | null, now
       ...symptom,
       rule: 'signature_needed',
       verdict: bad(waiting !== null),
-      summary: 'The routine scripts of this version of Umpire are not signed for restricted nodes.',
+      summary: 'The allow-list of this version of Umpire is not signed for restricted nodes.',
     },
     {
       ...symptom,
       rule: 'signature_overdue',
       verdict: bad(waiting?.some(isOverdue) ?? false),
-      summary: 'Certificates of restricted clusters must be renewed now, but the routine scripts are not signed.',
+      summary: 'Certificates of restricted clusters must be renewed now, but the allow-list is not signed.',
     },
   ];
 };

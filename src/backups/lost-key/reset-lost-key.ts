@@ -19,7 +19,7 @@ const LOSSES: Readonly<Record<string, (count: number) => string>> = {
   ssh_credentials: (count) => `SSH keys (${count}): Umpire gets new ones, which you then put on the hosts.`,
   certificate_authorities: (count) => `CA keys (${count}): certificates keep working, and each qnetd needs a new CA.`,
   webhooks: (count) => `Webhooks (${count}): they are disabled, and get no alerts until you add them again.`,
-  tunnel_keys: () => 'The keys of the tunnel server: each node that calls in has to run a new line.',
+  tunnel_keys: () => 'The keys of the tunnel server: each node with a tunnel has to run a new invitation command.',
   audit_log_key: () => 'The key that signs the audit log: it gets a new one, and keeps all its entries.',
 };
 
@@ -65,7 +65,7 @@ export const resetLostKey = (service: Service, clock: Clock): Promise<string[]> 
       `previous database, in case the key turns up: ${previous}`,
       ...(logKeys ? [`former key of the audit log, for the checkpoints that you have kept: ${logKeys.formerKey}`] : []),
       `The secrets are now encrypted with ${kekFile}. Keep a copy of that file somewhere else.`,
-      'Next: start the service, and run "umpire lost-key authorize".',
+      'Next: start Umpire, and run "umpire lost-key authorize".',
     ];
   });
 

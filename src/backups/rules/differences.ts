@@ -19,7 +19,7 @@ export const aboutCluster = (fullName: string, finding: Finding): Finding => ({
 });
 
 const rebuilding = (name: string, voteAddress: string): string =>
-  `Make sure that the old host is off for good, and that ${voteAddress} leads to the new one. After the release, run "umpire rebuild ${quoted(name)} --old-host-is-off", as root if it is this server.`;
+  `Make sure that the old host is off for good, and that ${voteAddress} leads to the new one. After "umpire unfreeze", run "umpire rebuild ${quoted(name)} --old-host-is-off", as root if it is this server.`;
 
 export const lostHost = (name: string, voteAddress: string): Finding =>
   error('restore_host_lost', name, {
@@ -58,7 +58,7 @@ export const standbyInPlace = (
   // The next comparison records a standby that serves as promoted.
   const next = standby.serves
     ? `Then run ${COMPARE_AGAIN}.`
-    : `After the release, run "umpire promote ${quoted(name)} --old-host-is-off".`;
+    : `After "umpire unfreeze", run "umpire promote ${quoted(name)} --old-host-is-off".`;
   return differs(name, `${seen} ${connectionsText(nodes)} ${prepare} ${next}`);
 };
 
@@ -99,7 +99,7 @@ export const unknownSshAddress = ({ id, name, address }: { id: string; name: str
 export const leftBehind = (cluster: { id: string; name: string }, address: string): Finding =>
   differs(
     cluster.name,
-    `It still depends on ${address}, the old host of its arbiter, so qnetd is left running there. After the release, run "umpire reconcile ${cluster.id}".`,
+    `It still depends on ${address}, the old host of its arbiter, so qnetd is left running there. After "umpire unfreeze", run "umpire reconcile ${cluster.id}".`,
   );
 
 export const jobFromBackup = (kind: string, jobId: string): Finding =>

@@ -63,7 +63,7 @@ export class JobsController {
   @Requires('operate')
   @Answers(
     202,
-    'The job has been queued. If the plan is refused or the service is frozen: 409 with findings, and nothing was changed.',
+    'The job has been queued. If the plan is refused or a change freeze is in force: 409 with findings, and nothing was changed.',
     jobSchema,
   )
   @MayAlsoAnswer(200, 'With dryRun: the plan; nothing was changed.', planSchema)

@@ -13,7 +13,7 @@ import type { Actor } from '../../kernel/actor.ts';
 
 export const requireProvider = ({ scope }: Caller): void => {
   if (scope.kind === 'customer')
-    throw forbidden('forbidden', { detail: 'A customer’s token cannot freeze or release the service.' });
+    throw forbidden('forbidden', { detail: 'A customer’s token cannot start or end a change freeze.' });
 };
 
 /** Freezes and releases all work on hosts. */

@@ -61,7 +61,7 @@ export class FreezeWatch {
   private poll(): Repeat {
     const polling = new Repeat({
       everyMs: CHECK_MS,
-      what: 'checking for a freeze',
+      what: 'checking for a change freeze',
       log: new Logger('freeze'),
       // If the database is down, nothing is logged here: each change on a host checks for a freeze as well, and fails.
       run: () => this.requireNone().catch(() => undefined),

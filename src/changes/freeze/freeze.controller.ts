@@ -21,7 +21,7 @@ export class FreezeController {
   @Requires('admin')
   @Answers(
     200,
-    'Frozen: within a second, no process of the service works on any host any more. If it was already frozen, nothing changes.',
+    'The change freeze has begun: within a second, Umpire no longer works on any host. If there already was one, nothing changes.',
     freezeSchema,
   )
   async freeze(@TheCaller() caller: Caller, @Body({ schema: newFreeze }) { reason }: NewFreeze) {
@@ -29,17 +29,20 @@ export class FreezeController {
   }
 
   @Get()
-  @Operation('freeze.get', 'Get the state of the freeze', 'A service that starts from a restored backup is frozen too.')
+  @Operation('freeze.get', 'Get the state of the change freeze', 'A start from a restored backup begins one too.')
   @Requires('read')
-  @Answers(200, 'Whether all work on hosts is frozen, and why.', freezeSchema)
+  @Answers(200, 'Whether a change freeze is in force, and why.', freezeSchema)
   async one(@TheCaller() { scope }: Caller) {
     return presentFreeze(await this.freezes.find(this.database.read), scope);
   }
 
   @Delete()
-  @Operation('freeze.release', 'Release the freeze', 'Cancel the queued jobs that you no longer want first.')
+  @Operation('freeze.release', 'End the change freeze', 'Cancel the queued jobs that you no longer want first.')
   @Requires('admin')
-  @Answers(204, 'Released: queued jobs continue by themselves; frozen ones continue when they are retried or undone.')
+  @Answers(
+    204,
+    'It has ended: queued jobs continue by themselves; frozen jobs continue when they are retried or undone.',
+  )
   async release(@TheCaller() caller: Caller, @Headers('if-match') ifMatch: string | undefined): Promise<void> {
     await this.freezeSwitch.release(caller, ifMatch);
   }

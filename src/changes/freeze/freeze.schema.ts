@@ -17,11 +17,11 @@ export const newFreeze = z
   .meta({ id: 'NewFreeze' });
 export type NewFreeze = z.output<typeof newFreeze>;
 
-const nullUnlessMsp = 'null while nothing is frozen, and for customers’ tokens.';
+const nullUnlessMsp = 'null without a change freeze, and for customers’ tokens.';
 
 export const freezeSchema = resource('Freeze', {
   frozen: z.boolean(),
-  reason: z.string().nullable().describe('null while nothing is frozen.'),
+  reason: z.string().nullable().describe('null without a change freeze.'),
   since: time.nullable(),
   by: withNames({
     tokenId: z.string(),

@@ -11,7 +11,7 @@ const NAME = 'service';
 export class FreezeStore {
   async find(session: Session): Promise<Freeze> {
     const freeze = await rowWhere(session, Freeze, { name: NAME });
-    if (!freeze) throw new Error('the database has no row for the freeze');
+    if (!freeze) throw new Error('the database has no row for the change freeze');
     return freeze;
   }
 

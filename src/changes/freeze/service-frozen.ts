@@ -7,7 +7,7 @@ export class ServiceFrozen extends Error {
   readonly reason: string;
 
   constructor({ reason }: Pick<Freeze, 'reason'>) {
-    super('the service is frozen');
+    super('a change freeze is in force');
     this.reason = reason ?? '';
   }
 }

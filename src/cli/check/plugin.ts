@@ -66,7 +66,7 @@ export const runCheck = async (
   check: (login: ServiceLogin) => Promise<Checked>,
 ): Promise<void> => {
   const late = new Promise<never>((_, reject) =>
-    setTimeout(reject, timeoutMs, new Unreachable('The service did not answer in time.')).unref(),
+    setTimeout(reject, timeoutMs, new Unreachable('Umpire did not answer in time.')).unref(),
   );
   const login = new ServiceLogin(flags.context, lightFetch);
   report(flags, login, await Promise.race([check(login), late]).catch(failed));

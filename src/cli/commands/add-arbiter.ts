@@ -37,7 +37,7 @@ const addArbiter = async (session: Session, text: string, flags: ArbiterFlags): 
   if (twin) throw new Stop(EXIT.no, 'host_taken', `${login.address} is already the arbiter "${twin.name}".`);
   const standbyFor = await idOf(session, flags.standbyFor, 'arbiter');
   const host = await trust.scan(login);
-  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
+  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `Umpire gets no answer from SSH at ${hostLabel(login)}.`);
   if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${host.user}@${hostLabel(host)}?`);
   const newRecords = new NewRecords(session, records, trust);
   const arbiter = await newRecords

@@ -58,7 +58,7 @@ const addStandby = async (session: Session, text: string, flags: StandbyFlags): 
   const known = present && (await umpire.hostKeys.get(present.hostKeyId));
   if (known?.status === 'confirmed' && known.fingerprint) trust.add([known.fingerprint]);
   const host = await trust.scan(login);
-  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
+  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `Umpire gets no answer from SSH at ${hostLabel(login)}.`);
   await trust.confirm([host]);
   const sent = flags.copyKey ? 'its backups, its settings and the key file' : 'its backups and settings';
   await session.confirm(`Stop Umpire on ${hostLabel(host)}, add this one’s SSH key there, and send it ${sent}?`);

@@ -13,7 +13,7 @@ interface Flags extends VerifyFlags {
 const NOT_CHECKED = 2;
 
 const EXAMPLES = `
-Without the service:
+Without a server:
 umpire audit verify EXPORT.ndjson --key VKEY [--checkpoint FILE]...
 umpire audit verify --database DIRECTORY --key VKEY [--checkpoint FILE]...
 umpire audit verify --postgres --key VKEY [--checkpoint FILE]...`;
@@ -48,12 +48,12 @@ export const addAuditVerify = (audit: Command): void => {
     .command('verify')
     .summary('prove that the log is intact')
     .description(
-      'Downloads the audit log of the service that you are signed in to, and checks every hash and signature on this computer. It saves a checkpoint here, so that the next check also proves that nothing was rewritten or removed. Exits with 0 if the log is intact, 1 if it was tampered with, and 2 if it could not be checked.',
+      'Downloads the audit log of the server that you are signed in to, and checks every hash and signature on this computer. It saves a checkpoint here, so that the next check also proves that nothing was rewritten or removed. Exits with 0 if the log is intact, 1 if it was tampered with, and 2 if it could not be checked.',
     )
     .argument('[export]', 'check this output of "umpire api GET audit/export" instead; - is standard input')
-    .option('--database <directory>', 'check the data directory of a service on SQLite instead')
+    .option('--database <directory>', 'check the data directory of an installation on SQLite instead')
     .option('--postgres', 'check the database in DATABASE_URL instead')
-    .option('--key <vkey>', 'the key that must have signed the log, or a file with it; needed without the service')
+    .option('--key <vkey>', 'the key that must have signed the log, or a file with it; needed without a server')
     .option(
       '--checkpoint <file>',
       'a checkpoint that you kept elsewhere, which the log must continue; can be repeated',

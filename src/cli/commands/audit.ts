@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { Activity, Actor, AuditEvent, AuditListData } from '../../../client/umpire.ts';
+import { holderOf } from '../../kernel/bearer.ts';
 import { nameWithSubject } from '../../kernel/actor.ts';
 import { action, collect, milliseconds } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
@@ -11,10 +12,10 @@ import { addAuditVerify } from './audit-verify.ts';
 
 export const actorName = (actor: Actor): string =>
   actor.kind === 'token'
-    ? (actor.userName ?? actor.subject ?? actor.tokenName ?? 'another token')
+    ? (actor.userName ?? actor.subject ?? holderOf(actor.tokenName) ?? 'another token')
     : actor.kind === 'job'
       ? 'a job'
-      : 'the service';
+      : 'Umpire';
 
 const fullNameOf = (actor: Actor): string =>
   actor.kind === 'token' && actor.subject ? nameWithSubject(actor.subject, actor.userName) : actorName(actor);

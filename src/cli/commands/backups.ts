@@ -30,7 +30,7 @@ export const addBackups = (program: Command): void => {
     .command('backup')
     .summary('back up the database')
     .description(
-      `Writes the database to one file, also while the service runs, and names the key file that a restore needs. ${WHICH_DATABASE}`,
+      `Writes the database to one file, also while Umpire runs, and names the key file that a restore needs. ${WHICH_DATABASE}`,
     )
     .argument('[directory]', 'where to write it; by default UMPIRE_BACKUP_DIR')
     .action(action(backup));
@@ -38,10 +38,10 @@ export const addBackups = (program: Command): void => {
     .command('restore')
     .summary('restore a backup, or rehearse that with --drill')
     .description(
-      `Checks a backup, and replaces the database of the stopped service with it. The service then starts frozen, until "umpire unfreeze". ${WHICH_DATABASE}`,
+      `Checks a backup, and replaces the database with it. Umpire must be stopped, and then starts with a change freeze, which lasts until "umpire unfreeze". ${WHICH_DATABASE}`,
     )
-    .argument('<file>', 'a file that "umpire backup" or the service has written')
-    .option('--drill', 'only check that it could be restored; the service may be running')
+    .argument('<file>', 'a file from "umpire backup", or one of the regular backups')
+    .option('--drill', 'only check that it could be restored; Umpire may be running')
     .option('--without-key', 'restore it although its key file is lost; "umpire lost-key reset" comes next')
     .action(action(restore));
 };

@@ -10,7 +10,7 @@ import { duration } from '../terminal/text.ts';
 const obstacleTo = ({ endsAt, failures, finding }: Renewal, isFrozen: boolean): string | null => {
   if (failures > 0) return finding?.message ?? 'the last attempt failed';
   if (Date.parse(endsAt ?? '') <= Date.now()) return 'it has expired';
-  return isFrozen ? 'the service is frozen' : null;
+  return isFrozen ? 'a change freeze is in force' : null;
 };
 
 const list = async (session: Session, { endsWithin, customer }: { endsWithin: number; customer?: string }) => {

@@ -85,7 +85,7 @@ export const addFleet = (program: Command): void => {
   withOnboardFlags(program.command('apply <file>'))
     .summary('make the fleet match a YAML file')
     .description(
-      'Shows how the service differs from a YAML file, and applies that. It never deletes or off-boards anything.',
+      "Shows how Umpire's records differ from a YAML file, and applies that. It never deletes or off-boards anything.",
     )
     .action(action(apply));
   program

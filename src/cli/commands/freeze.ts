@@ -35,7 +35,7 @@ export const addFreeze = (program: Command): void => {
     .action(
       action(async ({ umpire, terminal }, words: string[]) => {
         const freeze = await umpire.freeze.set({ reason: words.join(' ') });
-        terminal.done(`Frozen: ${freeze.reason ?? ''}\nTo continue: umpire unfreeze`, freeze);
+        terminal.done(`Change freeze: ${freeze.reason ?? ''}\nTo continue: umpire unfreeze`, freeze);
       }),
     );
   program
@@ -45,10 +45,10 @@ export const addFreeze = (program: Command): void => {
       action(async (session) => {
         const { umpire, terminal } = session;
         const freeze = await umpire.freeze.get();
-        if (!freeze.frozen) return terminal.done('Nothing is frozen.', freeze);
+        if (!freeze.frozen) return terminal.done('There is no change freeze.', freeze);
         await releaseFreeze(session, umpire, freeze);
         terminal.done(
-          'Jobs are allowed again. Frozen ones wait for you: "umpire jobs --state frozen" says how to end each.',
+          'Jobs are allowed again. Frozen jobs wait for you: "umpire jobs --state frozen" says how to end each.',
           await umpire.freeze.get(),
         );
       }),

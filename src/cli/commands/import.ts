@@ -40,7 +40,7 @@ const READ_COLUMNS = {
         ({ user, address, sshPort }) =>
           `${user ? `${user}@` : ''}${address}${sshPort === 22 ? '' : ` port ${sshPort}`}`,
       )
-      .join(', ') || 'will call in',
+      .join(', ') || 'needs an invitation',
   arbiter: ({ arbiter }: Wanted) => arbiter,
 };
 

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { Invitation } from '../../../client/umpire.ts';
+import { holderOf } from '../../kernel/bearer.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { find, idOf, quoted } from '../find.ts';
@@ -14,16 +15,18 @@ const timeLeft = ({ state, expiresAt }: Invitation): string =>
 const list = async (session: Session, customer: string | undefined): Promise<void> => {
   const { umpire, terminal } = session;
   const items = await collect(umpire.invitations.all({ customerId: await idOf(session, customer, 'customer') }));
+  // CSV keeps its released headings.
+  const isCsv = terminal.format === 'csv';
   terminal.show({
     json: { items },
     rows: items,
     columns: {
       customer: ({ customerName }) => customerName,
       state: ({ state }) => state,
-      'unused lines': ({ unusedLines }) => unusedLines,
-      expires: (invitation) => (terminal.format === 'csv' ? invitation.expiresAt : timeLeft(invitation)),
-      'made by': ({ tokenName }) => tokenName,
-      'called in': (invitation) => hostsOf(invitation).join(', '),
+      [isCsv ? 'unused lines' : 'unused commands']: ({ unusedLines }) => unusedLines,
+      expires: (invitation) => (isCsv ? invitation.expiresAt : timeLeft(invitation)),
+      'made by': ({ tokenName }) => (isCsv ? tokenName : holderOf(tokenName)),
+      [isCsv ? 'called in' : 'connected']: (invitation) => hostsOf(invitation).join(', '),
       id: ({ id }) => id,
       reusable: ({ reusable }) => (reusable ? 'yes' : ''),
     },
@@ -43,7 +46,7 @@ const findInvitations = async (session: Session, text: string): Promise<Invitati
   const customer = await find(session, text, 'customer');
   const open = all.filter((one) => one.customerId === customer.id && stillWorks(one));
   if (open.length > 0) return open;
-  const look = `See which hosts have called in: umpire invitations ${quoted(customer.name)}`;
+  const look = `See which hosts have connected: umpire invitations ${quoted(customer.name)}`;
   throw new Stop(EXIT.no, 'no_invitation', oneLine(`${customer.name} has no open invitation. ${look}`));
 };
 
@@ -59,8 +62,8 @@ const revoke = async (session: Session, text: string): Promise<void> => {
   const lines = [
     `Revoked ${counted(items.length, 'invitation')} of ${items[0]?.customerName}.`,
     hosts
-      ? `These hosts had called in, and keep their tunnels: ${hosts}. To shut one out: umpire tunnels delete NAME`
-      : 'No host had called in.',
+      ? `These hosts had connected, and keep their tunnels: ${hosts}. To shut one out: umpire tunnels delete NAME`
+      : 'No host had connected.',
   ];
   terminal.done(lines.map(oneLine).join('\n'), { items });
 };
@@ -71,6 +74,6 @@ export const addInvitations = (program: Command): void => {
     .description('list the invitations of the last week, and who has used them')
     .action(action(list))
     .command('revoke <customer-or-id>')
-    .description('make the lines of one invitation, or of all open ones of a customer, stop working')
+    .description('make the commands of one invitation, or of all open ones of a customer, stop working')
     .action(action(revoke));
 };

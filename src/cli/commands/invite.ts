@@ -29,7 +29,7 @@ const aCount = (text: string): number => {
 };
 
 const customerIn = ({ customer }: InviteFlags): string => {
-  if (!customer?.trim()) throw wrongUsage('Say with --customer whose cluster this is.');
+  if (!customer?.trim()) throw wrongUsage("Name the cluster's customer with --customer.");
   return customer.trim();
 };
 
@@ -72,20 +72,20 @@ const begin = async (session: Session, flags: InviteFlags): Promise<Onboarding> 
     ? unfinished
     : await umpire.onboardings.continue(unfinished, { arbiterId, startQnetd: false });
   if (current.missingNodes === 0) return current;
-  if (current.unusedLines > 0) terminal.say('Its earlier lines no longer work.');
+  if (current.unusedLines > 0) terminal.say('Its earlier commands no longer work.');
   return umpire.onboardings.invite(current, { proxy, revokeEarlier: true });
 };
 
 const leftoversOf = ({ clusterName, customerName, unusedLines }: Onboarding): string[] => [
-  ...(unusedLines > 0 ? ['Its unused lines no longer work.'] : []),
+  ...(unusedLines > 0 ? ['Its unused commands no longer work.'] : []),
   clusterName === null
-    ? `Nodes that have called in keep Umpire's key and their tunnel. See: umpire tunnels ${quoted(customerName ?? '')}`
+    ? `Nodes that have connected keep Umpire's key and their tunnel. See: umpire tunnels ${quoted(customerName ?? '')}`
     : `Its cluster stays registered. To remove it: umpire remove ${quoted(pathOf({ name: clusterName, customerName }))}`,
 ];
 
 const cancel = async (session: Session, customerName: string | undefined): Promise<ExitCode> => {
   const { umpire, terminal } = session;
-  if (customerName === undefined) throw wrongUsage('Say with --customer whose invitation this is.');
+  if (customerName === undefined) throw wrongUsage("Name the invitation's customer with --customer.");
   const { id: customerId, name } = await find(session, customerName, 'customer');
   const [latest] = unfinishedInvitations(await collect(umpire.onboardings.all({ customerId })));
   if (!latest) throw new Stop(EXIT.no, 'no_invitation', `${name} has no unfinished invitation.`);
@@ -133,7 +133,7 @@ const invite = async (session: Session, flags: InviteFlags): Promise<ExitCode> =
   const begun = await begin(session, flags);
   showLines(session, begun);
   if (!flags.wait) {
-    terminal.say('When the nodes have run their lines, run this command again without --no-wait.');
+    terminal.say('When the nodes have run their invitation commands, run this command again without --no-wait.');
     if (terminal.format === 'json') terminal.json(begun);
     return EXIT.yes;
   }
@@ -144,7 +144,7 @@ export const addInvite = (program: Command): void => {
   withReuseFlags(withOnboardFlags(program.command('invite')))
     .summary('give a cluster behind a router its vote')
     .description(
-      'Prints one line for the root shell of each node. The nodes then call in, and their cluster gets its vote. If it is interrupted, run it again.',
+      'Prints one command for the root shell of each node. The nodes then connect through a tunnel, and their cluster gets its vote. If it is interrupted, run it again.',
     )
     .option('--customer <name>', 'the owner; added if it is new')
     .addOption(
@@ -167,17 +167,20 @@ export const addInvite = (program: Command): void => {
       ]),
     )
     .option('--arbiter <name>', "by default that of the customer's other clusters, or the only one")
-    .option('--nodes <count>', 'how many lines to print at first; by default 2, or 1 with --cluster', aCount)
-    .option('--proxy <url>', 'the HTTP proxy that the nodes have to call through')
-    .option('--new', 'invite another cluster or node, instead of continuing with the last one and revoking its lines')
+    .option('--nodes <count>', 'how many commands to print at first; by default 2, or 1 with --cluster', aCount)
+    .option('--proxy <url>', 'the HTTP proxy that the nodes have to connect through')
+    .option(
+      '--new',
+      'invite another cluster or node, instead of continuing with the last one and revoking its commands',
+    )
     .addOption(
-      new Option('--cancel', "give up the customer's unfinished invitation, and revoke its lines").conflicts([
+      new Option('--cancel', "give up the customer's unfinished invitation, and revoke its commands").conflicts([
         'cluster',
         'new',
         'plan',
       ]),
     )
-    .option('--no-wait', 'only print the lines')
+    .option('--no-wait', 'only print the invitation commands')
     .addHelpText(
       'after',
       '\nExamples:\n  umpire invite --customer "ACME GmbH"\n  umpire invite --customer Dental --reusable -q',

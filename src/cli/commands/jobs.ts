@@ -72,7 +72,7 @@ const log = async (session: Session, name: string, { follow }: { follow?: boolea
 const showJob = async ({ umpire, terminal }: Session, job: JobSummary): Promise<void> => {
   const isOver = job.finding?.code === 'service_frozen' && !(await umpire.freeze.get()).frozen;
   terminal.say(
-    isOver ? `${outcomeOf({ ...job, finding: null })} A freeze that is over has stopped it.` : outcomeOf(job),
+    isOver ? `${outcomeOf({ ...job, finding: null })} A change freeze that is over has stopped it.` : outcomeOf(job),
   );
 };
 

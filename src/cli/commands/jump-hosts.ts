@@ -44,7 +44,7 @@ const addJumpHost = async (
   const login = loginOf(text);
   const trust = new Trust(session, flags);
   const host = await trust.scan(login);
-  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
+  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `Umpire gets no answer from SSH at ${hostLabel(login)}.`);
   const { user, address, sshPort, fingerprint: hostKeyFingerprint } = host;
   if (!(await trust.confirm([host]))) await session.confirm(`Add Umpire's SSH key to ${user}@${hostLabel(host)}?`);
   const customerId = flags.customer === undefined ? undefined : (await customerCalled(session, flags.customer)).id;
@@ -80,7 +80,7 @@ const listJumpHosts = async ({ umpire, terminal }: Session): Promise<void> => {
 /** @param add the command `umpire add` */
 export const addJumpHosts = (program: Command, add: Command): void => {
   withTrustFlags(add.command('jump-host <[user@]address>'))
-    .description('add an SSH server through which the service reaches other hosts')
+    .description('add an SSH server through which Umpire reaches other hosts')
     .option('--name <name>', 'by default its address')
     .option('--customer <name>', 'whose nodes it serves; added if it is new. Without it, it serves arbiters')
     .action(action(addJumpHost));

@@ -29,7 +29,7 @@ export const keepShowing = async (
       if (process.stdout.isTTY) process.stdout.write('\x1b[H\x1b[2J');
       await show().catch((thrown: unknown) => {
         if (!(thrown instanceof Unreachable)) throw thrown;
-        terminal.say('The service does not answer. The votes continue without it.');
+        terminal.say('Umpire does not answer. The votes continue without it.');
       });
       await wait(SECOND_MS);
       await wait(AT_LEAST_EVERY_MS, null, { signal: wake.signal }).catch(() => undefined);

@@ -19,7 +19,7 @@ export const addLocalArbiter = async (session: Session, voteAddress: string): Pr
   const host = { address: LOOPBACK, sshPort };
   const { fingerprint } = await umpire.hostKeys.scan(host);
   if (fingerprint === null || !fingerprints.includes(fingerprint)) {
-    const message = `The service does not find this machine's sshd at ${LOOPBACK}, port ${sshPort}. Both must run here, and sshd must listen on that address.`;
+    const message = `Umpire does not find this machine's sshd at ${LOOPBACK}, port ${sshPort}. Both must run here, and sshd must listen on that address.`;
     throw new Stop(EXIT.no, 'ssh_unreachable', message);
   }
   const records = await Records.of(umpire);

@@ -26,7 +26,7 @@ const tokenFrom = async ({ terminal }: Session) => {
 const providerOf = async (url: string) => {
   const { provider } = await new Umpire({ url }).me.signIn();
   if (!provider)
-    throw new Stop(EXIT.unknown, 'oidc_not_configured', 'This service has no identity provider. Log in with a token.');
+    throw new Stop(EXIT.unknown, 'oidc_not_configured', 'This server has no identity provider. Log in with a token.');
   return provider;
 };
 
@@ -84,13 +84,13 @@ const logout = ({ terminal, flags }: Session): void =>
 export const addLogin = (program: Command): void => {
   program
     .command('login [url]')
-    .summary('sign in to a service')
+    .summary('sign in to an Umpire server')
     .description('Asks for a token, or reads it from standard input, and saves it under the name given by --context.')
     .option('--sso', 'sign in at your identity provider instead')
     .action(action(login));
   program
     .command('context [name]')
-    .description('list the services that you are signed in to, or switch to one')
+    .description('list the servers that you are signed in to, or switch to one')
     .action(action(context));
   program.command('logout').description('forget the token').action(action(logout));
   program

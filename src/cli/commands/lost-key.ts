@@ -24,7 +24,7 @@ export const addLostKey = (program: Command): void => {
     .command('reset')
     .summary('replace the secrets that can no longer be decrypted')
     .description(
-      `Creates a key file if there is none, and replaces the secrets that it cannot decrypt, so that the stopped service can start again. ${WHICH_DATABASE}`,
+      `Creates a key file if there is none, and replaces the secrets that it cannot decrypt, so that Umpire can start again. ${WHICH_DATABASE}`,
     )
     .option('--plan', 'only show what is lost')
     .action(action(reset));

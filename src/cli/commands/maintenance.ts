@@ -126,7 +126,7 @@ export const addMaintenance = (program: Command): void => {
     .action(
       action((session, name: string | undefined, time: string | undefined, words: string[], flags: { at?: string }) => {
         if (name !== undefined && time !== undefined) return announce(session, name, time, words, flags.at);
-        if (flags.at !== undefined) throw wrongUsage('Say what it is for and how long it takes, such as: acme-pve 30m');
+        if (flags.at !== undefined) throw wrongUsage('Give a name and a duration, such as: acme-pve 30m');
         return list(session, name);
       }),
     );

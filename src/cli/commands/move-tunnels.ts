@@ -19,12 +19,12 @@ const STATES = {
   'not-requested': '',
   pending: ' It is being moved.',
   failed: ' It could not be moved.',
-  absent: ' It is not connected, and is moved when it calls in.',
+  absent: ' It is not connected, and is moved when it connects.',
 } as const;
 
 const nodeText = ({ hostname: name, customerName, calls, state, finding }: UnmovedTunnel): string =>
   [
-    oneLine(`${fullName({ name, customerName })} calls ${calls ?? 'an unknown address'}.${STATES[state]}`),
+    oneLine(`${fullName({ name, customerName })} connects to ${calls ?? 'an unknown address'}.${STATES[state]}`),
     ...(finding ? [indented(findingsText([finding]))] : []),
   ].join('\n');
 
@@ -41,7 +41,11 @@ const moveAndFollow = async ({ umpire }: Session, customerId: string | undefined
     state === 'pending' || (state === 'absent' && performance.now() < absentUntil);
   while (progress.tunnels.some(isAwaited)) {
     if ((await umpire.freeze.get()).frozen)
-      throw new Stop(EXIT.person, 'service_frozen', 'The service is frozen. It continues after "umpire unfreeze".');
+      throw new Stop(
+        EXIT.person,
+        'service_frozen',
+        'A change freeze is in force. This continues after "umpire unfreeze".',
+      );
     await pause(SECOND_MS);
     progress = only(customerId, await umpire.tunnelAddress.get());
   }
@@ -64,8 +68,8 @@ const moveTunnels = async (
   const { address, tunnels } = progress;
   const text =
     tunnels.length === 0
-      ? `Every node${customer === undefined ? '' : ' of this customer'} calls ${address}.`
-      : `These do not call ${address} yet, so keep their address working:\n${indented(tunnels.map(nodeText).join('\n'))}`;
+      ? `Every node${customer === undefined ? '' : ' of this customer'} connects to ${address}.`
+      : `These do not use ${address} yet, so keep their address working:\n${indented(tunnels.map(nodeText).join('\n'))}`;
   session.terminal.done(text, progress);
   return tunnels.length === 0 ? EXIT.yes : EXIT.person;
 };
@@ -75,7 +79,7 @@ export const addMoveTunnels = (tunnels: Command): void => {
     .command('move [customer]')
     .summary('move the tunnels to a new name or port of the tunnel server')
     .description(
-      'Makes the nodes call the present UMPIRE_TUNNEL_ADDRESS. Each node keeps its old address unless a test call to the new one works. Tunnels and votes stay up. It exits with 4 while a node is left; the service then continues by itself, and you can run it again.',
+      'Makes the nodes connect to the present UMPIRE_TUNNEL_ADDRESS. Each node keeps its old address unless a test connection to the new one works. Tunnels and votes stay up. It exits with 4 while a node is left; Umpire then continues by itself, and you can run it again.',
     )
     .option('--status', 'only show which nodes are left')
     .action(action(moveTunnels));

@@ -83,7 +83,7 @@ const switchRule = async (
   const wanted = { ...settingsIn(current), enabled: state === 'on' };
   if (wanted.enabled !== current.enabled) {
     const inherited = owner.customerId ? settingsIn(await alertRules.get(name)) : current.default;
-    // A stored rule has no allowance, so one that is only switched on again must not stay stored.
+    // A stored rule has no grace period, so one that is only switched on again must not stay stored.
     if (isDeepStrictEqual(wanted, inherited)) await alertRules.reset(name, owner, { ifMatch: '*' });
     else await alertRules.set(name, wanted, owner);
   }
@@ -94,7 +94,7 @@ const switchRule = async (
 
 const DESCRIPTION = `Sets up a receiver for incidents, and sends it a test.
 Without an argument it asks for the URL, so that a secret in it stays out of your shell's history. It asks for a key in the same way. Without a terminal, it reads each from a line of standard input.
-With sudo on Umpire's server, it also offers to allow a private address, and sets up the mail server. That restarts the service. If the test fails, the earlier settings come back.`;
+With sudo on Umpire's server, it also offers to allow a private address, and sets up the mail server. That restarts Umpire. If the test fails, the earlier settings come back.`;
 
 export const addNotify = (program: Command): void => {
   const notify = program

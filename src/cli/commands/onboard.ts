@@ -64,7 +64,7 @@ export const wantedAt = (
   hosts: readonly string[],
   { customer, ref, arbiter, credential, via }: ClusterFlags,
 ): Wanted => {
-  if (!customer?.trim()) throw wrongUsage('Say with --customer whose cluster this is.');
+  if (!customer?.trim()) throw wrongUsage("Name the cluster's customer with --customer.");
   return {
     where: hosts.join(' '),
     customer: customer.trim(),
@@ -132,7 +132,7 @@ export const addOnboard = (program: Command): void => {
     .summary('give a cluster its vote')
     .description('Gives a cluster its vote. Name a registered cluster, or give user@address of one node of a new one.')
     .addOption(
-      new Option('--waiting', 'those that have called in with a reusable command: all, or the named ones').conflicts([
+      new Option('--waiting', 'those that have connected with a reusable command: all, or the named ones').conflicts([
         'via',
         'credential',
         'ref',

@@ -34,7 +34,8 @@ const routeCalled = async ({ umpire }: Session, { customerId }: Cluster, text: s
 
 /** What the user leaves out is as for the first node on record. */
 const namedNodes = async (session: Session, cluster: Cluster, { address: texts = [], via: route }: ReconcileFlags) => {
-  if (route !== undefined && texts.length === 0) throw wrongUsage('Say with --address which node --via leads to.');
+  if (route !== undefined && texts.length === 0)
+    throw wrongUsage('Use --address to name the node that --via leads to.');
   const via = route === undefined ? undefined : await routeCalled(session, cluster, route);
   const sshPortOnRecord = cluster.nodes[0]?.sshPort;
   return texts.map(partsIn).map(({ address, sshPort = sshPortOnRecord }) => ({ address, sshPort, via }));

@@ -150,7 +150,7 @@ export const addRecords = (program: Command): void => {
     .action(action(addCluster));
   add
     .command('login <name>')
-    .description('add an SSH login for the service')
+    .description('add an SSH login for Umpire')
     .option('--user <user>', 'the user on the hosts', 'root')
     .option('--key <file>', 'a private key; by default one is generated')
     .option('--customer <name>', "only for this customer's nodes")

@@ -162,8 +162,8 @@ const erase = async (session: Session, text: string, flags: { arbiterGone?: bool
       await retire(session, arbiter, customer, flags.arbiterGone);
   await session.confirm(`Erase ${name} with all its history? Only a backup can bring it back.`);
   const erasure = await umpire.customers.erase(customer.id, { name: customer.name });
-  const kept = erasure.kept.map(({ table, because }) => `  ${table}: ${because}`);
-  terminal.done([`Erased ${name}. This is kept:`, ...kept].join('\n'), erasure);
+  const kept = 'The audit log, the issued certificates and reports about all customers still name it.';
+  terminal.done(`Erased ${name}. ${kept} For all that stays, see /manual/how-to/remove.`, erasure);
 };
 
 const REMOVE_DESCRIPTION = `For a cluster: takes its vote away if it has one, removes Umpire's SSH key and any tunnel from its nodes, and deletes its record. If it stops halfway, run it again.

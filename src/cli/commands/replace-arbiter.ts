@@ -70,7 +70,7 @@ const rebuild = async (session: Session, name: string, text: string | undefined,
   const credential = await credentialFor(session, arbiter, login.user);
   const trust = new Trust(session, flags);
   const host = await trust.scan({ ...login, user: credential.user });
-  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `The service gets no answer from SSH at ${hostLabel(login)}.`);
+  if (!host) throw new Stop(EXIT.no, 'ssh_unreachable', `Umpire gets no answer from SSH at ${hostLabel(login)}.`);
   const isLocal = canAuthoriseLocally(host);
   if (isLocal) trust.add([host.fingerprint]);
   const wasAsked = await trust.confirm([host]);

@@ -18,8 +18,8 @@ interface Flags {
 const STATES = {
   pending: 'is being updated.',
   failed: 'could not be updated.',
-  absent: 'is not connected. It is updated when it calls in.',
-  'locked-out': 'cannot call in. Run this there as root:',
+  absent: 'is not connected. It is updated when it connects.',
+  'locked-out': 'cannot connect. Run this there as root:',
 } as const;
 
 const PHASES = {
@@ -68,7 +68,11 @@ const follow = async ({ umpire, terminal }: Session, begun: TunnelKeys): Promise
     if (text === null) return keys;
     if (text !== said) terminal.say((said = text));
     else if ((await umpire.freeze.get()).frozen)
-      throw new Stop(EXIT.person, 'service_frozen', 'The service is frozen. It continues after "umpire unfreeze".');
+      throw new Stop(
+        EXIT.person,
+        'service_frozen',
+        'A change freeze is in force. This continues after "umpire unfreeze".',
+      );
     await pause(SECOND_MS);
   }
 };
@@ -77,7 +81,7 @@ const beginOrRetry = async (session: Session, { again }: Flags): Promise<TunnelK
   const { tunnelKeys } = session.umpire;
   const keys = await tunnelKeys.get();
   if (keys.phase === 'installing' || (keys.phase === 'removing' && !again)) return tunnelKeys.retry();
-  await session.confirm(`${lastReplaced(keys)} Replace them on the tunnel server and on every node that calls in?`);
+  await session.confirm(`${lastReplaced(keys)} Replace them on the tunnel server and on every node that has a tunnel?`);
   return tunnelKeys.replace();
 };
 
@@ -85,7 +89,7 @@ const forceSwitch = async (session: Session, keys: TunnelKeys): Promise<TunnelKe
   const { tunnels, invitations } = keys;
   const costs = [
     ...(tunnels.length > 0
-      ? [`${counted(tunnels.length, 'node')} can call in again only after somebody has run a command there`]
+      ? [`${counted(tunnels.length, 'node')} can connect again only after somebody has run a command there`]
       : []),
     ...(invitations.length > 0 ? [`${counted(invitations.length, 'invitation')} will be revoked`] : []),
   ];
@@ -117,7 +121,7 @@ export const addReplaceTunnelKeys = (tunnels: Command): void => {
     .command('replace-keys')
     .summary('replace the keys of the tunnel server on all nodes')
     .description(
-      'Gives every node new keys of the tunnel server, switches to them, and removes the old ones. Tunnels and votes stay up. It exits with 4 while it waits for a node or an invitation; the service then continues by itself, and you can run it again.',
+      'Gives every node new keys of the tunnel server, switches to them, and removes the old ones. Tunnels and votes stay up. It exits with 4 while it waits for a node or an invitation; Umpire then continues by itself, and you can run it again.',
     )
     .option('--status', 'only show how far it is')
     .option(

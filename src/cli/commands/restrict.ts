@@ -35,7 +35,7 @@ const outdatedText = (clusters: Clusters): string =>
 const sign = async (session: Session, { key }: RestrictFlags): Promise<void> => {
   const state = await session.umpire.restrictions.get();
   const permit = await signRoutine(session, state, key);
-  session.terminal.done('The routine scripts are signed. The nodes get the signature with their next reading.', permit);
+  session.terminal.done('The allow-list is signed. The nodes get the signature with their next reading.', permit);
   // People sign after an upgrade, which may also have brought a new gate.
   if (outdatedIn(state).length > 0) session.terminal.say(outdatedText(outdatedIn(state)));
 };
@@ -112,17 +112,13 @@ export const addRestrict = (program: Command): void => {
     .command('restrict [clusters...]')
     .summary('let nodes run only what a person has signed')
     .description(
-      "Puts Umpire's SSH key behind a gate on the nodes. Watching and renewal go on; other jobs then need a window that you sign with your own SSH key. Without arguments, it shows what is restricted, and who may sign.",
+      "Puts Umpire's SSH key behind a gate on the nodes. Watching and renewal go on; other jobs then need an access window that you sign with your own SSH key. Without arguments, it shows what is restricted, and who may sign.",
     )
     .option('--customer <name>', 'the clusters of this customer')
     .option('--all', 'every cluster')
     .option('--lift', 'remove the gate again')
     .addOption(
-      new Option('--sign', 'sign the routine scripts of this version').conflicts([
-        'update',
-        'addSigner',
-        'removeSigner',
-      ]),
+      new Option('--sign', 'sign the allow-list of this version').conflicts(['update', 'addSigner', 'removeSigner']),
     )
     .option('--add-signer <file>', 'let the owner of this public key sign, and update the nodes')
     .option('--name <name>', 'of that signer; by default the comment of the key')

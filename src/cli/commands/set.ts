@@ -35,7 +35,7 @@ const confirmUnusual = async (session: Session, before: Values, values: Values):
     if (OF_THE_DATA.includes(name))
       await session.confirm(`${name} says where the database is, and Umpire does not move your data. Change it?`);
     if (value !== undefined && !OURS.test(name))
-      await session.confirm(`${name} is not one of Umpire's settings. Put it into the service's environment anyway?`);
+      await session.confirm(`${name} is not one of Umpire's settings. Put it into the environment anyway?`);
   }
 };
 

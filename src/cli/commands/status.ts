@@ -49,7 +49,7 @@ const headline = (troubled: number, { clusters: { onboarded } }: FleetSummary, o
 
 /** What has no incident yet, or none at all. */
 const otherTrouble = ({ arbiters, jobs }: FleetSummary, freeze: Freeze, keys: ReadonlySet<string>): string[] => [
-  ...(freeze.frozen ? [`All jobs are frozen: ${freeze.reason ?? ''}`] : []),
+  ...(freeze.frozen ? [`Change freeze: ${freeze.reason ?? ''}`] : []),
   ...(arbiters?.notOk ?? [])
     .filter(({ arbiterId }) => !keys.has(`arbiter:${arbiterId}`) && !keys.has('umpire'))
     .map(({ arbiter, instance, state }) => `The qnetd "${instance}" on ${arbiter} is ${state}.`),

@@ -62,7 +62,7 @@ const switchOn = async ({ terminal }: Session, certFile: string, keyFile: string
     throw new Stop(
       EXIT.unknown,
       'unreachable',
-      'The certificate is stored, but the service does not answer with it. See: journalctl -u umpire',
+      'The certificate is stored, but Umpire does not answer with it. See: journalctl -u umpire',
     );
   const expiresAt = new Date(certificate.validTo).toISOString();
   const lines = [
@@ -95,7 +95,7 @@ const tls = async (
 export const addTls = (program: Command): void => {
   program
     .command('tls [certificate] [key]')
-    .summary('let the installed service answer over HTTPS')
+    .summary('let Umpire answer over HTTPS')
     .description(
       'Gives the installed service a certificate with its chain, and its key, both in PEM. Needs root. ' +
         'Run it again after each renewal; that needs no restart.',

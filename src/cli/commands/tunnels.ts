@@ -26,7 +26,7 @@ const listTunnels = async (session: Session, customer: string | undefined): Prom
       state: ({ state }) => state,
       id: ({ id }) => id,
     },
-    none: 'No node has called in.',
+    none: 'No node has a tunnel.',
   });
 };
 
@@ -39,10 +39,10 @@ const deleteTunnel = async (session: Session, name: string, { customer }: { cust
     const lines = matches.map((one) => `  ${nameOf(one)}  ${one.id}`);
     throw new Stop(EXIT.usage, 'ambiguous', `"${name}" fits several. Give one of these ids:\n${lines.join('\n')}`);
   }
-  await session.confirm(`Delete the tunnel of ${nameOf(tunnel)}? It will need a new invitation to call in again.`);
+  await session.confirm(`Delete the tunnel of ${nameOf(tunnel)}? It will need a new invitation to connect again.`);
   await session.umpire.tunnels.delete(tunnel);
   session.terminal.done(
-    `Deleted. Its calls continue, and Umpire's key stays on it. Run this on ${tunnel.hostname}, and do what it says: ${onHostOfTunnel(tunnel.id, 'sh /etc/umpire-tunnel/remove')}`,
+    `Deleted. It keeps trying to connect, and Umpire's key stays on it. Run this on ${tunnel.hostname}, and do what it says: ${onHostOfTunnel(tunnel.id, 'sh /etc/umpire-tunnel/remove')}`,
     tunnel,
   );
 };
@@ -50,7 +50,7 @@ const deleteTunnel = async (session: Session, name: string, { customer }: { cust
 export const addTunnels = (program: Command): void => {
   const tunnels = program
     .command('tunnels [customer]')
-    .description('list the nodes that call in, and whether they are connected')
+    .description('list the nodes that have a tunnel, and whether they are connected')
     .action(action(listTunnels));
   tunnels
     .command('delete <node>')

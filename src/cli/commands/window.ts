@@ -30,11 +30,16 @@ const aLength = (text: string): number => {
 
 const list = async ({ umpire, terminal }: Session): Promise<void> => {
   const { windows } = await umpire.restrictions.get();
-  terminal.show({ json: { items: windows }, rows: windows, columns: WINDOW_COLUMNS, none: 'No window is open.' });
+  terminal.show({
+    json: { items: windows },
+    rows: windows,
+    columns: WINDOW_COLUMNS,
+    none: 'No access window is open.',
+  });
 };
 
 const closingText = ({ closed, confirmed, unconfirmed }: ClosedWindows): string => {
-  const summary = closed === 0 ? 'No window was open.' : `Closed ${counted(closed, 'window')}.`;
+  const summary = closed === 0 ? 'No access window was open.' : `Closed ${counted(closed, 'access window')}.`;
   const confirmations = confirmed === 0 ? summary : `${summary} Confirmed by ${counted(confirmed, 'node')}.`;
   if (unconfirmed.length === 0) return confirmations;
   return [
@@ -51,7 +56,7 @@ const closingText = ({ closed, confirmed, unconfirmed }: ClosedWindows): string 
 const run = async (session: Session, flags: WindowFlags): Promise<ExitCode | void> => {
   const { umpire, terminal } = session;
   if (flags.customer === undefined && !flags.all) {
-    if (flags.close || flags.for || flags.key) throw wrongUsage('Say for whom, with --customer or --all.');
+    if (flags.close || flags.for || flags.key) throw wrongUsage('Add --customer NAME or --all.');
     return list(session);
   }
   const customer = flags.customer === undefined ? undefined : await find(session, flags.customer, 'customer');
@@ -70,7 +75,7 @@ export const addWindow = (program: Command): void => {
     .command('window')
     .summary('open or close an access window for restricted nodes')
     .description(
-      'Lets Umpire run any job on restricted nodes for a while. You sign that with your own SSH key. Without options, it lists the open windows.',
+      'Lets Umpire run any job on restricted nodes for a while. You sign that with your own SSH key. Without options, it lists the open access windows.',
     )
     .option('--customer <name>', 'for the nodes of this customer')
     .addOption(new Option('--all', 'for the nodes of all customers').conflicts('customer'))

@@ -61,7 +61,7 @@ export class Comparison {
       this.known.get(nameKey(`${kind} ${name}`)) ?? (kind === 'cluster' ? undefined : this.state.records[kind](name));
     if (found) return found;
     throw wrongUsage(
-      `The ${kind} "${name}" is neither in the file nor in the service.${kind === 'cluster' ? ' Write it as customer/name.' : ''}`,
+      `The ${kind} "${name}" is neither in the file nor in Umpire.${kind === 'cluster' ? ' Write it as customer/name.' : ''}`,
     );
   }
 
@@ -86,9 +86,7 @@ export class Comparison {
       )?.[1];
     const found = added(customer ?? '') ?? this.state.records.credentialFor(customerId, undefined, name) ?? added('');
     if (!found)
-      throw wrongUsage(
-        `The credential${name ? ` "${name}"` : ' for the hosts'} is neither in the file nor in the service.`,
-      );
+      throw wrongUsage(`The credential${name ? ` "${name}"` : ' for the hosts'} is neither in the file nor in Umpire.`);
     return found;
   }
 
@@ -102,9 +100,7 @@ export class Comparison {
     if (jumpHost) return jumpHost;
     if (nameKey(name) === DIRECT) return { id: null };
     if (TUNNEL_ID.test(name)) return { id: name };
-    throw wrongUsage(
-      `The jump host "${name}" for ${customer ?? 'arbiters'} is neither in the file nor in the service.`,
-    );
+    throw wrongUsage(`The jump host "${name}" for ${customer ?? 'arbiters'} is neither in the file nor in Umpire.`);
   }
 
   hostChange(wanted: FleetHost, present: Arbiter | JumpHost | Node, customer?: string) {

@@ -11,6 +11,6 @@ export const requireSilence = (login: HostLogin, finding: Finding | null | undef
     throw new Stop(EXIT.no, finding.code, `${hostLabel(login)}: ${finding.message}`);
   const proxy = login.via ? null : proxyOf(login);
   if (proxy === null) return null;
-  const message = `The service gets no answer from SSH at ${hostLabel(login)}. Your own ssh gets there with "${proxy}", but the service connects by itself. Name its jump host with --via.`;
+  const message = `Umpire gets no answer from SSH at ${hostLabel(login)}. Your own ssh gets there with "${proxy}", but Umpire does not read your SSH configuration. Name its jump host with --via.`;
   throw new Stop(EXIT.no, 'ssh_unreachable', message);
 };

@@ -76,7 +76,7 @@ const apply = async (service: InstalledService, { values = {}, files = {} }: Set
       requireAccepted(service, text, values);
       replace(settingsFile, text);
       if (!(await service.restart()))
-        throw new Stop(EXIT.no, 'failed', `${service.lastLogLines()}\nThe service does not start with this.`);
+        throw new Stop(EXIT.no, 'failed', `${service.lastLogLines()}\nUmpire does not start with this.`);
     }
     isKept = await trial();
   } catch (thrown) {
@@ -87,7 +87,7 @@ const apply = async (service: InstalledService, { values = {}, files = {} }: Set
   if (!earlier.has(settingsFile)) return { isKept, failure };
   const note = (await service.restart())
     ? 'The earlier settings are back.'
-    : 'The earlier settings are back, but the service does not start with them. See: journalctl -u umpire';
+    : 'The earlier settings are back, but Umpire does not start with them. See: journalctl -u umpire';
   return { isKept, failure, note };
 };
 

@@ -76,6 +76,6 @@ export const notOnServer = (names: readonly string[]): Stop => {
     isInContainer()
       ? `In a container, ${set}: /manual/how-to/containers#settings`
       : 'Run this with sudo, on the server where Umpire is installed. In a container or with "umpire serve", ' +
-          `${set} in the environment of the service, and restart it.`,
+          `${set} in Umpire's environment, and restart it.`,
   );
 };

@@ -14,7 +14,7 @@ import { fullName } from '../terminal/text.ts';
 import { needsIn, offerAwaitedWindow, planInWindow } from '../permits/offer-window.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
-import { jobName } from './job-name.ts';
+import { jobName, resultOf } from './job-name.ts';
 import { askQuestions, type Alternative } from './plan-questions.ts';
 import { planDetails, planSummary, STEP_COLUMNS } from './plan-text.ts';
 
@@ -137,7 +137,7 @@ export const followJob = async ({ umpire, terminal }: Session, job: JobSummary, 
   };
   let wasLost = false;
   const onConnection = (isOpen: boolean): void => {
-    if (!isOpen && !wasLost) terminal.say('The service does not answer. Waiting for it…');
+    if (!isOpen && !wasLost) terminal.say('Umpire does not answer. Waiting for it…');
     wasLost = !isOpen;
   };
   // One listener for each job that is followed.
@@ -153,16 +153,17 @@ const isGivenUp = ({ finding }: JobSummary): boolean =>
 
 export const outcomeOf = (job: JobSummary & Partial<Pick<Job, 'steps'>>): string => {
   const name = quoted(pathOf(targetOf(job)));
+  const theJob = `The ${jobName(job)} job`;
   const words = {
-    queued: `has started. Follow it with "umpire watch ${name}"`,
-    running: `is running. Follow it with "umpire watch ${name}"`,
-    done: 'is done',
-    undone: 'failed, and everything was restored',
-    cancelled: isGivenUp(job) ? 'was given up' : 'was stopped, and everything was restored',
-    frozen: 'is frozen',
+    queued: `${theJob} has started. Follow it with "umpire watch ${name}"`,
+    running: `${theJob} is running. Follow it with "umpire watch ${name}"`,
+    done: resultOf(job),
+    undone: `${theJob} failed, and everything was restored`,
+    cancelled: `${theJob} ${isGivenUp(job) ? 'was given up' : 'was stopped, and everything was restored'}`,
+    frozen: `${theJob} is frozen`,
   }[job.state];
   const warnings = (job.steps ?? []).flatMap(({ finding }) => (job.state === 'done' && finding ? [finding] : []));
-  return [`${fullName(targetOf(job))}: ${jobName(job)} ${words}.`, findingsText(job.finding ? [job.finding] : warnings)]
+  return [`${fullName(targetOf(job))}: ${words}.`, findingsText(job.finding ? [job.finding] : warnings)]
     .join('\n')
     .trimEnd();
 };

@@ -57,14 +57,17 @@ const authorize = async (session: Session, host: Host, flags: SshFlags, mayAsk: 
   const jump = via === null ? undefined : await jumpLoginOf(session, via);
   if (jump === null) {
     if ((await umpire.tunnels.get(via ?? '')).state === 'connected') return { host, toDo: null };
-    return { host, toDo: `It calls in. Run a new line on it: umpire invite --cluster ${quoted(host.of)} --no-wait` };
+    return {
+      host,
+      toDo: `It connects through a tunnel. Run a new invitation command on it: umpire invite --cluster ${quoted(host.of)} --no-wait`,
+    };
   }
   // The user's own ssh would reach the user's computer.
   if (address === '127.0.0.1' && via === null)
     return { host, toDo: byHand(credential, localLineOf(credential.publicKey)) };
   const recorded = await umpire.hostKeys.get(host.hostKeyId);
   const { fingerprint, publicKey } = await umpire.hostKeys.scan({ address, sshPort, via: via ?? undefined });
-  if (fingerprint === null || publicKey === null) return { host, toDo: 'It does not answer the service.' };
+  if (fingerprint === null || publicKey === null) return { host, toDo: 'It does not answer Umpire.' };
   if (recorded.status !== 'confirmed' || recorded.fingerprint !== fingerprint)
     return { host, toDo: 'Its host key is not the confirmed one. See "umpire keys".' };
   const pinned = { user: credential.user, address, sshPort, via, jump, fingerprint, publicKey };

@@ -61,7 +61,7 @@ export const replaceCas = async (session: Session, { detach }: { detach?: true }
   const qnetds = await qnetdsThatCannotIssue(umpire);
   if (qnetds.length > 0) {
     if ((await umpire.freeze.get()).frozen)
-      throw new Stop(EXIT.person, 'service_frozen', 'The service is frozen. Run "umpire unfreeze" first.');
+      throw new Stop(EXIT.person, 'service_frozen', 'A change freeze is in force. Run "umpire unfreeze" first.');
     terminal.say(qnetds.map(({ label }) => label).join('\n'));
     await session.confirm(`Replace the CA of ${counted(qnetds.length, 'qnetd')}?`);
     for (const qnetd of qnetds) await start(session, qnetd);

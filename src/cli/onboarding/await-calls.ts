@@ -12,7 +12,7 @@ const AGAIN = 'Run the same command again to continue.';
 export const showLines = ({ terminal }: Session, { lines }: Pick<Onboarding, 'lines'>): void => {
   if (lines.length === 0) return;
   terminal.say(
-    `Run one line as root on each node that has not called in. Each works once, within an hour, and gives Umpire root access to that node.\n`,
+    `Run one command as root on each node that has not connected. Each works once, within an hour, and gives Umpire root access to that node.\n`,
   );
   for (const line of lines) {
     if (terminal.format === 'json') terminal.say(line);
@@ -23,12 +23,12 @@ export const showLines = ({ terminal }: Session, { lines }: Pick<Onboarding, 'li
 
 /** "acme-pve: pve-1 has called in. Waiting for pve-2…" */
 const progressOf = ({ name, nodes, stage, missingNodes }: Onboarding): string => {
-  if (name === null) return `Waiting for ${missingNodes > 0 ? counted(missingNodes, 'node') : 'the nodes'} to call in…`;
+  if (name === null) return `Waiting for ${missingNodes > 0 ? counted(missingNodes, 'node') : 'the nodes'} to connect…`;
   const labels = (some: Onboarding['nodes']): string => some.map((node) => node.name ?? node.address).join(', ');
   const present = nodes.filter(({ via }) => via !== null);
   const absent = nodes.filter(({ via }) => via === null);
   const waiting = stage === 'calling-in' ? ` Waiting for ${labels(absent)}…` : '';
-  return oneLine(`${name}: ${labels(present)} ${present.length === 1 ? 'has' : 'have'} called in.${waiting}`);
+  return oneLine(`${name}: ${labels(present)} ${present.length === 1 ? 'has' : 'have'} connected.${waiting}`);
 };
 
 /** Shows the nodes as they call in, until their cluster is registered. */
@@ -65,13 +65,13 @@ export const awaitCalls = async (
         const isLarger = !isSizeKnown && name !== null && missingNodes > unusedLines;
         if (isLarger) showLines(session, await umpire.onboardings.invite(now, { proxy }));
         else if (missingNodes > 0 && unusedLines === 0)
-          throw new Stop(EXIT.no, 'lines_expired', `The lines have expired or were revoked. ${AGAIN}`);
+          throw new Stop(EXIT.no, 'lines_expired', `The invitation commands have expired or were revoked. ${AGAIN}`);
         isSizeKnown ||= name !== null;
       }
       const before = now;
       now = await next(before).catch(async (thrown: unknown) => {
         if (!(thrown instanceof Unreachable)) throw thrown;
-        terminal.say('The service does not answer. Waiting for it…');
+        terminal.say('Umpire does not answer. Waiting for it…');
         return untilItAnswers(session, before);
       });
     }

@@ -24,9 +24,9 @@ const awaitTunnels = async ({ umpire }: Session, { id, nodes, expiresAt }: Invit
     const { tunnels, state: stateOfLines } = await umpire.invitations.get(id);
     if (tunnels.filter(({ state }) => state === 'connected').length === nodes) return tunnels;
     if (stateOfLines === 'revoked' && tunnels.length < nodes)
-      throw new Stop(EXIT.no, 'lines_expired', 'The lines were revoked. Run the same command again.');
+      throw new Stop(EXIT.no, 'lines_expired', 'The invitation was revoked. Run this command again.');
     if (Date.now() > Date.parse(expiresAt))
-      throw new Stop(EXIT.no, 'lines_expired', 'The lines have expired. Run the same command again.');
+      throw new Stop(EXIT.no, 'lines_expired', 'The invitation has expired. Run this command again.');
     await wait(EVERY_MS);
   }
 };
@@ -84,13 +84,13 @@ export const inviteNode = async (session: Session, name: string, flags: LineFlag
     showLines(session, invitation);
     const next = `umpire reconcile ${quoted(pathOf(cluster))}`;
     if (!flags.wait) {
-      terminal.say(`When the nodes have run their lines and have joined the cluster: ${next}`);
+      terminal.say(`When the nodes have run their commands and have joined the cluster: ${next}`);
       if (terminal.format === 'json') terminal.json(invitation);
       return EXIT.yes;
     }
-    terminal.say(`Waiting for ${counted(nodes, 'node')} to call in…`);
+    terminal.say(`Waiting for ${counted(nodes, 'node')} to connect…`);
     const arrived = await awaitTunnels(session, invitation);
-    for (const { hostname } of arrived) terminal.say(oneLine(`${hostname} has called in.`));
+    for (const { hostname } of arrived) terminal.say(oneLine(`${hostname} has connected.`));
     terminal.say(`If you stop here, continue later with: ${next}`);
     tunnels.push(...arrived);
   }

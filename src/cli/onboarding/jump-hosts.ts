@@ -47,7 +47,7 @@ export class JumpHosts {
       );
     this.trust.add(wanted.hostKeys ?? []);
     const host = await this.trust.scan(login);
-    if (!host) throw wrongUsage(`${unknown}, and the service gets no answer from SSH there.`);
+    if (!host) throw wrongUsage(`${unknown}, and Umpire gets no answer from SSH there.`);
     return host;
   }
 

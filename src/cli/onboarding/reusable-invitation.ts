@@ -45,5 +45,5 @@ export const showReusable = ({ terminal }: Session, invitation: IssuedInvitation
   const limits = `It works for ${counted(nodes, 'host')} until ${localTime(expiresAt)}`;
   say(`${oneLine(`Run this as root on every node of ${customerName}. ${limits}, and gives Umpire root access.`)}\n`);
   terminal.print(lines.join('\n'));
-  say('\nIt is shown only this once. When the nodes have called in: umpire onboard --waiting');
+  say('\nIt is shown only this once. When the nodes have connected: umpire onboard --waiting');
 };

@@ -46,7 +46,7 @@ const unreachable = (host: HostLogin): Stop =>
   new Stop(
     EXIT.no,
     'ssh_unreachable',
-    `The service gets no answer from SSH at ${hostLabel(host)}. Check the address and the firewalls.`,
+    `Umpire gets no answer from SSH at ${hostLabel(host)}. Check the address and the firewalls.`,
   );
 
 export class Survey {
@@ -108,7 +108,7 @@ export class Survey {
     const known = text === null ? undefined : this.records.arbiter(text);
     if (known) return known;
     const choices = active.length > 0 ? `There are ${active.map(({ name }) => name).join(', ')}.` : 'Give its address.';
-    if (text === null) throw wrongUsage(`Say with --arbiter which host casts the vote. ${choices}`);
+    if (text === null) throw wrongUsage(`Choose the arbiter with --arbiter. ${choices}`);
     const login = configuredLoginIn(text);
     if (!login) throw wrongUsage(`No arbiter is called "${text}". ${choices}`);
     const user = login.user ?? this.records.credentialFor(null, undefined)?.user;

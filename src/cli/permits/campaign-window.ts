@@ -4,7 +4,10 @@ import type { Session } from '../session.ts';
 import { canOfferWindow, needsIn, offerAwaitedWindow } from './offer-window.ts';
 
 /** A move that is resumed has not tried a cluster yet, so no finding says what it needs. */
-const FOR_A_MOVE = { minutes: 30, message: 'The campaign has restricted clusters left, and they need a window.' };
+const FOR_A_MOVE = {
+  minutes: 30,
+  message: 'The campaign has restricted clusters left, and they need an access window.',
+};
 
 /** A campaign names only the first cluster that waits, but one signature has to be enough for all that are left. */
 export const offerCampaignWindow = async (session: Session, campaign: Campaign, keyFile?: string): Promise<void> => {

@@ -40,13 +40,13 @@ export const removeSigner = async (session: Session, text: string, keyFile: stri
     throw new Stop(EXIT.no, 'last_signer', `"${name}" is the only signer. Add another first.`);
   if (lockedOut.length > 0)
     terminal.say(`warning: No other signer is known to ${counted(lockedOut.length, 'cluster')}: ${clusterNames(lockedOut)}
-  Unless root has added one on their nodes, nobody can open a window there. While you have this key, run: umpire restrict --update`);
+  Unless root has added one on their nodes, nobody can open an access window there. While you have this key, run: umpire restrict --update`);
   await session.confirm(`Remove the signer "${name}", with the key ${oneLine(signer.fingerprint)}?`);
   if (state.clusters.length > 0 && state.routine?.signerFingerprint === signer.fingerprint)
     await signRoutine(session, { ...state, signers: others }, keyFile).catch((thrown: unknown) => {
       if (!isNoKey(thrown)) throw thrown;
       throw noKey([
-        `"${name}" has signed the routine scripts. One of the others has to run "umpire restrict --sign" first:`,
+        `"${name}" has signed the allow-list. One of the others has to run "umpire restrict --sign" first:`,
         ...others.map(signerLine),
       ]);
     });

@@ -31,7 +31,7 @@ export const firstKey = ({ flags }: Session, file: string | undefined): OwnKey =
   const [key, another] = file === undefined ? ownKeys() : [keyInFile(file)];
   if (!key)
     throw noKey(['You have no SSH key in an agent or in ~/.ssh. Create one with "ssh-keygen", or name it with --key.']);
-  if (another && flags.yes) throw wrongUsage('You have several SSH keys. Say with --key which one is to sign.');
+  if (another && flags.yes) throw wrongUsage('You have several SSH keys. Choose one with --key.');
   return key;
 };
 

@@ -28,7 +28,7 @@ export const requireLabels = ({ customers }: Pick<PermitDraft, 'customers'>, cus
   const isOwn = (label: string): boolean =>
     label.startsWith(`${requireId(customerId)} `) && label.length <= MAX_LABEL_LENGTH && !/\p{Cc}/u.test(label);
   if (customers.length === 0 || customers.length > MAX_LABELS || !customers.every(isOwn))
-    throw oddAnswer('the service has asked for a window that is not only for this customer');
+    throw oddAnswer('the server has asked for an access window that is not only for this customer');
   return customers;
 };
 
@@ -40,7 +40,7 @@ const spanText = (ms: number): string => {
 
 export const openedText = ({ until, customerId, customerName }: Permit): string => {
   const scope = customerId === null ? '--all' : `--customer ${quoted(customerName ?? customerId)}`;
-  return oneLine(`The window is open until ${until}. To close it sooner: umpire window ${scope} --close`);
+  return oneLine(`The access window is open until ${until}. To close it sooner: umpire window ${scope} --close`);
 };
 
 /** Shows the window, asks, signs and stores it. */
@@ -60,7 +60,7 @@ export const openWindow = async (session: Session, { customerId, durationMs, key
       ...warningsAbout(session, key, clusters),
     ].join('\n'),
   );
-  await session.confirm('Sign this window?');
+  await session.confirm('Sign this access window?');
   const issuedAt = issueTime(draft);
   const until = plus(issuedAt, durationMs);
   return umpire.restrictions.storePermit(

@@ -29,7 +29,7 @@ const adviceOn = (state: Restrictions): (string | false)[] => {
   const { clusters, signers, signatureNeeded } = state;
   const outdated = outdatedIn(state).length;
   return [
-    signatureNeeded === true && 'The routine scripts of this version are not signed. Run: umpire restrict --sign',
+    signatureNeeded === true && 'The allow-list of this version is not signed. Run: umpire restrict --sign',
     outdated > 0 &&
       `The gate or the signers are outdated on ${counted(outdated, 'cluster')}. Run: umpire restrict --update`,
     clusters.length > 0 &&
@@ -43,12 +43,12 @@ export const restrictionsText = (state: Restrictions): string => {
   const signerColumns: Columns<Restrictions['signers'][number]> = {
     signer: ({ name }) => name,
     key: ({ fingerprint }) => fingerprint,
-    'has signed': ({ fingerprint }) => (fingerprint === routine?.signerFingerprint ? 'the routine scripts' : ''),
+    'has signed': ({ fingerprint }) => (fingerprint === routine?.signerFingerprint ? 'the allow-list' : ''),
   };
   const parts = [
     clusters.length > 0 ? table(clusters, CLUSTER_COLUMNS) : 'No cluster is restricted.',
     signers.length > 0 && table(signers, signerColumns),
-    windows.length > 0 && `Open windows:\n${table(windows, WINDOW_COLUMNS)}`,
+    windows.length > 0 && `Open access windows:\n${table(windows, WINDOW_COLUMNS)}`,
     adviceOn(state).filter(Boolean).join('\n'),
   ];
   return parts.filter(Boolean).join('\n\n');

@@ -21,7 +21,7 @@ export const oddAnswer = (what: string): Stop =>
   new Stop(EXIT.no, 'odd_answer', `Nothing was signed: ${what}. The server may be in the wrong hands.`);
 
 export const requireId = (id: string): string => {
-  if (!UUID.test(id)) throw oddAnswer('the service has sent an id that is none');
+  if (!UUID.test(id)) throw oddAnswer('the server has sent an invalid id');
   return id;
 };
 

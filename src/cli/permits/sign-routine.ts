@@ -23,8 +23,8 @@ const requireSameScripts = async ({ umpire }: Session, { scripts }: PermitDraft)
   const advice =
     version === VERSION
       ? `Both say that they are ${VERSION}. Install both from the same package. If you did, the server may be in the wrong hands.`
-      : `The service runs ${version}, and this command is ${VERSION}. Sign with the command of ${version}, from its package and not from the server.`;
-  throw new Stop(EXIT.no, 'other_scripts', `The service has other routine scripts than this command.\n${advice}`);
+      : `The server runs ${version}, and this command is ${VERSION}. Sign with the command of ${version}, from its package and not from the server.`;
+  throw new Stop(EXIT.no, 'other_scripts', `The server's allow-list differs from this command's.\n${advice}`);
 };
 
 /** If there is no signer yet, the person becomes the first. */
@@ -38,7 +38,7 @@ export const signRoutine = async (session: Session, state: Restrictions, keyFile
   const key = isFirst ? firstKey(session, keyFile) : signerKey(state, state.clusters, keyFile);
   terminal.say(
     [
-      `Restricted nodes may run the ${scripts.length} routine scripts of Umpire ${VERSION} at any time: watching, conformance and renewal.`,
+      `Restricted nodes may run the ${scripts.length} scripts on the allow-list of Umpire ${VERSION} at any time: watching, conformance and renewal.`,
       `  installation  ${installation}`,
       `  key           ${keyLabel(key)}`,
       ...warningsAbout(session, key, state.clusters),

@@ -69,7 +69,7 @@ const askForMail = async ({ terminal }: Session, settings: Values, flags: Server
     flags.from ??
     settings['UMPIRE_MAIL_FROM'] ??
     (terminal.canAsk ? await terminal.ask('The address that its mails come from:') : '');
-  if (from === '') throw wrongUsage('Say with --from which address the mails come from.');
+  if (from === '') throw wrongUsage("Give the sender's address with --from.");
   return mailSettings(server, from, ask);
 };
 

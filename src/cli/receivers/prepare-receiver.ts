@@ -94,7 +94,7 @@ const prepareWebhook = async (
   if (flags.format === undefined) terminal.say(`Using the format ${format}. --format chooses another one.`);
   const { group = format === 'zammad' ? 'Users' : undefined, requester } = flags;
   if (format === 'zammad' && requester === undefined)
-    throw wrongUsage('Say with --requester whom the tickets belong to: the e-mail address of a user in Zammad.');
+    throw wrongUsage('Give --requester the e-mail address of the Zammad user who owns the tickets.');
   const settings = { format, credential: await credentialFor(format, flags, ask), options: { group, requester } };
   if (known) {
     await session.confirm(`"${known.name}" already has this URL. Replace its settings?`);

@@ -56,6 +56,6 @@ export const serviceUrl = (typed: string): string => {
   const text = typed.includes('://') ? typed : `${isLocal ? 'http' : 'https'}://${typed}`;
   const url = URL.canParse(text) ? new URL(text) : null;
   if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password)
-    throw wrongUsage('The address of the service must look like https://umpire.example, without a user or a password.');
+    throw wrongUsage("Umpire's address must look like https://umpire.example, without a user or a password.");
   return `${url.origin}${url.pathname.replace(/(\/(v1|docs|cli))?\/*$/, '')}`;
 };

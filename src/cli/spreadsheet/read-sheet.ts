@@ -48,7 +48,7 @@ const noHeadings = (found: readonly string[][], { invite }: SheetFlags): Stop =>
   const [headings = []] = found.toSorted((a, b) => b.length - a.length);
   const list = headings.length > 0 ? ` The headings are: ${headings.join(', ')}` : '';
   return wrongUsage(
-    `No row has a heading for the addresses of the nodes, such as "Address", "IP" or "Node 1". Add one, or name the column with --column address=HEADING. For customers whose nodes are to call in, add --invite.${list}`,
+    `No row has a heading for the addresses of the nodes, such as "Address", "IP" or "Node 1". Add one, or name the column with --column address=HEADING. For customers whose nodes are to connect through a tunnel, add --invite.${list}`,
   );
 };
 

@@ -102,7 +102,7 @@ const nodesOf = (addresses: readonly Value[], { invite }: Defaults, remark: Rema
   const [first] = addresses;
   if (!first || (invite && addresses.every(isEmpty))) return [];
   if (addresses.every(isEmpty))
-    throw wrongUsage('It has no address of a node. If its nodes are to call in, add --invite.');
+    throw wrongUsage('It has no address of a node. If its nodes are to connect through a tunnel, add --invite.');
   try {
     return nodesIn(addresses, remark);
   } catch (thrown) {

@@ -1,4 +1,5 @@
 import type { Alert, ClusterWithVote, Incident } from '../../../client/umpire.ts';
+import { holderOf } from '../../kernel/bearer.ts';
 import { pathOf } from '../find.ts';
 import { diagnosisText } from './diagnosis.ts';
 import { recoveriesText } from './guests.ts';
@@ -12,7 +13,7 @@ type Handled = Pick<Alert, 'takenBy' | 'ticket' | 'mutedUntil'>;
 /** Who is working on it, its ticket, and whether it is muted. */
 export const handlingOf = ({ takenBy, ticket, mutedUntil }: Handled): string =>
   [
-    takenBy?.kind === 'token' && (takenBy.userName ?? takenBy.subject ?? takenBy.tokenName ?? 'somebody'),
+    takenBy?.kind === 'token' && (takenBy.userName ?? takenBy.subject ?? holderOf(takenBy.tokenName) ?? 'somebody'),
     ticket?.id,
     Date.parse(mutedUntil ?? '') > Date.now() && 'muted',
   ]

@@ -13,7 +13,7 @@ const figuresOf = ({ roundTripMs, retransmittedPercent, reconnections }: Vote['l
 export const linesText = (lines: Vote['lines'] = []): string => {
   const measured = lines.filter((line) => figuresOf(line).length > 0);
   return [
-    ...measured.map((line) => `Line of ${line.name}, last hour: ${figuresOf(line).join(', ')}`),
+    ...measured.map((line) => `Connection of ${line.name}, last hour: ${figuresOf(line).join(', ')}`),
     findingsText(lines.flatMap(({ findings }) => findings)),
   ]
     .filter(Boolean)

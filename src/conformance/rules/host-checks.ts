@@ -19,7 +19,7 @@ export const clockVerdict = (host: string, offsetMs: number | null, marginMs: nu
   return failed(
     leastMs > WRONG_MS
       ? `The clock of ${host} is wrong by more than 30 s, so valid certificates may be refused. Turn on NTP (timedatectl set-ntp true) and check that the clock becomes right. Do not restart any daemon before that.`
-      : `Check NTP on ${host} (timedatectl timesync-status, chronyc tracking), because its clock differs from the clock of this service.`,
+      : `Check NTP on ${host} (timedatectl timesync-status, chronyc tracking), because its clock differs from Umpire’s clock.`,
     evidence,
   );
 };

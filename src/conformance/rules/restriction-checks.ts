@@ -54,7 +54,7 @@ const addSigners = ({ subject, recorded, signers }: RestrictionOnRecord): Action
 const fixOfSigners = (seen: RestrictionSeen): Fix | null => {
   const action = addSigners(seen);
   if (!action || seen.signers.some(({ fingerprint }) => seen.facts.signers.includes(fingerprint))) return null;
-  const mend = `The node knows none of the signers, so it refuses every window. Run this there as root: ${action.command}\nThen run "${seen.repair.command}".`;
+  const mend = `The node knows none of the signers, so it refuses every access window. Run this there as root: ${action.command}\nThen run "${seen.repair.command}".`;
   return { mend, action };
 };
 
@@ -68,7 +68,7 @@ const fixOfPermit = ({ isGateOutdated, repair }: RestrictionOnRecord, problem: s
 export const REFUSED_CHECK: Check<RestrictionOnRecord> = {
   code: 'gate_as_recorded',
   check: (seen) => {
-    const problem = `The gate refuses the routine permit that is on record. If /etc/umpire-gate/signers lacks the signers, have root run this: ${addSigners(seen)?.command ?? 'see "umpire restrict"'}\nOtherwise the node has a later permit.`;
+    const problem = `The gate refuses the signed allow-list that is on record. If /etc/umpire-gate/signers lacks the signers, have root run this: ${addSigners(seen)?.command ?? 'see "umpire restrict"'}\nOtherwise the node has a later permit.`;
     return failed(fixOfPermit(seen, problem), { differing: ['permit'] });
   },
 };
@@ -85,7 +85,7 @@ const gateAsRecorded = (seen: RestrictionSeen): CheckVerdict => {
   const problem = `These are not as Umpire has installed them: ${differing.join(', ')}. Find out who has changed them.`;
   if (differing.length > 0) return failed(fixOfSigners(seen) ?? byRunning(repair, problem), { differing, signers });
   if (permitIssuedAt <= (seen.permitIssuedAt ?? Infinity)) return met({ differing, signers });
-  const ignored = 'The node has a routine permit with a later date, and ignores the one that is on record.';
+  const ignored = 'The node has a signed allow-list with a later date, and ignores the one that is on record.';
   return failed(fixOfPermit(seen, ignored), { differing: ['permit'], signers });
 };
 

@@ -8,7 +8,7 @@ export interface RevocationsSeen {
 }
 
 const FIX =
-  'qnetd accepts revoked certificates, as after a restore of its host. Umpire revokes them again within a minute, unless it is frozen or a job of this qnetd is open. If this lasts, see the log of the service.';
+  'qnetd accepts revoked certificates, as after a restore of its host. Umpire revokes them again within a minute, unless a change freeze is in force or a job of this qnetd is open. If this lasts, see Umpire’s log.';
 
 /** Only a qnetd with revoked certificates has this check. */
 export const REVOCATION_CHECK: Check<RevocationsSeen> = {

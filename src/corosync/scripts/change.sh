@@ -26,7 +26,7 @@ is_far_ahead() { [ "$1" -gt $(($2 + 600000)) ]; }
 if [ "${UMPIRE_GATE:-}" = routine ]; then
   ! is_far_ahead "$2" "$(date +%s)000" || refuse fenced "the fencing number ($2) is more than ten minutes ahead of the clock of this node"
   read -r installation </etc/umpire-gate/identity
-  [ "$3" = "$installation" ] || refuse other_umpire "the gate belongs to another installation of this service ($installation)"
+  [ "$3" = "$installation" ] || refuse other_umpire "the gate belongs to another installation of Umpire ($installation)"
 fi
 
 # The highest fencing number that this host has seen wins: a runner that was paused and wakes up after its lease was taken over is
@@ -42,7 +42,7 @@ read -r up _ </proc/uptime
 up=${up%%.*}
 if [ -e /run/umpire/change ] && read -r installation subject since </run/umpire/change; then
   if [ "$installation" != "$3" ] && [ $((up - since)) -lt 120 ]; then
-    refuse other_umpire "another installation of this service ($installation) is changing $subject on this host"
+    refuse other_umpire "another installation of Umpire ($installation) is changing $subject on this host"
   fi
 fi
 [ "$2" = "$seen" ] || remember "$1.fence" "$2"

@@ -5,7 +5,7 @@ live=$1
 current=$(readlink "$live")
 case $current in
 nssdb.umpire-*) ;;
-*) refuse foreign_nss_database "$live was not created by this service, so no database next to it is deleted" ;;
+*) refuse foreign_nss_database "$live was not created by Umpire, so no database next to it is deleted" ;;
 esac
 for path in "$live".umpire-*; do
   case $(basename "$path") in

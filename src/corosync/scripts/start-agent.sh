@@ -17,4 +17,4 @@ while [ $((${now%.*} - ${begun%.*})) -le "$1" ]; do
   answer=$(tr '\n' ' ' </run/umpire-agent/answer | tr -cd '\40-\176' | head -c 200)
   case $answer in 204*) exit 0 ;; esac
 done
-refuse agent_not_heard "the service accepted no report from this node within $1 seconds: $answer"
+refuse agent_not_heard "Umpire accepted no report from this node within $1 seconds: $answer"

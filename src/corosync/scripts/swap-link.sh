@@ -5,7 +5,7 @@
 demand_unchanged() {
   case $(readlink "$2") in
   nssdb.umpire-*) ;;
-  *) refuse foreign_nss_database "$2 is no longer the database that this service installed" ;;
+  *) refuse foreign_nss_database "$2 is no longer the database that Umpire installed" ;;
   esac
   if ! [ -s "$1.from" ] || ! sha256sum <"$2/cert9.db" | cmp -s - "$1.from"; then
     refuse nss_database_changed "$2 has changed since the new database was begun"

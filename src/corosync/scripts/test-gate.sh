@@ -12,7 +12,7 @@ require_answer() {
     cat "$copy/request" >&6 &
     timeout 20 "$@" <&6 2>"$copy/errors"
   ) && printf '%s\n' "$answer" | grep -qx routine && return
-  refuse gate_test_failed "the gate runs no routine script here: $(tail -n 1 "$copy/errors" | cut -c 1-200)"
+  refuse gate_test_failed "the gate runs no script of the allow-list here: $(tail -n 1 "$copy/errors" | cut -c 1-200)"
 }
 
 write_copy() {

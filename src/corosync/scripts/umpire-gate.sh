@@ -174,18 +174,18 @@ script=$(head -c "$5")
 stored=$(cat "$state/routine" 2>/dev/null)
 if [ -n "$routine" ] && [ "$routine" != "$stored" ] && is_newer_permit; then
   stored=$routine
-  printf '%s\n' "$routine" | store routine && log 'stored a new routine permit'
+  printf '%s\n' "$routine" | store routine && log 'stored a new allow-list'
 fi
-is_signed routine "$stored" || refuse signature_needed 'no routine permit is signed by a key that this node knows'
+is_signed routine "$stored" || refuse signature_needed 'no allow-list is signed by a key that this node knows'
 if ! is_listed; then
   # After an upgrade of Umpire, the node is watched with the earlier script until somebody has signed the new one.
   { [ -n "$any_version" ] && script=$(cat "$state/$name" 2>/dev/null) && is_listed; } ||
-    refuse signature_needed 'the routine permit does not list this script'
+    refuse signature_needed 'this script is not on the signed allow-list'
 fi
 
 pattern=${script%%"$nl"*}
 printf '%s\n' "$seconds;$arguments" | grep -Eqx -- "[1-9][0-9]{0,2};(${pattern#'# arguments: '})" ||
-  refuse window_needed 'the routine permit does not allow these arguments'
+  refuse window_needed 'these arguments are not on the allow-list'
 used=$(du -ck /run/umpire /etc/corosync/qdevice 2>/dev/null)
 used=${used##*"$nl"}
 [ "${used%%[!0-9]*}" -lt 65536 ] || refuse gate_refused '/run/umpire and /etc/corosync/qdevice hold more than 64 MB'

@@ -38,7 +38,7 @@ export interface Listener {
   readonly format?: FormatName;
 }
 
-/** Interests every customer, but goes only to those who have subscribed to it explicitly. */
+/** Concerns all customers, but is sent only to those who have subscribed to it. */
 export const concernsAll = (event: NoticeEvent): boolean => event === 'audit.checkpoint';
 
 type Addressed = Pick<

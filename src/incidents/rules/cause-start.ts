@@ -14,7 +14,7 @@ export const STABLE_MS = 30 * SECOND_MS;
 
 /** Two votes get an incident of their own, but a lesser one may see them a moment earlier. */
 export const belongsToQuorum = (assessment: Assessment): boolean =>
-  !isAboutQuorum(assessment) && assessment.causes.some(({ code }) => CAUSES[code].allowance === 'superseded');
+  !isAboutQuorum(assessment) && assessment.causes.some(({ code }) => CAUSES[code].gracePeriod === 'superseded');
 
 /** Whether the earlier assessment already had the most urgent cause of the later one. */
 const continues = ({ causes: [first] }: Assessment, earlier: Assessment): boolean =>

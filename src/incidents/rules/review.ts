@@ -3,7 +3,7 @@ import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import type { Resolution } from '../../alerts/rules/judge.ts';
 import type { AlertAction } from '../../alerts/rules/notice.ts';
 import { ALERT_SEVERITIES, type AlertSeverity } from '../../alerts/rules/rule.ts';
-import { ALLOWANCE_MS, notAfter, timersFor } from './allowance.ts';
+import { GRACE_PERIOD_MS, notAfter, timersFor } from './grace-period.ts';
 import { belongsToQuorum, STABLE_MS, withStart } from './cause-start.ts';
 import { withBreaks } from './frequent-breaks.ts';
 import { isFirstNoticeDue, longestOf, type Part, type Urgency, type Waiting } from './waiting.ts';
@@ -91,7 +91,7 @@ const isUpdateDue = (incident: Reviewed, now: Instant): boolean => {
   const wasDark = notified.assessment.causes[0]?.code === 'site_dark';
   // Its tunnels return later than its votes.
   const isReturning = wasDark && assessment.causes[0]?.code === 'only_tunnel_absent';
-  const isStable = now - changedAt >= (isReturning ? ALLOWANCE_MS.unseen : STABLE_MS);
+  const isStable = now - changedAt >= (isReturning ? GRACE_PERIOD_MS.unseen : STABLE_MS);
   if (isWorse(severity, notified.severity)) return isStable || !wasDark;
   if (assessment.meaning === 'ran_twice' && notified.assessment.meaning !== 'ran_twice') return isStable;
   const isNews =

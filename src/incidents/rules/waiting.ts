@@ -2,7 +2,7 @@ import type { Assessment } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import { earliestOf } from '../../alerts/rules/judge.ts';
 import type { Break } from './frequent-breaks.ts';
-import { ALLOWANCE_MS, dueAt, timersFor, type Timer } from './allowance.ts';
+import { GRACE_PERIOD_MS, dueAt, timersFor, type Timer } from './grace-period.ts';
 
 /** What is stored about an incident that has sent no message. */
 export interface Waiting {
@@ -10,14 +10,14 @@ export interface Waiting {
   readonly timers: readonly Timer[];
   /** Of its earlier assessments, the one that lasted longest. It says what happened better than the last one, of a host that boots. */
   readonly longest: { readonly assessment: Assessment; readonly ms: number } | null;
-  /** Those that have ended within their allowance in the last hour. */
+  /** Those that have ended within their grace period in the last hour. */
   readonly breaks: readonly Break[];
 }
 
 /** What decides about the first message, besides the causes. */
 export interface Urgency {
   /** An operator has set the rule of one of its alerts, or it continues an incident that people were told about. */
-  readonly skipsAllowance: boolean;
+  readonly skipsGracePeriod: boolean;
   /** None of its alerts counts as lasting, as when the host of a failed check does not answer the second one. */
   readonly isUnconfirmed: boolean;
   /** How long Umpire has been running. At first, what it knows may be from before its downtime. */
@@ -35,7 +35,7 @@ interface FirstAlert {
 }
 
 /**
- * The delay of an alert's rule is part of the allowance, but an earlier break is not. An alert from another incident may have begun with
+ * The delay of an alert's rule is part of the grace period, but an earlier break is not. An alert from another incident may have begun with
  * another cause.
  */
 const startOf = ({ incidentId, lastingSince, openedAt, updatedAt }: FirstAlert): Instant | null =>
@@ -53,17 +53,17 @@ export const beginWaiting = (assessment: Assessment, alerts: readonly FirstAlert
   breaks: [],
 });
 
-/** Umpire's own downtime also ends the tunnels, so hosts that it cannot see get their whole allowance again. */
+/** Umpire's own downtime also ends the tunnels, so hosts that it cannot see get their whole grace period again. */
 const uptimeFor = ({ kind }: Timer): number => {
   if (kind === 'none' || kind === 'superseded') return 0;
-  return kind === 'unseen' ? ALLOWANCE_MS.unseen : STARTING_MS;
+  return kind === 'unseen' ? GRACE_PERIOD_MS.unseen : STARTING_MS;
 };
 
 export const isFirstNoticeDue = (timers: readonly Timer[], urgency: Urgency, now: Instant): boolean => {
   const counts = (timer: Timer): boolean =>
     urgency.uptimeMs >= uptimeFor(timer) && !(timer.kind === 'unconfirmed' && urgency.isUnconfirmed);
   const due = dueAt(timers.filter(counts));
-  return urgency.skipsAllowance || (due !== null && now >= due);
+  return urgency.skipsGracePeriod || (due !== null && now >= due);
 };
 
 interface Assessed {
@@ -93,4 +93,4 @@ export interface Part {
 
 /** A customer is not told of a short break because it coincides with a fault that the provider has elsewhere. */
 export const hasLasted = ({ since, hasSetRule }: Part, now: Instant): boolean =>
-  since !== null && (hasSetRule || now - since >= ALLOWANCE_MS.interruption);
+  since !== null && (hasSetRule || now - since >= GRACE_PERIOD_MS.interruption);

@@ -20,7 +20,7 @@ const voteAddress = addressField(VOTE_ADDRESS)
 export const newArbiter = z
   .strictObject({
     name: label,
-    address: addressField('Where the service reaches the host by SSH.'),
+    address: addressField('Where Umpire reaches the host by SSH.'),
     voteAddress,
     ...sshAccess,
     isolation: z

@@ -20,7 +20,7 @@ import { resource } from '../../platform/http/resource.ts';
 
 export const newNode = z
   .strictObject({
-    address: addressField('Where the service reaches the node by SSH.'),
+    address: addressField('Where Umpire reaches the node by SSH.'),
     ...sshAccess,
     credentialId: uuid.optional().describe('Can be left out if only one credential fits.'),
   })

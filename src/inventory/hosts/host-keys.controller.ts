@@ -35,7 +35,7 @@ export class HostKeysController {
   ) {}
 
   @Get()
-  @Operation('hostKeys.list', 'List SSH host keys', 'The service runs nothing on a host until its key is confirmed.')
+  @Operation('hostKeys.list', 'List SSH host keys', 'Umpire runs nothing on a host until its key is confirmed.')
   @Requires('read')
   @Answers(200, 'The SSH host keys, newest first.', hostKeyPageSchema)
   async list(@TheCaller() caller: Caller, @Query({ schema: hostKeyQuery }) query: z.output<typeof hostKeyQuery>) {
@@ -57,10 +57,10 @@ export class HostKeysController {
   @Operation(
     'hostKeys.scan',
     'Read the SSH host key of any host',
-    'Shows the key as the service sees it, so that you can compare it before you register the host. For a customer’s token, a private address gives the finding `address_not_allowed`.',
+    'Shows the key as Umpire sees it, so that you can compare it before you register the host. For a customer’s token, a private address gives the finding `address_not_allowed`.',
   )
   @Requires('operate')
-  @Answers(200, 'The key that the host presents. The service did not log in, and stored nothing.', scanSchema)
+  @Answers(200, 'The key that the host presents. Umpire did not log in, and stored nothing.', scanSchema)
   async scan(@TheCaller() { scope }: Caller, @Body({ schema: newScan }) body: z.output<typeof newScan>) {
     const { address, sshPort: port, via = null } = body;
     const customerId = via === null ? customerOf(scope) : await this.routes.ownerOf(scope, via);
@@ -78,7 +78,7 @@ export class HostKeysController {
     'Send the fingerprint that you compared. This also accepts the new key of a reinstalled host.',
   )
   @Requires('operate')
-  @Answers(200, 'The confirmed host key. The service can now run commands on the host.', hostKeySchema)
+  @Answers(200, 'The confirmed host key. Umpire can now run commands on the host.', hostKeySchema)
   async confirm(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },

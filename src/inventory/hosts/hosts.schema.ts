@@ -28,7 +28,7 @@ const sshPort = z.int().min(1).max(65_535);
 
 export const viaField = uuid
   .nullable()
-  .describe('The id of the jump host or tunnel through which the service reaches it; null for a direct connection.');
+  .describe('The id of the jump host or tunnel through which Umpire reaches it; null for a direct connection.');
 
 /** How the service logs in to a new node or arbiter. */
 export const sshAccess = {
@@ -42,7 +42,7 @@ export const sshAccess = {
 
 export const hostChange = z
   .strictObject({
-    address: addressField('Where the service reaches the host.'),
+    address: addressField('Where Umpire reaches the host.'),
     sshPort,
     via: viaField,
     credentialId: uuid,
@@ -136,7 +136,7 @@ export const confirmation = z
 
 export const newScan = z
   .strictObject({
-    address: addressField('Where the service reaches the host.'),
+    address: addressField('Where Umpire reaches the host.'),
     sshPort: sshAccess.sshPort,
     via: sshAccess.via,
   })
@@ -159,7 +159,7 @@ export const hostKeySchema = resource('HostKey', {
   changedTo: z
     .string()
     .nullable()
-    .describe('The key that the host presents instead of the confirmed one. The service does not log in meanwhile.'),
+    .describe('The key that the host presents instead of the confirmed one. Umpire does not log in meanwhile.'),
   seenAt: time.nullable(),
   confirmedAt: time.nullable(),
   version: z.int(),

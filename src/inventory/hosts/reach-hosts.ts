@@ -153,6 +153,6 @@ const unconfirmed = (host: HostRef, fingerprint: string | null): Finding =>
     ...(fingerprint === null ? {} : { fingerprint }),
     detail:
       fingerprint === null
-        ? `The service has not been able to read the SSH host key of ${host.address}. Make the host reachable, then confirm its key with "umpire keys confirm".`
+        ? `Umpire has not been able to read the SSH host key of ${host.address}. Make the host reachable, then confirm its key with "umpire keys confirm".`
         : `The SSH host key of ${host.address} is not confirmed. Compare ${fingerprint} on the host, then confirm it with "umpire keys confirm".`,
   });

@@ -36,7 +36,7 @@ export class SshCredentialsController {
   @Operation(
     'credentials.create',
     'Add an SSH credential',
-    'Let the service generate the key, and add its public key to `authorized_keys` on your hosts.',
+    'Let Umpire generate the key, and add its public key to `authorized_keys` on your hosts.',
   )
   @Requires('admin')
   @Answers(201, 'The credential: its public key and fingerprint, never its private key.', credentialSchema)

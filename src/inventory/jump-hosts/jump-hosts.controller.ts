@@ -73,7 +73,7 @@ export class JumpHostsController {
   @Delete(':id')
   @Operation('jumpHosts.delete', 'Delete a jump host', 'Refused while a host is reached through it.')
   @Requires('admin')
-  @Answers(204, 'The jump host was deleted here. The service’s key is still in its `authorized_keys`.')
+  @Answers(204, 'The jump host was deleted here. Umpire’s key is still in its `authorized_keys`.')
   async remove(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },

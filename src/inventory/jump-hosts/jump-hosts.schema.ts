@@ -12,7 +12,7 @@ export const newJumpHost = z
   .strictObject({
     name: label,
     customerId: owner.optional(),
-    address: addressField('Where the service reaches it directly.'),
+    address: addressField('Where Umpire reaches it directly.'),
     ...sshAccess,
   })
   .omit({ via: true })

@@ -36,7 +36,7 @@ export class MaintenanceController {
     'Outages in it do not count against availability, and most alerts stay quiet.',
   )
   @Requires('operate')
-  @Answers(201, 'The window. It excuses only outages that begin from now on.', windowSchema)
+  @Answers(201, 'The maintenance window. It excuses only outages that begin from now on.', windowSchema)
   @LocatedIn('/v1/maintenance-windows')
   async create(@TheCaller() caller: Caller, @Body({ schema: newWindow }) body: NewWindow) {
     const window = await this.windows.plan(caller, body);
@@ -56,7 +56,7 @@ export class MaintenanceController {
   @Get(':id')
   @Operation('maintenanceWindows.get', 'Get a maintenance window', 'It covers one customer, cluster or arbiter.')
   @Requires('read')
-  @Answers(200, 'The window.', windowSchema)
+  @Answers(200, 'The maintenance window.', windowSchema)
   async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     const window = await this.store.find(this.database.read, scope, id);
     if (!window) throw notFound('maintenance window');
@@ -70,7 +70,7 @@ export class MaintenanceController {
     'The part that has already passed stays in the history.',
   )
   @Requires('operate')
-  @Answers(204, 'The window has ended, or was deleted if it had not begun.')
+  @Answers(204, 'The maintenance window has ended, or was deleted if it had not begun.')
   async end(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },

@@ -26,14 +26,16 @@ export const windowQuery = pageQuery.extend(subjects);
 
 export const windowSchema = resource('MaintenanceWindow', {
   id: uuid,
-  customerId: uuid.nullable().describe('The customer that it belongs to; null for the window of an arbiter.'),
+  customerId: uuid
+    .nullable()
+    .describe('The customer that it belongs to; null for the maintenance window of an arbiter.'),
   clusterId: uuid.nullable(),
   arbiterId: uuid.nullable(),
   from: time,
   to: time,
   reason: z.string(),
   version: z.int(),
-  createdAt: time.describe('The window excuses only outages that began after this.'),
+  createdAt: time.describe('The maintenance window excuses only outages that began after this.'),
 });
 export const windowPageSchema = pageOf(windowSchema);
 

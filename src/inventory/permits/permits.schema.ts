@@ -31,7 +31,7 @@ export const signerSchema = resource('Signer', {
 
 export const draftQuery = z.strictObject({
   kind: kind.default('window'),
-  customerId: uuid.optional().describe('Without it, a window is for all customers.'),
+  customerId: uuid.optional().describe('Without it, an access window is for all customers.'),
 });
 export type DraftQuery = z.output<typeof draftQuery>;
 
@@ -40,10 +40,10 @@ export const draftSchema = resource('PermitDraft', {
   issuedAfter: time.nullable().describe('The nodes would ignore a permit that was not issued later than this.'),
   customers: z
     .array(z.string())
-    .describe('For the window of one customer: each label by which its nodes know it. Otherwise empty.'),
+    .describe('For the access window of one customer: each label by which its nodes know it. Otherwise empty.'),
   scripts: z
     .array(z.object({ name: z.string(), sha256: z.string() }))
-    .describe('The routine scripts of the service. Compare them with your own copy, and sign only that.'),
+    .describe('The scripts on Umpire’s allow-list. Compare them with your own copy, and sign only that.'),
 });
 
 export const newPermit = z
@@ -60,20 +60,20 @@ export const newPermit = z
 export const permitSchema = resource('Permit', {
   id: uuid,
   kind,
-  customerId: uuid.nullable().describe('null unless it is a window for one customer.'),
+  customerId: uuid.nullable().describe('null unless it is an access window for one customer.'),
   signerName: z.string(),
   signerFingerprint: z.string(),
   issuedAt: time,
-  until: time.nullable().describe('null for a routine permit.'),
+  until: time.nullable().describe('null for the permit of the allow-list.'),
 });
 
 export const windowsToClose = z
-  .strictObject({ customerId: uuid.optional().describe('Without it, all windows are closed.') })
+  .strictObject({ customerId: uuid.optional().describe('Without it, all access windows are closed.') })
   .meta({ id: 'WindowsToClose' });
 export type WindowsToClose = z.output<typeof windowsToClose>;
 
 export const closingSchema = resource('ClosedWindows', {
-  closed: z.int().describe('How many windows were open.'),
+  closed: z.int().describe('How many access windows were open.'),
   findings: z.array(findingSchema).describe('A warning for each job that was running in them.'),
   confirmed: z.int().describe('How many nodes have shown that they now refuse them.'),
   unconfirmed: z
@@ -104,18 +104,18 @@ export const restrictionsSchema = resource('Restrictions', {
         until: time,
       }),
     )
-    .describe('The open windows, the one that ends last first.'),
+    .describe('The open access windows, the one that ends last first.'),
   signers: z.array(signerSchema).describe('Empty for a customer’s token.'),
   routine: z
     .object({
       signerName: z.string(),
       signerFingerprint: z.string(),
       issuedAt: time,
-      unsigned: z.array(z.string()).describe('The routine scripts of this version that it does not list.'),
+      unsigned: z.array(z.string()).describe('The scripts on this version’s allow-list that it lacks.'),
     })
     .nullable()
-    .describe('The routine permit. null if there is none, and for a customer’s token.'),
+    .describe('The permit of the allow-list. null if there is none, and for a customer’s token.'),
   signatureNeeded: forProvider(z.boolean()).describe(
-    'Whether clusters are restricted while routine scripts are unsigned. null for a customer’s token.',
+    'Whether clusters are restricted while the allow-list is not signed. null for a customer’s token.',
   ),
 });

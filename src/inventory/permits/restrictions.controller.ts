@@ -42,7 +42,7 @@ export class RestrictionsController {
   @Get()
   @Operation(
     'restrictions.get',
-    'Get the restricted clusters and the open windows',
+    'Get the restricted clusters and the open access windows',
     'The provider also sees the signers, and what has to be signed or updated.',
   )
   @Requires('read')
@@ -68,7 +68,7 @@ export class RestrictionsController {
   @Operation(
     'restrictions.removeSigner',
     'Remove a signer',
-    'Closes its windows. The nodes of a cluster accept its key until their next `restrict` job.',
+    'Closes its access windows. The nodes of a cluster accept its key until their next `restrict` job.',
   )
   @Requires('admin')
   @Answers(204, 'Removed.')
@@ -98,7 +98,7 @@ export class RestrictionsController {
   @Operation(
     'restrictions.storePermit',
     'Store a signed permit',
-    'Opens an access window, or replaces the routine permit. It must have been signed in the last ten minutes.',
+    'Opens an access window, or replaces the permit of the allow-list. It must have been signed in the last ten minutes.',
   )
   @Requires('operate')
   @Answers(201, 'The permit. From now on it is sent to the nodes with each script.', permitSchema)
@@ -112,7 +112,7 @@ export class RestrictionsController {
   @Operation(
     'restrictions.closeWindows',
     'Close access windows',
-    'Needs no signature, and also works during a freeze. Repeat it to ask the nodes again.',
+    'Needs no signature, and also works during a change freeze. Repeat it to ask the nodes again.',
   )
   @Requires('operate')
   @Answers(

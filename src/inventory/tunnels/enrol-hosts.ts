@@ -21,8 +21,8 @@ const TRY_AGAIN = 75;
 const REFUSED = 77;
 
 const refusal = (text: string): ListenerAnswer => ({ ok: false, text });
-const DISK_FULL = refusal("The disk of Umpire's server is full. Run the line again when it has room.");
-const FAULT = refusal('Umpire could not answer; its log says why. Run the line again when that is repaired.');
+const DISK_FULL = refusal("The disk of Umpire's server is full. Run the command again when it has room.");
+const FAULT = refusal('Umpire could not answer; its log says why. Run the command again when that is repaired.');
 
 /** Answers the commands of an invited host: `download`, `check`, `enrol` and `wait`. See `scripts/enrol.sh`. */
 @Injectable()

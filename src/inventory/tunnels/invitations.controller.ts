@@ -23,11 +23,15 @@ export class InvitationsController {
   constructor(private readonly invitations: Invitations) {}
 
   @Post()
-  @Operation('invitations.create', 'Invite nodes to call in', 'Each node runs one line, which sets up its tunnel.')
+  @Operation(
+    'invitations.create',
+    'Invite nodes to connect through a tunnel',
+    'Each node runs one command, which sets up its tunnel.',
+  )
   @Requires('operate')
   @Answers(
     201,
-    'The invitation. Its lines are shown only this once. They work for an hour, unless it is reusable.',
+    'The invitation. Its commands are shown only this once. They work for an hour, unless it is reusable.',
     issuedInvitationSchema,
   )
   @LocatedIn('/v1/invitations')
@@ -39,16 +43,16 @@ export class InvitationsController {
   @Get()
   @Operation('invitations.list', 'List invitations', 'Each is listed until a week after it has expired.')
   @Requires('read')
-  @Answers(200, 'The invitations, newest first, without their lines.', invitationPageSchema)
+  @Answers(200, 'The invitations, newest first, without their commands.', invitationPageSchema)
   async list(@TheCaller() { scope }: Caller, @Query({ schema: tunnelQuery }) query: z.output<typeof tunnelQuery>) {
     const page = await this.invitations.page(scope, query.customerId, pageRequest(query));
     return presentPage(mapPage(page, presentInvitation));
   }
 
   @Get(':id')
-  @Operation('invitations.get', 'Get an invitation', 'Shows which nodes have called in.')
+  @Operation('invitations.get', 'Get an invitation', 'Shows which nodes have connected.')
   @Requires('read')
-  @Answers(200, 'The invitation, without its lines.', invitationSchema)
+  @Answers(200, 'The invitation, without its commands.', invitationSchema)
   async one(@TheCaller() { scope }: Caller, @Param({ schema: idParam }) { id }: { id: string }) {
     return presentInvitation(await this.invitations.get(scope, id));
   }
@@ -60,7 +64,7 @@ export class InvitationsController {
     'Hosts that have enrolled keep their tunnels. To see which, get the invitation afterwards.',
   )
   @Requires('operate')
-  @Answers(204, 'No further host can enrol with its lines.')
+  @Answers(204, 'No further host can enrol with its commands.')
   async delete(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },

@@ -21,7 +21,7 @@ export class OwnServer implements OnModuleInit {
     // `process.title` would also overwrite the command line.
     await writeFile(`/proc/self/task/${process.pid}/comm`, await this.processName()).catch(
       ({ code }: NodeJS.ErrnoException) =>
-        this.log.warn(`the process cannot be named (${code}), so the line of an invitation may work on this server`),
+        this.log.warn(`the process cannot be named (${code}), so an invitation command may work on this server`),
     );
   }
 

@@ -35,7 +35,7 @@ import { TunnelsStore } from './tunnels.store.ts';
 const AS_SERVICE = { scope: EVERYTHING, actor: THE_SERVICE };
 
 export const WITHDRAWN = 'This invitation no longer exists.';
-const STILL_UNUSED = 'It had called in before, so this line is still unused. Run it on a node that has not.';
+const STILL_UNUSED = 'It had connected before, so this command is still unused. Run it on a node that has not.';
 const REGISTERED = [
   'Umpire already has a host with this SSH host key.',
   'If this host is a clone of that one, it needs SSH host keys of its own.',
@@ -43,7 +43,7 @@ const REGISTERED = [
 
 /** A stranger may have a reusable line, so its answers name no customer. */
 const waits = (hostname: string): string =>
-  `${hostname} has called in. Its cluster stays as it is until your provider approves it.`;
+  `${hostname} has connected. Its cluster stays as it is until your provider approves it.`;
 
 const accepted = (...lines: readonly string[]): ListenerAnswer => ({ ok: true, text: lines.join('\n') });
 const unchanged = (...notes: readonly string[]): ListenerAnswer =>
@@ -176,12 +176,12 @@ export class RecordEnrolment {
   ): Promise<string[]> {
     if (isReusable(line)) {
       if (isFurtherHost(line, enrolled)) await this.invitations.countHost(tx, line);
-      return [isApproved(enrolled) ? `${hostname} has called in again.` : waits(hostname)];
+      return [isApproved(enrolled) ? `${hostname} has connected again.` : waits(hostname)];
     }
     const isSpent = line.tunnelId !== null || spendsLine(line, enrolled);
     if (isSpent) await this.invitations.spendLine(tx, line.tokenHash, tunnelId);
     const customer = await this.customers.find(tx, EVERYTHING, line.customerId);
-    return [`${hostname} has called in for the customer "${customer?.name}".`, ...(isSpent ? [] : [STILL_UNUSED])];
+    return [`${hostname} has connected for the customer "${customer?.name}".`, ...(isSpent ? [] : [STILL_UNUSED])];
   }
 }
 

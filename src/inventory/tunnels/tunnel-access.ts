@@ -24,7 +24,7 @@ import { TunnelsStore } from './tunnels.store.ts';
 const RETRY_MS = 1_000;
 
 const SAME_USER =
-  'the tunnel listener runs as the same user as the service, so a flaw in it could expose the key file and the database. ' +
+  'the tunnel listener runs as the same user as Umpire itself, so a flaw in it could expose the key file and the database. ' +
   'Only the installed system service gives it a user of its own';
 const ownKeyRefused = (remoteAddress: string): string =>
   `a login from ${remoteAddress} with the tunnel server's own key was refused. ` +
@@ -124,7 +124,7 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
       },
       startListener: () => startListener(place.listenerSocket),
       onListenerEnd: () =>
-        this.log.warn('the tunnel listener has ended; a new one is started, and the nodes call again'),
+        this.log.warn('the tunnel listener has ended; a new one is started, and the nodes reconnect'),
       onOwnKey: (remoteAddress) => warn(ownKeyRefused(remoteAddress)),
       onFault: (thrown) => this.log.error(thrown),
     });
@@ -133,9 +133,9 @@ export class TunnelAccess implements RouteSource, OnModuleInit, OnApplicationShu
     const { port, formerPorts, isSeparate } = await server.listen(place.host, place.port, former);
     this.log.log(`the tunnel server listens on port ${port}, with the key ${key.fingerprint}`);
     for (const one of former)
-      if (formerPorts.includes(one)) this.log.log(`it also listens on port ${one}, which some nodes still call`);
-      else this.log.warn(`some nodes still call port ${one}, but the tunnel server cannot listen there`);
-    if (isSeparate) this.log.log('the tunnel listener runs as another user than the service');
+      if (formerPorts.includes(one)) this.log.log(`it also listens on port ${one}, which some nodes still use`);
+      else this.log.warn(`some nodes still use port ${one}, but the tunnel server cannot listen there`);
+    if (isSeparate) this.log.log('the tunnel listener runs as another user than Umpire itself');
     else this.log.warn(SAME_USER);
     if (place.forProcesses) this.processServer = await this.processes.serve(server, key, place.forProcesses);
   }

@@ -40,7 +40,7 @@ export class TunnelsController {
   @Delete(':id')
   @Operation('tunnels.delete', 'Delete a tunnel', 'Only if no node uses it. Nothing is changed on the host.')
   @Requires('operate')
-  @Answers(204, 'The host can no longer call in.')
+  @Answers(204, 'The host can no longer connect.')
   async delete(
     @TheCaller() caller: Caller,
     @Param({ schema: idParam }) { id }: { id: string },

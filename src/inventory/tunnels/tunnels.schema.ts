@@ -13,7 +13,7 @@ import type { TunnelWithState } from './tunnels.ts';
 const PROXY = /^http:\/\/((?:[\w.~!$&*+,;=:-]|%[2-7][\da-f])+@)?([a-z\d.-]+|\[[\da-f:]+\])(:\d{1,5})?\/?$/i;
 
 export const lineOptions = z.strictObject({
-  nodes: z.int().min(1).max(32).default(2).describe('How many lines to make: one for each node.'),
+  nodes: z.int().min(1).max(32).default(2).describe('How many commands to make: one for each node.'),
   proxy: z
     .string()
     .max(500)
@@ -22,7 +22,7 @@ export const lineOptions = z.strictObject({
       'must be http://HOST:PORT or http://USER:PASSWORD@HOST:PORT',
     )
     .optional()
-    .describe('The HTTP proxy through which the nodes call, as `http://[USER:PASSWORD@]HOST:PORT`.'),
+    .describe('The HTTP proxy through which the nodes connect, as `http://[USER:PASSWORD@]HOST:PORT`.'),
 });
 
 const reusable = z.strictObject({
@@ -42,7 +42,7 @@ export const newInvitation = lineOptions
     customer: label.optional().describe('Instead of `customerId`: a name. A new one is added, with the scope `admin`.'),
     reusable: reusable
       .optional()
-      .describe('Instead of `nodes`: one line for all nodes of the customer. See `waitingClusters.list` for them.'),
+      .describe('Instead of `nodes`: one command for all nodes of the customer. See `waitingClusters.list` for them.'),
     clusterId: uuid.optional().describe('The registered cluster that the nodes have joined; only for `revokeEarlier`.'),
     revokeEarlier: z
       .boolean()
@@ -72,7 +72,7 @@ export const tunnelSchema = resource('Tunnel', {
     .string()
     .nullable()
     .default(null)
-    .describe('Where it called from when it enrolled, if that is known.'),
+    .describe('Where it connected from when it enrolled, if that is known.'),
   fingerprint: z.string().describe('Of the node’s SSH host key. The node has proven that it holds this key.'),
   credentialId: uuid.describe('The credential whose key the node has authorised.'),
   state: z
@@ -90,7 +90,7 @@ const invitation = {
   customerId: uuid,
   tokenId: uuid.nullable().describe('The token, or the user of the identity provider, that has made it.'),
   state: z.enum(INVITATION_STATES).describe('Only with an `open` one can a further host enrol.'),
-  reusable: z.boolean().describe('Whether all nodes run the same line.'),
+  reusable: z.boolean().describe('Whether all nodes run the same command.'),
   nodes: z.int().describe('For how many hosts it was made.'),
   unusedLines: z.int().describe('How many further hosts could enrol.'),
   expiresAt: time,

@@ -4,7 +4,7 @@ import { quoteScript } from './sentences.ts';
 export const AGENTS = {
   invalid_report_target: {
     message: () =>
-      'reportTo must be the URL at which the nodes reach this service: https://HOST, optionally with :PORT and a path, but without user, query or fragment.',
+      'reportTo must be the URL at which the nodes reach Umpire: https://HOST, optionally with :PORT and a path, but without user, query or fragment.',
     remedy: 'Give the agents an https URL, perhaps with a port and a path, but without a user, a query or a fragment.',
   },
   report_target_in_the_open: {
@@ -16,7 +16,7 @@ export const AGENTS = {
     message: (_subject: string, { address }: { address: string }) =>
       `Over http to ${address}, anyone on that network can read an agent's token and use it to report false problems. Use TLS unless the network is entirely your own.`,
     remedy:
-      'The agents will report by http to a private address. That is fine in a network that only you use; otherwise put TLS in front of the service.',
+      'The agents will report by http to a private address. That is fine in a network that only you use; otherwise put TLS in front of Umpire.',
   },
   agent_installed: {
     message: (subject: string, { agents }: { agents: number }) =>
@@ -39,13 +39,13 @@ export const AGENTS = {
   agent_not_heard: {
     script: quoteScript,
     remedy:
-      'The service received no report from that node. The message has what curl said there: `(6)` the name does not resolve, `(7)` or `(28)` no connection, `(60)` the node does not trust the certificate, 404 or 502 a proxy.',
+      'Umpire received no report from that node. The message has what curl said there: `(6)` the name does not resolve, `(7)` or `(28)` no connection, `(60)` the node does not trust the certificate, 404 or 502 a proxy.',
   },
   agent_heard_elsewhere: {
     message: (subject: string) =>
-      `Something other than this service answered the report of ${subject}. Check where its address for reports leads from there.`,
+      `Something other than Umpire answered the report of ${subject}. Check where its address for reports leads from there.`,
     remedy:
-      "Something other than this service answered the node's report. Check where its address for reports leads from that node.",
+      "Something other than Umpire answered the node's report. Check where its address for reports leads from that node.",
   },
   ...each(['agent_not_stopped', 'agent_not_removed'], {
     script: quoteScript,

@@ -118,7 +118,7 @@ export const API_ACCESS = {
     },
   ),
   subject_refused: {
-    refusal: () => 'An administrator has blocked your access to this service.',
+    refusal: () => 'An administrator has blocked your access to Umpire.',
     status: 403,
     remedy: 'An administrator has locked out this person. `umpire api GET refused-subjects` says why.',
     see: ['how-to/people.md#single-sign-on'],

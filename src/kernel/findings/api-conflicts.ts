@@ -92,7 +92,7 @@ export const API_CONFLICTS = {
   token_of_environment: {
     refusal: () => 'This token is UMPIRE_ADMIN_TOKEN. Change that variable and restart.',
     remedy:
-      'This token is `UMPIRE_ADMIN_TOKEN`, and would be back after the next start. Change the variable and restart the service.',
+      'This token is `UMPIRE_ADMIN_TOKEN`, and would be back after the next start. Change the variable and restart Umpire.',
   },
   cluster_busy: {
     refusal: ({ jobId }: { jobId: string }) =>
@@ -112,7 +112,7 @@ export const API_CONFLICTS = {
   host_key_not_seen: {
     refusal: ({ address }: { address: string }) =>
       `${address} has not been reachable yet, so there is no key to confirm.`,
-    remedy: 'The service has never reached this host. Make it reachable; the service checks again every minute.',
+    remedy: 'Umpire has never reached this host. Make it reachable; it is tried again every minute.',
   },
   host_key_differs: {
     message: (subject: string, { presented, expected }: { presented: string; expected: string }) =>
@@ -210,19 +210,18 @@ export const API_CONFLICTS = {
   service_frozen: {
     message: (_subject: string, freeze: { detail: string } | { reason: string; steps: readonly string[] }) => {
       if ('detail' in freeze)
-        return `All work on hosts is frozen (${freeze.detail}). Try again once the freeze is released ("umpire unfreeze"). Dry runs and vote monitoring continue.`;
+        return `A change freeze is in force (${freeze.detail}). Try again once it has ended ("umpire unfreeze"). Dry runs and vote monitoring continue.`;
       const { reason, steps } = freeze;
       const when = steps.length === 0 ? 'between two steps' : `during ${steps.join(', ')}`;
-      return `All work on hosts was frozen (${reason}) ${when}. The job stays frozen after "umpire unfreeze".`;
+      return `A change freeze began (${reason}) ${when}. The job stays frozen after "umpire unfreeze".`;
     },
-    remedy: 'Somebody froze all work on hosts. If that still lasts, find out why before you run `umpire unfreeze`.',
+    remedy: 'Somebody started a change freeze. If that still lasts, find out why before you run `umpire unfreeze`.',
     see: ['how-to/jobs.md#stop-everything-now'],
   },
   kek_not_everywhere: {
     refusal: ({ hosts, keyId }: { hosts: string; keyId: string }) =>
-      `The service on ${hosts} does not have key ${keyId}, and could no longer read any secret. Add the key to its key file, and try again in a minute.`,
-    remedy:
-      'Another process of the service lacks the new key. A process that has just ended still counts for 4 minutes.',
+      `Umpire on ${hosts} does not have key ${keyId}, and could no longer read any secret. Add the key to its key file, and try again in a minute.`,
+    remedy: 'Another Umpire process lacks the new key. A process that has just ended still counts for 4 minutes.',
     see: ['how-to/certificates.md#replace-the-key-file'],
   },
   kek_file_unusable: {

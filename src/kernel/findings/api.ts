@@ -15,7 +15,7 @@ export const API = {
         refusal: refusalByReason({
           'body-unreadable': 'The request could not be read.',
           'too-slow': 'The request did not arrive in time.',
-          'not-http': 'This is not an HTTP request. The service does not speak TLS.',
+          'not-http': 'This is not an HTTP request. Umpire does not speak TLS.',
           'path-unreadable': 'The path is not percent-encoded UTF-8.',
         }),
       },
@@ -207,13 +207,13 @@ export const API = {
     remedy: 'Shorten the URL or the headers.',
   },
   internal_error: {
-    refusal: () => "Internal error. The service's log has the details under this request id.",
+    refusal: () => "Internal error. Umpire's log has the details under this request id.",
     status: 500,
-    remedy: "A bug in the service. Its log has the details under this request's id. Report it.",
+    remedy: "A bug in Umpire. Its log has the details under this request's id. Report it.",
   },
   audit_checkpoints_unreadable: {
     refusal: ({ why }: { why: string }) =>
-      `UMPIRE_AUDIT_CHECKPOINT_DIR cannot be read, so the service signs no checkpoints: ${why}.`,
+      `UMPIRE_AUDIT_CHECKPOINT_DIR cannot be read, so Umpire signs no checkpoints: ${why}.`,
     status: 503,
     remedy:
       '`UMPIRE_AUDIT_CHECKPOINT_DIR` cannot be read. Until it can, no checkpoint, export, proof or report is signed. Mount it again, or correct its permissions.',
@@ -232,9 +232,9 @@ export const API = {
     see: ['how-to/operate.md#the-disk-is-full'],
   },
   not_ready: {
-    refusal: () => 'The service is not ready.',
+    refusal: () => 'Umpire is not ready.',
     status: 503,
     remedy:
-      'Check the database and the queue: the findings say which does not work. The service recovers by itself when it is back.',
+      'Check the database and the queue: the findings say which does not work. Umpire recovers by itself when it is back.',
   },
 } satisfies Declarations;

@@ -128,9 +128,9 @@ export const ARBITER = {
   },
   qnetd_timeout: {
     message: (_subject: string, { port }: { port: number; deadlineMs: number }) =>
-      `qnetd did not answer in time on port ${port}. Check that all firewalls between this service and the arbiter allow the port.`,
+      `qnetd did not answer in time on port ${port}. Check that all firewalls between Umpire and the arbiter allow the port.`,
     remedy:
-      "The service cannot reach qnetd's port on the arbiter (5410 and up, or 5403 if shared). Open it in every firewall, for the service and for the nodes.",
+      "Umpire cannot reach qnetd's port on the arbiter (5410 and up, or 5403 if shared). Open it in every firewall, for Umpire and for the nodes.",
   },
   qnetd_refused: {
     message: (_subject: string, { port }: { port: number }) =>
@@ -180,7 +180,7 @@ export const ARBITER = {
   },
   arbiter_not_gone: {
     message: (subject: string, { answersNodes }: { answersNodes: boolean }) =>
-      `The request says that the arbiter "${subject}" is gone, but it still answers ${answersNodes ? 'the nodes' : 'this service'}. Leave --arbiter-gone out.`,
+      `The request says that the arbiter "${subject}" is gone, but it still answers ${answersNodes ? 'the nodes' : 'Umpire'}. Leave --arbiter-gone out.`,
     remedy:
       'The arbiter answers, so the steps on it are needed too: leave `--arbiter-gone` out. If it was cut off a moment ago, try again after half a minute.',
   },
@@ -235,7 +235,7 @@ export const ARBITER = {
   no_port_left: {
     refusal: ({ arbiter, first, last }: { arbiter: string; first: number; last: number }) =>
       `All ports from ${first} to ${last} on "${arbiter}" are in use. Extend UMPIRE_QNETD_PORTS, or use another arbiter.`,
-    remedy: 'Widen `UMPIRE_QNETD_PORTS` and restart the service, or use another arbiter.',
+    remedy: 'Widen `UMPIRE_QNETD_PORTS` and restart Umpire, or use another arbiter.',
   },
   unit_not_written: {
     script: quoteScript,

@@ -24,7 +24,7 @@ export const CERTIFICATES = {
     message: (_subject: string, _params: { notBefore: string; notAfter: string }) =>
       'The CA is not valid now. If the clock is right, move its clusters to another qnetd with "umpire move", then replace it with "umpire campaign ca-rollover".',
     remedy:
-      'Check the clock of the service. If the CA has really expired, move its clusters to another qnetd with `umpire move`, then replace it with `umpire campaign ca-rollover`.',
+      "Check Umpire's clock. If the CA has really expired, move its clusters to another qnetd with `umpire move`, then replace it with `umpire campaign ca-rollover`.",
     see: ['how-to/certificates.md#replace-a-ca'],
   },
   shortened_to_issuer: {
@@ -131,8 +131,8 @@ export const CERTIFICATES = {
       "A rotation has finished, but a certificate is still due. Read the job's steps. The next attempt comes by itself.",
   },
   rotation_not_planned: {
-    message: () => 'The rotation could not be planned. See the log of the service for the cause.',
-    remedy: 'The service could not plan the rotation. Fix the cause that its log names, and run `umpire rotate`.',
+    message: () => "The rotation could not be planned. See Umpire's log for the cause.",
+    remedy: 'Umpire could not plan the rotation. Fix the cause that its log names, and run `umpire rotate`.',
   },
   invalid_validity: {
     message: (subject: string, { min, max }: { validityMinutes: number; min: number; max: number }) =>
@@ -183,7 +183,7 @@ export const CERTIFICATES = {
     },
   ),
   ...sharing(
-    { remedy: 'A bug in the service, or damaged data. Report it.' },
+    { remedy: 'A bug in Umpire, or damaged data. Report it.' },
     {
       certificate_unreadable: {
         message: (_subject: string, { detail }: Detail) => `This is not a valid DER certificate: ${detail}.`,

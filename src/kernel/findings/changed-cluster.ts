@@ -75,7 +75,7 @@ export const CHANGED_CLUSTER = {
     message: (subject: string, { host, port, isConnected }: { host: string; port: number; isConnected: boolean }) =>
       `"${subject}" ${isConnected ? 'gets its vote from' : 'is set to'} the qnetd at ${host}:${port}, which is not the one on record. Reconciling takes the cluster away from it. If another provider or tool is meant to give the vote, run "umpire forget" instead.`,
     remedy:
-      'Continue only if this service is meant to give the vote. Otherwise run `umpire forget`. A campaign passes over such a cluster: reconcile it by itself.',
+      'Continue only if Umpire is meant to give the vote. Otherwise run `umpire forget`. A campaign passes over such a cluster: reconcile it by itself.',
     see: ['how-to/nodes.md#another-qnetd-gives-the-vote'],
   },
   node_cannot_rejoin: {
@@ -98,7 +98,7 @@ export const CHANGED_CLUSTER = {
   },
   node_not_found: {
     message: (subject: string) =>
-      `${subject} is a member of the cluster, but the service could not log in to it. If it has an SSH address that is neither on record nor in corosync.conf, repeat the request with that address in "addresses", or with --address.`,
+      `${subject} is a member of the cluster, but Umpire could not log in to it. If it has an SSH address that is neither on record nor in corosync.conf, repeat the request with that address in "addresses", or with --address.`,
     remedy: LOGIN_FAILED,
   },
   cluster_not_found: {
@@ -114,7 +114,7 @@ export const CHANGED_CLUSTER = {
   },
   awaiting_replacement: {
     message: (subject: string) =>
-      `${subject} is the only node left, and its quorum depends on the device, so nothing is changed on it. Take the dead node out of corosync.conf before you add the new one (pvecm delnode, then pvecm add): with three nodes listed, it would lose quorum. Then run "umpire reconcile" again, or "umpire invite --cluster" if the nodes call in.`,
+      `${subject} is the only node left, and its quorum depends on the device, so nothing is changed on it. Take the dead node out of corosync.conf before you add the new one (pvecm delnode, then pvecm add): with three nodes listed, it would lose quorum. Then run "umpire reconcile" again, or "umpire invite --cluster" if the nodes have tunnels.`,
     remedy: 'Remove the dead node, add the new one, and run another job.',
     see: ['how-to/nodes.md#a-node-is-dead'],
   },

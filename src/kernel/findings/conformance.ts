@@ -76,7 +76,7 @@ export const CONFORMANCE = {
   revocations_in_force: {
     title: 'qnetd refuses every revoked certificate',
     remedy:
-      'The arbiter was probably restored from a backup. Umpire revokes the certificates again within a minute. If the check keeps failing, run `umpire unfreeze`, end the open job of that qnetd, or see the log of the service.',
+      "The arbiter was probably restored from a backup. Umpire revokes the certificates again within a minute. If the check keeps failing, run `umpire unfreeze`, end the open job of that qnetd, or see Umpire's log.",
     see: ['how-to/certificates.md#restore-a-node-or-an-arbiter'],
   },
   no_stock_certificate: {
@@ -189,7 +189,7 @@ export const CONFORMANCE = {
   },
   gate_as_recorded: {
     title: 'The gate and its signers are as Umpire has installed them',
-    remedy: 'Find out who has changed them. Then open a window, and run `umpire restrict`.',
+    remedy: 'Find out who has changed them. Then open an access window, and run `umpire restrict`.',
   },
   sshd_respects_gate: {
     title: 'No setting of sshd lets a restricted key do more than the gate allows',

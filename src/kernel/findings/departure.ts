@@ -19,7 +19,7 @@ const because = (why: WhyLeft): string => {
     case 'still-accepted':
       return 'sshd still accepts it. If sshd gets keys from another place than a file, remove it there too.';
     case 'frozen':
-      return 'The service is frozen, and changes no host.';
+      return 'A change freeze is in force, so Umpire changes no host.';
     case 'asked':
       return 'You asked to keep it.';
     case 'failed':
@@ -53,7 +53,8 @@ export const DEPARTURE = {
   tunnel_left_on_node: {
     message: (subject: string, params: WhyLeft & { command?: string }) =>
       `The tunnel to Umpire ${params.reason === 'failed' ? 'may still be' : 'stays'} installed on ${subject}. ${because(params)}`,
-    remedy: 'If nothing needs the tunnel any more, remove it on the node. Until then, the node keeps calling Umpire.',
+    remedy:
+      'If nothing needs the tunnel any more, remove it on the node. Until then, the node keeps trying to connect.',
     action: commandInParams,
     see: ['how-to/remove.md#remove-a-cluster'],
   },

@@ -12,7 +12,7 @@ export const HOSTS = {
   },
   clock_skew: {
     message: (subject: string, { seconds }: { seconds: number }) =>
-      `The clock of ${subject} is ${Math.abs(seconds)} s ${seconds > 0 ? 'ahead of' : 'behind'} the clock of this service. Synchronise both with NTP.`,
+      `The clock of ${subject} is ${Math.abs(seconds)} s ${seconds > 0 ? 'ahead of' : 'behind'} Umpire's clock. Synchronise both with NTP.`,
     remedy:
       "Switch on NTP on that host and on Umpire's server. With clocks more than 30 s apart, no certificate is issued.",
   },
@@ -49,7 +49,7 @@ export const HOSTS = {
   other_umpire: {
     script: quoteScript,
     message: (subject: string, { ageS }: { ageS: number; about: string }) =>
-      `Another installation of this service changed ${subject} ${ageS} s ago. Wait until its job has ended, or for two minutes, then try again.`,
+      `Another installation of Umpire changed ${subject} ${ageS} s ago. Wait until its job has ended, or for two minutes, then try again.`,
     remedy:
       'Another installation of Umpire is changing that host, or did less than two minutes ago: see `cat /run/umpire/change` there. Decide which one manages the cluster, and stop using the other for it.',
   },

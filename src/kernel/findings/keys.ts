@@ -19,7 +19,7 @@ export const KEYS = {
   ...sharing(
     {
       remedy:
-        "The PKCS#11 token with the CA's key does not answer or failed. As the user of the service, test it with `pkcs11-tool --list-slots` and its module, then retry the job.",
+        "The PKCS#11 token with the CA's key does not answer or failed. As Umpire's user, test it with `pkcs11-tool --list-slots` and its module, then retry the job.",
       see: ['how-to/certificates.md#keep-ca-keys-in-a-hardware-token'],
     },
     {
@@ -38,14 +38,14 @@ export const KEYS = {
   ...sharing(
     {
       remedy:
-        'Put the right PIN into `UMPIRE_PKCS11_PIN_FILE`, readable by the service. With `CKR_PIN_LOCKED`, unlock the token first.',
+        'Put the right PIN into `UMPIRE_PKCS11_PIN_FILE`, readable by Umpire. With `CKR_PIN_LOCKED`, unlock the token first.',
     },
     {
       token_pin_refused: {
         message: (_subject: string, { acceptsNoPin }: { returnValue: string; acceptsNoPin: boolean }) =>
           acceptsNoPin
             ? 'The token does not accept any PIN now. Unlock it, or set a new PIN.'
-            : 'The token refused the PIN. The service will not try again until the PIN file changes, because a token locks itself after a few wrong attempts.',
+            : 'The token refused the PIN. Umpire will not try again until the PIN file changes, because a token locks itself after a few wrong attempts.',
       },
       token_pin_unreadable: { message: () => 'The PIN file (UMPIRE_PKCS11_PIN_FILE) is empty or cannot be read.' },
     },
@@ -80,7 +80,7 @@ export const KEYS = {
   },
   token_key_extractable: {
     message: () =>
-      'The token created a key that can be extracted, so the service does not use it. Check the settings of the token.',
+      'The token created a key that can be extracted, so Umpire does not use it. Check the settings of the token.',
     remedy:
       'The token creates keys that can be read out, so no CA is created in it. Look for a setting that forbids that.',
   },
@@ -133,7 +133,7 @@ export const KEYS = {
     message: (_subject: string, { keyId, sealed }: KeyUse) =>
       `Put key ${keyId} back into the key file: ${sealed} secrets still need it.`,
     remedy:
-      'A key that is still needed is missing from the file. Put it back before you restart the service, then run `umpire api POST sealing/rekey`.',
+      'A key that is still needed is missing from the file. Put it back before you restart Umpire, then run `umpire api POST sealing/rekey`.',
   },
   kek_missing: {
     message: (_subject: string, { keyId, sealed }: KeyUse) =>
@@ -146,7 +146,7 @@ export const KEYS = {
     remedy: 'Send the private key without a passphrase: `ssh-keygen -p -N ""`, on a copy.',
   },
   ssh_key_public: {
-    message: () => 'This is the public key. Send the private key, or have the service generate one.',
+    message: () => 'This is the public key. Send the private key, or have Umpire generate one.',
     remedy: 'That is the public key. Give the private one, or let Umpire generate one.',
   },
   ...sharing(

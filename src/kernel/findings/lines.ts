@@ -7,13 +7,14 @@ export const LINES = {
     message: (node: string, { roundTripMs, limitMs }: { roundTripMs: number; limitMs: number }) =>
       `A packet from the arbiter to ${node} and back takes ${roundTripMs} ms. Above ${limitMs} ms, a device that loses its connection may not get it back.`,
     remedy:
-      'Find out what fills or slows the line, such as a backup, and give the traffic to the arbiter priority. If the line is always this slow, move the cluster to a closer arbiter.',
+      'Find out what saturates or slows the internet connection, such as a backup, and give the traffic to the arbiter priority. If the connection is always this slow, move the cluster to a closer arbiter.',
     see,
   },
   line_loses_packets: {
     message: (node: string, { retransmittedPercent }: { retransmittedPercent: number }) =>
       `The arbiter had to send ${retransmittedPercent} % of its packets to ${node} again in the last hour.`,
-    remedy: 'Check the cables, the router and the internet line between the node and the arbiter for lost packets.',
+    remedy:
+      'Check the cables, the router and the internet connection between the node and the arbiter for lost packets.',
     see,
   },
   line_reconnects: {

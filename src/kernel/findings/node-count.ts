@@ -65,7 +65,7 @@ export const NODE_COUNT = {
   },
   last_node_overload: {
     message: (_subject: string, { nodeCount, lossesWithArbiter }: { nodeCount: number; lossesWithArbiter: number }) =>
-      `With the device the cluster stays quorate after the loss of ${nodes(lossesWithArbiter)} of ${nodeCount}. High availability then moves all services to the one remaining node, which may be overloaded.`,
+      `With the device the cluster stays quorate after the loss of ${nodes(lossesWithArbiter)} of ${nodeCount}. High availability then moves all guests to the one remaining node, which may be overloaded.`,
     remedy: 'Check that one node can run all guests, or limit the nodes to which high availability may move them.',
   },
   ceph_stops_without_majority: {

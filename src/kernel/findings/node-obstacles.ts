@@ -6,7 +6,7 @@ export const notOnboarded = messageByReason({
   'nothing-to-move': (subject) => `"${subject}" is not onboarded, so there is nothing to move. Onboard it instead.`,
   'nothing-to-remove': (subject) => `"${subject}" is not onboarded, so there is no device to remove.`,
   'nothing-to-rotate': (subject) =>
-    `"${subject}" has no certificates of this service. Run "umpire reconcile", which also adopts a device that another tool set up.`,
+    `"${subject}" has no certificates from Umpire. Run "umpire reconcile", which also adopts a device that another tool set up.`,
   'nothing-to-verify': 'This cluster has no device of ours yet: onboard it first.',
   'nothing-to-check': (subject) => `"${subject}" is not onboarded. Onboard it first.`,
 });
@@ -50,7 +50,7 @@ export const configUnreadable = messageByReason({
 
 export const foreignDatabase = messageByReason({
   'not-created': (subject, { path }: { path: string }) =>
-    `${path} on ${subject} was not created by this service. Run "umpire reconcile" to replace it.`,
+    `${path} on ${subject} was not created by Umpire. Run "umpire reconcile" to replace it.`,
   'link-changed': (subject, { path, found, isOfNode }: { path: string; found: string; isOfNode: boolean }) =>
-    `${path} on ${subject} no longer points to the database of this service (found: ${found}). ${isOfNode ? 'Run "umpire reconcile"' : 'Restore the link'}.`,
+    `${path} on ${subject} no longer points to Umpire's database (found: ${found}). ${isOfNode ? 'Run "umpire reconcile"' : 'Restore the link'}.`,
 });

@@ -155,7 +155,7 @@ export const NODES = {
         );
       return params.found === 'running'
         ? `corosync-qdevice already runs on ${subject}. Run "umpire reconcile" to adopt that device without losing its vote.`
-        : 'The cluster has a device again that was not set up by this service. Adopt it with "umpire reconcile", or remove it with the tool that set it up.';
+        : 'The cluster has a device again that was not set up by Umpire. Adopt it with "umpire reconcile", or remove it with the tool that set it up.';
     },
     remedy: 'The cluster has a device from another tool. Run `umpire reconcile`, which adopts it.',
     action: reconcile,

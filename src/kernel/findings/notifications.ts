@@ -35,7 +35,7 @@ export const NOTIFICATIONS = {
   webhook_host_unknown: {
     message: () => 'The host name of the URL cannot be resolved. Check its spelling.',
     remedy:
-      "The name has no address, or no answer came in 5 s. Look for a typo, or try `getent ahosts` with the name on the service's host.",
+      "The name has no address, or no answer came in 5 s. Look for a typo, or try `getent ahosts` with the name on Umpire's server.",
   },
   webhook_target_refused: {
     message: () =>

@@ -74,7 +74,7 @@ export const OFFBOARDING = {
   },
   certificate_still_accepted: {
     message: (subject: string) =>
-      `qnetd still accepts the certificate of ${subject} although it should refuse it. Check whether it uses the NSS database of this service.`,
+      `qnetd still accepts the certificate of ${subject} although it should refuse it. Check whether it uses Umpire's NSS database.`,
     remedy:
       'The arbiter accepted a certificate that it was told to refuse, and the job was undone. Check which NSS database qnetd reads: `-S nss_db_dir` in `/etc/default/corosync-qnetd`.',
   },

@@ -4,7 +4,7 @@ import { messageByReason, refusalByReason } from './sentences.ts';
 
 const UNCLEAR = {
   namesakes: 'Several customers have this name. Rename one of them, or use its reference or its id.',
-  arbiters: 'Say which arbiter casts the vote: with --arbiter, or as arbiterId.',
+  arbiters: 'Choose the arbiter: with --arbiter, or as arbiterId.',
   'no-arbiter': 'There is no arbiter yet. Add one with "umpire add arbiter".',
 };
 
@@ -21,7 +21,7 @@ interface Conflict extends Held {
 }
 
 const ifStranger = ({ from, removal }: Held): string =>
-  `If this one, which calls from ${from}, is not the customer's, run \`${removal}\`.`;
+  `If this one, which connects from ${from}, is not the customer's, run \`${removal}\`.`;
 
 export const ONBOARDINGS = {
   onboarding_unclear: {
@@ -32,7 +32,7 @@ export const ONBOARDINGS = {
   wrong_stage: {
     refusal: refusalByReason({
       'no-plan': 'This onboarding has no plan to approve now. Continue it first.',
-      'none-missing': 'This onboarding does not wait for any node to run its line.',
+      'none-missing': 'This onboarding does not wait for any node to run its invitation command.',
       'still-waiting': 'This cluster cannot be onboarded yet. Its state in the list of waiting clusters says why.',
       'no-addresses': 'This onboarding did not begin with the address of a node, so it takes none.',
     }),
@@ -68,11 +68,11 @@ export const ONBOARDINGS = {
         `${member} gets no SSH host key from the ring addresses of ${subject}, so Umpire cannot confirm that node. Run the command there, if it has not run yet.`,
     }),
     remedy:
-      'Umpire looks again every minute. If both nodes run and have called in, a firewall may block SSH between them: onboard this cluster by itself with `umpire invite --customer NAME`.',
+      'Umpire looks again every minute. If both nodes run and have connected, a firewall may block SSH between them: onboard this cluster by itself with `umpire invite --customer NAME`.',
     see: ['how-to/many-sites.md#clusters-that-are-left-out'],
   },
   restriction_follows: {
-    message: () => 'Afterwards, a second job restricts the nodes. Most other jobs then need a window.',
+    message: () => 'Afterwards, a second job restricts the nodes. Most other jobs then need an access window.',
     remedy: 'You asked for that. `umpire restrict --lift` ends the restriction.',
   },
 } satisfies Declarations;

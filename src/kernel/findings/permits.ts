@@ -4,11 +4,11 @@ export const PERMITS = {
   permit_invalid: {
     refusal: ({ flaw }: { flaw: string }) => `This permit ${flaw}.`,
     status: 422,
-    remedy: 'Sign with `umpire window` or `umpire restrict --sign`, in the version that the service runs.',
+    remedy: 'Sign with `umpire window` or `umpire restrict --sign`, in the version that the server runs.',
   },
   permit_clock_differs: {
     refusal: ({ issued, now }: { issued: string; now: string }) =>
-      `This permit was issued at ${issued}, but the time of the service is ${now}.`,
+      `This permit was issued at ${issued}, but Umpire's time is ${now}.`,
     status: 422,
     remedy: 'Correct the clock of your machine or of the server, and sign again.',
   },
@@ -32,28 +32,29 @@ export const PERMITS = {
   },
   signer_in_use: {
     refusal: ({ name }: { name: string }) =>
-      `"${name}" has signed the routine scripts. Without that signature, restricted nodes could not be watched.`,
+      `"${name}" has signed the allow-list. Without that signature, restricted nodes could not be watched.`,
     remedy: 'Have another signer run `umpire restrict --sign` first.',
   },
   ssh_keygen_failed: {
-    refusal: ({ reason }: { reason: string }) => `The service needs ssh-keygen for signers and permits: ${reason}`,
+    refusal: ({ reason }: { reason: string }) => `Umpire needs ssh-keygen for signers and permits: ${reason}`,
     status: 503,
     remedy: 'Install openssh-client on the server.',
   },
   job_in_window: {
     message: (subject: string, { jobId }: { jobId: string }) =>
-      `The ${subject} job was running in the window. It pauses until the next one is opened: "umpire watch ${jobId}".`,
+      `The ${subject} job was running in the access window. It pauses until the next one is opened: "umpire watch ${jobId}".`,
     remedy:
-      'Open a window again to let the job end. Meanwhile, the nodes revert an unconfirmed corosync.conf, and arm HA.',
+      'Open an access window again to let the job end. Meanwhile, the nodes revert an unconfirmed corosync.conf, and arm HA.',
   },
   window_refused: {
-    message: (subject: string, { reason }: { reason: string }) => `${subject} refuses the open window: ${reason}.`,
+    message: (subject: string, { reason }: { reason: string }) =>
+      `${subject} refuses the open access window: ${reason}.`,
     remedy:
-      'Ask the owner of the node to delete `/etc/umpire-gate/no-windows`, if it is there. Otherwise check the node’s clock. If it does not know your key, `umpire conformance --now` prints the line with which root adds it.',
+      'Ask the owner of the node to delete `/etc/umpire-gate/no-windows`, if it is there. Otherwise check the node’s clock. If it does not know your key, `umpire conformance --now` prints the command with which root adds it.',
     see: ['how-to/restrict.md#if-the-only-key-is-lost'],
   },
   window_still_open: {
-    message: (subject: string) => `${subject} has run a script in the window that was closed.`,
+    message: (subject: string) => `${subject} has run a script in the access window that was closed.`,
     remedy:
       'On the node, run `touch /etc/umpire-gate/no-windows`. Then check its clock, its free disk space, and that Umpire’s line in authorized_keys names the gate.',
   },

@@ -11,7 +11,7 @@ export const arbiterNotPrepared = messageByReason({
   'new-host': (_subject, { qnetd }: { qnetd: string }) =>
     `The new host of the arbiter does not serve yet. Run "umpire prepare ${qnetd}" first.`,
   'foreign-database': (subject) =>
-    `The NSS database of "${subject}" was not created by this service: run "umpire prepare" first.`,
+    `The NSS database of "${subject}" was not created by Umpire: run "umpire prepare" first.`,
   'nothing-to-check': (subject) => `The arbiter "${subject}" is not prepared. Run "umpire prepare" first.`,
   'nothing-to-rebuild': (subject) =>
     `The arbiter "${subject}" has no prepared qnetd: correct its entry, and run "umpire prepare".`,
@@ -26,7 +26,7 @@ interface Wanted {
 const waysAround = ({ isShared, port }: Wanted): string =>
   isShared
     ? 'Give each customer a qnetd of its own (--customer), and adopt their clusters with "umpire reconcile" and --option to=own.'
-    : `Port ${port} is taken by a qnetd of another installation, such as one whose key file was lost. Delete the entries of this customer’s clusters, restart the service with a range in UMPIRE_QNETD_PORTS that this host does not use yet, and register them again.`;
+    : `Port ${port} is taken by a qnetd of another installation, such as one whose key file was lost. Delete the entries of this customer’s clusters, restart Umpire with a range in UMPIRE_QNETD_PORTS that this host does not use yet, and register them again.`;
 
 export const arbiterInUse = messageByReason({
   'unknown-certificate': (subject) =>
@@ -34,7 +34,7 @@ export const arbiterInUse = messageByReason({
   'stock-clusters': (_subject, params: Wanted & { clusters: readonly string[]; database: string }) =>
     `qnetd on this host has certified clusters with the stock tools (${params.clusters.toSorted().join(', ')}). None is connected now, but preparing it would lock them out when they return. ${waysAround(params)} If they no longer use it, delete their files cluster-NAME.crt in ${params.database} instead.`,
   connected: (_subject, params: Wanted & { clients: number }) =>
-    `${params.clients} clients are connected to qnetd on this host, which does not use certificates of this service. Preparing it would lock them out. ${waysAround(params)}`,
+    `${params.clients} clients are connected to qnetd on this host, which does not use Umpire's certificates. Preparing it would lock them out. ${waysAround(params)}`,
 });
 
 const MAX_NAMED = 5;

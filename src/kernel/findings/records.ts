@@ -49,8 +49,8 @@ export const RECORDS = {
       { reason, node, member }: { reason: 'other-key' | 'clone'; nodeId: number; node: string; member: string },
     ) =>
       reason === 'other-key'
-        ? `The host that the service reaches at ${subject} is not ${node}: it has another SSH host key than ${member} sees at that node's ring address. The service did not log in to it.`
-        : `The host that the service reaches at ${subject} has the SSH host key of ${node}, but is not in one running cluster with ${member}. It is probably a clone. The service changed nothing on it.`,
+        ? `The host that Umpire reaches at ${subject} is not ${node}: it has another SSH host key than ${member} sees at that node's ring address. Umpire did not log in to it.`
+        : `The host that Umpire reaches at ${subject} has the SSH host key of ${node}, but is not in one running cluster with ${member}. It is probably a clone. Umpire changed nothing on it.`,
     remedy:
       "From Umpire, this address of the cluster leads to another host. Leave that host alone, and if you have added Umpire's key to it by hand, remove it. If the node was not found at another address, name its SSH address yourself.",
   },
@@ -59,9 +59,9 @@ export const RECORDS = {
       const why = {
         'not-running': `${member} does not have it as a running member now`,
         'no-host-key': `${member} gets no SSH host key from its ring addresses`,
-        'not-reached': 'the addresses that its cluster knows lead the service to other hosts, or nowhere',
+        'not-reached': 'the addresses that its cluster knows lead Umpire to other hosts, or nowhere',
       }[reason];
-      return `The service cannot tell which host is ${subject}, because ${why}. Name the SSH address of that node yourself: ${HOW_TO_NAME[request]}.`;
+      return `Umpire cannot tell which host is ${subject}, because ${why}. Name the SSH address of that node yourself: ${HOW_TO_NAME[request]}.`;
     },
     remedy:
       "Name the node's SSH address yourself: give `umpire onboard` the addresses of all nodes, or use `--address` with `umpire reconcile`.",
@@ -71,13 +71,13 @@ export const RECORDS = {
     message: (subject: string, _params: { nodeId: number }) =>
       `Umpire knows no tunnel of ${subject}. A tunnel leads to one node, so each needs its own.`,
     remedy:
-      'Run a line of an invitation on that node too. For a registered cluster, `umpire invite --cluster NAME` prints one. If it has a tunnel already, name that tunnel as its route.',
+      'Run an invitation command on that node too. For a registered cluster, `umpire invite --cluster NAME` prints one. If it has a tunnel already, name that tunnel as its route.',
     action: inviteNode,
   },
   not_a_member: {
     message: (subject: string, params: { cluster: string; member: string; invited?: readonly string[] }) =>
       params.invited
-        ? `The hosts that have called in (${params.invited.join(', ')}) are not nodes of one cluster. A line was probably run on the wrong host. Delete its tunnel with \`umpire tunnels delete NAME\`.`
+        ? `The hosts that have connected (${params.invited.join(', ')}) are not nodes of one cluster. An invitation command was probably run on the wrong host. Delete its tunnel with \`umpire tunnels delete NAME\`.`
         : `${subject} is not a node of the cluster "${params.cluster}" that runs on ${params.member}. It may belong to another customer. Correct the address.`,
     remedy:
       'Correct the address, or delete the tunnel of the wrong host. It runs in another cluster, even if its files are the same.',
@@ -181,7 +181,7 @@ export const RECORDS = {
     {
       left_on_host: {
         message: (subject: string, { detail }: { detail: string | false; command?: string }) =>
-          `If ${subject} still exists, it keeps ${detail ? `${detail}, and ` : ''}the SSH key of this service in authorized_keys.`,
+          `If ${subject} still exists, it keeps ${detail ? `${detail}, and ` : ''}Umpire's SSH key in authorized_keys.`,
       },
       job_abandoned: {
         message: (_subject: string, { detail }: { jobId: string; detail?: string }) =>

@@ -15,7 +15,7 @@ export const REDIRECTS = {
     remedy: 'Nothing to do: this says from where the port will lead to the qnetd.',
   },
   redirect_needs_sources: {
-    message: () => "Say with --from from which fixed addresses the customer's nodes reach the arbiter.",
+    message: () => "Use --from to list the fixed addresses from which the customer's nodes reach the arbiter.",
     remedy: 'The arbiter tells customers on one port apart by their addresses. Declare the fixed ones with `--from`.',
     see: SEE,
   },

@@ -8,7 +8,7 @@ export const REPORTS = {
   },
   report_gave_up: {
     message: () =>
-      'The report failed three times. The log of the service says why. Fix the cause, then request the report again.',
+      "The report failed three times. Umpire's log says why. Fix the cause, then request the report again.",
     remedy:
       'The report failed three times. The log of the process (`reports`) has the reason. Fix it, and request the report again.',
   },

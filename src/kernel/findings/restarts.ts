@@ -21,7 +21,7 @@ export const RESTARTS = {
   restart_impact_unknown: {
     message: messageByReason({
       'not-onboarded': (subject) =>
-        `"${subject}" is connected but was not onboarded by this service, so it is unknown whether it would stay quorate without qnetd. Onboard it, or have its owner disconnect it.`,
+        `"${subject}" is connected but was not onboarded by Umpire, so it is unknown whether it would stay quorate without qnetd. Onboard it, or have its owner disconnect it.`,
       'not-predicted': (_subject, { detail }: Detail) =>
         `It is unknown whether this cluster would stay quorate without qnetd: ${detail} Assume that it would lose quorum.`,
     }),

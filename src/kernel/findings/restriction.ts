@@ -14,9 +14,11 @@ export const RESTRICTION = {
   ...sharing(
     { remedy: 'Run `umpire restrict --sign`, with your own SSH key.', action: command('restrict', '--sign') },
     {
-      signers_missing: { message: () => 'There is no signer, so nobody could open a window on restricted nodes.' },
+      signers_missing: {
+        message: () => 'There is no signer, so nobody could open an access window on restricted nodes.',
+      },
       routine_not_signed: {
-        message: () => 'No signer has signed the routine scripts of this version, so the nodes could not be watched.',
+        message: () => 'No signer has signed the allow-list of this version, so the nodes could not be watched.',
       },
     },
   ),
@@ -115,7 +117,7 @@ export const RESTRICTION = {
   },
   node_not_restricted: {
     message: (subject: string) => `The cluster is restricted, but Umpire’s key opens a shell on ${subject}.`,
-    remedy: 'Run `umpire restrict` for the cluster after this job, while the window is open.',
+    remedy: 'Run `umpire restrict` for the cluster after this job, while the access window is open.',
     action: onCluster('restrict'),
   },
   gate_left_on_node: {

@@ -59,7 +59,7 @@ export const REVOCATION = {
   },
   revocation_not_effective: {
     message: (subject: string, { seconds }: { seconds: number }) =>
-      `qnetd still accepts the revoked certificate of ${subject}, ${seconds} s after the revocation list was published. Check whether it uses the NSS database of this service.`,
+      `qnetd still accepts the revoked certificate of ${subject}, ${seconds} s after the revocation list was published. Check whether it uses Umpire's NSS database.`,
     remedy:
       'qnetd still accepted the certificate 2 minutes after the list was published, and the job was undone. Check whether qnetd was started with another database (`-S nss_db_dir`).',
   },
@@ -91,7 +91,7 @@ export const REVOCATION = {
   crl_overtaken: {
     script: quoteScript,
     remedy:
-      "Other jobs changed the arbiter's list of revoked certificates five times in a row. Try again. If it persists, a second copy of this service is working there.",
+      "Other jobs changed the arbiter's list of revoked certificates five times in a row. Try again. If it persists, a second copy of Umpire is working there.",
   },
   ...each(['crl_not_published', 'crl_not_withdrawn'], {
     script: quoteScript,

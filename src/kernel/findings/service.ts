@@ -43,14 +43,14 @@ export const SERVICE = {
   },
   ...sharing(
     {
-      remedy: 'Nothing to do: the service stopped while work was running, and the work continues after the next start.',
+      remedy: 'Nothing to do: Umpire stopped while work was running, and the work continues after the next start.',
     },
     {
       work_abandoned: {
         message: (_subject: string, _params: { ids: readonly string[] }) =>
-          'Work was still running when the service stopped.',
+          'Work was still running when Umpire stopped.',
       },
-      stopping: { message: () => 'The service is stopping: finish the current step.' },
+      stopping: { message: () => 'Umpire is stopping: finish the current step.' },
     },
   ),
   ...sharing(
@@ -85,13 +85,13 @@ export const SERVICE = {
   ...sharing(
     {
       remedy:
-        'The service could not adopt something, or could not read a host. Do what the message says, then run `umpire api POST restore`.',
+        'Umpire could not adopt something, or could not read a host. Do what the message says, then run `umpire api POST restore`.',
     },
     {
       restore_differs: { message: detailAsMessage },
       restore_not_compared: {
         message: (subject: string, { detail }: { cause: string; detail: string | undefined }) =>
-          `${subject} could not be compared, so its records may be out of date. ${detail ?? 'See the log of the service.'}`,
+          `${subject} could not be compared, so its records may be out of date. ${detail ?? "See Umpire's log."}`,
       },
     },
   ),
@@ -112,7 +112,7 @@ export const SERVICE = {
   restore_host_lost: {
     message: detailAsMessage,
     remedy:
-      'Release the freeze with `umpire unfreeze`. Make sure that the old host is off for good, then run `umpire rebuild --old-host-is-off` for the arbiter.',
+      'End the change freeze with `umpire unfreeze`. Make sure that the old host is off for good, then run `umpire rebuild --old-host-is-off` for the arbiter.',
     see: ['how-to/backups.md#on-a-new-server'],
   },
   restore_cannot_know: {
@@ -125,7 +125,7 @@ export const SERVICE = {
     message: (_subject: string, { signer, key }: { signer: string; key: string }) =>
       `Its nodes have dropped the signer "${signer}" (${key}) since the backup, so Umpire has removed that signer too. If this person has left, also revoke their token again.`,
     remedy:
-      'Run `umpire restrict`, which says whether the routine scripts need a new signature. Only `umpire restrict --add-signer` brings the signer back.',
+      'Run `umpire restrict`, which says whether the allow-list needs a new signature. Only `umpire restrict --add-signer` brings the signer back.',
     see: ['how-to/backups.md#restore'],
   },
   job_from_backup: {

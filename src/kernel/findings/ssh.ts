@@ -15,7 +15,7 @@ interface Burst {
 const afterBurst = ({ connections }: Burst): string =>
   connections === undefined
     ? ''
-    : ` The host had just answered ${connections} connections, and waiting did not help. A rate limit or a ban (ufw limit, fail2ban) may have locked the service out: exempt its address.`;
+    : ` The host had just answered ${connections} connections, and waiting did not help. A rate limit or a ban (ufw limit, fail2ban) may have locked Umpire out: exempt its address.`;
 
 const sudoAdvice = (said: string): string => {
   if (said.includes('must have a tty'))
@@ -40,7 +40,7 @@ interface NoWindow extends Said {
 }
 
 const needsWindow = (subject: string, { reason = 'no window is open', detail }: NoWindow = {}): string =>
-  `${subject} ${detail?.others ? `and ${detail.others} more are` : 'is'} restricted, and this needs a window, but ${reason}.`;
+  `${subject} ${detail?.others ? `and ${detail.others} more are` : 'is'} restricted, and this needs an access window, but ${reason}.`;
 
 export const GATE_FAILURES: readonly string[] = ['window_needed', 'signature_needed', 'gate_refused', 'gate_missing'];
 
@@ -55,8 +55,8 @@ const NEGOTIATED: Readonly<Record<string, string>> = {
 };
 
 const FAILED_CALLS = {
-  'unknown-key': 'A host at its site calls in with an unknown SSH host key.',
-  stalls: 'Calls from its site stall at their first large packet.',
+  'unknown-key': 'A host at its site connects with an unknown SSH host key.',
+  stalls: 'Connections from its site stall at their first large packet.',
 };
 
 export const SSH = {
@@ -92,7 +92,7 @@ export const SSH = {
     message: (_subject: string, burst: Burst = {}) =>
       `Connection refused. Check that sshd is running and that the port is correct.${afterBurst(burst)}`,
     remedy:
-      "Check that sshd runs there on that port, and that no firewall rejects the service's address, as fail2ban does after failed logins.",
+      "Check that sshd runs there on that port, and that no firewall rejects Umpire's address, as fail2ban does after failed logins.",
   },
   ssh_unreachable: {
     message: (subject: string, { port, reason }: { port?: number; reason?: 'no-answer' | 'first-contact' } = {}) => {
@@ -113,7 +113,7 @@ export const SSH = {
   tunnel_contested: {
     message: () => 'Two hosts with this node’s SSH host key keep replacing each other’s tunnel, so neither is used.',
     remedy:
-      'Two hosts call in with the same key, so one is a clone. Run `sh /etc/umpire-tunnel/remove` on the clone, and give it SSH host keys of its own. The tunnel is used again within two minutes.',
+      'Two hosts connect with the same key, so one is a clone. Run `sh /etc/umpire-tunnel/remove` on the clone, and give it SSH host keys of its own. The tunnel is used again within two minutes.',
   },
   tunnel_server_unreachable: {
     message: () => 'The node is reached through a tunnel, but the tunnel server is off or does not answer.',
@@ -124,7 +124,7 @@ export const SSH = {
   ssh_protocol_error: {
     message: (subject: string, { setting, supported = [] }: { setting?: string; supported?: readonly string[] } = {}) =>
       setting === undefined
-        ? 'The SSH handshake failed: there is no common algorithm, or the service on this port is not SSH.'
+        ? 'The SSH handshake failed: there is no common algorithm, or the program on this port is not SSH.'
         : `The SSH handshake with ${subject} failed: there is no common algorithm for the ${NEGOTIATED[setting] ?? setting}. Add one that Umpire speaks to ${setting} in sshd_config: ${supported.join(', ')}.`,
     remedy:
       'Check that sshd answers on that port, and let it allow one of the algorithms that the message lists. Host keys must be Ed25519, ECDSA or RSA with SHA-2.',
@@ -155,7 +155,7 @@ export const SSH = {
   ssh_aborted: {
     message: () => 'Umpire stopped the command. It is unknown how far it got.',
     remedy:
-      'The service stopped the command itself, because it was shutting down or had lost its lease. The job continues by itself.',
+      'Umpire stopped the command itself, because it was shutting down or had lost its lease. The job continues by itself.',
   },
   sudo_refused: {
     message: (_subject: string, { reason = '' }: Said = {}) => `${sudoAdvice(reason)}${quote(reason)}`,
@@ -166,14 +166,14 @@ export const SSH = {
     message: needsWindow,
     script: (host: string, reason: string) => needsWindow(host, { reason }),
     action: openWindow,
-    remedy: 'The node is restricted. Open a window with `umpire window`, and try again.',
+    remedy: 'The node is restricted. Open an access window with `umpire window`, and try again.',
   },
   signature_needed: {
     action: () => SIGN_SCRIPTS,
     message: (subject: string, { reason = '' }: Said & { readonly cause?: string } = {}) =>
-      `${subject} is restricted, and this version’s routine scripts are not signed.${quote(reason)}`,
+      `${subject} is restricted, and this version’s allow-list is not signed.${quote(reason)}`,
     remedy:
-      'Sign them with `umpire restrict --sign`, with a key that the nodes know. If that is done, check `/etc/umpire-gate/signers` on the node.',
+      'Sign the allow-list with `umpire restrict --sign`, with a key that the nodes know. If that is done, check `/etc/umpire-gate/signers` on the node.',
   },
   gate_refused: {
     message: (subject: string, { reason = '' }: Said = {}) => `The gate of ${subject} ran nothing.${quote(reason)}`,
@@ -183,7 +183,7 @@ export const SSH = {
     message: (subject: string) =>
       `Umpire’s key is restricted on ${subject}, but the gate is not installed there. On Proxmox VE, that happens to a node that has joined a restricted cluster.`,
     remedy:
-      'Open a window with `umpire window`. Then run `umpire restrict --lift`, `umpire reconcile` and `umpire restrict` for the cluster.',
+      'Open an access window with `umpire window`. Then run `umpire restrict --lift`, `umpire reconcile` and `umpire restrict` for the cluster.',
   },
   credential_missing: {
     message: (subject: string) => `The SSH credential of ${subject} no longer exists. Assign another one to the host.`,
@@ -211,13 +211,13 @@ export const SSH = {
     message: (subject: string) =>
       `Umpire does not connect to ${subject}: the address is private or the provider’s own, and a customer or one of its nodes has named it. Invite the node, or ask the provider to register it.`,
     remedy:
-      'Nothing was sent to the address. With a token of the provider, register the host, or give its record an address or a fingerprint. Or let it call in with `umpire invite`, or add its range to `UMPIRE_CUSTOMER_ALLOW`.',
+      'Nothing was sent to the address. With a token of the provider, register the host, or give its record an address or a fingerprint. Or let it connect through a tunnel with `umpire invite`, or add its range to `UMPIRE_CUSTOMER_ALLOW`.',
     see: ['explanation/security.md#where-customers-can-make-umpire-connect'],
   },
   ssh_turned_away: {
     message: () =>
       'sshd turned the connection away, because logins from this address have failed or too many are under way. Wait half a minute, then try again.',
     remedy:
-      "sshd drops connections from the service's address: too many logins are under way (`MaxStartups`), or, from OpenSSH 9.8 on, several have failed (`PerSourcePenalties`). Correct the credential, wait half a minute, then try again.",
+      "sshd drops connections from Umpire's address: too many logins are under way (`MaxStartups`), or, from OpenSSH 9.8 on, several have failed (`PerSourcePenalties`). Correct the credential, wait half a minute, then try again.",
   },
 } satisfies Declarations;

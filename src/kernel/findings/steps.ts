@@ -26,7 +26,7 @@ export const STEPS = {
   fenced: {
     script: quoteScript,
     remedy:
-      'Another process has taken over the job on this host: nothing to do. If no other job of this cluster or arbiter is running, the clock of the service or of the host is wrong. Correct it, then run `umpire retry`.',
+      "Another process has taken over the job on this host: nothing to do. If no other job of this cluster or arbiter is running, Umpire's clock or the host's is wrong. Correct it, then run `umpire retry`.",
   },
   change_in_progress: {
     script: quoteScript,
@@ -66,8 +66,7 @@ export const STEPS = {
   },
   qdevice_not_started: {
     script: quoteScript,
-    remedy:
-      'See `journalctl -u corosync-qdevice` on that node. If the service could not be enabled, check `df -i /etc`.',
+    remedy: 'See `journalctl -u corosync-qdevice` on that node. If it could not be enabled, check `df -i /etc`.',
     action: onNode('journalctl -u corosync-qdevice'),
   },
   qdevice_not_stopped: {
@@ -99,7 +98,7 @@ export const STEPS = {
       const kept = keepsOthers
         ? ' Addresses that are already admitted stay admitted until every node has been seen connected.'
         : '';
-      return `Port ${port} will admit this service, and ${list}.${kept}`;
+      return `Port ${port} will admit Umpire, and ${list}.${kept}`;
     },
     remedy: ONLY_WHO_IS_ADMITTED,
   },
@@ -163,13 +162,13 @@ export const STEPS = {
   },
   step_crashed: {
     message: (_subject: string, { step }: { step: string }) =>
-      `The step "${step}" failed because of an internal error. See the service’s log for details.`,
-    remedy: 'A bug in the service. Its log has the details. Report it.',
+      `The step "${step}" failed because of an internal error. See Umpire’s log for details.`,
+    remedy: 'A bug in Umpire. Its log has the details. Report it.',
   },
   illegal_job_event: {
     message: (_subject: string, { state, direction, event }: { state: string; direction: string; event: string }) =>
       `A job that is ${state} (${direction}) cannot take "${event}".`,
-    remedy: 'A bug in the service. Report it.',
+    remedy: 'A bug in Umpire. Report it.',
   },
   unit_not_enabled: {
     script: quoteScript,

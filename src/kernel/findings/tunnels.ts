@@ -7,7 +7,7 @@ type OldAddresses = { readonly addresses: readonly string[]; readonly names: rea
 
 export const TUNNELS = {
   tunnels_off: {
-    refusal: () => 'Nodes cannot call in, because the tunnel server is off.',
+    refusal: () => 'Nodes cannot connect, because the tunnel server is off.',
     remedy:
       'Set `UMPIRE_TUNNEL_ADDRESS` to the name at which nodes reach Umpire: with `sudo umpire set` on its server, or in the environment of its container.',
     see: ['how-to/routers.md#connect-through-a-tunnel'],
@@ -19,7 +19,7 @@ export const TUNNELS = {
   tunnel_keys_not_proven: {
     script: quoteScript,
     remedy:
-      'The node trusts the same keys as before. See why it cannot call with `ssh -v -F /etc/umpire-tunnel/ssh_config umpire` there, then run `umpire tunnels replace-keys` again.',
+      'The node trusts the same keys as before. See why it cannot connect with `ssh -v -F /etc/umpire-tunnel/ssh_config umpire` there, then run `umpire tunnels replace-keys` again.',
     see: ['how-to/routers.md#replace-the-keys-of-the-tunnel-server'],
   },
   tunnel_keys_not_written: {
@@ -28,7 +28,7 @@ export const TUNNELS = {
   },
   tunnels_use_old_address: {
     message: (_subject: string, { addresses, names, more }: OldAddresses) =>
-      `These still call in at ${addresses.join(' or ')}, which is no longer the address of the tunnel server: ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}.`,
+      `These still connect to ${addresses.join(' or ')}, which is no longer the address of the tunnel server: ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}.`,
     remedy: 'Keep the old address working until they have moved. Each node tests the new one first.',
     action: command('tunnels', 'move'),
     see: ['how-to/routers.md#change-the-name-or-the-port'],
@@ -36,13 +36,13 @@ export const TUNNELS = {
   tunnel_address_not_proven: {
     script: quoteScript,
     remedy:
-      'The node still calls the old address. Check that its site resolves the new name and lets the port out, then run `umpire tunnels move` again.',
+      'The node still uses the old address. Check that its site resolves the new name and lets the port out, then run `umpire tunnels move` again.',
     see: ['how-to/routers.md#change-the-name-or-the-port'],
   },
   tunnel_address_not_written: {
     script: quoteScript,
     remedy:
-      'Make `/etc/umpire-tunnel` on the node writable, then run `umpire tunnels move` again. If its files were edited, give it a new line with `umpire invite --cluster`.',
+      'Make `/etc/umpire-tunnel` on the node writable, then run `umpire tunnels move` again. If its files were edited, give it a new invitation command with `umpire invite --cluster`.',
   },
   tunnel_keys_still_needed: {
     refusal: () => 'A node or an invitation that you have not named still needs the old keys of the tunnel server.',

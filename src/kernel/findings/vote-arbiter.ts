@@ -19,7 +19,7 @@ import { describeGuestRouter } from './qnetd-obstacles.ts';
 import { describeDaemonDown, type ToolExit } from './tool-failures.ts';
 
 const NO_SSH_TO_ARBITER =
-  'Check that the service can log in to the arbiter over SSH. The votes themselves may be fine: if nothing else is wrong, the state is `unknown` and not `at-risk`.';
+  'Check that Umpire can log in to the arbiter over SSH. The votes themselves may be fine: if nothing else is wrong, the state is `unknown` and not `at-risk`.';
 
 const NOT_REGISTERED =
   'This node is not registered. If it has joined the cluster, run `umpire reconcile`. Disconnect any other client.';
@@ -68,12 +68,12 @@ export const VOTE_ARBITER = {
     message: (_subject: string, { isForeign }: { isForeign: boolean }) =>
       isForeign
         ? 'The stock qnetd on the registered arbiter has not confirmed the vote. The device may use another host. Run "umpire reconcile" to give the cluster the vote of this arbiter.'
-        : 'The arbiter has not been read yet, so it does not confirm the vote. Check that the service can reach the arbiter over SSH.',
+        : 'The arbiter has not been read yet, so it does not confirm the vote. Check that Umpire can reach the arbiter over SSH.',
     remedy: NO_SSH_TO_ARBITER,
   },
   arbiter_view_stale: {
     message: (_subject: string, { ageMs }: { ageMs: number }) =>
-      `The arbiter was last read ${Math.round(ageMs / SECOND_MS)} s ago, so its view has expired. Check that the service can reach the arbiter over SSH.`,
+      `The arbiter was last read ${Math.round(ageMs / SECOND_MS)} s ago, so its view has expired. Check that Umpire can reach the arbiter over SSH.`,
     remedy: NO_SSH_TO_ARBITER,
   },
   arbiter_unreadable: {
@@ -157,9 +157,9 @@ export const VOTE_ARBITER = {
   },
   client_unconfirmed: {
     message: (subject: string, { address }: { address: string }) =>
-      `The arbiter lists a client at ${address} as ${subject}, and the node has not confirmed that this is its connection. That is normal for some seconds after the site's line was interrupted or its address has changed.`,
+      `The arbiter lists a client at ${address} as ${subject}, and the node has not confirmed that this is its connection. That is normal for some seconds after the site's internet connection was interrupted or its address has changed.`,
     remedy:
-      "Wait half a minute: the site's address may have changed. If it lasts, check that the service can reach the node.",
+      "Wait half a minute: the site's address may have changed. If it lasts, check that Umpire can reach the node.",
   },
   client_at_new_address: {
     message: (subject: string, { address, isConfirmed }: { address: string; isConfirmed: boolean }) =>

@@ -10,7 +10,7 @@ import { repairAdvice, type Repair } from './votes.ts';
 import { isGateFailure } from './ssh.ts';
 
 const NO_FRESH_VIEW =
-  'Wait a minute for the next reading. If none comes, check that the service can log in to the node over SSH.';
+  'Wait a minute for the next reading. If none comes, check that Umpire can log in to the node over SSH.';
 
 const REQUIRE_TLS = 'qnetd must run with `-s req`. Then `umpire reconcile` sets `quorum.device.net.tls: required`.';
 
@@ -37,12 +37,12 @@ interface Absence {
 export const VOTE_NODES = {
   node_not_read: {
     message: (subject: string) =>
-      `${capitalised(subject)} has not been read yet. Check that the service can reach it over SSH.`,
+      `${capitalised(subject)} has not been read yet. Check that Umpire can reach it over SSH.`,
     remedy: NO_FRESH_VIEW,
   },
   node_view_stale: {
     message: (subject: string, { ageMs }: { ageMs: number }) =>
-      `${capitalised(subject)} was last read ${Math.round(ageMs / SECOND_MS)} s ago, so its view has expired. Check that the service can reach it over SSH.`,
+      `${capitalised(subject)} was last read ${Math.round(ageMs / SECOND_MS)} s ago, so its view has expired. Check that Umpire can reach it over SSH.`,
     remedy: NO_FRESH_VIEW,
   },
   node_unreachable: {
@@ -51,7 +51,7 @@ export const VOTE_NODES = {
         ? `${capitalised(subject)} answers, but cannot be read: ${detail}`
         : `${capitalised(subject)} cannot be reached: ${detail} Check the node and the network to it. If it was reinstalled or has a new address, run "umpire reconcile".`,
     remedy:
-      'The service cannot log in on the node, and the message says why. If it was reinstalled or has a new address, run `umpire reconcile`.',
+      'Umpire cannot log in on the node, and the message says why. If it was reinstalled or has a new address, run `umpire reconcile`.',
     see: ['reference/findings.md#ssh'],
   },
   node_unreadable: {
@@ -65,13 +65,13 @@ export const VOTE_NODES = {
     message: (subject: string, { ageMs }: { ageMs: number }) =>
       `The agent on ${subject} has not reported for ${Math.round(ageMs / SECOND_MS)} s, so changes there are only noticed at the next regular check. Run "journalctl -u umpire-agent" on the node to see why.`,
     remedy:
-      'Run `journalctl -u umpire-agent` on that node to see why its agent does not report. The service still checks the node itself.',
+      'Run `journalctl -u umpire-agent` on that node to see why its agent does not report. Umpire still checks the node itself.',
     see: ['how-to/monitoring.md#let-nodes-report-within-seconds'],
   },
   node_clock_differs: {
     message: (subject: string, { seconds }: { seconds: number }) =>
-      `The clock of ${subject} is ${Math.abs(seconds)} s ${seconds > 0 ? 'ahead of' : 'behind'} the clock of this service. This does not affect the vote, but the node cannot get certificates until its clock is right. Set up NTP there.`,
-    remedy: "That node's clock differs from the service's by more than 30 s. The vote does not depend on it. Use NTP.",
+      `The clock of ${subject} is ${Math.abs(seconds)} s ${seconds > 0 ? 'ahead of' : 'behind'} Umpire's clock. This does not affect the vote, but the node cannot get certificates until its clock is right. Set up NTP there.`,
+    remedy: "That node's clock differs from Umpire's by more than 30 s. The vote does not depend on it. Use NTP.",
   },
   node_output_excessive: {
     message: (subject: string, { reason }: { reason: 'size' | 'rate' }) =>

@@ -84,9 +84,9 @@ export const VOTES = {
   },
   no_fresh_node_view: {
     message: (_subject: string, { hasDevice }: { hasDevice: boolean }) =>
-      `No node of this cluster was read recently, so it is unknown whether the cluster is quorate. ${hasDevice ? 'The view of the arbiter is no proof. Check' : READ_ON_REQUEST} that the service can reach the nodes over SSH.`,
+      `No node of this cluster was read recently, so it is unknown whether the cluster is quorate. ${hasDevice ? 'The view of the arbiter is no proof. Check' : READ_ON_REQUEST} that Umpire can reach the nodes over SSH.`,
     remedy:
-      'No node answered. Check the connection from the service to the nodes. If the cluster is not onboarded, first ask again in a few seconds.',
+      'No node answered. Check the connection from Umpire to the nodes. If the cluster is not onboarded, first ask again in a few seconds.',
     see: ['explanation/votes.md'],
   },
   one_failure_from_loss: {
@@ -127,9 +127,9 @@ export const VOTES = {
   },
   vote_not_watched: {
     message: (_subject: string, { from, to }: { from: string; to: string }) =>
-      `The vote was not monitored from ${from} to ${to}, because the service was down, overloaded or out of disk space. Its state during that time is unknown.`,
+      `The vote was not monitored from ${from} to ${to}, because Umpire was down, overloaded or out of disk space. Its state during that time is unknown.`,
     remedy:
-      'In the history: nobody checked the vote in that time, because the service was down, overloaded or out of disk space. It counts as unknown.',
+      'In the history: nobody checked the vote in that time, because Umpire was down, overloaded or out of disk space. It counts as unknown.',
   },
   vote_flapping: {
     message: (_subject: string, { max }: { max: number }) =>

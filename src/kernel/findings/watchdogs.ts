@@ -119,10 +119,10 @@ export const WATCHDOGS = {
         ? `If that takes too long, make sure that ${away} is powered off, or the guests would run twice. Then run "${command}" on ${host}.`
         : 'It still answers, so the guests may be running there.';
       const more = guests.length > MAX_NAMED ? ` and ${guests.length - MAX_NAMED} more` : '';
-      return `HA has frozen ${guests.slice(0, MAX_NAMED).join(', ')}${more} on ${away}, and restarts no frozen guest on another node. Bring ${away} back into the cluster. ${otherwise}`;
+      return `HA has put ${guests.slice(0, MAX_NAMED).join(', ')}${more} on ${away} into its state "freeze", and restarts no such guest on another node. Bring ${away} back into the cluster. ${otherwise}`;
     },
     remedy:
-      'HA thaws a guest only when its own node returns. Bring that node back, or power it off and run the command that `umpire vote --findings` then shows.',
+      "A guest leaves HA's state `freeze` only when its own node returns. Bring that node back, or power it off and run the command that `umpire vote --findings` then shows.",
     see: ['how-to/watchdogs.md#guests-in-has-state-freeze'],
   },
   ha_state_unknown: {

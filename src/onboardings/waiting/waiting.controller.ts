@@ -20,7 +20,7 @@ export class WaitingController {
   @Operation(
     'waitingClusters.list',
     'List the clusters that wait for approval',
-    'Their hosts have run the line of a reusable invitation. No host is contacted.',
+    'Their hosts have run the command of a reusable invitation. No host is contacted.',
   )
   @Requires('read')
   @Answers(200, 'All of them, by customer.', waitingListSchema)

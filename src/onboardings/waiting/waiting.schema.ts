@@ -12,7 +12,7 @@ const state = z
   .describe(
     [
       '`reading`: Umpire has not asked the host yet.',
-      '`incomplete`: a node has not called in.',
+      '`incomplete`: a node has not connected.',
       '`held`: it conflicts with another cluster, and is never approved with the others.',
       '`blocked`: a host cannot be read, or the last plan or job has failed.',
       '`ready`: it waits for a person. `running`: its job runs.',
@@ -21,9 +21,9 @@ const state = z
 
 const waitingNode = resource('WaitingNode', {
   name: z.string(),
-  tunnelId: uuid.nullable().describe('null if it has not called in, or its peers do not confirm it.'),
+  tunnelId: uuid.nullable().describe('null if it has not connected, or its peers do not confirm it.'),
   address: z.string().nullable().describe('Its own main address, as it has reported it.'),
-  outsideAddress: z.string().nullable().describe('Where it has called from.'),
+  outsideAddress: z.string().nullable().describe('Where it has connected from.'),
 });
 
 const waitingCluster = resource('WaitingCluster', {

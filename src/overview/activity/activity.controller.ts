@@ -11,7 +11,7 @@ import { uuid } from '../../platform/http/schemas.ts';
 import { ListActivity } from './list-activity.ts';
 
 const activityQuery = auditQuery.omit({ jobId: true }).extend({
-  by: z.enum(['people', 'all']).default('people').describe('all: also what jobs, campaigns and the service did.'),
+  by: z.enum(['people', 'all']).default('people').describe('all: also what jobs, campaigns and Umpire did.'),
 });
 
 const activityPageSchema = pageOf(
@@ -31,7 +31,7 @@ export class ActivityController {
   @Operation(
     'audit.activity',
     'List what people did',
-    'The audit events of tokens and users, without what jobs, campaigns and the service did by themselves. Taking, muting or linking an incident with its alerts is listed once.',
+    'The audit events of tokens and users, without what jobs, campaigns and Umpire did by themselves. Taking, muting or linking an incident with its alerts is listed once.',
   )
   @Requires('read')
   @Answers(200, 'The events, newest first, each with what it is about.', activityPageSchema)

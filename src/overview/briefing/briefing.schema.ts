@@ -27,7 +27,7 @@ export const briefingSchema = resource('Briefing', {
   silent: endedSchema.describe('Those that ended before a message was due.'),
   maintenance: z
     .object({ total, first: z.array(windowSchema).describe('The three that end first.') })
-    .describe('The windows that are open, or about to open.'),
+    .describe('The maintenance windows that are open, or about to open.'),
   renewals: z.object({
     due: total.describe('Clusters and qnetds whose certificates are due, or about to be. Umpire renews them.'),
     failing: total.describe('Those whose last rotation was refused or undone.'),

@@ -45,9 +45,9 @@ const attempt = <Result>(run: () => Result): Result | null => {
 /** @returns a text if there is a problem */
 export const readKeyPair = ({ certFile, keyFile }: TlsConfig): KeyPair | string => {
   const cert = attempt(() => readFileSync(certFile, 'utf8'));
-  if (cert === null) return `UMPIRE_TLS_CERT_FILE cannot be read by the user of the service: ${certFile}`;
+  if (cert === null) return `UMPIRE_TLS_CERT_FILE cannot be read by Umpire's user: ${certFile}`;
   const key = attempt(() => readFileSync(keyFile, 'utf8'));
-  if (key === null) return `UMPIRE_TLS_KEY_FILE cannot be read by the user of the service: ${keyFile}`;
+  if (key === null) return `UMPIRE_TLS_KEY_FILE cannot be read by Umpire's user: ${keyFile}`;
   const certificate = attempt(() => new X509Certificate(cert));
   if (certificate === null) return 'UMPIRE_TLS_CERT_FILE must have a certificate in PEM';
   const isItsKey = attempt(() => certificate.checkPrivateKey(createPrivateKey(key)));

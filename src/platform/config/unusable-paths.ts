@@ -38,15 +38,15 @@ const creationError = async (view: FileView, directory: string): Promise<string 
 
 const problemOf = async (view: FileView, { name, value }: Setting): Promise<string | null> => {
   if (name !== 'TMPDIR' && IN_TMP.test(value) && (await view.hasPrivateTmp()))
-    return `${name} is in /tmp or /var/tmp. The service has its own, which are emptied when it stops. Choose another directory`;
+    return `${name} is in /tmp or /var/tmp. Umpire has its own, which are emptied when it stops. Choose another directory`;
   if (!WRITTEN_TO.includes(name) || value === '') return null;
   const directory = resolve(value);
   switch (await creationError(view, directory)) {
     case 'EROFS':
-      return `${name} is read-only for the service. Add ReadWritePaths=${directory} under [Service] with "systemctl edit umpire". If that is there, check how its disk is mounted`;
+      return `${name} is read-only for Umpire. Add ReadWritePaths=${directory} under [Service] with "systemctl edit umpire". If that is there, check how its disk is mounted`;
     case 'EACCES':
       if (IN_HOME.test(directory))
-        return `${name} is in a home directory, which the service cannot see. Choose another directory`;
+        return `${name} is in a home directory, which Umpire cannot see. Choose another directory`;
       return `the user umpire cannot write to ${name}. Mount its disk, or run "install -d -o umpire -g umpire -m 0700 ${directory}", and let that user enter the directories above it`;
     default:
       return null;

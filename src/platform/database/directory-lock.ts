@@ -6,7 +6,7 @@ import Sqlite from 'better-sqlite3';
 export class DirectoryInUse extends Error {
   constructor(directory: string, processId: string | null) {
     const which = processId === null ? 'another process' : `process ${processId}`;
-    super(`${which} of this service is already using the data directory ${directory}. Stop it first.`);
+    super(`${which} of Umpire is already using the data directory ${directory}. Stop it first.`);
   }
 }
 

@@ -34,7 +34,7 @@ export const actionSchema = z
         body: z.record(z.string(), z.unknown()),
       })
       .nullable()
-      .describe('Does the same as the command. null if the service cannot do it, or needs more from the user.'),
+      .describe('Does the same as the command. null if Umpire cannot do it, or needs more from the user.'),
   })
   .meta({ id: 'Action', description: 'A remedy with its real values.' });
 
@@ -69,7 +69,7 @@ export const problemSchema = z
     detail: z.string(),
     code: z.string().describe('Stable. Programs can rely on it.'),
     remedy,
-    requestId: z.string().describe('Also appears in the log of the service.'),
+    requestId: z.string().describe('Also appears in Umpire’s log.'),
     findings: z.array(findingSchema).optional(),
   })
   .overwrite(withRemedy)

@@ -32,7 +32,7 @@ export class ServerKey {
 
   /** The second secret of an invitation's line. See `answer-proof.ts`. */
   secretOfLine(token: string): Secret {
-    return new Secret(this.derive('answers to a line', token, 16).toString('hex'));
+    return new Secret(this.derive('answers to an invitation command', token, 16).toString('hex'));
   }
 
   /** No signature gives these away. */

@@ -20,7 +20,7 @@ export class TunnelAddressController {
   ) {}
 
   @Get()
-  @Operation('tunnelAddress.get', 'Get the address of the tunnel server', 'Shows which nodes still call another one.')
+  @Operation('tunnelAddress.get', 'Get the address of the tunnel server', 'Shows which nodes still use another one.')
   @Requires('admin')
   @Answers(200, 'The address, and the tunnels that have not moved to it.', tunnelAddressSchema)
   async get(@TheCaller() caller: Caller) {
@@ -32,7 +32,7 @@ export class TunnelAddressController {
   @Operation(
     'tunnelAddress.move',
     'Move the tunnels to the address of the tunnel server',
-    'Each node keeps its old address unless a test call to the new one works. Repeat it to try the failed nodes at once.',
+    'Each node keeps its old address unless a test connection to the new one works. Repeat it to try the failed nodes at once.',
   )
   @Requires('admin')
   @Answers(202, 'They are being moved. That is done when `tunnels` is empty.', tunnelAddressSchema)

@@ -14,13 +14,13 @@ const unmovedTunnel = resource('UnmovedTunnel', {
   customerId: uuid,
   hostname: z.string(),
   calls: z.string().nullable().describe('Its address. null until a node of an earlier version has been asked.'),
-  state: z.enum(MOVE_STATES).describe('`failed` is tried again every five minutes, and `absent` when it calls in.'),
+  state: z.enum(MOVE_STATES).describe('`failed` is tried again every five minutes, and `absent` when it connects.'),
   finding: findingSchema.nullable().describe('Why it has failed.'),
 });
 
 export const tunnelAddressSchema = resource('TunnelAddress', {
   address: z.string().describe('`UMPIRE_TUNNEL_ADDRESS`, with its port.'),
-  tunnels: z.array(unmovedTunnel).describe('Those that are not known to call it.'),
+  tunnels: z.array(unmovedTunnel).describe('Those that are not known to use it.'),
 });
 
 const presentTunnel = (tunnel: TunnelWithState, address: string) => {

@@ -52,7 +52,7 @@ export class TunnelKeysController {
   @Operation(
     'tunnelKeys.force',
     'Switch to the new keys without some nodes',
-    'These cannot call in again until somebody runs a command on them. It is refused if others are missing too.',
+    'These cannot connect again until somebody runs a command on them. It is refused if others are missing too.',
   )
   @Requires('admin')
   @Answers(202, 'The old keys are deleted, and are being removed from the nodes.', tunnelKeysSchema)

@@ -27,7 +27,7 @@ const outdatedTunnel = resource('OutdatedTunnel', {
   state: z
     .enum(NODE_STATES)
     .describe(
-      '`failed` is tried again every five minutes, and `absent` when it calls in. `locked-out`: it refuses the server’s key, and needs `command`.',
+      '`failed` is tried again every five minutes, and `absent` when it connects. `locked-out`: it refuses the server’s key, and needs `command`.',
     ),
   finding: findingSchema.nullable().describe('Why it has failed.'),
   command: z.string().nullable().describe('To be run as root on a node that is locked out.'),
@@ -45,7 +45,7 @@ export const tunnelKeysSchema = resource('TunnelKeys', {
   tunnels: z.array(outdatedTunnel).describe('Those that this phase waits for.'),
   invitations: z
     .array(resource('AwaitedInvitation', { id: uuid, customerId: uuid, expiresAt: time }))
-    .describe('The open ones that the switch waits for, because their lines contain the old key.'),
+    .describe('The open ones that the switch waits for, because their commands contain the old key.'),
 });
 
 /** It only adds a key, so it locks no node out, however late it is run. The service then removes the former keys. */

@@ -57,7 +57,7 @@ export class FleetSeries {
     'Checks that wait for files of a newer Umpire to be installed. Missing if there are none.',
   );
   readonly #jobs = new GaugeFamily('umpire_jobs', 'Jobs that are queued, running or frozen.');
-  readonly #frozen = new GaugeFamily('umpire_service_frozen', '1 while all work on hosts is frozen, otherwise 0.');
+  readonly #frozen = new GaugeFamily('umpire_service_frozen', '1 during a change freeze, otherwise 0.');
   readonly #read = new GaugeFamily(
     'umpire_fleet_read',
     '0 if the database could not be read for this scrape, otherwise 1.',

@@ -43,7 +43,9 @@ export const fleetSummarySchema = resource('FleetSummary', {
   at: time,
   needsAttention: z
     .boolean()
-    .describe('Whether an incident lasts, a vote or a qnetd is not ok, or a job or the service is frozen.'),
+    .describe(
+      'Whether an incident lasts, a vote or a qnetd is not ok, a job is frozen, or a change freeze is in force.',
+    ),
   clusters: z.object({
     onboarded: count.describe('Clusters whose vote is monitored.'),
     byState: z.object({ ok: count, 'at-risk': count, lost: count, unknown: count }),
@@ -66,7 +68,7 @@ export const fleetSummarySchema = resource('FleetSummary', {
     .describe('For how many clusters this version of Umpire has files to install. That opens no alert.'),
   oldTunnelAddress: findingSchema
     .nullable()
-    .describe('Names the clusters whose tunnels call a former address. null if none does, and for a customer’s token.'),
+    .describe('Names the clusters whose tunnels use a former address. null if none does, and for a customer’s token.'),
   alerts: z.object({ critical: count, error: count, warning: count, info: count }).describe('Open alerts by severity.'),
   notifications: notificationsStateSchema,
   standbyCopy: standbyCopySchema

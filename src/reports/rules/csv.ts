@@ -54,9 +54,9 @@ export function* csvOf(report: ReportDocument): Generator<string> {
   yield BYTE_ORDER_MARK;
   for (const fields of headOf(report)) yield line('report', ...fields);
   for (const figure of report.summary)
-    yield line('summary', titleOf(report, figure, figure.label), csvCell(figure.value, figure));
+    yield line('summary', titleOf(figure, figure.label), csvCell(figure.value, figure));
   for (const table of report.tables) {
-    yield line(table.key, ...table.columns.map((column) => titleOf(report, column, column.title)));
+    yield line(table.key, ...table.columns.map((column) => titleOf(column, column.title)));
     for (const row of table.rows) yield line(table.key, ...fieldsOf(row, table));
   }
   const { headline, paragraphs = [] } = report.brief ?? {};
@@ -69,11 +69,22 @@ export function* csvOf(report: ReportDocument): Generator<string> {
 const fieldsOf = (row: Row, { columns }: Table): string[] =>
   columns.map((column, index) => csvCell(row[index] ?? null, column));
 
-const titleOf = (report: ReportDocument, { key, kind }: Pick<Figure, 'key' | 'kind'>, shown: string): string => {
-  const isAboutVotes = report.kind === 'availability' || report.kind === 'summary';
-  const released: Readonly<Record<string, string>> = isAboutVotes ? wordsIn(report.language).csvTitles : {};
-  return csvText(`${released[key] ?? shown}${unitOf(kind)}`);
-};
+/** Programs find values in a CSV file by their titles, so these keep the wording with which they were released. */
+const RELEASED_TITLES = new Map([
+  ['Interruptions', 'Incidents'],
+  ['Longest interruption', 'Longest incident'],
+  ['Unterbrechungen', 'Störungen'],
+  ['Längste Unterbrechung', 'Längste Störung'],
+  ['Plus longue interruption', 'Plus long incident'],
+  ['Tâches', 'Travaux'],
+  ['Tâches demandées', 'Travaux demandés'],
+  ['Plus longue tâche', 'Plus long travail'],
+  ['Réussies', 'Réussis'],
+  ['Non abouties', 'Non aboutis'],
+]);
+
+const titleOf = ({ kind }: Pick<Figure, 'kind'>, shown: string): string =>
+  csvText(`${RELEASED_TITLES.get(shown) ?? shown}${unitOf(kind)}`);
 
 const headOf = ({ title, customer, period, madeAt, id, language }: ReportDocument): string[][] => {
   const words = wordsIn(language);

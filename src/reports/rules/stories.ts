@@ -1,4 +1,4 @@
-import { ALLOWANCE_MS } from '../../incidents/rules/allowance.ts';
+import { GRACE_PERIOD_MS } from '../../incidents/rules/grace-period.ts';
 import type { ClusterEvent, EventKind } from '../../votes/rules/events/event.ts';
 import { rankOfEvent, type Interruption } from '../../votes/rules/interruptions.ts';
 import { MINUTE_MS, type Instant, type Period } from '../../kernel/time.ts';
@@ -51,8 +51,8 @@ const isShortBreak = (story: Story): boolean => {
   if (story.to === null || has(story, 'no_quorum')) return false;
   const causes = story.events.filter(({ kind }) => kind === 'node_down').map(({ cause }) => cause);
   const isCrash = causes.some((cause) => cause !== 'shut_down' && cause !== 'corosync_stopped');
-  const allowance = isCrash ? 'crash' : causes.includes('shut_down') ? 'shutdown' : 'interruption';
-  return story.to - story.from <= ALLOWANCE_MS[allowance];
+  const gracePeriod = isCrash ? 'crash' : causes.includes('shut_down') ? 'shutdown' : 'interruption';
+  return story.to - story.from <= GRACE_PERIOD_MS[gracePeriod];
 };
 
 const uncertainMs = ({ from, fromLatest }: ClusterEvent, period: Period): number =>

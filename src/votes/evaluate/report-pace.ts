@@ -3,7 +3,7 @@ import { take, type Bucket } from '../../kernel/token-bucket.ts';
 import type { Clock } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 
-/** How often reports alone can have a cluster evaluated again. A full minute's allowance may be used at once, for example when all nodes report one fault. */
+/** How often reports alone can have a cluster evaluated again. A full minute's quota may be used at once, for example when all nodes report one fault. */
 const PER_MINUTE = 6;
 
 /**

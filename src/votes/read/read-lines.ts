@@ -74,6 +74,8 @@ export class ReadLines {
   private reportOnce({ id, name }: Arbiter): void {
     if (this.reported.has(id)) return;
     this.reported.add(id);
-    this.log.warn(`The lines to the arbiter ${name} are not measured: its "ss" is missing, or was not understood.`);
+    this.log.warn(
+      `The connections to the arbiter ${name} are not measured: its "ss" is missing, or was not understood.`,
+    );
   }
 }

@@ -15,4 +15,6 @@ export const linesSchema = z
       findings: z.array(findingSchema),
     }),
   )
-  .describe('The line from each node to the arbiter over the last hour. A bad line does not change the state.');
+  .describe(
+    'The connection from each node to the arbiter over the last hour. A bad connection does not change the state.',
+  );

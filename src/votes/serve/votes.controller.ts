@@ -35,7 +35,7 @@ export class VotesController {
   @Operation(
     'votes.history',
     'List the changes of a vote',
-    'Time in which the service was not watching appears as `unknown`, until the journals of the nodes tell what happened.',
+    'Time in which Umpire was not watching appears as `unknown`, until the journals of the nodes tell what happened.',
   )
   @Requires('read')
   @Answers(200, 'The changes of the vote state with their reasons, newest first.', historySchema)

@@ -129,7 +129,7 @@ export const CERTIFICATES: readonly Chapter[] = [
         name: 'qnetd reads another database',
         job: revokeLater,
         ...qnetdOnACopy,
-        advice: { revocation_not_effective: /Check whether it uses the NSS database/ },
+        advice: { revocation_not_effective: /Check whether it uses Umpire's NSS database/ },
       },
       {
         name: 'the port closes',

@@ -177,7 +177,7 @@ export const OFFBOARDING: Course = {
     {
       name: 'qnetd reads another database',
       ...qnetdOnACopy,
-      advice: { certificate_still_accepted: /Check whether it uses the NSS database/ },
+      advice: { certificate_still_accepted: /Check whether it uses Umpire's NSS database/ },
     },
     {
       name: 'qnetd remembers a distrust that was undone',

@@ -24,7 +24,7 @@ export class FalseTunnelServer implements Disposable {
 
   /** @returns a port on loopback that leads into the node's tunnel */
   async portOf(node: LabHost): Promise<number> {
-    await until(`${node.name} has called in`, () => Promise.resolve(this.#tunnels.has(node.fingerprint)), {
+    await until(`${node.name} has connected`, () => Promise.resolve(this.#tunnels.has(node.fingerprint)), {
       withinMs: 90_000,
     });
     const port = createServer({ noDelay: true }, (socket) => void this.#carry(socket, node));

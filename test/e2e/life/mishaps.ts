@@ -114,7 +114,7 @@ export const MISHAPS: readonly Mishap[] = [
   {
     name: 'the service reaches no node',
     cause: ({ cluster: { lab, hosts } }) => Promise.all(hosts.map(({ name }) => lab.refuse(name, 22))),
-    advice: { no_fresh_node_view: /Check that the service can reach the nodes over SSH/ },
+    advice: { no_fresh_node_view: /Check that Umpire can reach the nodes over SSH/ },
     follow: ({ world }) => world.lab.heal(),
   },
   {

@@ -80,7 +80,7 @@ it('opens one incident before its certificate expires, and resolves it after a r
 it.each([
   ['a key of another certificate', first.cert + renewed.key, 'must have the key of the certificate'],
   ['no certificate', first.key, 'must have a certificate'],
-  ['a missing file', null, 'cannot be read by the user of the service'],
+  ['a missing file', null, "cannot be read by Umpire's user"],
 ])('does not start with %s', (_, content, problem) => {
   using user = new User();
   const file = content === null ? `${user.home}/missing` : user.file('pem', content);

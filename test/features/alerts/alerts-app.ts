@@ -79,7 +79,7 @@ export interface AlertsApp extends TestApp {
   /** One more onboarded cluster of the same customer. */
   cluster(name: string): Promise<string>;
   /** Stores the rules about votes with their default values, as an operator may. Their messages then do not wait. */
-  withoutAllowances(): Promise<void>;
+  withoutGracePeriods(): Promise<void>;
   /** Replaces the maintenance windows that cover the cluster. */
   announce(...windows: MaintenanceWindow[]): Promise<void>;
 }
@@ -113,7 +113,7 @@ export const startAlertsApp = async (
     instanceId,
     clusterId,
     cluster,
-    withoutAllowances: () => withoutAllowances(app),
+    withoutGracePeriods: () => withoutGracePeriods(app),
     ...handsOn(app, { customerId, arbiterId, instanceId, clusterId }),
   };
 };
@@ -175,7 +175,7 @@ export const handsOn = (
   };
 };
 
-const withoutAllowances = async ({ admin }: TestApp): Promise<void> => {
+const withoutGracePeriods = async ({ admin }: TestApp): Promise<void> => {
   for (const rule of ['vote_absent', 'next_failure_fatal', 'vote_unknown', 'arbiter_unreachable'] as const)
     await admin
       .put(`/v1/alert-rules/${rule}`)

@@ -47,8 +47,8 @@ describe('a bad line', () => {
         key: `bad_line:cluster:${app.clusterId}`,
         severity: 'warning',
         diagnosis: {
-          what: 'duo-2.example has a bad line to the arbiter.',
-          translations: { de: { what: 'duo-2.example hat eine schlechte Leitung zum Arbiter.' } },
+          what: 'duo-2.example has a bad connection to the arbiter.',
+          translations: { de: { what: 'duo-2.example hat eine schlechte Verbindung zum Arbiter.' } },
         },
       },
     ]);
@@ -92,7 +92,7 @@ describe('a bad line', () => {
     expect(await open()).toMatchObject([
       { key: `arbiter:${app.arbiterId}:line`, customerId: null, affected: { clusters: 2 } },
     ]);
-    expect(subjects()).toContain('[warning] The arbiter north has a bad line to most of its clusters.');
+    expect(subjects()).toContain('[warning] The arbiter north has a bad connection to most of its clusters.');
     expect((await app.admin.get('/v1/incidents?state=resolved')).body.items).toMatchObject([{ resolution: 'merged' }]);
   });
 });

@@ -81,7 +81,7 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
     const [, name = ''] = /"umpire abandon '(.+?)'"/.exec((await user.run('watch', DUO)).out) ?? [];
     expect(await user.run('abandon', name, '--yes')).toMatchObject({
       exitCode: 0,
-      out: expect.stringMatching(/onboard was given up[^]*umpire\s+reconcile/),
+      out: expect.stringMatching(/The onboard job was given up[^]*umpire\s+reconcile/),
     });
     expect(await user.run('abandon', DUO, '--yes')).toMatchObject({ exitCode: 1 });
   });
@@ -96,7 +96,7 @@ describe('the umpire command, when jobs are stopped, frozen or need approval', (
     expect(await user.json('retry', DUO, '--yes')).toMatchObject({ state: 'done' });
     expect(await user.run('log', DUO, '--follow')).toMatchObject({
       exitCode: 0,
-      out: expect.stringContaining('onboard is done'),
+      out: expect.stringContaining('Onboarded, with the vote.'),
     });
     expect((await user.run('onboard', DUO, '--yes')).out).toContain('already onboarded');
   });
@@ -160,7 +160,7 @@ it('umpire remove takes a cluster with its vote out of Umpire, after one questio
   await removing.answer(/Take its vote away, delete .* SSH key/, 'y');
   expect(await removing.ended()).toMatchObject({
     exitCode: 0,
-    out: expect.stringMatching(/offboard is done[^]*Deleted/),
+    out: expect.stringMatching(/Took the vote away[^]*Deleted/),
   });
   await app.admin.get(`/v1/clusters/${app.clusterId}`).expect(404);
 });

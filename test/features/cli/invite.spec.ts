@@ -53,7 +53,7 @@ describe('umpire invite', () => {
     using user = aUser();
     const first = user.start(...INVITE);
     await runLine(app, (await linesOf(first, 2))[0]!, 1);
-    await first.says(new RegExp(`${CLUSTER_NAME}: \\S+ has called in\\. Waiting for \\S+…`));
+    await first.says(new RegExp(`${CLUSTER_NAME}: \\S+ has connected\\. Waiting for \\S+…`));
     expect(await first.stop('SIGINT')).toMatchObject({ exitCode: 130, err: expect.stringContaining('same command') });
 
     const second = user.type(...INVITE);
@@ -64,7 +64,7 @@ describe('umpire invite', () => {
     const { exitCode, out } = await second.ended();
     expect([exitCode, out]).toEqual([
       0,
-      expect.stringMatching(/have called in\.[^]*\(ACME GmbH\) has its vote: .*■■│◆/),
+      expect.stringMatching(/have connected\.[^]*\(ACME GmbH\) has its vote: .*■■│◆/),
     ]);
     expect((await shown(app.admin, '/v1/onboardings')).items).toMatchObject([{ stage: 'done' }]);
   });
@@ -134,7 +134,10 @@ describe('umpire invite', () => {
     await runLine(app, (await linesOf(running, 1))[0]!, 1);
     await linesOf(running, 4);
     app.clock.advance(HOUR_MS);
-    expect(await running.ended()).toMatchObject({ exitCode: 1, err: expect.stringContaining('lines have expired') });
+    expect(await running.ended()).toMatchObject({
+      exitCode: 1,
+      err: expect.stringContaining('invitation commands have expired'),
+    });
     const other = await user.json(...INVITE, '--new', '--no-wait');
     expect(other).toMatchObject({ name: null, lines: [expect.any(String), expect.any(String)] });
   });

@@ -198,7 +198,7 @@ describe('the umpire command on a small fleet', () => {
   it('freeze and unfreeze ask nothing, and audit shows who did it', async () => {
     const following = user.start('audit', '--follow');
     await following.says(/token\.created/);
-    expect((await user.run('freeze', 'network', 'work')).out).toMatch(/^Frozen: network work/);
+    expect((await user.run('freeze', 'network', 'work')).out).toMatch(/^Change freeze: network work/);
     await following.says(/freeze\.set .*reason: network work/);
     await following.stop();
     expect((await user.run('unfreeze')).exitCode).toBe(0);

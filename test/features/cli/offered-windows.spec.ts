@@ -14,7 +14,7 @@ import { addressOf, CLUSTER_NAME as DUO } from '../fake-cluster.ts';
 import { patch, shown } from '../records/requests.ts';
 import { RealClock } from './real-clock.ts';
 
-const SIGN = /Sign this window\? \[y\/N/;
+const SIGN = /Sign this access window\? \[y\/N/;
 
 let app: JobsApp, cluster: Restrictable, user: User;
 

@@ -60,7 +60,7 @@ describe('umpire restrict and umpire window', () => {
     const anna = new Signer(join(user.home, '.ssh'), 'anna');
     expect(await user.run('restrict', DUO, '--yes')).toMatchObject({
       exitCode: 0,
-      err: expect.stringMatching(/routine scripts[^]*\.ssh\/anna[^]*add a second one/),
+      err: expect.stringMatching(/scripts on the allow-list[^]*\.ssh\/anna[^]*add a second one/),
     });
     expect(await state()).toMatchObject({
       signers: [{ name: 'anna', publicKey: anna.publicKey.replace(/ anna$/, '') }],
@@ -95,7 +95,7 @@ describe('umpire restrict and umpire window', () => {
   it('signs no script and no customer that the service slips in', async () => {
     const before = await state();
     tamper({ scripts: [{ name: 'look-node.sh', sha256: '0'.repeat(64) }] });
-    expect((await user.run('restrict', '--sign', '--yes')).err).toContain('other routine scripts');
+    expect((await user.run('restrict', '--sign', '--yes')).err).toContain('allow-list differs');
     tamper({ customers: ['all'] });
     expect((await user.run('window', ...CUSTOMER, '--yes')).err).toContain('Nothing was signed');
     expect(await state()).toEqual(before);
@@ -108,18 +108,18 @@ describe('umpire restrict and umpire window', () => {
     });
     expect((await user.type('offboard', DUO, '--yes').ended()).exitCode).toBe(1);
     const asking = user.type('offboard', DUO);
-    await asking.answer(/ The customer\n[^]*Sign this window\? \[y\/N/, '');
+    await asking.answer(/ The customer\n[^]*Sign this access window\? \[y\/N/, '');
     expect([(await asking.ended()).exitCode, (await state()).windows]).toEqual([1, []]);
   });
 
   it('asks for the window that a job needs, and goes on', { tags: 'script' }, async () => {
     const adding = user.type('restrict', '--add-signer', `${ben.keyFile}.pub`);
     await adding.answer(/Let "ben" sign.*\[y\/N/, 'y');
-    await adding.answer(/Sign this window\? \[y\/N/, '');
+    await adding.answer(/Sign this access window\? \[y\/N/, '');
     expect((await adding.ended()).out).toMatch(/still have their earlier[^]*umpire restrict --update/);
     expect((await user.run('restrict', '--sign', '--yes')).err).toContain('To update them: umpire restrict --update');
     const updating = user.type('restrict', '--update');
-    await updating.answer(/Sign this window\? \[y\/N/, 'y');
+    await updating.answer(/Sign this access window\? \[y\/N/, 'y');
     await updating.answer(/Continue\? \[y\/N/, 'y');
     expect(await updating.ended()).toMatchObject({
       exitCode: 0,
@@ -132,13 +132,13 @@ describe('umpire restrict and umpire window', () => {
   it('says who has to sign the routine scripts before their signer is removed', async () => {
     expect(await user.run('restrict', '--remove-signer', 'anna', '--yes')).toMatchObject({
       exitCode: 1,
-      err: expect.stringMatching(/"anna" has signed the routine scripts[^]*\n {2}ben {2}SHA256:/),
+      err: expect.stringMatching(/"anna" has signed the allow-list[^]*\n {2}ben {2}SHA256:/),
     });
   });
 
   it('offers a window with the key that the command names', { tags: 'script' }, async () => {
     const lifting = user.type('restrict', DUO, '--lift', '--key', ben.keyFile);
-    await lifting.answer(/\/ben\)[^]*Sign this window\? \[y\/N/, '');
+    await lifting.answer(/\/ben\)[^]*Sign this access window\? \[y\/N/, '');
     expect((await lifting.ended()).exitCode).toBe(1);
   });
 

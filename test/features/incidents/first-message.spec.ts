@@ -111,7 +111,7 @@ describe('after a restart of Umpire', () => {
     return new Timeline({ ...first, ...app, ...handsOn(app, first) });
   };
 
-  it('an allowance continues where it was', async () => {
+  it('a grace period continues where it was', async () => {
     const timeline = await restartAfter(10);
     await timeline.play([120, withoutArbiter('duo'), ARBITER_DOWN]);
     expect(timeline.messages).toMatchObject([{ second: 75 }]);
@@ -124,7 +124,7 @@ describe('after a restart of Umpire', () => {
     expect(timeline.messages).toEqual([]);
   });
 
-  it('tunnels that ended before it stopped get their whole allowance to return', async () => {
+  it('tunnels that ended before it stopped get their whole grace period to return', async () => {
     const timeline = await restartAfter(120, [5, uncalled('duo')]);
     await timeline.play([150, uncalled('duo')]);
     expect(timeline.messages).toMatchObject([{ second: 145 }]);

@@ -111,7 +111,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
   });
 
   it('a customer gets only their part, in their language, without the arbiter or the notes of the provider', async () => {
-    await app.withoutAllowances();
+    await app.withoutGracePeriods();
     const recipient = { address: 'it@mill.example', customerId: millId, language: 'de' };
     await app.admin.post('/v1/mail-recipients').send(recipient).expect(201);
     await arbiterAway();
@@ -132,7 +132,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
   });
 
   it('a cluster that loses its quorum pages by itself, even if its incident is muted', async () => {
-    await app.withoutAllowances();
+    await app.withoutGracePeriods();
     await vote('pair', nodeDown('pair'));
     await settle();
     const [{ id } = { id: '' }] = await open();
@@ -176,7 +176,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
   });
 
   it('a mute does not hide the failure of another node, and what is over keeps the cause that people know', async () => {
-    await app.withoutAllowances();
+    await app.withoutGracePeriods();
     await vote('duo', { ...nodeDown('duo'), findings: [...failure('duo'), found('qdevice_down', 'duo-1.example')] });
     await settle();
     const [incident] = await open();
@@ -307,7 +307,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
       const findings = [found('node_unreachable', 'duo-2.example', { reason: 'tunnel_contested' })];
       await vote('duo', { state: 'unknown', presence: 'unknown', findings });
       await minutes(3);
-      expect(toProvider()).toEqual(['Bakery/duo: [error] Two hosts call in as duo-2.example, so Umpire uses neither.']);
+      expect(toProvider()).toEqual(['Bakery/duo: [error] Two hosts connect as duo-2.example, so Umpire uses neither.']);
     });
 
     it('if no host answers, the incident is about Umpire, also for the arbiter that timed out first', async () => {
@@ -336,7 +336,7 @@ onEachDatabasePreferringPostgres('incidents', (start) => {
   });
 
   it('another cause is told once it has lasted, and muting an alert mutes its incident', async () => {
-    await app.withoutAllowances();
+    await app.withoutGracePeriods();
     await vote('duo', nodeDown('duo'));
     await settle();
     const cutOff = nodeDown('duo');

@@ -243,7 +243,7 @@ onEachDatabase('replacing the keys of the tunnel server', (start) => {
     expect(await run('--yes')).toMatchObject({ ...waiting, err: 'Installing the new keys: 1 node to go.\n' });
     expect(await run('--yes')).toMatchObject(waiting);
     expect(await run('--force')).toMatchObject({ exitCode: 2, err: expect.stringContaining('pve-1 (Acme)') });
-    const lockedOut = ends(4, /uses the new keys.*\n {2}pve-1 \(Acme\) cannot call in.*\n.*known_hosts.*\n.*backup/);
+    const lockedOut = ends(4, /uses the new keys.*\n {2}pve-1 \(Acme\) cannot connect.*\n.*known_hosts.*\n.*backup/);
     expect(await run('--force', '--yes')).toMatchObject(lockedOut);
     expect(await run('--yes')).toMatchObject(lockedOut);
     expect(await run('--again', '--yes')).toMatchObject(ends(4, /still uses the old keys/));
@@ -265,6 +265,6 @@ it('umpire tunnels replace-keys asks for the window that a restricted node needs
   await restrict({ customer: `${fleet.customerId} Acme`, signers: [fingerprintOf(anna)], gate: '' });
   const replacing = user.type('tunnels', 'replace-keys');
   await replacing.answer(/Replace them on the tunnel server/, 'y');
-  await replacing.answer(/ Acme\n[^]*Sign this window\? \[y\/N/, 'y');
+  await replacing.answer(/ Acme\n[^]*Sign this access window\? \[y\/N/, 'y');
   expect(await replacing.ended()).toMatchObject({ exitCode: 0, out: expect.stringContaining('only the current ones') });
 });

@@ -43,7 +43,7 @@ const WAITING = {
   state: 'frozen',
   finding: {
     code: 'job_frozen',
-    message: expect.stringMatching(/is waiting: .* needs a window.* continues by itself/) as string,
+    message: expect.stringMatching(/is waiting: .* needs an access window.* continues by itself/) as string,
     action: { command: "umpire window --customer 'The customer'" },
   },
 };

@@ -137,7 +137,7 @@ describe('the diagnosis', () => {
     app.hosts.printed.set(addressOf(2), { hold: told('lasting\n') });
     expect(await diagnosis()).toMatchObject({
       cause: 'device_held',
-      next: expect.stringContaining(`this needs a window: "umpire window --customer 'The customer'"`) as string,
+      next: expect.stringContaining(`this needs an access window: "umpire window --customer 'The customer'"`) as string,
     });
   });
 });

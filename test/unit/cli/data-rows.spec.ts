@@ -47,7 +47,7 @@ describe('a row of data', () => {
 
   it.each(ROWS)('is not shown in a list without headings: %s', async (row) => {
     expect(await shown(`${row},${PASSWORD}\n${ROWS[0]},${PASSWORD}`)).toMatch(
-      /^No row has a heading.*=HEADING\. For customers whose nodes are to call in, add --invite\.$/,
+      /^No row has a heading.*=HEADING\. For customers whose nodes are to connect through a tunnel, add --invite\.$/,
     );
   });
 

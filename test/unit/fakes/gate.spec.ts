@@ -40,19 +40,19 @@ const CASES: Readonly<Record<string, readonly Call[]>> = {
     [move, { routine }, 'window_needed: no window is open'],
   ],
   'needs a routine permit of a known signer': [
-    [watch(), {}, 'signature_needed: no routine permit'],
-    [watch(), { routine: stranger.sign(routineFor([watch()])) }, 'signature_needed: no routine permit'],
-    [watch(), { routine: { ...routine, text: upgraded.text } }, 'signature_needed: no routine permit'],
+    [watch(), {}, 'signature_needed: no allow-list'],
+    [watch(), { routine: stranger.sign(routineFor([watch()])) }, 'signature_needed: no allow-list'],
+    [watch(), { routine: { ...routine, text: upgraded.text } }, 'signature_needed: no allow-list'],
   ],
   'goes on watching after an upgrade, and renews once that is signed': [
-    [watch(2), { routine }, 'signature_needed: the routine permit does not list'],
+    [watch(2), { routine }, 'signature_needed: this script is not on the signed allow-list'],
     [watch(), { routine }, 'routine'],
     [watch(2), { routine }, 'routine'],
     [renew(), { routine }, 'routine'],
-    [renew(2), { routine }, 'signature_needed: the routine permit does not list'],
+    [renew(2), { routine }, 'signature_needed: this script is not on the signed allow-list'],
     [renew(2), inWindow(), 'window'],
     [renew(2), { routine: upgraded }, 'routine'],
-    [renew(), { routine }, 'signature_needed: the routine permit does not list'],
+    [renew(), { routine }, 'signature_needed: this script is not on the signed allow-list'],
   ],
   'runs anything in a window, but does not watch in it': [
     [move, inWindow(), 'window'],
@@ -83,7 +83,7 @@ const CASES: Readonly<Record<string, readonly Call[]>> = {
   'ranks a routine permit from the future below the others': [
     [renew(3), { routine: ahead }, 'routine'],
     [renew(), { routine }, 'routine'],
-    [renew(3), { routine: ahead }, 'signature_needed: the routine permit does not list'],
+    [renew(3), { routine: ahead }, 'signature_needed: this script is not on the signed allow-list'],
   ],
 };
 

@@ -29,7 +29,7 @@ const NEW: Reviewed = {
 const review = (incident: Reviewed, status: CauseStatus, severity: AlertSeverity, now: Instant) =>
   reviewIncident(
     incident,
-    { status, severity, skipsAllowance: true, isUnconfirmed: false, uptimeMs: 0, isAboutShortBreaks: false },
+    { status, severity, skipsGracePeriod: true, isUnconfirmed: false, uptimeMs: 0, isAboutShortBreaks: false },
     now,
   );
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { dueAt, timersFor } from '../../../src/incidents/rules/allowance.ts';
+import { dueAt, timersFor } from '../../../src/incidents/rules/grace-period.ts';
 import { KEYS, type Assessment } from '../../../src/diagnosis/rules/cause.ts';
 import { instant } from '../../../src/kernel/time.ts';
 

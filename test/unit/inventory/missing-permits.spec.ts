@@ -32,7 +32,9 @@ describe('the windows that are missing', () => {
   it('are one finding for a fleet, whose command opens one window that lasts long enough', () => {
     const [finding, ...others] = missingWindows(FLEET, openFor([]), 130, NOW);
     expect(others).toEqual([]);
-    expect(finding?.message).toBe('duo and 1 more are restricted, and this needs a window, but no window is open.');
+    expect(finding?.message).toBe(
+      'duo and 1 more are restricted, and this needs an access window, but no window is open.',
+    );
     expect(actionFor('window_needed', { ...NOWHERE, params: finding?.params })?.command).toBe(
       'umpire window --all --for 3h',
     );

@@ -29,7 +29,7 @@ describe('a finding', () => {
       code: 'clock_skew',
       severity,
       subject: 'node 1',
-      message: 'The clock of node 1 is 40 s ahead of the clock of this service. Synchronise both with NTP.',
+      message: "The clock of node 1 is 40 s ahead of Umpire's clock. Synchronise both with NTP.",
       params: { seconds: 40 },
     });
   });

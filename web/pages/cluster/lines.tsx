@@ -9,7 +9,7 @@ const shown = (figure: number | null, unit = ''): string => (figure === null ? '
 /** Appears some minutes after the onboarding, with the first figures. */
 export const Lines = ({ of: lines }: { of: Vote['lines'] }) =>
   lines.every(({ roundTripMs }) => roundTripMs === null) ? null : (
-    <Section title={t('Lines to the arbiter')} hint={t('Over the last hour')} class="screen">
+    <Section title={t('Connections to the arbiter')} hint={t('Over the last hour')} class="screen">
       <Table
         items={lines}
         columns={[

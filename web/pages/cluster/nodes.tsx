@@ -11,9 +11,7 @@ import { t } from '../../words/translate.ts';
 
 const addNode = (cluster: Cluster): void =>
   ask<NewNode>(t('Add a node'), {
-    intro: t(
-      'This changes only the record. If the cluster has its vote, plan “Follow changed nodes, or repair” instead.',
-    ),
+    intro: t('This changes only the record. If the cluster has its vote, plan “Reconcile” instead.'),
     fields: hostFields(),
     submit: (node) => umpire.clusters.addNode(cluster, node),
   });
@@ -41,7 +39,9 @@ const Address = ({ node, customerId }: { node: Node; customerId: string }) => {
   return (
     <>
       {hostLabel(node)}{' '}
-      {value && <span class="soft">{jumpHost ? t('through {name}', { name: jumpHost.name }) : t('calls in')}</span>}
+      {value && (
+        <span class="soft">{jumpHost ? t('through {name}', { name: jumpHost.name }) : t('through a tunnel')}</span>
+      )}
     </>
   );
 };

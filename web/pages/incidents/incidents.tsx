@@ -7,7 +7,7 @@ import { incidentColumns } from './incident-columns.tsx';
 
 export const IncidentsPage = () => (
   <>
-    <Heading title={t('Incidents')} lead={t('One line for each cause, newest first.')} />
+    <Heading title={t('Incidents')} lead={t('One row for each cause, newest first.')} />
     <div class="sheet section">
       <List
         read={umpire.incidents.list}

@@ -32,7 +32,7 @@ const titleOfJob = ({ state, finding, steps, kind, quorum, clusterName: name }: 
     return t('“{title}” did not work, and everything was restored', { title: say(failed.title) });
   if (state === 'undone' || state === 'cancelled') return t('everything was restored');
   if (state === 'frozen' && finding?.params['permits'] !== undefined && finding.params['refusal'] === undefined)
-    return finding.params['cause'] === 'signature_needed' ? t('sign the routine scripts') : t('open an access window');
+    return finding.params['cause'] === 'signature_needed' ? t('sign the allow-list') : t('open an access window');
   if (state === 'frozen') return t('fix the cause, or give the job up');
   return state === 'done' && kind === 'onboard' && quorum
     ? `${name} ${survives(quorum.after.nodeLossesSurvived)}`

@@ -42,7 +42,7 @@ const titleOf = (plan: Plan | undefined, name: string, kind: NewJob['kind']): st
   const errors = plan?.findings.filter(({ severity }) => severity === 'error').map(({ code }) => code) ?? [];
   if (errors.join() === 'window_needed') return t('Open an access window first: {change}', { change: JOB_KINDS[kind] });
   if (errors.join() === 'signature_needed')
-    return t('Sign the routine scripts first: {change}', { change: JOB_KINDS[kind] });
+    return t('Sign the allow-list first: {change}', { change: JOB_KINDS[kind] });
   if (plan && !plan.allowed) return t('Not possible yet: {change}', { change: JOB_KINDS[kind] });
   if (plan?.steps.length === 0) return t('{name} needs no change', { name });
   return before === n

@@ -72,7 +72,9 @@ const InviteStep = () => {
     <>
       <Heading
         title={t('Invite a cluster')}
-        lead={t('Each node runs one line, and calls Umpire. The customer’s router needs no open port.')}
+        lead={t(
+          'Each node runs one command, and connects to Umpire through a tunnel. The customer’s router needs no open port.',
+        )}
       >
         <Action to={link('/invite', { reusable: 'yes', customerId: query()['customerId'] })}>
           {t('One command for all nodes of a customer')}
@@ -87,7 +89,7 @@ const InviteStep = () => {
             { name: 'restricted', label: t('Restrict the nodes once they have their vote'), type: 'check' },
           ]}
           rarely={[PROXY]}
-          button={t('Show the lines')}
+          button={t('Show the commands')}
           submit={invite}
         />
       </div>
@@ -121,7 +123,7 @@ const Lines = ({ onboarding: { id, missingNodes, unusedLines } }: { onboarding: 
         <div class="stack">
           <p>
             {t(
-              'Run one line as root on each node. Each works once, within an hour, and gives Umpire root access to that node.',
+              'Run one command as root on each node. Each works once, within an hour, and gives Umpire root access to that node.',
             )}
           </p>
           {own.lines.map((line) => (
@@ -132,7 +134,7 @@ const Lines = ({ onboarding: { id, missingNodes, unusedLines } }: { onboarding: 
       {(!own || unusedLines < missingNodes) && (
         <Form
           rarely={[{ ...PROXY, value: own?.proxy }]}
-          button={t('Show new lines for the missing nodes')}
+          button={t('Show new commands for the missing nodes')}
           submit={renew}
         />
       )}
@@ -144,7 +146,7 @@ const Lines = ({ onboarding: { id, missingNodes, unusedLines } }: { onboarding: 
 const Tunnels = ({ customerId }: { customerId: string }) => {
   const { value } = useLive(() => umpire.tunnels.list({ customerId }), [customerId]);
   return (
-    <Section title={t('The hosts of this customer that call in')}>
+    <Section title={t('The hosts of this customer that have a tunnel')}>
       {value?.items.map((tunnel) => (
         <p class="row">
           {tunnel.hostname} ({tunnel.address})
@@ -164,7 +166,7 @@ const CallsStep = ({ id }: { id: string }) => {
       <Heading
         customer={onboarding}
         name={name ?? undefined}
-        title={findings.length > 0 ? t('Umpire cannot continue yet') : t('Waiting for the nodes to call in')}
+        title={findings.length > 0 ? t('Umpire cannot continue yet') : t('Waiting for the nodes to connect')}
         lead={t('Umpire changes nothing until you have read the plan.')}
       />
       {error !== undefined && <Waiting error={error} />}
@@ -175,7 +177,7 @@ const CallsStep = ({ id }: { id: string }) => {
             {nodes.map((node) => (
               <li>
                 <State is={node.via === null ? 'missing' : 'ok'}>
-                  {node.via === null ? t('has not called in') : t('has called in')}
+                  {node.via === null ? t('has not connected') : t('has connected')}
                 </State>
                 <strong class="label">{node.name ?? node.address}</strong>
               </li>

@@ -2,6 +2,7 @@ import { Action } from '../../parts/action.tsx';
 import { Section, When } from '../../parts/section.tsx';
 import { useLive } from '../../service/live.ts';
 import { umpire } from '../../service/umpire.ts';
+import { holderOf } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
 const EVERY_MS = 5_000;
@@ -12,11 +13,11 @@ export const OpenInvitations = ({ customerId }: { customerId: string | undefined
   const items = value?.items.filter(({ state }) => state === 'open') ?? [];
   if (items.length === 0) return null;
   return (
-    <Section title={t('Lines that still work')} hint={t('Hosts that have called in keep their tunnels.')}>
+    <Section title={t('Invitation commands that still work')} hint={t('Hosts that have connected keep their tunnels.')}>
       {items.map((one) => (
         <p class="row" key={one.id}>
           <strong class="label">{one.customerName}</strong>
-          <span class="soft">{one.tokenName}</span>
+          <span class="soft">{holderOf(one.tokenName)}</span>
           <span>
             {t('{unused} of {all} unused, until', { unused: one.unusedLines, all: one.nodes })}{' '}
             <When at={one.expiresAt} />

@@ -25,8 +25,12 @@ export const Backups = () => {
 };
 
 export const FreezeSwitch = () => (
-  <Section title={t('Freeze all jobs')} hint={t('Jobs and renewals stop at once. Votes and alerts continue.')}>
-    <Form<NewFreeze> fields={[REASON]} button={t('Freeze all jobs')} submit={(freeze) => umpire.freeze.set(freeze)} />
+  <Section title={t('Start a change freeze')} hint={t('Jobs and renewals stop at once. Votes and alerts continue.')}>
+    <Form<NewFreeze>
+      fields={[REASON]}
+      button={t('Start a change freeze')}
+      submit={(freeze) => umpire.freeze.set(freeze)}
+    />
   </Section>
 );
 

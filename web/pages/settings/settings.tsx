@@ -25,7 +25,7 @@ const TABS: Readonly<Record<string, Tab>> = {
   ssh: { name: 'SSH', sections: [Credentials, JumpHosts, HostKeys] },
   access: { name: t('Access'), sections: [Tokens, BlockedUsers], isOffered: () => may('admin') },
   service: {
-    name: t('Service'),
+    name: t('Server'),
     sections: [Backups, FreezeSwitch, SealingKeys, TunnelServerKeys, Restores],
     isOffered: () => may('admin') && isMsp(),
   },

@@ -9,8 +9,10 @@ import { umpire } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 
 const moveTunnels = (address: string): void =>
-  ask(t('Nodes that do not call {address} yet', { address }), {
-    intro: t('Each node keeps its old address unless a test call to the new one works. Tunnels and votes stay up.'),
+  ask(t('Nodes that do not use {address} yet', { address }), {
+    intro: t(
+      'Each node keeps its old address unless a test connection to the new one works. Tunnels and votes stay up.',
+    ),
     button: t('Move the tunnels'),
     submit: () => umpire.tunnelAddress.move({}),
   });
@@ -22,7 +24,7 @@ export const UnmovedTunnels = () => {
   const { address, tunnels } = value;
   return (
     <Section
-      title={t('Nodes that do not call {address} yet', { address })}
+      title={t('Nodes that do not use {address} yet', { address })}
       actions={<Action opens={() => moveTunnels(address)}>{t('Move the tunnels')}</Action>}
     >
       {tunnels.map((tunnel) => (

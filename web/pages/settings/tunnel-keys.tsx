@@ -73,7 +73,7 @@ const forceSwitch = ({ tunnels, invitations }: TunnelKeys): void =>
     intro: (
       <>
         <Affected
-          how={t('These nodes keep their votes, but cannot call in again until somebody runs a command on them:')}
+          how={t('These nodes keep their votes, but cannot connect again until somebody runs a command on them:')}
           names={tunnels.map(nodeName)}
         />
         <Affected how={t('These invitations will be revoked:')} names={invitations.map(invitationName)} />
@@ -90,7 +90,7 @@ const AwaitedNode = ({ tunnel }: { tunnel: OutdatedTunnel }) => (
     <p class="row">
       <strong class="label">{nodeName(tunnel)}</strong>
       <State is={tunnel.state} />
-      {tunnel.state === 'absent' && t('It is updated when it calls in.')}
+      {tunnel.state === 'absent' && t('It is updated when it connects.')}
     </p>
     <Findings of={[tunnel.finding]} />
     {tunnel.command && (

@@ -6,7 +6,7 @@ export const STEP_GRACE_MS = 20_000;
 /** The current step took too long while the service was stopping. It runs again after the next start. */
 export class CutOff extends Error {
   constructor() {
-    super('the service is stopping, so the current step was interrupted');
+    super('Umpire is stopping, so the current step was interrupted');
   }
 }
 

@@ -21,7 +21,7 @@ const options = z.strictObject({
     .string()
     .max(200)
     .describe(
-      'The URL at which the nodes reach this service. It must use https; http is allowed only for private IP addresses.',
+      'The URL at which the nodes reach Umpire. It must use https; http is allowed only for private IP addresses.',
     ),
 });
 type Options = z.output<typeof options>;

@@ -48,7 +48,7 @@ const options = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'At the end, remove the SSH key of the service and any tunnel from the nodes. It cannot log in to them afterwards.',
+      'At the end, remove Umpire’s SSH key and any tunnel from the nodes. It cannot log in to them afterwards.',
     ),
   absentNodes: z
     .array(z.uuid().toLowerCase())

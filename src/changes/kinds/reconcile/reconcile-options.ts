@@ -17,7 +17,7 @@ export const reconcileOptions = z.strictObject({
       'Nodes that are switched off and will never come back, each by its name, address, node id or inventory id. Their certificates are revoked, and they are taken out of corosync.conf if at least two nodes remain.',
     ),
   addresses: z
-    .array(named(hostAddress, 'Where the service reaches a node by SSH.'))
+    .array(named(hostAddress, 'Where Umpire reaches a node by SSH.'))
     .max(MAX_NODES)
     .default([])
     .describe('SSH addresses of nodes, where these are not on record and the other nodes cannot vouch for them.'),

@@ -17,7 +17,7 @@ export const CONFIG_GATES: readonly ConfigGate[] = [
     check: ({ conf }, { cluster }) => (cluster.kind === 'pve' ? pveObstacles(conf) : NO_FINDINGS),
   },
   {
-    because: 'a job sends the file to this service and back, and keys must not leave the nodes',
+    because: 'a job sends the file to Umpire and back, and keys must not leave the nodes',
     check: ({ conf }, { cluster }) => {
       if (!cmapOf(conf).has('totem.key')) return NO_FINDINGS;
       return [error('inline_key', cluster.name)];

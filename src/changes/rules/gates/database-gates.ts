@@ -16,7 +16,7 @@ import { figures, quorumOf } from '../../../votes/rules/arithmetic.ts';
 export const ROTATION_RULES: readonly Gate<[situation: DeviceSituation]>[] = [
   {
     because:
-      'this service replaces only certificates that it issued; a cluster that was set up by hand has those of other tools',
+      'Umpire replaces only certificates that it issued; a cluster that was set up by hand has those of other tools',
     check: ({ cluster: { name, onboarded } }) => {
       if (onboarded) return NO_FINDINGS;
       return [error('not_onboarded', name, { reason: 'nothing-to-rotate' })];

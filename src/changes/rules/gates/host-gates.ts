@@ -86,7 +86,7 @@ export const HOST_GATES: readonly HostGate[] = [
     },
   },
   {
-    because: 'two installations of this service know nothing of each other’s jobs',
+    because: 'two installations of Umpire know nothing of each other’s jobs',
     check: ({ signs }, subject) => otherUmpire(signOf(signs, 'other-umpire')?.detail, subject),
   },
 ];

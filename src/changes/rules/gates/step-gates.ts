@@ -128,7 +128,7 @@ export const STEP_GATES: readonly StepGate[] = [
       each(nodes, seen, ({ address, glance }) => goingDown(signOf(glance.signs, 'going-down')?.detail, address)),
   },
   {
-    because: 'two installations of this service know nothing of each other’s jobs',
+    because: 'two installations of Umpire know nothing of each other’s jobs',
     check: (nodes) =>
       each(nodes, seen, ({ address, glance }) => otherUmpire(signOf(glance.signs, 'other-umpire')?.detail, address)),
   },

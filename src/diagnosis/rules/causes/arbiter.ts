@@ -2,7 +2,7 @@ import type { Causes } from './declaration.ts';
 
 export const ARBITER = {
   arbiter_down: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     traits: ['hostAway'],
     en: ({ hosts }) => ({
       what: `${hosts} does not answer.`,
@@ -18,7 +18,7 @@ export const ARBITER = {
     }),
   },
   arbiter_replaced: {
-    allowance: 'none',
+    gracePeriod: 'none',
     traits: ['hostAway'],
     en: ({ hosts, detail }) => ({
       what: detail
@@ -46,7 +46,7 @@ export const ARBITER = {
     }),
   },
   qnetd_stopped: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     traits: ['causedByJobs'],
     en: ({ hosts }) => ({
       what: `${hosts} has a qnetd that is not running.`,
@@ -62,7 +62,7 @@ export const ARBITER = {
     }),
   },
   qnetd_hung: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     en: ({ hosts }) => ({
       what: `${hosts} has a qnetd that hangs.`,
       next: 'Restart it. The nodes reconnect by themselves; until then, do not restart any.',
@@ -77,7 +77,7 @@ export const ARBITER = {
     }),
   },
   arbiter_unreadable: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     en: ({ hosts }) => ({
       what: `${hosts} could not be checked.`,
       next: 'Follow the findings of the arbiter, which say why. Until then, do not restart any node.',
@@ -92,23 +92,23 @@ export const ARBITER = {
     }),
   },
   arbiter_jump_host_failed: {
-    allowance: 'unseen',
+    gracePeriod: 'unseen',
     traits: ['hostAway'],
     en: ({ hosts, detail }) => ({
       what: `${hosts} is behind ${detail ? `the jump host ${detail}` : 'a jump host'}, and Umpire cannot get through that.`,
-      next: 'Check the jump host; a test of the arbiter says what fails there. If votes are missing too, check the power and the line of that site.',
+      next: 'Check the jump host; a test of the arbiter says what fails there. If votes are missing too, check the power and the internet connection of that site.',
     }),
     de: ({ hosts, detail }) => ({
       what: `${hosts} liegt hinter ${detail ? `dem Jump-Host ${detail}` : 'einem Jump-Host'}, und Umpire kommt dort nicht durch.`,
-      next: 'Prüfen Sie den Jump-Host; ein Test des Arbiters nennt, was dort fehlschlägt. Fehlen auch Stimmen, prüfen Sie Strom und Leitung dieses Standorts.',
+      next: 'Prüfen Sie den Jump-Host; ein Test des Arbiters nennt, was dort fehlschlägt. Fehlen auch Stimmen, prüfen Sie Strom und Internetverbindung dieses Standorts.',
     }),
     fr: ({ hosts, detail }) => ({
       what: `${hosts} est derrière ${detail ? `l’hôte de rebond ${detail}` : 'un hôte de rebond'}, qu’Umpire ne peut pas traverser.`,
-      next: 'Vérifiez l’hôte de rebond ; un test de l’arbitre indique ce qui y échoue. Si des voix manquent aussi, vérifiez l’alimentation et la ligne de ce site.',
+      next: 'Vérifiez l’hôte de rebond ; un test de l’arbitre indique ce qui y échoue. Si des voix manquent aussi, vérifiez l’alimentation et la connexion Internet de ce site.',
     }),
   },
   arbiter_clock_wrong: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     en: ({ hosts }) => ({
       what: `${hosts} has a wrong clock, so it refuses valid certificates.`,
       next: 'Set its clock, and switch on time synchronisation there. The nodes then reconnect by themselves, and no certificate has to be replaced.',
@@ -123,7 +123,7 @@ export const ARBITER = {
     }),
   },
   arbiter_misconfigured: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ hosts }) => ({
       what: `${hosts} has a qnetd that does not work as Umpire set it up.`,
       next: 'Follow the findings of the arbiter. Before you restart qnetd, check which clusters would stop.',
@@ -138,7 +138,7 @@ export const ARBITER = {
     }),
   },
   left_behind: {
-    allowance: 'none',
+    gracePeriod: 'none',
     traits: ['causedByJobs'],
     en: ({ subject }) => ({
       what: `${subject} still uses the former host of its arbiter.`,
@@ -154,7 +154,7 @@ export const ARBITER = {
     }),
   },
   move_unfinished: {
-    allowance: 'none',
+    gracePeriod: 'none',
     traits: ['causedByJobs'],
     en: ({ subject }) => ({
       what: `The move of ${subject} has not finished, so it still uses its other qnetd.`,

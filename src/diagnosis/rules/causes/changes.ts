@@ -3,7 +3,7 @@ import type { Causes } from './declaration.ts';
 /** What others have done to a cluster. */
 export const CHANGES = {
   other_qnetd: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     traits: ['causedByJobs', 'doneByHand'],
     en: ({ subject, detail, alternative }) => ({
       what: `${subject} gets its vote from ${detail}, which is not its qnetd on record.`,
@@ -19,7 +19,7 @@ export const CHANGES = {
     }),
   },
   other_qnetd_silent: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     traits: ['causedByJobs', 'doneByHand'],
     en: ({ subject, detail, alternative }) => ({
       what: `${subject} gets no answer from ${detail}, which is not its qnetd on record.`,
@@ -35,7 +35,7 @@ export const CHANGES = {
     }),
   },
   packages_changing: {
-    allowance: 'planned',
+    gracePeriod: 'planned',
     en: ({ hosts }) => ({
       what: `The quorum device is off on ${hosts}, where apt or dpkg is at work.`,
       next: 'Wait until that has ended, and restart no other node. If it lasts, check whether it waits for an answer.',
@@ -45,12 +45,12 @@ export const CHANGES = {
       next: 'Warten Sie das Ende ab, und starten Sie keinen anderen Knoten neu. Dauert es an, prüfen Sie, ob es auf eine Antwort wartet.',
     }),
     fr: ({ hosts }) => ({
-      what: `Le device de quorum est arrêté sur ${hosts}, où apt ou dpkg est en cours.`,
+      what: `Le dispositif de quorum est arrêté sur ${hosts}, où apt ou dpkg est en cours.`,
       next: 'Attendez la fin, et ne redémarrez aucun autre nœud. Si cela dure, vérifiez s’il attend une réponse.',
     }),
   },
   device_not_installed: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     traits: ['causedByJobs'],
     en: ({ hosts }) => ({
       what: `The package corosync-qdevice or its certificate is missing on ${hosts}.`,

@@ -2,7 +2,7 @@ import type { Causes } from './declaration.ts';
 
 export const CLUSTER = {
   unknown_client: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ subject }) => ({
       what: `${subject} has a client at qnetd that is not one of the known nodes.`,
       next: 'Find out who uses the address in the findings. Such a client can take the vote away.',
@@ -17,7 +17,7 @@ export const CLUSTER = {
     }),
   },
   renumbered: {
-    allowance: 'none',
+    gracePeriod: 'none',
     traits: ['doneByHand'],
     en: ({ hosts, isPlural, detail }) => ({
       what: `${isPlural ? `Do ${hosts} have new addresses` : `Does ${hosts} have a new address`}? Umpire gets no answer at the old ${isPlural ? 'ones' : 'one'}, and the arbiter is called from ${detail}.`,
@@ -33,7 +33,7 @@ export const CLUSTER = {
     }),
   },
   cluster_changed: {
-    allowance: 'none',
+    gracePeriod: 'none',
     traits: ['causedByJobs'],
     en: ({ subject }) => ({
       what: `The nodes or the settings of ${subject} were changed without Umpire.`,
@@ -49,7 +49,7 @@ export const CLUSTER = {
     }),
   },
   too_few_votes: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ subject }) => ({
       what: `${subject} has too few votes.`,
       next: 'Bring back whatever is quickest: a node or the arbiter. Only if all other nodes are switched off and stay off, run "umpire-alone" on the last one. If that command is missing, see /manual/how-to/run-alone.',
@@ -64,7 +64,7 @@ export const CLUSTER = {
     }),
   },
   views_differ: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     traits: ['unexplained', 'passing', 'whileReconnecting'],
     en: ({ subject }) => ({
       what: `The nodes of ${subject} and the arbiter do not agree on its vote.`,
@@ -81,7 +81,7 @@ export const CLUSTER = {
   },
   /** Findings are in English, and say first what was found, then what to do. */
   named_by_finding: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     traits: ['passing', 'whileReconnecting'],
     en: ({ subject, detail }) => {
       const [found = '', ...rest] = detail.split(/(?<=\.) (?=[A-Z])/);
@@ -98,7 +98,7 @@ export const CLUSTER = {
     }),
   },
   reason_unknown: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     traits: ['unexplained'],
     en: ({ subject }) => ({
       what: `${subject} has a problem with its vote, and Umpire does not know why.`,
@@ -114,7 +114,7 @@ export const CLUSTER = {
     }),
   },
   frequent_breaks: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ subject }) => ({
       what: `${subject} keeps having short outages.`,
       next: 'Its recent incidents name the host. Look in the journal there for what restarts it or its daemons.',
@@ -129,7 +129,7 @@ export const CLUSTER = {
     }),
   },
   node_output_excessive: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ hosts, isPlural }) => ({
       what: `${hosts} ${isPlural ? 'print' : 'prints'} more than Umpire stores.`,
       next: 'Run "corosync-quorumtool -s" and "corosync-qdevice-tool -sv" there, and remove what adds to their output.',

@@ -2,7 +2,7 @@ import type { Causes } from './declaration.ts';
 
 export const DAEMONS = {
   corosync_stopped: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     en: ({ hosts }) => ({
       what: `Corosync is not running on ${hosts}.`,
       next: 'Start it.',
@@ -17,7 +17,7 @@ export const DAEMONS = {
     }),
   },
   corosync_hung: {
-    allowance: 'crash',
+    gracePeriod: 'crash',
     en: ({ hosts }) => ({
       what: `Corosync hangs on ${hosts}.`,
       next: 'Restart it. With HA or sbd, the watchdog may reset the node first.',
@@ -32,7 +32,7 @@ export const DAEMONS = {
     }),
   },
   pve_cluster_stopped: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     en: ({ hosts }) => ({
       what: `The service pve-cluster is not running on ${hosts}.`,
       next: 'Start it. Until then, no guest can be started or changed there.',
@@ -47,7 +47,7 @@ export const DAEMONS = {
     }),
   },
   device_held: {
-    allowance: 'none',
+    gracePeriod: 'none',
     traits: ['causedByJobs', 'hostAway'],
     en: ({ hosts }) => ({
       what: `An unfinished hand-over holds the quorum device on ${hosts}.`,
@@ -58,12 +58,12 @@ export const DAEMONS = {
       next: 'Lassen Sie Umpire sie abschließen. Das Device von Hand zu starten, bewirkt nichts.',
     }),
     fr: ({ hosts }) => ({
-      what: `Un transfert inachevé retient le device de quorum sur ${hosts}.`,
-      next: 'Laissez Umpire le terminer. Démarrer le device à la main ne sert à rien.',
+      what: `Un transfert inachevé retient le dispositif de quorum sur ${hosts}.`,
+      next: 'Laissez Umpire le terminer. Démarrer le dispositif à la main ne sert à rien.',
     }),
   },
   device_removed: {
-    allowance: 'none',
+    gracePeriod: 'none',
     traits: ['causedByJobs'],
     en: ({ hosts }) => ({
       what: `The quorum device was removed from corosync.conf on ${hosts}.`,
@@ -74,12 +74,12 @@ export const DAEMONS = {
       next: 'Lassen Sie Umpire es wieder eintragen. War das Absicht, dann entziehen Sie dem Cluster die Stimme.',
     }),
     fr: ({ hosts }) => ({
-      what: `Le device de quorum a été retiré de corosync.conf sur ${hosts}.`,
+      what: `Le dispositif de quorum a été retiré de corosync.conf sur ${hosts}.`,
       next: 'Laissez Umpire le remettre. Si c’était voulu, retirez plutôt sa voix au cluster.',
     }),
   },
   device_stopped: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     traits: ['causedByJobs'],
     en: ({ hosts }) => ({
       what: `The quorum device is not running on ${hosts}.`,
@@ -90,12 +90,12 @@ export const DAEMONS = {
       next: 'Starten Sie es. Stoppt es erneut, gleichen Sie den Cluster ab.',
     }),
     fr: ({ hosts }) => ({
-      what: `Le device de quorum ne tourne pas sur ${hosts}.`,
+      what: `Le dispositif de quorum ne tourne pas sur ${hosts}.`,
       next: 'Démarrez-le. S’il s’arrête de nouveau, réconciliez le cluster.',
     }),
   },
   device_hung: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     traits: ['causedByJobs'],
     en: ({ hosts }) => ({
       what: `The quorum device hangs on ${hosts}.`,
@@ -106,7 +106,7 @@ export const DAEMONS = {
       next: 'Starten Sie es neu, solange alle Knoten online sind.',
     }),
     fr: ({ hosts }) => ({
-      what: `Le device de quorum est bloqué sur ${hosts}.`,
+      what: `Le dispositif de quorum est bloqué sur ${hosts}.`,
       next: 'Redémarrez-le pendant que tous les nœuds sont en ligne.',
     }),
   },

@@ -3,7 +3,7 @@ import type { Causes } from './declaration.ts';
 /** The culprits are the first few guests, and `detail` is the number of all. */
 export const GUESTS = {
   guest_unprotected: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ subject, hosts, isPlural, detail }) => ({
       what: isPlural
         ? `${subject} has ${detail} guests that are no longer protected, including ${hosts}.`
@@ -24,7 +24,7 @@ export const GUESTS = {
     }),
   },
   guest_down: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ subject, hosts, isPlural, detail }) => ({
       what: isPlural
         ? `${subject} has ${detail} guests that HA has not restarted, including ${hosts}.`

@@ -3,7 +3,7 @@ import type { Causes } from './declaration.ts';
 /** What the nodes have told afterwards. `detail` is the name of the cluster, if the incident has several. */
 export const PAST = {
   had_no_quorum: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ subject, detail, span }) => ({
       what: `${detail ? subject : 'The cluster'} had no quorum for ${span}.`,
       next: 'Check that all guests are running again. Then look for the reason, such as a power cut or a restart of the switch.',
@@ -18,7 +18,7 @@ export const PAST = {
     }),
   },
   node_had_crashed: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ hosts, span }) => ({
       what: `${hosts} was down for ${span} after a crash or a reset.`,
       next: `Check that the guests of ${hosts} are running again. Then look for the reason at the end of the journal of its previous boot.`,

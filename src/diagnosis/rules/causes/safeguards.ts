@@ -2,7 +2,7 @@ import type { Causes } from './declaration.ts';
 
 export const SAFEGUARDS = {
   certificate_ends_soon: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ subject }) => ({
       what: `${subject} has a certificate that expires soon and was not renewed.`,
       next: 'Replace it. If that fails, the job says why.',
@@ -17,7 +17,7 @@ export const SAFEGUARDS = {
     }),
   },
   sbd_resets_nodes: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ subject }) => ({
       what: `${subject} has an sbd timeout so short that sbd will reset its nodes.`,
       next: 'Let Umpire raise it. If sbd has already reset the nodes, off-board the cluster instead.',
@@ -28,26 +28,26 @@ export const SAFEGUARDS = {
     }),
     fr: ({ subject }) => ({
       what: `${subject} a un délai sbd si court que sbd réinitialisera ses nœuds.`,
-      next: 'Laissez Umpire l’augmenter. Si sbd a déjà réinitialisé les nœuds, retirez plutôt le vote du cluster.',
+      next: 'Laissez Umpire l’augmenter. Si sbd a déjà réinitialisé les nœuds, retirez plutôt la voix du cluster.',
     }),
   },
   guests_frozen: {
-    allowance: 'planned',
+    gracePeriod: 'planned',
     en: ({ hosts }) => ({
-      what: `HA has frozen the guests of ${hosts}.`,
+      what: `The guests of ${hosts} are in HA’s state "freeze".`,
       next: `Bring ${hosts} back into the cluster. If that takes too long, make sure that the power is off there, and only then let HA restart the guests elsewhere.`,
     }),
     de: ({ hosts }) => ({
-      what: `HA hat die Gäste von ${hosts} eingefroren.`,
+      what: `Die Gäste von ${hosts} sind im HA-Zustand „freeze“.`,
       next: `Holen Sie ${hosts} in den Cluster zurück. Dauert das zu lange, stellen Sie sicher, dass dort der Strom aus ist, und lassen Sie HA erst dann die Gäste woanders starten.`,
     }),
     fr: ({ hosts }) => ({
-      what: `La HA a gelé les invités de ${hosts}.`,
+      what: `Les invités de ${hosts} sont dans l’état « freeze » de la HA.`,
       next: `Ramenez ${hosts} dans le cluster. Si cela prend trop de temps, assurez-vous que l’alimentation y est coupée, et seulement ensuite laissez la HA redémarrer les invités ailleurs.`,
     }),
   },
   ha_disarmed: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ subject }) => ({
       what: `${subject} has HA disarmed.`,
       next: 'Arm it, unless an administrator still needs it disarmed.',
@@ -62,7 +62,7 @@ export const SAFEGUARDS = {
     }),
   },
   arbiter_failed_test: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ subject }) => ({
       what: `${subject} has a qnetd that failed its test with a stand-in cluster.`,
       next: 'Fix the findings, then test it again.',
@@ -77,7 +77,7 @@ export const SAFEGUARDS = {
     }),
   },
   standby_not_ready: {
-    allowance: 'none',
+    gracePeriod: 'none',
     en: ({ subject }) => ({
       what: `${subject} has a standby that could not take over.`,
       next: 'Fix the findings, then test the standby again.',
@@ -92,7 +92,7 @@ export const SAFEGUARDS = {
     }),
   },
   not_conformant: {
-    allowance: 'unconfirmed',
+    gracePeriod: 'unconfirmed',
     en: ({ subject }) => ({
       what: `${subject} is no longer configured as it must be.`,
       next: 'Fix the failed checks, one after another. Each finding says how.',
@@ -107,7 +107,7 @@ export const SAFEGUARDS = {
     }),
   },
   versions_differ: {
-    allowance: 'patching',
+    gracePeriod: 'patching',
     en: ({ subject }) => ({
       what: `${subject} has different versions of corosync-qdevice on its nodes.`,
       next: 'Upgrade the nodes with the older version, one after another.',

@@ -2,7 +2,7 @@ import type { Causes } from './declaration.ts';
 
 export const TUNNELS = {
   tunnel_absent: {
-    allowance: 'interruption',
+    gracePeriod: 'interruption',
     traits: ['whileBooting', 'notTheTunnelServer', 'hostAway'],
     en: ({ hosts, isPlural }) => ({
       what: `Umpire cannot reach ${hosts}, because ${isPlural ? 'their tunnels are' : 'its tunnel is'} not connected.`,
@@ -18,7 +18,7 @@ export const TUNNELS = {
     }),
   },
   only_tunnel_absent: {
-    allowance: 'unseen',
+    gracePeriod: 'unseen',
     traits: ['whileReconnecting', 'whileBooting', 'hostAway'],
     en: ({ hosts, isPlural }) => ({
       what: `${isPlural ? 'The tunnels' : 'The tunnel'} of ${hosts} ${isPlural ? 'are' : 'is'} not connected, but the arbiter still sees ${isPlural ? 'the nodes' : 'the node'}.`,
@@ -36,46 +36,46 @@ export const TUNNELS = {
     }),
   },
   tunnel_key_unknown: {
-    allowance: 'none',
+    gracePeriod: 'none',
     traits: ['notTheTunnelServer', 'hostAway'],
     en: ({ hosts, isPlural }) => ({
-      what: `Umpire has lost ${isPlural ? 'the tunnels' : 'the tunnel'} of ${hosts}, and since then a host at that site calls in with an unknown SSH host key.`,
-      next: 'If the node was reinstalled or has new host keys, invite it again, and run the printed line on it.',
+      what: `Umpire has lost ${isPlural ? 'the tunnels' : 'the tunnel'} of ${hosts}, and since then a host at that site has been connecting with an unknown SSH host key.`,
+      next: 'If the node was reinstalled or has new host keys, invite it again, and run the printed command on it.',
     }),
     de: ({ hosts, isPlural }) => ({
-      what: `Umpire hat ${isPlural ? 'die Tunnel' : 'den Tunnel'} von ${hosts} verloren, und seitdem meldet sich ein Host dieses Standorts mit einem unbekannten SSH-Hostschlüssel.`,
-      next: 'Wurde der Knoten neu installiert oder hat er neue Hostschlüssel, laden Sie ihn erneut ein, und führen Sie die ausgegebene Zeile dort aus.',
+      what: `Umpire hat ${isPlural ? 'die Tunnel' : 'den Tunnel'} von ${hosts} verloren, und seitdem verbindet sich ein Host dieses Standorts mit einem unbekannten SSH-Hostschlüssel.`,
+      next: 'Wurde der Knoten neu installiert oder hat er neue Hostschlüssel, laden Sie ihn erneut ein, und führen Sie den ausgegebenen Befehl dort aus.',
     }),
     fr: ({ hosts, isPlural }) => ({
-      what: `Umpire a perdu ${isPlural ? 'les tunnels' : 'le tunnel'} de ${hosts}, et depuis, un hôte de ce site appelle avec une clé d’hôte SSH inconnue.`,
-      next: 'Si le nœud a été réinstallé ou a de nouvelles clés d’hôte, invitez-le de nouveau, et exécutez-y la ligne affichée.',
+      what: `Umpire a perdu ${isPlural ? 'les tunnels' : 'le tunnel'} de ${hosts}, et depuis, un hôte de ce site se connecte avec une clé d’hôte SSH inconnue.`,
+      next: 'Si le nœud a été réinstallé ou a de nouvelles clés d’hôte, invitez-le de nouveau, et exécutez-y la commande affichée.',
     }),
   },
   tunnel_stalls: {
-    allowance: 'unseen',
+    gracePeriod: 'unseen',
     traits: ['notTheTunnelServer', 'hostAway'],
     en: ({ hosts, isPlural }) => ({
-      what: `Umpire has lost ${isPlural ? 'the tunnels' : 'the tunnel'} of ${hosts}, and new calls from that site stall at their first large packet.`,
-      next: 'The line probably loses large packets. Switch on MSS clamping on the site’s router, or lower its MTU (/manual/how-to/routers#large-packets-get-lost).',
+      what: `Umpire has lost ${isPlural ? 'the tunnels' : 'the tunnel'} of ${hosts}, and new connections from that site stall at their first large packet.`,
+      next: 'The internet connection probably loses large packets. Switch on MSS clamping on the site’s router, or lower its MTU (/manual/how-to/routers#large-packets-get-lost).',
     }),
     de: ({ hosts, isPlural }) => ({
       what: `Umpire hat ${isPlural ? 'die Tunnel' : 'den Tunnel'} von ${hosts} verloren, und neue Verbindungen dieses Standorts bleiben beim ersten großen Paket stehen.`,
-      next: 'Die Leitung verliert wahrscheinlich große Pakete. Schalten Sie am Router des Standorts MSS-Clamping ein, oder senken Sie seine MTU (/manual/how-to/routers#large-packets-get-lost).',
+      next: 'Die Internetverbindung verliert wahrscheinlich große Pakete. Schalten Sie am Router des Standorts MSS-Clamping ein, oder senken Sie seine MTU (/manual/how-to/routers#large-packets-get-lost).',
     }),
     fr: ({ hosts, isPlural }) => ({
-      what: `Umpire a perdu ${isPlural ? 'les tunnels' : 'le tunnel'} de ${hosts}, et les nouveaux appels de ce site se bloquent au premier gros paquet.`,
-      next: 'La ligne perd sans doute les gros paquets. Activez le MSS clamping sur le routeur du site, ou réduisez son MTU (/manual/how-to/routers#large-packets-get-lost).',
+      what: `Umpire a perdu ${isPlural ? 'les tunnels' : 'le tunnel'} de ${hosts}, et les nouvelles connexions de ce site se bloquent au premier gros paquet.`,
+      next: 'La connexion Internet perd sans doute les gros paquets. Activez le MSS clamping sur le routeur du site, ou réduisez son MTU (/manual/how-to/routers#large-packets-get-lost).',
     }),
   },
   tunnel_contested: {
-    allowance: 'unseen',
+    gracePeriod: 'unseen',
     traits: ['notTheTunnelServer'],
     en: ({ hosts, isPlural }) => ({
-      what: `Two hosts call in as ${isPlural ? 'each of ' : ''}${hosts}, so Umpire uses neither.`,
+      what: `Two hosts connect as ${isPlural ? 'each of ' : ''}${hosts}, so Umpire uses neither.`,
       next: 'Find the clone, such as a copied or restored virtual machine. Switch it off, or run "sh /etc/umpire-tunnel/remove" on the clone only. Umpire uses the tunnel again within two minutes.',
     }),
     de: ({ hosts, isPlural }) => ({
-      what: `${isPlural ? 'Je zwei' : 'Zwei'} Hosts melden sich als ${hosts}, daher nutzt Umpire keinen von beiden.`,
+      what: `${isPlural ? 'Je zwei' : 'Zwei'} Hosts verbinden sich als ${hosts}, daher nutzt Umpire keinen von beiden.`,
       next: 'Suchen Sie den Klon, etwa eine kopierte oder wiederhergestellte virtuelle Maschine. Schalten Sie ihn aus, oder führen Sie nur auf dem Klon "sh /etc/umpire-tunnel/remove" aus. Umpire nutzt den Tunnel binnen zwei Minuten wieder.',
     }),
     fr: ({ hosts, isPlural }) => ({
@@ -84,15 +84,15 @@ export const TUNNELS = {
     }),
   },
   tunnel_server_down: {
-    allowance: 'unseen',
+    gracePeriod: 'unseen',
     traits: ['hostAway'],
     en: () => ({
       what: 'Umpire’s tunnel server is off or does not answer.',
-      next: 'Umpire’s log says why. Restart the process that runs it, and check UMPIRE_TUNNEL_ADDRESS and UMPIRE_TUNNEL_SERVER. The nodes call in again by themselves.',
+      next: 'Umpire’s log says why. Restart the process that runs it, and check UMPIRE_TUNNEL_ADDRESS and UMPIRE_TUNNEL_SERVER. The nodes reconnect by themselves.',
     }),
     de: () => ({
       what: 'Umpires Tunnel-Server ist aus oder antwortet nicht.',
-      next: 'Der Grund steht in Umpires Log. Starten Sie den Prozess neu, der ihn ausführt, und prüfen Sie UMPIRE_TUNNEL_ADDRESS und UMPIRE_TUNNEL_SERVER. Die Knoten melden sich von selbst wieder.',
+      next: 'Der Grund steht in Umpires Log. Starten Sie den Prozess neu, der ihn ausführt, und prüfen Sie UMPIRE_TUNNEL_ADDRESS und UMPIRE_TUNNEL_SERVER. Die Knoten verbinden sich von selbst wieder.',
     }),
     fr: () => ({
       what: 'Le serveur de tunnels d’Umpire est arrêté ou ne répond pas.',
@@ -100,15 +100,15 @@ export const TUNNELS = {
     }),
   },
   tunnel_port_blocked: {
-    allowance: 'unseen',
+    gracePeriod: 'unseen',
     traits: ['hostAway'],
     en: () => ({
-      what: 'No customer’s nodes call in, so Umpire’s tunnel port is probably blocked.',
-      next: 'Check the firewall in front of Umpire, and that the name in UMPIRE_TUNNEL_ADDRESS still leads to it. The nodes call in again by themselves.',
+      what: 'No customer’s nodes connect, so Umpire’s tunnel port is probably blocked.',
+      next: 'Check the firewall in front of Umpire, and that the name in UMPIRE_TUNNEL_ADDRESS still leads to it. The nodes reconnect by themselves.',
     }),
     de: () => ({
-      what: 'Die Knoten keines Kunden melden sich, also ist Umpires Tunnel-Port wahrscheinlich blockiert.',
-      next: 'Prüfen Sie die Firewall vor Umpire und ob der Name in UMPIRE_TUNNEL_ADDRESS noch dorthin führt. Die Knoten melden sich von selbst wieder.',
+      what: 'Die Knoten keines Kunden verbinden sich, also ist Umpires Tunnel-Port wahrscheinlich blockiert.',
+      next: 'Prüfen Sie die Firewall vor Umpire und ob der Name in UMPIRE_TUNNEL_ADDRESS noch dorthin führt. Die Knoten verbinden sich von selbst wieder.',
     }),
     fr: () => ({
       what: 'Les nœuds d’aucun client ne se connectent : le port de tunnel d’Umpire est sans doute bloqué.',

@@ -22,7 +22,7 @@ export const REASONS = {
     'Fix the cause, set its HA state to "disabled", and then to "started".',
   ),
   ha_disarmed: down('HA is disarmed.', 'Run "ha-manager crm-command arm-ha" on a node.'),
-  ha_frozen: down('HA has frozen it.', 'See why pve-ha-lrm has not come back on its node.'),
+  ha_frozen: down('It is in HA’s state "freeze".', 'See why pve-ha-lrm has not come back on its node.'),
   ha_not_running: down('The services of HA do not run.', 'Enable and start pve-ha-crm and pve-ha-lrm on all nodes.'),
   node_in_maintenance: down(
     'The remaining node is in maintenance mode.',

@@ -44,7 +44,7 @@ const flawIn = (permit: Permit, { installation, scripts, now }: Circumstances): 
   if (permit.installation !== installation) return 'is for another installation';
   if (permit.kind === 'routine') {
     const isExact = permit.scripts.length === scripts.length && unsignedScripts(permit.scripts, scripts).length === 0;
-    return isExact ? null : 'does not list the routine scripts of this version';
+    return isExact ? null : 'does not have the allow-list of this version';
   }
   // Its text is sent to the nodes, and one customer must not learn of another.
   if (customerIdsOf(permit).length > 1) return 'names several customers';

@@ -39,7 +39,10 @@ const notAccepted = (cluster: MaybeRestricted, window: AccessWindow, minutes: nu
   const { name, customerId, restriction } = cluster;
   if (!restriction || isAccepted(window, restriction)) return [];
   const why = restriction.signers.includes(window.signerFingerprint)
-    ? { cause: 'other-name', reason: 'the open window does not have the name by which its nodes know the customer' }
+    ? {
+        cause: 'other-name',
+        reason: 'the open access window does not have the name by which its nodes know the customer',
+      }
     : {
         cause: 'unknown-signer',
         reason: `its nodes do not know the key of ${window.signerName}, who signed the open one`,

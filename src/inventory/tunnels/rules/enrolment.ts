@@ -76,12 +76,12 @@ export const isSameHost = (line: Line, enrolled: Enrolled, { hostname, formerTun
  * @returns why the line cannot be used, for the person at the node; null if it can
  */
 export const flawOfLine = (line: Line, enrolled: Enrolled | null, now: Instant): string | null => {
-  if (line.isRevoked) return 'This line has been revoked. Ask for a new invitation.';
-  if (now >= line.expiresAt) return 'This line has expired. Ask for a new invitation.';
+  if (line.isRevoked) return 'This command has been revoked. Ask for a new invitation.';
+  if (now >= line.expiresAt) return 'This command has expired. Ask for a new invitation.';
   if (line.hostLimit !== null && line.hostCount >= line.hostLimit && isFurtherHost(line, enrolled))
-    return 'As many hosts as this invitation allows have called in. Ask for a new one.';
+    return 'As many hosts as this invitation allows have connected. Ask for a new one.';
   if (line.tunnelId === null || line.tunnelId === enrolled?.id) return null;
-  return 'This line has been used. Each node needs a line of its own.';
+  return 'This command has been used. Each node needs a command of its own.';
 };
 
 /**
@@ -114,9 +114,9 @@ export const flawOfKey = (
   if (isSameCustomer && isUnfinished && enrolled.hostname === report.hostname) return null;
   return [
     isSameCustomer
-      ? `A host with the same SSH host key has called in before: ${enrolled.hostname}.`
-      : `A host with the same SSH host key has called in for another customer. Is ${report.hostname} the node that you meant? Nothing was changed.`,
-    'If this host is a clone, give it keys of its own, then run the line again:',
+      ? `A host with the same SSH host key has connected before: ${enrolled.hostname}.`
+      : `A host with the same SSH host key has connected for another customer. Is ${report.hostname} the node that you meant? Nothing was changed.`,
+    'If this host is a clone, give it keys of its own, then run the command again:',
     '  rm /etc/ssh/ssh_host_* && ssh-keygen -A && systemctl restart sshd',
     'If it is the same host, its old tunnel must be deleted first, with "umpire tunnels delete".',
   ].join('\n');

@@ -26,10 +26,10 @@ find_sshd() {
   listening=$(sshd_setting listenaddress | sed 's/^0\.0\.0\.0:/127.0.0.1:/; s/^\[::\]:/[::1]:/')
   sshd_at=$(printf '%s\n%s\n' "$(printf '%s\n' "$listening" | grep '^127\.0\.0\.1:')" "$listening" | grep -m 1 .)
   sshd_address=$(printf '%s\n' "${sshd_at%:*}" | tr -d '[]')
-  sshd_setting hostkey | grep -qxF "$host_key" || fail "sshd does not use $host_key. Add it as a HostKey, and run the line again."
+  sshd_setting hostkey | grep -qxF "$host_key" || fail "sshd does not use $host_key. Add it as a HostKey, and run the command again."
   case $(sshd_setting permitrootlogin) in
   no | forced-commands-only)
-    fail 'sshd does not let root log in. Add these lines to the end of its configuration, reload it, and run the line again:
+    fail 'sshd does not let root log in. Add these lines to the end of its configuration, reload it, and run the command again:
   Match Address 127.0.0.1
     PermitRootLogin prohibit-password'
     ;;
@@ -107,7 +107,7 @@ authorize() {
   [ -z "$(tail -c 1 "$file" 2>/dev/null)" ] || line="
 $line"
   printf '%s\n' "$line" >>"$file" ||
-    fail "$file cannot be written. On Proxmox VE, that needs quorum. Run the line again when it can." $try_again
+    fail "$file cannot be written. On Proxmox VE, that needs quorum. Run the command again when it can." $try_again
 }
 
 # The key stays, because the other nodes of a Proxmox VE cluster share the file, and need it for their own tunnels.
@@ -146,9 +146,9 @@ WantedBy=multi-user.target
 UNIT
 }
 
-[ "$(id -u)" = 0 ] || fail 'Run the line as root.'
+[ "$(id -u)" = 0 ] || fail 'Run the command as root.'
 ! grep -qsxF "$process_name" /proc/[0-9]*/comm ||
-  fail "This is Umpire's own server. Run the line on a node of the customer. Nothing was changed."
+  fail "This is Umpire's own server. Run the command on a node of the customer. Nothing was changed."
 command -v systemctl >/dev/null || fail 'This host has no systemd, which the tunnel needs.'
 [ "$is_reusable" = no ] || [ -e /etc/corosync/corosync.conf ] || fail 'This host is not a node of a cluster. Nothing was changed.'
 # The code has two secrets: the token, and k, with which Umpire proves its answers.
@@ -159,7 +159,7 @@ if [ -z "$token" ]; then
   *.*.*[!0-9a-f]*) false ;;
   32.32.*) ;;
   *) false ;;
-  esac || fail 'The code of the invitation is incomplete. Copy the whole line. Nothing was changed.' $refused
+  esac || fail 'The code of the invitation is incomplete. Copy the whole command. Nothing was changed.' $refused
 fi
 umask 077
 work=$(mktemp -d) || exit
@@ -183,7 +183,7 @@ authorize "$(printf '%s\n' "$answer" | sed -n 2p)"
 {
   write_removal && write_client "$etc" node && write_unit && sync "$etc"/* "/etc/systemd/system/$unit" &&
     systemctl daemon-reload && systemctl enable --quiet "$unit" && systemctl restart "$unit"
-} || fail 'The tunnel could not be set up. Remove the cause, and run the line again.' $try_again
+} || fail 'The tunnel could not be set up. Remove the cause, and run the command again.' $try_again
 
 echo "Waiting for the tunnel to $server ..."
 ask wait >/dev/null || fail "See why with: journalctl -u $unit" $try_again

@@ -88,7 +88,7 @@ export const STATUS_WORDS: Readonly<Record<ReportLanguage, StatusWords>> = {
       'guests-at-risk': 'Certains invités ne sont pas protégés contre la panne d’un serveur',
       'at-risk': 'Un cluster fonctionne, mais demande de l’attention',
       lost: 'Un cluster s’est arrêté',
-      split: 'Le vote d’un cluster est scindé, et ses données sont en danger',
+      split: 'La voix d’un cluster est scindée, et ses données sont en danger',
       unknown: 'L’état d’un cluster est inconnu',
     },
     none: 'Aucun cluster n’est encore protégé',

@@ -51,7 +51,7 @@ export const TUNNELS = {
     .string()
     .pipe(tunnelAddress)
     .optional()
-    .describe('The name that nodes call; the port is 443 unless you add one.'),
+    .describe('The name that nodes connect to; the port is 443 unless you add one.'),
   UMPIRE_TUNNEL_LISTEN: z
     .string()
     .pipe(listen)

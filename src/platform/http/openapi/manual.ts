@@ -4,7 +4,7 @@ export const INTRODUCTION = `Umpire runs the external votes (QDevice) of many Co
 
 ### Your first cluster
 
-\`umpire onboard\` does all of this in one line. Download the command from [/cli](/cli).
+\`umpire onboard\` does all of this in one step. Download the command from [/cli](/cli).
 
 1. Once: \`credentials.create\`, and add its public key to \`authorized_keys\` on the arbiter. Then \`arbiters.create\` with the host's fingerprint.
 2. \`onboardings.create\` with the customer's name, and either the address of one node or an invitation.
@@ -38,14 +38,14 @@ export const NOUNS: Readonly<Record<string, string>> = {
   events: 'One stream of everything that changes.',
   customers: 'The owners of clusters.',
   arbiters: 'The hosts that run corosync-qnetd and cast the votes.',
-  jumpHosts: 'The SSH servers through which the service reaches hosts in other networks.',
-  credentials: 'The SSH users and keys with which the service logs in to hosts.',
-  waitingClusters: 'The clusters that have called in with a reusable invitation, and wait for approval.',
-  invitations: 'The lines with which nodes behind a router set up their tunnels.',
-  tunnels: 'The connections that such nodes keep to the service.',
-  tunnelKeys: 'The keys by which those nodes recognise the service, and their replacement.',
-  tunnelAddress: 'The address at which those nodes call the service, and their move to a new one.',
-  hostKeys: 'The SSH keys by which the service recognises hosts.',
+  jumpHosts: 'The SSH servers through which Umpire reaches hosts in other networks.',
+  credentials: 'The SSH users and keys with which Umpire logs in to hosts.',
+  waitingClusters: 'The clusters that have connected with a reusable invitation, and wait for approval.',
+  invitations: 'The commands with which nodes behind a router set up their tunnels.',
+  tunnels: 'The connections that such nodes keep to Umpire.',
+  tunnelKeys: 'The keys by which those nodes recognise Umpire, and their replacement.',
+  tunnelAddress: 'The address at which those nodes reach Umpire, and their move to a new one.',
+  hostKeys: 'The SSH keys by which Umpire recognises hosts.',
   restrictions: 'Nodes that run only what a person has signed: their signers, permits and access windows.',
   campaigns: 'The same job for many clusters, in waves.',
   approvals: 'Jobs that wait for a second person.',

@@ -37,7 +37,7 @@ const describe = (app: INestApplication, detailed: ReturnType<DetailedSchemas>):
     .addBearerAuth({ type: 'http', scheme: 'bearer', bearerFormat: 'ump_…, or a token of your identity provider' })
     .addCookieAuth(
       SESSION_COOKIE,
-      { type: 'apiKey', description: 'Set by `POST /session`. Only for pages of this service.' },
+      { type: 'apiKey', description: 'Set by `POST /session`. Only for Umpire’s own pages.' },
       'session',
     );
   for (const [noun, description] of Object.entries(NOUNS)) head.addTag(noun, description);

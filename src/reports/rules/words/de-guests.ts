@@ -28,7 +28,7 @@ export const DE_GUESTS = {
     },
     ha_disarmed: { why: 'HA ist ausgesetzt.', fix: 'Führen Sie auf einem Knoten „ha-manager crm-command arm-ha“ aus.' },
     ha_frozen: {
-      why: 'HA hat ihn eingefroren.',
+      why: 'Er ist im HA-Zustand „freeze“.',
       fix: 'Prüfen Sie, warum pve-ha-lrm auf seinem Knoten nicht zurückgekehrt ist.',
     },
     ha_not_running: {

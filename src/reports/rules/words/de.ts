@@ -26,7 +26,6 @@ export const DE = {
   yes: 'ja',
   no: 'nein',
   partly: 'teilweise',
-  csvTitles: { incidents: 'Störungen', longest: 'Längste Störung' },
   mail: {
     attached: (name: string) => `Der Bericht ist mit seiner Signatur angehängt: ${name}`,
     tooLarge: (name: string) =>
@@ -211,6 +210,7 @@ export const DE = {
     noSessions: 'Kein Auftrag hat sich an einem Host angemeldet.',
     theMsp: 'Dienstleister',
     theService: 'Umpire selbst',
+    firstAdminToken: 'erstes Admin-Token',
     deletedToken: (name: string) => `${name} (gelöscht)`,
     figures: {
       tokens: 'Token und Personen',

@@ -17,7 +17,8 @@ export const EN_OUTLOOK = {
       reconcile: (_: string) => 'Reconcile the cluster, so that the vote fits it again.',
       onboard: (_: string) => 'Onboard the cluster. This needs no downtime and no hardware.',
       'restore-monitoring': (_: string) => 'Check that Umpire can reach the arbiter and the nodes.',
-      'repair-connection': (_: string) => 'Check the arbiter, and the line and firewalls between it and the cluster.',
+      'repair-connection': (_: string) =>
+        'Check the arbiter, and the connection and firewalls between it and the cluster.',
       inspect: (_: string) => 'Follow the findings on the cluster’s page.',
       'bring-node-back': (nodes: string) => `Bring ${nodes} back.`,
       'move-arbiter': (_: string) => 'Use an arbiter that does not run on this cluster.',

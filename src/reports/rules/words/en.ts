@@ -27,8 +27,6 @@ export const EN = {
   yes: 'yes',
   no: 'no',
   partly: 'partly',
-  /** Programs find values in a CSV file by their titles, so these keep the wording with which they were released. */
-  csvTitles: { incidents: 'Incidents', longest: 'Longest incident' },
   mail: {
     attached: (name: string) => `The report is attached, with its signature: ${name}`,
     tooLarge: (name: string) =>
@@ -209,6 +207,7 @@ export const EN = {
     noSessions: 'No job logged in to a host.',
     theMsp: 'the MSP',
     theService: 'Umpire itself',
+    firstAdminToken: 'first admin token',
     deletedToken: (name: string) => `${name} (deleted)`,
     figures: {
       tokens: 'Tokens and people',

@@ -1,11 +1,11 @@
 export const FR_AVAILABILITY = {
   clusters: 'Clusters',
   clustersAbout:
-    'La disponibilité est la part du temps pendant laquelle le vote était présent sans aucun autre problème. Elle peut donc être inférieure à la part où un cluster a fonctionné. Le temps inconnu compte comme non présent. « Hors maintenance » exclut la maintenance planifiée avant le début de la panne.',
+    'La disponibilité est la part du temps pendant laquelle la voix était présente sans aucun autre problème. Elle peut donc être inférieure à la part où un cluster a fonctionné. Le temps inconnu compte comme non présent. « Hors maintenance » exclut la maintenance planifiée avant le début de la panne.',
   interruptions: 'Interruptions',
   interruptionsAbout: 'Périodes continues sans protection complète.',
   noClusters: 'Il n’y a de données sur aucun cluster.',
-  allPresent: 'Le vote a toujours été présent.',
+  allPresent: 'La voix a toujours été présente.',
   noInterruptions: 'Aucune interruption n’a été consignée.',
   running: 'Fonctionnement des clusters',
   runningAbout:
@@ -17,7 +17,7 @@ export const FR_AVAILABILITY = {
   eventKinds: {
     no_quorum: 'cluster arrêté',
     node_down: 'nœud absent',
-    no_vote: 'vote manquant',
+    no_vote: 'voix manquante',
     unchecked: 'quorum inconnu',
   },
   downCauses: {
@@ -32,11 +32,11 @@ export const FR_AVAILABILITY = {
   others: (shown: string) => `${shown} de plus`,
   unaccounted: 'Clusters sans données',
   unaccountedAbout:
-    'Ces clusters avaient un vote pendant la période, mais son historique a été supprimé, parce qu’il était trop ancien ou que le client a été effacé. Ils ne figurent dans aucun autre chiffre.',
-  allAccounted: 'Aucun. Le rapport couvre tous les clusters qui avaient un vote pendant la période.',
+    'Ces clusters avaient une voix pendant la période, mais son historique a été supprimé, parce qu’il était trop ancien ou que le client a été effacé. Ils ne figurent dans aucun autre chiffre.',
+  allAccounted: 'Aucun. Le rapport couvre tous les clusters qui avaient une voix pendant la période.',
   chart: 'Disponibilité dans le temps',
   chartAbout: (clusters: string) =>
-    `Les votes de ${clusters}, par jour ou par semaine. Même la plus petite part est tracée d’un trait fin.`,
+    `Les voix de ${clusters}, par jour ou par semaine. Même la plus petite part est tracée d’un trait fin.`,
   clusterCount: (count: number, shown: string) => (count === 1 ? 'un cluster' : `${shown} clusters`),
   columns: {
     ranShare: 'Fonctionnement confirmé',
@@ -47,7 +47,7 @@ export const FR_AVAILABILITY = {
     node: 'Nœud',
     cause: 'Cause',
     fromLatest: 'Début au plus tard',
-    savedByVote: 'Sauvé par le vote',
+    savedByVote: 'Sauvé par la voix',
   },
   figures: {
     clusters: 'Clusters',
@@ -64,9 +64,9 @@ export const FR_AVAILABILITY = {
   },
   noReports: 'aucune observation',
   notes: [
-    'Présent : chaque nœud compte le vote et l’arbitre le confirme. Dégradé : le vote compte, mais le cluster a un autre problème. Absent : le vote ne compte pas, ou aucune partition n’a le quorum. Inconnu : il n’y avait aucune observation fiable.',
+    'Présent : chaque nœud compte la voix et l’arbitre la confirme. Dégradé : la voix compte, mais le cluster a un autre problème. Absent : la voix ne compte pas, ou aucune partition n’a le quorum. Inconnu : il n’y avait aucune observation fiable.',
     'Les pourcentages sont arrondis vers le bas.',
-    'Chaque cluster est mesuré à partir de son premier contrôle après la mise en service. Les clusters supprimés comptent jusqu’à leur suppression.',
+    'Chaque cluster est mesuré à partir de son premier contrôle après l’intégration. Les clusters supprimés comptent jusqu’à leur suppression.',
   ],
   capped:
     'Toutes les interruptions ne sont pas listées : au plus les 500 dernières d’un cluster, et les 50 000 plus graves au total.',

@@ -3,9 +3,9 @@ export const FR_GUESTS = {
   columns: { guest: 'Invité', guests: 'Invités', protectedGuests: 'Protégés' },
   clusters: {
     title: 'Clusters dont les invités sont incertains',
-    about: 'Leur vote est en ordre, mais il n’est pas sûr que tous leurs invités redémarrent après la panne d’un nœud.',
+    about: 'Leur voix est en ordre, mais il n’est pas sûr que tous leurs invités redémarrent après la panne d’un nœud.',
     empty:
-      'Aucun. Dans chaque cluster Proxmox VE dont le vote est en ordre, tous les invités nécessaires redémarreraient.',
+      'Aucun. Dans chaque cluster Proxmox VE dont la voix est en ordre, tous les invités nécessaires redémarreraient.',
   },
   guests: { title: 'Invités non protégés', about: 'Chacun avec la première de ses raisons.', empty: 'Aucun.' },
   verdicts: { exposed: 'pas tous protégés', unknown: 'non confirmé' },
@@ -17,14 +17,17 @@ export const FR_GUESTS = {
     stays_down: 'reste arrêté',
   },
   reasons: {
-    no_quorum: { why: 'Le cluster perdrait son quorum.', fix: 'Rétablissez d’abord le nœud ou le vote manquant.' },
+    no_quorum: { why: 'Le cluster perdrait son quorum.', fix: 'Rétablissez d’abord le nœud ou la voix qui manque.' },
     not_under_ha: { why: 'Il n’est pas géré par la HA.', fix: 'Ajoutez-le dans Centre de données > HA.' },
     ha_error: {
       why: 'La HA n’a déjà pas réussi à le faire tourner.',
       fix: 'Corrigez la cause, puis mettez son état HA à « disabled » et ensuite à « started ».',
     },
     ha_disarmed: { why: 'La HA est désarmée.', fix: 'Lancez « ha-manager crm-command arm-ha » sur un nœud.' },
-    ha_frozen: { why: 'La HA l’a gelé.', fix: 'Cherchez pourquoi pve-ha-lrm n’est pas revenu sur son nœud.' },
+    ha_frozen: {
+      why: 'Il est dans l’état « freeze » de la HA.',
+      fix: 'Cherchez pourquoi pve-ha-lrm n’est pas revenu sur son nœud.',
+    },
     ha_not_running: {
       why: 'Les services de la HA ne tournent pas.',
       fix: 'Activez et démarrez pve-ha-crm et pve-ha-lrm sur tous les nœuds.',
@@ -115,7 +118,7 @@ export const FR_GUESTS = {
       fix: 'Limitez-le à ces nœuds avec une règle HA.',
     },
     node_unmeasured: { why: 'Le nœud restant n’a pas indiqué sa capacité.', fix: 'Vérifiez pvestatd sur ce nœud.' },
-    quorum_unknown: { why: 'On ne sait pas si le cluster garderait son quorum.', fix: 'Regardez d’abord le vote.' },
+    quorum_unknown: { why: 'On ne sait pas si le cluster garderait son quorum.', fix: 'Regardez d’abord la voix.' },
     evidence_outdated: {
       why: 'Les nœuds n’ont pas été lus depuis 15 minutes.',
       fix: 'Assurez-vous qu’Umpire atteint tous les nœuds.',

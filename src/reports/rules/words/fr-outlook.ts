@@ -7,14 +7,14 @@ export const FR_OUTLOOK = {
       stopped: 'Déjà arrêté',
       exposed: 'Une panne de plus l’arrête',
       unknown: 'État inconnu',
-      unprotected: 'Deux nœuds, pas en service',
+      unprotected: 'Deux nœuds, non intégré',
     },
     fixes: {
       'start-qnetd': () => 'Démarrer qnetd sur l’arbitre. Cela profite à tous ses clusters.',
       'start-qdevice': (nodes: string) => `Démarrer corosync-qdevice sur ${nodes}.`,
       'start-corosync': (nodes: string) => `Démarrer corosync sur ${nodes}.`,
-      reconcile: () => 'Adapter le vote au cluster modifié.',
-      onboard: () => 'Mettre le vote en service. Cela ne demande ni interruption ni matériel.',
+      reconcile: () => 'Réconcilier le cluster, pour que la voix lui corresponde de nouveau.',
+      onboard: () => 'Intégrer le cluster. Cela ne demande ni interruption ni matériel.',
       'restore-monitoring': () => 'Vérifier qu’Umpire peut joindre l’arbitre et les nœuds.',
       'repair-connection': () => 'Vérifier l’arbitre, ainsi que la liaison et les pare-feu jusqu’au cluster.',
       inspect: () => 'Suivre les constats sur la page du cluster.',
@@ -23,7 +23,7 @@ export const FR_OUTLOOK = {
     },
     notes: [
       'Il s’agit de l’état au moment où le rapport a été établi, quelle que soit sa période.',
-      'Un cluster qui n’est pas en service peut tenir un vote d’un autre outil. Umpire ne surveille pas ce vote.',
+      'Un cluster qui n’est pas intégré peut tenir une voix d’un autre outil. Umpire ne surveille pas cette voix.',
     ],
   },
 } as const;

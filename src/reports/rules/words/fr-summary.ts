@@ -26,7 +26,7 @@ export const FR_SUMMARY = {
   },
   days: { good: 'sans défaut', middling: 'protection réduite', bad: 'arrêt', nothing: 'contrôle incomplet' },
   past: 'Ce qui s’est passé',
-  noInterruptions: 'Rien. La protection par le vote n’a jamais été interrompue.',
+  noInterruptions: 'Rien. La protection par la voix n’a jamais été interrompue.',
   about: (subject: string, text: string) => `${subject} : ${text}`,
   once: (length: string) => ` pendant ${length}`,
   often: (count: number, shown: string, length: string) =>
@@ -49,7 +49,7 @@ export const FR_SUMMARY = {
   },
   servers: (shown: string) => `${shown} serveurs`,
   moreServers: 'Il y a eu d’autres indisponibilités de serveurs.',
-  noVote: (time: string) => `Le vote de l’arbitre a manqué${time}.`,
+  noVote: (time: string) => `La voix de l’arbitre a manqué${time}.`,
   clusterStopped: (time: string) => `Le cluster s’est arrêté${time}.`,
   stoppedOn: (day: string, time: string) => ` le ${day}${time}`,
   ranOtherwise: (length: string) => `Il a aussi fonctionné ${length} sans protection complète.`,
@@ -66,20 +66,20 @@ export const FR_SUMMARY = {
   otherStops: (length: string) => `Le cluster s’est arrêté, pendant ${length} au total.`,
   otherKinds: {
     server: 'Un serveur a été indisponible.',
-    vote: 'Le vote de l’arbitre a manqué.',
+    vote: 'La voix de l’arbitre a manqué.',
     reduced: 'Un défaut a affaibli la protection.',
     unchecked: 'Nous n’avons pas pu confirmer la protection.',
     maintenance: 'Maintenance annoncée.',
   },
-  vote: 'Ce que le vote a fait pour vous',
+  vote: 'Ce que la voix a fait pour vous',
   onDay: (day: string, time: string, sentence: (time: string) => string) => `Le ${day}, ${sentence(time)}`,
-  carriedOn: (survivor: string) => `${survivor} a continué de fonctionner, grâce au vote de l’arbitre.`,
+  carriedOn: (survivor: string) => `${survivor} a continué de fonctionner, grâce à la voix de l’arbitre.`,
   restarted: (shown: string, all: string) =>
     `Systèmes de nouveau en marche sur un autre serveur : ${shown} sur ${all}.`,
   restOfCluster: 'Le reste du cluster',
   moreSaves: (count: number, shown: string) =>
-    `Le vote a maintenu un cluster en marche ${count === 1 ? 'une' : shown} fois de plus.`,
-  notNeeded: 'Aucun serveur n’a manqué, le vote n’a donc pas été nécessaire. Il était prêt en permanence.',
+    `La voix a maintenu un cluster en marche ${count === 1 ? 'une' : shown} fois de plus.`,
+  notNeeded: 'Aucun serveur n’a manqué, la voix n’a donc pas été nécessaire. Elle était prête en permanence.',
   noSaves: 'Nous n’avons relevé aucun cas où il a maintenu un cluster en marche.',
   next: 'Ce qu’il reste à faire',
   nothingToDo: 'Rien.',
@@ -94,10 +94,10 @@ export const FR_SUMMARY = {
   more: (shown: string) => `Et ${shown} de plus.`,
   background: 'De quoi il s’agit',
   explanation:
-    'Vos serveurs travaillent en groupe, appelé cluster. Si l’un tombe en panne, les autres ne continuent que s’ils ont la majorité. Une machine hors de vos locaux, l’arbitre, leur donne la voix décisive. Nous fournissons ce vote et le contrôlons jour et nuit.',
+    'Vos serveurs travaillent en groupe, appelé cluster. Si l’un tombe en panne, les autres ne continuent que s’ils ont la majorité. Une machine hors de vos locaux, l’arbitre, leur donne la voix décisive. Nous fournissons cette voix et la contrôlons jour et nuit.',
   protection:
-    'Une interruption est un temps sans la pleine protection du vote, même si le cluster a fonctionné. La maintenance annoncée ne réduit pas le pourcentage.',
+    'Une interruption est un temps sans la pleine protection de la voix, même si le cluster a fonctionné. La maintenance annoncée ne réduit pas le pourcentage.',
   added: 'Les durées de tous les clusters sont additionnées.',
-  measuredSince: (day: string) => `Mesuré depuis la mise en place du vote, le ${day}.`,
+  measuredSince: (day: string) => `Mesuré depuis la mise en place de la voix, le ${day}.`,
   timeZone: (zone: string) => `Fuseau horaire : ${zone}.`,
 } as const;

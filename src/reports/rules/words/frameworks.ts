@@ -97,7 +97,7 @@ const TEXTS = {
     de: 'Zeigt, was wann von wem mit welchem Ergebnis geändert wurde.',
   },
   'Shows how long the redundant vote was present.': {
-    fr: 'Montre combien de temps le vote redondant a été présent.',
+    fr: 'Montre combien de temps la voix redondante a été présente.',
     de: 'Zeigt, wie lange die redundante Stimme vorhanden war.',
   },
   'Lists the detected incidents with their times and causes.': {
@@ -117,7 +117,7 @@ const TEXTS = {
     de: 'Führt die Zertifikate auf, die die verschlüsselten Verbindungen authentifizieren.',
   },
   'Lists the recorded actions of people, programs and jobs.': {
-    fr: 'Liste les actions consignées des personnes, des programmes et des travaux.',
+    fr: 'Liste les actions consignées des personnes, des programmes et des tâches.',
     de: 'Führt die erfassten Aktionen von Personen, Programmen und Aufträgen auf.',
   },
   'Records logins to hosts and failed commands.': {

@@ -41,7 +41,7 @@ onEachDatabase('a reusable line', (start) => {
     const { line, ...invitation } = await invite('Dental Smile', { hosts: 2 });
     expect(Date.parse(invitation.expiresAt) - app.clock.now()).toBe(7 * DAY_MS);
     const outcomes = await Promise.all([first.paste(line), second.paste(line)]);
-    expect(outcomes).toEqual([ends(0, 'pve-1 has called in.'), ends(0, 'until your provider approves')]);
+    expect(outcomes).toEqual([ends(0, 'pve-1 has connected.'), ends(0, 'until your provider approves')]);
 
     const before = [first.read('pid'), first.read('authorized_keys')];
     outcomes.push(await first.paste(line), await third.paste(line));
@@ -136,7 +136,7 @@ onEachDatabase('a reusable line', (start) => {
     const { line } = await invite('Leaky');
     const options = `-o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -i ${stranger.path('etc/ssh/ssh_host_ed25519_key')}`;
     const ask = `ssh -nF none ${options} -p ${port} ${tokenIn(line)}@127.0.0.1 enrol pve-9 192.168.1.9 22 none ${key}`;
-    expect(await stranger.run(ask)).toEqual(ends(0, 'pve-9 has called in.'));
+    expect(await stranger.run(ask)).toEqual(ends(0, 'pve-9 has connected.'));
   });
 
   it('adds one customer for two first invitations at once', async () => {
@@ -153,6 +153,6 @@ onEachDatabase('a reusable line', (start) => {
     const run = `eval "$(printf %s "$s" | ${node.relocation})"`;
     const proven = `case $(printf %s "script \${s%#*}$k"|sha256sum) in "\${s##*#}") ${run};; *) false;; esac`;
     const line = `k=${key.secretOfLine(token).reveal()}; s=$(echo User ${token}|${ssh}) && ${proven}`;
-    expect(await node.run(line)).toEqual(ends(0, 'has called in for the customer "Earlier"'));
+    expect(await node.run(line)).toEqual(ends(0, 'has connected for the customer "Earlier"'));
   });
 });

@@ -14,7 +14,7 @@ import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { CallingNode } from './calling-node.ts';
 
-const REVOKED = { exitCode: 1, output: 'This line has been revoked. Ask for a new invitation.\n' };
+const REVOKED = { exitCode: 1, output: 'This command has been revoked. Ask for a new invitation.\n' };
 
 onEachDatabase('invitations', (start) => {
   let issuer: TestIssuer;
@@ -74,7 +74,7 @@ onEachDatabase('invitations', (start) => {
     };
     expect(await revokeAt('uname')).toEqual(REVOKED);
     expect(node.installed()).toEqual([]);
-    expect(await revokeAt('sync')).toEqual({ exitCode: 0, output: expect.stringContaining('has called in') });
+    expect(await revokeAt('sync')).toEqual({ exitCode: 0, output: expect.stringContaining('has connected') });
     expect(await listed(customerId)).toMatchObject([
       { state: 'revoked', tunnels: [{ state: 'connected' }] },
       { state: 'revoked', tunnels: [] },
@@ -127,7 +127,7 @@ onEachDatabase('invitations', (start) => {
     await invite(bystander);
     await node.paste(second.lines[0]!);
     expect((await user.run('invitations', 'Fornax')).out).toMatch(/^Fornax +open +1 +in .* boot +pve-1 /m);
-    expect((await user.run('invitations', 'revoke', first.id)).out).toContain('No host had called in.');
+    expect((await user.run('invitations', 'revoke', first.id)).out).toContain('No host had connected.');
     const { out } = await user.run('invitations', 'revoke', 'Fornax');
     expect(out).toMatch(/Revoked 2 invitations of Fornax\.\n.*keep their tunnels: pve-1\./);
     expect(await statesOf(customerId)).toEqual(['revoked', 'revoked', 'revoked']);

@@ -57,7 +57,7 @@ onEachDatabase('nodes that call in', (start) => {
   const enrol = async (node: CallingNode, customer: string, more: object = {}) => {
     const customerId = await app.customer(customer);
     const { id, lines } = await invite(customerId, more);
-    expect(await node.paste(lines[0]!)).toEqual({ exitCode: 0, output: expect.stringContaining('has called in') });
+    expect(await node.paste(lines[0]!)).toEqual({ exitCode: 0, output: expect.stringContaining('has connected') });
     return { customerId, invitationId: id, lines, tunnel: (await tunnelsOf(customerId))[0]! };
   };
 
@@ -129,7 +129,7 @@ onEachDatabase('nodes that call in', (start) => {
     app.clock.advance(HOUR_MS);
     expect(await first.paste(lines[2]!)).toEqual({ exitCode: 1, output: expect.stringContaining('has expired') });
     const later = (await invite(customerId)).lines[0]!;
-    const output = expect.stringMatching(/for the customer "Borealis"\.\n.*this line is still unused/);
+    const output = expect.stringMatching(/for the customer "Borealis"\.\n.*this command is still unused/);
     expect(await first.paste(later)).toEqual({ exitCode: 0, output });
     expect(await tunnelsOf(customerId)).toMatchObject([{ hostname: 'pve-2' }, { id: tunnel.id }]);
     await using third = await CallingNode.start('pve-3');
@@ -142,9 +142,9 @@ onEachDatabase('nodes that call in', (start) => {
     const { customerId, lines } = await enrol(original, 'Corona');
     const line = lines[1]!;
     const refusal = (text: string) => ({ exitCode: expect.toSatisfy(Boolean), output: expect.stringContaining(text) });
-    expect(await clone.paste(line)).toEqual(refusal('same SSH host key has called in before: pve-1.'));
+    expect(await clone.paste(line)).toEqual(refusal('same SSH host key has connected before: pve-1.'));
     const foreign = await invite(await app.customer('Foreign'));
-    expect(await original.paste(foreign.lines[0]!)).toEqual(refusal('has called in for another customer'));
+    expect(await original.paste(foreign.lines[0]!)).toEqual(refusal('has connected for another customer'));
     expect(await clone.paste(line.replace(tokenIn(line), '0'.repeat(32)))).toEqual(refusal('Permission denied'));
     const otherKey = original.read('etc/ssh/ssh_host_ed25519_key.pub').split(' ')[1]!;
     expect(await clone.paste(line.replace(/AAAAC3[^"]+/, otherKey))).toEqual(refusal('verification failed'));

@@ -101,7 +101,7 @@ it('a line works on its customer’s own hosts, unless another customer uses the
   const shared = await addJumpHost(node.fingerprint, other);
   const line = await expectRefusal(node, 'another customer');
   await app.admin.delete(`/v1/jump-hosts/${shared}`).set('If-Match', '*').expect(204);
-  expect(await node.paste(line)).toEqual({ exitCode: 0, output: expect.stringContaining('has called in') });
+  expect(await node.paste(line)).toEqual({ exitCode: 0, output: expect.stringContaining('has connected') });
 });
 
 it.each([

@@ -38,7 +38,7 @@ describe('the gate, with a routine permit', () => {
     const payload = { PAYLOAD_CA: '-----BEGIN-----\n$(touch intruded) `id` \\n\n-----END-----\n' };
     const answer = await host.run(echo, { args: ['one', 'two words'], payload, permits: { routine } });
     expect(answer).toMatchObject({ exitCode: 0, stdout: `[routine][one][two words][${payload.PAYLOAD_CA}]` });
-    expect(host.log).toEqual(['stored a new routine permit', 'ran echo.sh one;two words']);
+    expect(host.log).toEqual(['stored a new allow-list', 'ran echo.sh one;two words']);
     expect(host.read('/var/lib/umpire-gate/echo.sh')).toContain(echo.text);
   });
 
@@ -65,7 +65,11 @@ describe('the gate, with a routine permit', () => {
       { ...echo, routine: { arguments: '.*' } },
       { ...echo, name: 'watch.sh' },
     ])
-      await expectRefused(host, host.run(script, call), 'signature_needed: the routine permit does not list');
+      await expectRefused(
+        host,
+        host.run(script, call),
+        'signature_needed: this script is not on the signed allow-list',
+      );
   });
 
   it.each([
@@ -77,7 +81,7 @@ describe('the gate, with a routine permit', () => {
   ])('refuses %s changed to %s', async (from, to) => {
     using host = new GatedHost([ada]);
     const answer = host.run(echo, { args, permits: { routine } }, (request) => request.replace(from, to));
-    await expectRefused(host, answer, 'window_needed: the routine permit does not allow these arguments');
+    await expectRefused(host, answer, 'window_needed: these arguments are not on the allow-list');
     expect(host.read('/var/lib/umpire-gate/echo.sh')).toBeNull();
   });
 
@@ -119,7 +123,7 @@ describe('the gate, with a routine permit', () => {
     using host = new GatedHost([ada, bo]);
     await host.run(echo, { args, permits: { routine: bo.sign(routineFor([echo], { issuedAt: inHours(1000) })) } });
     host.trust([ada]);
-    await expectRefused(host, host.run(echo, { args }), 'signature_needed: no routine permit is signed');
+    await expectRefused(host, host.run(echo, { args }), 'signature_needed: no allow-list is signed');
     expect((await host.run(echo, { args, permits: { routine } })).exitCode).toBe(0);
   });
 

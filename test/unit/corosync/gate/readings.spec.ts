@@ -25,7 +25,7 @@ const gateInUse = async (shell?: string): Promise<[GatedHost, () => string[]]> =
   const host = new GatedHost([ada], shell);
   setHour(host, 1);
   await host.run(lookNode, call);
-  expect(host.log).toEqual(['stored a new routine permit', `${COUNTS} look-node.sh:1`, 'ran look-node.sh word']);
+  expect(host.log).toEqual(['stored a new allow-list', `${COUNTS} look-node.sh:1`, 'ran look-node.sh word']);
   return [host, () => host.log.slice(3)];
 };
 
@@ -51,8 +51,8 @@ describe('the gate, with the readings that recur all day', () => {
     expect(logged()).toEqual([
       'ran restart-qdevice.sh word',
       'ran restart-qdevice.sh word',
-      'refused look-node.sh: the routine permit does not list this script',
-      'refused look-node.sh: the routine permit does not allow these arguments',
+      'refused look-node.sh: this script is not on the signed allow-list',
+      'refused look-node.sh: these arguments are not on the allow-list',
     ]);
     expect(host.read('/run/umpire-gate/look-node.sh')).toBe('1\n');
   });
@@ -63,7 +63,7 @@ describe('the gate, with the readings that recur all day', () => {
     const next = { ...lookNode, text: 'echo more' };
     const permits = { routine: ada.sign(routineFor([next], { issuedAt: inHours(0) })) };
     for (const script of [next, next]) await host.run(script, { ...call, permits });
-    expect(logged()).toEqual(['stored a new routine permit', 'ran look-node.sh word']);
+    expect(logged()).toEqual(['stored a new allow-list', 'ran look-node.sh word']);
   });
 
   it.each(['/run/umpire-gate', '/run/umpire-gate/look-node.sh/in-the-way'])(

@@ -85,7 +85,7 @@ describe('another installation of the service', () => {
     expect(await change('cluster-2', '99', 'theirs')).toMatchObject({
       exitCode: 70,
       stdout: '',
-      stderr: expect.stringContaining('umpire: other_umpire: another installation of this service (ours)') as string,
+      stderr: expect.stringContaining('umpire: other_umpire: another installation of Umpire (ours)') as string,
     });
     expect(await host.remembered('cluster-2.fence')).toBeNull();
     expect(await host.remembered('change')).toMatch(/^ours cluster-1 \d+\n$/);

@@ -127,7 +127,7 @@ describe('a conformance report', () => {
   it('sorts deviations by time, and shows the length of finished ones', () => {
     const rows = rowsOf(report('conformance', 'fr'), 'deviations');
     expect(rows.map((row) => row[4])).toEqual([6 * HOUR_MS, null]);
-    expect(rows[0]?.[5]).toBe('L’horloge est à l’heure · corosync.conf fait exiger TLS par le device');
+    expect(rows[0]?.[5]).toBe('L’horloge est à l’heure · corosync.conf fait exiger TLS par le dispositif');
   });
 
   it.each(REPORT_LANGUAGES)('names every check in %s', (language) => {

@@ -193,7 +193,7 @@ describe('what the vote did', () => {
     ['de', 'pve-2 fiel am 3. November für 2 Stunden aus. pve-1 lief dank der Stimme des Arbiters weiter.'],
     [
       'fr',
-      'Le 3 novembre, pve-2 a été en panne pendant 2 heures. pve-1 a continué de fonctionner, grâce au vote de l’arbitre.',
+      'Le 3 novembre, pve-2 a été en panne pendant 2 heures. pve-1 a continué de fonctionner, grâce à la voix de l’arbitre.',
     ],
   ] as const)('is said in %s', (language, sentence) => {
     expect(read(bakery([FAILURE]), language).vote).toEqual([sentence]);

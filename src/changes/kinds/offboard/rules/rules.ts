@@ -16,7 +16,7 @@ export const votesNeeded = ({ nodes, absent, device }: OffboardingSituation) => 
 /** Conditions for removing a cluster's device, in addition to the gates of every change. */
 export const OFFBOARDING_RULES: readonly Gate<[situation: OffboardingSituation]>[] = [
   {
-    because: 'only a device that this service set up can be removed',
+    because: 'only a device that Umpire set up can be removed',
     check: ({ cluster: { name, onboarded } }) =>
       onboarded ? NO_FINDINGS : [error('not_onboarded', name, { reason: 'nothing-to-remove' })],
   },

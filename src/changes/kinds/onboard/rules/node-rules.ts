@@ -7,7 +7,7 @@ const LIVE_DATABASE = /^\/etc\/corosync\/qdevice\/net\/nssdb/;
 /** Conditions for each node before its cluster gets a device, in addition to the gates of every change. */
 export const NODE_RULES: readonly Gate<[node: SeenNode], Finding | null>[] = [
   {
-    because: 'this service must not replace a device that someone else set up',
+    because: 'Umpire must not replace a device that someone else set up',
     check: ({ address, facts }) => {
       const isActive = facts.units.get('corosync-qdevice.service')?.active === 'active';
       if (facts.device.kind !== 'known' && !isActive) return null;
@@ -15,7 +15,7 @@ export const NODE_RULES: readonly Gate<[node: SeenNode], Finding | null>[] = [
     },
   },
   {
-    because: 'an NSS database that this service did not create may belong to another arbiter',
+    because: 'an NSS database that Umpire did not create may belong to another arbiter',
     check: ({ address, facts }) => {
       const path = facts.files.find((file) => LIVE_DATABASE.test(file));
       if (path === undefined) return null;

@@ -271,14 +271,14 @@ onEachDatabase('with default settings', (start) => {
     expect(timeline.messages).toMatchObject([{ second: 145 }]);
   });
 
-  it('what outlasts a maintenance window gets no further allowance', async () => {
+  it('what outlasts a maintenance window gets no further grace period', async () => {
     const from = app.clock.now();
     await app.announce({ createdAt: plus(from, -MINUTE_MS), from, to: plus(from, 4 * MINUTE_MS) });
     await timeline.play([260, withoutDevice(TWO)]);
     expect(timeline.messages).toMatchObject([{ second: 245 }]);
   });
 
-  it('a clock that is set back starts the allowance again, instead of putting the message off for as long', async () => {
+  it('a clock that is set back starts the grace period again, instead of putting the message off for as long', async () => {
     await timeline.play([60, withoutDevice(TWO)]);
     app.clock.advance(-HOUR_MS);
     await timeline.play([145, withoutDevice(TWO)]);

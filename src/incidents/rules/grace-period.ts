@@ -1,6 +1,6 @@
 import { CONFIRM_AFTER_MS } from '../../conformance/rules/judge.ts';
 import { CAUSES, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
-import type { AllowanceKind } from '../../diagnosis/rules/causes/declaration.ts';
+import type { GracePeriodKind } from '../../diagnosis/rules/causes/declaration.ts';
 import { DAY_MS, instant, MINUTE_MS, plus, SECOND_MS, type Instant } from '../../kernel/time.ts';
 import { earliestOf } from '../../alerts/rules/judge.ts';
 
@@ -8,7 +8,7 @@ import { earliestOf } from '../../alerts/rules/judge.ts';
 const RETURN_MS = 25 * SECOND_MS;
 
 /** How long each kind of event may last before a person gets a message. */
-export const ALLOWANCE_MS: Readonly<Record<AllowanceKind, number>> = {
+export const GRACE_PERIOD_MS: Readonly<Record<GracePeriodKind, number>> = {
   superseded: 10 * SECOND_MS,
   crash: 30 * SECOND_MS,
   interruption: 2 * MINUTE_MS + RETURN_MS,
@@ -20,13 +20,13 @@ export const ALLOWANCE_MS: Readonly<Record<AllowanceKind, number>> = {
   none: 0,
 };
 
-/** Counts the allowance of one kind of event on one host, so that a second fault is treated as if it were alone. */
+/** Counts the grace period of one kind of event on one host, so that a second fault is treated as if it were alone. */
 export interface Timer {
-  readonly kind: AllowanceKind;
+  readonly kind: GracePeriodKind;
   /** null if no single host is at fault. */
   readonly host: string | null;
   readonly since: Instant;
-  /** The host shows something else now. If this kind returns before the host is well, it gets no new allowance. */
+  /** The host shows something else now. If this kind returns before the host is well, it gets no new grace period. */
   readonly isDormant: boolean;
 }
 
@@ -38,7 +38,7 @@ const isSame = (one: Event, other: Event): boolean => one.kind === other.kind &&
 const eventsIn = ({ key, causes }: Assessment): Event[] => {
   if (key.startsWith(KEYS.quorum(''))) return [{ kind: 'none', host: null }];
   const all = causes.flatMap(({ code, culprits }) =>
-    (culprits.length > 0 ? culprits : [null]).map((host) => ({ kind: CAUSES[code].allowance, host })),
+    (culprits.length > 0 ? culprits : [null]).map((host) => ({ kind: CAUSES[code].gracePeriod, host })),
   );
   return all.filter((event, at) => all.findIndex((other) => isSame(event, other)) === at);
 };
@@ -66,10 +66,10 @@ export const timersFor = (assessment: Assessment, before: readonly Timer[], star
   return [...running, ...others.map((timer) => ({ ...timer, isDormant: timer.kind !== 'shutdown' }))];
 };
 
-/** After the clock was set back, an allowance is counted from now. */
+/** After the clock was set back, a grace period is counted from now. */
 export const notAfter = (timers: readonly Timer[], now: Instant): Timer[] =>
   timers.map((timer) => ({ ...timer, since: instant(Math.min(timer.since, now)) }));
 
-/** When the first allowance ends; null without a timer. */
+/** When the first grace period ends; null without a timer. */
 export const dueAt = (timers: readonly Timer[]): Instant | null =>
-  earliestOf(timers.filter(({ isDormant }) => !isDormant).map(({ kind, since }) => plus(since, ALLOWANCE_MS[kind])));
+  earliestOf(timers.filter(({ isDormant }) => !isDormant).map(({ kind, since }) => plus(since, GRACE_PERIOD_MS[kind])));
