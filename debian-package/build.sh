@@ -51,8 +51,11 @@ add_completion() {
 
 add_documents() {
   mkdir -p "$documents" "$root/usr/share/man/man1"
-  cp -R README.md CHANGELOG.md docs "$documents"
+  cp -R README.md CHANGELOG.md SECURITY.md docs "$documents"
   run debian-package/copyright.ts "$release" "$work/node" >"$documents/copyright"
+  # That of the build lacks Node.
+  rm "$release/dist/sbom.cdx.json"
+  run debian-package/sbom.ts "$release" "$work/node" >"$documents/sbom.cdx.json"
   run debian-package/man-page.ts >"$root/usr/share/man/man1/umpire.1"
   printf 'umpire (%s) stable; urgency=medium\n\n  * See CHANGELOG.md.\n\n -- %s  %s\n' "$version" "$maintainer" "$(date -R)" \
     >"$documents/changelog"

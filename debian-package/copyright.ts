@@ -1,24 +1,14 @@
 import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { noticeOf, noticesOf, packagesOf } from '../scripts/licences.ts';
+import { join } from 'node:path';
+import { shippedPackages } from '../scripts/dependencies.ts';
+import { noticeOf, noticesOf } from '../scripts/licences.ts';
+import { bundledCondaPackages, type CondaPackage } from './conda-packages.ts';
 
 /* Prints the licences of Umpire and of everything that the package bundles. In the project's root: copyright.ts RELEASE NODE */
 
 const [release = '', node = ''] = process.argv.slice(2);
 
-interface CondaPackage {
-  readonly name: string;
-  readonly version: string;
-  readonly license: string;
-  readonly url: string;
-  readonly files: readonly string[];
-  readonly extracted_package_dir: string;
-}
-
 const textOf = (path: string): string => readFileSync(path, 'utf8');
-
-const isBundled = ({ files }: CondaPackage): boolean =>
-  files.some((file) => existsSync(join(release, 'node_modules/.node', file)));
 
 const noticeOfCondaPackage = ({ name, version, license, url, extracted_package_dir }: CondaPackage): string => {
   const files = globSync(join(extracted_package_dir, '{info,share}/licenses/**')).filter((path) =>
@@ -35,15 +25,7 @@ const noticeOfCondaPackage = ({ name, version, license, url, extracted_package_d
 const noticesOfNode = (): string =>
   existsSync(join(node, 'LICENSE'))
     ? noticeOf('Node.js', [join(node, 'LICENSE')])
-    : globSync(join(node, 'conda-meta/*.json'))
-        .toSorted()
-        .map((path) => JSON.parse(textOf(path)) as CondaPackage)
-        .filter(isBundled)
-        .map(noticeOfCondaPackage)
-        .join('\n');
-
-/** The release has no README files, and a few packages state their licence only there. */
-const manifestsInClone = globSync('node_modules/**/package.json', { cwd: release }).map((path) => resolve(path));
+    : bundledCondaPackages(release, node).map(noticeOfCondaPackage).join('\n');
 
 const PARTS: Readonly<Record<string, string>> = {
   Umpire: `${textOf(join(release, 'LICENSE'))}
@@ -54,7 +36,8 @@ of the GPL 3 are in /usr/share/common-licenses/Apache-2.0 and
   'Node.js and its libraries': noticesOfNode(),
   'Inside the command, umpire.cjs': textOf(join(release, 'dist/licenses.md')),
   'Inside the dashboard and the manual': textOf(join(release, 'dist/web/licenses.md')).replace(/^[^]*?(?=^## )/m, ''),
-  'The packages of Umpire': noticesOf(packagesOf(manifestsInClone)),
+  // From the clone: the release has no README files, and a few packages state their licence only there.
+  'The packages of Umpire': noticesOf(shippedPackages('.')),
 };
 
 for (const [title, text] of Object.entries(PARTS)) process.stdout.write(`# ${title}\n\n${text}\n`);

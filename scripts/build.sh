@@ -27,6 +27,7 @@ build_others() {
   sh scripts/node.sh node_modules/rolldown/bin/cli.mjs --config >/dev/null
   run node_modules/vite/bin/vite.js build web
   run scripts/manual/build.ts
+  run scripts/sbom.ts
   chmod +x dist/umpire.cjs
 }
 # The service takes longest, so the other parts are built beside it.

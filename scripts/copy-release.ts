@@ -1,6 +1,7 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
+import { shippedPackages } from './dependencies.ts';
 import { LICENCE_FILE } from './licences.ts';
 
 /*
@@ -13,11 +14,6 @@ import { LICENCE_FILE } from './licences.ts';
 
 /** Types, sources, source maps and documents. */
 const NEVER_RUNS = /\.([cm]?ts|map|tsbuildinfo|md|c|cc|cpp|h|hpp)$/;
-
-interface Manifest {
-  readonly dependencies?: Readonly<Record<string, string>>;
-  readonly optionalDependencies?: Readonly<Record<string, string>>;
-}
 
 const { values, positionals } = parseArgs({
   options: {
@@ -48,27 +44,6 @@ const copyDirectory = (directory: string): void => {
   }
 };
 
-/** Where Node finds a package when this directory asks for it. */
-const findPackage = (name: string, directory: string): string | null => {
-  const path = join(directory, 'node_modules', name);
-  if (existsSync(join(from, path))) return path;
-  return directory === '.' ? null : findPackage(name, dirname(directory));
-};
-
-/** The installed ones only: the build removes a few that nothing loads. */
-const dependenciesOf = (directory: string): string[] => {
-  const manifest = JSON.parse(readFileSync(join(from, directory, 'package.json'), 'utf8')) as Manifest;
-  const names = Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies });
-  return names.flatMap((name) => findPackage(name, directory) ?? []);
-};
-
-const allDependencies = (): Set<string> => {
-  const found = new Set(dependenciesOf('.'));
-  // The loop also visits what it adds.
-  for (const directory of found) for (const dependency of dependenciesOf(directory)) found.add(dependency);
-  return found;
-};
-
 /** conda-forge's Node loads its libraries from beside its own directory. */
 const ownLibraries = (): string[] => {
   const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
@@ -88,6 +63,6 @@ const copyNode = (program: string, libraries: readonly string[]): void => {
 
 if (positionals.length !== 2) throw new Error('Usage: copy-release.js [--with-node] FROM TO');
 for (const file of ['package.json', 'LICENSE']) copyFile(join(from, file), join(to, file));
-for (const directory of ['dist', 'scripts', ...allDependencies()]) copyDirectory(directory);
+for (const directory of ['dist', 'scripts', ...shippedPackages(from)]) copyDirectory(directory);
 if (values.node) copyNode(values.node, []);
 else if (values['with-node']) copyNode(process.execPath, ownLibraries());

@@ -9,6 +9,8 @@ interface Manifest {
   readonly name: string;
   readonly version: string;
   readonly license?: string;
+  /** Its earlier form. */
+  readonly licenses?: readonly { readonly type: string }[];
   readonly author?: string | { readonly name?: string };
 }
 
@@ -36,7 +38,7 @@ const statementOf = (directory: string, { author }: Manifest): string => {
 
 const noticeOfPackage = (directory: string): string => {
   const manifest = JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')) as Manifest;
-  const { name, version, license } = manifest;
+  const { name, version, licenses, license = licenses?.map(({ type }) => type).join(' OR ') } = manifest;
   const files = filesIn(directory, LICENCE_FILE);
   const notice = noticeOf(`${name} - ${version}${license ? ` (${license})` : ''}`, files);
   return files.length > 0 ? notice : `${notice}\n${statementOf(directory, manifest)}\n`;

@@ -12,9 +12,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../src/platform/version.ts';
 import { PROJECT } from '../machine/build.ts';
 import { debianPackage } from './debian-package.ts';
-import { copySources, OUTSIDE_NPM } from './package.ts';
+import { copySources, listedIn, OUTSIDE_NPM, packagesIn } from './package.ts';
 
 const RELEASE = 'usr/lib/umpire';
+const SBOM = 'usr/share/doc/umpire/sbom.cdx.json';
 
 describe('the Debian package', () => {
   const directory = mkdtempSync(join(tmpdir(), 'umpire-deb-'));
@@ -50,14 +51,28 @@ describe('the Debian package', () => {
 
   it('has the licence of Node, of each package of the service, and of those inside the command and the dashboard', () => {
     const copyright = textOf('usr/share/doc/umpire/copyright');
-    const manifests = globSync('**/node_modules/{[!@]*,@*/*}/package.json', { cwd: join(root, RELEASE) });
-    const names = manifests.map((path) => (JSON.parse(textOf(join(RELEASE, path))) as { name: string }).name);
+    const names = packagesIn(join(root, RELEASE)).map((label) => label.replace(/@[^@]+$/, ''));
     expect(names.length).toBeGreaterThan(100);
     const inside = ['commander', 'csv-parse', 'hucre', 'yaml', 'preact', '@fontsource-variable/source-sans-3'];
     expect([...names, ...inside].filter((name) => !copyright.includes(`\n## ${name} - `))).toEqual([]);
     expect(copyright.match(/^## \S+ - .*(?=\n+## \S+ - )/gm), 'a title without a text').toBeNull();
     expect(copyright).toContain('Node.js is licensed for use as follows');
     for (const text of [copyright, textOf(`${RELEASE}/dist/umpire.cjs`)]) expect(text).toContain('TJ Holowaychuk');
+  });
+
+  it('has a bill of materials with the versions of its packages, its Node and its SQLite', async () => {
+    const sbom = join(root, SBOM);
+    const service = listedIn(sbom, 'service');
+    expect(service).toEqual(packagesIn(join(root, RELEASE)));
+    const modules = await run(`grep -rhoP '^//.*node_modules/\\K(@[^/]+/)?[^/]+' ${RELEASE}/dist/src`);
+    const bundled = [...new Set(modules.trim().split('\n'))];
+    expect(bundled.filter((name) => !service.some((label) => label.startsWith(`${name}@`)))).toEqual([]);
+    expect(listedIn(sbom, 'command').join()).toMatch(/commander@\d.*hucre@\d/);
+    expect(listedIn(sbom, 'dashboard').join()).toMatch(/source-sans-3@\d.*,preact@\d/);
+    const ask = (question: string): Promise<string> => run(`cd ${RELEASE}; ./node --print "${question}" | tr -d '\\n'`);
+    expect(listedIn(sbom)).toContain(`nodejs@${await ask('process.versions.node')}`);
+    const sqlite = await ask("require('better-sqlite3')().prepare('SELECT sqlite_version()').pluck().get()");
+    expect(textOf(SBOM)).toContain(`"pkg:generic/sqlite@${sqlite}"`);
   });
 
   it('has a manual page with every command, the manual, and completion for three shells', async () => {
@@ -109,5 +124,6 @@ describe('the Debian package', () => {
       clone,
     );
     expect(found).toBe(`${other}\nprogram\nlinux-${arch}.node\nIts licence\n`);
+    expect(listedIn(join(clone, 'root', SBOM))).toEqual([`nodejs@${name.split('-')[1]?.slice(1)}`]);
   });
 });

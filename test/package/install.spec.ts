@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { VERSION } from '../../src/platform/version.ts';
 import { User } from '../cli/user.ts';
 import { PROJECT } from '../machine/build.ts';
-import { copyRelease, copySources, OUTSIDE_NPM } from './package.ts';
+import { copyRelease, copySources, listedIn, OUTSIDE_NPM, packagesIn } from './package.ts';
 
 const COMPILERS = /^(.*-)?(gcc|g\+\+|cc|c\+\+|clang|make|python)([-\d.+]*)$/;
 const TSC = join(PROJECT, 'node_modules/@typescript/native/bin/tsc');
@@ -67,7 +67,8 @@ describe('the package, on a machine without a compiler', () => {
     const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', directory];
     const tarball = join(directory, (await run('npm', pack, PROJECT)).stdout.trim());
     const prefix = join(directory, 'from-tarball');
-    await install(tarball, prefix);
+    const installed = await install(tarball, prefix);
+    expect(listedIn(join(installed, 'dist/sbom.cdx.json'), 'service')).toEqual(packagesIn(installed));
     await expectToWork(join(prefix, 'bin/umpire'));
 
     const project = join(prefix, 'lib');
