@@ -5478,6 +5478,10 @@ export type FleetSummary = {
      */
     oldTunnelAddress: Finding | null;
     /**
+     * Says that Umpire’s Node.js gets no more security fixes. null until then, and for a customer’s token.
+     */
+    endOfLife: Finding | null;
+    /**
      * Open alerts by severity.
      */
     alerts: {

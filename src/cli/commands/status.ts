@@ -120,7 +120,7 @@ const status = async (session: Session, hasBriefing: boolean): Promise<ExitCode>
     blocks.join('\n\n'),
     ...others,
     ...outdated,
-    ...(summary.oldTunnelAddress ? [findingsText([summary.oldTunnelAddress])] : []),
+    ...[summary.oldTunnelAddress, summary.endOfLife].flatMap((finding) => (finding ? findingsText([finding]) : [])),
     ...invitations.map(invitationText),
     ...silenceLines(summary),
     ...standbyCopyLines(summary.standbyCopy),

@@ -31,6 +31,12 @@ export const SERVICE = {
     remedy:
       "The database user may not create the queue's schema, so this process keeps its queue in memory. That is enough for one process. For several, do what the message says.",
   },
+  nodejs_end_of_life: {
+    message: (_subject: string, { major, date }: { major: number; date: string }) =>
+      `Umpire runs on Node.js ${major}, which reached its end of life on ${date} and gets no more security fixes.`,
+    remedy: 'Install a release of Umpire that has a newer Node.js. Until then, everything keeps working.',
+    see: ['how-to/install.md#get-security-fixes'],
+  },
   lock_lost: {
     message: () => 'The queue lost its lock on this work; another worker may take it over.',
     remedy:

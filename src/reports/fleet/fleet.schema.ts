@@ -69,6 +69,9 @@ export const fleetSummarySchema = resource('FleetSummary', {
   oldTunnelAddress: findingSchema
     .nullable()
     .describe('Names the clusters whose tunnels use a former address. null if none does, and for a customer’s token.'),
+  endOfLife: findingSchema
+    .nullable()
+    .describe('Says that Umpire’s Node.js gets no more security fixes. null until then, and for a customer’s token.'),
   alerts: z.object({ critical: count, error: count, warning: count, info: count }).describe('Open alerts by severity.'),
   notifications: notificationsStateSchema,
   standbyCopy: standbyCopySchema
@@ -136,6 +139,7 @@ export const presentFleet = ({
   jobs,
   supportDue,
   unmovedTunnels,
+  endOfLife,
   openAlerts,
   notifications,
   standbyCopy,
@@ -155,6 +159,7 @@ export const presentFleet = ({
     finding: supportDue > 0 ? warning('support_files_due', 'Umpire', { clusters: supportDue }) : null,
   },
   oldTunnelAddress: oldAddressOf(unmovedTunnels),
+  endOfLife,
   alerts: totals(ALERT_SEVERITIES, openAlerts, (open) => open),
   notifications,
   standbyCopy: standbyCopy && presentCopy(standbyCopy),

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import type { Finding } from '../../kernel/finding.ts';
 import type { Clock, Instant } from '../../kernel/time.ts';
 import type { AlertSeverity } from '../../alerts/rules/rule.ts';
 import { AlertsStore } from '../../alerts/alerts.store.ts';
@@ -11,6 +12,7 @@ import { CLOCK } from '../../platform/clock/clock.ts';
 import { Database } from '../../platform/database/database.ts';
 import type { Caller } from '../../kernel/caller.ts';
 import { FleetStore, type FleetVotes, type InstanceHealth, type JobCount, type UnmovedTunnel } from './fleet.store.ts';
+import { endOfLifeOf } from './rules/end-of-life.ts';
 
 const WORST = 10;
 
@@ -26,6 +28,7 @@ export interface FleetSummary extends FleetVotes {
   readonly notifications: NotificationsState;
   /** null for a customer, and unless Umpire's own server is an arbiter. */
   readonly standbyCopy: CopyStatus | null;
+  readonly endOfLife: Finding | null;
   readonly needsAttention: boolean;
 }
 
@@ -74,6 +77,7 @@ export class SummariseFleet {
       openAlerts,
       notifications,
       standbyCopy,
+      endOfLife: scope.kind === 'all' ? endOfLifeOf(process.versions.node, at) : null,
       needsAttention,
     };
   }

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import { HOUR_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/kernel/time.ts';
 import { User } from '../../cli/user.ts';
 import { selfSignedFor } from '../../unit/platform/webhook/web-server.ts';
 import { freePort } from '../alerts/alertmanager.ts';
@@ -39,4 +39,20 @@ it('status and check exit with 1 during an incident that no vote shows, and stat
 
   expect(await user.run('freeze', 'testing', '--yes')).toMatchObject({ exitCode: 0 });
   expect((await user.run('status')).exitCode).toBe(1);
+});
+
+it('status says when Node.js has reached its end of life, but not to a customer, and no exit code changes', async () => {
+  const app = await startApp();
+  onTestFinished(() => app.close());
+  using user = new User({ UMPIRE_TOKEN: ADMIN_TOKEN, UMPIRE_URL: app.url });
+  expect((await user.run('status')).out).not.toContain('end of life');
+
+  app.clock.advance(10 * 365 * DAY_MS);
+  const { exitCode, out } = await user.run('status');
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(
+    /Node\.js \d+, which reached its end of life on 20\d\d-.*Install a release/,
+  );
+  expect([exitCode, (await user.run('check')).exitCode]).toEqual([0, 0]);
+  const { agent } = await app.tokenFor({ scopes: ['read'], customerId: await app.customer('ACME') });
+  expect((await agent.get('/v1/fleet/summary').expect(200)).body.endOfLife).toBeNull();
 });

@@ -76,7 +76,12 @@ const Due = ({
   </Section>
 );
 
-const Service = ({ backups, watcher, standbyCopy }: Briefing & Pick<FleetSummary, 'standbyCopy'>) => {
+const Service = ({
+  backups,
+  watcher,
+  standbyCopy,
+  endOfLife,
+}: Briefing & Pick<FleetSummary, 'standbyCopy' | 'endOfLife'>) => {
   if (!backups || !watcher) return null;
   const [state, sentence] = WATCHERS[watcher.state];
   const isWell = backups.state === 'ok' && state !== 'warning' && standbyCopy?.state !== 'failing';
@@ -89,6 +94,7 @@ const Service = ({ backups, watcher, standbyCopy }: Briefing & Pick<FleetSummary
         {watcher.problem && <small lang="en">{watcher.problem}</small>}
         {state !== 'ok' && <a href="/manual/how-to/alerts#watch-umpire-itself">{t('How to set it up')}</a>}
       </p>
+      <Findings of={[endOfLife]} />
     </Section>
   );
 };
@@ -106,7 +112,7 @@ export const WithBriefing = ({ children }: { children: ComponentChildren }) => {
       </div>
       {briefing && summary && (
         <div>
-          <Service {...briefing} standbyCopy={summary.standbyCopy} />
+          <Service {...briefing} standbyCopy={summary.standbyCopy} endOfLife={summary.endOfLife} />
           <Due {...briefing} supportFiles={summary.supportFiles} oldTunnelAddress={summary.oldTunnelAddress} />
         </div>
       )}
