@@ -11,6 +11,8 @@ package=$(cd "$(dirname "$0")/.." && pwd -P)
 . "$package/scripts/hardening.sh"
 # shellcheck source=scripts/listener-units.sh
 . "$package/scripts/listener-units.sh"
+# shellcheck source=scripts/next-steps.sh
+. "$package/scripts/next-steps.sh"
 
 START_SECONDS=600
 
@@ -244,7 +246,6 @@ upgrade() {
   point current "$release"
   start || { echo 'The new version does not start.' >&2; restore_settings; roll_back; exit 1; }
   echo "Upgraded from $(version_of "$older") to $(version_of "$release"). To go back: umpire install --rollback"
-  mention_signature
 }
 
 is_running_release() { diff -rq --no-dereference -x backup-before -x backup.log "$release" "$BASE/current/" >/dev/null 2>&1; }
@@ -351,5 +352,5 @@ add_arbiter
 if is_kept_stopped; then
   echo 'Umpire stays stopped, because this server is a standby, or has been replaced by one.'
 else
-  echo 'To sign in to the dashboard, run: umpire open'
+  print_next_steps
 fi

@@ -48,7 +48,7 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
   it('creates the user, the directories, the key and the unit, and signs root in', async () => {
     expect(await install()).toMatchObject({
       exitCode: 0,
-      stdout: expect.stringMatching(/Signed in as root \(admin token\)[^]*umpire open\n$/),
+      stdout: expect.stringMatching(/Signed in as root \(admin token\)[^]*umpire open\n[^]* --arbiter NAME .*\n\n$/),
       stderr: expect.not.stringContaining('Warning'),
     });
     const modes = await host.run(

@@ -9,12 +9,16 @@ import { hasVote, printedKeysOf } from '../arbiter-life.ts';
 import { holdReload } from '../held-command.ts';
 import { copyDebianPackageTo, copyReleasedTreeTo, deleteLoginAccount, INSTALL } from '../unpacked-package.ts';
 import { STRICTNESS } from '../world.ts';
-import { ADD_MIGRATION, buildLaterPackage } from './later-package.ts';
+import { ADD_MIGRATION, buildLaterPackage, CHANGE_SUPPORT_FILE } from './later-package.ts';
 
 const NAME = 'votes.example';
 const DATA = ['/etc/umpire-kek', '/etc/umpire.env', '/var/backups/umpire', '/var/lib/umpire'];
 const UNITS = ['/etc/systemd/system/umpire.service', '/etc/systemd/system/umpire-listener.*'];
 const PROGRAM = [...UNITS, '/opt/umpire', '/usr/bin/umpire', '/usr/lib/umpire'];
+
+/** The last line of the installer. Only lines of dpkg's triggers may follow it. */
+const nextCommandIn = (output: string): string | undefined =>
+  /\n {2}(.+)\n\n(?:Processing triggers .*\n)*$/.exec(output.replaceAll('\r', ''))?.[1];
 
 export const describeApt = (release: 'Debian 12' | 'Debian 13'): void => {
   describe.skipIf(labObstacle() !== null)(`The Debian package, on ${release}`, () => {
@@ -82,7 +86,9 @@ export const describeApt = (release: 'Debian 12' | 'Debian 13'): void => {
 
     it('leaves a running service on a server without Node, npm, a compiler or a network', async () => {
       for (const program of ['node', 'npm', 'cc']) await fails(`command -v ${program}`);
-      expect(await run(apt(`install ${file}`))).toMatch(/is running at[^]*Keep a copy of \/etc\/umpire-kek/);
+      const said = await run(apt(`install ${file}`));
+      expect(said).toMatch(/is running at[^]*Keep a copy of \/etc\/umpire-kek/);
+      expect(nextCommandIn(said), said).toBe('sudo umpire install --arbiter NAME --tunnel-address NAME');
       expect([await running(), await packaged()]).toEqual([VERSION, `${VERSION} installed`]);
       expect(await run('dpkg --verify umpire; find /opt/umpire ! -type l \\( ! -user root -o -perm /022 \\)')).toBe('');
       expect(await run('find /opt/umpire/releases -type f -links 1')).toBe('');
@@ -90,7 +96,8 @@ export const describeApt = (release: 'Debian 12' | 'Debian 13'): void => {
     });
 
     it('becomes the arbiter and the tunnel server with one more command, and gives a cluster its vote', async () => {
-      await run(`umpire install --arbiter ${NAME} --tunnel-address ${NAME} --yes`);
+      const said = await run(`umpire install --arbiter ${NAME} --tunnel-address ${NAME} --yes`);
+      expect(nextCommandIn(said), said).toBe('umpire onboard --customer NAME root@NODE');
       expect(await run('ss -Hltn sport = :443')).toContain(':443');
       expect(await existing(['/opt/umpire/previous'])).toEqual([]);
       await run(`umpire onboard --customer ACME root@${nodes[0]?.address} --host-keys /root/keys --yes`);
@@ -125,13 +132,15 @@ export const describeApt = (release: 'Debian 12' | 'Debian 13'): void => {
     });
 
     it('backs up before an upgrade, and keeps the way back when the installer is run again', async () => {
-      await buildLaterPackage(server, file, '/root/later.deb', '99.0.0', ADD_MIGRATION);
+      await buildLaterPackage(server, file, '/root/later.deb', '99.0.0', `${ADD_MIGRATION}\n${CHANGE_SUPPORT_FILE}`);
       const before = await backups();
       await keepingEveryVote(async () => {
-        expect(await run(apt('install /root/later.deb'))).toContain('Upgraded from');
+        const said = await run(apt('install /root/later.deb'));
+        expect(said).toMatch(/Upgraded from[^]*umpire campaign reconcile --all[^]*\/manual\/changelog/);
+        expect(nextCommandIn(said), said).toBe('umpire status');
         expect([await running(), await backups()]).toEqual(['99.0.0', before + 1]);
         const previous = await run('readlink /opt/umpire/previous');
-        await run(`umpire install --tunnel-address ${NAME}`);
+        expect(await run(`umpire install --tunnel-address ${NAME}`)).not.toMatch(/support files|changelog/);
         expect(await run('readlink /opt/umpire/previous')).toBe(previous);
       });
     });

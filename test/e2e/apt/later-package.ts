@@ -12,6 +12,8 @@ cat >>"$(grep -l '^const MIGRATIONS = ' dist/src/chunks/*.js)" <<'TEXT'
 MIGRATIONS.push(class Later9999999999999 { async up(runner) { await runner.query('ALTER TABLE customers DROP COLUMN folded_name'); } });
 TEXT`;
 
+export const CHANGE_SUPPORT_FILE = "echo '# later' >>dist/src/corosync/scripts/umpire-alone.sh";
+
 /** Builds a Debian package on the host from another one. @param change shell commands for its release */
 export const buildLaterPackage = (host: LabHost, from: string, to: string, version: string, change = '') =>
   host.run(
