@@ -12,13 +12,17 @@ import { silenceOf } from '../incidents/incident-state.ts';
 const FIRST_ROWS = 5;
 const MORE_ROWS = 50;
 
-const lengthOf = (row: HistoryRow): string => {
+const lengthOf = (row: HistoryRow) => {
   const end = endOf(row);
   if (end === null) return t('ongoing');
   const after = (start: string): string => exactDuration(Date.parse(end) - Date.parse(start));
   const longest = after(startOf(row));
   const latest = row.event?.fromLatest;
-  return latest ? t('{shortest} to {longest}', { shortest: after(latest), longest }) : longest;
+  return latest ? (
+    t('{shortest} to {longest}', { shortest: after(latest), longest })
+  ) : (
+    <span class="unbroken">{longest}</span>
+  );
 };
 
 const Summary = ({ of: row }: { of: HistoryRow }) => {

@@ -64,6 +64,9 @@ const labelsOf = (
   return [node?.name ?? seen?.name ?? t('Another node'), node?.address ?? ''];
 };
 
+/** A long DNS name would otherwise be broken within a word. */
+const withBreaksAtDots = (name: string) => name.split(/(?<=\.)/).flatMap((label) => [label, <wbr />]);
+
 /** The tally, large. Clicking a voter asks the service what would happen without it. */
 export const Seats = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
   const choice = choiceInAddress();
@@ -80,7 +83,7 @@ export const Seats = ({ cluster, vote }: { cluster: Cluster; vote: Vote }) => {
         aria-pressed={voter !== null && isAway(vote, choice, voter)}
         onClick={() => voter !== null && choose(afterClick(vote, choice, voter))}
       >
-        <strong>{name}</strong> <small>{detail}</small> <em>{NOTES[note]}</em>
+        <strong>{withBreaksAtDots(name)}</strong> <small>{detail}</small> <em>{NOTES[note]}</em>
       </button>
     );
   });

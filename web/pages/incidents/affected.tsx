@@ -56,7 +56,8 @@ const Outlook = ({ survives }: { survives: boolean | null }) => {
 
 export const AffectedClusters = ({ of: incident }: { of: Incident }) => {
   const { affected, arbiterId, customerId } = incident;
-  if (affected.first.length === 0) return null;
+  const isOnlyItsOwn = affected.clusters === 1 && affected.first[0]?.clusterId === incident.clusterId;
+  if (affected.first.length === 0 || (isOnlyItsOwn && !hasOutlook(incident))) return null;
   return (
     <Section title={t('Affected')} hint={extentOf(affected)}>
       <Table

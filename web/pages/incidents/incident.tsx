@@ -75,7 +75,7 @@ export const IncidentPage = ({ id }: { id: string }) => {
       <Heading
         {...placeOf(incident)}
         state={isStale && incident.state === 'open' ? 'unknown' : stateOf(incident)}
-        title={isOpen(incident) ? what : t('Was: {what}', { what })}
+        title={what}
         lead={leadOf(incident)}
       />
       <div class="grid">
