@@ -18,6 +18,7 @@ const all = (text: string, pattern: RegExp): string[] => [...text.matchAll(patte
 const PAGES = [
   'README.md',
   'CHANGELOG.md',
+  'SECURITY.md',
   'src/README.md',
   ...globSync('test/*/README.md', { cwd: ROOT }),
   ...filesIn('docs'),

@@ -46,7 +46,8 @@ const testedBy = (suite: Suite, files: Files): string[] => {
 };
 
 const NAMES_MANUAL = /['`](?:\.\.\/)*docs['`/]|\.md['`]/;
-const isManual = (path: string): boolean => path.startsWith('docs/') || /(?:^|\/)(?:README|CHANGELOG)\.md$/.test(path);
+const isManual = (path: string): boolean =>
+  path.startsWith('docs/') || /(?:^|\/)(?:README|CHANGELOG|SECURITY)\.md$/.test(path);
 const isTestCode = (path: string): boolean => path.startsWith('test/') && path.endsWith('.ts');
 
 const codeOf = (path: string, files: Files): string =>

@@ -1,0 +1,42 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    # It takes up to an hour on two cores.
+    timeout-minutes: 120
+    container:
+      # The lab needs Debian and root, and Node 20 is the oldest on which the command must run.
+      image: node:20-bookworm
+      # The lab creates namespaces, mounts and cgroups, and its hosts leave processes that PID 1 must reap.
+      options: --privileged --cgroupns=host --init --shm-size=1g
+      # The container's own files are an overlay, and the kernel stacks only two of those.
+      volumes:
+        - /tmp
+        - /var/cache/umpire-lab-roots
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The upgrade tests build earlier releases from their commits.
+          fetch-depth: 0
+          persist-credentials: false
+      - name: Give the files to root, or git refuses them
+        run: chown -R root:root . "$HOME"
+      - run: .ci/run
+      - uses: actions/upload-artifact@v5
+        if: failure()
+        with:
+          name: test-results
+          path: test-results
