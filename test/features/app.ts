@@ -43,7 +43,7 @@ export interface TestApp {
   readonly nobody: Agent;
   as(token: string): Agent;
   /** Creates a token over the API, and an agent that sends it. */
-  tokenFor(asked: { scopes: string[]; customerId?: string; expiresAt?: string }): Promise<IssuedToken>;
+  tokenFor(asked: { scopes: string[]; name?: string; customerId?: string; expiresAt?: string }): Promise<IssuedToken>;
   /** A new customer's id. */
   customer(name: string): Promise<string>;
   /** Runs one round of each of these loops, one after the other, and waits for it. */

@@ -110,6 +110,8 @@ export class FakeCluster {
   revocations: (RevocationListReading & { readonly der: Uint8Array }) | null = null;
   /** Nodes whose connection to qnetd has ended, and which it no longer accepts. */
   readonly disconnected = new Set<number>();
+  /** Nodes that cannot reach the arbiter, and so lack its vote. */
+  readonly unconnected = new Set<number>();
   private readonly nodeCount: number;
 
   constructor(nodeCount: number) {
@@ -228,7 +230,7 @@ export class FakeCluster {
     const nodeCount = this.nodeCount;
     const down = [...this.down];
     return voting
-      ? world({ nodeCount, down, arbiter: this.arbiterIsDown ? 'down' : 'up' })
+      ? world({ nodeCount, down, disconnected: [...this.unconnected], arbiter: this.arbiterIsDown ? 'down' : 'up' })
       : world({ nodeCount, down, device: null, twoNode: nodeCount === 2 });
   }
 }

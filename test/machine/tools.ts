@@ -20,6 +20,7 @@ const TOOLS: readonly Tool[] = [
   { name: 'manual', programs: ['curl', 'jq'], packages: ['curl', 'jq'] },
   { name: 'nss', programs: ['certutil', 'crlutil'], packages: ['libnss3-tools'] },
   { name: 'pgbouncer', programs: ['pgbouncer'], packages: ['pgbouncer'] },
+  { name: 'pngquant', programs: ['pngquant'], packages: ['pngquant'] },
   { name: 'postgres', programs: ['pg_ctlcluster'], packages: ['postgresql'] },
   { name: 'prometheus', programs: ['prometheus', 'promtool'], packages: ['prometheus'] },
   { name: 'python', programs: ['python3'], packages: ['python3'] },
