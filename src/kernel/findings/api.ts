@@ -1,4 +1,4 @@
-import { sharing, type Declarations } from './declaration.ts';
+import { reportBug, sharing, type Declarations } from './declaration.ts';
 import { detailAsRefusal, refusalByReason, type Detail } from './sentences.ts';
 
 const NOT_SERVED = {
@@ -209,7 +209,7 @@ export const API = {
   internal_error: {
     refusal: () => "Internal error. Umpire's log has the details under this request id.",
     status: 500,
-    remedy: "A bug in Umpire. Its log has the details under this request's id. Report it.",
+    ...reportBug("A bug in Umpire. Its log has the details under this request's id."),
   },
   audit_checkpoints_unreadable: {
     refusal: ({ why }: { why: string }) =>

@@ -1,5 +1,5 @@
 import { command } from './actions.ts';
-import { each, sharing, type Declarations } from './declaration.ts';
+import { each, reportBug, sharing, type Declarations } from './declaration.ts';
 import { quoteScript, type Detail } from './sentences.ts';
 
 const WILL_BE_REFUSED = 'qnetd will refuse it at the next handshake.';
@@ -182,22 +182,19 @@ export const CERTIFICATES = {
       },
     },
   ),
-  ...sharing(
-    { remedy: 'A bug in Umpire, or damaged data. Report it.' },
-    {
-      certificate_unreadable: {
-        message: (_subject: string, { detail }: Detail) => `This is not a valid DER certificate: ${detail}.`,
-      },
-      invalid_serial: {
-        message: (_subject: string, _params: { bytes: number }) =>
-          'A serial number must have 16 to 19 bytes, and begin with a byte from 0x01 to 0x7f (RFC 5280, 4.1.2.2).',
-      },
-      invalid_ca_name: {
-        message: (_subject: string, _params: { generation: number }) =>
-          'The name of a CA needs the UUID of a qnetd and a generation from 1 to 9999.',
-      },
+  ...sharing(reportBug('A bug in Umpire, or damaged data.'), {
+    certificate_unreadable: {
+      message: (_subject: string, { detail }: Detail) => `This is not a valid DER certificate: ${detail}.`,
     },
-  ),
+    invalid_serial: {
+      message: (_subject: string, _params: { bytes: number }) =>
+        'A serial number must have 16 to 19 bytes, and begin with a byte from 0x01 to 0x7f (RFC 5280, 4.1.2.2).',
+    },
+    invalid_ca_name: {
+      message: (_subject: string, _params: { generation: number }) =>
+        'The name of a CA needs the UUID of a qnetd and a generation from 1 to 9999.',
+    },
+  }),
   nss_database_unreadable: {
     message: (subject: string) =>
       `The NSS database on ${subject} could not be read. Check that libnss3-tools is installed there.`,

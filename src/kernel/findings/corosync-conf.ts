@@ -1,6 +1,6 @@
 import { reconcile } from './actions.ts';
 import { COROSYNC_SYNTAX } from './corosync-syntax.ts';
-import { type Declarations } from './declaration.ts';
+import { reportBug, type Declarations } from './declaration.ts';
 import { describeInFile, inFile, type InFile } from './in-file.ts';
 
 const WRITE_AS_PVECM = 'Proxmox VE reads this line differently from corosync. Write it as `pvecm` would.';
@@ -191,8 +191,9 @@ export const COROSYNC_CONF = {
   forbidden_difference: {
     message: (_subject: string, _params: { line: number }) =>
       'The file contains changes other than to quorum.device, two_node, expected_votes and config_version. Another person or program has edited it. Compare both versions and start again.',
-    remedy:
-      'More than the device, `two_node`, `expected_votes` and `config_version` would have changed. Nothing was written. Report this as a bug.',
+    ...reportBug(
+      'More than the device, `two_node`, `expected_votes` and `config_version` would have changed. Nothing was written.',
+    ),
   },
   pve_value_not_one_word: {
     message: inFile(

@@ -1,4 +1,4 @@
-import { type Declarations } from './declaration.ts';
+import { reportBug, type Declarations } from './declaration.ts';
 import { inFile } from './in-file.ts';
 
 const NOT_A_CONF =
@@ -36,7 +36,7 @@ export const COROSYNC_SYNTAX = {
   },
   not_a_byte_string: {
     message: inFile('The text contains characters above U+00FF, so it was decoded. Read the file as bytes.'),
-    remedy: 'A bug in Umpire: the file was decoded before it was parsed. Report it.',
+    ...reportBug('A bug in Umpire: the file was decoded before it was parsed.'),
   },
   closing_brace_missing: {
     message: inFile('A section is not closed before the end of the file. Add the missing "}".'),

@@ -31,6 +31,12 @@ export type Declaration = AtLeastOne<Sentences> & Advice;
 /** By code. A code is `snake_case`, and never changes its meaning, because programs switch on it. */
 export type Declarations = Readonly<Record<string, Declaration>>;
 
+/** The advice for what only a new version can fix. @param what is known about it, in whole sentences */
+export const reportBug = (what: string): Advice => ({
+  remedy: `${what} Report it as an issue in Umpire's repository, with this message, Umpire's version and its log.`,
+  see: ['how-to/operate.md#report-a-bug'],
+});
+
 /** Declares several codes in the same way. */
 export const each = <Code extends string, Shared extends Declaration>(
   codes: readonly Code[],

@@ -1,4 +1,4 @@
-import { sharing, type Declarations } from './declaration.ts';
+import { reportBug, sharing, type Declarations } from './declaration.ts';
 import { messageByReason } from './sentences.ts';
 
 interface Order {
@@ -55,47 +55,41 @@ export const ISSUING = {
     },
   ),
   ...REFUSED_KEYS,
-  ...sharing(
-    { remedy: 'The profile does not allow a requested certificate. Nothing was signed. Report it.' },
-    {
-      order_kind_refused: {
-        message: messageByReason({
-          'not-a-ca': 'This is not the profile of a CA.',
-          'ca-by-ca': 'A CA cannot sign another CA.',
-        }),
-      },
-      order_name_refused: {
-        message: (_subject: string, { serverName }: Order & { serverName: string }) =>
-          `A server certificate must be named "${serverName}", and no other certificate can be.`,
-      },
-      order_validity_empty: {
-        message: (_subject: string, _params: Order) => 'The certificate would expire before it becomes valid.',
-      },
-      order_validity_too_long: {
-        message: (_subject: string, _params: Order) =>
-          'The certificate would be valid for longer than its profile allows.',
-      },
-      order_outlives_issuer: {
-        message: (_subject: string, _params: Order) => 'The certificate would be valid at a time when its CA is not.',
-      },
+  ...sharing(reportBug('The profile does not allow a requested certificate. Nothing was signed.'), {
+    order_kind_refused: {
+      message: messageByReason({
+        'not-a-ca': 'This is not the profile of a CA.',
+        'ca-by-ca': 'A CA cannot sign another CA.',
+      }),
     },
-  ),
-  ...sharing(
-    { remedy: 'A certificate did not pass the check after signing, and was discarded. Report it.' },
-    {
-      lint_version: { message: discarded('Its version is not 3.') },
-      lint_serial: { message: discarded('Its serial number is not the recorded one.') },
-      lint_signature_algorithm: { message: discarded('It is not signed with the algorithm of its CA.') },
-      lint_issuer: { message: discarded('Its issuer is not the subject of its CA, byte for byte.') },
-      lint_subject: { message: discarded('Its subject is not the ordered common name.') },
-      lint_validity: { message: discarded('Its validity is not the recorded one.') },
-      lint_public_key: { message: discarded('Its public key is not the requested one.') },
-      lint_key_usage: { message: discarded('Its key usage is not critical, or differs from its profile.') },
-      lint_extended_key_usage: { message: discarded('Its extended key usage differs from its profile.') },
-      lint_basic_constraints: { message: discarded('Its basic constraints differ from its profile.') },
-      lint_subject_key_id: { message: discarded('Its subject key identifier does not match its key.') },
-      lint_authority_key_id: { message: discarded('Its authority key identifier does not match its CA.') },
-      lint_other_extensions: { message: discarded('It has an extension that no profile allows.') },
+    order_name_refused: {
+      message: (_subject: string, { serverName }: Order & { serverName: string }) =>
+        `A server certificate must be named "${serverName}", and no other certificate can be.`,
     },
-  ),
+    order_validity_empty: {
+      message: (_subject: string, _params: Order) => 'The certificate would expire before it becomes valid.',
+    },
+    order_validity_too_long: {
+      message: (_subject: string, _params: Order) =>
+        'The certificate would be valid for longer than its profile allows.',
+    },
+    order_outlives_issuer: {
+      message: (_subject: string, _params: Order) => 'The certificate would be valid at a time when its CA is not.',
+    },
+  }),
+  ...sharing(reportBug('A certificate did not pass the check after signing, and was discarded.'), {
+    lint_version: { message: discarded('Its version is not 3.') },
+    lint_serial: { message: discarded('Its serial number is not the recorded one.') },
+    lint_signature_algorithm: { message: discarded('It is not signed with the algorithm of its CA.') },
+    lint_issuer: { message: discarded('Its issuer is not the subject of its CA, byte for byte.') },
+    lint_subject: { message: discarded('Its subject is not the ordered common name.') },
+    lint_validity: { message: discarded('Its validity is not the recorded one.') },
+    lint_public_key: { message: discarded('Its public key is not the requested one.') },
+    lint_key_usage: { message: discarded('Its key usage is not critical, or differs from its profile.') },
+    lint_extended_key_usage: { message: discarded('Its extended key usage differs from its profile.') },
+    lint_basic_constraints: { message: discarded('Its basic constraints differ from its profile.') },
+    lint_subject_key_id: { message: discarded('Its subject key identifier does not match its key.') },
+    lint_authority_key_id: { message: discarded('Its authority key identifier does not match its CA.') },
+    lint_other_extensions: { message: discarded('It has an extension that no profile allows.') },
+  }),
 } satisfies Declarations;

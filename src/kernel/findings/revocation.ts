@@ -1,4 +1,4 @@
-import { each, sharing, type Declarations } from './declaration.ts';
+import { each, reportBug, sharing, type Declarations } from './declaration.ts';
 import { quoteScript, type Detail } from './sentences.ts';
 
 /** Why a certificate cannot be revoked. */
@@ -98,17 +98,14 @@ export const REVOCATION = {
     remedy:
       "`crlutil` failed on the arbiter's database, and `umpire log` has its output. Check that `libnss3-tools` is installed there, and whether the file system is full or read-only.",
   }),
-  ...sharing(
-    { remedy: 'A list of revoked certificates could not be created, and nothing was published. Report it.' },
-    {
-      revocation_list_refused: { message: (_subject: string, { detail }: Detail & { number: number }) => detail },
-      revocation_list_unreadable: {
-        message: (_subject: string, { detail }: Detail) => `This is not a valid revocation list: ${detail}.`,
-      },
-      revocation_list_failed: {
-        message: (_subject: string, { detail }: { number: number; detail: string }) =>
-          `The revocation list could not be issued. ${detail}`,
-      },
+  ...sharing(reportBug('A list of revoked certificates could not be created, and nothing was published.'), {
+    revocation_list_refused: { message: (_subject: string, { detail }: Detail & { number: number }) => detail },
+    revocation_list_unreadable: {
+      message: (_subject: string, { detail }: Detail) => `This is not a valid revocation list: ${detail}.`,
     },
-  ),
+    revocation_list_failed: {
+      message: (_subject: string, { detail }: { number: number; detail: string }) =>
+        `The revocation list could not be issued. ${detail}`,
+    },
+  }),
 } satisfies Declarations;

@@ -1,6 +1,6 @@
 import { capitalised } from '../capitalised.ts';
 import { continueJob, onJob, onNode } from './actions.ts';
-import { each, type Declarations } from './declaration.ts';
+import { each, reportBug, type Declarations } from './declaration.ts';
 import { changeInProgress, jobFrozen, voteNotConfirmed, votesMissing } from './job-obstacles.ts';
 import { messageByReason, quoteScript, type Detail } from './sentences.ts';
 
@@ -163,12 +163,12 @@ export const STEPS = {
   step_crashed: {
     message: (_subject: string, { step }: { step: string }) =>
       `The step "${step}" failed because of an internal error. See Umpire’s log for details.`,
-    remedy: 'A bug in Umpire. Its log has the details. Report it.',
+    ...reportBug('A bug in Umpire. Its log has the details.'),
   },
   illegal_job_event: {
     message: (_subject: string, { state, direction, event }: { state: string; direction: string; event: string }) =>
       `A job that is ${state} (${direction}) cannot take "${event}".`,
-    remedy: 'A bug in Umpire. Report it.',
+    ...reportBug('A bug in Umpire.'),
   },
   unit_not_enabled: {
     script: quoteScript,
