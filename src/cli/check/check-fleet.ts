@@ -1,9 +1,10 @@
-import type { ClusterWithVote, VoteState } from '../../../client/umpire.ts';
+import type { ClusterWithVote, Incident, VoteState } from '../../../client/umpire.ts';
 import { collect } from '../command.ts';
 import { idOf } from '../find.ts';
 import { readinessTrouble } from '../service-trouble.ts';
 import type { Session } from '../session.ts';
 import type { ServiceLogin } from '../sign-in/service-login.ts';
+import { isMuted } from '../terminal/incidents.ts';
 import { counted, fullName } from '../terminal/text.ts';
 import { urgencyOf, type Checked } from './plugin.ts';
 import { sessionOfCheck } from './search.ts';
@@ -22,24 +23,36 @@ type Filter = Readonly<Record<'arbiterId' | 'customerId', string | undefined>>;
 export interface Selection {
   readonly arbiter?: string;
   readonly customer?: string;
+  /** The meaning that the check had in 1.0.0. */
+  readonly votesOnly?: boolean;
 }
+
+/** Umpire itself would alert nobody during a grace period, or while an incident is muted. */
+const needsAttention = ({ notified, mutedUntil, diagnosis }: Incident): boolean =>
+  // A service of 1.0.0 has no grace periods, and so no `notified`.
+  notified !== false && !isMuted({ mutedUntil }) && !ABOUT_GUESTS.includes(diagnosis.cause);
+
+/** Without room on its disk, Umpire stores no readings, so what it says about the votes gets old. */
+const isAboutLowDisk = ({ diagnosis }: Incident): boolean => diagnosis.cause === 'umpire_disk_low';
 
 /** What no vote shows, such as an expired certificate, or a full disk on which Umpire stores no readings. */
 const otherTrouble = async (
   session: Session,
   filter: Filter,
   unwell: readonly ClusterWithVote[],
+  votesOnly: boolean | undefined,
 ): Promise<string[]> => {
   const isSelection = filter.arbiterId !== undefined || filter.customerId !== undefined;
+  if (votesOnly && isSelection) return [];
   const [unready, incidents] = await Promise.all([
     isSelection ? [] : readinessTrouble(session),
     collect(session.umpire.incidents.all({ ...filter, state: 'open', limit: 500 })),
   ]);
   if (unready.length > 0) return unready;
   const shown = new Set(unwell.map(({ vote }) => vote?.diagnosis?.key));
-  const others = incidents.filter(
-    ({ key, clearedAt, diagnosis }) => clearedAt === null && !shown.has(key) && !ABOUT_GUESTS.includes(diagnosis.cause),
-  );
+  const others = incidents
+    .filter(({ key, clearedAt }) => clearedAt === null && !shown.has(key))
+    .filter(votesOnly ? isAboutLowDisk : needsAttention);
   const unnamed = others.length - NAMED_INCIDENTS;
   return [
     ...others.slice(0, NAMED_INCIDENTS).map(({ diagnosis }) => diagnosis.what),
@@ -47,7 +60,10 @@ const otherTrouble = async (
   ];
 };
 
-export const checkFleet = async (login: ServiceLogin, { arbiter, customer }: Selection): Promise<Checked> => {
+export const checkFleet = async (
+  login: ServiceLogin,
+  { arbiter, customer, votesOnly }: Selection,
+): Promise<Checked> => {
   const session = sessionOfCheck(login);
   const filter = {
     arbiterId: await idOf(session, arbiter, 'arbiter'),
@@ -57,7 +73,7 @@ export const checkFleet = async (login: ServiceLogin, { arbiter, customer }: Sel
   const items = await collect(session.umpire.clusters.all({ ...filter, state: 'not-ok', sort: 'trouble', limit: 500 }));
   const count = (state: VoteState): number => items.filter(({ vote }) => vote?.state === state).length;
   const found = WORST_FIRST.filter((state) => count(state) > 0);
-  const trouble = await otherTrouble(session, filter, items);
+  const trouble = await otherTrouble(session, filter, items, votesOnly);
   const urgencies = items.flatMap(({ vote }) => (vote ? urgencyOf(vote) : []));
   if (trouble.length > 0) urgencies.push('at-risk');
   const votes =

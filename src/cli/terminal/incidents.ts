@@ -10,12 +10,15 @@ const MOST_NAMES = 5;
 
 type Handled = Pick<Alert, 'takenBy' | 'ticket' | 'mutedUntil'>;
 
+export const isMuted = ({ mutedUntil }: Pick<Alert, 'mutedUntil'>): boolean =>
+  Date.parse(mutedUntil ?? '') > Date.now();
+
 /** Who is working on it, its ticket, and whether it is muted. */
 export const handlingOf = ({ takenBy, ticket, mutedUntil }: Handled): string =>
   [
     takenBy?.kind === 'token' && (takenBy.userName ?? takenBy.subject ?? holderOf(takenBy.tokenName) ?? 'somebody'),
     ticket?.id,
-    Date.parse(mutedUntil ?? '') > Date.now() && 'muted',
+    isMuted({ mutedUntil }) && 'muted',
   ]
     .filter(Boolean)
     .join(', ');
