@@ -5,7 +5,7 @@ import { actionSchema } from '../platform/http/schemas.ts';
 import { linesSchema } from '../votes/serve/lines.schema.ts';
 import { whatIfSchema } from '../votes/serve/risk/what-if.schema.ts';
 import { voteSchema } from '../votes/serve/votes.schema.ts';
-import { CAUSE_CODES, type Assessment } from './rules/cause.ts';
+import { PUBLIC_CAUSES, REASON_CODES, type Assessment } from './rules/cause.ts';
 import { diagnosisOf, type Diagnosis, type Reader } from './rules/diagnosis.ts';
 
 const sentences = z.object({
@@ -17,7 +17,8 @@ const sentences = z.object({
 export const diagnosisSchema = z
   .object({
     key: z.string().describe('What the cause belongs to. Its incident has the same key.'),
-    cause: z.enum(CAUSE_CODES).describe('Stable, but later versions may add more.'),
+    cause: z.enum(PUBLIC_CAUSES).describe('Stable. Later versions may add more, but never split one.'),
+    reason: z.enum(REASON_CODES).nullable().describe('A finer reason for the cause, if Umpire knows one.'),
     culprits: z.array(z.string()).describe('The names of the hosts at fault; empty if no single host is.'),
     ...sentences.shape,
     action: actionSchema.nullable(),

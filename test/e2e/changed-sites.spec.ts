@@ -220,7 +220,7 @@ describeWorld('A site that somebody else changes', OPTIONS, (world) => {
       await host.run('touch /run/slow-upgrade');
       const upgrade = host.run(`DPKG_FRONTEND_LOCKED=1 ${hold} 'sh /root/upgrade'`, { timeoutMs: 300_000 });
       try {
-        await incidentOf(operator, { cause: 'packages_changing', culprits: [host.name], action: null });
+        await incidentOf(operator, { reason: 'packages_changing', culprits: [host.name], action: null });
         const { findings } = await world().client.vote(operator.id);
         const advice = JSON.stringify(findings, (key, value: unknown) => (key === 'remedy' ? undefined : value));
         expect(advice).toContain('Wait until apt or dpkg has ended');
@@ -236,7 +236,7 @@ describeWorld('A site that somebody else changes', OPTIONS, (world) => {
       const operator = operatorOf('pve');
       const { host } = operator.cluster.last;
       await host.run('DEBIAN_FRONTEND=noninteractive apt-get purge -qq corosync-qdevice', { timeoutMs: 120_000 });
-      const diagnosis = await incidentOf(operator, { cause: 'device_not_installed', culprits: [host.name] });
+      const diagnosis = await incidentOf(operator, { reason: 'device_not_installed', culprits: [host.name] });
       expect(codesOf(await operator.refusal('start-device'))).toEqual(['device_start_refused']);
       await follow(diagnosis);
       await untilWell(operator);

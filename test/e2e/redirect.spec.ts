@@ -178,7 +178,7 @@ describeWorld('A customer whose nodes may only go out on port 443', { isolation:
     await lab.arbiter.run('systemctl stop umpire-redirect@5410; systemctl restart umpire-qnetd@5410');
     const lasting = async () =>
       (await client.get<{ items: Incident[] }>('/v1/incidents?state=open')).items.filter(
-        ({ clearedAt, diagnosis }) => clearedAt === null && diagnosis.cause === 'redirect_missing',
+        ({ clearedAt, diagnosis }) => clearedAt === null && diagnosis.reason === 'redirect_missing',
       );
     await expect.poll(lasting, PATIENTLY).toHaveLength(1);
     expect(await unmet()).toMatchObject([{ code: 'redirect_loaded', mend: expect.stringContaining('port 443') }]);

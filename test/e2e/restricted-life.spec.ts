@@ -195,7 +195,7 @@ describeWorld('A restricted Proxmox cluster behind a router', { ...PAUSABLE, env
       expect(state).toBe('frozen');
       const action = { command: 'rm /etc/umpire-gate/no-windows', hosts: ['acme-2'] };
       const diagnosis = expect.objectContaining({
-        cause: 'windows_forbidden',
+        reason: 'windows_forbidden',
         culprits: ['acme-2'],
         action: expect.objectContaining(action),
       }) as unknown;

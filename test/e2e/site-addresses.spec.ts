@@ -140,7 +140,7 @@ describeWorld('The addresses of a site change', { env }, (world) => {
     const command = await vi.waitFor(async () => {
       const found = await incidents();
       const action = { command: expect.stringMatching(new RegExp(`/duo' --address '?${next.join(',')}'?$`)) };
-      expect(found, JSON.stringify(found)).toMatchObject([{ severity, diagnosis: { cause: 'renumbered', action } }]);
+      expect(found, JSON.stringify(found)).toMatchObject([{ severity, diagnosis: { reason: 'renumbered', action } }]);
       return found[0]?.diagnosis.action?.command ?? '';
     }, PATIENTLY);
     expect(codesOf((await world().client.vote(duoId)).findings)).toContain('client_at_new_address');

@@ -2,7 +2,7 @@ import { jobRequest, umpireCommand, type Action } from '../../kernel/action.ts';
 import type { Finding } from '../../kernel/finding.ts';
 import { windowCommand } from '../../kernel/findings/actions.ts';
 import { actionFor } from '../../kernel/findings/catalogue.ts';
-import { causeIs, type Cause } from './cause.ts';
+import { causeIs, publicCodesOf, type Cause } from './cause.ts';
 import { pathOf, reasonOf, reconcile, type ClusterFacts } from './cluster-facts.ts';
 import { blockerOf } from './refusals.ts';
 
@@ -47,8 +47,9 @@ const explained = (causes: readonly Cause[], findings: readonly Finding[], clust
   const firstFault = faults.find(({ code }) => !VERDICTS.includes(code)) ?? faults[0];
   const finding = remedied ?? (first.code === 'reason_unknown' ? firstFault : undefined);
   if (!finding) return causes;
+  const refines = publicCodesOf(first).cause;
   return [
-    { ...first, code: 'named_by_finding', detail: finding.message, action: remedyOf(finding, cluster) },
+    { ...first, code: 'named_by_finding', refines, detail: finding.message, action: remedyOf(finding, cluster) },
     ...others,
   ];
 };

@@ -165,6 +165,7 @@ const startDevice = (facts: ClusterFacts, nodes: readonly KnownNode[]): Action =
 /** The device of a node that is out of the cluster is a consequence, unless the node itself reports that it has stopped. */
 export const stoppedDevices: CauseRule = (facts) => {
   const upgrading = nodesBehind(facts, 'package_manager_running');
+  const isCorosyncDown = nodesWith(facts, 'corosync_down').some((node) => upgrading.includes(node));
   const bare = without(
     nodesBehind(facts, 'device_not_installed'),
     nodesWith(facts, 'corosync_down', 'device_not_configured', 'device_held', 'device_in_hand_over'),
@@ -181,10 +182,11 @@ export const stoppedDevices: CauseRule = (facts) => {
   return [
     ...ofNodes(facts, 'device_held', nodesWith(facts, 'device_held'), {
       action: repair(facts),
+      refines: 'device_held',
       ...ifWindowsForbidden(facts),
     }),
     ...ofNodes(facts, 'device_removed', nodesWith(facts, 'device_not_configured'), { action: repair(facts) }),
-    ...ofNodes(facts, 'packages_changing', upgrading),
+    ...ofNodes(facts, 'packages_changing', upgrading, isCorosyncDown ? { refines: 'corosync_stopped' } : {}),
     ...ofNodes(facts, 'device_not_installed', bare, { action: repair(facts) }),
     ...ofNodes(facts, 'device_stopped', stopped, { action: startDevice(facts, stopped) }),
     ...withCommand(

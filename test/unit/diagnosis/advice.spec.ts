@@ -252,10 +252,23 @@ describe('the advice', () => {
 
   it('is that of the finding if no rule names a cause', () => {
     expect(diagnose(w.withOwnRow(2, (row) => ({ ...row, device: 'not-registered' })))).toMatchObject({
-      cause: 'named_by_finding',
+      reason: 'named_by_finding',
       what: 'Cluster duo has a problem with its vote: No quorum device is registered on node 2 (10.77.1.2) (NR).',
       action: { command: 'umpire start-device Acme/duo' },
     });
+  });
+
+  it.each([
+    ['device_stopped', null, stopped(2)],
+    ['device_stopped', 'packages_changing', stopped(2, { obstacle: 'package_manager_running' })],
+    ['device_stopped', 'device_not_installed', stopped(2, { obstacle: 'device_not_installed' })],
+    [
+      'corosync_stopped',
+      'packages_changing',
+      w.faults(w.readingOfNode(2, 'quorum', 'down'), stopped(2, { obstacle: 'package_manager_running' })),
+    ],
+  ])('comes with the released cause %s, beside the reason %s', (cause, reason, fault) => {
+    expect(diagnose(fault)).toMatchObject({ cause, reason });
   });
 
   it('is to reconcile, and not to bring back a node that was taken off the list', () => {

@@ -2,6 +2,7 @@ const sentences = (what: string, meaning: string, next: string) => ({ what, mean
 
 export const DIAGNOSIS = {
   cause: 'corosync_stopped',
+  reason: null,
   culprits: ['pve-2'],
   ...sentences('Corosync is not running on pve-2.', 'The cluster still has its quorum.', 'Start it.'),
   action: { command: 'systemctl start corosync corosync-qdevice', hosts: ['pve-2'], request: null },
