@@ -17,6 +17,7 @@ const TOOLS: readonly Tool[] = [
   { name: 'ansible', programs: ['ansible-playbook'], packages: ['ansible-core'] },
   { name: 'chromium', programs: ['chromium'], packages: ['chromium'] },
   { name: 'deb', programs: ['dpkg-deb', 'lintian', 'man'], packages: ['dpkg', 'lintian', 'man-db'] },
+  { name: 'iproute', programs: ['ip'], packages: ['iproute2'] },
   { name: 'manual', programs: ['curl', 'jq'], packages: ['curl', 'jq'] },
   { name: 'nss', programs: ['certutil', 'crlutil'], packages: ['libnss3-tools'] },
   { name: 'pgbouncer', programs: ['pgbouncer'], packages: ['pgbouncer'] },

@@ -4,7 +4,8 @@ import { apiBreaks } from './api-breaks.ts';
 import type { ApiDocument } from './api-document.ts';
 import { withoutCorrections } from './corrections.ts';
 import { interfaceBreaks, interfacesToday } from './interfaces.ts';
-import { apiOf, interfacesOf, RELEASES, RELEASES_WITH_COMMAND } from './release.ts';
+import { unexplainedCauses } from './new-causes.ts';
+import { apiOf, interfacesOf, LATEST_RELEASE, RELEASES, RELEASES_WITH_COMMAND } from './release.ts';
 
 describe('a program written against the API of', () => {
   let app: TestApp;
@@ -17,6 +18,14 @@ describe('a program written against the API of', () => {
 
   it.each(RELEASES)('%s still works', (release) => {
     expect(withoutCorrections(apiBreaks(apiOf(release), today)), 'programs that do this fail').toEqual([]);
+  });
+
+  it('the latest release finds none of its causes split', () => {
+    expect(unexplainedCauses(apiOf(LATEST_RELEASE), today), 'see test/released/new-causes.ts').toEqual([]);
+  });
+
+  it('1.0.0 found `node_down` split in 1.1.0, which this check shows', () => {
+    expect(unexplainedCauses(apiOf('v1.0.0'), apiOf('v1.1.0'))).toContain('node_shut_down');
   });
 });
 

@@ -2,6 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { answerDifferences } from './answer-differences.ts';
 import { apiBreaks } from './api-breaks.ts';
 import type { ApiDocument, Operation, Schema } from './api-document.ts';
+import { behaviourDifferences } from './behaviour-differences.ts';
+import type { Behaviour } from './behaviour.ts';
+import { withoutCorrections } from './corrections.ts';
 import { interfaceBreaks } from './interfaces.ts';
 
 const api = (operation: Operation, path = '/v1/jobs/{id}'): ApiDocument => ({ paths: { [path]: { post: operation } } });
@@ -92,4 +95,45 @@ describe('a script breaks when', () => {
       'now required by umpire vote: --node',
     ]);
   });
+});
+
+describe('the behaviour of a release', () => {
+  const was: Behaviour = {
+    exitCodes: { check: 0 },
+    exitCodesWhenMuted: { check: 0 },
+    csvColumns: { 'jobs --csv': 'state,kind' },
+    metricLabels: { umpire_jobs: 'kind,state' },
+    series: ['umpire_conformance{state="conformant"}'],
+    causes: { 'cluster:a': 'node_down' },
+    events: ['alert.opened vote_lost:cluster:a critical'],
+    eventFields: ['alert.data.rule'],
+  };
+
+  it.each<Partial<Behaviour>>([
+    { exitCodes: { check: 1 } },
+    { exitCodesWhenMuted: { check: 1 } },
+    { csvColumns: { 'jobs --csv': 'kind,state' } },
+    { csvColumns: { 'jobs --csv': 'state,kinds' } },
+    { metricLabels: {} },
+    { metricLabels: { umpire_jobs: 'customer,kind,state' } },
+    { series: ['umpire_conformance{state="not-conformant"}'] },
+    { causes: { 'cluster:a': 'node_shut_down' } },
+    { events: ['alert.opened vote_lost:cluster:a error'] },
+    { eventFields: [] },
+  ])('is broken by %j', (change) => {
+    expect(withoutCorrections(behaviourDifferences(was, { ...was, ...change }))).toHaveLength(1);
+  });
+
+  it('is kept with a new last column, and more events', () => {
+    const is = { ...was, csvColumns: { 'jobs --csv': 'state,kind,by' }, events: [...was.events, 'alert.updated'] };
+    expect(behaviourDifferences(was, is)).toEqual([]);
+  });
+});
+
+it('the correction of the advice for a stopped device excuses no other action that loses its host', () => {
+  const lostHost = (id: string): string =>
+    `GET /v1/incidents/${id}: body.diagnosis.action.hosts had 1 entries and has 0`;
+  const corrected =
+    'GET /v1/incidents/a: body.diagnosis.action.command was "systemctl start corosync-qdevice" and is "umpire start-device duo"';
+  expect(withoutCorrections([corrected, lostHost('a'), lostHost('b')])).toEqual([lostHost('b')]);
 });

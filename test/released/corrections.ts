@@ -1,11 +1,16 @@
 interface Correction {
   /** Matches the line that reports the difference. */
   readonly difference: RegExp;
+  /** Another line must begin with the first group of `difference`, and continue like this. It may be the same line. */
+  readonly onlyWith?: RegExp;
   /** What was wrong before, and why no program can rely on it. */
   readonly reason: string;
 }
 
-/** Differences from a release that correct a wrong result. Anything else that a program can notice is a break. */
+/**
+ * Differences from a release that correct a wrong result. Anything else that a program can notice is a break. new-causes.ts has the causes
+ * that replace a wrong one.
+ */
 const CORRECTIONS: readonly Correction[] = [
   { difference: /^GET \/healthz: body\.version was /, reason: 'Each release has its own version.' },
   {
@@ -43,7 +48,8 @@ const CORRECTIONS: readonly Correction[] = [
   },
   {
     difference:
-      /\.action\.(command was "systemctl [\w -]+ corosync-qdevice" and is "umpire start-device |hosts had 1 entries and has 0$|request was null and is .*"kind":"start-device")/,
+      /^(.*\.action)\.(command was |hosts had 1 entries and has 0$|request was null and is .*"kind":"start-device")/,
+    onlyWith: /^\.command was "systemctl (start|enable --now) corosync-qdevice" and is "umpire start-device /,
     reason: 'The advice for a stopped device was a root command, which nobody could run behind a closed router.',
   },
   {
@@ -51,7 +57,20 @@ const CORRECTIONS: readonly Correction[] = [
       /\.diagnosis\.(translations\.\w+\.)?what was ".*(neither finish nor|weder enden noch|ni se terminer ni) /,
     reason: 'It said that a frozen job could not be undone, also where no undo had been tried.',
   },
+  {
+    difference:
+      /^the (cause of job:\S+ was job_frozen and is job_stopped_by_freeze|event incident\.updated job:01a2c5b2-\S+ error job_frozen is missing)$/,
+    reason:
+      '`job_frozen` meant that a job could neither finish nor be undone, which was false for one that a change freeze had stopped.',
+  },
 ];
 
+const applies = ({ difference, onlyWith }: Correction, line: string, all: readonly string[]): boolean => {
+  const match = difference.exec(line);
+  if (!match || !onlyWith) return match !== null;
+  const place = match[1] ?? '';
+  return all.some((other) => other.startsWith(place) && onlyWith.test(other.slice(place.length)));
+};
+
 export const withoutCorrections = (differences: readonly string[]): string[] =>
-  differences.filter((line) => !CORRECTIONS.some(({ difference }) => difference.test(line)));
+  differences.filter((line) => !CORRECTIONS.some((correction) => applies(correction, line, differences)));

@@ -1,24 +1,14 @@
 /** @module-tag thorough */
-import { once } from 'node:events';
 import { rmSync } from 'node:fs';
-import { connect, createServer, type AddressInfo, type Server } from 'node:net';
 import { join } from 'node:path';
-import { pipeline } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { User } from '../cli/user.ts';
 import { PROJECT } from '../machine/build.ts';
-import { ADMIN_TOKEN, canRunOffline, startOffline, type OfflineService } from './offline-service.ts';
+import { ADMIN_TOKEN, canRunOffline, onLoopback, startOffline } from './offline-service.ts';
 import { backupOf, fleetFileOf, recordingOf, RELEASES_WITH_COMMAND, unpackData } from './release.ts';
 
 // A developer's machine may forbid network namespaces. In CI the tests then fail.
 const isSkipped = !canRunOffline() && !process.env['CI'];
-
-/** The command needs a port, and the service has only its unix socket. */
-const onLoopback = async ({ socketPath }: OfflineService): Promise<Server> => {
-  const server = createServer((socket) => pipeline(socket, connect(socketPath), socket, () => undefined));
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  return server;
-};
 
 describe.skipIf(isSkipped).each(RELEASES_WITH_COMMAND)('a file written by %s', (release) => {
   const { time, answers } = recordingOf(release);
@@ -46,9 +36,8 @@ describe.skipIf(isSkipped).each(RELEASES_WITH_COMMAND)('a file written by %s', (
 
   it('still describes its fleet if it is a fleet file', async () => {
     await using service = await start();
-    await using server = await onLoopback(service);
-    const { port } = server.address() as AddressInfo;
-    using user = new User({ UMPIRE_URL: `http://127.0.0.1:${port}`, UMPIRE_TOKEN: ADMIN_TOKEN });
+    using port = await onLoopback(service);
+    using user = new User({ UMPIRE_URL: port.url, UMPIRE_TOKEN: ADMIN_TOKEN });
     expect(await user.feed(fleetFileOf(release), 'apply', '-', '--plan')).toMatchObject({
       exitCode: 0,
       out: 'Nothing to change.\n',

@@ -1,17 +1,37 @@
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { runnerImport } from 'vite';
 import { buildWhenStale, PROJECT } from '../machine/build.ts';
+import { observe } from './behaviour.ts';
 import { record } from './recorder.ts';
-import { saveCommandFiles } from './release.ts';
+import { saveBehaviour, saveCommandFiles } from './release.ts';
 
-const [release = '', dataDirectory, backup, fleetFile] = process.argv.slice(2);
-if (!/^v\d+\.\d+\.\d+$/.test(release) || !dataDirectory || !backup || !fleetFile) {
-  process.stderr.write('usage: npm run release:record -- v1.2.3 DATA-DIRECTORY BACKUP FLEET-FILE\n');
+const USAGE = `usage: npm run release:record -- v1.2.3 DATA-DIRECTORY BACKUP FLEET-FILE
+       npm run release:record -- v1.2.3 BUILT-TREE     (only its behaviour, on the data that is recorded)
+`;
+const MAIN = 'dist/src/main.js';
+
+const recordToday = async (
+  release: string,
+  dataDirectory: string,
+  backup: string,
+  fleetFile: string,
+): Promise<void> => {
+  if ((await buildWhenStale()) !== 0) process.exit(1);
+  const count = await record(release, join(PROJECT, MAIN), dataDirectory);
+  // The command's source has syntax that Node cannot run without a compiler.
+  const { module } = await runnerImport<typeof import('./interfaces.ts')>(join(import.meta.dirname, 'interfaces.ts'));
+  saveCommandFiles(release, await module.interfacesToday(), backup, fleetFile);
+  process.stdout.write(`Recorded ${count} answers in test/released/${release}.\n`);
+};
+
+const [release = '', directory, backup, fleetFile] = process.argv.slice(2);
+if (!/^v\d+\.\d+\.\d+$/.test(release) || !directory || (backup && !fleetFile)) {
+  process.stderr.write(USAGE);
   process.exit(64);
 }
-if ((await buildWhenStale()) !== 0) process.exit(1);
-const count = await record(release, join(PROJECT, 'dist/src/main.js'), dataDirectory);
-// The command's source has syntax that Node cannot run without a compiler.
-const { module } = await runnerImport<typeof import('./interfaces.ts')>(join(import.meta.dirname, 'interfaces.ts'));
-saveCommandFiles(release, await module.interfacesToday(), backup, fleetFile);
-process.stdout.write(`Recorded ${count} answers in test/released/${release}.\n`);
+if (backup && fleetFile) await recordToday(release, directory, backup, fleetFile);
+const behaviour = await observe(release, resolve(backup ? PROJECT : directory, MAIN));
+saveBehaviour(release, behaviour);
+process.stdout.write(
+  `Recorded ${Object.keys(behaviour.exitCodes).length} exit codes and ${behaviour.events.length} events.\n`,
+);

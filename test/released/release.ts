@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import type { Answers } from './answer-differences.ts';
 import type { ApiDocument } from './api-document.ts';
+import type { Behaviour } from './behaviour.ts';
 import type { Interfaces } from './interfaces.ts';
 
 /** What a released version answered on a data directory that it had written. */
@@ -18,8 +19,12 @@ const folderOf = (release: string): string => join(import.meta.dirname, release)
 /** Every recorded release: `v0.1.0`. */
 export const RELEASES = readdirSync(import.meta.dirname).filter((name) => /^v\d/.test(name));
 
+export const LATEST_RELEASE = RELEASES.toSorted(new Intl.Collator('en', { numeric: true }).compare).at(-1) ?? '';
+
 /** Those that had the `umpire` command, and with it backups, fleet files and a client. */
 export const RELEASES_WITH_COMMAND = RELEASES.filter((name) => existsSync(join(folderOf(name), 'interfaces.json.br')));
+
+export const RELEASES_WITH_BEHAVIOUR = RELEASES.filter((name) => existsSync(join(folderOf(name), 'behaviour.json.br')));
 
 const read = (release: string, name: string): Buffer =>
   brotliDecompressSync(readFileSync(join(folderOf(release), `${name}.br`)));
@@ -38,6 +43,9 @@ export const recordingOf = (release: string): Recording =>
 
 export const interfacesOf = (release: string): Interfaces =>
   JSON.parse(read(release, 'interfaces.json').toString()) as Interfaces;
+
+export const behaviourOf = (release: string): Behaviour =>
+  JSON.parse(read(release, 'behaviour.json').toString()) as Behaviour;
 
 export const backupOf = (release: string): Buffer => read(release, 'backup.sqlite');
 
@@ -62,6 +70,9 @@ export const saveAnswers = (release: string, api: ApiDocument, recording: Record
   write(release, 'openapi.json', JSON.stringify(api));
   write(release, 'answers.json', JSON.stringify(recording));
 };
+
+export const saveBehaviour = (release: string, behaviour: Behaviour): void =>
+  write(release, 'behaviour.json', JSON.stringify(behaviour));
 
 export const saveCommandFiles = (release: string, interfaces: Interfaces, backup: string, fleetFile: string): void => {
   write(release, 'interfaces.json', JSON.stringify(interfaces));
