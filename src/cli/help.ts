@@ -1,27 +1,49 @@
 import { Help, type Command } from 'commander';
 import { wrongUsage } from './exit.ts';
+import { TASKS, type Tasks } from './tasks.ts';
 
 /** What `umpire --help` shows. It has to fit on a screen of 24 lines and 80 columns. */
 export const EVERYDAY: Readonly<Record<string, string>> = {
   status: 'what needs attention',
   open: 'open the dashboard in your browser',
   'vote CLUSTER': "a cluster's vote, and what to do about it",
+  'history CLUSTER': 'what has happened to it',
+  'guests CLUSTER': 'whether its guests would restart after a failure',
+  'what-if CLUSTER --down NODE': 'whether it would survive without that node',
   'take CLUSTER': 'say that you are working on its incident',
   'mute CLUSTER 2h': 'send no updates about its incident for a while',
-  'what-if CLUSTER --down NODE': 'whether it would survive without that node',
-  'restart-safe ARBITER': 'whether an arbiter may be restarted now',
   'maintenance CLUSTER 30m': 'announce a reboot, and suppress its alerts',
+  'wait CLUSTER': 'wait until its vote is ok again',
+  'verify CLUSTER': 'check its vote on the nodes and on the arbiter',
   'onboard --customer NAME NODE': 'give a cluster its vote',
   'invite --customer NAME': 'the same, for a cluster behind a router',
   'reconcile CLUSTER': 'catch up after a node has joined, left or died',
-  'remove CLUSTER': 'take its vote away, and delete it from Umpire',
-  jobs: 'what Umpire has done on the hosts',
+  'restrict CLUSTER': 'let its nodes run only what a person has signed',
+  'remove CLUSTER': 'remove it, or with --customer NAME a customer',
   notify: 'set up who hears of incidents',
-  backup: "back up Umpire's database",
-  'login URL': 'sign in from another machine',
 };
 
-const OPTIONS = { '-h, --help': 'after a command: explain it', '-V, --version': 'show the version' };
+/** The other commands that the manual's main pages use. */
+const OTHERS = [
+  'add',
+  'apply',
+  'backup',
+  'conformance',
+  'export',
+  'forget',
+  'import',
+  'install',
+  'jobs',
+  'keys',
+  'login',
+  'offboard',
+  'report',
+  'rule',
+  'set',
+  'start-device',
+  'ticket',
+  'window',
+];
 
 const EPILOGUE = `
 A cluster can be named by its name, customer/name, a unique beginning, the
@@ -35,11 +57,11 @@ export const everydayHelp = (program: Command): string => {
   const width = Math.max(...Object.keys(EVERYDAY).map(({ length }) => length));
   return [
     `Usage: ${program.name()} COMMAND [options]`,
-    program.description(),
     '',
-    ...Object.entries({ ...EVERYDAY, ...OPTIONS }).map(([usage, purpose]) => `  ${usage.padEnd(width)}  ${purpose}`),
+    ...Object.entries(EVERYDAY).map(([usage, purpose]) => `  ${usage.padEnd(width)}  ${purpose}`),
     '',
-    'All commands, by task: umpire help all',
+    new Help().boxWrap(`Also: ${OTHERS.join(', ')}`, 80),
+    'To explain one: umpire COMMAND --help. All commands, by task: umpire help all',
     '',
   ].join('\n');
 };
@@ -47,12 +69,26 @@ export const everydayHelp = (program: Command): string => {
 export const fullHelp = (program: Command): string => {
   const help = new Help();
   help.prepareContext({ helpWidth: process.stdout.columns });
-  // The arguments of some commands would leave no room for any summary.
-  help.subcommandTerm = (command) => command.name();
-  return `${help.formatHelp(program, help)}${EPILOGUE}`;
+  const width = help.longestOptionTermLength(program, help);
+  const item = (term: string, text: string): string => help.formatItem(term, width, text, help);
+  const row = (name: string, indent = ''): string =>
+    item(indent + name, help.subcommandDescription(commandAt(program, [name])));
+  const rowsOf = (tasks: Tasks): string[] =>
+    Object.entries(tasks).flatMap(([main, others]) => [row(main), ...others.map((name) => row(name, '  '))]);
+  const options = help.visibleOptions(program).map((option) => item(option.flags, option.description));
+  return [
+    `Usage: ${program.name()} COMMAND [options]`,
+    program.description(),
+    'Each task has one command. Those for special cases are indented under it.',
+    ...Object.entries(TASKS).flatMap(([heading, tasks]) => ['', `${heading}:`, ...rowsOf(tasks)]),
+    '',
+    'Options:',
+    ...options,
+    EPILOGUE,
+  ].join('\n');
 };
 
-const commandAt = (parent: Command, [name, ...rest]: readonly string[]): Command => {
+export const commandAt = (parent: Command, [name, ...rest]: readonly string[]): Command => {
   if (name === undefined) return parent;
   const command = parent.commands.find((one) => one.name() === name);
   if (!command) throw wrongUsage(`There is no command "${name}". "umpire help all" lists them.`);

@@ -48,21 +48,57 @@ import { addHelp, everydayHelp } from './help.ts';
 import { addLocal } from './local.ts';
 import { addVoteAddress } from './commands/vote-address.ts';
 
-/** The headings of `umpire help all`, each with what adds its commands. */
-const GROUPS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
-  'See what is going on:': [addStatus, addVote, addGuests, addHistory, addConformance, addCheck, addWait],
-  'Be on call:': [addAlerts, addMaintenance, addNotify],
-  'Add clusters:': [addInvite, addInvitations, addOnboard, addImport, addFleet],
-  'Look after clusters:': [addClusterJobs, addCampaign],
-  'Limit what Umpire may do on nodes:': [addRestrict, addWindow],
-  'Look after arbiters:': [addArbiterJobs, addVoteAddress, addProofs, addReplaceArbiter],
-  'Look after certificates:': [addCertificates, addCertificateJobs],
-  'Follow and steer jobs:': [addJobs, addApprovals, addFreeze],
-  'Keep the records:': [addRecords, addTunnels, addRename, addRemove],
-  'Report:': [addReport, addReportSchedules, addStatusPage, addAudit],
-  'Run Umpire:': [addLocal, addSet, addTls, addBackups, addTakeOver, addLostKey],
-  'Sign in, and more:': [addOpen, addLogin, addColleagues, addApi, addCompletion, addHelp],
-};
+/** `tasks.ts` has the order in which the help lists them. */
+const ADDERS: readonly ((program: Command) => void)[] = [
+  addAlerts,
+  addApi,
+  addApprovals,
+  addArbiterJobs,
+  addAudit,
+  addBackups,
+  addCampaign,
+  addCertificateJobs,
+  addCertificates,
+  addCheck,
+  addClusterJobs,
+  addColleagues,
+  addCompletion,
+  addConformance,
+  addFleet,
+  addFreeze,
+  addGuests,
+  addHelp,
+  addHistory,
+  addImport,
+  addInvitations,
+  addInvite,
+  addJobs,
+  addLocal,
+  addLogin,
+  addLostKey,
+  addMaintenance,
+  addNotify,
+  addOnboard,
+  addOpen,
+  addProofs,
+  addRecords,
+  addRemove,
+  addRename,
+  addReplaceArbiter,
+  addReport,
+  addReportSchedules,
+  addRestrict,
+  addSet,
+  addStatus,
+  addStatusPage,
+  addTakeOver,
+  addTls,
+  addTunnels,
+  addVote,
+  addVoteAddress,
+  addWait,
+  addWindow,
+];
 
 export const makeProgram = (): Command => {
   const program = new Command('umpire')
@@ -77,10 +113,7 @@ export const makeProgram = (): Command => {
     .exitOverride();
   // Commander would also list the options of "audit" under "audit verify", where they have no effect.
   program.configureHelp({ showGlobalOptions: true, visibleGlobalOptions: () => [...program.options] });
-  for (const [heading, adders] of Object.entries(GROUPS)) {
-    program.commandsGroup(heading);
-    for (const add of adders) add(program);
-  }
+  for (const add of ADDERS) add(program);
   // Only now, because a command takes over the settings that the program has when the command is added.
   program.configureHelp({ formatHelp: everydayHelp });
   return program;

@@ -1,6 +1,8 @@
 import type { Argument, Command, Option } from 'commander';
 import { anchorOf } from '../../scripts/manual/render.ts';
+import { commandAt } from '../../src/cli/help.ts';
 import { makeProgram } from '../../src/cli/program.ts';
+import { TASKS } from '../../src/cli/tasks.ts';
 import { code, page, table } from './markdown.ts';
 
 const nameOf = (command: Command): string => (command.parent ? `${nameOf(command.parent)} ` : '') + command.name();
@@ -31,7 +33,10 @@ const describe = (command: Command): string[] => [
 
 export const commandsPage = (): string => {
   const program = makeProgram();
-  const groups = [...Map.groupBy(program.commands, (command) => command.helpGroup().replace(/:$/, ''))];
+  const groups = Object.entries(TASKS).map(([title, tasks]) => {
+    const names = Object.entries(tasks).flat(2);
+    return [title, names.map((name) => commandAt(program, [name]))] as const;
+  });
   const linkTo = (command: Command): string => `[${command.name()}](#${anchorOf(nameOf(command))})`;
   return page('Commands', 'src/cli', [
     'Names, questions, output and exit codes are [the same for all commands](../how-to/scripts.md).',

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
@@ -21,6 +22,20 @@ const printedBy = async (args: readonly string[]): Promise<string> => {
   return printed;
 };
 
+/** What everybody reads: the first steps, and the tasks of an ordinary week. */
+const MAIN_PAGES = [
+  'README.md',
+  'docs/tutorial.md',
+  ...['add-clusters', 'alerts', 'guests', 'incidents', 'nodes', 'remove', 'restrict'].map(
+    (page) => `docs/how-to/${page}.md`,
+  ),
+];
+
+const commandsUsedOn = (page: string): string[] =>
+  (readFileSync(join(PROJECT, page), 'utf8').match(/^```(sh|console)\n[^]*?^```$/gm) ?? []).flatMap(
+    (block) => block.match(/(?<=\bumpire )[a-z][a-z-]+/g) ?? [],
+  );
+
 describe('the help of the umpire command', () => {
   const program = makeProgram();
   const names = program.commands.map((command) => command.name());
@@ -38,10 +53,24 @@ describe('the help of the umpire command', () => {
     expect(flags).toEqual(expect.arrayContaining(words.filter((word) => word.startsWith('--'))));
   });
 
-  it('lists every command, with a summary, under "help all"', () => {
-    const help = fullHelp(program);
-    expect(names.filter((name) => !new RegExp(`^  ${name} {2,}\\S`, 'm').test(help))).toEqual([]);
-    expect(program.commands.filter((command) => command.helpGroup() === '')).toEqual([]);
+  it('names every command that an example on a main page of the manual uses, and only commands that exist', async () => {
+    const help = await printedBy(['--help']);
+    const others = /^Also: ([^]*)\nTo explain/m.exec(help)?.[1]?.split(/,\s/) ?? [];
+    const shown = [...Object.keys(EVERYDAY).map((usage) => usage.split(' ')[0]), ...others];
+    expect(names).toEqual(expect.arrayContaining(shown));
+    const used = MAIN_PAGES.flatMap((page) => commandsUsedOn(page).map((name) => ({ page, name })));
+    expect(used.map(({ name }) => name)).toEqual(expect.arrayContaining(['onboard', 'history', 'restrict']));
+    expect(used.filter(({ name }) => names.includes(name) && name !== 'api' && !shown.includes(name))).toEqual([]);
+  });
+
+  it('lists every command once, with a summary, under "help all"', () => {
+    const listed = [...fullHelp(program).matchAll(/^ {2,4}([a-z][a-z-]+) {2,}\S/gm)].map(([, name]) => name);
+    expect(listed.toSorted()).toEqual(names.toSorted());
+  });
+
+  it('teaches one command for removing things, and lists the others under it', () => {
+    const under = /^ {2}remove .*\n((?: {4}.*\n)+)/m.exec(fullHelp(program))?.[1];
+    expect(under?.match(/(?<=^ {4})\S+/gm)).toEqual(['offboard', 'forget', 'retire', 'erase']);
   });
 
   it('explains every command, also one that lacks a required argument or option', async () => {
