@@ -91,7 +91,7 @@ describeManual('manual-clusters', 'server', (manual) => {
     const { lab, reader } = manual;
     await lab.removeCluster('works');
     await expect.poll(() => reader.sees('umpire forget works-pve --plan'), PATIENTLY).toContain('This would forget');
-    expect(await reader.follows('remove', 'umpire forget')).toContain('Forgot works-pve');
+    expect(await reader.types('umpire forget works-pve')).toContain('Forgot works-pve');
   });
 
   it('renews certificates', async () => {
@@ -146,14 +146,6 @@ describeManual('manual-clusters', 'server', (manual) => {
     await reader.follows('jobs', 'umpire abandon');
     await reader.follows('jobs', 'umpire reconcile');
     expect(await manual.voteSourceOf('pve')).toBe(`${lab.arbiter.address}:5410`);
-  });
-
-  it('removes a vote, a cluster and a customer', async () => {
-    const { lab, reader } = manual;
-    await reader.follows('remove', 'umpire offboard');
-    expect(await lab.host('bakery-1').readFile('/etc/corosync/corosync.conf')).not.toContain('device');
-    expect(await reader.follows('remove', 'umpire remove')).toContain('Umpire can no longer log in to its nodes.');
-    expect(await reader.follows('remove', 'umpire erase')).toContain('Erased Bakery');
   });
 
   it('chooses lifetimes and hours', async () => {

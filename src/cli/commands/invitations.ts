@@ -35,7 +35,7 @@ const list = async (session: Session, customer: string | undefined): Promise<voi
 };
 
 /** A reusable line that is used up still lets its hosts call in again. */
-const stillWorks = ({ state, reusable, expiresAt }: Invitation): boolean =>
+export const stillWorks = ({ state, reusable, expiresAt }: Invitation): boolean =>
   state === 'open' || (state === 'used' && reusable && Date.parse(expiresAt) > Date.now());
 
 /** The invitation with this id, or the open ones of the customer with this name. */

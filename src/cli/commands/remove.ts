@@ -1,22 +1,24 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { AwaitsApproval, type Arbiter, type Cluster, type Hit, type Removal } from '../../../client/umpire.ts';
 import { exactHits } from '../../kernel/exact-hits.ts';
-import { action, collect } from '../command.ts';
+import { action } from '../command.ts';
 import { EXIT, Stop, wrongUsage, yesIf, type ExitCode } from '../exit.ts';
 import { find, findPreferring, pathOf, quoted } from '../find.ts';
-import { completeJob, showPlan } from '../jobs/run-job.ts';
+import { awaitJobs, completeJob, showPlan } from '../jobs/run-job.ts';
 import { planInWindow } from '../permits/offer-window.ts';
+import { arbitersOf } from '../removal/customer-plan.ts';
+import { KEPT_BY_ERASURE, removeCustomer, type CustomerFlags } from '../removal/remove-customer.ts';
 import type { Session } from '../session.ts';
 import { findingsText } from '../terminal/terminal.ts';
 import { counted, fullName, oneLine } from '../terminal/text.ts';
 import { retirement } from './arbiter-jobs.ts';
-import { offboarding, withOffboardFlags, type OffboardFlags } from './cluster-jobs.ts';
+import { offboarding, withOffboardFlags } from './cluster-jobs.ts';
 
 /* The commands that delete a cluster, an arbiter or a customer. */
 
-interface RemoveFlags extends OffboardFlags {
+interface RemoveFlags extends CustomerFlags {
   readonly keepKey?: boolean;
-  readonly offboard?: boolean;
+  readonly customer?: string;
 }
 
 const showRemoval = ({ terminal }: Session, headline: string, removal: Removal): void =>
@@ -60,8 +62,6 @@ const requireNoClusters = async (session: Session, { type, id, name }: Hit, advi
   throw new Stop(EXIT.no, 'has_clusters', `${name} still has ${counted(total, 'cluster')}: ${names}\n${advice}`);
 };
 
-const runningQnetds = ({ instances }: Arbiter) => instances.filter(({ state }) => state === 'prepared');
-
 const retire = (session: Session, arbiter: Arbiter, customer: Pick<Hit, 'id' | 'name'>, arbiterGone?: boolean) =>
   completeJob(
     session,
@@ -69,12 +69,6 @@ const retire = (session: Session, arbiter: Arbiter, customer: Pick<Hit, 'id' | '
     retirement(arbiter.id, customer.id, arbiterGone),
     'Stop it, and delete its key?',
   );
-
-/** The service starts some jobs by itself, such as the test of a standby, and they would block the deletion. */
-const awaitJobsOf = async ({ umpire }: Session, { id: arbiterId }: Arbiter): Promise<void> => {
-  for (const state of ['queued', 'running'] as const)
-    for (const job of await collect(umpire.jobs.all({ arbiterId, state }))) await umpire.jobs.follow(job);
-};
 
 const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
@@ -85,7 +79,7 @@ const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Pr
     `Move them first: umpire campaign move --arbiter ${name} --to OTHER --reason WHY`,
   );
   const arbiter = await umpire.arbiters.get(hit.id);
-  const qnetds = runningQnetds(arbiter);
+  const qnetds = arbiter.instances.filter(({ state }) => state === 'prepared');
   if (qnetds.some(({ customerId }) => customerId === null))
     throw new Stop(EXIT.no, 'arbiter_not_empty', `Umpire cannot stop a shared qnetd. Run: umpire forget ${name}`);
   const work = `stop ${counted(qnetds.length, 'qnetd')} on ${arbiter.name}, and delete this arbiter`;
@@ -96,7 +90,7 @@ const removeArbiter = async (session: Session, hit: Hit, flags: RemoveFlags): Pr
   for (const { customerId, customerName } of qnetds)
     await retire(session, arbiter, { id: customerId ?? '', name: customerName ?? '' }, flags.arbiterGone);
   await session.confirm(`Delete the arbiter ${arbiter.name}?`);
-  await awaitJobsOf(session, arbiter);
+  await awaitJobs(session, { arbiterId: arbiter.id });
   await umpire.arbiters.delete(arbiter.id, { ifMatch: '*' });
   terminal.done(`Deleted the arbiter ${arbiter.name}. Umpire's SSH key stays in its authorized_keys.`, arbiter);
   return EXIT.yes;
@@ -108,11 +102,16 @@ const findRemoved = (session: Session, name: string): Promise<Hit> =>
     if (!(thrown instanceof Stop) || thrown.code !== 'not_found') throw thrown;
     const [customer] = exactHits((await session.umpire.search.find({ q: name, type: 'customer' })).items);
     if (!customer) throw thrown;
-    const advice = `${oneLine(customer.name)} is a customer. To delete it: umpire erase ${quoted(customer.name)}`;
+    const advice = `${oneLine(customer.name)} is a customer. To remove it: umpire remove --customer ${quoted(customer.name)}`;
     throw new Stop(EXIT.usage, 'not_found', advice);
   });
 
-const remove = async (session: Session, name: string, flags: RemoveFlags): Promise<ExitCode> => {
+const remove = async (session: Session, name: string | undefined, flags: RemoveFlags): Promise<ExitCode> => {
+  if (name === undefined && flags.customer !== undefined) return removeCustomer(session, flags.customer, flags);
+  // In other commands, --customer beside a name only says whose cluster is meant.
+  if (name === undefined || flags.customer !== undefined)
+    throw wrongUsage('Name one cluster or arbiter, or use --customer alone to remove a whole customer.');
+  if (flags.erase) throw wrongUsage('--erase is only for --customer.');
   const hit = await findRemoved(session, name);
   return hit.type === 'arbiter'
     ? removeArbiter(session, hit, flags)
@@ -156,24 +155,32 @@ const erase = async (session: Session, text: string, flags: { arbiterGone?: bool
   const { umpire, terminal } = session;
   const customer = await find(session, text, 'customer');
   const name = oneLine(customer.name);
-  await requireNoClusters(session, customer, 'Remove each first: umpire remove CLUSTER');
-  for (const arbiter of await collect(umpire.arbiters.all()))
-    if (runningQnetds(arbiter).some(({ customerId }) => customerId === customer.id))
-      await retire(session, arbiter, customer, flags.arbiterGone);
+  await requireNoClusters(
+    session,
+    customer,
+    `To remove them too: umpire remove --customer ${quoted(customer.name)} --erase`,
+  );
+  for (const arbiter of await arbitersOf(session, customer.id))
+    await retire(session, arbiter, customer, flags.arbiterGone);
   await session.confirm(`Erase ${name} with all its history? Only a backup can bring it back.`);
   const erasure = await umpire.customers.erase(customer.id, { name: customer.name });
-  const kept = 'The audit log, the issued certificates and reports about all customers still name it.';
-  terminal.done(`Erased ${name}. ${kept} For all that stays, see /manual/how-to/remove.`, erasure);
+  terminal.done(`Erased ${name}. ${KEPT_BY_ERASURE}`, erasure);
 };
 
-const REMOVE_DESCRIPTION = `For a cluster: takes its vote away if it has one, removes Umpire's SSH key and any tunnel from its nodes, and deletes its record. If it stops halfway, run it again.
-For an arbiter without clusters: stops the qnetd of each customer, and deletes its record.`;
+const REMOVE_DESCRIPTION = `For a cluster: takes its vote away if it has one, removes Umpire's SSH key and any tunnel from its nodes, and deletes its record.
+For a customer: does that for all its clusters, stops its qnetds, and deletes it with its tokens, invitations, tunnels, keys and receivers.
+For an arbiter without clusters: stops the qnetd of each customer, and deletes its record.
+If it stops halfway, run it again.`;
 
 export const addRemove = (program: Command): void => {
-  withOffboardFlags(program.command('remove <name>'))
-    .summary("take a cluster's vote away and delete it, or delete an empty arbiter")
+  withOffboardFlags(program.command('remove [name]'))
+    .summary('remove a cluster, a customer or an empty arbiter')
     .description(REMOVE_DESCRIPTION)
-    .option('--offboard', 'with --yes: also if the cluster still has its vote')
+    .addOption(
+      new Option('--customer <name>', 'remove this customer with all its clusters').conflicts(['absent', 'keepKey']),
+    )
+    .option('--erase', "also erase the customer's history")
+    .option('--offboard', 'with --yes: also if a cluster still has its vote')
     .option('--keep-key', "leave Umpire's SSH key and any tunnel on the nodes")
     .option('--plan', 'only show the plan')
     .action(action(remove));

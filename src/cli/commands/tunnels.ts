@@ -30,6 +30,9 @@ const listTunnels = async (session: Session, customer: string | undefined): Prom
   });
 };
 
+export const leftOnHost = ({ id, hostname }: Tunnel): string =>
+  `${hostname} keeps trying to connect, and Umpire's key stays on it. Run this there, and do what it says: ${onHostOfTunnel(id, 'sh /etc/umpire-tunnel/remove')}`;
+
 const deleteTunnel = async (session: Session, name: string, { customer }: { customer?: string }): Promise<void> => {
   const all = await tunnelsOf(session, customer);
   const matches = all.filter(({ id, hostname }) => id === name || hostname.toLowerCase() === name.toLowerCase());
@@ -41,10 +44,7 @@ const deleteTunnel = async (session: Session, name: string, { customer }: { cust
   }
   await session.confirm(`Delete the tunnel of ${nameOf(tunnel)}? It will need a new invitation to connect again.`);
   await session.umpire.tunnels.delete(tunnel);
-  session.terminal.done(
-    `Deleted. It keeps trying to connect, and Umpire's key stays on it. Run this on ${tunnel.hostname}, and do what it says: ${onHostOfTunnel(tunnel.id, 'sh /etc/umpire-tunnel/remove')}`,
-    tunnel,
-  );
+  session.terminal.done(`Deleted. ${leftOnHost(tunnel)}`, tunnel);
 };
 
 export const addTunnels = (program: Command): void => {

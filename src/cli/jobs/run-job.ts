@@ -8,6 +8,7 @@ import {
   type Plan,
 } from '../../../client/umpire.ts';
 import { parseJson } from '../../kernel/json.ts';
+import { collect } from '../command.ts';
 import { EXIT, Stop, wrongUsage, type ExitCode } from '../exit.ts';
 import { find, pathOf, quoted, subjectOf } from '../find.ts';
 import { fullName } from '../terminal/text.ts';
@@ -57,9 +58,27 @@ export const completeJob = async (session: Session, name: string, request: NewJo
   if (!plan.allowed) throw new Stop(EXIT.no, 'refused', planSummary(name, plan), plan.findings);
   terminal.say(planSummary(name, plan));
   await confirmPlan(session, question, plan);
-  const job = await followInWindow(session, await umpire.jobs.start({ ...request, confirmed: plan.outline }));
+  await finishJob(session, await umpire.jobs.start({ ...request, confirmed: plan.outline }));
+};
+
+/** @throws Stop unless it ends done */
+export const finishJob = async (session: Session, started: JobSummary): Promise<void> => {
+  const job = await followInWindow(session, started);
   if (job.state !== 'done') throw new Stop(exitCodeOfJob(job), `job_${job.state}`, outcomeOf(job));
-  terminal.say(outcomeOf(job));
+  session.terminal.say(outcomeOf(job));
+};
+
+/** Waits for jobs that would block a deletion. Umpire starts some by itself, such as the test of a standby. */
+export const awaitJobs = async (
+  { umpire, terminal }: Session,
+  filter: { readonly arbiterId?: string },
+  isRelevant = (_: JobSummary): boolean => true,
+): Promise<void> => {
+  for (const state of ['queued', 'running'] as const)
+    for (const job of (await collect(umpire.jobs.all({ ...filter, state }))).filter(isRelevant)) {
+      terminal.say(`Waiting for a job on ${fullName(targetOf(job))}…`);
+      await umpire.jobs.follow(job);
+    }
 };
 
 /** Shows the plan, asks, starts the job and follows it. */

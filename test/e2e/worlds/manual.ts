@@ -25,6 +25,12 @@ export const MANUAL: Worlds = {
     extraPackages: { 'pacemaker-cli-utils': ['ha-1', 'ha-2'] },
     minutes: 14,
   },
+  'manual-remove': {
+    clusters: [ACME_PVE, 'bakery=bakery-pve:2:pve', 'shop:2:nat', 'works=works-pve:2'],
+    arbiter: 'fresh',
+    otherHosts: ['server'],
+    minutes: 6,
+  },
   'manual-service': {
     clusters: [ACME_PVE],
     arbiter: 'fresh',

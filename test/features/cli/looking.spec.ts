@@ -293,7 +293,9 @@ describe('the umpire command on a small fleet', () => {
     await app.customer('LAGER-NORD');
     expect((await user.run('rename', 'lager-nord', 'x')).exitCode).toBe(1);
     expect((await user.run('rename', 'LAGER-NORD', 'Lager-Süd')).out).toContain('The customer LAGER-NORD is now');
-    expect((await user.run('remove', 'Lager-Süd')).err).toMatch(/is a customer\. To delete it: umpire erase/);
+    expect((await user.run('remove', 'Lager-Süd')).err).toMatch(
+      /is a customer\. To remove it: umpire remove --customer/,
+    );
   });
 
   it('rename gives an arbiter and a customer another name, but not a cluster that has its vote', async () => {

@@ -1,0 +1,129 @@
+/** @module-tag thorough */
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { User } from '../../cli/user.ts';
+import { ADMIN_TOKEN } from '../app.ts';
+import { created, FINGERPRINT, startJobsApp, type JobsApp } from '../changes/jobs-app.ts';
+import { takeOwnForPrepared } from '../changes/own-instance.ts';
+import { told } from '../fake-cluster.ts';
+import { patch, shown } from '../records/requests.ts';
+
+const NAME = 'The customer';
+const LISTS = [
+  'tokens',
+  'ssh-credentials',
+  'jump-hosts',
+  'webhooks',
+  'report-schedules',
+  'rotation-schedules',
+] as const;
+
+let app: JobsApp, user: User;
+beforeEach(async () => {
+  app = await startJobsApp();
+  user = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: ADMIN_TOKEN });
+  app.network.names.set('chat.example', ['93.184.216.34']);
+  await app.ended(await app.onboard());
+});
+afterEach(async () => {
+  user[Symbol.dispose]();
+  await app.close();
+});
+
+const remove = (...flags: string[]) => user.run('remove', '--customer', NAME, '--yes', '--offboard', ...flags);
+const stateOfCluster = async (): Promise<string> => (await shown(app.admin, `/v1/clusters/${app.clusterId}`)).state;
+const customerStatus = async (): Promise<number> => (await app.admin.get(`/v1/customers/${app.customerId}`)).status;
+
+const giveEverything = async (customerId: string): Promise<void> => {
+  const post = (list: string, body: object) => created(app.admin, `/v1/${list}`, { customerId, ...body });
+  await post('tokens', { name: `of ${customerId}`, scopes: ['read'] });
+  const credentialId = await post('ssh-credentials', { name: 'own', user: 'root', generate: true });
+  await post('jump-hosts', { name: 'bastion', address: '192.0.2.77', credentialId, hostKeyFingerprint: FINGERPRINT });
+  await post('webhooks', { name: 'chat', url: 'https://chat.example/hook', events: ['incident.opened'] });
+  await post('report-schedules', {
+    kind: 'summary',
+    format: 'pdf',
+    covers: 'month',
+    cron: '0 6 1 * *',
+    timeZone: 'UTC',
+  });
+  await post('rotation-schedules', { cron: '0 2 * * 0', timeZone: 'UTC', durationMinutes: 120, reason: 'Sundays' });
+};
+
+const countsOf = (customerId: string): Promise<number[]> =>
+  Promise.all(
+    LISTS.map(async (list) => {
+      const { items } = await shown(app.admin, `/v1/${list}`);
+      return items.filter((item: { customerId: string }) => item.customerId === customerId).length;
+    }),
+  );
+
+const addOwnQnetd = async (): Promise<void> => {
+  await takeOwnForPrepared(app, app.arbiterId, app.customerId);
+  for (const script of ['stop-instance.sh', 'delete-instance.sh']) app.hosts.before(script, () => told(''));
+};
+
+describe('umpire remove --customer', () => {
+  it('deletes all that the customer has, nothing of another, and the history only on request', async () => {
+    const otherId = await app.customer(`${NAME} next door`);
+    for (const id of [app.customerId, otherId]) await giveEverything(id);
+    await addOwnQnetd();
+    expect(await remove()).toMatchObject({ exitCode: 0, err: expect.stringMatching(/1 token[^]*qnetd[^]*jump host/) });
+    expect([await customerStatus(), await countsOf(app.customerId)]).toEqual([404, LISTS.map(() => 0)]);
+    expect(await countsOf(otherId)).toEqual(LISTS.map(() => 1));
+    const erasures = async () => (await shown(app.admin, '/v1/audit/events?kind=customer.erased')).items;
+
+    // At a terminal, the beginning of a name is enough, but this one is the whole name of the deleted customer.
+    expect(await user.type('remove', '--customer', NAME).ended()).toMatchObject({ exitCode: 0 });
+    expect(await erasures()).toEqual([]);
+    expect((await remove('--erase')).exitCode).toBe(0);
+    expect(await erasures()).toMatchObject([{ customerId: app.customerId }]);
+    expect((await remove('--erase')).exitCode).toBe(2);
+  });
+
+  it('changes nothing without a clear yes from the provider', async () => {
+    const own = await app.tokenFor({ scopes: ['admin'], customerId: app.customerId });
+    using customer = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: own.token });
+    const changes = [...app.hosts.changes];
+    expect(await remove('--plan')).toMatchObject({ exitCode: 0, out: expect.stringMatching(/^- +model: net/m) });
+    for (const [exitCode, args] of [
+      [2, ['--customer', NAME]],
+      [1, ['--customer', NAME, '--yes']],
+      [2, ['duo', '--customer', NAME, '--yes', '--offboard']],
+      [2, ['duo', '--erase', '--yes', '--offboard']],
+      [2, ['--yes']],
+    ] as const)
+      expect((await user.run('remove', ...args)).exitCode, args.join(' ')).toBe(exitCode);
+    expect((await customer.run('remove', '--customer', NAME, '--yes', '--offboard')).exitCode).toBe(1);
+    const asking = user.type('remove', '--customer', NAME);
+    await asking.answer(/Remove The customer\?/, '');
+    expect((await asking.ended()).exitCode).toBe(1);
+    expect([app.hosts.changes, await stateOfCluster()]).toEqual([changes, 'onboarded']);
+  });
+
+  it('keeps the record and the access if a job fails', async () => {
+    await giveEverything(app.customerId);
+    app.hosts.before('hold-qdevice.sh', () => ({ ...told(''), exitCode: 1 }));
+    expect((await remove()).exitCode).not.toBe(0);
+    expect([await stateOfCluster(), await countsOf(app.customerId)]).toEqual(['onboarded', LISTS.map(() => 1)]);
+  });
+
+  it('waits for a second person, and asks for nothing twice', async () => {
+    await addOwnQnetd();
+    await patch(app.admin, `/v1/customers/${app.customerId}`, { requiresApproval: true }).expect(200);
+    const person = async () =>
+      new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: (await app.tokenFor({ scopes: ['admin'] })).token });
+    using anna = await person();
+    using ben = await person();
+    const ask = () => anna.run('remove', '--customer', NAME, '--yes', '--offboard', '--erase');
+    for (const kind of ['offboard', 'waive-approvals']) {
+      const asked = await ask();
+      expect([asked.exitCode, (await ask()).exitCode, await customerStatus()]).toEqual([4, 4, 200]);
+      const { items } = await shown(app.admin, '/v1/approvals?state=awaiting');
+      expect(items).toMatchObject([{ kind }]);
+      expect(asked.err).toContain(`umpire approve ${items[0].id}`);
+      if (kind === 'offboard') expect(await stateOfCluster()).toBe('onboarded');
+      expect((await ben.run('approve', items[0].id, '--yes')).exitCode).toBe(0);
+    }
+    expect(await ask()).toMatchObject({ exitCode: 0, out: expect.stringContaining('erased its history') });
+  });
+});
