@@ -14,7 +14,7 @@ const RETIRED: Readonly<Record<string, RegExp>> = {
   // The ordinary word stays: a job makes a change to corosync.conf, and undoes its changes.
   job: anyOf(
     /\b(plan|approve|reject|request|requested|during) (a|the|this|any) change\b(?! (of|to|freeze)\b)/,
-    /\b(all|other|dangerous|allow|many|some) changes\b(?! (of|to)\b)|\banother change\b/,
+    /\b(all|other|dangerous|allow|many|some) changes\b(?! (of|to|in)\b)|\banother change\b(?! of\b)/,
     /\bchanges? (needs?|waits?|is waiting|under way|(is|are|was) (frozen|approved|rejected))\b/,
     /Änderung planen|(alle|andere|gefährliche) Änderungen/,
     /planifier une modification|(toutes les|autres) modifications|modifications dangereuses/,
@@ -43,7 +43,7 @@ const RETIRED: Readonly<Record<string, RegExp>> = {
   ),
   'HA’s state "freeze"': /frozen guests?|guests? (\w+ )?frozen|HA has frozen|eingefroren|invités? (\w+ )?gelé|a gelé/i,
   'grace period': /\ballowances?\b/i,
-  'connect through a tunnel': /\bcall(s|ed|ing)? in\b|Knoten melden sich|qui appellent|appelle Umpire/i,
+  'connect through a tunnel': /\bcall(s|ed|ing)? in\b(?! an? )|Knoten melden sich|qui appellent|appelle Umpire/i,
   'allow-list': /\broutine (scripts?|permits?)|Routineskript|scripts? de routine/i,
   // "Service" is only a systemd service.
   Umpire: anyOf(
@@ -90,6 +90,12 @@ const textsIn = (path: string, code: string): string[] => {
   );
 };
 
+/** Without code, the titles of tests and the targets of links. Each row of a table counts by itself. */
+const paragraphsIn = (markdown: string): string[] =>
+  markdown
+    .replace(/^```[^]*?^```|`[^`\n]+`|\[[^[\]]*\]\([./]*(test|src)\/[^)]*\)|\]\([^)]*\)/gm, 'X')
+    .split(/\n\n|\n(?=\|)/);
+
 describe('one thing has one name', () => {
   it('in everything that the server, the command and the page say', () => {
     const paths = ['src', 'web', 'scripts'].flatMap((folder) =>
@@ -100,6 +106,19 @@ describe('one thing has one name', () => {
       .map((path) => ({ path, code: readFileSync(join(ROOT, path), 'utf8') }))
       .flatMap(({ path, code }) =>
         textsIn(path, code).flatMap((text) => retiredIn(text).map((word) => `${path}: say "${word}" in: ${text}`)),
+      );
+    expect(offences).toEqual([]);
+  });
+
+  it('in the README and the manual', () => {
+    const pages = readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' }).map((page) => `docs/${page}`);
+    const offences = ['README.md', ...pages]
+      // That decision is about systemd's instances of a unit.
+      .filter((page) => page.endsWith('.md') && !page.includes('/0017-'))
+      .flatMap((page) =>
+        paragraphsIn(readFileSync(join(ROOT, page), 'utf8')).flatMap((text) =>
+          retiredIn(text).map((word) => `${page}: say "${word}" in: ${text}`),
+        ),
       );
     expect(offences).toEqual([]);
   });

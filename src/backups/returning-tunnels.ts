@@ -12,7 +12,7 @@ import { Database } from '../platform/database/database.ts';
 const AFTER_START_MS = 60 * SECOND_MS;
 const POLL_MS = 250;
 
-/** Just after a start, no node that calls in can be read. */
+/** Just after a start, no node with a tunnel can be read. */
 @Injectable()
 export class ReturningTunnels implements OnModuleInit {
   private startedAt = 0;
@@ -29,7 +29,7 @@ export class ReturningTunnels implements OnModuleInit {
     this.startedAt = this.clock.now();
   }
 
-  /** Waits until the nodes of these clusters have called in, or have had the time to. */
+  /** Waits until the nodes of these clusters have connected, or have had the time to. */
   async wait(clusters: readonly ClusterWithNodes[], stop: AbortSignal): Promise<void> {
     if (!this.config.tunnels) return;
     const tunnels = await this.store.allIds(this.database.read);

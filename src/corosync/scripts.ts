@@ -243,7 +243,7 @@ export const SCRIPTS = {
   removeTunnel: changing('remove-tunnel', 'service-address', 'key-lines', 'gate-removal', 'remove-unused-gate'),
 } as const;
 
-/** What a routine permit for this release lists. */
+/** The allow-list of this release. */
 export const ROUTINE_DIGESTS: readonly ScriptDigest[] = Object.values(SCRIPTS)
   .filter(({ routine }) => routine)
   .map((script) => ({ name: script.name, sha256: digestOf(programOf(script)) }));

@@ -16,7 +16,7 @@ const IS_SILENT = `NOT ${ANSWERS} AND findings LIKE '%"node_unreachable"%'`;
 
 const LACKS_TUNNEL = `(findings LIKE '%"tunnel_absent"%' OR findings LIKE '%"tunnel_server_unreachable"%')`;
 
-/** The vote states of the clusters whose nodes all call in. */
+/** The vote states of the clusters whose nodes all have tunnels. */
 const CALLING_IN = `tunnels t JOIN nodes n ON n.via = t.id JOIN vote_states v ON v.cluster_id = n.cluster_id
   WHERE NOT EXISTS (SELECT 1 FROM nodes other LEFT JOIN tunnels its ON its.id = other.via
     WHERE other.cluster_id = n.cluster_id AND its.id IS NULL)`;

@@ -21,7 +21,7 @@ export class RequestTest {
     return (await this.run(kind, instance, ({ job, steps, store }) => store(job, steps).then(() => true))) === true;
   }
 
-  /** @returns `conflict` if the service is frozen, or the records have changed */
+  /** @returns `conflict` during a change freeze, or if the records have changed */
   async run<T>(
     kind: TestKind,
     instance: QnetdInstance,

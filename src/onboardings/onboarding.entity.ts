@@ -13,7 +13,7 @@ export interface Given {
   readonly credentialId: string | null;
   readonly hostKeys: readonly string[];
   readonly invitationIds: readonly string[];
-  /** How many nodes are expected to call in, until the first one names them all. */
+  /** How many nodes are expected to connect, until the first one names them all. */
   readonly invitedNodes: number;
   /** Whether a `restrict` job follows the vote. Missing in rows from older releases. */
   readonly restricted?: boolean;

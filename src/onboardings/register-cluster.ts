@@ -26,7 +26,7 @@ interface Twin {
   readonly finding: Finding;
 }
 
-/** From the nodes that were named or have called in to a cluster on record. It changes no host. */
+/** From the nodes that were named or have connected to a cluster on record. It changes no host. */
 @Injectable()
 export class RegisterCluster {
   constructor(

@@ -22,7 +22,7 @@ describeManual('manual-containers', 'arbiter', (manual) => {
       .poll(() => manual.reader.sees(`docker inspect --format '{{.State.Health.Status}}' ${container}`), PATIENTLY)
       .toBe('healthy\n');
   const untilVoteIsOk = (cluster: string) => types(`umpire wait ${cluster} --for ok --timeout 3m`);
-  const expectFrozen = async () => expect(await manual.reader.sees('umpire status')).toMatch(/frozen/i);
+  const expectFrozen = async () => expect(await manual.reader.sees('umpire status')).toMatch(/^Change freeze: /m);
   const copyNewestBackup = () => types('cp "$(ls -t backups/*.sqlite | head -1)" backup.sqlite');
 
   it('builds the image from a clone that only its owner may read', { timeout: BUILD_MS }, async () => {

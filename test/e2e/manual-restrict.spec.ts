@@ -37,7 +37,7 @@ describeManual('manual-restrict', 'server', (manual) => {
     expect(await reader.types('umpire restrict --sign', { exitCode: 1 })).toContain('allow-list differs');
     await expect.poll(() => reader.sees('umpire vote acme-pve'), PATIENTLY).toMatch(/[●*] ok/);
     expect(await reader.types('sudo umpire install --rollback')).not.toContain('signature');
-    expect(await reader.follows('restrict', 'umpire restrict --sign')).toContain('are signed');
+    expect(await reader.follows('restrict', 'umpire restrict --sign')).toContain('The allow-list is signed');
   });
 
   it('adds and removes a signer', async () => {

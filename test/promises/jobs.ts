@@ -3,7 +3,7 @@ import type { SafetyPromise } from './promise.ts';
 export const JOBS: readonly SafetyPromise[] = [
   {
     never:
-      '**Leave a cluster in the middle of a change**, even if Umpire never comes back: each node has a timer that [takes the change back](../explanation/safety.md#if-umpire-dies). The exception is a hand-over, where no node may act by itself: [what that gives up](../explanation/safety.md#the-hand-over), and [what to type](../how-to/jobs.md#finish-a-hand-over-without-umpire) if the service never returns. A job always ends `done`, `undone` or `cancelled`, or waits as `frozen` for a person, who can always [give it up](../how-to/jobs.md#give-a-job-up) without touching a host.',
+      '**Leave a cluster in the middle of a change**, even if Umpire never comes back: each node has a timer that [takes the change back](../explanation/safety.md#if-umpire-dies). The exception is a hand-over, where no node may act by itself: [what that gives up](../explanation/safety.md#the-hand-over), and [what to type](../how-to/jobs.md#finish-a-hand-over-without-umpire) if Umpire never returns. A job always ends `done`, `undone` or `cancelled`, or waits as `frozen` for a person, who can always [give it up](../how-to/jobs.md#give-a-job-up) without touching a host.',
     invariants: [8, 14, 15],
     proofs: [
       ['unit/corosync/scripts/refusals.spec.ts', 'reload.sh'],

@@ -11,7 +11,7 @@ import { signatureSymptoms } from '../rules/signature-symptoms.ts';
 import type { AlertSubject } from '../rules/symptom.ts';
 import { WatchedStore } from '../watched.store.ts';
 
-/** Whether restricted nodes run the routine scripts of this release. One signature is enough for all, so it is one alert. */
+/** Whether restricted nodes run the scripts on the allow-list of this release. One signature is enough for all, so it is one alert. */
 @Injectable()
 export class SignatureSource implements AlertSource {
   readonly everyMs = MINUTE_MS;

@@ -12,7 +12,7 @@ export interface LossEvidence {
 
 /** Whether an empty machine has taken its place. A host that was rebuilt since the backup has another key too, but also has clients. */
 export const isHostLost = ({ failure, isLocal, hasClients }: LossEvidence): boolean => {
-  // Nodes that call in cannot be read before the name of the server leads to the new one.
+  // Nodes with a tunnel cannot be read before the name of the server leads to the new one.
   if (failure === 'host_key_mismatch' && isLocal) return hasClients !== true;
   return isUnrecognised(failure ?? '') && hasClients === false;
 };

@@ -13,7 +13,7 @@ export interface FreezeGuard extends Disposable {
   readonly signal: AbortSignal;
 }
 
-/** Interrupts work when the service is frozen: at once in the process that froze it, elsewhere by polling the database while there is work. */
+/** Interrupts work when a change freeze begins: at once in the process that began it, elsewhere by polling the database while there is work. */
 @Injectable()
 export class FreezeWatch {
   private readonly guarded = new Set<AbortController>();

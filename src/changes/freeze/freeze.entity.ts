@@ -8,7 +8,7 @@ import { table, type Row } from '../../platform/database/table.ts';
 export const Freeze = table('freezes', {
   name: word().primary(),
   frozen: flag(),
-  /** As entered by the person who froze it; null while nothing is frozen. */
+  /** As entered by the person who began it; null without a change freeze. */
   reason: text().nullable(),
   since: instant().nullable(),
   by: json<Actor>().named('set_by').nullable(),

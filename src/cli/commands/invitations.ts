@@ -34,7 +34,7 @@ const list = async (session: Session, customer: string | undefined): Promise<voi
   });
 };
 
-/** A reusable line that is used up still lets its hosts call in again. */
+/** A reusable command that is used up still lets its hosts connect again. */
 export const stillWorks = ({ state, reusable, expiresAt }: Invitation): boolean =>
   state === 'open' || (state === 'used' && reusable && Date.parse(expiresAt) > Date.now());
 

@@ -128,7 +128,7 @@ const invite = async (session: Session, flags: InviteFlags): Promise<ExitCode> =
   if ((flags.hosts ?? flags.validFor) !== undefined) throw wrongUsage('--hosts and --valid-for need --reusable.');
   if (flags.cancel) return cancel(session, customer);
   if (cluster !== undefined) return inviteNode(session, customer ? `${customer}/${cluster}` : cluster, flags);
-  // Nobody should be asked for a key only after the nodes have called in.
+  // Nobody should be asked for a key only after the nodes have connected.
   if (flags.restricted && !flags.plan) await ensureRoutineSigned(session, flags.key);
   const begun = await begin(session, flags);
   showLines(session, begun);

@@ -21,7 +21,7 @@ export const showLines = ({ terminal }: Session, { lines }: Pick<Onboarding, 'li
   }
 };
 
-/** "acme-pve: pve-1 has called in. Waiting for pve-2…" */
+/** "acme-pve: pve-1 has connected. Waiting for pve-2…" */
 const progressOf = ({ name, nodes, stage, missingNodes }: Onboarding): string => {
   if (name === null) return `Waiting for ${missingNodes > 0 ? counted(missingNodes, 'node') : 'the nodes'} to connect…`;
   const labels = (some: Onboarding['nodes']): string => some.map((node) => node.name ?? node.address).join(', ');
@@ -31,7 +31,7 @@ const progressOf = ({ name, nodes, stage, missingNodes }: Onboarding): string =>
   return oneLine(`${name}: ${labels(present)} ${present.length === 1 ? 'has' : 'have'} connected.${waiting}`);
 };
 
-/** Shows the nodes as they call in, until their cluster is registered. */
+/** Shows the nodes as they connect, until their cluster is registered. */
 export const awaitCalls = async (
   session: Session,
   begun: Onboarding,

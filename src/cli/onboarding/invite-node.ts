@@ -46,7 +46,7 @@ const reconciliation = (
   },
 });
 
-/** The customer's nodes that have called in, and belong neither to a cluster nor to an onboarding yet. One that waits may be a stranger's. */
+/** The customer's nodes that have connected, and belong neither to a cluster nor to an onboarding yet. One that waits may be a stranger's. */
 const calledInBefore = async ({ umpire }: Session, { customerId, nodes }: Cluster): Promise<Tunnel[]> => {
   const tunnels = await collect(umpire.tunnels.all({ customerId }));
   const onboardings = await collect(umpire.onboardings.all({ customerId }));
@@ -56,7 +56,7 @@ const calledInBefore = async ({ umpire }: Session, { customerId, nodes }: Cluste
   );
 };
 
-/** How many nodes still have to call in. Those that have may be meant for another cluster of the customer. */
+/** How many nodes still have to connect. Those that have may be meant for another cluster of the customer. */
 const countMissing = async (
   { umpire }: Session,
   cluster: Cluster,
@@ -69,7 +69,7 @@ const countMissing = async (
   return Math.max(nodes - present.length, findings.filter(({ code }) => code === 'node_not_called_in').length);
 };
 
-/** Lets the nodes that have joined a registered cluster call in, and reconciles it. If it is repeated, it continues with those that have. */
+/** Lets the nodes that have joined a registered cluster connect, and reconciles it. If it is repeated, it continues with those that have. */
 export const inviteNode = async (session: Session, name: string, flags: LineFlags): Promise<ExitCode> => {
   const { umpire, terminal } = session;
   const cluster = await findCluster(session, name);

@@ -55,14 +55,14 @@ const register = async (session: Session, waiting: WaitingCluster, arbiterId?: s
   return [];
 };
 
-/** Gives the clusters that have called in their votes, after one question. */
+/** Gives the clusters that have connected their votes, after one question. */
 export const onboardWaiting = async (session: Session, names: string[], flags: WaitingFlags): Promise<ExitCode> => {
   const { terminal } = session;
   const arbiterId = await idOf(session, flags.arbiter, 'arbiter');
   const all = await chosen(session, names, flags);
   const ready = all.filter(({ canOnboard }) => canOnboard);
   const leftOut = all.filter(({ canOnboard }) => !canOnboard);
-  // That a node has not called in yet is no failure.
+  // That a node has not connected yet is no failure.
   const ofLeftOut = yesIf(leftOut.every(({ state }) => state !== 'held' && state !== 'blocked'));
   if (flags.plan || ready.length === 0) {
     const text = all.length > 0 ? waitingText(all) : undefined;

@@ -21,7 +21,7 @@ export interface Wanted {
   /** The name or the address of the jump host that leads to the nodes. */
   readonly via?: string;
   readonly name?: string;
-  /** At least one of its nodes, unless they are to call in. */
+  /** At least one of its nodes, unless they are to connect through a tunnel. */
   readonly nodes: readonly HostLogin[];
   readonly hostKeys?: readonly string[];
 }

@@ -27,7 +27,7 @@ const signerCalled = ({ signers }: Restrictions, text: string): Signer => {
   return signer;
 };
 
-/** If that signer has signed the routine scripts, the person who runs the command signs them first. */
+/** If that signer has signed the allow-list, the person who runs the command signs it first. */
 export const removeSigner = async (session: Session, text: string, keyFile: string | undefined): Promise<void> => {
   const { umpire, terminal } = session;
   const state = await umpire.restrictions.get();

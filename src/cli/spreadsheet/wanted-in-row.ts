@@ -95,7 +95,7 @@ const hostKeysIn = ({ text }: Value): string[] => {
   return fingerprints;
 };
 
-/** @returns none for a customer whose nodes are to call in */
+/** @returns none for a customer whose nodes are to connect through a tunnel */
 const nodesOf = (addresses: readonly Value[], { invite }: Defaults, remark: Remark): HostLogin[] => {
   const isEmpty = ({ text, link }: Value): boolean =>
     link === undefined && (text === '' || (invite === true && NOT_REACHABLE.test(text)));

@@ -24,7 +24,7 @@ export interface AccessFacts {
   readonly identity: { readonly installation: string; readonly customer: string } | null;
   /** Fingerprints. */
   readonly signers: readonly string[];
-  /** Of the routine permit that the gate has stored. */
+  /** Of the allow-list that the gate has stored. */
   readonly permitIssuedAt?: Instant;
   /** Those of root and of the login's user; null if a file could not be read. */
   readonly lines: readonly KeyLine[] | null;

@@ -7,7 +7,7 @@ export interface LoginFacts {
   readonly publicKey: string;
 }
 
-/** Why a node that calls in is not reached. Neither says anything about the node itself. */
+/** Why a node with a tunnel is not reached. Neither says anything about the node itself. */
 export const isTunnelMissing = (code: string): boolean =>
   code === 'tunnel_absent' || code === 'tunnel_server_unreachable';
 

@@ -22,7 +22,7 @@ export interface KnownNode {
   readonly name: string;
   /** The name of its jump host; only known while that fails. */
   readonly jumpHost?: string;
-  /** Whether it calls in, and refuses the connection that comes through its tunnel. */
+  /** Whether it has a tunnel, and refuses the connection that comes through its tunnel. */
   readonly isTunnelOpen?: boolean;
   /** Whether qnetd refuses its certificate at a handshake. */
   readonly isRefused: boolean;

@@ -38,14 +38,14 @@ const replacedNodes = (facts: ClusterFacts): KnownNode[] =>
     (node) => node.isRefused && nodesWith(facts, 'client_absent').includes(node) && facts.vote.state === 'at-risk',
   );
 
-/** A node that has joined a cluster that calls in can only be reached after an invitation, so no other command would work yet. */
+/** A node that has joined a cluster with tunnels can only be reached after an invitation, so no other command would work yet. */
 export const uninvitedNodes: CauseRule = (facts) => {
   const culprits = namesOf(replacedNodes(facts));
   if (culprits.length === 0 && !(facts.callsIn && has(facts, 'unexpected_member'))) return [];
   return [ofCluster(facts, 'node_not_invited', { culprits, action: invitation(facts) })];
 };
 
-/** @returns null unless Umpire's own side keeps the nodes from calling in */
+/** @returns null unless Umpire's own side keeps the nodes from connecting */
 const faultOfServer = (facts: ClusterFacts): CauseCode | null => {
   if (unreachableBecause(facts, (code) => code === 'tunnel_server_unreachable').length > 0) return 'tunnel_server_down';
   return facts.isTunnelPortBlocked ? 'tunnel_port_blocked' : null;

@@ -92,7 +92,7 @@ const actionFor = (alert: MemberAlert, { id, name, customer }: Subject): Action 
   return customer ? rotate({ id, name, customer }) : umpireCommand(['certificates', name]);
 };
 
-/** A node with frozen guests may no longer be on record, so only the finding knows it. */
+/** A node with guests in HA's state `freeze` may no longer be on record, so only the finding knows it. */
 const haRemedyIn = ({ params: { nodes = [], host, command } }: Finding): Pick<Cause, 'culprits' | 'action'> => ({
   culprits: [nodes].flat().map(String),
   action: typeof command === 'string' ? onHosts([String(host)], command) : null,

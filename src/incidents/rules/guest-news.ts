@@ -11,7 +11,7 @@ const GROUPS: readonly Group[] = ['down', 'awaited', 'restarted'];
 /** A chat or a phone shows no more, and the page has the rest. */
 const MOST_LISTED = 10;
 
-/** Certificates, disks and bad lines have other keys. */
+/** Certificates, disks and bad connections have other keys. */
 export const mayBeAboutNodes = (key: string): boolean =>
   /^(?:cluster|quorum|site|outage|guest_down:cluster):[^:]+$/.test(key);
 

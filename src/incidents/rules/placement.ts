@@ -20,7 +20,7 @@ type PlacementRule = (alert: MemberAlert, surroundings: PlacementContext) => str
 /** It takes this long at most to find that no host answers. */
 const FINDING_CUT_OFF_MS = 3 * MINUTE_MS;
 
-/** A lost quorum pages by itself, even beside an incident that somebody has muted. A bad line moves from a node to its site, and back. */
+/** A lost quorum pages by itself, even beside an incident that somebody has muted. A bad connection moves from a node to its site, and back. */
 const alwaysHasItsOwn: PlacementRule = (alert) =>
   isQuorumRule(alert.rule) || ruleIs(alert.rule, 'endedByPerson') || alert.rule === 'bad_line' ? ownKeyOf(alert) : null;
 

@@ -21,7 +21,7 @@ export interface ChangeGuard {
   /** The subject of the lease, safe as a file name: `cluster-<id>` or `instance-<id>`. */
   readonly subject: string;
   readonly fence: number;
-  /** Called just before a change. Throws if the lease is lost or all work is frozen. */
+  /** Called just before a change. Throws if the lease is lost or a change freeze has begun. */
   check(): Promise<void>;
   /** For a host that many jobs change at once. */
   readonly turns?: ChangeTurns;

@@ -14,18 +14,18 @@ export const Signer = table('signers', {
 });
 export type Signer = Row<typeof Signer>;
 
-/** The newest routine permit, and the windows of the last days. A window for all is closed for one customer by a closed copy of it. */
+/** The newest allow-list, and the windows of the last days. A window for all is closed for one customer by a closed copy of it. */
 export const PermitRow = table('permits', {
   id: id().primary(),
   kind: word<Permit['kind']>(),
-  /** Null for a window for all customers, and for the routine permit. */
+  /** Null for a window for all customers, and for the allow-list. */
   customerId: id().nullable(),
   text: text(),
   signature: text(),
   signerName: word(),
   signerFingerprint: word(),
   issuedAt: instant(),
-  /** Null for the routine permit. */
+  /** Null for the allow-list. */
   endsAt: instant().nullable(),
   closedAt: instant().nullable(),
 });

@@ -3,7 +3,7 @@ import { resource, withNames } from '../../platform/http/resource.ts';
 import { findingSchema, label, time, uuid } from '../../platform/http/schemas.ts';
 import { OUTDATED_PARTS } from './rules/restriction.ts';
 
-/* With these limits, a routine permit and a window fit into the header that a gate reads. */
+/* With these limits, an allow-list and a window fit into the header that a gate reads. */
 const MAX_TEXT = 8_000;
 const MAX_SIGNATURE = 8_000;
 const MAX_KEY = 4_000;

@@ -75,7 +75,7 @@ export class Permits {
     );
   }
 
-  /** A gate has a copy of the routine permit, so a failure of the database need not stop a reading. */
+  /** A gate has a copy of the allow-list, so a failure of the database need not stop a reading. */
   recent(): Promise<StoredPermits> {
     const { cached } = this;
     const permits = cached && !hasElapsed(cached.at, CACHED_MS, this.clock.now()) ? cached.permits : this.refresh();

@@ -62,7 +62,7 @@ export class StorePermit {
   }
 
   /**
-   * After a rollback, the nodes have a later routine permit than the restored database, and refuse the scripts that it does not list. With
+   * After a rollback, the nodes have a later allow-list than the restored database, and refuse the scripts that it does not list. With
    * that permit on record, the service asks for a signature. A failure is only logged, so that it costs no reading.
    * @param file as the gate stores it: the signature, then the text
    */

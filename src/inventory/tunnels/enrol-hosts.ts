@@ -16,7 +16,7 @@ import { TunnelsStore } from './tunnels.store.ts';
 
 const WAIT_MS = 20_000;
 
-/** The exit codes of a reusable line, as in `scripts/enrol.sh`. */
+/** The exit codes of a reusable command, as in `scripts/enrol.sh`. */
 const TRY_AGAIN = 75;
 const REFUSED = 77;
 

@@ -65,7 +65,7 @@ export interface Invitation {
 
 type Purpose = Pick<InvitationLine, 'customerId' | 'hostLimit' | 'clusterId'>;
 
-/** Invitations for a customer's nodes to call in. */
+/** Invitations for a customer's nodes to connect through a tunnel. */
 @Injectable()
 export class Invitations {
   constructor(

@@ -41,7 +41,7 @@ const REGISTERED = [
   'If this host is a clone of that one, it needs SSH host keys of its own.',
 ];
 
-/** A stranger may have a reusable line, so its answers name no customer. */
+/** A stranger may have a reusable command, so its answers name no customer. */
 const waits = (hostname: string): string =>
   `${hostname} has connected. Its cluster stays as it is until your provider approves it.`;
 
@@ -60,7 +60,7 @@ interface Call {
 /** What is on record about a host that calls. */
 interface Known {
   readonly enrolled: Tunnel | null;
-  /** Whether it has a tunnel that works, and has used a reusable line. It is then left as it is. */
+  /** Whether it has a tunnel that works, and has used a reusable command. It is then left as it is. */
   readonly isSetUp: boolean;
   /** See `flawOfOwners`. */
   readonly owners: readonly (string | null)[];

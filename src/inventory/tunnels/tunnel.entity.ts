@@ -12,7 +12,7 @@ export interface NodeFailure {
   readonly at: Instant;
 }
 
-/** A host that may call in. Whether it is connected is not stored. */
+/** A host that may open a tunnel. Whether it is connected is not stored. */
 export const Tunnel = table('tunnels', {
   id: id().primary(),
   customerId: id().indexed(),
@@ -58,7 +58,7 @@ export const calling = (server: Endpoint) => ({
   addressFailure: null,
 });
 
-/** The token in one line of an invitation. A reusable invitation has a single line. */
+/** The token in one invitation command. A reusable invitation has only one. */
 export const InvitationLine = table('invitation_lines', {
   tokenHash: word().primary(),
   invitationId: id().indexed(),
@@ -75,7 +75,7 @@ export const InvitationLine = table('invitation_lines', {
   server: json<Endpoint>().nullable(),
   /** The registered cluster whose new node it is meant for. */
   clusterId: id().nullable(),
-  /** Chosen for the clusters that call in with a reusable one. */
+  /** Chosen for the clusters that connect with a reusable one. */
   arbiterId: id().nullable(),
   isRevoked: flag().default(false),
   expiresAt: instant(),

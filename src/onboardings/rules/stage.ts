@@ -22,7 +22,7 @@ export interface StageFacts {
   /** null until the cluster is registered. */
   readonly cluster: 'registered' | 'onboarded' | 'removed' | null;
   readonly job: { readonly kind: string; readonly state: string } | null;
-  /** Whether other nodes have called in than at the last attempt. */
+  /** Whether other nodes have connected than at the last attempt. */
   readonly hasNewCalls: boolean;
   /** Whether the cluster is to end restricted, and is not. */
   readonly lacksRestriction?: boolean;

@@ -26,7 +26,7 @@ export interface WaitingCluster extends Group<WaitingTunnel>, Evaluation {
   readonly expiresAt: Instant;
 }
 
-/** The clusters that have called in with a reusable invitation, and have no vote yet. Contacts no host, and changes nothing. */
+/** The clusters that have connected with a reusable invitation, and have no vote yet. Contacts no host, and changes nothing. */
 @Injectable()
 export class WaitingClusters {
   constructor(

@@ -34,7 +34,7 @@ export interface Config {
   /** `redis://…`; if null, the queue is in PostgreSQL, or in memory without it. */
   readonly redisUrl: string | null;
   readonly role: Role;
-  /** null if nodes cannot call in. */
+  /** null if nodes cannot open tunnels. */
   readonly tunnels: TunnelConfig | null;
   /** Ranges in CIDR that webhooks may reach although they are not public. */
   readonly webhookAllow: readonly string[];

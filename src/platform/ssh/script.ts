@@ -65,7 +65,7 @@ export const assignmentsOf = (payload: Payload): string => Object.entries(payloa
  *   The outer shell catches SIGTERM only to wait for the script, which runs in a subshell with default traps.
  * - A line before and after the script's output tells it from what the login shell prints (see `scriptOutput`).
  *
- * A routine permit lists the digest of this text, so its signature also covers the first line, which the gate checks the arguments against.
+ * An allow-list has the digest of this text, so its signature also covers the first line, which the gate checks the arguments against.
  */
 export const programOf = (script: Script): string =>
   [

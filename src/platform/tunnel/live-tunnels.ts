@@ -4,7 +4,7 @@ import type { Opened } from '../ssh/channel-stream.ts';
 import { FailedCalls } from './failed-calls.ts';
 import { failureIn, type CallFailure, type TunnelState } from './tunnel-hub.ts';
 
-/** On a bad line, a node replaces its own tunnel at most every 30 s. Two hosts do it every few seconds. */
+/** On a bad connection, a node replaces its own tunnel at most every 30 s. Two hosts do it every few seconds. */
 const CONTESTED = { replacements: 5, withinMs: 120_000 };
 
 /** A node that answers keepalives but no request for a stream must not hold its caller for ever. */
@@ -67,7 +67,7 @@ export class LiveTunnels {
     return recent.length < CONTESTED.replacements ? 'connected' : 'contested';
   }
 
-  /** The line of an invitation is running on the node, and will restart its tunnel. */
+  /** An invitation command is running on the node, and will restart its tunnel. */
   beginSetup(id: string): void {
     this.setupsBegunAt.set(id, performance.now());
   }
@@ -82,7 +82,7 @@ export class LiveTunnels {
     return begunAt !== undefined && performance.now() - begunAt < SETUP_MS ? 'absent' : this.stateOf(id);
   }
 
-  /** @returns null unless the tunnel was lost while this process ran, and its site has called in vain since */
+  /** @returns null unless the tunnel was lost while this process ran, and its site has tried in vain since */
   callFailureOf(id: string): CallFailure | null {
     const lost = this.entries.get(id)?.lost;
     return lost ? this.failedCalls.since(lost.source, lost.at) : null;

@@ -30,7 +30,7 @@ const forEachNode = async (due: readonly Tunnel[], update: (tunnel: Tunnel) => P
   await Promise.all(Array.from({ length: NODES_AT_ONCE }, takeTunnels));
 };
 
-/** Carries a replacement of the tunnel server's keys or address as far as it can go. A node that is away is updated when it calls in again. */
+/** Carries a replacement of the tunnel server's keys or address as far as it can go. A node that is away is updated when it connects again. */
 @Injectable()
 export class ContinueReplacement {
   private readonly repeat: Repeat;

@@ -4,7 +4,7 @@ import { useLive } from '../../service/live.ts';
 import { firstOf, umpire, type Cluster } from '../../service/umpire.ts';
 import { t } from '../../words/translate.ts';
 
-/** Whether the nodes that call in are connected. A route may also be a jump host, which has no state. */
+/** Whether the nodes with a tunnel are connected. A route may also be a jump host, which has no state. */
 export const Tunnels = ({ cluster: { id, customerId, nodes } }: { cluster: Cluster }) => {
   const { value, isStale } = useLive(
     (options) => firstOf(Infinity, (page) => umpire.tunnels.list({ customerId, ...page }, options)),

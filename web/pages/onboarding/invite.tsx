@@ -100,7 +100,7 @@ const InviteStep = () => {
   );
 };
 
-/** Has the service ask each node that has called in. Once the cluster is registered, its plan follows. */
+/** Has the service ask each node that has connected. Once the cluster is registered, its plan follows. */
 const follow = async (id: string, options: { signal: AbortSignal }): Promise<Onboarding> => {
   const stored = await umpire.onboardings.get(id, options);
   const isDue = stored.stage === 'ready' && stored.clusterId === null;

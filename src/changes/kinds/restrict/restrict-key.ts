@@ -71,7 +71,7 @@ export class RestrictKey {
   }
 }
 
-/** This script never carries a window, and no routine permit allows it a further argument. */
+/** This script never carries a window, and no allow-list allows it a further argument. */
 const refusesOtherCalls = async (session: HostSession): Promise<boolean> => {
   try {
     await session.read(SCRIPTS.lookLogin, { args: ['not-allowed'] });

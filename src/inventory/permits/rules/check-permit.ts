@@ -20,7 +20,7 @@ const customerIdsOf = (permit: Permit): string[] =>
     ? []
     : [...new Set(permit.customers.map((label) => label.slice(0, ID_LENGTH)))];
 
-/** The customer of a window; null if it is for all, or a routine permit. */
+/** The customer of a window; null if it is for all, or an allow-list. */
 export const customerIdOf = (permit: Permit): string | null => customerIdsOf(permit)[0] ?? null;
 
 /** The nodes ignore a permit of this kind unless it was issued later than this. */
@@ -34,7 +34,7 @@ export const supersededUntil = (
   return at !== undefined && at <= now + MOST_AHEAD_MS ? at : null;
 };
 
-/** Whether a gate prefers this routine permit to the stored one. This must agree with `is_newer_permit` in `umpire-gate.sh`. */
+/** Whether a gate prefers this allow-list to the stored one. This must agree with `is_newer_permit` in `umpire-gate.sh`. */
 export const isLaterRoutine = ({ kind, issuedAt }: Permit, stored: StoredPermits, now: Instant): boolean =>
   kind === 'routine' &&
   issuedAt <= now + MOST_AHEAD_MS &&

@@ -7,7 +7,7 @@ export interface SignedRoutine extends SignedPermit {
   readonly signerName: string;
   readonly signerFingerprint: string;
   readonly issuedAt: Instant;
-  /** The routine scripts of this release that it does not list. */
+  /** The scripts on the allow-list of this release that it lacks. */
   readonly unsigned: readonly string[];
   /** Whether it lists them all. */
   readonly isComplete: boolean;

@@ -57,10 +57,10 @@ interface Enrolled {
 
 export const isReusable = ({ hostLimit }: Pick<Line, 'hostLimit'>): boolean => hostLimit !== null;
 
-/** Whether a person has made it a node. A reusable line never makes such a host wait again. */
+/** Whether a person has made it a node. A reusable command never makes such a host wait again. */
 export const isApproved = (enrolled: Enrolled | null): boolean => enrolled?.wasUsed === true && !enrolled.waitsUntil;
 
-/** Whether it counts towards the limit of a reusable line. */
+/** Whether it counts towards the limit of a reusable command. */
 export const isFurtherHost = (line: Line, enrolled: Enrolled | null): boolean =>
   enrolled?.invitationId !== line.invitationId && !isApproved(enrolled);
 
@@ -99,7 +99,7 @@ export const flawOfOwners = ({ customerId }: Line, owners: readonly (string | nu
 };
 
 /**
- * A known key is accepted only from the host that was set up with it. A reusable line does not record who has used it, so it takes a
+ * A known key is accepted only from the host that was set up with it. A reusable command does not record who has used it, so it takes a
  * host of the same name for one whose set-up has failed, as long as no other holds the tunnel.
  */
 export const flawOfKey = (
@@ -122,6 +122,6 @@ export const flawOfKey = (
   ].join('\n');
 };
 
-/** While a cluster calls in, a second line is easily pasted into the same node. It stays valid for the node that it was meant for. */
+/** While a cluster connects, a second command is easily pasted into the same node. It stays valid for the node that it was meant for. */
 export const spendsLine = (line: Line, enrolled: Enrolled | null): boolean =>
   enrolled === null || (enrolled.wasUsed && enrolled.invitationId !== line.invitationId);

@@ -1,6 +1,6 @@
 import type { ClaimedCluster, HostReading } from '../../../inventory/tunnels/rules/host-reading.ts';
 
-/** A host that has called in with a reusable invitation. */
+/** A host that has connected with a reusable invitation. */
 export interface WaitingHost {
   readonly id: string;
   readonly hostname: string;
@@ -12,7 +12,7 @@ export interface WaitingHost {
 
 export interface GroupMember<Host> {
   readonly name: string;
-  /** null if it has not called in, or is not confirmed. */
+  /** null if it has not connected, or is not confirmed. */
   readonly host: Host | null;
   /** Whether the running corosync of the first host has it as a member. */
   readonly isRunning: boolean;

@@ -31,7 +31,7 @@ const failuresOf = ({ hostname, isConnected, reading }: WaitingHost): Finding[] 
       )
     : [error('tunnel_absent', hostname)];
 
-/** Such a node cannot be confirmed, even if it calls in. */
+/** Such a node cannot be confirmed, even if it connects. */
 const unseenIn = ({ hosts: [first], members }: Group<WaitingHost>): Finding[] =>
   members
     .filter(({ host, seenKeys }) => host === null && seenKeys.length === 0)

@@ -8,7 +8,7 @@ export interface MeasuredCluster {
   readonly stored: ClusterLines | null;
 }
 
-/** Fewer customers may have bad lines by chance. */
+/** Fewer customers may have bad connections by chance. */
 const LEAST_CUSTOMERS = 3;
 
 const customersOf = (clusters: readonly MeasuredCluster[]): number =>

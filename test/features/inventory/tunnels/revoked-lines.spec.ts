@@ -126,7 +126,7 @@ onEachDatabase('invitations', (start) => {
     const [first, second] = [await invite(customerId), await invite(customerId), await invite(customerId)];
     await invite(bystander);
     await node.paste(second.lines[0]!);
-    expect((await user.run('invitations', 'Fornax')).out).toMatch(/^Fornax +open +1 +in .* boot +pve-1 /m);
+    expect((await user.run('invitations', 'Fornax')).out).toMatch(/^Fornax +open +1 +in .* first admin token +pve-1 /m);
     expect((await user.run('invitations', 'revoke', first.id)).out).toContain('No host had connected.');
     const { out } = await user.run('invitations', 'revoke', 'Fornax');
     expect(out).toMatch(/Revoked 2 invitations of Fornax\.\n.*keep their tunnels: pve-1\./);
