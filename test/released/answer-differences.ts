@@ -5,8 +5,12 @@ export type Answers = Readonly<Record<string, Answer>>;
 /** Fields for people to read. Their wording may change. */
 const WORDING = new Set(['description', 'detail', 'mend', 'message', 'remedy', 'summary', 'text', 'title', 'why']);
 
+/** So may that of the sentences of a diagnosis. Elsewhere, fields with these names are not sentences. */
+const SENTENCE = /\.diagnosis(\.translations\.\w+)?\.(what|meaning|next)$/;
+
 /** A refusal names the request that it answers, and each request has its own id. */
-const mayDiffer = (field: string): boolean => WORDING.has(field) || field === 'requestId';
+const mayDiffer = (at: string, field: string): boolean =>
+  WORDING.has(field) || SENTENCE.test(`${at}.${field}`) || field === 'requestId';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -31,7 +35,7 @@ const differences = (was: unknown, is: unknown, at: string): string[] => {
   if (isFields(was) && isFields(is))
     return Object.keys(was).flatMap((key) => {
       if (!(key in is)) return [`${at}.${key} is missing`];
-      const isOtherText = mayDiffer(key) && typeof was[key] === 'string' && typeof is[key] === 'string';
+      const isOtherText = mayDiffer(at, key) && typeof was[key] === 'string' && typeof is[key] === 'string';
       return isOtherText ? [] : differences(was[key], is[key], `${at}.${key}`);
     });
   return was === is ? [] : [`${at} was ${shown(was)} and is ${shown(is)}`];

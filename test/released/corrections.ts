@@ -54,11 +54,6 @@ const CORRECTIONS: readonly Correction[] = [
   },
   {
     difference:
-      /\.diagnosis\.(translations\.\w+\.)?what was ".*(neither finish nor|weder enden noch|ni se terminer ni) /,
-    reason: 'It said that a frozen job could not be undone, also where no undo had been tried.',
-  },
-  {
-    difference:
       /^the (cause of job:\S+ was job_frozen and is job_stopped_by_freeze|event incident\.updated job:01a2c5b2-\S+ error job_frozen is missing)$/,
     reason:
       '`job_frozen` meant that a job could neither finish nor be undone, which was false for one that a change freeze had stopped.',

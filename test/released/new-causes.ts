@@ -1,4 +1,4 @@
-import { spelledOut, type ApiDocument } from './api-document.ts';
+import type { ApiDocument } from './api-document.ts';
 
 /**
  * Programs act on `diagnosis.cause`, so a new cause must not take cases from a released one that was true. Such a code goes into `REFINES`
@@ -15,10 +15,8 @@ const NEW_CAUSES: Readonly<Record<string, string>> = {
     'A correction: `port_blocked` named a port that the nodes did not dial, or the reason was unknown.',
 };
 
-const causesIn = (api: ApiDocument): string[] => {
-  const vote =
-    spelledOut(api)['/v1/clusters/{id}/vote']?.get?.responses?.['200']?.content?.['application/json']?.schema;
-  const causes = vote?.properties?.['diagnosis']?.properties?.['cause']?.enum;
+const causesIn = ({ components }: ApiDocument): string[] => {
+  const causes = components?.schemas?.['Diagnosis']?.properties?.['cause']?.enum;
   if (!causes) throw new Error('The API document does not list the causes.');
   return causes.map(String);
 };

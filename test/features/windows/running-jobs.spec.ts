@@ -182,11 +182,11 @@ describe('an owner who forbids windows during a hand-over', () => {
     app.hosts.printed.set(addressOf(2), { hold: told('lasting\n') });
     app.clock.advance(MINUTE_MS);
     await app.tick('look-at-arbiter', 'look-at-nodes', 'evaluate-alerts', 'update-incidents');
-    const diagnosis = { cause: 'job_waits_for_permit', reason: 'windows_forbidden', action: FORBIDDEN.finding.action };
+    const diagnosis = { cause: 'device_held', reason: 'windows_forbidden', action: FORBIDDEN.finding.action };
     expect((await app.admin.get(`/v1/clusters/${app.clusterId}/vote`)).body).toMatchObject({ diagnosis });
     const { body, text } = await app.admin.get('/v1/incidents?state=open').expect(200);
     expect(body.items).toContainEqual(
-      expect.objectContaining({ diagnosis: expect.objectContaining({ cause: diagnosis.cause }) }),
+      expect.objectContaining({ diagnosis: expect.objectContaining({ reason: diagnosis.reason }) }),
     );
     expect(text).not.toContain('umpire window');
     app.hosts.printed.delete(addressOf(2));
