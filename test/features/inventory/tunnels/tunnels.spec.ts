@@ -170,7 +170,8 @@ onEachDatabase('nodes that call in', (start) => {
     await using node = await CallingNode.start('pve-1');
     const { customerId, tunnel } = await enrol(node, 'Draco', { proxy: `http://anna:p%40ss@${at}` });
     expect(await logIn(node, tunnel)).toBe('here\n');
-    expect(asked).toEqual(Array.from({ length: 4 }, () => `127.0.0.1:${tunnels.address.port}`));
+    // The download, the check, the enrolment, the tunnel, and the wait for it.
+    expect(asked).toEqual(Array.from({ length: 5 }, () => `127.0.0.1:${tunnels.address.port}`));
     const { lines } = await invite(customerId, { proxy: `http://${at}` });
     expect((await node.paste(lines[0]!)).output).toContain('The proxy answered: 407 Who');
     await app.admin.post('/v1/invitations').send({ customerId, proxy: "http://a'b:1" }).expect(400);
