@@ -168,7 +168,7 @@ describe('the pages about the past', () => {
     await admin.heading('resolved');
     for (const text of [
       'Message to NOC chat: delivered.',
-      'boot took the incident.',
+      'first admin token took the incident.',
       'anna started the job “Verify the vote”.',
     ])
       await admin.sees(text);
