@@ -35,6 +35,14 @@ export const masked = (unit: string): Damage => ({
   repair: `systemctl unmask ${unit}`,
 });
 
+const CONF = '/etc/corosync/corosync.conf';
+
+/** As a template leaves the file: without the device, which still runs. */
+export const REVERTED: Damage = {
+  cause: `cp -p ${CONF} /run/conf && sed -i '/^  device {/,/^  }/d' ${CONF} && ! cmp -s ${CONF} /run/conf`,
+  repair: `cp -p /run/conf ${CONF}`,
+};
+
 export const allOf = (...damages: readonly Damage[]): Damage => ({
   cause: damages.map(({ cause }) => cause).join(' && '),
   repair: damages

@@ -1,4 +1,15 @@
-import { allOf, DEVICE, disabled, enabled, masked, OWN_QNETD, SHARED_QNETD, stopped, type Damage } from './damage.ts';
+import {
+  allOf,
+  DEVICE,
+  disabled,
+  enabled,
+  masked,
+  OWN_QNETD,
+  REVERTED,
+  SHARED_QNETD,
+  stopped,
+  type Damage,
+} from './damage.ts';
 
 /**
  * The state of a cluster or the arbiter before and after a job. A cluster that is `reporting` has an agent on each node, one that is
@@ -214,6 +225,7 @@ export const KINDS: readonly JobKindRow[] = [
   ...damaged('onboard-enabled', 'onboard', enabled(DEVICE)),
   ...damaged('reconcile-stopped', 'reconcile', stopped(DEVICE), 'onboarded'),
   ...damaged('reconcile-masked', 'reconcile', allOf(stopped(DEVICE), disabled(DEVICE), masked(DEVICE)), 'onboarded'),
+  ...damaged('reconcile-reverted', 'reconcile', REVERTED, 'onboarded'),
   ...damaged('move-disabled', 'move', disabled(DEVICE)),
   ...damaged('offboard-disabled', 'offboard', disabled(DEVICE)),
 ];
