@@ -13,8 +13,14 @@ has_new_support_files() {
   return 1
 }
 
+has_outdated_gates() { as_admin restrict --json 2>/dev/null | grep -Eq '^ *"gate",?$'; }
+
 print_what_is_left() {
   mention_signature
+  if has_outdated_gates; then
+    echo 'This version has a new gate for the restricted nodes. It needs an access window, so run this where your SSH key is:'
+    echo '  umpire restrict --update'
+  fi
   if has_new_support_files; then
     echo 'This version has new support files for the nodes. Install them when it suits you; no device is restarted:'
     echo '  umpire campaign reconcile --all --reason "support files"'

@@ -28,7 +28,7 @@ export const copyReleasedTreeTo = async (host: LabHost, version: ReleasedVersion
 };
 
 /** The suite's world must prepare `debianPackage`. @returns its path on the host */
-export const copyDebianPackageTo = async (host: LabHost): Promise<string> => {
-  copyFileSync(await debianPackage(), join(host.shared, 'umpire.deb'));
+export const copyDebianPackageTo = async (host: LabHost, file = debianPackage()): Promise<string> => {
+  copyFileSync(await file, join(host.shared, 'umpire.deb'));
   return '/run/umpire-lab/umpire.deb';
 };

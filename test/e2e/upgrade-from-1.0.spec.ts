@@ -1,67 +1,16 @@
-import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Conformance } from '../../client/umpire.ts';
-import type { LabHost } from '../lab/host.ts';
-import { Lab, labObstacle } from '../lab/lab.ts';
-import { CONTROLLER_ADDRESS } from '../lab/plan.ts';
-import { startMailServer, type MailServer } from '../unit/platform/mail/mail-server.ts';
-import { selfSigned, startWebServer, type WebServer } from '../unit/platform/webhook/web-server.ts';
-import { hasVote, printedKeysOf } from './arbiter-life.ts';
-import { copyDebianPackageTo, copyReleasedTreeTo, deleteLoginAccount, INSTALL } from './unpacked-package.ts';
-import { STRICTNESS } from './world.ts';
+import { describe, expect, it } from 'vitest';
+import { labObstacle } from '../lab/lab.ts';
+import { hasVote } from './arbiter-life.ts';
+import { copyDebianPackageTo, copyReleasedTreeTo, INSTALL } from './unpacked-package.ts';
+import { CONFORMANT, NAMES, QUIET_MS, SOON, UpgradedServer } from './upgraded-server.ts';
 
-const SLOW = { timeoutMs: 400_000 };
-const SOON = { timeout: 180_000, interval: 3_000 };
-const CLUSTERS = ['pve', 'dental'];
-const CONFORMANT = { exitCode: 0, state: 'conformant', others: [] };
 const WITHOUT_FILES = { ...CONFORMANT, due: ['device_restarts', 'can_run_alone', 'support_files_current'] };
-const NAMES = ['acme-pve', 'dental-pve'];
-/** Longer than a message about a line, a daemon or the arbiter waits. */
-const QUIET_MS = 200_000;
 
 describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has installed itself', () => {
-  let lab: Lab;
-  let server: LabHost;
-  let nodes: readonly LabHost[];
-  let mail: MailServer;
-  let webhook: WebServer;
-  const run = async (line: string): Promise<string> => (await server.run(`{ ${line}\n} 2>&1`, SLOW)).stdout;
-  /** By the path that the scripts of that time know. */
-  const umpire = (args: string): Promise<string> => run(`/usr/local/bin/umpire ${args}`);
+  const server = new UpgradedServer('/usr/local/bin/umpire');
+  const { run, umpire, messages, untilWatched, keepingEveryVote, conformance } = server;
   const release = () => run('readlink /opt/umpire/current');
-  const messages = () => [...mail.seen, ...webhook.seen];
-  const untilWatched = async (): Promise<void> => {
-    await expect.poll(async () => (await umpire('tunnels')).match(/connected/g)?.length, SOON).toBe(2);
-    for (const name of NAMES) await umpire(`wait ${name} --for ok`);
-  };
-  const daemons = () =>
-    Promise.all([
-      run("systemctl show -p InvocationID 'umpire-qnetd@*'"),
-      ...nodes.map(async (node) => (await node.run('systemctl show -p InvocationID corosync-qdevice')).stdout),
-    ]);
-  const keepingEveryVote = async (work: () => Promise<void>): Promise<void> => {
-    const [before, sampler] = [await daemons(), lab.sampler(CLUSTERS)];
-    await sampler.start();
-    await work();
-    const record = await sampler.stop();
-    record.assertNeverInquorate(STRICTNESS);
-    expect([record.withoutDeviceVote(), await daemons()]).toEqual([[], before]);
-  };
-
-  /** Checks now. The arbiter comes first, because a cluster's result includes the last check of its qnetd. */
-  const conformance = async () => {
-    const results = [];
-    for (const name of [server.address, ...NAMES]) {
-      const line = `/usr/local/bin/umpire conformance ${name} --now --json`;
-      const { exitCode, stdout } = await server.run(line, { ...SLOW, allowFailure: true });
-      const { state, checks } = JSON.parse(stdout) as Conformance;
-      const codes = (isDue: boolean) =>
-        checks.filter(({ result, due }) => result !== 'met' && due === isDue).map(({ code }) => code);
-      results.push({ exitCode, state, due: [...new Set(codes(true))], others: [...new Set(codes(false))] });
-    }
-    return results;
-  };
   const metrics = (): Promise<string> =>
     run(`python3 -c 'import urllib.request as r; print(r.urlopen("http://127.0.0.1:8750/metrics").read().decode())'`);
   const expectNothingToCountAsFailed = async (): Promise<void> => {
@@ -73,45 +22,17 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     expect(JSON.parse(report).summary.due).toBeGreaterThanOrEqual(6);
   };
 
-  beforeAll(async () => {
-    lab = await Lab.attach();
-    server = lab.arbiter;
-    nodes = CLUSTERS.flatMap((name) => lab.cluster(name).nodes);
-    const tls = selfSigned(CONTROLLER_ADDRESS);
-    mail = await startMailServer({}, CONTROLLER_ADDRESS);
-    webhook = await startWebServer(tls, { host: CONTROLLER_ADDRESS, port: 443 });
-    await copyReleasedTreeTo(server, '1.0.0');
-    await deleteLoginAccount(server);
-    await server.writeFile('/etc/webhook.pem', tls.cert);
-    await server.writeFile('/root/.ssh/id_ed25519', readFileSync(lab.privateKey), 0o600);
-    await server.writeFile('/root/keys', printedKeysOf(lab.cluster('pve').nodes));
-  });
-  afterAll(() => Promise.all([mail.close(), webhook.close()]));
-
   it('has two clusters, one of them behind a tunnel, and two receivers', async () => {
-    expect(await run(`${INSTALL} --arbiter ${server.address} --tunnel-address ${server.address}`)).toContain(
+    const { address } = server.host;
+    await copyReleasedTreeTo(server.host, '1.0.0');
+    expect(await run(`${INSTALL} --arbiter ${address} --tunnel-address ${address}`)).toContain(
       'Umpire 1.0.0 is running',
     );
-    const settings = [
-      `UMPIRE_SMTP_URL=smtp://${CONTROLLER_ADDRESS}:${mail.port}`,
-      'UMPIRE_MAIL_FROM=umpire@msp.example',
-      `UMPIRE_WEBHOOK_ALLOW=${CONTROLLER_ADDRESS}/32`,
-      'NODE_EXTRA_CA_CERTS=/etc/webhook.pem',
-    ];
-    await server.run('cat >>/etc/umpire.env; systemctl restart umpire', { ...SLOW, input: `${settings.join('\n')}\n` });
-    await umpire(`onboard --customer ACME root@${lab.host('pve-1').address} --host-keys /root/keys --yes`);
-    const lines = (await umpire('invite --customer Dental --no-wait')).match(/^.*User \w+.*$/gm) ?? [];
-    for (const [index, node] of lab.cluster('dental').nodes.entries())
-      await node.run(['bash', '-c', lines[index] ?? 'false']);
-    await umpire('invite --customer Dental --yes');
-    await untilWatched();
-    await umpire('notify noc@msp.example');
-    await umpire(`notify https://${CONTROLLER_ADDRESS}/hook --format umpire`);
-    await expect.poll(messages, SOON).toHaveLength(2);
+    await server.addClustersAndReceivers();
   });
 
   it('is taken over by apt without a lost vote, a restarted daemon or a message', async () => {
-    const [file, before] = [await copyDebianPackageTo(server), await umpire('clusters -q')];
+    const [file, before] = [await copyDebianPackageTo(server.host), await umpire('clusters -q')];
     await keepingEveryVote(async () => {
       expect(await run(`apt-get install --yes ${file}`)).toContain('Upgraded from 1.0.0');
       await untilWatched();
@@ -144,7 +65,7 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
 
   it('does so too if it comes by way of 1.1.0, which has installed its own files on one cluster', async () => {
     await umpire('install --rollback');
-    await copyReleasedTreeTo(server, '1.1.0');
+    await copyReleasedTreeTo(server.host, '1.1.0');
     // That installer refuses a server on which apt manages Umpire. The data stays.
     expect(await run(`apt-get remove --yes umpire && ${INSTALL}`)).toContain('Umpire 1.1.0 is running');
     await untilWatched();
@@ -154,7 +75,9 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     expect(await metrics()).toMatch(/dental-pve.*state="not-conformant"/);
 
     await keepingEveryVote(async () => {
-      expect(await run(`apt-get install --yes ${await copyDebianPackageTo(server)}`)).toContain('Upgraded from 1.1.0');
+      expect(await run(`apt-get install --yes ${await copyDebianPackageTo(server.host)}`)).toContain(
+        'Upgraded from 1.1.0',
+      );
       // From the stored results, before any new check.
       await expectNothingToCountAsFailed();
       await untilWatched();
@@ -168,7 +91,7 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     ['edited', 'echo "# edited" >>/usr/local/sbin/umpire-alone'],
     ['removed', 'rm /usr/local/sbin/umpire-alone'],
   ])('fails the check if somebody has %s one of those files', async (_, change) => {
-    const node = lab.host('pve-1');
+    const node = server.lab.host('pve-1');
     await node.run(`cp -p /usr/local/sbin/umpire-alone /root; ${change}`);
     const others = expect.arrayContaining(['support_files_current']);
     expect((await conformance())[1]).toMatchObject({ exitCode: 1, state: 'not-conformant', others });
@@ -183,15 +106,15 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
       await umpire(`${command} --yes`);
     });
     for (const name of NAMES) await umpire(`rotate ${name} --yes`);
-    for (const node of nodes) expect(await hasVote(node), node.name).toBe(true);
+    for (const node of server.nodes) expect(await hasVote(node), node.name).toBe(true);
     expect(await conformance()).toMatchObject([CONFORMANT, ...NAMES.map(() => ({ ...CONFORMANT, due: [] }))]);
   });
 
   it('moves the tunnels of 1.0.0 to another name and port', async () => {
-    const calling = lab.cluster('dental').nodes;
+    const calling = server.lab.cluster('dental').nodes;
     const address = 'votes.new.example:8443';
-    for (const node of calling) await node.run(`echo '${server.address} votes.new.example' >>/etc/hosts`);
-    expect(await umpire(`install --tunnel-address ${address}`)).toContain(`still use ${server.address}`);
+    for (const node of calling) await node.run(`echo '${server.host.address} votes.new.example' >>/etc/hosts`);
+    expect(await umpire(`install --tunnel-address ${address}`)).toContain(`still use ${server.host.address}`);
     expect(await umpire('status || :')).toMatch(/dental-pve.*tunnels_use_old_address/);
     await expect.poll(() => umpire('tunnels move --yes || :'), SOON).toContain(`Every node connects to ${address}`);
     await run('systemctl restart umpire');
@@ -200,11 +123,11 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
   });
 
   it('still reaches both receivers when something breaks', async () => {
-    const [mails, posts] = [mail.seen.length, webhook.seen.length];
-    await lab.host('dental-2').run('systemctl stop corosync-qdevice');
+    const [mails, posts] = [server.mail.seen.length, server.webhook.seen.length];
+    await server.lab.host('dental-2').run('systemctl stop corosync-qdevice');
     const patiently = { ...SOON, timeout: 400_000 };
-    await expect.poll(() => JSON.stringify(mail.seen.slice(mails)), patiently).toContain('dental-pve');
-    expect(webhook.seen[posts]?.body).toMatch(/"alert\.opened".*dental-pve/);
+    await expect.poll(() => JSON.stringify(server.mail.seen.slice(mails)), patiently).toContain('dental-pve');
+    expect(server.webhook.seen[posts]?.body).toMatch(/"alert\.opened".*dental-pve/);
   });
 
   it('leaves no command behind when the package is removed', async () => {

@@ -1,6 +1,6 @@
 import { NAME_SERVER_PACKAGES } from '../../lab/name-server.ts';
 import { debianPackage } from '../../package/debian-package.ts';
-import { releasedTree } from '../../package/released-tree.ts';
+import { releasedPackage, releasedTree } from '../../package/released-tree.ts';
 import type { Worlds } from './world-plan.ts';
 
 /** The cluster of the manual's examples. */
@@ -85,5 +85,11 @@ export const MANUAL: Worlds = {
         .then(() => releasedTree('1.1.0'))
         .then(debianPackage),
     minutes: 12,
+  },
+  'upgrade-from-1.1': {
+    clusters: [ACME_PVE, 'dental=dental-pve:2:nat'],
+    arbiter: 'fresh',
+    prepare: () => releasedPackage('1.1.0').then(debianPackage),
+    minutes: 9,
   },
 };
