@@ -238,7 +238,7 @@ describe.skipIf(labObstacle() !== null)('umpire install, on a Debian host withou
       expect((await run('ps -u umpire -o pid=')).stdout).toBe('');
       for (const node of lab.cluster('duo').nodes) expect(await hasVote(node), node.name).toBe(true);
 
-      await host.run(`cd ${PACKAGE}/dist; sed -i '/Later9999999999999/d' src/chunks/*.js`);
+      await host.run(`cd ${PACKAGE}/dist; sed -i 's/MIGRATIONS.push(class Later.*//' src/chunks/*.js`);
       expect(await install()).toMatchObject({ exitCode: 0 });
       expect(await umpire('customers -q')).toContain('Before\n');
     });

@@ -1,5 +1,4 @@
-import { expect } from 'vitest';
-import { optionsIn, RECONCILE, runQuoted, type Advice } from '../advice.ts';
+import { optionsIn, RECONCILE, type Advice } from '../advice.ts';
 import type { Finding, JobView } from '../client.ts';
 import { addLine, removeLine, rewrite } from '../hand-edits.ts';
 import { onAll } from './living-cluster.ts';
