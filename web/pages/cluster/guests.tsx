@@ -50,7 +50,7 @@ export const GuestsSection = ({ cluster }: { cluster: Cluster }) => {
     whenStale: staleGuests,
   });
   if (!value) return <Waiting error={error} />;
-  const readNow = <Action run={() => umpire.guests.get(cluster, { refresh: 'true' })}>{t('Check now')}</Action>;
+  const readNow = <Action run={() => umpire.guests.get(cluster, { refresh: 'true' })}>{t('Check guests')}</Action>;
   return (
     <>
       <Recoveries of={value.recoveries} />
