@@ -2,7 +2,7 @@
 export const FIRST_ADMIN_TOKEN = 'boot';
 
 /** A token stands for whoever holds it. The name of the first one, `boot`, would mean nothing to a reader. */
-export const holderOf = <Name extends string | null | undefined>(tokenName: Name): Name | string =>
+export const tokenLabel = <Name extends string | null | undefined>(tokenName: Name): Name | string =>
   tokenName === FIRST_ADMIN_TOKEN ? 'first admin token' : tokenName;
 
 /** The owner of a token, as needed to decide whether two requests come from two people. */

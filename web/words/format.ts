@@ -54,11 +54,11 @@ export const percent = (share: number): string =>
 export const listed = (names: readonly string[]): string => new Intl.ListFormat(locale).format(names);
 
 /** A token stands for whoever holds it. The name of the first one, `boot`, would mean nothing to a reader. */
-export const holderOf = (tokenName: string | null | undefined): string =>
+export const tokenLabel = (tokenName: string | null | undefined): string =>
   tokenName === 'boot' ? t('first admin token') : (tokenName ?? t('somebody'));
 
 export const nameOf = (who: Actor | Party | null): string =>
-  who && 'tokenId' in who ? (who.userName ?? who.subject ?? holderOf(who.tokenName)) : 'Umpire';
+  who && 'tokenId' in who ? (who.userName ?? who.subject ?? tokenLabel(who.tokenName)) : 'Umpire';
 
 /** With the subject, which a lockout needs, and which tells two people of the same name apart. */
 export const fullNameOf = (who: Actor | Party): string =>

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Approval, NewCampaign, NewJob, Plan, Waves } from '../../../client/umpire.ts';
-import { holderOf } from '../../kernel/bearer.ts';
+import { tokenLabel } from '../../kernel/bearer.ts';
 import { nameWithSubject } from '../../kernel/actor.ts';
 import { folded } from '../../kernel/folded.ts';
 import { action, collect } from '../command.ts';
@@ -13,7 +13,7 @@ import { findingsText } from '../terminal/terminal.ts';
 import { age, fullName } from '../terminal/text.ts';
 
 const askerOf = ({ askedBy: { userName, subject, tokenName } }: Approval): string =>
-  subject ? nameWithSubject(subject, userName) : (holderOf(tokenName) ?? 'somebody');
+  subject ? nameWithSubject(subject, userName) : (tokenLabel(tokenName) ?? 'somebody');
 const subjectOf = ({ subject: name, customerName }: Approval) => ({ name, customerName });
 
 const awaiting = ({ umpire }: Session): Promise<Approval[]> => collect(umpire.approvals.all({ state: 'awaiting' }));

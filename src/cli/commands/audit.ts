@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Activity, Actor, AuditEvent, AuditListData } from '../../../client/umpire.ts';
-import { holderOf } from '../../kernel/bearer.ts';
+import { tokenLabel } from '../../kernel/bearer.ts';
 import { nameWithSubject } from '../../kernel/actor.ts';
 import { action, collect, milliseconds } from '../command.ts';
 import { wrongUsage } from '../exit.ts';
@@ -12,7 +12,7 @@ import { addAuditVerify } from './audit-verify.ts';
 
 export const actorName = (actor: Actor): string =>
   actor.kind === 'token'
-    ? (actor.userName ?? actor.subject ?? holderOf(actor.tokenName) ?? 'another token')
+    ? (actor.userName ?? actor.subject ?? tokenLabel(actor.tokenName) ?? 'another token')
     : actor.kind === 'job'
       ? 'a job'
       : 'Umpire';

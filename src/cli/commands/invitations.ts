@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Invitation } from '../../../client/umpire.ts';
-import { holderOf } from '../../kernel/bearer.ts';
+import { tokenLabel } from '../../kernel/bearer.ts';
 import { action, collect } from '../command.ts';
 import { EXIT, Stop } from '../exit.ts';
 import { find, idOf, quoted } from '../find.ts';
@@ -25,7 +25,7 @@ const list = async (session: Session, customer: string | undefined): Promise<voi
       state: ({ state }) => state,
       [isCsv ? 'unused lines' : 'unused commands']: ({ unusedLines }) => unusedLines,
       expires: (invitation) => (isCsv ? invitation.expiresAt : timeLeft(invitation)),
-      'made by': ({ tokenName }) => (isCsv ? tokenName : holderOf(tokenName)),
+      'made by': ({ tokenName }) => (isCsv ? tokenName : tokenLabel(tokenName)),
       [isCsv ? 'called in' : 'connected']: (invitation) => hostsOf(invitation).join(', '),
       id: ({ id }) => id,
       reusable: ({ reusable }) => (reusable ? 'yes' : ''),

@@ -1,5 +1,5 @@
 import type { Alert, ClusterWithVote, Incident } from '../../../client/umpire.ts';
-import { holderOf } from '../../kernel/bearer.ts';
+import { tokenLabel } from '../../kernel/bearer.ts';
 import { pathOf } from '../find.ts';
 import { diagnosisText } from './diagnosis.ts';
 import { recoveriesText } from './guests.ts';
@@ -16,7 +16,7 @@ export const isMuted = ({ mutedUntil }: Pick<Alert, 'mutedUntil'>): boolean =>
 /** Who is working on it, its ticket, and whether it is muted. */
 export const handlingOf = ({ takenBy, ticket, mutedUntil }: Handled): string =>
   [
-    takenBy?.kind === 'token' && (takenBy.userName ?? takenBy.subject ?? holderOf(takenBy.tokenName) ?? 'somebody'),
+    takenBy?.kind === 'token' && (takenBy.userName ?? takenBy.subject ?? tokenLabel(takenBy.tokenName) ?? 'somebody'),
     ticket?.id,
     isMuted({ mutedUntil }) && 'muted',
   ]

@@ -2,7 +2,7 @@ import { Action } from '../../parts/action.tsx';
 import { Section, When } from '../../parts/section.tsx';
 import { useLive } from '../../service/live.ts';
 import { umpire } from '../../service/umpire.ts';
-import { holderOf } from '../../words/format.ts';
+import { tokenLabel } from '../../words/format.ts';
 import { t } from '../../words/translate.ts';
 
 const EVERY_MS = 5_000;
@@ -17,7 +17,7 @@ export const OpenInvitations = ({ customerId }: { customerId: string | undefined
       {items.map((one) => (
         <p class="row" key={one.id}>
           <strong class="label">{one.customerName}</strong>
-          <span class="soft">{holderOf(one.tokenName)}</span>
+          <span class="soft">{tokenLabel(one.tokenName)}</span>
           <span>
             {t('{unused} of {all} unused, until', { unused: one.unusedLines, all: one.nodes })}{' '}
             <When at={one.expiresAt} />
