@@ -42,7 +42,7 @@ export const findPreferring = async (
     throw new Stop(
       EXIT.usage,
       'not_found',
-      `No ${kinds.join(' or ')} is called "${text}".${await suggestion(session, text, kinds, hits)}`,
+      `No ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(kinds)} is called "${text}".${await suggestion(session, text, kinds, hits)}`,
     );
   const all = [one, ...others];
   // Typing such a path would be refused again, so only its id chooses it.

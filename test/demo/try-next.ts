@@ -30,6 +30,7 @@ export const tryNext = ({ lab, url, token, logFile, cluster: { name, id }, site 
     `  and back:                ${inLab} heal ${site}`,
     `  the view from the node:  ${inLab} exec ${name}-2 -- corosync-quorumtool -s`,
     `  all hosts:               ${inLab} list`,
+    `  the umpire command:      UMPIRE_URL=${url} UMPIRE_TOKEN=${token} dist/umpire.cjs status`,
     `  the vote of ${`${name}:`.padEnd(13)}curl -s -H 'Authorization: Bearer ${token}' ${url}/v1/clusters/${id}/vote`,
     '',
     'Ctrl-C ends the demo and removes its hosts.',

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Client } from '../e2e/client.ts';
+import { UnexpectedAnswer, type Client } from '../e2e/client.ts';
 import type { ClusterVote } from './vote-table.ts';
 
 const EVERY_MS = 1_000;
@@ -7,9 +7,19 @@ const EVERY_MS = 1_000;
 /** Ids by cluster name. */
 export type Clusters = ReadonlyMap<string, string>;
 
-/** The vote of each cluster as the service judges it now. */
-export const votesOf = (client: Client, clusters: Clusters): Promise<ClusterVote[]> =>
-  Promise.all([...clusters].map(async ([cluster, id]) => ({ cluster, vote: await client.vote(id) })));
+/** Nothing for a cluster that the visitor has removed. */
+const voteOf = async (client: Client, cluster: string, id: string): Promise<ClusterVote[]> => {
+  try {
+    return [{ cluster, vote: await client.vote(id) }];
+  } catch (thrown) {
+    if (thrown instanceof UnexpectedAnswer && thrown.answer.status === 404) return [];
+    throw thrown;
+  }
+};
+
+/** The vote of each cluster as Umpire evaluates it now. */
+export const votesOf = async (client: Client, clusters: Clusters): Promise<ClusterVote[]> =>
+  (await Promise.all([...clusters].map(([cluster, id]) => voteOf(client, cluster, id)))).flat();
 
 /** Yields the votes about once a second until the caller stops. */
 export async function* watchVotes(

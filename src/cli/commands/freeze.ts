@@ -48,7 +48,7 @@ export const addFreeze = (program: Command): void => {
         if (!freeze.frozen) return terminal.done('There is no change freeze.', freeze);
         await releaseFreeze(session, umpire, freeze);
         terminal.done(
-          'Jobs are allowed again. Frozen jobs wait for you: "umpire jobs --state frozen" says how to end each.',
+          'Jobs are allowed again. If the change freeze has stopped any, "umpire jobs --state frozen" says how to end each.',
           await umpire.freeze.get(),
         );
       }),

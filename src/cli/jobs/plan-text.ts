@@ -30,7 +30,7 @@ const distinct = (steps: readonly PlannedStep[]): PlannedStep[] =>
 export const planSummary = (name: string, plan: Plan): string => {
   const steps = distinct(plan.steps);
   const lasting = steps.find((step) => step.lasting);
-  const undo = lasting ? `; there is no way back from "${lasting.title}" on` : ', undone if one fails';
+  const undo = lasting ? `; there is no way back once "${lasting.title}" begins` : ', undone if one fails';
   const work = !plan.allowed
     ? 'Refused.'
     : steps.length === 0

@@ -67,10 +67,10 @@ export const customerPlanText = (name: string, plan: CustomerPlan, erases: boole
     return [
       `${name} cannot be removed now. Nothing was changed.`,
       ...clusters.filter((cluster) => !cluster.allowed).map((cluster) => indented(clusterText(cluster))),
-      'For a cluster with a dead node, run "umpire remove CLUSTER --absent NODE" first. For one that no longer exists, run "umpire forget CLUSTER".',
+      'For a cluster of four or more with a dead node, run "umpire remove CLUSTER --absent NODE" first. For one that no longer exists, run "umpire forget CLUSTER".',
     ].join('\n');
   const ofClusters = [
-    `Take the vote and Umpire's access away from ${counted(clusters.length, 'cluster')}:`,
+    `Take the vote away from ${counted(clusters.length, 'cluster')}, and remove Umpire from the nodes, except for an SSH key that you supplied:`,
     ...clusters.map((cluster) => indented(clusterText(cluster))),
   ];
   return [

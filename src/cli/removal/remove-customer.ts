@@ -120,6 +120,7 @@ const makePlan = async (session: Session, customer: LeavingCustomer, flags: Cust
 };
 
 const carryOut = async (session: Session, id: string, plan: CustomerPlan, flags: CustomerFlags): Promise<Finding[]> => {
+  session.terminal.say('If this is interrupted, run the same command again.');
   const left = await removeClusters(session, plan);
   await requireApprovalsWaived(session, id);
   await removeAccess(session, id);
@@ -151,7 +152,8 @@ export const removeCustomer = async (session: Session, text: string, flags: Cust
   if (session.flags.yes && !flags.offboard && plan.clusters.some(({ offboarding }) => offboarding))
     throw new Stop(EXIT.no, 'cluster_onboarded', `${name} still has a vote. Add --offboard to take it away.`);
   terminal.say(summary);
-  await session.confirm(`Remove ${name}?`, details ? { label: 'the steps and the diff', text: details } : undefined);
+  const question = flags.erase ? `Remove and erase ${name}?` : `Remove ${name}?`;
+  await session.confirm(question, details ? { label: 'the steps and the diff', text: details } : undefined);
   const findings = isDeleted ? [] : await carryOut(session, customerId, plan, flags);
   const erasure = flags.erase ? await umpire.customers.erase(customerId, { name: customer.name }) : null;
   const erased = `Removed ${name}, and erased its history. ${KEPT_BY_ERASURE}`;
