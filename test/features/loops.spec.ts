@@ -9,12 +9,12 @@ import { heartbeatOf } from '../../src/platform/config/heartbeat-config.ts';
 import { LocalQueue } from '../../src/platform/queue/local-queue.ts';
 import { WorkQueue } from '../../src/platform/queue/queue.ts';
 import { WatchClosely } from '../../src/votes/watch/watch-closely.ts';
-import { freePort } from '../unit/platform/ssh/sshd.ts';
 import { onPostgres, PostgresServer } from '../unit/platform/postgres-server.ts';
 import { startWebServer } from '../unit/platform/webhook/web-server.ts';
 import { startApp, type TestApp, type TestOptions } from './app.ts';
 import { startJobsApp } from './changes/jobs-app.ts';
 import { MIGRATED } from './prepared-databases.ts';
+import { freePort } from '../machine/free-port.ts';
 
 /* The periods in seconds, written out so that a change of the registry shows here. */
 const EVERYWHERE = { 'start-overdue-checks': 1, 'watch-closely': 2, 'correct-times': 1 };

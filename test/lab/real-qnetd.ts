@@ -1,7 +1,7 @@
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { connect, createServer, type AddressInfo } from 'node:net';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Nickname, TrustFlags } from '../../src/corosync/qnetd/nss.ts';
@@ -10,6 +10,7 @@ import { must, orderFor, type TestAuthority } from '../unit/certificates/x509/au
 import { createNssDatabase } from '../unit/certificates/x509/nss-database.ts';
 import { DEFAULT_RELEASE } from './plan.ts';
 import { rootOf } from './roots.ts';
+import { freePort } from '../machine/free-port.ts';
 
 /** A file of the hosts' root tree, because the machine has no qnetd. The NSS libraries come with its certutil. */
 export const inRoot = (path: string): string => join(rootOf(DEFAULT_RELEASE), path);
@@ -21,15 +22,6 @@ export interface RealQnetd {
   tool(option: '-s' | '-l'): string;
   stop(): Promise<void>;
 }
-
-const freePort = async (): Promise<number> => {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, 'close');
-  return port;
-};
 
 const accepts = (port: number): Promise<boolean> =>
   new Promise((resolve) => {

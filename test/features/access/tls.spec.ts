@@ -7,9 +7,9 @@ import { HOUR_MS } from '../../../src/kernel/time.ts';
 import { readConfig } from '../../../src/platform/config/config.ts';
 import { User } from '../../cli/user.ts';
 import { selfSigned, selfSignedFor } from '../../unit/platform/webhook/web-server.ts';
-import { freePort } from '../alerts/alertmanager.ts';
 import { startAlertsApp } from '../alerts/alerts-app.ts';
 import { ADMIN_TOKEN, startApp, TestClock } from '../app.ts';
+import { freePort } from '../../machine/free-port.ts';
 
 /* `umpire tls` itself needs an installed service: test/e2e/install.spec.ts. */
 

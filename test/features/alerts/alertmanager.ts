@@ -4,19 +4,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { startWebServer } from '../../unit/platform/webhook/web-server.ts';
+import { freePort } from '../../machine/free-port.ts';
 
 export interface FiringAlert {
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
   readonly generatorURL?: string;
 }
-
-export const freePort = async (): Promise<number> => {
-  const web = await startWebServer();
-  await web.close();
-  return web.port;
-};
 
 /** Debian's Alertmanager on loopback, with the route for the watchdog that docs/how-to/alerts.md#watch-umpire-itself shows. */
 export const startAlertmanager = async (phonePort: number, port?: number) => {

@@ -4,9 +4,9 @@ import { expect, it, onTestFinished } from 'vitest';
 import { DAY_MS, HOUR_MS, iso, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
 import { User } from '../../cli/user.ts';
 import { selfSignedFor } from '../../unit/platform/webhook/web-server.ts';
-import { freePort } from '../alerts/alertmanager.ts';
 import { found, HEALTHY, startAlertsApp } from '../alerts/alerts-app.ts';
 import { ADMIN_TOKEN, startApp, TestClock } from '../app.ts';
+import { freePort } from '../../machine/free-port.ts';
 
 it('status and check exit with 1 during an incident that no vote shows, and status during a freeze', async () => {
   using user = new User({ UMPIRE_TOKEN: ADMIN_TOKEN });

@@ -9,11 +9,11 @@ import { EVERYTHING } from '../../../src/kernel/scope.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { fingerprintOfKey } from '../../../src/platform/crypto/ssh-keys.ts';
 import { hashToken } from '../../../src/platform/crypto/token-hash.ts';
-import { freePort } from '../../unit/platform/ssh/sshd.ts';
 import type { Agent } from '../app.ts';
 import { eventually, startJobsApp, type JobsApp, type Wishes } from '../changes/jobs-app.ts';
 import { addressOf } from '../fake-cluster.ts';
 import { tokenIn } from '../inventory/tunnels/calling-node.ts';
+import { freePort } from '../../machine/free-port.ts';
 
 export const PATH = '/v1/onboardings';
 

@@ -10,10 +10,10 @@ import type { SshKeyPair } from '../../../src/platform/crypto/ssh-keys.ts';
 import { command } from '../../../src/platform/ssh/command.ts';
 import { Ssh2Connector } from '../../../src/platform/ssh/ssh2-connector.ts';
 import type { ConnectOptions, FinishedCommand, SshConnection, SshTarget } from '../../../src/platform/ssh/ssh.ts';
-import { freePort } from '../../unit/platform/ssh/sshd.ts';
 import type { TestApp } from '../app.ts';
 import type { Start } from '../each-database.ts';
 import { CallingNode } from '../inventory/tunnels/calling-node.ts';
+import { freePort } from '../../machine/free-port.ts';
 
 export const SLOWLY = { timeout: 60_000, interval: 50 };
 

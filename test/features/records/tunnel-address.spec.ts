@@ -7,10 +7,10 @@ import { createServer } from 'node:http';
 import { connect, type AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import type { FleetSummary, TunnelAddress } from '../../../client/umpire.ts';
-import { freePort } from '../../unit/platform/ssh/sshd.ts';
 import { onEachDatabase } from '../each-database.ts';
 import type { CallingNode } from '../inventory/tunnels/calling-node.ts';
 import { CallingFleet } from './calling-fleet.ts';
+import { freePort } from '../../machine/free-port.ts';
 
 const CONFIG = 'etc/umpire-tunnel/ssh_config';
 

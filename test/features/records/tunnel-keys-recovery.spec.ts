@@ -14,11 +14,11 @@ import { SECOND_MS } from '../../../src/kernel/time.ts';
 import { sqliteFileIn } from '../../../src/platform/database/sqlite-file.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
 import { onPostgres, PostgresServer } from '../../unit/platform/postgres-server.ts';
-import { freePort } from '../../unit/platform/ssh/sshd.ts';
 import { startApp } from '../app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { MIGRATED } from '../prepared-databases.ts';
 import { CallingFleet, publicKeysOf, SLOWLY, trustedBy } from './calling-fleet.ts';
+import { freePort } from '../../machine/free-port.ts';
 
 const newFolder = () => mkdtempDisposableSync(join(tmpdir(), 'umpire-test-'));
 const backupsIn = (directory: string) => ({ backups: { directory, everyHours: 24, days: 14 } });

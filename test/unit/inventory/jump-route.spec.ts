@@ -7,7 +7,8 @@ import { instant } from '../../../src/kernel/time.ts';
 import { HostConnections } from '../../../src/platform/ssh/host-connections.ts';
 import { RouteOutages } from '../../../src/platform/ssh/route-outages.ts';
 import { Ssh2Connector } from '../../../src/platform/ssh/ssh2-connector.ts';
-import { freePort, LOOPBACK, Sshd } from '../platform/ssh/sshd.ts';
+import { LOOPBACK, Sshd } from '../platform/ssh/sshd.ts';
+import { freePort } from '../../machine/free-port.ts';
 
 const DEADLINE = { deadlineMs: 30_000 };
 

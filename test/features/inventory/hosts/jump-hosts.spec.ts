@@ -8,10 +8,11 @@ import type { Cluster, Credential, JumpHost, Scan } from '../../../../client/ump
 import { JumpRoutes } from '../../../../src/inventory/jump-hosts/jump-routes.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { Ssh } from '../../../../src/platform/ssh/ssh.ts';
-import { freePort, Sshd } from '../../../unit/platform/ssh/sshd.ts';
+import { Sshd } from '../../../unit/platform/ssh/sshd.ts';
 import { created, eventually, FINGERPRINT, startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { addressOf, ARBITER_ADDRESS } from '../../fake-cluster.ts';
 import { SshHosts, type HostPlace } from '../../ssh-hosts.ts';
+import { freePort } from '../../../machine/free-port.ts';
 
 describe('a real sshd as a jump host, with an account that may only forward', { tags: 'sshd' }, () => {
   const directory = mkdtempSync(join(tmpdir(), 'umpire-jump-'));

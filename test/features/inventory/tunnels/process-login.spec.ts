@@ -7,10 +7,10 @@ import { writeBackup } from '../../../../src/backups/make-backup.ts';
 import { TunnelKeys } from '../../../../src/inventory/tunnels/tunnel-keys.ts';
 import type { TunnelConfig } from '../../../../src/platform/config/tunnel-config.ts';
 import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
-import { freePort } from '../../../unit/platform/ssh/sshd.ts';
 import { callIn, HOST, logIn } from '../../../unit/platform/tunnel/callers.ts';
 import { startApp, type TestApp } from '../../app.ts';
 import { tokenIn } from './calling-node.ts';
+import { freePort } from '../../../machine/free-port.ts';
 
 describe('a copy of the database with its key file', () => {
   let app: TestApp;

@@ -5,11 +5,11 @@ import type { Invitation, IssuedInvitation, Tunnel } from '../../../../client/um
 import { TunnelKeys } from '../../../../src/inventory/tunnels/tunnel-keys.ts';
 import { DAY_MS } from '../../../../src/kernel/time.ts';
 import { ServerKey } from '../../../../src/platform/tunnel/server-key.ts';
-import { freePort } from '../../../unit/platform/ssh/sshd.ts';
 import type { TestApp } from '../../app.ts';
 import { created } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { CallingNode, tokenIn } from './calling-node.ts';
+import { freePort } from '../../../machine/free-port.ts';
 
 const REFUSED = 77;
 const UNSUITABLE = 78;

@@ -7,12 +7,12 @@ import type { Invitation, IssuedInvitation } from '../../../../client/umpire.ts'
 import { TunnelKeys } from '../../../../src/inventory/tunnels/tunnel-keys.ts';
 import { HOUR_MS } from '../../../../src/kernel/time.ts';
 import { User } from '../../../cli/user.ts';
-import { freePort } from '../../../unit/platform/ssh/sshd.ts';
 import { TestIssuer } from '../../access/issuer.ts';
 import { ADMIN_TOKEN, TestClock, type TestApp } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { CallingNode } from './calling-node.ts';
+import { freePort } from '../../../machine/free-port.ts';
 
 const REVOKED = { exitCode: 1, output: 'This command has been revoked. Ask for a new invitation.\n' };
 

@@ -24,12 +24,12 @@ import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
 import { RouteOutages } from '../../../../src/platform/ssh/route-outages.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
 import type { IssuedInvitation, Tunnel } from '../../../../client/umpire.ts';
-import { freePort } from '../../../unit/platform/ssh/sshd.ts';
 import { User } from '../../../cli/user.ts';
 import { ADMIN_TOKEN, type TestApp } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 import { onEachDatabase } from '../../each-database.ts';
 import { CallingNode, tokenIn } from './calling-node.ts';
+import { freePort } from '../../../machine/free-port.ts';
 
 const SLOWLY = { timeout: 60_000, interval: 50 };
 

@@ -6,10 +6,11 @@ import { appendFileSync, symlinkSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { HostKey } from '../../../../src/inventory/hosts/host-key.entity.ts';
 import { InvitationsStore } from '../../../../src/inventory/tunnels/invitations.store.ts';
-import { freePort, makeKey } from '../../../unit/platform/ssh/sshd.ts';
+import { makeKey } from '../../../unit/platform/ssh/sshd.ts';
 import { startApp, type TestApp } from '../../app.ts';
 import { created, FINGERPRINT } from '../../changes/jobs-app.ts';
 import { CallingNode } from './calling-node.ts';
+import { freePort } from '../../../machine/free-port.ts';
 
 let app: TestApp;
 let acme: string;

@@ -14,9 +14,9 @@ import { randomUUIDv7 } from '../../../../src/platform/crypto/random.ts';
 import { insertRows } from '../../../../src/platform/database/rows.ts';
 import { SshFailure } from '../../../../src/platform/ssh/ssh-failure.ts';
 import { SSH, type Ssh, type SshTarget } from '../../../../src/platform/ssh/ssh.ts';
-import { freePort } from '../../alerts/alertmanager.ts';
 import { startJobsApp, type JobsApp } from '../../changes/jobs-app.ts';
 import { putInstanceState, putState } from '../../vote-rows.ts';
+import { freePort } from '../../../machine/free-port.ts';
 
 const DOCKER = join(import.meta.dirname, '../../../../docker');
 const textOf = (file: string): string => readFileSync(join(DOCKER, file), 'utf8');

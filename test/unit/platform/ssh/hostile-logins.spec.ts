@@ -6,8 +6,9 @@ import { flood, HostileServer, StrangeListener, type Malice } from './hostile-se
 import { generateSshKey } from '../../../../src/platform/crypto/ssh-keys.ts';
 import { parsedPrivateKey } from '../../../../src/platform/ssh/user-key.ts';
 import { eventually, failing, standingClock, type Failing } from './recording.ts';
-import { freePort, LOOPBACK, valid } from './sshd.ts';
+import { LOOPBACK, valid } from './sshd.ts';
 import { refuseInvalidNames } from '../../../machine/invalid-names.ts';
+import { freePort } from '../../../machine/free-port.ts';
 
 const ssh = new Ssh2Connector(standingClock);
 const DEADLINE = { deadlineMs: 30_000 };

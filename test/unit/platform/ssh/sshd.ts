@@ -1,12 +1,12 @@
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { hostAddress, hostKeyFingerprint, userName, type HostKeyFingerprint } from '../../../../src/kernel/names.ts';
 import type { Result } from '../../../../src/kernel/finding.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import type { SshTarget } from '../../../../src/platform/ssh/ssh.ts';
+import { freePort } from '../../../machine/free-port.ts';
 
 export const valid = <T>(result: Result<T>): T => {
   if (!result.ok) throw new Error(result.findings.map((finding) => finding.message).join());
@@ -14,15 +14,6 @@ export const valid = <T>(result: Result<T>): T => {
 };
 
 export const LOOPBACK = valid(hostAddress('127.0.0.1'));
-
-/** A free loopback port. */
-export const freePort = async (): Promise<number> => {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, LOOPBACK, resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return port;
-};
 
 export type KeyType = 'ed25519' | 'ecdsa' | 'rsa';
 
