@@ -15,7 +15,9 @@ export const refusesWrongSettings = async (manual: Manual): Promise<void> => {
   const { reader } = manual;
   const before = [await settingsOf(manual), await processOf(manual)];
   const refused = (command: string): Promise<string> => reader.types(command, { exitCode: 2 });
-  expect(await refused('umpire set UMPIRE_BACKUP_DAYS=3')).toMatch(/with sudo[^]*set UMPIRE_BACKUP_DAYS in the env/);
+  expect(await refused('umpire set UMPIRE_BACKUP_DAYS=3')).toMatch(
+    /with sudo[^]*set UMPIRE_BACKUP_DAYS in Umpire's env/,
+  );
   expect(await refused('sudo umpire set UMPIRE_BACKUP_DAY=3')).toContain('Did you mean UMPIRE_BACKUP_DAYS?');
   expect(await refused('sudo umpire set UMPIRE_BACKUP_DAYS=many')).toMatch(/^UMPIRE_BACKUP_DAYS must be/m);
   const locked = 'sudo flock /run/umpire-settings.lock umpire set UMPIRE_BACKUP_DAYS=3';
