@@ -1,7 +1,7 @@
 /** The id of the first admin token, even after it was rotated. It initially creates all other tokens. */
 export const FIRST_ADMIN_TOKEN = 'boot';
 
-/** A token stands for whoever holds it. The name of the first one, `boot`, would mean nothing to a reader. */
+/** The first admin token is named `boot`, which means nothing to a reader. */
 export const tokenLabel = <Name extends string | null | undefined>(tokenName: Name): Name | string =>
   tokenName === FIRST_ADMIN_TOKEN ? 'first admin token' : tokenName;
 
