@@ -9,6 +9,7 @@ import { Job } from '../changes/engine/records/job.entity.ts';
 import type { Cluster } from '../inventory/clusters/cluster.entity.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
 import { Renewal } from '../renewal/renewal.entity.ts';
+import type { State } from '../votes/rules/vote-state.ts';
 import { InstanceStateRow, VoteStateRow } from '../votes/store/vote.entity.ts';
 import type { AlertSource } from './alert-source.ts';
 import { changeRows } from '../platform/database/each-row.ts';
@@ -43,6 +44,14 @@ export class WatchedStore {
 
   vote(session: Session, clusterId: string): Promise<VoteStateRow | null> {
     return rowWhere(session, VoteStateRow, { clusterId });
+  }
+
+  /** The state from which Umpire saw the cluster enter its present one, whatever the journals have shown since. */
+  async stateBefore(session: Session, clusterId: string): Promise<State | null> {
+    const sql = `SELECT from_state AS state FROM vote_transitions WHERE cluster_id = ? AND learned_at IS NULL
+      AND from_state <> to_state ORDER BY at DESC, id DESC LIMIT 1`;
+    const [change] = await plainRows<{ state: State }>(session, sql, [clusterId]);
+    return change?.state ?? null;
   }
 
   instance(session: Session, instanceId: string): Promise<InstanceStateRow | null> {

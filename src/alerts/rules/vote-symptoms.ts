@@ -19,6 +19,8 @@ export interface JudgedVote {
   readonly lossesWithArbiter: number | null;
   readonly lossesWithoutArbiter: number | null;
   readonly judgedAt: Instant;
+  /** The state is `lost`, and was `unknown` before. */
+  readonly wasUnknown?: boolean;
 }
 
 const MEMBERSHIP_CODES = ['unexpected_member', 'configured_nodes_differ', 'parity_flipped', 'node_is_another'] as const;
@@ -40,6 +42,16 @@ const isStarting = ({ findings }: JudgedVote): boolean =>
 const lossVerdict = (vote: JudgedVote): SymptomVerdict => {
   if (hasProbablyStopped(vote)) return 'bad';
   return vote.state === 'unknown' || isStarting(vote) ? 'unclear' : bad(hasStopped(vote));
+};
+
+const RECONNECT_SECONDS = 15;
+
+/** After its switch has restarted, a node may answer before it has found its peer and the arbiter again. */
+const lossDelay = ({ wasUnknown, findings }: JudgedVote): number | undefined => {
+  const isReconnecting = (['cluster_absent_at_arbiter', 'device_not_connected'] as const).every(
+    (code) => withCodes(findings, [code]).length > 0,
+  );
+  return wasUnknown && isReconnecting ? RECONNECT_SECONDS : undefined;
 };
 
 const lossSummary = (vote: JudgedVote): string =>
@@ -99,7 +111,7 @@ export const voteSymptoms = (vote: JudgedVote): readonly Symptom[] => {
   const atRisk = isKnown ? `Cluster ${name} is at risk. ${survives(vote)}` : `Cluster ${name} is at risk.`;
   return [
     ...twoVoteSymptoms(vote, details),
-    symptom(lossVerdict(vote), 'vote_lost', since, lossSummary(vote)),
+    { ...symptom(lossVerdict(vote), 'vote_lost', since, lossSummary(vote)), afterSeconds: lossDelay(vote) },
     { ...symptom(isKnown ? bad(isVoteAbsent(vote)) : 'unclear', 'vote_absent', judgedAt, absent), hasFigures: true },
     symptom(fatal, 'next_failure_fatal', judgedAt, `One more failure would stop cluster ${name}.`),
     { ...symptom(riskVerdict(vote), 'vote_at_risk', since, atRisk), hasFigures: true, afterSeconds: riskDelay(vote) },

@@ -51,13 +51,14 @@ export class VotesSource implements AlertSource {
     if (!row || cluster?.state !== 'onboarded') return null;
     const { customerId, arbiterId, name: clusterName } = cluster;
     const lines = { clusterName, extent: row.lines?.extent ?? 'node', lines: evaluateLines(cluster.nodes, row.lines) };
+    const wasUnknown = row.state === 'lost' && (await this.watched.stateBefore(session, id)) === 'unknown';
     const status = {
       customerId,
       clusterId: id,
       arbiterId,
       jobId: null,
       symptoms: [
-        ...voteSymptoms({ ...row, clusterName }),
+        ...voteSymptoms({ ...row, clusterName, wasUnknown }),
         ...haSymptoms({ ...row, clusterName }),
         forcedVoteSymptom({ ...row, clusterName }),
         lineSymptom(lines, now),

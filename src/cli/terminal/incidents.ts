@@ -37,7 +37,7 @@ export const subjectText = ({ clusterName, customerName, arbiterName }: Incident
   clusterName ? pathOf({ customerName, name: clusterName }) : (arbiterName ?? customerName ?? 'Umpire');
 
 const waitingText = ({ notifyAt }: Incident): string[] =>
-  notifyAt ? [`No message yet. One follows in ${duration(Date.parse(notifyAt) - Date.now())} if this lasts.`] : [];
+  notifyAt ? [`No message yet. One is due in ${duration(Date.parse(notifyAt) - Date.now())} if this lasts.`] : [];
 
 export const incidentText = (incident: Incident): string => {
   const { severity, diagnosis, takenBy, since, clearedAt, note } = incident;

@@ -61,7 +61,7 @@ it('taking a cluster that is part of its arbiter’s incident says how to take t
   );
   await app.pass(60);
   await app.pass(60);
-  expect((await user.run('status')).out).toMatch(/^north [^]*\n +No message yet\. One follows in .* if this lasts\.$/m);
+  expect((await user.run('status')).out).toMatch(/^north [^]*\n +No message yet\. One is due in .* if this lasts\.$/m);
   expect((await user.run('take', 'beta', 'on it')).out).toMatch(
     /alerts? taken\.\nIt is part of the incident of north, which was not changed: .*\n.*\n +umpire take north 'on it'\n$/,
   );

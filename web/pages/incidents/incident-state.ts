@@ -38,7 +38,7 @@ export const silenceOf = (incident: Incident): string | null => {
   if (!isOpen(incident)) return t('no message was sent');
   const { notifyAt } = incident;
   return notifyAt
-    ? t('no message yet; one follows at {time} if it lasts', { time: clock(notifyAt) })
+    ? t('no message yet; one is due at {time} if it lasts', { time: clock(notifyAt) })
     : t('no message sent yet');
 };
 

@@ -1,0 +1,76 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { VoteStateRow, VoteTransition } from '../../../src/votes/store/vote.entity.ts';
+import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { Timeline } from '../alerts/timeline.ts';
+import { dark, found, stopped, type Vote } from '../alerts/troubled-votes.ts';
+
+/** The first node answers. Its corosync has not found the other one yet, and its device has not reconnected. */
+const FIRST_ANSWER = stopped(
+  'duo',
+  found('cluster_absent_at_arbiter', 'duo'),
+  found('device_not_connected', 'duo-1.example'),
+);
+
+describe('a site whose switch returns', () => {
+  let app: AlertsApp;
+  let timeline: Timeline;
+
+  beforeEach(async () => {
+    app = await startAlertsApp();
+    await app.vote({});
+    await app.pass(150);
+    timeline = new Timeline(app);
+  });
+  afterEach(() => app.close());
+
+  /** Also stores the change in the history, as an evaluation does. */
+  const play = async (seconds: number, vote: Vote): Promise<void> => {
+    await app.database.write(async ({ manager }) => {
+      const { clusterId, customerId, state: from } = await manager.findOneByOrFail(VoteStateRow, {});
+      const change = { from, to: vote.state, presence: vote.presence, findings: vote.findings };
+      await manager.insert(VoteTransition, {
+        id: randomUUIDv7(),
+        clusterId,
+        customerId,
+        at: app.clock.now(),
+        ...change,
+      });
+    });
+    await timeline.play([seconds, vote]);
+  };
+
+  it.each([20, 100])(
+    'after %i s pages nobody for the seconds until its nodes have found each other',
+    async (seconds) => {
+      await play(seconds, dark('duo'));
+      await play(10, FIRST_ANSWER);
+      await timeline.heal();
+      expect(timeline.messages).toEqual([]);
+    },
+  );
+
+  it('pages within 30 s if it stays without quorum', async () => {
+    await play(40, dark('duo'));
+    await play(30, FIRST_ANSWER);
+    expect(timeline.messages).toMatchObject([{ second: 55, subject: expect.stringContaining('[critical]') }]);
+  });
+
+  it.each<[string, Vote, Vote]>([
+    ['Umpire has seen the cluster all the time', { state: 'at-risk', presence: 'absent', findings: [] }, FIRST_ANSWER],
+    [
+      'no device runs',
+      dark('duo'),
+      stopped('duo', found('cluster_absent_at_arbiter', 'duo'), found('qdevice_down', 'duo-1.example')),
+    ],
+    [
+      'its qnetd is stopped',
+      dark('duo'),
+      stopped('duo', found('qnetd_down', 'arbiter'), found('device_not_connected', 'duo-1.example')),
+    ],
+  ])('pages at once if %s', async (_, before, now) => {
+    await play(20, before);
+    await play(5, now);
+    expect(timeline.messages).toMatchObject([{ second: 25, subject: expect.stringContaining('[critical]') }]);
+  });
+});
