@@ -38,6 +38,14 @@ export class MembersStore {
     return entityRows(session, Alert, `WHERE state = 'open' ${outside} ORDER BY id`, incidentIds);
   }
 
+  /** The lasting alerts in these incidents whose qnetd works: since before that time, or while a node is missing. */
+  withWorkingQnetd(session: Session, incidentIds: readonly string[], before: Instant): Promise<Alert[]> {
+    const clustersOf = `SELECT c.id FROM instance_states i JOIN clusters c ON c.instance_id = i.instance_id WHERE i.state = 'ok'`;
+    const where = `WHERE incident_id IN (${marks(incidentIds)}) AND state = 'open' AND cleared_at IS NULL
+      AND (cluster_id IN (${clustersOf} AND i.since <= ?) OR (findings LIKE '%"node_offline"%' AND cluster_id IN (${clustersOf})))`;
+    return entityRows(session, Alert, `${where} ORDER BY id`, [...incidentIds, before]);
+  }
+
   async tallies(session: Session): Promise<Tally[]> {
     const sql = `SELECT a.incident_id AS "incidentId", a.severity, a.customer_id AS "customerId", COUNT(r.rule) AS settings,
         MIN(a.lasting_since) AS since

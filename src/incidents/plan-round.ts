@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { Assess } from '../diagnosis/assess.ts';
 import { CUT_OFF } from '../diagnosis/rules/access.ts';
 import { causeIs, KEYS, type Assessment } from '../diagnosis/rules/cause.ts';
-import type { Clock, Instant } from '../kernel/time.ts';
+import { plus, type Clock, type Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import type { Alert } from '../alerts/alert.entity.ts';
@@ -42,10 +42,9 @@ export class PlanRound {
     const open = await this.incidents.open(this.database.read);
     const isCutOff = open.some(isFleetWide) && (await this.assess.isUmpireCutOff());
     const settled = open.filter(
-      (incident) =>
-        isFleetWide(incident) && keepsAllAlerts(incident, now) && (!isCutOff || incident.key === KEYS.umpire),
+      (incident) => isFleetWide(incident) && keepsAlerts(incident, now) && (!isCutOff || incident.key === KEYS.umpire),
     );
-    const alerts = await this.alertsToPlace(open, settled);
+    const alerts = await this.alertsToPlace(open, settled, now);
     if (open.length + alerts.length === 0) return null;
 
     const evidence = await this.evidenceFor(alerts, open);
@@ -78,12 +77,15 @@ export class PlanRound {
   }
 
   /** Without the cleared alerts of incidents that have not waited for them. */
-  private async alertsToPlace(open: readonly Incident[], settled: readonly Incident[]): Promise<Alert[]> {
-    const openIds = new Set(open.map(({ id }) => id));
-    const alerts = await this.members.openOutside(
-      this.database.read,
-      settled.map(({ id }) => id),
-    );
+  private async alertsToPlace(open: readonly Incident[], settled: readonly Incident[], now: Instant): Promise<Alert[]> {
+    const { read } = this.database;
+    const idsOf = (incidents: readonly Incident[]): string[] => incidents.map(({ id }) => id);
+    const openIds = new Set(idsOf(open));
+    const ofArbiters = idsOf(settled.filter(({ key }) => key !== KEYS.umpire));
+    const alerts = [
+      ...(await this.members.openOutside(read, idsOf(settled))),
+      ...(ofArbiters.length > 0 ? await this.members.withWorkingQnetd(read, ofArbiters, plus(now, -SETTLING_MS)) : []),
+    ];
     return alerts.filter(
       ({ incidentId, clearedAt }) => incidentId === null || openIds.has(incidentId) || clearedAt === null,
     );
@@ -122,8 +124,8 @@ export class PlanRound {
 const isStillBlocked = ({ clearedAt, assessment }: Incident): boolean =>
   clearedAt === null && causeIs(assessment.causes[0]?.code, 'unconnected');
 
-/** Its alerts are not even loaded meanwhile. Among thousands of clusters that reconnect, some always seem to have another fault. */
-const keepsAllAlerts = (incident: Incident, now: Instant): boolean =>
+/** Most of its alerts are not even loaded meanwhile. Among thousands of clusters that reconnect, some always seem to have another fault. */
+const keepsAlerts = (incident: Incident, now: Instant): boolean =>
   ['lasting', 'settling'].includes(phaseOf(incident, now));
 
 const fleetWideStatus = (

@@ -36,6 +36,7 @@ export interface MemberAlert {
   };
   readonly since: Instant;
   readonly openedAt: Instant;
+  readonly updatedAt: Instant;
   readonly clearedAt: Instant | null;
   readonly incidentId: string | null;
 }

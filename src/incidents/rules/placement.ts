@@ -2,6 +2,7 @@ import { causeIs, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import { ruleIs } from '../../alerts/rules/rule.ts';
 import { isQuorumRule, ownKeyOf, type MemberAlert } from './alert-cause.ts';
+import { statusIn } from './cause-status.ts';
 import { explainsAlerts, isPartOfRecovery, keysOfCluster, recoveryOf, type OpenIncident } from './recovery.ts';
 
 export interface PlacementContext {
@@ -58,11 +59,23 @@ const turnsOutToBeDarkSite: PlacementRule = (_, { assessment, current, open }) =
   return isUnexplained && cause?.code === 'site_dark' && open.has(cause.key) ? cause.key : null;
 };
 
+/**
+ * The incident of an arbiter or a site may last because of other clusters. For one that no longer shows its cause, it has ended when its
+ * alert last changed.
+ */
+const forItsCluster = (incident: OpenIncident, alert: MemberAlert, assessment: Assessment | null): OpenIncident => {
+  const isShared = [KEYS.arbiter(alert.arbiterId ?? ''), KEYS.site(alert.customerId ?? '')].includes(incident.key);
+  const isAboutVote = alert.clusterId !== null && ownKeyOf(alert) === null;
+  const hasEnded = isShared && isAboutVote && statusIn(incident.key, assessment) === 'over';
+  return hasEnded ? { ...incident, clearedAt: incident.clearedAt ?? alert.updatedAt } : incident;
+};
+
 /** An alert stays while the cause of its incident lasts, while its cluster recovers from that, and when it is about to be resolved. */
 const staysWhereItIs: PlacementRule = (alert, { assessment, current, now }) => {
   if (!current) return null;
   const isAboutToResolve = alert.clearedAt !== null || (assessment === null && ownKeyOf(alert) === null);
-  const stays = explainsAlerts(current) || isPartOfRecovery(current, assessment?.causes[0], now) || isAboutToResolve;
+  const incident = forItsCluster(current, alert, assessment);
+  const stays = explainsAlerts(incident) || isPartOfRecovery(incident, assessment?.causes[0], now) || isAboutToResolve;
   return stays ? current.key : null;
 };
 

@@ -33,7 +33,7 @@ const placed = ({
   openCause = 'arbiter_down',
 }: Case): string => {
   const ids = { subjectId: 'C', customerId: 'K', clusterId: 'C', arbiterId: 'A', incidentId: current ?? null };
-  const times = { since: NOW, openedAt: NOW, clearedAt: null };
+  const times = { since: NOW, openedAt: NOW, updatedAt: NOW, clearedAt: null };
   const alert: MemberAlert = {
     id: '1',
     dedupKey: `${rule}:C`,

@@ -1,0 +1,87 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
+import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
+import { InstanceStateRow } from '../../../src/votes/store/vote.entity.ts';
+import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
+import { ARBITER_DOWN, QNETD_DOWN, Timeline, type Phase } from '../alerts/timeline.ts';
+import {
+  dark,
+  degraded,
+  disconnected,
+  found,
+  nodeDown,
+  reconnecting,
+  withoutArbiter,
+  withoutQnetd,
+  type Vote,
+} from '../alerts/troubled-votes.ts';
+
+const DEVICE_STOPPED = degraded('duo', found('qdevice_down', 'duo-2.example'));
+/** Opens the alert that a later fault of a node continues. */
+const FIRST_SIGN: Phase = [10, disconnected('duo', { reason: 'attempt_pending' })];
+const RESTART: Phase[] = [FIRST_SIGN, [20, withoutQnetd('duo'), QNETD_DOWN]];
+
+describe('a fault of a cluster whose alerts are in an incident that it shares', () => {
+  let app: AlertsApp;
+
+  beforeEach(async () => {
+    app = await startAlertsApp();
+    await app.instance({});
+    await app.pass(150);
+  });
+  afterEach(() => app.close());
+
+  /** @returns the first messages of incidents during the phase */
+  const messagesOf = async (phase: Phase): Promise<string[]> => {
+    const timeline = new Timeline(app);
+    await timeline.play(phase);
+    return timeline.messages.filter(({ event }) => event === 'incident.opened').map(({ subject }) => subject);
+  };
+
+  const stopAnotherQnetd = async (): Promise<void> => {
+    const [customerId, instanceId, now] = [await app.customer('Mill'), randomUUIDv7(), app.clock.now()];
+    await app.database.write(async ({ manager }) => {
+      const own = await manager.findOneByOrFail(QnetdInstance, { id: app.instanceId });
+      await manager.insert(QnetdInstance, { ...own, id: instanceId, customerId, port: 5410 });
+      const times = { since: now, judgedAt: now, evaluateAt: now };
+      await manager.insert(InstanceStateRow, { instanceId, arbiterId: app.arbiterId, ...times, ...QNETD_DOWN });
+    });
+    expect(await messagesOf([180, {}])).toEqual([expect.stringContaining('has a qnetd that is not running')]);
+  };
+
+  it('is reported in time if the arbiter was away too briefly for a message', async () => {
+    await new Timeline(app).play(FIRST_SIGN, [20, withoutArbiter('duo'), ARBITER_DOWN]);
+    expect(await messagesOf([45, nodeDown('duo')])).toEqual([expect.stringContaining('duo-2.example is down')]);
+  });
+
+  it.each<[string, Vote, number, string]>([
+    ['a crash', nodeDown('duo'), 90, 'duo-2.example is down'],
+    ['a stopped device', DEVICE_STOPPED, 180, 'not running on duo-2.example'],
+    ['a blocked port', reconnecting('duo'), 180, 'Bakery'],
+  ])('is reported in time while another customer’s qnetd stays stopped: %s', async (_, vote, seconds, words) => {
+    await stopAnotherQnetd();
+    await new Timeline(app).play(...RESTART);
+    expect(await messagesOf([seconds, vote])).toEqual([expect.stringContaining(words)]);
+  });
+
+  it('is not assumed while the cluster only reconnects', async () => {
+    await stopAnotherQnetd();
+    await new Timeline(app).play(...RESTART);
+    expect([await messagesOf([100, reconnecting('duo')]), await messagesOf([150, {}])]).toEqual([[], []]);
+  });
+
+  describe('while another cluster of its customer stays dark', () => {
+    beforeEach(async () => {
+      await app.vote(dark('shop'), await app.cluster('shop'));
+      await new Timeline(app).play(FIRST_SIGN, [180, dark('duo')]);
+    });
+
+    it('is reported if a node does not come back', async () => {
+      expect(await messagesOf([90, nodeDown('duo')])).toEqual([expect.stringContaining('duo-2.example is down')]);
+    });
+
+    it('is not assumed if that node only boots a little later', async () => {
+      expect([await messagesOf([40, nodeDown('duo')]), await messagesOf([150, {}])]).toEqual([[], []]);
+    });
+  });
+});
