@@ -7,8 +7,8 @@ import { ClusterEventsStore } from '../votes/store/events/cluster-events.store.t
 import type { Incident } from './incident.entity.ts';
 import { mayBeAboutNodes } from './rules/guest-news.ts';
 
-/** Umpire notices a failure up to a minute late, and the journals may then date it earlier. */
-const SLACK_MS = MINUTE_MS;
+/** A guest that stays down counts from the return of its node, and the journals may date that earlier. */
+const slackOf = (key: string): number => (key.startsWith('guest_down:') ? MINUTE_MS : 0);
 
 /** What has become of the guests whose nodes were down during an incident. */
 @Injectable()
@@ -18,7 +18,7 @@ export class IncidentGuests {
   async of(session: Session, incident: Incident): Promise<GuestRecovery[]> {
     const { clusterId, key, since, clearedAt, resolvedAt } = incident;
     if (clusterId === null || !mayBeAboutNodes(key)) return [];
-    const [from, to] = [plus(since, -SLACK_MS), clearedAt ?? resolvedAt];
+    const [from, to] = [plus(since, -slackOf(key)), clearedAt ?? resolvedAt];
     return recoveriesIn(
       await (to === null
         ? this.events.since(session, clusterId, from)

@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { iso, MINUTE_MS, plus } from '../../../src/kernel/time.ts';
+import { IncidentGuests } from '../../../src/incidents/incident-guests.ts';
+import { Incident } from '../../../src/incidents/incident.entity.ts';
+import { iso, MINUTE_MS, plus, type Instant } from '../../../src/kernel/time.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { readJson } from '../reports/reports-app.ts';
 import { ISO, LOCAL, SHARED, startGuestsApp, type GuestsApp } from './guests-app.ts';
@@ -132,6 +134,26 @@ onEachDatabase('messages about guests', (start) => {
       const period = { from: iso(plus(app.clock.now(), -600 * MINUTE_MS)), to: iso(app.clock.now()) };
       const { brief } = await readJson(app.admin, { kind: 'summary', customerId: app.customerId, ...period });
       expect(JSON.stringify(brief)).toContain('ran again on another server: 2 of 4.');
+    });
+
+    it('do not name the guests of a failure that has ended a moment before', async () => {
+      await app.pass(1);
+      app.power(false);
+      await app.pass(1);
+      for (const id of [100, 101]) recover(id);
+      await app.pass(1);
+      app.power(true);
+      await app.pass(0.25);
+      await app.pass(0.5);
+      const [crash] = await app.incidents();
+      const later = {
+        ...(await app.database.read.manager.findOneByOrFail(Incident, { id: crash?.id })),
+        clearedAt: null,
+      };
+      const guestsSince = (since: Instant) =>
+        app.umpire.app.get(IncidentGuests, { strict: false }).of(app.database.read, { ...later, since });
+      expect(await guestsSince(later.since)).toHaveLength(2);
+      expect(await guestsSince(app.clock.now())).toEqual([]);
     });
 
     it('follow guests that have moved since the last reading', async () => {
