@@ -34,7 +34,7 @@ print_next_steps() {
   printf 'To sign in to the dashboard, run: umpire open\n\n'
   if has_no arbiters; then
     echo 'Next, make this server the arbiter, the host that casts the extra votes. NAME is its DNS name.'
-    echo 'Skip this if it is to be the standby of another Umpire.'
+    echo 'Skip this if it is to be the second server of another Umpire.'
     echo '  sudo umpire install --arbiter NAME --tunnel-address NAME'
   elif has_no clusters; then
     echo 'Next, give a cluster its vote. For one behind a router, use "umpire invite" instead.'

@@ -95,7 +95,7 @@ const Recovery = ({ of: guest }: { of: GuestRecovery }) => {
       )}
       {isDown && reason && (
         <small>
-          {t('Before the failure:')} <Said text={reason.why} code={`guest:${reason.code}`} />
+          {t('As predicted:')} <Said text={reason.why} code={`guest:${reason.code}`} />
         </small>
       )}
       {hasHaGivenUp && (

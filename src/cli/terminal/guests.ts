@@ -65,7 +65,7 @@ export const guestsLine = (tally: GuestTally | undefined, cluster: Named): strin
 };
 
 const causeOf = ({ reason, isUnderHa, hasHaGivenUp }: GuestRecovery): string[] => [
-  ...(reason ? [`Before the failure: ${reason.why}`] : []),
+  ...(reason ? [`As predicted: ${reason.why}`] : []),
   ...(hasHaGivenUp ? ['HA has given up. See /manual/how-to/guests#after-a-failure'] : []),
   ...(reason || hasHaGivenUp ? [] : [isUnderHa ? 'HA should restart it.' : 'It is not under HA.']),
 ];

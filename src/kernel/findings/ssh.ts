@@ -101,7 +101,7 @@ export const SSH = {
       const noAnswer = `No SSH server answers at ${subject}, port ${port}.`;
       return reason === 'first-contact' ? `${noAnswer} Check the address, the port and firewalls.` : noAnswer;
     },
-    remedy: "Check that the host's name resolves on Umpire's server, and that there is a route to it.",
+    remedy: "Check that the host is running, and that Umpire's server can resolve its name and has a route to it.",
   },
   tunnel_absent: {
     message: (_subject: string, { calls }: { calls?: keyof typeof FAILED_CALLS } = {}) =>

@@ -49,7 +49,7 @@ export const DE_SUMMARY = {
   },
   servers: (shown: string) => `${shown} Server`,
   moreServers: 'Es gab weitere Ausfallzeiten von Servern.',
-  noVote: (time: string) => `Die Stimme des Arbiters fehlte${time}.`,
+  noVote: (time: string) => `Die Stimme des Arbiters fehlte${time} auf mindestens einem Server.`,
   clusterStopped: (time: string) => `Der Cluster stand${time} still.`,
   stoppedOn: (day: string, time: string) => ` am ${day}${time}`,
   ranOtherwise: (length: string) => `Außerdem lief er für ${length} ohne vollen Schutz.`,
@@ -66,7 +66,7 @@ export const DE_SUMMARY = {
   otherStops: (length: string) => `Der Cluster stand still, insgesamt ${length}.`,
   otherKinds: {
     server: 'Ein Server war nicht verfügbar.',
-    vote: 'Die Stimme des Arbiters fehlte.',
+    vote: 'Die Stimme des Arbiters fehlte auf mindestens einem Server.',
     reduced: 'Eine Störung schwächte den Schutz.',
     unchecked: 'Wir konnten den Schutz nicht bestätigen.',
     maintenance: 'Angekündigte Wartung.',

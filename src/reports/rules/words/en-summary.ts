@@ -50,7 +50,7 @@ export const EN_SUMMARY = {
   },
   servers: (shown: string) => `${shown} servers`,
   moreServers: 'There were further server outages.',
-  noVote: (time: string) => `The arbiter’s vote was missing${time}.`,
+  noVote: (time: string) => `The arbiter’s vote was missing on at least one server${time}.`,
   clusterStopped: (time: string) => `The cluster stopped${time}.`,
   stoppedOn: (day: string, time: string) => ` on ${day}${time}`,
   ranOtherwise: (length: string) => `It ran without full protection for another ${length}.`,
@@ -67,7 +67,7 @@ export const EN_SUMMARY = {
   otherStops: (length: string) => `The cluster stopped, for ${length} in all.`,
   otherKinds: {
     server: 'A server was down.',
-    vote: 'The arbiter’s vote was missing.',
+    vote: 'The arbiter’s vote was missing on at least one server.',
     reduced: 'A fault weakened the protection.',
     unchecked: 'We could not confirm the protection.',
     maintenance: 'Announced maintenance.',

@@ -49,7 +49,7 @@ export const FR_SUMMARY = {
   },
   servers: (shown: string) => `${shown} serveurs`,
   moreServers: 'Il y a eu d’autres indisponibilités de serveurs.',
-  noVote: (time: string) => `La voix de l’arbitre a manqué${time}.`,
+  noVote: (time: string) => `La voix de l’arbitre a manqué sur au moins un serveur${time}.`,
   clusterStopped: (time: string) => `Le cluster s’est arrêté${time}.`,
   stoppedOn: (day: string, time: string) => ` le ${day}${time}`,
   ranOtherwise: (length: string) => `Il a aussi fonctionné ${length} sans protection complète.`,
@@ -66,7 +66,7 @@ export const FR_SUMMARY = {
   otherStops: (length: string) => `Le cluster s’est arrêté, pendant ${length} au total.`,
   otherKinds: {
     server: 'Un serveur a été indisponible.',
-    vote: 'La voix de l’arbitre a manqué.',
+    vote: 'La voix de l’arbitre a manqué sur au moins un serveur.',
     reduced: 'Un défaut a affaibli la protection.',
     unchecked: 'Nous n’avons pas pu confirmer la protection.',
     maintenance: 'Maintenance annoncée.',

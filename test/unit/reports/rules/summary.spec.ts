@@ -109,7 +109,7 @@ describe('what happened', () => {
   it('dates a stop that came days after the fault that began the interruption', () => {
     const events = [lasting('no_vote', on(3, 0), 3 * DAY_MS), lasting('no_quorum', on(5, 9), HOUR_MS)];
     expect(read(bakery(events)).happened[0]).toContain(
-      'vote was missing for 3 days. The cluster stopped on 5 November for 1 hour.',
+      'vote was missing on at least one server for 3 days. The cluster stopped on 5 November for 1 hour.',
     );
   });
 
@@ -144,7 +144,7 @@ describe('what happened', () => {
     expect(read(bakery([FAILURE, ...nightlyBreaks()]))).toMatchObject({
       happened: [
         expect.stringContaining('pve-2 failed'),
-        '30 more (6 min): The arbiter’s vote was missing. The cluster kept running.',
+        '30 more (6 min): The arbiter’s vote was missing on at least one server. The cluster kept running.',
       ],
       figures: { incidents: 31, shortBreaks: 30 },
     });
