@@ -21,11 +21,12 @@ boots() {
 times_of_entry() { awk -F = '/^__REALTIME_T/ { wall = $2 } /^__MONOTONIC_T/ { printf " %.3f %.3f", $2 / 1e6, wall / 1e6; exit }'; }
 
 # Reads backwards, so that it costs only as much as there is news. Selecting by unit leaves out what other users log under these names.
-# A device fails to connect every 8 to 13 seconds, so a series of failures becomes one line. Arguments: BOOT-ID SECONDS
+# A device fails to connect every 8 to 13 seconds, so a series of failures becomes one line. An attempt that timed out
+# began 8 seconds earlier. corosync counts the vote of a killed device until it loses contact. Arguments: BOOT-ID SECONDS
 entries() {
   { journal -b "$1" -r -o short-monotonic -u corosync.service -u corosync-qdevice.service && echo '[0]'; } |
     awk -v since="$2" -v most="$most_lines" '
-      function end_series() { if (last) printf "%.3f unconnected %d\n", last, (last - first) * 1000; last = 0; lines++ }
+      function end_series() { if (last) printf "%.3f unconnected %d\n", last, (last - began) * 1000; last = 0; lines++ }
       function say(word) { printf "%.3f %s\n", at, word; lines++ }
       function part(pattern, skip) { match($0, pattern); return substr($0, RSTART + skip, RLENGTH - skip) }
       lines > most { exit }
@@ -36,6 +37,7 @@ entries() {
         if (last && first - at > 15) end_series()
         if (!last) last = at
         first = at
+        began = at - (/Connect timeout/ ? 8 : 0)
       }
       /A new membership \([0-9a-f]+\.[0-9a-f]+\)/ { say("ring " part("membership \\([0-9a-f.]+", 12)) }
       /\[QUORUM\] Members\[[0-9]+\]:( [0-9]+)+$/ { say("members" part("( [0-9]+)+$", 0)) }
@@ -44,8 +46,13 @@ entries() {
       /A processor failed.*timed out \([0-9]+ms/ { say("silence " part("timed out \\([0-9]+", 11)) }
       /process was not scheduled.* for [0-9]+/ { say("hang " part(" for [0-9]+", 5)) }
       /systemd\[1\]: corosync.service: (Main process exited|Deactivated|Succeeded)/ { say("stop") }
-      /systemd\[1\]: corosync-qdevice.service: (Main process exited|Deactivated|Succeeded)/ { say("device_stop") }
-      /systemd\[1\]: Started .*[Qq]device/ { say("device_start") }'
+      /lost contact with quorum device/ { lost = at }
+      /systemd\[1\]: corosync-qdevice.service: (Main process exited|Deactivated|Succeeded)/ {
+        if (/code=(killed|dumped)/) at = lost
+        if (at) say("device_stop")
+        lost = 0
+      }
+      /systemd\[1\]: Started .*[Qq]device/ { say("device_start"); lost = 0 }'
 }
 
 # Without syslog and stderr, the journal has only the lines of systemd, and would seem to prove that nothing has happened.

@@ -15,6 +15,8 @@ export interface NodeStatus extends TimedUptime {
   readonly members: readonly number[];
   readonly isQuorate: boolean;
   readonly hasVote: boolean;
+  /** corosync still counts the vote of a killed device for some seconds. */
+  readonly isDeviceDown?: boolean;
   /** It stays the same only while the node does not boot, its members do not change, and its device keeps its connection. */
   readonly mark: string;
 }
@@ -44,11 +46,12 @@ export const statusOf = (uptime: TimedUptime, { quorum, device }: Readings): Nod
     hasVote: own !== undefined && rowVote(own) === 'cast',
   };
   const connectedSince = device.kind === 'known' ? device.value.net.connectedSince : null;
-  return { ...uptime, ...place, mark: JSON.stringify([uptime.bootId, place, connectedSince]) };
+  const mark = JSON.stringify([uptime.bootId, place, connectedSince]);
+  return { ...uptime, ...place, isDeviceDown: device.kind === 'down', mark };
 };
 
-export const isWhole = ({ members, isQuorate, hasVote }: NodeStatus, nodeCount: number): boolean =>
-  isQuorate && hasVote && members.length === nodeCount;
+export const isWhole = ({ members, isQuorate, hasVote, isDeviceDown }: NodeStatus, nodeCount: number): boolean =>
+  isQuorate && hasVote && !isDeviceDown && members.length === nodeCount;
 
 /** Without NTP, a node's uptime drifts by some seconds a day. Less is not worth storing. */
 const DRIFT_MS = 2 * SECOND_MS;

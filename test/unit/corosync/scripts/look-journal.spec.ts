@@ -33,7 +33,7 @@ const printed = async (lines: string, since = '0'): Promise<string> => {
 };
 const entriesOf = async (lines: string, since?: string) => journalIn(await printed(lines, since))[0]?.entries;
 
-it('prints what it printed on a real node for the same lines', async () => {
+it('turns the lines of a real node into the entries that the other tests use', async () => {
   const [onNode] = journalIn(readFileSync(fixture('duo-2.txt'), 'utf8'));
   expect(await entriesOf(RECORDED, '15213')).toEqual(onNode?.entries ?? expect.fail());
 });
@@ -54,7 +54,39 @@ it('tells how long corosync did not run', async () => {
 
 it('makes one line of a week without a connection', async () => {
   const week = `awk 'BEGIN { for (at = 604810; at > 0; at -= 8) print "[" at ".0] pve corosync-qdevice[1]: Connect timeout" }'`;
-  expect(await entriesOf(week)).toEqual([{ atMs: 604_810_000, kind: 'unconnected', forMs: 604_808_000 }]);
+  expect(await entriesOf(week)).toEqual([{ atMs: 604_810_000, kind: 'unconnected', forMs: 604_816_000 }]);
+});
+
+/** @param lines oldest first, each with its second */
+const entriesOfLines = (...lines: [number, string][]) =>
+  entriesOf(
+    `printf '%s\\n' ${lines
+      .toReversed()
+      .map(([at, text]) => `"[${at}.0] pve ${text}"`)
+      .join(' ')}`,
+  );
+
+it.each([
+  ['the start of an attempt that has timed out', 'Connect timeout', 16_000],
+  ['a failure that comes at once', "Can't connect to qnetd host. (-5986)", 8_000],
+])('dates a lost connection from %s', async (_, first, forMs) => {
+  const entries = await entriesOfLines(
+    [100, `corosync-qdevice[1]: ${first}`],
+    [108, 'corosync-qdevice[1]: Connect timeout'],
+  );
+  expect(entries).toEqual([{ atMs: 108_000, kind: 'unconnected', forMs }]);
+});
+
+const KILLED = 'systemd[1]: corosync-qdevice.service: Main process exited, code=killed, status=9/KILL';
+const LOST = 'corosync[41]:   [VOTEQ ] lost contact with quorum device Qdevice';
+const STARTED = 'systemd[1]: Started corosync-qdevice.service - Corosync Qdevice daemon.';
+
+it('ends the vote of a killed device only when corosync loses contact with it', async () => {
+  expect(await entriesOfLines([100, KILLED], [107, STARTED], [116, KILLED], [122, LOST], [126, STARTED])).toEqual([
+    { atMs: 107_000, kind: 'device_start' },
+    { atMs: 122_000, kind: 'device_stop' },
+    { atMs: 126_000, kind: 'device_start' },
+  ]);
 });
 
 it.each([
