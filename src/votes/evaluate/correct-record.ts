@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.ts';
 import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
-import { plus, type Instant } from '../../kernel/time.ts';
+import { instant, plus, type Instant } from '../../kernel/time.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { quorumNeeded } from '../rules/arithmetic.ts';
 import { cursorAt, isWhole, type NodeStatus } from '../rules/events/cursor.ts';
@@ -81,16 +81,15 @@ export class CorrectRecord {
 }
 
 /** @returns null if some node is not whole or has not told its part, or if there was nothing to tell */
-const movedCursor = (
-  { cluster, cursor, statuses, accounts, at }: Answers,
-  hasChanged: boolean,
-): JournalCursor | null => {
+const movedCursor = ({ cluster, cursor, statuses, accounts }: Answers, hasChanged: boolean): JournalCursor | null => {
   const whole = [...statuses].filter(
     ([id, status]) => isWhole(status, cluster.nodes.length) && (!cursor || accounts.has(id)),
   );
   const hasNews = hasChanged || whole.some(([id, { mark }]) => mark !== cursor?.nodes[id]?.mark);
   if (whole.length < cluster.nodes.length || !hasNews) return null;
   const nodes = whole.map(([id, status]) => [id, cursorAt(status, cursor?.nodes[id])] as const);
+  // On a busy server, a node may have died between its answer and now.
+  const at = instant(Math.max(...whole.map(([, { to }]) => to)));
   return { clusterId: cluster.id, customerId: cluster.customerId, at, nodes: Object.fromEntries(nodes) };
 };
 

@@ -1,8 +1,9 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { ClusterEvent, VoteChange } from '../../../client/umpire.ts';
 import type { HostAddress } from '../../../src/kernel/names.ts';
 import { HOUR_MS, iso, plus, SECOND_MS, type Instant } from '../../../src/kernel/time.ts';
 import { SshFailure } from '../../../src/platform/ssh/ssh-failure.ts';
+import { ReadJournals } from '../../../src/votes/read/read-journals.ts';
 import { JournalCursor } from '../../../src/votes/store/events/journal-cursor.entity.ts';
 import { WatchVotes } from '../../../src/votes/watch/watch-votes.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
@@ -34,7 +35,9 @@ onEachDatabase('the journals of the nodes', (start) => {
       app.hosts.printed.set(node.address, {
         boot: told(`${BOOT} ${uptime}.00\n`),
         journal: told([head, ...entries, 'complete\n'].join('\n')),
-        ...(lines.length > 0 && { device: told(stdout.replace(/(Connected since:\s+)\d{4}/, '$12099')) }),
+        ...(lines.length > 0 && {
+          device: told(stdout.replace(/(Connected since:\s+)\d{4}/, `$1${2100 + Number.parseInt(lines[0] ?? '', 10)}`)),
+        }),
       });
     }
     const watch = app.umpire.app.get(WatchVotes, { strict: false });
@@ -58,6 +61,20 @@ onEachDatabase('the journals of the nodes', (start) => {
       await read();
     }
     expect([asked(), cursors.length, await rows(JournalCursor), await events()]).toEqual([0, 1, cursors, []]);
+  });
+
+  it('date what began while a busy server was still processing the last answers', async () => {
+    const journals = app.umpire.app.get(ReadJournals, { strict: false });
+    const run = journals.run.bind(journals);
+    vi.spyOn(journals, 'run').mockImplementationOnce((...round) => {
+      app.clock.advance(9 * SECOND_MS);
+      return run(...round);
+    });
+    app.clock.advance(200 * SECOND_MS);
+    await read(...SWITCH);
+    app.clock.advance(60 * SECOND_MS);
+    await read('240 quorate', '203 inquorate');
+    expect((await events()).filter(({ kind }) => kind === 'no_quorum').map(({ from }) => from)).toContain(at(203));
   });
 
   it('are read once while the devices alternate between connecting and having failed', async () => {
