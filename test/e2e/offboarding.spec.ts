@@ -96,8 +96,8 @@ describeWorld('Offboarding', { main: DYING_MAIN }, (world) => {
       null,
       { config: true, device: true, database: true, packages: [], agent: false },
     ]);
-    // Its configuration is the older one: corosync there exits whenever it meets the others, and the enabled device makes systemd
-    // restart both. The others keep their quorum meanwhile.
+    // Its configuration is the older one: corosync there exits when it meets the others, and the supervisor keeps the device from
+    // starting it again. The others keep their quorum meanwhile.
     const sampler = lab.sampler(['quad']);
     await sampler.start();
     await back.powerOn();
@@ -105,14 +105,18 @@ describeWorld('Offboarding', { main: DYING_MAIN }, (world) => {
       (await back.run('journalctl -b -u corosync -o cat --no-pager')).stdout.match(
         /Received config version .* Exiting/g,
       )?.length ?? 0;
-    await expect.poll(exits, PATIENTLY).toBeGreaterThan(1);
-    await back.run('systemctl stop corosync-qdevice corosync', { allowFailure: true });
+    await expect.poll(exits, PATIENTLY).toBeGreaterThan(0);
+    const states = async () =>
+      (await back.run('systemctl is-active corosync corosync-qdevice', { allowFailure: true })).stdout;
+    await expect.poll(states, PATIENTLY).toMatch(/^((inactive|failed)\n){2}$/);
+    const exitsWhenStopped = await exits();
     await untilVotes(
       alive.map((name) => lab.host(name)),
       3,
     );
     const record = await sampler.stop();
     expect(alive.flatMap((node) => record.inquorate(node))).toEqual([]);
+    expect(await exits()).toBe(exitsWhenStopped);
     const { result: second } = await watched(
       world(),
       ['quad'],
