@@ -1,6 +1,7 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { VoteStateRow, VoteTransition } from '../../../src/votes/store/vote.entity.ts';
+import { onEachDatabase } from '../each-database.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 import { Timeline } from '../alerts/timeline.ts';
 import { dark, found, stopped, type Vote } from '../alerts/troubled-votes.ts';
@@ -12,12 +13,12 @@ const FIRST_ANSWER = stopped(
   found('device_not_connected', 'duo-1.example'),
 );
 
-describe('a site whose switch returns', () => {
+onEachDatabase('a site whose switch returns', (start) => {
   let app: AlertsApp;
   let timeline: Timeline;
 
   beforeEach(async () => {
-    app = await startAlertsApp();
+    app = await startAlertsApp(start);
     await app.vote({});
     await app.pass(150);
     timeline = new Timeline(app);

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { InstanceStateRow } from '../../../src/votes/store/vote.entity.ts';
+import { onEachDatabase } from '../each-database.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 import { ARBITER_DOWN, QNETD_DOWN, Timeline, type Phase } from '../alerts/timeline.ts';
 import {
@@ -21,11 +22,11 @@ const DEVICE_STOPPED = degraded('duo', found('qdevice_down', 'duo-2.example'));
 const FIRST_SIGN: Phase = [10, disconnected('duo', { reason: 'attempt_pending' })];
 const RESTART: Phase[] = [FIRST_SIGN, [20, withoutQnetd('duo'), QNETD_DOWN]];
 
-describe('a fault of a cluster whose alerts are in an incident that it shares', () => {
+onEachDatabase('a fault of a cluster whose alerts are in an incident that it shares', (start) => {
   let app: AlertsApp;
 
   beforeEach(async () => {
-    app = await startAlertsApp();
+    app = await startAlertsApp(start);
     await app.instance({});
     await app.pass(150);
   });
