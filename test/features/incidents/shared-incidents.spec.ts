@@ -58,7 +58,7 @@ onEachDatabase('a fault of a cluster whose alerts are in an incident that it sha
   it.each<[string, Vote, number, string]>([
     ['a crash', nodeDown('duo'), 90, 'duo-2.example is down'],
     ['a stopped device', DEVICE_STOPPED, 180, 'not running on duo-2.example'],
-    ['a blocked port', reconnecting('duo'), 180, 'Bakery'],
+    ['a blocked port', reconnecting('duo'), 180, 'cannot connect to qnetd'],
   ])('is reported in time while another customer’s qnetd stays stopped: %s', async (_, vote, seconds, words) => {
     await stopAnotherQnetd();
     await new Timeline(app).play(...RESTART);

@@ -9,7 +9,7 @@ const isFirstNodeWhole = ({ nodes: [view] }: ClusterViews): boolean | null => {
   return status && isWhole(status, 2);
 };
 
-it('does not pass the death of a device whose vote corosync still counts', () => {
+it('a node with a killed device is not whole, although corosync still counts its vote', () => {
   const healthy = world({ nodeCount: 2 });
   expect(isFirstNodeWhole(healthy)).toBe(true);
   expect(isFirstNodeWhole(readingOfNode(1, 'device', 'down')(healthy))).toBe(false);
