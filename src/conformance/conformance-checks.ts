@@ -11,7 +11,7 @@ import type { Caller } from '../kernel/caller.ts';
 import { error } from '../kernel/finding.ts';
 import { conflict, notFound } from '../kernel/refusal.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
+import type { Clock, Instant } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import { Database } from '../platform/database/database.ts';
 import type { ConformanceRow } from './conformance.entity.ts';
@@ -36,6 +36,9 @@ interface Checked {
   readonly arbiterId: string;
   readonly checked: readonly CheckedNow[];
 }
+
+/** `unless-disturbed` drops the result if a job has run meanwhile, because it may show the hosts in the middle of that job. */
+type Storing = 'always' | 'unless-disturbed';
 
 /** A request's check continues if the client disconnects, because other requests may share it. */
 const NEVER = new AbortController().signal;
@@ -72,7 +75,7 @@ export class ConformanceChecks {
   /** Checks now. @throws `notFound`; `not_onboarded` or `arbiter_not_prepared` if there is nothing to check */
   async checkNow(caller: Caller, subject: ConformanceSubject): Promise<ShownConformance> {
     const found = await this.find(caller, subject);
-    const row = await this.run(subject, NEVER);
+    const row = await this.run(subject, NEVER, 'always');
     if (!row) throw nothingToCheck(subject, found.name);
     return this.shown(caller, subject, found, row);
   }
@@ -81,10 +84,10 @@ export class ConformanceChecks {
    * A check that is already running may have read the hosts before their last change, so this waits for it and takes the next one.
    * @returns null if there is nothing to check: the cluster is not onboarded, or the arbiter serves no cluster
    */
-  async run(subject: ConformanceSubject, signal: AbortSignal): Promise<ConformanceRow | null> {
+  async run(subject: ConformanceSubject, signal: AbortSignal, storing: Storing): Promise<ConformanceRow | null> {
     const { id } = subject;
     await Promise.allSettled([this.running.get(id)]);
-    const current = this.running.get(id) ?? this.check(subject, signal).finally(() => this.running.delete(id));
+    const current = this.running.get(id) ?? this.check(subject, signal, storing).finally(() => this.running.delete(id));
     this.running.set(id, current);
     return current;
   }
@@ -108,13 +111,18 @@ export class ConformanceChecks {
     return { subject: { ...subject, name: found.name }, row, qnetd };
   }
 
-  private async check(subject: ConformanceSubject, signal: AbortSignal): Promise<ConformanceRow | null> {
+  private async check(
+    subject: ConformanceSubject,
+    signal: AbortSignal,
+    storing: Storing,
+  ): Promise<ConformanceRow | null> {
+    const begunAt = this.clock.now();
     const outcome = await (subject.kind === 'arbiter'
       ? this.checkArbiter(subject.id, signal)
       : this.checkCluster(subject.id, signal));
     // An aborted check says nothing about the hosts.
     if (!outcome || outcome.checked.length === 0 || signal.aborted) return null;
-    return this.keep(subject, outcome);
+    return this.store(subject, outcome, storing === 'always' ? null : begunAt);
   }
 
   private async checkArbiter(id: string, signal: AbortSignal): Promise<Checked | null> {
@@ -150,7 +158,12 @@ export class ConformanceChecks {
     }
   }
 
-  private keep({ kind, id }: ConformanceSubject, { customerId, arbiterId, checked }: Checked): Promise<ConformanceRow> {
+  /** @param unlessJobSince a job since this time keeps the result from being stored */
+  private store(
+    { kind, id }: ConformanceSubject,
+    { customerId, arbiterId, checked }: Checked,
+    unlessJobSince: Instant | null,
+  ): Promise<ConformanceRow> {
     return this.database.write(async (tx) => {
       const now = this.clock.now();
       const before = await this.results.find(tx, EVERYTHING, id);
@@ -171,6 +184,7 @@ export class ConformanceChecks {
         nextAt: confirmationAt(kept, now) ?? nextCheckAt(id, isSoon, now),
         evaluateAt: now,
       };
+      if (unlessJobSince !== null && (await this.results.hadJobSince(tx, id, unlessJobSince))) return row;
       await (isStillConformant(before, row) ? this.results.confirm(tx, row) : this.results.keep(tx, row));
       const recorded = changes.filter(isNoteworthy).slice(0, MAX_CHANGES);
       if (recorded.length > 0 || before?.state !== row.state) {

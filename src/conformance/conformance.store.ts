@@ -6,6 +6,7 @@ import type { Instant } from '../kernel/time.ts';
 import { HostKey } from '../inventory/hosts/host-key.entity.ts';
 import { SshCredential } from '../inventory/hosts/ssh-credential.entity.ts';
 import type { Session, Transaction } from '../platform/database/database.ts';
+import { plainRows } from '../platform/database/plain-rows.ts';
 import { insertRows, updateRow } from '../platform/database/rows.ts';
 import { covers, type Scope } from '../kernel/scope.ts';
 import { ConformanceRow } from './conformance.entity.ts';
@@ -19,6 +20,14 @@ const AT_ONCE = 500;
 
 const UNWATCHED = `(kind = 'cluster' AND subject_id NOT IN (SELECT id FROM clusters WHERE state = 'onboarded'))
   OR (kind = 'arbiter' AND subject_id NOT IN (SELECT arbiter_id FROM qnetd_instances WHERE state = 'prepared'))`;
+
+const CHANGED_SINCE_CHECK = `SELECT DISTINCT r.kind, r.subject_id AS id
+  FROM jobs j JOIN conformance_results r ON r.subject_id IN (j.cluster_id, j.arbiter_id)
+  WHERE j.ended_at > ? AND j.ended_at > r.checked_at`;
+
+/** The `||` keeps SQLite from going through all jobs of the subject. */
+const JOB_SINCE = `SELECT id FROM jobs
+  WHERE (state = 'running' OR ended_at > ?) AND ? IN (cluster_id || '', arbiter_id || '') LIMIT 1`;
 
 @Injectable()
 export class ConformanceStore {
@@ -68,6 +77,16 @@ export class ConformanceStore {
       ...arbiters.map(({ id }) => ({ kind: 'arbiter', id }) as const),
       ...clusters.map(({ id }) => ({ kind: 'cluster', id }) as const),
     ].slice(0, limit);
+  }
+
+  /** The subjects that have not been checked after a job that has ended since this time. */
+  changedSinceCheck(session: Session, since: Instant): Promise<ConformanceSubject[]> {
+    return plainRows<Pick<ConformanceSubject, 'kind' | 'id'>>(session, CHANGED_SINCE_CHECK, [since]);
+  }
+
+  /** Whether a job about the subject is running, or has ended since this time. */
+  async hadJobSince(session: Session, subjectId: string, since: Instant): Promise<boolean> {
+    return (await plainRows(session, JOB_SINCE, [since, subjectId])).length > 0;
   }
 
   /** Which of these are names of customers' nodes. */

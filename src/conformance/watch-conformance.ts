@@ -5,7 +5,7 @@ import { JobsStore } from '../changes/engine/records/jobs.store.ts';
 import { ArbitersStore } from '../inventory/arbiters/arbiters.store.ts';
 import { ClustersStore, type ClusterWithNodes } from '../inventory/clusters/clusters.store.ts';
 import { EVERYTHING } from '../kernel/scope.ts';
-import type { Clock } from '../kernel/time.ts';
+import { plus, type Clock } from '../kernel/time.ts';
 import { CLOCK } from '../platform/clock/clock.ts';
 import type { Repeat } from '../platform/clock/repeat.ts';
 import { Loops } from '../platform/clock/loops.ts';
@@ -14,6 +14,7 @@ import { ReadVotes } from '../votes/read/read-votes.ts';
 import { Watchers } from '../votes/store/watchers/watchers.ts';
 import { ConformanceChecks } from './conformance-checks.ts';
 import { ConformanceStore, type ConformanceSubject } from './conformance.store.ts';
+import { EVERY_MS } from './rules/judge.ts';
 import { RefuseOldHosts } from '../failover/refuse-old-hosts.ts';
 import { TestResults } from '../failover/test-results.ts';
 
@@ -29,6 +30,7 @@ export class WatchConformance implements OnModuleInit {
   private readonly soon = new Map<string, ConformanceSubject>();
   /** The clusters with a node that has restarted since the last run, by id. */
   private readonly restarted = new Map<string, Pick<ClusterWithNodes, 'instanceId' | 'restriction'>>();
+  private isFirstRun = true;
 
   constructor(
     private readonly database: Database,
@@ -63,10 +65,18 @@ export class WatchConformance implements OnModuleInit {
   /** A subject whose check failed stays due. */
   private async run(signal: AbortSignal): Promise<void> {
     await this.database.write((tx) => this.results.prune(tx));
+    if (this.isFirstRun) await this.noteEarlierJobs();
     await this.noteRestarts();
     await this.repeat.each(await this.due(), CONCURRENT, async (subject) => {
-      await this.checks.run(subject, signal);
+      await this.checks.run(subject, signal, 'unless-disturbed');
     });
+  }
+
+  /** The process before this one may have ended between a job and its check. After an older job, the regular check is due anyway. */
+  private async noteEarlierJobs(): Promise<void> {
+    const changed = await this.results.changedSinceCheck(this.database.read, plus(this.clock.now(), -EVERY_MS));
+    for (const subject of await this.watchedAmong(changed)) this.soon.set(subject.id, subject);
+    this.isFirstRun = false;
   }
 
   /** A node that was restored may accept a removed signer or a former host of its arbiter again (invariant 43). */

@@ -18,8 +18,9 @@ describe.skipIf(labObstacle() !== null)('A server on which version 1.0.0 has ins
     expect(text).not.toMatch(/state="not-conformant"|result="failed"\} [1-9]/);
     expect(text).toMatch(/_checks_due\{.*dental-pve.*\} 6/);
     const report = await umpire('report conformance --month $(date -u +%Y-%m) --format json -o - 2>/dev/null');
-    expect(JSON.parse(report).summary).toMatchObject({ notConformant: 0, failed: 0, deviations: 0 });
-    expect(JSON.parse(report).summary.due).toBeGreaterThanOrEqual(6);
+    const { summary, tables } = JSON.parse(report);
+    expect(summary, JSON.stringify(tables.deviations)).toMatchObject({ notConformant: 0, failed: 0, deviations: 0 });
+    expect(summary.due).toBeGreaterThanOrEqual(6);
   };
 
   it('has two clusters, one of them behind a tunnel, and two receivers', async () => {
