@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Arbiter, QnetdInstance } from '../../inventory/arbiters/arbiter.entity.ts';
 import { hasElapsed } from '../../kernel/clock-change.ts';
-import { MINUTE_MS, type Clock, type Instant } from '../../kernel/time.ts';
+import { MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { EventLoopYielder } from '../../platform/clock/event-loop-yielder.ts';
 import { CONFIG, type Config } from '../../platform/config/config.ts';
@@ -13,19 +13,24 @@ import { figuresOf, withSample, type LineHistory } from '../rules/lines/history.
 import { isWorthStoring, NOT_MEASURED, type ClusterLines } from '../rules/lines/line.ts';
 import { sampleOf } from '../rules/lines/sample.ts';
 
+/** A connection that lasts less than a minute would otherwise go uncounted. */
+const AFTER_CHANGE_MS = 20 * SECOND_MS;
+
 /** By node id. */
 type Histories = ReadonlyMap<number, LineHistory>;
 
 /** What this process remembers of the lines to one arbiter. */
 interface Remembered {
   readonly measuredAt: Instant;
+  /** Whether the arbiter has shown a change since. */
+  readonly hasChanged: boolean;
   /** By the id of the cluster. */
   readonly clusters: ReadonlyMap<string, Histories>;
 }
 
 /**
- * Measures the lines between an arbiter and its nodes about once a minute. The samples stay in memory, so a process that takes the
- * arbiter over begins anew. Only figures that have changed noticeably are stored.
+ * Measures the lines between an arbiter and its nodes about once a minute, and sooner after a change. The samples stay in memory, so a
+ * process that takes the arbiter over begins anew. Only figures that have changed noticeably are stored.
  */
 @Injectable()
 export class MeasureLines {
@@ -42,15 +47,19 @@ export class MeasureLines {
     this.everyMs = Math.min(MINUTE_MS, cadence.nodesEveryMs);
   }
 
-  /** Call this right after these instances were read. */
-  async runIfDue(arbiter: Arbiter, instances: readonly QnetdInstance[]): Promise<void> {
+  /**
+   * Call this right after these instances were read.
+   * @param showsChange whether the state of one of their clusters has just changed
+   */
+  async runIfDue(arbiter: Arbiter, instances: readonly QnetdInstance[], showsChange: boolean): Promise<void> {
     const now = this.clock.now();
     const before = this.arbiters.get(arbiter.id);
-    // A process that has just started is busy enough.
-    if (!before) return void this.arbiters.set(arbiter.id, { measuredAt: now, clusters: new Map() });
-    if (!hasElapsed(before.measuredAt, this.everyMs, now)) return;
+    const hasChanged = showsChange || before?.hasChanged === true;
+    const pauseMs = hasChanged ? Math.min(AFTER_CHANGE_MS, this.everyMs) : this.everyMs;
+    if (before && !hasElapsed(before.measuredAt, pauseMs, now))
+      return void this.arbiters.set(arbiter.id, { ...before, hasChanged });
     const qnetds = await this.reader.run(arbiter, instances);
-    const disturbed = await this.store.disturbedSince(this.database.read, arbiter.id, before.measuredAt);
+    const disturbed = await this.store.disturbedSince(this.database.read, arbiter.id, before?.measuredAt ?? now);
     const clusters = new Map<string, Histories>();
     const measured = new Map<string, MeasuredCluster>();
     const yielder = new EventLoopYielder();
@@ -58,11 +67,11 @@ export class MeasureLines {
       await yielder.yieldIfDue();
       const { id, instanceId } = cluster;
       const isExcused = [id, instanceId, arbiter.id].some((subject) => disturbed.has(subject));
-      const histories = extended(before.clusters.get(id), cluster, qnetds.get(instanceId), isExcused, now);
+      const histories = extended(before?.clusters.get(id), cluster, qnetds.get(instanceId), isExcused, now);
       clusters.set(id, histories);
       measured.set(id, withFigures(cluster, histories, now));
     }
-    this.arbiters.set(arbiter.id, { measuredAt: now, clusters });
+    this.arbiters.set(arbiter.id, { measuredAt: now, hasChanged: false, clusters });
     const changed = changedAmong(measured);
     if (changed.size > 0) await this.database.write((tx) => this.store.put(tx, changed, this.clock.now()));
   }

@@ -124,7 +124,7 @@ export class WatchVotes implements OnModuleInit {
     const unsettled = await this.votes.ofInstances(prepared, this.sessions.to(arbiter));
     // The views of the nodes should be as recent as the change that the arbiter shows.
     for (const clusterId of unsettled) await this.nodesNow(clusterId);
-    await this.lines.runIfDue(arbiter, prepared);
+    await this.lines.runIfDue(arbiter, prepared, unsettled.length > 0);
     return 'done';
   }
 

@@ -19,6 +19,9 @@ interface Minute {
   /** The port from which both nodes connect. */
   readonly port?: number;
   readonly printed?: Readonly<Record<string, ToolOutput>>;
+  /** Since the check before, if that was not a minute ago. */
+  readonly afterMs?: number;
+  readonly hasChanged?: boolean;
 }
 
 onEachDatabasePreferringPostgres('the lines to the arbiter', (start) => {
@@ -30,6 +33,8 @@ onEachDatabasePreferringPostgres('the lines to the arbiter', (start) => {
   beforeEach(async () => {
     app = await startWellApp(start);
     healthy = await newest();
+    // Each test begins like a process that has just started.
+    app.umpire.app.get(MeasureLines).forget(app.arbiterId);
   });
   afterEach(() => app.close());
 
@@ -37,15 +42,15 @@ onEachDatabasePreferringPostgres('the lines to the arbiter', (start) => {
   const pass = async (count: number, minuteOf: (minute: number) => Minute = () => ({})): Promise<void> => {
     const [arbiter = expect.fail()] = await rows(Arbiter);
     for (const end = minute + count; minute < end; minute += 1) {
-      const { line, port = 40_000, printed } = minuteOf(minute);
+      const { line, port = 40_000, printed, afterMs = MINUTE_MS, hasChanged = false } = minuteOf(minute);
       const list = app.hosts.cluster
         .arbiterView()
         .clients.stdout.replaceAll(/(?<=Client address:.*:)\d+$/gm, `${port}`);
       const sections = linesOf({ stock: list }, (position) => ({ sent: 8 * minute, ...line?.(position) }));
       app.hosts.before('look-lines.sh', ({ args }) => told(report({ ...sections, ...printed }, args[0] ?? '')));
-      app.clock.advance(MINUTE_MS);
+      app.clock.advance(afterMs);
       await keep(await saying('arbiter', (outputs) => ({ ...outputs, clients: list }), healthy));
-      await app.umpire.app.get(MeasureLines).runIfDue(arbiter, await rows(QnetdInstance));
+      await app.umpire.app.get(MeasureLines).runIfDue(arbiter, await rows(QnetdInstance), hasChanged);
     }
   };
   const vote = async (): Promise<Vote> => (await app.admin.get(`/v1/clusters/${app.clusterId}/vote`).expect(200)).body;
@@ -102,6 +107,17 @@ onEachDatabasePreferringPostgres('the lines to the arbiter', (start) => {
     await pass(6, (at) => ({ port: 41_000 + at, printed }));
     expect(await reconnections()).toEqual([6, 6]);
     expect((await vote()).lines[0]?.findings).toMatchObject([{ code: 'line_reconnects' }]);
+  });
+
+  it('count a break in the first minute after a start, and breaks that follow each other within a minute', async () => {
+    await pass(7, (at) => ({ port: 41_000 + at, afterMs: 20_000, hasChanged: at > 0 }));
+    expect(await reconnections()).toEqual([6, 6]);
+  });
+
+  it('are measured no more than three times a minute, however often the arbiter shows a change', async () => {
+    const earlier = app.hosts.calls.length;
+    await pass(12, () => ({ afterMs: 5_000, hasChanged: true }));
+    expect(app.hosts.calls.slice(earlier).filter(({ script }) => script === 'look-lines.sh')).toHaveLength(3);
   });
 
   it('stay unknown if the arbiter has no ss, which the log says once', async () => {
