@@ -4,6 +4,7 @@ import type { Presence } from '../presence.ts';
 import { hasTwoVotes } from '../split-brain.ts';
 import { voteError } from '../vote-finding.ts';
 import type { State } from '../vote-state.ts';
+import { briefDoubtsIn } from './brief-doubts.ts';
 import { asSeenLate, type NamedNode } from './corrected-events.ts';
 import type { EventKind } from './event.ts';
 import type { Moment } from './moments.ts';
@@ -73,8 +74,9 @@ const withoutRepeats = (
 };
 
 /**
- * The vote history as it really was. What Umpire saw stays, unless it saw nothing, or saw an event of the journals late. Faults that no
- * journal shows, such as two votes or differing configurations, always stay. So does the present state.
+ * The vote history as it really was. What Umpire saw stays, unless it saw nothing, saw an event of the journals late, or briefly
+ * doubted a vote that no node has missed. Faults that no journal shows, such as two votes or differing configurations, always stay. So
+ * does the present state.
  * @param seen what Umpire saw, oldest first, from the last change before the moments on
  */
 export const correctedHistory = (seen: readonly HistoryEntry[], corrections: Corrections): HistoryEntry[] => {
@@ -86,8 +88,10 @@ export const correctedHistory = (seen: readonly HistoryEntry[], corrections: Cor
   // An event can pass between two checks. The present state then holds only from its end.
   const unseenEnds = journaled.flatMap(({ from, to }) => (to && (from > last.from || last.state === 'ok') ? to : []));
   const presentSince = Math.max(last.from, ...unseenEnds);
+  const doubts = briefDoubtsIn(seen);
   const isRefutable = (change: HistoryEntry, index: number): boolean =>
     change.presence === 'unknown' ||
+    doubts.includes(change) ||
     late.some(({ from, to }) => from <= change.from && (seen[index + 1]?.from ?? Infinity) <= to);
   const lasting = seen.filter((one, index) => one.state === 'ok' || (!hasTwoVotes(one) && !isRefutable(one, index)));
   const recorded = events.map(spanOf);
