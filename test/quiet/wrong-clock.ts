@@ -6,6 +6,12 @@ import type { Condition } from './record.ts';
 const CLOCKS_AHEAD_SECONDS = [11_820, 2_830] as const;
 
 /**
+ * libfaketime subtracts its offset from monotonic timers too. On a machine that has been up for less than that, the kernel refuses them,
+ * and journald exits. Its timers only flush the journal and feed its watchdog.
+ */
+const WITHOUT_TIMERS = 'SystemCallFilter=~timerfd_settime:0\nWatchdogSec=0\n';
+
+/**
  * Moves the wall clock of journald and of every new login, also after a boot. `setClockOffset` would reach PID 1 at the next boot, and would
  * move the monotonic clock too, which no wrong clock does.
  */
@@ -15,7 +21,7 @@ const setWrongClock = async (node: LabHost, aheadSeconds: number): Promise<void>
     `FAKETIME=+${aheadSeconds}`,
     'FAKETIME_DONT_FAKE_MONOTONIC=1',
   ];
-  const dropIn = `[Service]\nEnvironment=${settings.join(' ')}\n`;
+  const dropIn = `[Service]\nEnvironment=${settings.join(' ')}\n${WITHOUT_TIMERS}`;
   await node.writeFile('/etc/systemd/system/systemd-journald.service.d/clock.conf', dropIn);
   await node.writeFile('/etc/environment', `${settings.join('\n')}\n`);
   // The new tunnel makes Umpire log in again.
