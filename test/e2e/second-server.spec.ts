@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { PROJECT } from '../machine/build.ts';
 import { hasVote, neverAtBoth, runningQnetds, untilVoted } from './arbiter-life.ts';
+import { quorumLossesDuring } from './last-node.ts';
 import { describeManual } from './manual/describe-manual.ts';
 import type { Reader } from './manual/reader.ts';
 import { COPY, LONG, NAME, pastingOn, stateOfUmpire, TwoServers } from './two-servers.ts';
-import { STRICTNESS } from './world.ts';
 import { refusedBy } from './wrong-host.ts';
 
 const README = readFileSync(join(PROJECT, 'README.md'), 'utf8');
@@ -144,13 +144,14 @@ describeManual('second-server', 'arbiter', (manual) => {
 
   it('lets a cluster survive the death of a node', async () => {
     const { lab } = manual;
-    const sampler = lab.sampler(['dental']);
-    await sampler.start();
-    await lab.host('dental-2').powerOff();
     const quorum = async () =>
       (await lab.host('dental-1').run('corosync-quorumtool -s', { allowFailure: true })).stdout;
-    await expect.poll(quorum, LONG).toMatch(/Nodes: +1\n[^]*Quorate: +Yes/);
-    (await sampler.stop()).assertNeverInquorate({ ...STRICTNESS, nodes: ['dental-1'] });
+    // A sampler would be blind for up to six seconds: corosync does not answer until qnetd has given up the dead node.
+    const losses = await quorumLossesDuring(lab.host('dental-1'), async () => {
+      await lab.host('dental-2').powerOff();
+      await expect.poll(quorum, LONG).toMatch(/Nodes: +1\n[^]*Quorate: +Yes/);
+    });
+    expect(losses).toBe(0);
     await lab.host('dental-2').powerOn();
     await untilVoted(nodesOf('dental'));
   });
