@@ -42,7 +42,8 @@ const allSuites = (): Suite[] => [
   installation('all'),
   lab('all'),
   demo(),
-  quiet(0.6, 90, '--events', '100'),
+  // It needs 0.9 of a core on average, and misses its deadlines beside more than two small labs.
+  quiet(1.4, 90, '--events', '100'),
   chaos(CHAOS_SEEDS),
   mutations(),
   inLab('faults/durability', 1, 30, node('test/faults/run.ts', 'durability', '--kills', '10')),
