@@ -4,6 +4,7 @@ import type { ClusterWithNodes } from '../../inventory/clusters/clusters.store.t
 import { MINUTE_MS, SECOND_MS, type Clock, type Instant } from '../../kernel/time.ts';
 import { CLOCK } from '../../platform/clock/clock.ts';
 import { inventoryOf, type Evaluation } from './evaluate-votes.ts';
+import { hasTwoVotes } from '../rules/split-brain.ts';
 import type { VoteState } from '../rules/vote-state.ts';
 import type { Source } from '../store/source.ts';
 
@@ -35,6 +36,8 @@ interface Note {
   /** When its nodes were last read before the evaluation. */
   readonly readAt: number;
   readonly isVoteAbsent: boolean;
+  /** Whether it has had two votes, and no extra check of its nodes was granted since it is healthy again. */
+  readonly hadTwoVotes: boolean;
   /** When anything in its stored state last changed. */
   readonly storedAt: Instant;
 }
@@ -65,8 +68,22 @@ export class EvaluatedClusters {
     const registration = registrationOf(cluster);
     const readAt = Math.max(0, ...views.nodes.flatMap((view) => (view.source === 'push' ? [] : view.at)));
     const isVoteAbsent = vote.state === 'at-risk' && vote.presence === 'absent';
+    const hadTwoVotes = hasTwoVotes(vote) || before?.hadTwoVotes === true;
+    const note = {
+      instanceId,
+      sources,
+      registration,
+      ...change,
+      checkedAt,
+      readAt,
+      isVoteAbsent,
+      hadTwoVotes,
+      storedAt,
+    };
     this.forget(id);
-    this.notes.set(id, { instanceId, sources, registration, ...change, checkedAt, readAt, isVoteAbsent, storedAt });
+    this.notes.set(id, note);
+    // The arbiter's list alone can show the repair. If that is then missing once, old views of the nodes would show two votes again.
+    if (hadTwoVotes && vote.state === 'ok') this.overdue.set(id, note);
     if (change.changedAt === null) return;
     const others = this.unhealthy.get(instanceId) ?? new Set();
     this.unhealthy.set(instanceId, others.add(id));
@@ -132,7 +149,7 @@ export class EvaluatedClusters {
       return false;
     }
     this.overdue.delete(clusterId);
-    this.notes.set(clusterId, { ...note, checkedAt: now });
+    this.notes.set(clusterId, { ...note, checkedAt: now, hadTwoVotes: note.hadTwoVotes && note.changedAt !== null });
     return true;
   }
 

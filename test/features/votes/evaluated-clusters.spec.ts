@@ -191,3 +191,25 @@ describe('the nodes of an unhealthy cluster', () => {
     expect(judged.claimChecksOf('two')).toEqual(['c']);
   });
 });
+
+describe('the nodes of a cluster that has become healthy', () => {
+  const recoverFrom = (code: 'nodes_on_two_qnetds' | 'qdevice_hung'): void => {
+    findings = [{ ...HUNG, code }];
+    found('lost');
+    findings = [];
+    found('ok');
+    found('ok');
+  };
+
+  it('are checked once more after two votes, because only the arbiter may have shown the repair', () => {
+    recoverFrom('nodes_on_two_qnetds');
+    expect(judged.claimOverdueChecks()).toEqual(['a']);
+    found('ok');
+    expect([judged.claimOverdueChecks(), askedAt(60)]).toEqual([[], []]);
+  });
+
+  it('get no extra check after any other fault', () => {
+    recoverFrom('qdevice_hung');
+    expect([judged.claimOverdueChecks(), askedAt(60)]).toEqual([[], []]);
+  });
+});
