@@ -9,7 +9,7 @@ import { WatchVotes } from '../../../src/votes/watch/watch-votes.ts';
 import type { JobsApp } from '../changes/jobs-app.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { told } from '../fake-cluster.ts';
-import { sourcesOf, startWellApp } from './sources.ts';
+import { DOWN, sourcesOf, startWellApp } from './sources.ts';
 
 const BOOT = '215c192a-f621-428a-bf1c-848dee905409';
 const UPTIME = 1000;
@@ -75,6 +75,24 @@ onEachDatabase('the journals of the nodes', (start) => {
     app.clock.advance(60 * SECOND_MS);
     await read('240 quorate', '203 inquorate');
     expect((await events()).filter(({ kind }) => kind === 'no_quorum').map(({ from }) => from)).toContain(at(203));
+  });
+
+  it('remove a brief doubt about the vote as a whole, also if the nodes were read in the middle of it', async () => {
+    const { cluster } = app.hosts;
+    const RESTART = ['6 device_start'];
+    const down = { exitCode: 3, stdout: '', stderr: DOWN };
+    const qnetdIsStarting = vi.spyOn(cluster, 'arbiterView').mockReturnValue({ status: down, clients: down });
+    app.clock.advance(5 * SECOND_MS);
+    await read();
+    app.clock.advance(2 * SECOND_MS);
+    await read(...RESTART);
+    qnetdIsStarting.mockRestore();
+    for (const seconds of [4, 10]) {
+      app.clock.advance(seconds * SECOND_MS);
+      await read(...RESTART);
+    }
+    expect((await history('asSeen=true')).map(({ to }) => to)).toEqual(['at-risk', 'ok']);
+    expect([await events(), await history()]).toEqual([[], []]);
   });
 
   it('are read once while the devices alternate between connecting and having failed', async () => {
