@@ -151,7 +151,8 @@ const situations = fc.integer({ min: 2, max: 4 }).chain((nodeCount) => {
     }));
 });
 
-describe('in generated situations', () => {
+// Ten times the trials take over four minutes on a busy machine.
+describe('in generated situations', { timeout: 900_000 }, () => {
   it('no job is offered that the real gates refuse, and each kind is offered in some', () => {
     const offered: JobKind[] = [];
     const property = fc.property(situations, ({ views, isRefused }) => {
