@@ -184,7 +184,7 @@ export class ConformanceChecks {
         nextAt: confirmationAt(kept, now) ?? nextCheckAt(id, isSoon, now),
         evaluateAt: now,
       };
-      if (unlessJobSince !== null && (await this.results.hadJobSince(tx, id, unlessJobSince))) return row;
+      if (unlessJobSince !== null && (await this.results.hadJobSince(tx, id, unlessJobSince, now))) return row;
       await (isStillConformant(before, row) ? this.results.confirm(tx, row) : this.results.keep(tx, row));
       const recorded = changes.filter(isNoteworthy).slice(0, MAX_CHANGES);
       if (recorded.length > 0 || before?.state !== row.state) {

@@ -27,7 +27,7 @@ const CHANGED_SINCE_CHECK = `SELECT DISTINCT r.kind, r.subject_id AS id
 
 /** The `||` keeps SQLite from going through all jobs of the subject. */
 const JOB_SINCE = `SELECT id FROM jobs
-  WHERE (state = 'running' OR ended_at > ?) AND ? IN (cluster_id || '', arbiter_id || '') LIMIT 1`;
+  WHERE (state = 'running' OR (ended_at > ? AND ended_at <= ?)) AND ? IN (cluster_id || '', arbiter_id || '') LIMIT 1`;
 
 @Injectable()
 export class ConformanceStore {
@@ -84,9 +84,9 @@ export class ConformanceStore {
     return plainRows<Pick<ConformanceSubject, 'kind' | 'id'>>(session, CHANGED_SINCE_CHECK, [since]);
   }
 
-  /** Whether a job about the subject is running, or has ended since this time. */
-  async hadJobSince(session: Session, subjectId: string, since: Instant): Promise<boolean> {
-    return (await plainRows(session, JOB_SINCE, [since, subjectId])).length > 0;
+  /** Whether a job about the subject is running, or has ended since this time. An end after `now` is from a clock that was ahead. */
+  async hadJobSince(session: Session, subjectId: string, since: Instant, now: Instant): Promise<boolean> {
+    return (await plainRows(session, JOB_SINCE, [since, now, subjectId])).length > 0;
   }
 
   /** Which of these are names of customers' nodes. */
