@@ -30,7 +30,7 @@ interface Remembered {
 
 /**
  * Measures the lines between an arbiter and its nodes about once a minute, and sooner after a change. The samples stay in memory, so a
- * process that takes the arbiter over begins anew. Only figures that have changed noticeably are stored.
+ * process that takes the arbiter over starts without them. Only figures that have changed noticeably are stored.
  */
 @Injectable()
 export class MeasureLines {

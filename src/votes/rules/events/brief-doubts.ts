@@ -6,7 +6,7 @@ import type { State } from '../vote-state.ts';
 /** corosync counts a vote for 10 s after the last word of its device. Umpire needs a few readings more to see that all is well again. */
 const BRIEF_MS = 30 * SECOND_MS;
 
-/** What a device and qnetd show while they connect anew, as they do in many jobs. */
+/** What a device and qnetd show while they reconnect, as they do in many jobs. */
 const OF_CONNECTING: readonly string[] = [
   'one_failure_from_loss',
   'qnetd_down',
@@ -40,7 +40,7 @@ export const mayBeBriefDoubt = (present: Change, now: number): boolean =>
   !isOk(present) && isAboutConnecting(present) && now - present.from <= BRIEF_MS;
 
 /**
- * The changes that only show devices connecting anew, between two healthy states that are seconds apart. Only the nodes know whether the
+ * The changes that only show devices reconnecting, between two healthy states that are seconds apart. Only the nodes know whether the
  * vote was missing meanwhile.
  * @param seen oldest first
  */
