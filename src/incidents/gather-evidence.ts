@@ -82,6 +82,7 @@ export class GatherEvidence {
         kind,
         nodes,
         findings: voteNow(stored.get(id), this.clock.now()).findings,
+        voteChangedAt: stored.get(id)?.judgedAt,
         lock: jobId === null ? null : { action: null },
         isRestricted: Boolean(restriction),
         customer: { id: customerId, name: customers.get(customerId) ?? '' },

@@ -11,7 +11,7 @@ import { GatherEvidence, subjectIdOf, type FleetEvidence } from './gather-eviden
 import type { Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
-import { endingEarlier, isAboutArbiterLine, movesIn, subjectOf, type Round } from './round.ts';
+import { endingEarlier, isAboutArbiterLine, movesIn, subjectOf, withLatestChange, type Round } from './round.ts';
 import { assessAlert, isQuorumRule, ownKeyOf } from './rules/alert-cause.ts';
 import { statusIn, statusOfAll } from './rules/cause-status.ts';
 import { placeAlert } from './rules/placement.ts';
@@ -44,10 +44,11 @@ export class PlanRound {
     const settled = open.filter(
       (incident) => isFleetWide(incident) && keepsAlerts(incident, now) && (!isCutOff || incident.key === KEYS.umpire),
     );
-    const alerts = await this.alertsToPlace(open, settled, now);
-    if (open.length + alerts.length === 0) return null;
+    const stored = await this.alertsToPlace(open, settled, now);
+    if (open.length + stored.length === 0) return null;
 
-    const evidence = await this.evidenceFor(alerts, open);
+    const evidence = await this.evidenceFor(stored, open);
+    const alerts = stored.map((alert) => withLatestChange(alert, evidence));
     const before = Map.groupBy(alerts, ({ incidentId }) => incidentId);
     const statusWith = (incident: Incident, members: readonly Alert[] = []): CauseStatus =>
       isFleetWide(incident)

@@ -38,6 +38,16 @@ export const subjectOf = (alert: Alert, subjects: FleetEvidence['subjects']): Su
     ? UMPIRE
     : subjects.get(isAboutArbiterLine(alert) ? (alert.arbiterId ?? '') : subjectIdOf(alert));
 
+/**
+ * A round may see a vote state before the alerts are evaluated for it. An alert in an incident would then date its new cause from its
+ * previous change, and that cause would get no grace period.
+ */
+export const withLatestChange = (alert: Alert, { subjects }: FleetEvidence): Alert => {
+  const changedAt = subjects.get(subjectIdOf(alert))?.voteChangedAt ?? alert.updatedAt;
+  const followsVote = alert.incidentId !== null && ownKeyOf(alert) === null;
+  return followsVote && changedAt > alert.updatedAt ? { ...alert, updatedAt: changedAt } : alert;
+};
+
 /** @returns null if the subject of the alert was deleted, which resolves the alert */
 const openingAssessment = (
   key: string,

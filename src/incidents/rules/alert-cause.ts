@@ -48,6 +48,8 @@ export interface Subject extends Omit<Conditions, 'customer'> {
   readonly nodes: readonly { readonly address: string; readonly name: string | null }[];
   /** It is an arbiter, and its host does not answer. */
   readonly isAway?: boolean;
+  /** When the vote state of a cluster last changed. */
+  readonly voteChangedAt?: Instant | undefined;
 }
 
 /** For alerts about the service itself. */

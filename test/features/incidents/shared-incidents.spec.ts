@@ -39,6 +39,12 @@ onEachDatabase('a fault of a cluster whose alerts are in an incident that it sha
     return timeline.messages.filter(({ event }) => event === 'incident.opened').map(({ subject }) => subject);
   };
 
+  /** The two loops run side by side, so a round of incidents may see a vote state before its alerts do. */
+  const beforeAlertsKnow = async (vote: Vote): Promise<void> => {
+    await app.vote(vote);
+    await app.tick('update-incidents');
+  };
+
   const stopAnotherQnetd = async (): Promise<void> => {
     const [customerId, instanceId, now] = [await app.customer('Mill'), randomUUIDv7(), app.clock.now()];
     await app.database.write(async ({ manager }) => {
@@ -83,6 +89,35 @@ onEachDatabase('a fault of a cluster whose alerts are in an incident that it sha
 
     it('is not assumed if that node only boots a little later', async () => {
       expect([await messagesOf([40, nodeDown('duo')]), await messagesOf([150, {}])]).toEqual([[], []]);
+    });
+
+    it('is not assumed if incidents see the first node before the alerts do', async () => {
+      const timeline = new Timeline(app);
+      await beforeAlertsKnow(nodeDown('duo'));
+      await timeline.play([40, nodeDown('duo')], [150, {}]);
+      expect(timeline.messages.filter(({ subject }) => subject.includes('is down'))).toEqual([]);
+    });
+  });
+
+  describe('after its site was dark too briefly for a message', () => {
+    let timeline: Timeline;
+
+    beforeEach(async () => {
+      await new Timeline(app).play(FIRST_SIGN, [95, dark('duo')]);
+      timeline = new Timeline(app);
+      await beforeAlertsKnow(nodeDown('duo'));
+    });
+
+    it('is not assumed if a node boots a few seconds later', async () => {
+      await timeline.play([10, nodeDown('duo')], [150, {}]);
+      expect(timeline.messages).toEqual([]);
+    });
+
+    it('is reported after the grace period of a crash if a node does not come back', async () => {
+      await timeline.play([60, nodeDown('duo')]);
+      expect(timeline.messages).toMatchObject([
+        { second: 30, subject: expect.stringContaining('duo-2.example is down') },
+      ]);
     });
   });
 });
