@@ -33,7 +33,7 @@ export interface State {
   readonly notNeeded: readonly number[];
   readonly lapses: Lapses;
   readonly down: readonly DownGuest[];
-  /** The end of the oldest failure after which guests are still awaited. */
+  /** The start of the oldest failure after which guests are still awaited. Its end may yet be corrected to an earlier time. */
   readonly followedSince: Instant | null;
 }
 
@@ -102,8 +102,7 @@ const afterFailures = (state: State, before: Knowledge, reading: Reading, events
       const isRecent = to === null || reading.at - to < FOLLOWED_MS;
       return own === 'down' && (isRecent || down.some(({ guestId }) => guestId === id));
     });
-  const ends = followed.filter(isAwaited).map(({ to }) => to ?? reading.at);
-  return { events: followed, down, followedSince: ends.length === 0 ? null : instant(Math.min(...ends)) };
+  return { events: followed, down, followedSince: followed.find(isAwaited)?.from ?? null };
 };
 
 const problemIn = (results: Reading['results']): ReadingProblem => {

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { IncidentGuests } from '../../../src/incidents/incident-guests.ts';
 import { Incident } from '../../../src/incidents/incident.entity.ts';
 import { iso, MINUTE_MS, plus, type Instant } from '../../../src/kernel/time.ts';
+import { ClusterEventRow } from '../../../src/votes/store/events/cluster-event.entity.ts';
 import { onEachDatabase } from '../each-database.ts';
 import { readJson } from '../reports/reports-app.ts';
 import { ISO, LOCAL, SHARED, startGuestsApp, type GuestsApp } from './guests-app.ts';
@@ -134,6 +135,22 @@ onEachDatabase('messages about guests', (start) => {
       const period = { from: iso(plus(app.clock.now(), -600 * MINUTE_MS)), to: iso(app.clock.now()) };
       const { brief } = await readJson(app.admin, { kind: 'summary', customerId: app.customerId, ...period });
       expect(JSON.stringify(brief)).toContain('ran again on another server: 2 of 4.');
+    });
+
+    it('keep the alert of a guest that stays down when the journal shows that its node was back earlier', async () => {
+      await app.pass(1);
+      app.power(false);
+      await app.pass(1);
+      recover(100);
+      recover(101, { startedAt: null, haState: 'error' });
+      for (const minutes of [1, 10]) await app.pass(minutes);
+      app.power(true);
+      await app.pass(1);
+      const to = plus(app.clock.now(), -MINUTE_MS / 2);
+      await app.database.write((tx) => tx.manager.update(ClusterEventRow, { kind: 'node_down' }, { to }));
+      for (const minutes of [1, 5, 15, 480]) await app.pass(minutes);
+      expect((await app.openAlerts()).map(({ rule }) => rule)).toEqual(['guest_down']);
+      expect(await app.guests()).toMatchObject({ recoveries: [{ id: 101, hasHaGivenUp: true }] });
     });
 
     it('do not name the guests of a failure that has ended a moment before', async () => {
