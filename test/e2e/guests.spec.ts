@@ -211,7 +211,12 @@ describeWorld('The guests of a Proxmox VE node that loses power', { env }, (worl
       expect(problem).toBeNull();
       expect(byGuest(guests, ({ node }) => node)).toMatchObject(Object.fromEntries(places));
     }, PATIENCE);
-    const failed = guestsWhere(({ fate }) => fate === 'error');
-    await expect.poll(alerted, PATIENCE).toEqual(failed.toSorted());
+    // The journal corrects the end of the failure, which must not make Umpire forget its guests.
+    const failures = async () => (await umpire.clusterEvents.list({ clusterId, kind: 'node_down' })).items;
+    await expect.poll(failures, PATIENCE).toMatchObject([{ source: 'journal', to: expect.any(String) }]);
+    const failed = guestsWhere(({ fate }) => fate === 'error').toSorted();
+    const leftDown = async () => (await refreshed()).recoveries.map(sidOf).toSorted();
+    await expect.poll(leftDown, PATIENCE).toEqual(failed);
+    await expect.poll(alerted, PATIENCE).toEqual(failed);
   });
 });
