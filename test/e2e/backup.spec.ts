@@ -117,6 +117,10 @@ describeWorld('A restored backup', PAUSING, (world) => {
     THOROUGH,
     async () => {
       const { lab } = world();
+      // The repair has also distrusted the stolen certificate. qnetd would refuse it for that, whatever the list says.
+      const database = `-d sql:${QNETD_HOME}/nssdb`;
+      const distrusted = `certutil -L ${database} | sed -n 's/ *p,, *$//p'`;
+      await lab.arbiter.run(`certutil -D ${database} -n "$(${distrusted})"`);
       done(await revoke(duo, 2));
       expect(await tried(lab.host('duo-1'), STOLEN)).toEqual(REFUSED);
       expect(await tried(lab.host('duo-2'), NODE_DATABASE)).toEqual(REFUSED);
