@@ -95,7 +95,7 @@ describe('umpire notify', () => {
   it('says what to set instead, where it cannot change the settings of the service', async () => {
     const elsewhere = (names: string) => ({ exitCode: 2, err: expect.stringContaining(`set ${names}`) });
     expect(await user.run('notify', 'a@msp.example', '--smtp', 'smtp://localhost')).toMatchObject(
-      elsewhere('UMPIRE_SMTP_URL, UMPIRE_SMTP_PASSWORD_FILE and UMPIRE_MAIL_FROM in the environment'),
+      elsewhere("UMPIRE_SMTP_URL, UMPIRE_SMTP_PASSWORD_FILE and UMPIRE_MAIL_FROM in Umpire's environment"),
     );
     expect(await user.run('notify', url, '--ca-file', 'ca.pem')).toMatchObject(elsewhere('NODE_EXTRA_CA_CERTS'));
     expect(await user.run('--context', 'other', 'set', 'TZ=UTC')).toMatchObject(elsewhere('TZ'));
