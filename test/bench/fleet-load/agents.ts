@@ -2,7 +2,7 @@ import { Agent, request } from 'node:http';
 import { nodeTools } from '../readings/fleet.ts';
 import { percentiles } from './percentiles.ts';
 import type { AgentSeed, Generated } from './messages.ts';
-import { conditionNow, secondOfDay } from './world.ts';
+import { conditionNow, secondOfDay, sharedQnetdOf } from './world.ts';
 
 /** The interval between a node's reports. */
 const EVERY_MS = 60_000;
@@ -71,7 +71,7 @@ export class SimulatedAgents {
   private send({ cluster, node, nodeId, clusterId, token }: AgentSeed, sequence: number, dueAt: number): void {
     this.counts.sent += 1;
     this.underWay += 1;
-    const tools = nodeTools(cluster, node, conditionNow(cluster), secondOfDay());
+    const tools = nodeTools(cluster, node, conditionNow(cluster), secondOfDay(), sharedQnetdOf(cluster));
     const body = JSON.stringify({ sequence, sentAt: new Date().toISOString(), tools });
     const sending = request(
       {

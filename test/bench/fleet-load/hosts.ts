@@ -108,7 +108,7 @@ export class SimulatedHosts {
     if (host.kind === 'arbiter')
       return Object.fromEntries(keysIn(command).flatMap((key) => this.sectionsOf(host.arbiter, key)));
     const { cluster, node } = host;
-    const tools = nodeTools(cluster, node, this.world.conditionOf(cluster), secondOfDay());
+    const tools = nodeTools(cluster, node, this.world.conditionOf(cluster), secondOfDay(), this.world.qnetdOf(cluster));
     const boot = told(`${BOOT_ID} ${process.uptime().toFixed(2)}\n`);
     return { ...tools, ownAddresses: told(`${addressOf(cluster, node)}\n`), boot };
   }

@@ -15,7 +15,7 @@ import { openMigrated } from '../footprint/built.ts';
 import { addressOf, nodeTools, NODES_OF_ONE } from '../readings/fleet.ts';
 import { register, type RegisteredNode } from '../readings/register.ts';
 import type { AgentSeed, HostsPlace } from './messages.ts';
-import { arbiterAddress, secondOfDay, type Layout } from './world.ts';
+import { arbiterAddress, secondOfDay, sharedQnetdOf, type Layout } from './world.ts';
 
 /**
  * Writes the fleet into a fresh data directory, as if it had been onboarded long ago and each node had been healthy just now. Each
@@ -33,7 +33,7 @@ export const seed = async (dataDirectory: string, layout: Layout, hosts: HostsPl
       file.prepare('UPDATE arbiters SET address = ? WHERE id = ?').run(arbiterAddress(index), arbiterId),
     );
     shareOut(file, nodes, layout);
-    insertLooks(file);
+    insertLooks(file, layout);
     insertDailyLooks(file);
   })();
 };
@@ -96,14 +96,14 @@ const nodesOf = (file: Sqlite.Database): (NodeRow & { readonly cluster: number; 
     node: (index % NODES_OF_ONE) + 1,
   }));
 
-const insertLooks = (file: Sqlite.Database): void => {
+const insertLooks = (file: Sqlite.Database, { clustersOfInstance }: Layout): void => {
   const insert = file.prepare(
     "INSERT INTO readings (id, source, cluster_id, customer_id, node_id, at, last_at, looks, digest, raw) VALUES (?, 'node', ?, ?, ?, ?, ?, 1, ?, ?)",
   );
   const now = Date.now();
   for (const { id, cluster_id, customer_id, cluster, node } of nodesOf(file)) {
     const tools = {
-      ...nodeTools(cluster, node, 'well', secondOfDay()),
+      ...nodeTools(cluster, node, 'well', secondOfDay(), sharedQnetdOf(cluster, clustersOfInstance)),
       ownAddresses: told(`${addressOf(cluster, node)}\n`),
     };
     insert.run(randomUUIDv7(), cluster_id, customer_id, id, now, now, digestOf({ tools }), textOf({ tools }));

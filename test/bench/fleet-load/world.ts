@@ -41,6 +41,10 @@ export const clustersOf = (instance: number, { clusters, clustersOfInstance }: L
   return Array.from({ length: count }, (_, index) => first + index);
 };
 
+/** Where the devices of a cluster dial, if each instance has an arbiter of its own. */
+export const sharedQnetdOf = (cluster: number, clustersOfInstance = CLUSTERS_OF_AN_INSTANCE): string =>
+  `${arbiterAddress(Math.floor(cluster / clustersOfInstance))}:5403`;
+
 /** The host at an address. */
 export type Host =
   | { readonly kind: 'arbiter'; readonly arbiter: number }
@@ -62,6 +66,8 @@ export interface World {
   /** @param key what the scripts call the instance */
   clustersAt(arbiter: number, key: string): readonly number[];
   conditionOf(cluster: number): Condition;
+  /** Must be the one on record, or Umpire rightly says that a disconnected cluster uses another qnetd. */
+  qnetdOf(cluster: number): string;
 }
 
 /** Each arbiter has one shared qnetd, and a few clusters are always in trouble. */
@@ -69,4 +75,5 @@ export const everydayWorld = (clusters: number): World => ({
   hosts: hostsByAddress(Math.ceil(clusters / CLUSTERS_OF_AN_INSTANCE), clusters),
   clustersAt: (arbiter) => clustersOf(arbiter, layoutOf(clusters)),
   conditionOf: conditionNow,
+  qnetdOf: sharedQnetdOf,
 });

@@ -1,4 +1,4 @@
-import { clustersOf, hostsByAddress, type Host, type Layout, type World } from '../fleet-load/world.ts';
+import { arbiterAddress, clustersOf, hostsByAddress, type Host, type Layout, type World } from '../fleet-load/world.ts';
 import type { Condition } from '../readings/fleet.ts';
 
 /** The port of the first customer's qnetd. The others follow. */
@@ -52,6 +52,10 @@ export class OutageWorld implements World {
 
   clustersAt(_arbiter: number, key: string): readonly number[] {
     return clustersOf(Number(key) - FIRST_PORT, this.layout);
+  }
+
+  qnetdOf(cluster: number): string {
+    return `${arbiterAddress(0)}:${FIRST_PORT + Math.floor(cluster / this.layout.clustersOfInstance)}`;
   }
 
   conditionOf(cluster: number): Condition {

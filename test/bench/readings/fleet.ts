@@ -56,9 +56,13 @@ const textsOf = (condition: Condition, node: number) => {
 /** A device without a connection tries again after a random pause, so each reading may find it in either state. */
 const hasJustFailed = (...seed: readonly number[]): boolean => hash('sha256', seed.join()) < '8';
 
-/** A node's output at a given time, with the timestamps that the tools print. */
-export const nodeTools = (cluster: number, node: number, condition: Condition, second: number) => {
-  const { quorum, device: connecting } = textsOf(condition, node);
+/**
+ * A node's output at a given time, with the timestamps that the tools print.
+ * @param qnetd the address and the port that its device dials
+ */
+export const nodeTools = (cluster: number, node: number, condition: Condition, second: number, qnetd: string) => {
+  const { quorum, device: template } = textsOf(condition, node);
+  const connecting = template.replace('10.77.0.2:5403', qnetd);
   const device = hasJustFailed(cluster, node, second) ? connecting.replace('Connecting', 'Connect failed') : connecting;
   const clock = `${twoDigits(Math.floor(second / 3600) % 24)}:${twoDigits(Math.floor(second / 60) % 60)}:${twoDigits(second % 60)}`;
   return {
