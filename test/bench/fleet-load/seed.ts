@@ -15,13 +15,18 @@ import { openMigrated } from '../footprint/built.ts';
 import { addressOf, nodeTools, NODES_OF_ONE } from '../readings/fleet.ts';
 import { register, type RegisteredNode } from '../readings/register.ts';
 import type { AgentSeed, HostsPlace } from './messages.ts';
-import { arbiterAddress, secondOfDay, sharedQnetdOf, type Layout } from './world.ts';
+import { arbiterAddress, secondOfDay, sharedQnetdOf, type Layout, type World } from './world.ts';
 
 /**
  * Writes the fleet into a fresh data directory, as if it had been onboarded long ago and each node had been healthy just now. Each
  * instance has an arbiter of its own.
  */
-export const seed = async (dataDirectory: string, layout: Layout, hosts: HostsPlace): Promise<void> => {
+export const seed = async (
+  dataDirectory: string,
+  layout: Layout,
+  hosts: HostsPlace,
+  qnetdOf = sharedQnetdOf,
+): Promise<void> => {
   const database = await openMigrated(null, dataDirectory);
   const { instances, nodes } = await register(database, layout.clusters, layout.clustersOfInstance);
   await database.close();
@@ -33,7 +38,7 @@ export const seed = async (dataDirectory: string, layout: Layout, hosts: HostsPl
       file.prepare('UPDATE arbiters SET address = ? WHERE id = ?').run(arbiterAddress(index), arbiterId),
     );
     shareOut(file, nodes, layout);
-    insertLooks(file, layout);
+    insertLooks(file, qnetdOf);
     insertDailyLooks(file);
   })();
 };
@@ -96,14 +101,14 @@ const nodesOf = (file: Sqlite.Database): (NodeRow & { readonly cluster: number; 
     node: (index % NODES_OF_ONE) + 1,
   }));
 
-const insertLooks = (file: Sqlite.Database, { clustersOfInstance }: Layout): void => {
+const insertLooks = (file: Sqlite.Database, qnetdOf: World['qnetdOf']): void => {
   const insert = file.prepare(
     "INSERT INTO readings (id, source, cluster_id, customer_id, node_id, at, last_at, looks, digest, raw) VALUES (?, 'node', ?, ?, ?, ?, ?, 1, ?, ?)",
   );
   const now = Date.now();
   for (const { id, cluster_id, customer_id, cluster, node } of nodesOf(file)) {
     const tools = {
-      ...nodeTools(cluster, node, 'well', secondOfDay(), sharedQnetdOf(cluster, clustersOfInstance)),
+      ...nodeTools(cluster, node, 'well', secondOfDay(), qnetdOf(cluster)),
       ownAddresses: told(`${addressOf(cluster, node)}\n`),
     };
     insert.run(randomUUIDv7(), cluster_id, customer_id, id, now, now, digestOf({ tools }), textOf({ tools }));

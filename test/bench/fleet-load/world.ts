@@ -42,8 +42,8 @@ export const clustersOf = (instance: number, { clusters, clustersOfInstance }: L
 };
 
 /** Where the devices of a cluster dial, if each instance has an arbiter of its own. */
-export const sharedQnetdOf = (cluster: number, clustersOfInstance = CLUSTERS_OF_AN_INSTANCE): string =>
-  `${arbiterAddress(Math.floor(cluster / clustersOfInstance))}:5403`;
+export const sharedQnetdOf = (cluster: number): string =>
+  `${arbiterAddress(Math.floor(cluster / CLUSTERS_OF_AN_INSTANCE))}:5403`;
 
 /** The host at an address. */
 export type Host =

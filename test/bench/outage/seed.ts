@@ -3,11 +3,12 @@ import { DAY_MS } from '../../../src/kernel/time.ts';
 import type { HostsPlace } from '../fleet-load/messages.ts';
 import { openStored, seed } from '../fleet-load/seed.ts';
 import type { Layout } from '../fleet-load/world.ts';
-import { FIRST_PORT } from './world.ts';
+import { FIRST_PORT, OutageWorld } from './world.ts';
 
 /** Writes a fleet whose customers each have their own qnetd, all on one arbiter. No check or renewal is due, as the hosts could not answer it. */
 export const seedOneArbiter = async (dataDirectory: string, layout: Layout, hosts: HostsPlace): Promise<void> => {
-  await seed(dataDirectory, layout, hosts);
+  const world = new OutageWorld(layout);
+  await seed(dataDirectory, layout, hosts, (cluster) => world.qnetdOf(cluster));
   using file = openStored(dataDirectory);
   const arbiter = '(SELECT min(id) FROM arbiters)';
   // The service takes a later time for the result of a wrong clock, and then checks everything at once.
