@@ -19,6 +19,8 @@ export interface Tally extends Part {
   readonly incidentId: string;
   readonly severity: AlertSeverity;
   readonly customerId: string | null;
+  /** The qnetd of one of their clusters has a fault, or could not be read. */
+  readonly hasFailedQnetd: boolean;
 }
 
 const AT_ONCE = 500;
@@ -48,14 +50,18 @@ export class MembersStore {
 
   async tallies(session: Session): Promise<Tally[]> {
     const sql = `SELECT a.incident_id AS "incidentId", a.severity, a.customer_id AS "customerId", COUNT(r.rule) AS settings,
-        MIN(a.lasting_since) AS since
+        MIN(a.lasting_since) AS since, COUNT(i.instance_id) AS failed
       FROM alerts a LEFT JOIN alert_rules r ON r.rule = a.rule AND r.whose IN (?, a.customer_id)
+        LEFT JOIN clusters c ON c.id = a.cluster_id
+        LEFT JOIN instance_states i ON i.instance_id = c.instance_id AND i.state <> 'ok'
       WHERE a.state = 'open' AND a.incident_id IS NOT NULL GROUP BY a.incident_id, a.severity, a.customer_id`;
-    type Row = Omit<Tally, keyof Part> & { settings: number | string; since: number | string | null };
-    return (await plainRows<Row>(session, sql, [ownerKey(null)])).map(({ settings, since, ...rest }) => ({
+    type Counts = Record<'settings' | 'failed', number | string> & { since: number | string | null };
+    type Row = Pick<Tally, 'incidentId' | 'severity' | 'customerId'> & Counts;
+    return (await plainRows<Row>(session, sql, [ownerKey(null)])).map(({ settings, failed, since, ...rest }) => ({
       ...rest,
       since: since === null ? null : instant(Number(since)),
       hasSetRule: Number(settings) > 0,
+      hasFailedQnetd: Number(failed) > 0,
     }));
   }
 

@@ -212,7 +212,8 @@ const reviewed = (before: Incident, tallies: readonly Tally[], round: Round, urg
   const isAboutShortBreaks =
     isNew(before) && moves.some(({ key, alerts }) => key === before.key && alerts.every(warnsOfShortBreaks));
   const { incident, notice } = reviewIncident(before, { status, severity, isAboutShortBreaks, ...urgency }, now);
-  const lasting = isForCustomers(incident) ? tallies.filter((part) => hasLasted(part, now)) : [];
+  const affected = isForCustomers(incident) ? tallies.filter((part) => isAffected(part, incident)) : [];
+  const lasting = affected.filter((part) => hasLasted(part, now));
   const joined = lasting.flatMap(({ customerId }) => customerId ?? []);
   const notifiedCustomerIds = [...new Set([...before.notifiedCustomerIds, ...joined])];
   return { before, after: { ...incident, notifiedCustomerIds }, notice };
@@ -221,3 +222,9 @@ const reviewed = (before: Incident, tallies: readonly Tally[], round: Round, urg
 /** Whether customers may now be told of their part in it. Without the tunnel server their votes are fine, and they can do nothing. */
 const isForCustomers = ({ key, customerId, notified, clearedAt }: Incident): boolean =>
   customerId === null && key !== KEYS.tunnels && clearedAt === null && notified !== null && !notified.isForProviderOnly;
+
+/** An alert stays in the incident of an arbiter for a while after its own qnetd works again. A wrong clock shows in no qnetd's state. */
+const isAffected = ({ hasFailedQnetd }: Tally, { key, arbiterId, assessment }: Incident): boolean =>
+  key !== KEYS.arbiter(arbiterId ?? '') ||
+  hasFailedQnetd ||
+  assessment.causes.some(({ code }) => code === 'arbiter_clock_wrong');

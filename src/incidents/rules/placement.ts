@@ -1,9 +1,17 @@
+import { isAboutUmpire } from '../../diagnosis/rules/access.ts';
 import { causeIs, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import { ruleIs } from '../../alerts/rules/rule.ts';
 import { isQuorumRule, ownKeyOf, type MemberAlert } from './alert-cause.ts';
 import { statusIn } from './cause-status.ts';
-import { explainsAlerts, isPartOfRecovery, keysOfCluster, recoveryOf, type OpenIncident } from './recovery.ts';
+import {
+  explainsAlerts,
+  isPartOfRecovery,
+  keysOfCluster,
+  recoveryOf,
+  SETTLING_MS,
+  type OpenIncident,
+} from './recovery.ts';
 
 export interface PlacementContext {
   /** Of the alert's cluster or arbiter; null if nothing is wrong with it now. */
@@ -59,22 +67,39 @@ const turnsOutToBeDarkSite: PlacementRule = (_, { assessment, current, open }) =
   return isUnexplained && cause?.code === 'site_dark' && open.has(cause.key) ? cause.key : null;
 };
 
+/** Whether the cause of an arbiter's or a site's incident would show in this assessment, although Umpire cannot read the nodes. */
+const wouldShow = (incident: OpenIncident, alert: MemberAlert, { key, causes }: Assessment): boolean => {
+  // Umpire reads an arbiter without the nodes, so only its own faults hide one there.
+  if (incident.key === KEYS.arbiter(alert.arbiterId ?? '')) return !isAboutUmpire(key);
+  // A node that refuses Umpire proves that its site answers.
+  const isRefused = key === KEYS.access(alert.clusterId ?? '') && !causeIs(causes[0]?.code, 'passing');
+  return isRefused && causeIs(incident.cause, 'hostAway');
+};
+
+/** Nodes that boot cannot be read at first, so that counts only once it has lasted. */
+const isOverFor = (incident: OpenIncident, alert: MemberAlert, { assessment, now }: PlacementContext): boolean => {
+  const status = statusIn(incident.key, assessment);
+  if (assessment === null || status !== 'unknown') return status === 'over';
+  return now - alert.updatedAt >= SETTLING_MS && wouldShow(incident, alert, assessment);
+};
+
 /**
  * The incident of an arbiter or a site may last because of other clusters. For one that no longer shows its cause, it has ended when its
  * alert last changed.
  */
-const forItsCluster = (incident: OpenIncident, alert: MemberAlert, assessment: Assessment | null): OpenIncident => {
+const forItsCluster = (incident: OpenIncident, alert: MemberAlert, context: PlacementContext): OpenIncident => {
   const isShared = [KEYS.arbiter(alert.arbiterId ?? ''), KEYS.site(alert.customerId ?? '')].includes(incident.key);
   const isAboutVote = alert.clusterId !== null && ownKeyOf(alert) === null;
-  const hasEnded = isShared && isAboutVote && statusIn(incident.key, assessment) === 'over';
+  const hasEnded = isShared && isAboutVote && isOverFor(incident, alert, context);
   return hasEnded ? { ...incident, clearedAt: incident.clearedAt ?? alert.updatedAt } : incident;
 };
 
 /** An alert stays while the cause of its incident lasts, while its cluster recovers from that, and when it is about to be resolved. */
-const staysWhereItIs: PlacementRule = (alert, { assessment, current, now }) => {
+const staysWhereItIs: PlacementRule = (alert, context) => {
+  const { assessment, current, now } = context;
   if (!current) return null;
   const isAboutToResolve = alert.clearedAt !== null || (assessment === null && ownKeyOf(alert) === null);
-  const incident = forItsCluster(current, alert, assessment);
+  const incident = forItsCluster(current, alert, context);
   const stays = explainsAlerts(incident) || isPartOfRecovery(incident, assessment?.causes[0], now) || isAboutToResolve;
   return stays ? current.key : null;
 };

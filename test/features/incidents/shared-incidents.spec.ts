@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Incident } from '../../../src/incidents/incident.entity.ts';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { InstanceStateRow } from '../../../src/votes/store/vote.entity.ts';
@@ -6,12 +7,15 @@ import { onEachDatabase } from '../each-database.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 import { ARBITER_DOWN, QNETD_DOWN, Timeline, type Phase } from '../alerts/timeline.ts';
 import {
+  ARBITER_AWAY,
   dark,
   degraded,
   disconnected,
   found,
   nodeDown,
   reconnecting,
+  silent,
+  uncalled,
   withoutArbiter,
   withoutQnetd,
   type Vote,
@@ -21,6 +25,10 @@ const DEVICE_STOPPED = degraded('duo', found('qdevice_down', 'duo-2.example'));
 /** Opens the alert that a later fault of a node continues. */
 const FIRST_SIGN: Phase = [10, disconnected('duo', { reason: 'attempt_pending' })];
 const RESTART: Phase[] = [FIRST_SIGN, [20, withoutQnetd('duo'), QNETD_DOWN]];
+const REFUSALS = [
+  ['ssh_authentication_failed', 'refuse'],
+  ['host_key_mismatch', 'host key'],
+] as const;
 
 onEachDatabase('a fault of a cluster whose alerts are in an incident that it shares', (start) => {
   let app: AlertsApp;
@@ -77,6 +85,39 @@ onEachDatabase('a fault of a cluster whose alerts are in an incident that it sha
     expect([await messagesOf([100, reconnecting('duo')]), await messagesOf([150, {}])]).toEqual([[], []]);
   });
 
+  describe('if its alert opens during one failed reading of the arbiter, while another customer’s qnetd stays stopped', () => {
+    const throughFailedReading = (vote: Vote): Promise<void> =>
+      new Timeline(app).play([110, vote], [15, silent('duo', ARBITER_AWAY), ARBITER_DOWN]);
+
+    const notifiedCustomers = async (): Promise<readonly string[]> => {
+      const key = `arbiter:${app.arbiterId}`;
+      return (await app.database.read.manager.findOneByOrFail(Incident, { key })).notifiedCustomerIds;
+    };
+
+    beforeEach(stopAnotherQnetd);
+
+    it.each<[string, Vote, string]>([
+      ['a dark site', dark('duo'), 'reach neither Umpire nor the arbiter'],
+      ['a site that only Umpire cannot reach', silent('duo'), 'Umpire cannot reach'],
+      ['missing tunnels', uncalled('duo'), 'tunnels of duo-1.example'],
+    ])('is reported: %s', async (_, vote, words) => {
+      await throughFailedReading(vote);
+      expect(await messagesOf([180, vote])).toEqual([expect.stringContaining(words)]);
+    });
+
+    it('is not blamed on that qnetd in a message to its customer', async () => {
+      await throughFailedReading(dark('duo'));
+      await new Timeline(app).play([180, dark('duo')]);
+      expect(await notifiedCustomers()).toEqual([]);
+    });
+
+    it('is blamed on the arbiter if that stays away', async () => {
+      await throughFailedReading(dark('duo'));
+      await new Timeline(app).play([60, silent('duo', ARBITER_AWAY), ARBITER_DOWN]);
+      expect(await notifiedCustomers()).toEqual([app.customerId]);
+    });
+  });
+
   describe('while another cluster of its customer stays dark', () => {
     beforeEach(async () => {
       await app.vote(dark('shop'), await app.cluster('shop'));
@@ -85,6 +126,10 @@ onEachDatabase('a fault of a cluster whose alerts are in an incident that it sha
 
     it('is reported if a node does not come back', async () => {
       expect(await messagesOf([90, nodeDown('duo')])).toEqual([expect.stringContaining('duo-2.example is down')]);
+    });
+
+    it.each(REFUSALS)('is reported if its nodes come back with %s', async (reason, words) => {
+      expect(await messagesOf([90, uncalled('duo', reason)])).toEqual([expect.stringContaining(words)]);
     });
 
     it('is not assumed if that node only boots a little later', async () => {
@@ -97,6 +142,25 @@ onEachDatabase('a fault of a cluster whose alerts are in an incident that it sha
       await timeline.play([40, nodeDown('duo')], [150, {}]);
       expect(timeline.messages.filter(({ subject }) => subject.includes('is down'))).toEqual([]);
     });
+  });
+
+  describe('after its site was reported as dark', () => {
+    beforeEach(() => new Timeline(app).play(FIRST_SIGN, [180, dark('duo')]));
+
+    it.each(REFUSALS)('is reported if its nodes come back with %s', async (reason, words) => {
+      expect(await messagesOf([90, uncalled('duo', reason)])).toEqual([expect.stringContaining(words)]);
+    });
+
+    it('is not assumed if they refuse the login only while they boot', async () => {
+      const booting = uncalled('duo', 'ssh_authentication_failed');
+      expect([await messagesOf([40, booting]), await messagesOf([150, {}])]).toEqual([[], []]);
+    });
+  });
+
+  it('is not assumed if the nodes refuse the login while they boot, after a power cut too short for a message', async () => {
+    const timeline = new Timeline(app);
+    await timeline.play(FIRST_SIGN, [60, dark('duo')], [15, uncalled('duo', 'ssh_authentication_failed')], [150, {}]);
+    expect(timeline.messages).toEqual([]);
   });
 
   describe('after its site was dark too briefly for a message', () => {
