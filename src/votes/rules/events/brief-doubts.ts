@@ -23,6 +23,11 @@ const OF_CONNECTING: readonly string[] = [
   'device_in_hand_over',
   'vote_not_cast',
   'views_disagree',
+  // In a hand-over, some readings are from before it, while the record already names the new qnetd.
+  'split_brain_suspected',
+  'move_unfinished',
+  'uses_former_host',
+  'uses_other_qnetd',
 ] satisfies VoteFindingCode[];
 
 interface Change {

@@ -44,15 +44,19 @@ it('fills a time in which nobody watched and nothing happened with the state bef
   expect(corrected(nothing, differing, '100 unknown unknown', '900 ok present')).toEqual([differing, '900 ok present']);
 });
 
-it.each(['at-risk absent one_failure_from_loss qnetd_down', 'at-risk absent client_undecided'])(
-  'drops a few seconds of "%s" in which no node missed the vote',
-  (doubt) => {
-    expect(corrected(nothing, `100 ${doubt}`, '106 ok present')).toEqual([]);
-    expect(corrected(nothing, `100 ${doubt}`, '104 unknown unknown', `106 ${doubt}`, '108 ok present')).toEqual([]);
-    expect(corrected(nothing, `100 ${doubt}`, '160 ok present')).toEqual([`100 ${doubt}`, '160 ok present']);
-    expect(corrected(nothing, `100 ${doubt}`)).toEqual([`100 ${doubt}`]);
-  },
-);
+it.each([
+  'at-risk absent one_failure_from_loss qnetd_down',
+  'at-risk absent client_undecided',
+  'at-risk absent split_brain_suspected cluster_absent_at_arbiter views_disagree',
+  'at-risk absent move_unfinished',
+  'at-risk absent uses_former_host',
+  'at-risk absent uses_other_qnetd cluster_absent_at_arbiter',
+])('drops a few seconds of "%s" in which no node missed the vote', (doubt) => {
+  expect(corrected(nothing, `100 ${doubt}`, '106 ok present')).toEqual([]);
+  expect(corrected(nothing, `100 ${doubt}`, '104 unknown unknown', `106 ${doubt}`, '108 ok present')).toEqual([]);
+  expect(corrected(nothing, `100 ${doubt}`, '160 ok present')).toEqual([`100 ${doubt}`, '160 ok present']);
+  expect(corrected(nothing, `100 ${doubt}`)).toEqual([`100 ${doubt}`]);
+});
 
 it.each(['at-risk degraded qnetd_down config_versions_differ', 'at-risk absent client_absent nodes_on_two_qnetds'])(
   'keeps a few seconds of "%s", which no journal can refute',
