@@ -5,7 +5,7 @@ import { subjectOf } from '../../inventory/clusters/rules/node-subject.ts';
 import { instant, plus, type Instant } from '../../kernel/time.ts';
 import { Database, type Transaction } from '../../platform/database/database.ts';
 import { quorumNeeded } from '../rules/arithmetic.ts';
-import { mayBeBriefDoubt } from '../rules/events/brief-doubts.ts';
+import { mayBeCorrected } from '../rules/events/brief-doubts.ts';
 import { cursorAt, isWhole, type NodeStatus } from '../rules/events/cursor.ts';
 import type { EventDraft } from '../rules/events/event.ts';
 import { LAG_MS } from '../rules/events/moments.ts';
@@ -57,7 +57,7 @@ export class CorrectRecord {
       const outcome = cursor
         ? await this.correct(tx, answers, cursor.at, now)
         : { events: await this.events.open(tx, [cluster.id]), hasChanged: true };
-      const isInDoubt = state.presence === 'unknown' || mayBeBriefDoubt({ ...state, from: state.since }, now);
+      const isInDoubt = state.presence === 'unknown' || mayBeCorrected(state.state, state.judgedAt, now);
       const isOver = !isInDoubt && outcome.events.every(({ to }) => to !== null);
       const next = (isOver && movedCursor(answers, outcome.hasChanged)) || withBootStarts(answers);
       if (next && !isDeepStrictEqual(next, cursor)) await this.cursors.put(tx, next);

@@ -95,6 +95,28 @@ onEachDatabase('the journals of the nodes', (start) => {
     expect([await events(), await history()]).toEqual([[], []]);
   });
 
+  it('add no second interruption if the arbiter still shows the end of an event when the nodes are whole', async () => {
+    const { cluster } = app.hosts;
+    const { status, clients } = cluster.arbiterView();
+    const refusing = { ...clients, stdout: clients.stdout.replace(/(Vote:\s+).*/, '$1NACK (NACK)') };
+    const arbiterLags = vi.spyOn(cluster, 'arbiterView').mockReturnValue({ status, clients: refusing });
+    // The change is seen two seconds before the journals are read.
+    const journalsWait = vi.spyOn(app.umpire.app.get(ReadJournals, { strict: false }), 'run').mockResolvedValue();
+    app.clock.advance(170 * SECOND_MS);
+    await read(...SWITCH);
+    journalsWait.mockRestore();
+    app.clock.advance(2 * SECOND_MS);
+    await read(...SWITCH);
+    arbiterLags.mockRestore();
+    for (const seconds of [3, 10]) {
+      app.clock.advance(seconds * SECOND_MS);
+      await read(...SWITCH);
+    }
+    const seen = (await history('asSeen=true')).flatMap(({ findings }) => findings.map(({ code }) => code));
+    expect(seen).toContain('client_vote_refused');
+    expect((await history()).filter((change) => change.at >= at(168))).toMatchObject([{ at: at(168), to: 'ok' }]);
+  });
+
   it('are read once while the devices alternate between connecting and having failed', async () => {
     const { hosts } = app;
     hosts.cluster.arbiterIsDown = true;

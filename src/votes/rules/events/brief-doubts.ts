@@ -40,9 +40,9 @@ const isOk = ({ state }: Change): boolean => state === 'ok';
 const isAboutConnecting = ({ findings }: Change): boolean =>
   findings.every(({ code, severity }) => severity === 'info' || OF_CONNECTING.includes(code));
 
-/** Whether the present state may yet turn out to be a brief doubt. */
-export const mayBeBriefDoubt = (present: Change, now: number): boolean =>
-  !isOk(present) && isAboutConnecting(present) && now - present.from <= BRIEF_MS;
+/** Whether the present state may yet turn out to be a brief doubt, or the late sight of an event that has ended. */
+export const mayBeCorrected = (state: State, changedAt: number, now: number): boolean =>
+  state !== 'ok' && now - changedAt <= BRIEF_MS;
 
 /**
  * The changes that only show devices reconnecting, between two healthy states that are seconds apart. Only the nodes know whether the
