@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { Finding, Tunnel } from '../../client/umpire.ts';
 import { CONTROLLER_ADDRESS } from '../lab/plan.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
@@ -223,7 +223,10 @@ describeWorld('Records', {}, (world) => {
     const forget = `/v1/clusters/${cluster.id}/forget`;
     expect(codesOf((await client.ask('POST', forget)).body['findings'])).toContain('still_voting');
     for (const node of lab.cluster('pve').nodes) await node.run('systemctl stop corosync-qdevice');
-    await expect.poll(() => client.post(forget, { dryRun: true }), PATIENCE).toMatchObject({ allowed: true });
+    await vi.waitFor(async () => {
+      const report = await client.post(forget, { dryRun: true });
+      expect(report, JSON.stringify(report['findings'])).toMatchObject({ allowed: true });
+    }, PATIENCE);
     expect((await client.post(forget))['certificateIds']).toHaveLength(2);
     // Two more are from the off-boarding.
     await expect
