@@ -40,9 +40,8 @@ onEachDatabase('the journals of the nodes', (start) => {
         }),
       });
     }
-    const watch = app.umpire.app.get(WatchVotes, { strict: false });
-    await watch.soon(app.clusterId);
-    await app.tick('read-after-job');
+    // One after the other: the clock stands still, so a state that changed after the nodes were read would seem to be the same.
+    await app.tick('look-at-arbiter', 'look-at-nodes');
   };
   const SWITCH = ['168 quorate', '160 unconnected 60000', '100 inquorate'];
   const leaveUnwatched = (): void => app.clock.advance(6 * HOUR_MS);
