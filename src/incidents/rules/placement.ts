@@ -69,14 +69,14 @@ const turnsOutToBeDarkSite: PlacementRule = (_, { assessment, current, open }) =
 
 /** Whether the cause of an arbiter's or a site's incident would show in this assessment, although Umpire cannot read the nodes. */
 const wouldShow = (incident: OpenIncident, alert: MemberAlert, { key, causes }: Assessment): boolean => {
-  // Umpire reads an arbiter without the nodes, so only its own faults hide one there.
+  // An arbiter is read separately from the nodes, so only a fault of Umpire can hide its state.
   if (incident.key === KEYS.arbiter(alert.arbiterId ?? '')) return !isAboutUmpire(key);
   // A node that refuses Umpire proves that its site answers.
   const isRefused = key === KEYS.access(alert.clusterId ?? '') && !causeIs(causes[0]?.code, 'passing');
   return isRefused && causeIs(incident.cause, 'hostAway');
 };
 
-/** Nodes that boot cannot be read at first, so that counts only once it has lasted. */
+/** Nodes may refuse Umpire while they boot, so an alert about unreadable nodes must have settled first. */
 const isOverFor = (incident: OpenIncident, alert: MemberAlert, { assessment, now }: PlacementContext): boolean => {
   const status = statusIn(incident.key, assessment);
   if (assessment === null || status !== 'unknown') return status === 'over';

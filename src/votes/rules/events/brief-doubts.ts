@@ -40,7 +40,7 @@ const isOk = ({ state }: Change): boolean => state === 'ok';
 const isAboutConnecting = ({ findings }: Change): boolean =>
   findings.every(({ code, severity }) => severity === 'info' || OF_CONNECTING.includes(code));
 
-/** Whether the present state may yet turn out to be a brief doubt, or the late sight of an event that has ended. */
+/** Whether the present state may yet turn out to be a brief doubt, or to show an event that has already ended. */
 export const mayBeCorrected = (state: State, changedAt: number, now: number): boolean =>
   state !== 'ok' && now - changedAt <= BRIEF_MS;
 
