@@ -50,7 +50,7 @@ describeWorld('A restricted Proxmox cluster behind a router', { ...PAUSABLE, env
     const { checks } = await world().client.checked<Conformance>('clusters', acme.clusterId);
     return checks
       .filter(({ result }) => result !== 'met')
-      .map(({ code, subject, result }) => `${code} ${subject} ${result}`);
+      .map(({ code, subject, result, evidence }) => `${code} ${subject} ${result}: ${JSON.stringify(evidence)}`);
   };
 
   const expectWaiting = async (id: string): Promise<void> => {
