@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { ArbiterClocks } from '../../../src/diagnosis/arbiter-clocks.ts';
 import { Incident } from '../../../src/incidents/incident.entity.ts';
 import { QnetdInstance } from '../../../src/inventory/arbiters/arbiter.entity.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
@@ -85,14 +86,22 @@ onEachDatabase('a fault of a cluster whose alerts are in an incident that it sha
     expect([await messagesOf([100, reconnecting('duo')]), await messagesOf([150, {}])]).toEqual([[], []]);
   });
 
+  const notifiedCustomers = async (): Promise<readonly string[]> => {
+    const key = `arbiter:${app.arbiterId}`;
+    return (await app.database.read.manager.findOneByOrFail(Incident, { key })).notifiedCustomerIds;
+  };
+
+  it('is blamed on the arbiter’s wrong clock in a message to its customer, although its qnetd works', async () => {
+    const clocks = app.umpire.app.get(ArbiterClocks, { strict: false });
+    vi.spyOn(clocks, 'refusesCluster').mockResolvedValue(true);
+    vi.spyOn(clocks, 'refusesAnyCluster').mockResolvedValue(true);
+    expect(await messagesOf([300, disconnected('duo')])).toEqual([expect.stringContaining('wrong clock')]);
+    expect(await notifiedCustomers()).toEqual([app.customerId]);
+  });
+
   describe('if its alert opens during one failed reading of the arbiter, while another customer’s qnetd stays stopped', () => {
     const throughFailedReading = (vote: Vote): Promise<void> =>
       new Timeline(app).play([110, vote], [15, silent('duo', ARBITER_AWAY), ARBITER_DOWN]);
-
-    const notifiedCustomers = async (): Promise<readonly string[]> => {
-      const key = `arbiter:${app.arbiterId}`;
-      return (await app.database.read.manager.findOneByOrFail(Incident, { key })).notifiedCustomerIds;
-    };
 
     beforeEach(stopAnotherQnetd);
 
