@@ -12,7 +12,7 @@ import type { Incident } from './incident.entity.ts';
 import { IncidentsStore } from './incidents.store.ts';
 import { MembersStore } from './members.store.ts';
 import { endingEarlier, isAboutArbiterLine, movesIn, subjectOf, withLatestChange, type Round } from './round.ts';
-import { assessAlert, isQuorumRule, ownKeyOf } from './rules/alert-cause.ts';
+import { assessAlert, isQuorumRule, isSilenceRule, ownKeyOf } from './rules/alert-cause.ts';
 import { statusIn, statusOfAll } from './rules/cause-status.ts';
 import { placeAlert } from './rules/placement.ts';
 import { progressOf, type IncidentProgress } from './rules/progress.ts';
@@ -98,8 +98,8 @@ export class PlanRound {
     { assessments }: FleetEvidence,
     now: Instant,
   ): Promise<Alert[]> {
-    const isArbiterNew = alerts.some(({ rule, incidentId }) => rule === 'arbiter_unreachable' && incidentId === null);
-    const isFallingSilent = isArbiterNew && (await this.assess.isFleetFallingSilent());
+    const isSilenceNew = alerts.some(({ rule, incidentId }) => isSilenceRule(rule) && incidentId === null);
+    const isFallingSilent = isSilenceNew && (await this.assess.isFleetFallingSilent());
     const blocked = new Set(open.filter(isStillBlocked).map(({ key }) => key));
     return alerts.filter(
       (alert) => !isTooEarly(alert, { assessment: assessments.get(subjectIdOf(alert)), isFallingSilent, blocked, now }),

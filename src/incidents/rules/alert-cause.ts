@@ -57,6 +57,9 @@ export const UMPIRE: Subject = { id: '', name: 'Umpire', customer: null, nodes: 
 
 export const isQuorumRule = (rule: AlertRuleName): boolean => ruleIs(rule, 'aboutQuorum');
 
+export const isSilenceRule = (rule: AlertRuleName): boolean =>
+  rule === 'arbiter_unreachable' || rule === 'vote_unknown';
+
 const lineKeyOf = ({ dedupKey, customerId, arbiterId, details }: MemberAlert): string => {
   if (details?.line?.extent === 'arbiter') return KEYS.arbiterLine(arbiterId ?? '');
   return details?.line?.extent === 'site' ? KEYS.siteLine(customerId ?? '') : dedupKey;

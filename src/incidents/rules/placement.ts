@@ -2,7 +2,7 @@ import { isAboutUmpire } from '../../diagnosis/rules/access.ts';
 import { causeIs, KEYS, type Assessment } from '../../diagnosis/rules/cause.ts';
 import { MINUTE_MS, type Instant } from '../../kernel/time.ts';
 import { ruleIs } from '../../alerts/rules/rule.ts';
-import { isQuorumRule, ownKeyOf, type MemberAlert } from './alert-cause.ts';
+import { isQuorumRule, isSilenceRule, ownKeyOf, type MemberAlert } from './alert-cause.ts';
 import { statusIn } from './cause-status.ts';
 import {
   explainsAlerts,
@@ -43,8 +43,7 @@ const joinsLostQuorum: PlacementRule = (alert, { assessment, current, open }) =>
 /** The first hosts to time out may have got an incident before the fault turned out to be Umpire's. */
 const turnsOutToBeUmpires: PlacementRule = ({ rule, openedAt }, { assessment, current, now }) => {
   const isUmpires = assessment?.key === KEYS.umpire || assessment?.key === KEYS.tunnels;
-  const isAboutSilence = rule === 'arbiter_unreachable' || rule === 'vote_unknown';
-  return current && isUmpires && isAboutSilence && now - openedAt < FINDING_CUT_OFF_MS ? assessment.key : null;
+  return current && isUmpires && isSilenceRule(rule) && now - openedAt < FINDING_CUT_OFF_MS ? assessment.key : null;
 };
 
 /** A site that goes dark must not disappear in the incident of the tunnel server. */

@@ -35,12 +35,20 @@ const mayBeLastToReconnect = ({ customerId }: MemberAlert, { assessment, blocked
   return blocked.has(site) && causeIs(cause?.code, 'unconnected') && cause?.key !== site;
 };
 
+/** If an operator has shortened its delay, the alert of a cluster would open the incident that the arbiter's own alert still waits for. */
+const blamesArbiterTooSoon = ({ rule, since }: MemberAlert, { assessment, isFallingSilent, now }: Outlook): boolean =>
+  isFallingSilent &&
+  rule === 'vote_unknown' &&
+  assessment?.causes[0]?.isAboutArbiter === true &&
+  now - since < NODE_CHECKS_MS;
+
 /** Whether a new alert waits for its incident, because the checks that are under way may show another cause. */
 export const isTooEarly = (alert: MemberAlert, outlook: Outlook): boolean => {
   const { assessment, isFallingSilent, now } = outlook;
   if (alert.incidentId !== null || ownKeyOf(alert) !== null) return false;
   const ageMs = now - alert.openedAt;
   if (alert.rule === 'arbiter_unreachable') return isFallingSilent && ageMs < NODE_CHECKS_MS;
+  if (blamesArbiterTooSoon(alert, outlook)) return true;
   // The vote has just returned, and the next evaluation clears the alert.
   if (assessment === undefined) return alert.clearedAt === null && ageMs < SYNC_MS;
   if (mayBeLastToReconnect(alert, outlook)) return ageMs < SYNC_MS;

@@ -1,4 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { alertRule } from '../../../src/alerts/rules/rule.ts';
+import { settingsOf } from '../../../src/alerts/rules/settings.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { startAlertsApp, type AlertsApp } from '../alerts/alerts-app.ts';
 import { ARBITER_DOWN, Timeline } from '../alerts/timeline.ts';
@@ -60,6 +62,33 @@ describe('sites that do not answer', () => {
     for (const name of ['mill', 'farm', 'shop', 'inn']) await (await site(name))(dark(name));
     await timeline.play([180, dark('duo')]);
     expect(await causes()).toEqual(['umpire_cut_off']);
+  });
+
+  describe('while the arbiter has just timed out, and alerts open after 15 s', () => {
+    const NOT_YET_SILENT: Vote = { state: 'unknown', presence: 'unknown', findings: [ARBITER_AWAY] };
+    const SILENT = silent('duo', ARBITER_AWAY);
+    let mill: (vote: Vote) => Promise<void>;
+
+    beforeEach(async () => {
+      for (const rule of ['vote_unknown', 'arbiter_unreachable'] as const) {
+        const settings = { ...settingsOf(alertRule(rule)), afterSeconds: 15 };
+        await app.admin.put(`/v1/alert-rules/${rule}`).send(settings).expect(200);
+      }
+      mill = await site('mill');
+      await mill(NOT_YET_SILENT);
+      await timeline.play([30, SILENT, ARBITER_DOWN]);
+    });
+
+    it('are no incident of the arbiter if the last one times out too', async () => {
+      await mill(silent('mill', ARBITER_AWAY));
+      await timeline.play([30, SILENT, ARBITER_DOWN]);
+      expect(await causes()).toEqual(['umpire_cut_off']);
+    });
+
+    it('delay the incident of the arbiter until a minute has passed, if the last one still answers', async () => {
+      await timeline.play([40, SILENT, ARBITER_DOWN]);
+      expect(await causes()).toContain('arbiter_down');
+    });
   });
 
   it('have the same severity, whether or not a node was last seen without the vote', async () => {
