@@ -86,7 +86,9 @@ describe('sites that do not answer', () => {
     });
 
     it('delay the incident of the arbiter until a minute has passed, if the last one still answers', async () => {
-      await timeline.play([40, SILENT, ARBITER_DOWN]);
+      await timeline.play([25, SILENT, ARBITER_DOWN]);
+      expect(await causes()).not.toContain('arbiter_down');
+      await timeline.play([15, SILENT, ARBITER_DOWN]);
       expect(await causes()).toContain('arbiter_down');
     });
   });
