@@ -141,12 +141,15 @@ export class Ssh2Connection implements SshConnection {
       aborted: () => new SshFailure('ssh_aborted', host),
     };
     if (!this.#isOpen) throw new SshFailure('ssh_connection_lost', host);
+    const deadline = performance.now() + order.limits.timeoutMs;
     try {
       const exitCode = await within(order.limits, endings, () =>
         exchange(this.#channels, { host, line, ...order }, output),
       );
       // A command cut off by a lost connection may look finished.
       if (!this.#isOpen) throw new SshFailure('ssh_connection_lost', host);
+      // The host stops the command at the deadline too. After a stall, its exit code can be read before our timer fires.
+      if (exitCode !== 0 && performance.now() >= deadline) throw endings.timedOut();
       const refusal = refusalOf(host, order, sudo, { exitCode, stdout: output.stdout, stderr: output.stderr });
       if (refusal) throw refusal;
       return exitCode;

@@ -221,3 +221,17 @@ describe('a script on a real sshd', { tags: 'root' }, () => {
     });
   });
 });
+
+describe('a script that the host stops at the deadline while our timer is late', { tags: 'root' }, () => {
+  it.each([
+    ['has begun', []],
+    ['has not arrived', ['ForceCommand sleep 2 | sh -c "$SSH_ORIGINAL_COMMAND"']],
+  ])('has timed out if it %s', async (_, settings) => {
+    await using host = await Sshd.start(['ed25519'], settings);
+    await using connection = await ssh.connect(host.target, DEADLINE);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const work = connection.script(scriptOf('sleep 30'), [], { timeoutMs: 1_000 });
+    const { code } = await failing(work).finally(() => vi.useRealTimers());
+    expect([code, connection.isOpen]).toEqual(['ssh_command_timeout', false]);
+  });
+});
