@@ -36,12 +36,13 @@ CONF
 
 # corosync spins for up to a millisecond before each timer, because libqb rounds its waits down. With dozens of nodes on one
 # machine that adds up to a tenth of its processors. Timer slack ends the spinning, but real-time threads get none, so the main
-# thread gets the highest ordinary priority instead.
+# thread gets a high ordinary priority instead. Not the highest: corosync also spins while it waits for its device, and two such
+# nodes would leave each other session on two cores 1 % of a core, in every lab.
 cat >/usr/lib/umpire-lab-timer-slack <<'SCRIPT'
 #!/bin/sh
 chrt --other --pid 0 "$1"
 echo 2000000 >"/proc/$1/timerslack_ns"
-echo -20 >"/proc/$1/autogroup"
+echo -10 >"/proc/$1/autogroup"
 SCRIPT
 chmod 755 /usr/lib/umpire-lab-timer-slack
 install -d /usr/lib/systemd/system/corosync.service.d
