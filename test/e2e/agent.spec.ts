@@ -140,8 +140,10 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     const token = /ump_\S+(?=")/.exec(await node.readFile('/etc/umpire-agent/curl.conf'))?.[0] ?? '';
     await verified();
     await until(vote, ({ state }) => state === 'ok');
-    const history = () => client.get<{ items: object[] }>(`/v1/clusters/${id}/vote-history`);
+    // Reports change what Umpire saw. The default list also changes when the journals correct the times of the reboot.
+    const history = () => client.get<{ items: object[] }>(`/v1/clusters/${id}/vote-history?asSeen=true`);
     const before = await history();
+    expect(before.items[0]).toMatchObject({ to: 'ok' });
     const gone = { exitCode: 1, stdout: '', stderr: 'Cannot initialize CMAP service\n' };
     const replayed = await metric('replayed');
     for (const sequence of [1, 2, 3]) {
