@@ -223,9 +223,11 @@ describe('a script on a real sshd', { tags: 'root' }, () => {
 });
 
 describe('a script that the host stops at the deadline while our timer is late', { tags: 'root' }, () => {
+  const silentInput = 'pipe=$(mktemp -u); mkfifo $pipe; exec <>$pipe; rm $pipe';
+
   it.each([
     ['has begun', []],
-    ['has not arrived', ['ForceCommand sleep 2 | sh -c "$SSH_ORIGINAL_COMMAND"']],
+    ['has not arrived', [`ForceCommand ${silentInput}; sh -c "$SSH_ORIGINAL_COMMAND"`]],
   ])('has timed out if it %s', async (_, settings) => {
     await using host = await Sshd.start(['ed25519'], settings);
     await using connection = await ssh.connect(host.target, DEADLINE);
