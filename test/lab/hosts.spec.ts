@@ -10,8 +10,6 @@ import { treeDiff } from './tree.ts';
 import { until } from './waiting.ts';
 
 const membership = /Members left: (.*)/;
-/** Includes the start of a shell, which can take seconds on a busy machine. */
-const ANSWER_SECONDS = 20;
 
 describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['duo:2', 'trio:3'] }, (lab) => {
   const ssh = (login: string, line: string): Promise<string> =>
@@ -130,18 +128,21 @@ describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['d
   });
 
   it('answers with a reset where a port is refused, and with silence in a black hole', async () => {
+    // Only the connection is timed, because a program can take seconds to start on a busy machine.
+    const connect =
+      'exit 0 if IO::Socket::INET->new(PeerAddr => "10.77.1.1:22", Timeout => shift); exit($!{ETIMEDOUT} ? 124 : 1)';
     const probe = (seconds: number): Promise<number> =>
-      command(lab().network.inController(['timeout', String(seconds), 'bash', '-c', 'exec 3<>/dev/tcp/10.77.1.1/22']), {
+      command(lab().network.inController(['perl', '-MIO::Socket::INET', '-e', connect, String(seconds)]), {
         allowFailure: true,
       }).then(({ exitCode }) => exitCode);
-    expect(await probe(ANSWER_SECONDS)).toBe(0);
+    expect(await probe(2)).toBe(0);
     await lab().refuse('duo-1', 22);
-    expect(await probe(ANSWER_SECONDS)).toBe(1);
+    expect(await probe(2)).toBe(1);
     await lab().heal();
     await lab().blackHole('duo-1');
     expect(await probe(1)).toBe(124);
     await lab().heal();
-    expect(await probe(ANSWER_SECONDS)).toBe(0);
+    expect(await probe(2)).toBe(0);
   });
 
   it('loses power at once: peers are not notified, memory is lost, the disk stays', async () => {
