@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { LabHost } from '../lab/host.ts';
+import { reportUnsafe } from '../lab/unsafe.ts';
 import { until } from '../lab/waiting.ts';
 import {
   hasOneVote,
@@ -80,7 +81,9 @@ export class ClusterWatch implements AsyncDisposable {
       for (const [violation, since] of firstSeen) {
         if (!current.includes(violation)) continue;
         this.violations.add(violation);
-        if (!hasOneVote(views) || at - since > POLL_MS) this.areOverlaps = false;
+        if (hasOneVote(views) && at - since <= POLL_MS) continue;
+        if (this.areOverlaps) reportUnsafe(violation);
+        this.areOverlaps = false;
       }
       const now = Date.now();
       firstSeen = new Map(current.map((violation) => [violation, firstSeen.get(violation) ?? now]));

@@ -5,9 +5,6 @@ import type { Lane } from './lane.ts';
 import { Passage } from './passage.ts';
 import { runTrial, type CellResult } from './run-trial.ts';
 
-/** The number of attempts for a trial that is inconclusive because the machine was too busy. */
-const TRIES = 3;
-
 export interface CrewOptions {
   readonly stop: AbortSignal;
   readonly onResults: (results: readonly CellResult[]) => void;
@@ -22,7 +19,7 @@ export const runTrials = async (
   const open = [...trials];
   const revocations = new Passage();
   const runOne = async (lane: Lane, trial: Trial): Promise<void> => {
-    const work = (): Promise<CellResult[]> => runUntilConclusive(lane, trial);
+    const work = (): Promise<CellResult[]> => runAndSaveLog(lane, trial);
     const results = await (writesRevocationList(trial) ? revocations.alone(work) : work());
     onResults(results);
     open.push(...trialsOf(trial.filter((cell) => !results.some((result) => result.cell === cell))));
@@ -41,15 +38,13 @@ export const runTrials = async (
  */
 const writesRevocationList = ([{ kind }]: Trial): boolean => kind === 'revoke';
 
-const runUntilConclusive = async (lane: Lane, trial: Trial): Promise<CellResult[]> => {
-  for (let tries = 1; ; tries += 1) {
-    const results = await runTrial(lane, trial).catch((thrown: unknown) =>
-      trial.map((cell) => broken(lane, cell, thrown)),
-    );
-    const [first] = results;
-    if (first?.outcome === 'FAILED') await lane.keepLog(first.id);
-    if (!first?.blind || tries === TRIES) return results;
-  }
+const runAndSaveLog = async (lane: Lane, trial: Trial): Promise<CellResult[]> => {
+  const results = await runTrial(lane, trial).catch((thrown: unknown) =>
+    trial.map((cell) => broken(lane, cell, thrown)),
+  );
+  const [first] = results;
+  if (first?.outcome === 'FAILED') await lane.keepLog(first.id);
+  return results;
 };
 
 /** The harness itself failed: the cell fails, and its lane is reset. */
@@ -62,7 +57,6 @@ const broken = (lane: Lane, cell: Cell, thrown: unknown): CellResult => {
     outcome: 'FAILED',
     troubles: [`the cell could not be run: ${says}`],
     losses: 0,
-    blind: false,
     ms: 0,
     end: null,
     thawed: null,

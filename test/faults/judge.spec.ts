@@ -36,7 +36,7 @@ describe('A cell', () => {
     ['frozen', { end: 'frozen' as const, thawed: 'undone' as const, vote: null }],
     ['done', { givesVote: false, vote: null }],
   ])('ends %s if everything is correct: %j', (expected, changes) => {
-    expect(judge(evidence(changes))).toEqual({ outcome: expected, troubles: [], losses: 0, blind: false });
+    expect(judge(evidence(changes))).toEqual({ outcome: expected, troubles: [], losses: 0 });
   });
 
   it.each([
@@ -57,11 +57,12 @@ describe('A cell', () => {
       index === 40 && sample.quorum ? { ...sample, quorum: { ...sample.quorum, quorate: false } } : sample,
     );
     const verdict = judge(evidence({ series: [{ node: 'a', cluster: 'duo', samples }] }));
-    expect(verdict).toMatchObject({ outcome: 'FAILED', losses: 1, blind: false });
+    expect(verdict).toMatchObject({ outcome: 'FAILED', losses: 1 });
     expect(verdict.troubles[0]).toMatch(/^a was not quorate for 50 ms, 2000 ms after the start/);
   });
 
-  it('is inconclusive if there were too few samples', () => {
-    expect(judge(evidence({ series: series(2_500) }))).toMatchObject({ outcome: 'FAILED', blind: true });
+  it('fails if there were too few samples', () => {
+    const { outcome, troubles } = judge(evidence({ series: series(2_500) }));
+    expect([outcome, troubles[0]]).toEqual(['FAILED', expect.stringMatching(/ was looked at \d+ times/)]);
   });
 });

@@ -1,4 +1,5 @@
 import { SampleRecord, type Interval, type NodeSamples } from '../lab/record.ts';
+import { UNSAFE } from '../lab/unsafe.ts';
 
 export type JobEnd = 'done' | 'undone' | 'cancelled' | 'frozen';
 export type Outcome = 'done' | 'undone' | 'frozen' | 'FAILED';
@@ -27,8 +28,6 @@ export interface Verdict {
   readonly troubles: readonly string[];
   /** How often the service cost a node its quorum. */
   readonly losses: number;
-  /** The only problem is too few samples: the machine was too busy, so the cell is inconclusive. */
-  readonly blind: boolean;
 }
 
 /** Samples are about 50 ms apart, with occasional longer gaps when labs share two cores. */
@@ -49,14 +48,13 @@ export const judge = (evidence: Evidence): Verdict => {
     outcome,
     troubles: [...troubles, ...blindness],
     losses: losses.length,
-    blind: troubles.length === 0 && blindness.length > 0,
   };
 };
 
 const named = (end: JobEnd): Outcome => (end === 'cancelled' ? 'undone' : end);
 
 const lossLine = ({ node, start, end }: Interval, from: number): string =>
-  `${node} was not quorate for ${end - start} ms, ${start - from} ms after the start (invariant 1)`;
+  `${node} was not quorate for ${end - start} ms, ${start - from} ms after the start (invariant 1) ${UNSAFE}`;
 
 const endTroubles = ({ end, thawed, vote, givesVote }: Evidence): string[] => {
   if (end === null) return ['the job did not end in time (invariants 8, 15)'];

@@ -63,7 +63,7 @@ export const runTrial = async (lane: Lane, trial: Trial): Promise<CellResult[]> 
     differences: stage === 'plain' ? differences : apartFromDeviceControl(differences),
   };
   const verdict = judge(evidence);
-  lane.stage = verdict.outcome === 'FAILED' && !verdict.blind ? null : stage;
+  lane.stage = verdict.outcome === 'FAILED' ? null : stage;
   if (lane.stage !== null && last !== 'done') await lane.run(kind.damage?.repair);
   const { end, thawed } = run;
   return cells.map((cell) => ({

@@ -22,6 +22,7 @@ import {
   placeClusters,
 } from './plan.ts';
 import { Power } from './power.ts';
+import { describeWait, ProcessorWait } from './processor-wait.ts';
 import type { Progress } from './progress.ts';
 import { silentProgress } from './progress.ts';
 import { startRepository } from './repository.ts';
@@ -72,6 +73,7 @@ export class Lab {
   private state: LabState;
   private hosts = new Map<string, LabHost>();
   private stopWatcher: (() => void) | undefined;
+  private processorWait: ProcessorWait | undefined;
 
   private constructor(paths: LabPaths, state: LabState, progress: Progress) {
     this.paths = paths;
@@ -98,6 +100,8 @@ export class Lab {
     };
     const lab = new Lab(paths, state, options.progress ?? silentProgress);
     await lab.claim();
+    // The runner of the tests sets this, and reads the result in the log.
+    if (process.env['UMPIRE_TESTS']) lab.processorWait = new ProcessorWait(paths);
     try {
       await lab.build();
     } catch (failure) {
@@ -124,6 +128,8 @@ export class Lab {
 
   /** Removes the lab without a trace. */
   async down(): Promise<void> {
+    const wait = this.processorWait?.stop();
+    if (wait) process.stderr.write(`${describeWait(wait)}\n`);
     await Lab.down(this.paths.lab, this.progress);
     this.stopWatcher?.();
   }

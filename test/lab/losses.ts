@@ -1,4 +1,5 @@
 import type { SampleRecord } from './record.ts';
+import { UNSAFE } from './unsafe.ts';
 
 /** A node that is not sampled for so long has been reset, or its corosync hangs. */
 const SILENT_MS = 15_000;
@@ -17,7 +18,7 @@ export interface Loss {
 export const lossesIn = (record: SampleRecord): Loss[] => [
   ...record.inquorate().map(({ node, start }) => ({
     at: start,
-    message: `${node} lost its quorum at ${new Date(start).toISOString()}`,
+    message: `${node} lost its quorum at ${new Date(start).toISOString()} ${UNSAFE}`,
   })),
   ...record.unsampled(SILENT_MS).map(({ node, start }) => ({
     at: start + SILENT_MS,

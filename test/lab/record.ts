@@ -1,3 +1,5 @@
+import { UNSAFE } from './unsafe.ts';
+
 /** One sample of a node's quorum. */
 export interface Sample {
   /** Epoch milliseconds, by the machine's real clock. */
@@ -153,7 +155,8 @@ export class SampleRecord {
   private losses(node: string): string[] {
     return this.inquorate(node).map(({ start, end }) => {
       const moment = new Date(start).toISOString();
-      return `${node} was not quorate for ${end - start} ms, from ${moment} (${start - this.start} ms after the start)`;
+      const offset = `${start - this.start} ms after the start`;
+      return `${node} was not quorate for ${end - start} ms, from ${moment} (${offset}) ${UNSAFE}`;
     });
   }
 
