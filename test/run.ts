@@ -1,24 +1,27 @@
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { buildWhenStale, PROJECT } from './machine/build.ts';
 import { requestOf, type Request } from './runner/arguments.ts';
-import { digestOf, readProject } from './runner/digest.ts';
-import { readHistory } from './runner/history.ts';
+import { digestsOf, readProject } from './runner/digest.ts';
+import { evaluate, repeatIfVoid } from './runner/failure.ts';
+import { dueOf, readHistory } from './runner/history.ts';
 import { leftOut } from './runner/left-out.ts';
+import { logFileOf, readLog, saveLog } from './runner/logs.ts';
 import { measureLoad } from './runner/machine-load.ts';
+import { plannedMinutes, planTable } from './runner/plan.ts';
 import { prepareFor } from './runner/prepare.ts';
 import { Progress } from './runner/progress.ts';
 import { durations, failuresOnRecord, summary, whatFailed } from './runner/report.ts';
 import { runAll } from './runner/run-all.ts';
 import { historyFileIn, runOnRecord } from './runner/run-on-record.ts';
-import { logFileOf, runSuite, type Outcome } from './runner/run-suite.ts';
+import { isFailure, runSuite, type Outcome } from './runner/run-suite.ts';
 import { runsEverything, TIER } from './runner/selection.ts';
 import type { Suite } from './runner/suite.ts';
 
 /*
- * `npm test`, `npm run test:ci` and `npm run test:all`, each with `-- [--load PERCENT] [PART or SUITE…]`. Exits with 0 only when
- * nothing has failed. What a machine cannot run is skipped with the reason; in `test:all`, or with CI set, it has failed.
+ * `npm test`, `npm run test:ci` and `npm run test:all`, each with `-- [--load PERCENT] [--plan] [PART or SUITE…]`. Exits with 0 only
+ * when nothing has failed. What a machine cannot run is skipped with the reason; in `test:all`, or with CI set, it has failed.
  */
 const EXIT_USAGE = 64;
 const EXIT_INTERRUPTED = 130;
@@ -34,7 +37,26 @@ const readRequest = (): Request => {
     return process.exit(EXIT_USAGE);
   }
 };
-const { suites, names, load } = readRequest();
+const { suites, load, slice, onlyPlan } = readRequest();
+const cores = (availableParallelism() * load) / 100;
+
+/** Each suite with the time of all the passes that it still needs. */
+const dueSuites = (): Suite[] => {
+  const [files, history] = [readProject(PROJECT), readHistory(historyFileIn(RESULTS))];
+  return suites.flatMap((suite) => {
+    const { passes } = dueOf(suite, digestsOf(suite, files), history);
+    return passes === 0 ? [] : { ...suite, minutes: passes * suite.minutes };
+  });
+};
+
+if (runsEverything || onlyPlan) {
+  const due = runsEverything ? dueSuites() : suites;
+  const count = `${due.length} of ${suites.length} suites are due${runsEverything ? `, with slice ${slice} of the sweeps` : ''}`;
+  const time = `about ${await plannedMinutes(due, cores)} minutes at ${load} % of ${availableParallelism()} cores`;
+  process.stdout.write([...(onlyPlan ? planTable(due) : []), `${count}: ${time}.`, ''].join('\n'));
+  if (onlyPlan) process.exit(0);
+}
+
 const measured = measureLoad();
 
 // An old build proves nothing about these sources.
@@ -45,48 +67,50 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal
 
 const progress = new Progress(suites.length);
 const show = (line: string): void => progress.show(line);
-const logOf = (suite: string): string[] =>
-  existsSync(logFileOf(RESULTS, suite)) ? readFileSync(logFileOf(RESULTS, suite), 'utf8').split('\n') : [];
+const logOf = (suite: string): string[] => readLog(logFileOf(RESULTS, suite));
 
 mkdirSync(RESULTS, { recursive: true });
 if (!runsEverything) for (const { name } of suites) rmSync(logFileOf(RESULTS, name), { force: true });
 show(`The output of each suite goes to ${RESULTS}.`);
 
-const runOnce = async (suite: Suite): Promise<Outcome> => {
+const runOnce = async (suite: Suite, slice: string): Promise<Outcome> => {
   if (!stop.signal.aborted) progress.started(suite);
   const onLine = suites.length === 1 ? show : (line: string): void => progress.printed(suite, line);
-  const outcome = await runSuite(suite, { logFile: logFileOf(RESULTS, suite.name), onLine, stop: stop.signal });
+  const ended = await runSuite(suite, { logFile: logFileOf(RESULTS, suite.name), slice, onLine, stop: stop.signal });
+  const outcome = evaluate(suite, ended, logOf(suite.name));
   progress.ran(suite, outcome);
-  return outcome;
+  return isFailure(outcome.result) ? { ...outcome, log: saveLog(RESULTS, suite.name) } : outcome;
 };
 
 const runAsRequired = (suite: Suite): Promise<Outcome> =>
-  runOnRecord(suite, {
-    directory: RESULTS,
-    digest: () => digestOf(suite, readProject(PROJECT)),
-    isNamed: () => names.includes(suite.name),
-    run: runOnce,
-  });
+  runsEverything
+    ? runOnRecord(suite, {
+        directory: RESULTS,
+        digests: () => digestsOf(suite, readProject(PROJECT)),
+        slice,
+        run: runOnce,
+      })
+    : repeatIfVoid(() => runOnce(suite, slice));
 
 const obstacles = prepareFor(TIER, suites, show);
 const outcomes = await runAll(suites, {
   obstacles,
-  cores: (availableParallelism() * load) / 100,
+  cores,
   // What a suite needs is only an estimate, and up to three times too low on a slow machine.
   isTooBusy: () => runsEverything && measured.percent() > load,
   nothingMayBeSkipped: runsEverything || Boolean(process.env['CI']),
-  run: (suite) => (runsEverything ? runAsRequired(suite) : runOnce(suite)).finally(() => progress.ended()),
+  run: (suite) => runAsRequired(suite).finally(() => progress.ended()),
 });
 progress[Symbol.dispose]();
 
 const slowest = durations(suites.flatMap(({ name }) => logOf(name)));
 writeFileSync(join(RESULTS, 'durations.txt'), [summary(outcomes), '', ...slowest, ''].join('\n'));
 
-for (const { suite } of outcomes.filter(({ result }) => result === 'failed'))
+for (const { suite } of outcomes.filter(({ result }) => isFailure(result)))
   if (logOf(suite).length > 0) show([`\n── what failed in ${suite}`, ...whatFailed(logOf(suite))].join('\n'));
 show(`\nAfter ${measured.describe()}:\n${summary(outcomes)}`);
 const closing = runsEverything
-  ? failuresOnRecord(readHistory(historyFileIn(RESULTS)))
+  ? [...failuresOnRecord(readHistory(historyFileIn(RESULTS))), 'A release also needs ".ci/run" on its last commit.']
   : leftOut(TIER, await obstacles.tools);
 if (closing.length > 0) show(['', ...closing].join('\n'));
 

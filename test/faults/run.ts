@@ -2,6 +2,7 @@ import { Command } from 'commander';
 import { Lab, labObstacle } from '../lab/lab.ts';
 import { runInPlace } from '../lab/passthrough.ts';
 import { spokenProgress } from '../lab/progress.ts';
+import { requestedSlice, SLICES } from '../runner/slice.ts';
 import { idOf, sliceOf, type Cell } from './cell.ts';
 import { clustersFor, runMatrix } from './matrix.ts';
 import { surviveKills } from './durability.ts';
@@ -43,7 +44,6 @@ interface MatrixFlags {
   readonly only?: string;
   readonly kinds?: string;
   readonly continue?: string;
-  readonly slice?: string;
   readonly lanes: string;
   readonly repeats?: boolean;
   readonly singly?: boolean;
@@ -51,9 +51,10 @@ interface MatrixFlags {
 
 const matrix = async (flags: MatrixFlags): Promise<number> => {
   if (!process.env[INSIDE]) return inLab(clustersFor(Number(flags.lanes)));
-  const [slice, slices = 1] = (flags.slice ?? '1/1').split('/').map(Number);
+  const slice = requestedSlice();
   const isChosen = (cell: Cell): boolean =>
-    sliceOf(cell, slices) === slice && (flags.only ?? '').split(',').every((text) => idOf(cell).includes(text));
+    (slice === null || sliceOf(cell, SLICES) === slice) &&
+    (flags.only ?? '').split(',').every((text) => idOf(cell).includes(text));
   const passed = await runMatrix({
     isChosen,
     kinds: flags.kinds?.split(','),
@@ -85,7 +86,6 @@ program
   .description('faults at each step of each kind of job')
   .option('--only <text>', 'the cells whose id contains all of these comma-separated texts')
   .option('--kinds <names>', 'only these comma-separated rows of kinds.ts, which saves planning the others')
-  .option('--slice <k/n>', 'the k-th of n parts, which together have every cell')
   .option('--repeats', 'each fault at each step of each kind, also where kinds share a step')
   .option('--singly', 'each cell in a job of its own, to find out which fault did the damage')
   .option('--continue <file>', 'skips the cells in this results file, and appends to it')

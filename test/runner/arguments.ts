@@ -1,22 +1,27 @@
+import { execFileSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
+import { PROJECT } from '../machine/build.ts';
 import { COMMANDS, type Tier } from './selection.ts';
+import { requestedSlice, sliceOfCommit } from './slice.ts';
 import { isCalled, type Suite } from './suite.ts';
 import { suitesOf } from './suites.ts';
 
 export interface Request {
   readonly suites: readonly Suite[];
-  /** The parts and suites that were asked for; none means all. */
-  readonly names: readonly string[];
   /** Per cent of the machine. */
   readonly load: number;
+  /** Of the sweeps: a number, or `all`. */
+  readonly slice: string;
+  /** Whether to print what would run, and run nothing. */
+  readonly onlyPlan: boolean;
 }
 
 /** A long run leaves room, because real daemons miss their deadlines on a saturated machine. */
 const LOAD: Readonly<Record<Tier, number>> = { quick: 100, ci: 95, all: 60 };
 
-/** Reads `[--load PERCENT] [PART or SUITE…]`. @throws with a sentence for the user */
+/** Reads `[--load PERCENT] [--plan] [PART or SUITE…]`. @throws with a sentence for the user */
 export const requestOf = (tier: Tier, args: readonly string[]): Request => {
-  const options = { load: { type: 'string' } } as const;
+  const options = { load: { type: 'string' }, plan: { type: 'boolean', default: false } } as const;
   const { values, positionals: names } = parseArgs({ args: [...args], options, allowPositionals: true });
   const load = Number(values.load ?? LOAD[tier]);
   if (!(load > 0 && load <= 100)) throw new Error('--load takes a number from 1 to 100.');
@@ -24,7 +29,14 @@ export const requestOf = (tier: Tier, args: readonly string[]): Request => {
   const unknown = names.find((name) => !all.some((suite) => isCalled(suite, name)));
   if (unknown !== undefined) throw new Error(whereToFind(unknown, tier));
   const suites = all.filter((suite) => names.length === 0 || names.some((name) => isCalled(suite, name)));
-  return { suites, names, load };
+  return { suites, load, slice: sliceFor(tier), onlyPlan: values.plan };
+};
+
+/** CI must give the same result on every commit with the same files, so its suites are never sliced. */
+const sliceFor = (tier: Tier): string => {
+  if (tier !== 'all') return 'all';
+  if (process.env['UMPIRE_SLICE']) return String(requestedSlice() ?? 'all');
+  return String(sliceOfCommit(execFileSync('git', ['rev-parse', 'HEAD'], { cwd: PROJECT, encoding: 'utf8' })));
 };
 
 const whereToFind = (name: string, tier: Tier): string => {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { PROJECT } from '../machine/build.ts';
-import { digestOf, readProject } from './digest.ts';
+import { digestsOf, readProject } from './digest.ts';
 import { suitesOf } from './suites.ts';
 
 const files = readProject(PROJECT);
@@ -14,7 +14,7 @@ const isChangedBy = (name: string, path: string): boolean => {
   const content = files.get(path);
   if (!suite || !content) throw new Error(`there is no ${suite ? path : name}`);
   const changed = new Map([...files, [path, Buffer.concat([content, Buffer.from('\n')])]]);
-  return digestOf(suite, changed) !== digestOf(suite, files);
+  return digestsOf(suite, changed).digest !== digestsOf(suite, files).digest;
 };
 
 it('passes on the reason why git cannot list the files', () => {
@@ -32,9 +32,14 @@ describe('The digest of what a suite tests', () => {
     ['e2e/tour', 'test/lab/host/init.sh'],
     ['e2e/tour', 'test/e2e/service.ts'],
     ['e2e/tutorial', 'docs/tutorial.md'],
-    ['faults/matrix-1', 'test/faults/faulty-service.ts'],
-    ['features/changes', 'test/features/fake-hosts.ts'],
-    ['features/changes', 'test/features/prepared-databases.ts'],
+    ['faults/matrix', 'test/faults/faulty-service.ts'],
+    ['features/1', 'test/features/app.ts'],
+    ['features/1', 'test/features/prepared-databases.ts'],
+    ['e2e/tour', 'src/changes/catalogue.ts'],
+    ['e2e/backup', 'src/backups/restored-access.ts'],
+    ['e2e/command-line', 'src/kernel/findings/steps.ts'],
+    ['e2e/dashboard', 'web/pages/settings/receivers.ts'],
+    ['quiet', 'src/delivery/deliver-notices.ts'],
     ['lint', 'test/e2e/tour.spec.ts'],
   ])('changes for %s with %s', (suite, path) => {
     expect(isChangedBy(suite, path)).toBe(true);
@@ -44,8 +49,16 @@ describe('The digest of what a suite tests', () => {
     ['e2e/tour', 'test/e2e/ha.spec.ts'],
     ['e2e/tour', 'test/features/fake-hosts.ts'],
     ['e2e/tour', 'docs/contributing.md'],
-    ['features/changes', 'test/e2e/tour.spec.ts'],
+    ['features/1', 'test/e2e/tour.spec.ts'],
   ])('stays for %s with %s', (suite, path) => {
     expect(isChangedBy(suite, path)).toBe(false);
   });
+
+  it.each(['faults/matrix', 'chaos', 'e2e/hand-over', 'e2e/slow-hosts'])(
+    'stays for %s, which is about jobs, if wording, reports or delivery change',
+    (suite) => {
+      const paths = ['kernel/findings/steps.ts', 'reports/sources.ts', 'delivery/deliver-notices.ts'];
+      expect(paths.filter((path) => isChangedBy(suite, `src/${path}`))).toEqual([]);
+    },
+  );
 });

@@ -1,8 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isRoot } from '../machine/tools.ts';
+import type { Digests } from './history.ts';
+import { coverageOf } from './rooms.ts';
 import type { Suite } from './suite.ts';
 
 /** The content of each file of a project, by its path. */
@@ -22,32 +24,35 @@ export const readProject = (project: string): Files => {
   return new Map(present.map((path) => [path, readFileSync(join(project, path))]));
 };
 
-/** Changes when anything changes that could change the result of the suite. */
-export const digestOf = (suite: Suite, files: Files): string => {
-  const hash = createHash('sha256').update(JSON.stringify([process.version, isRoot, suite.argv.slice(1)]));
-  for (const path of testedBy(suite, files))
-    hash.update(`${path}\0${files.get(path)?.length}\0`).update(files.get(path) ?? '');
-  return hash.digest('hex').slice(0, 16);
+export const digestsOf = (suite: Suite, files: Files): Digests => ({
+  digest: digestOf(coveredBy(suite, files), files, suite.argv.slice(1)),
+  projectDigest: digestOf([...files.keys()], files, []),
+});
+
+const digestOf = (paths: readonly string[], files: Files, args: readonly string[]): string => {
+  const contents = paths.map((path) => [path, hashOf(files.get(path) ?? Buffer.of())]);
+  return hash('sha256', JSON.stringify([process.version, isRoot, args, contents])).slice(0, 16);
 };
 
-/**
- * Every file counts, with two exceptions, so that mending one test or one page does not undo hours of results: test code that the
- * suite never refers to, and the manual unless the suite's code names it.
- */
-const testedBy = (suite: Suite, files: Files): string[] => {
+/** A plan asks for the digests of every suite, and most of their files are the same. */
+const hashes = new WeakMap<Buffer, string>();
+const hashOf = (content: Buffer): string => {
+  if (!hashes.has(content)) hashes.set(content, hash('sha256', content));
+  return hashes.get(content) ?? '';
+};
+
+/** The test code that the suite refers to, and the other files except for the rooms that this code does not ask for. */
+const coveredBy = (suite: Suite, files: Files): string[] => {
   if (suite.readsEveryFile) return [...files.keys()];
   const reached = reachedFrom(['vitest.config.ts', ...suite.argv, ...(suite.specs ?? [])], files);
-  const readsManual = [...reached].some((path) => NAMES_MANUAL.test(codeOf(path, files)));
-  const counts = (path: string): boolean => {
-    if (isTestCode(path)) return reached.has(path);
-    return isManual(path) ? readsManual : true;
-  };
-  return [...files.keys()].filter(counts);
+  const ownCode = [...reached].filter((path) => !LISTS_ALL_SUITES.test(path)).map((path) => codeOf(path, files));
+  const covers = coverageOf(ownCode.join('\n'));
+  return [...files.keys()].filter((path) => (isTestCode(path) ? reached.has(path) : covers(path)));
 };
 
-const NAMES_MANUAL = /['`](?:\.\.\/)*docs['`/]|\.md['`]/;
-const isManual = (path: string): boolean =>
-  path.startsWith('docs/') || /(?:^|\/)(?:README|CHANGELOG|SECURITY)\.md$/.test(path);
+/** Every suite on real daemons refers to these files, and their words are those of the others. */
+const LISTS_ALL_SUITES = /^test\/(e2e\/worlds|machine)\//;
+
 const isTestCode = (path: string): boolean => path.startsWith('test/') && path.endsWith('.ts');
 
 const codeOf = (path: string, files: Files): string =>

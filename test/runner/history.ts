@@ -1,19 +1,30 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import type { Suite } from './suite.ts';
 
-/** One finished run of a suite in `npm run test:all`. */
-export interface Run {
-  readonly suite: string;
+/** The state of the files at a run. */
+export interface Digests {
+  /** Of the files that the suite covers. */
   readonly digest: string;
-  readonly result: 'passed' | 'failed';
+  /** Of all files, because the fix of a failure may be anywhere. */
+  readonly projectDigest: string;
+}
+
+/** One finished run of a suite in `npm run test:all`. */
+export interface Run extends Digests {
+  readonly suite: string;
+  readonly result: 'passed' | 'failed' | 'void';
+  /** The value of `UMPIRE_SLICE`. */
+  readonly slice: string;
   readonly at: string;
   readonly seconds: number;
-  /** For a failure: where its output was saved. */
+  readonly waitedSeconds?: number;
+  readonly hasBrokenPromise?: true;
+  /** Unless it has passed: where its output was saved. */
   readonly log?: string;
 }
 
-/** A suite that fails now and then would pass a single repetition, whether its cause was fixed or not. */
-export const PASSES_AFTER_FAILURE = 10;
+/** A promise that breaks now and then would pass a single repetition, whether its cause was fixed or not. */
+const PASSES_AFTER_BROKEN_PROMISE = 10;
 
 /** One line of JSON for each run, oldest first. A line that a crash has cut off counts as no run. */
 export const readHistory = (file: string): Run[] => {
@@ -26,17 +37,31 @@ export const appendRun = (file: string, run: Run): void => {
   appendFileSync(file, `${isCutOff ? '\n' : ''}${JSON.stringify(run)}\n`);
 };
 
-/** How often the suite must still pass: once on the files with this digest, and ten times since its last failure. */
-export const passesDue = ({ name, isStatic }: Suite, digest: string, history: readonly Run[]): number => {
-  const runs = history.filter(({ suite }) => suite === name);
-  const lastFailure = runs.findLastIndex(({ result }) => result === 'failed');
-  const passes = runs.slice(lastFailure + 1);
-  const onTheseFiles = passes.some((run) => run.digest === digest) ? 0 : 1;
-  return lastFailure < 0 || isStatic ? onTheseFiles : Math.max(onTheseFiles, PASSES_AFTER_FAILURE - passes.length);
+/** A void run says nothing about the suite. */
+const runsOf = ({ name }: Suite, history: readonly Run[]): Run[] =>
+  history.filter(({ suite, result }) => suite === name && result !== 'void');
+
+/** What a suite must still do. */
+export interface Due {
+  readonly passes: number;
+  /** Set after a failure: another slice would leave out the case that failed. */
+  readonly slice?: string;
+}
+
+/** A suite must pass once on the files that it covers. After a failure it must pass again, and after a broken promise ten times. */
+export const dueOf = (suite: Suite, { digest }: Digests, history: readonly Run[]): Due => {
+  const runs = runsOf(suite, history);
+  const failures = runs.flatMap(({ result, hasBrokenPromise, slice }, index) => {
+    const passed = runs.slice(index).filter((run) => run.result === 'passed').length;
+    return result === 'failed' ? { passes: (hasBrokenPromise ? PASSES_AFTER_BROKEN_PROMISE : 1) - passed, slice } : [];
+  });
+  const hasPassed = runs.some((run) => run.result === 'passed' && run.digest === digest);
+  const [most] = failures.filter(({ passes }) => passes > 0).toSorted((one, other) => other.passes - one.passes);
+  return most ?? { passes: hasPassed ? 0 : 1 };
 };
 
-/** The suite's last run, if it failed and nothing that it tests has changed since. */
-export const unfixedFailure = ({ name }: Suite, digest: string, history: readonly Run[]): Run | undefined => {
-  const last = history.findLast(({ suite }) => suite === name);
-  return last?.result === 'failed' && last.digest === digest ? last : undefined;
+/** The suite's last run, if it failed and no file has changed since. */
+export const unfixedFailure = (suite: Suite, { projectDigest }: Digests, history: readonly Run[]): Run | undefined => {
+  const last = runsOf(suite, history).at(-1);
+  return last?.result === 'failed' && last.projectDigest === projectDigest ? last : undefined;
 };

@@ -30,8 +30,9 @@ export class Progress implements Disposable {
   }
 
   /** One run has ended; the suite may be repeated. */
-  ran(suite: Suite, { result, seconds }: Outcome): void {
-    if (this.#filesEnded.delete(suite)) this.show(`── ${suite.name}: ${result} after ${seconds} s`);
+  ran(suite: Suite, { result, seconds, why }: Outcome): void {
+    const reason = result === 'void' ? `, because ${why}` : '';
+    if (this.#filesEnded.delete(suite)) this.show(`── ${suite.name}: ${result} after ${seconds} s${reason}`);
   }
 
   ended(): void {

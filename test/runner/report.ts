@@ -1,25 +1,31 @@
 import type { Run } from './history.ts';
-import type { Outcome } from './run-suite.ts';
+import { isFailure, type Outcome } from './run-suite.ts';
 
 /** A table of the outcomes, and alone on the last line their count: `9 passed, 1 failed, 2 skipped`. */
 export const summary = (outcomes: readonly Outcome[]): string => {
   const width = Math.max('SUITE'.length, ...outcomes.map(({ suite }) => suite.length));
-  const row = (suite: string, result: string, seconds: string, why = ''): string =>
-    `${suite.padEnd(width)}  ${result.padEnd(7)}  ${seconds.padStart(7)}  ${why}`.trimEnd();
-  const rows = outcomes.map(({ suite, result, seconds, why }) =>
-    row(suite, result === 'failed' ? 'FAILED' : result, String(seconds), why),
+  const row = (suite: string, result: string, seconds: string, waited: string, why = ''): string =>
+    `${suite.padEnd(width)}  ${result.padEnd(7)}  ${seconds.padStart(7)}  ${waited.padStart(6)}  ${why}`.trimEnd();
+  const rows = outcomes.map(({ suite, result, seconds, waitedSeconds, why }) =>
+    row(
+      suite,
+      isFailure(result) ? result.toUpperCase() : result,
+      String(seconds),
+      waitedSeconds?.toFixed(1) ?? '',
+      why,
+    ),
   );
   const count = (wanted: Outcome['result']): number => outcomes.filter(({ result }) => result === wanted).length;
-  const rarer = (['skipped', 'stopped'] as const).filter((result) => count(result) > 0);
+  const rarer = (['void', 'skipped', 'stopped'] as const).filter((result) => count(result) > 0);
   const counts = (['passed', 'failed', ...rarer] as const).map((result) => `${count(result)} ${result}`);
-  return [row('SUITE', 'RESULT', 'SECONDS'), ...rows, '', counts.join(', ')].join('\n');
+  return [row('SUITE', 'RESULT', 'SECONDS', 'WAITED'), ...rows, '', counts.join(', ')].join('\n');
 };
 
-/** Every failure in the history, also those that were fixed since. */
+/** Every failed and void run in the history, also those that were fixed since. */
 export const failuresOnRecord = (history: readonly Run[]): string[] => {
-  const failures = history.filter(({ result }) => result === 'failed');
-  if (failures.length === 0) return [];
-  return ['Failures on record:', ...failures.map(({ suite, at, log }) => `- ${suite} at ${at}: ${log}`)];
+  const failures = history.filter(({ result }) => isFailure(result));
+  const lines = failures.map(({ suite, result, at, log }) => `- ${suite}, ${result} at ${at}: ${log}`);
+  return lines.length === 0 ? [] : ['On record:', ...lines];
 };
 
 /** Vitest marks a failure with `FAIL`, the fault matrix and the suites with `FAILED`. The details follow below it. */

@@ -1,42 +1,39 @@
-import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { appendRun, passesDue, readHistory, unfixedFailure, type Run } from './history.ts';
-import { logFileOf, type Outcome } from './run-suite.ts';
+import { repeatIfVoid } from './failure.ts';
+import { appendRun, dueOf, readHistory, unfixedFailure, type Digests } from './history.ts';
+import type { Outcome } from './run-suite.ts';
 import type { Suite } from './suite.ts';
 
 export interface OnRecord {
-  /** Holds the logs and the history. */
+  /** Holds the history. */
   readonly directory: string;
-  /** Of what the suite tests, as the files are now. */
-  readonly digest: (suite: Suite) => string;
-  /** Whether somebody asked for this very suite. The cause of a failure may have been outside the project's files. */
-  readonly isNamed: (suite: Suite) => boolean;
-  readonly run: (suite: Suite) => Promise<Outcome>;
+  /** As the files are now. */
+  readonly digests: () => Digests;
+  /** Of the sweeps, unless a failure requires another. */
+  readonly slice: string;
+  readonly run: (suite: Suite, slice: string) => Promise<Outcome>;
 }
 
 export const historyFileIn = (directory: string): string => join(directory, 'history.jsonl');
 
 /** Runs a suite as often as its history requires, which may be not at all, and adds each result to the history. */
 export const runOnRecord = async (suite: Suite, options: OnRecord): Promise<Outcome> => {
-  const digest = options.digest(suite);
+  const digests = options.digests();
   const history = readHistory(historyFileIn(options.directory));
-  const failure = options.isNamed(suite) ? undefined : unfixedFailure(suite, digest, history);
-  if (failure)
-    return notRun(
-      suite,
-      'failed',
-      `earlier, on these same files. Fix the cause in ${failure.log}, or name the suite if it was the machine`,
-    );
+  const failure = unfixedFailure(suite, digests, history);
+  if (failure) return notRun(suite, 'failed', `earlier, on these same files. Fix the cause in ${failure.log}`);
 
-  const due = passesDue(suite, digest, history);
-  if (due === 0) return notRun(suite, 'passed', 'earlier, on these same files');
+  const { passes, slice = options.slice } = dueOf(suite, digests, history);
+  if (passes === 0) return notRun(suite, 'passed', 'earlier, and nothing that it covers has changed');
+  const runOnce = (): Promise<Outcome> => repeatIfVoid(() => runAndStore(suite, digests, { ...options, slice }));
+  if (passes === 1) return runOnce();
   let seconds = 0;
-  for (let pass = 1; pass <= due; pass++) {
-    const outcome = await runOnce(suite, digest, options);
+  for (let pass = 1; pass <= passes; pass++) {
+    const outcome = await runOnce();
     if (outcome.result !== 'passed') return outcome;
     seconds += outcome.seconds;
   }
-  return { suite: suite.name, result: 'passed', seconds, ...(due > 1 && { why: `${due} times, after a failure` }) };
+  return { suite: suite.name, result: 'passed', seconds, why: `${passes} times, after a broken promise` };
 };
 
 const notRun = ({ name }: Suite, result: Outcome['result'], why: string): Outcome => ({
@@ -46,24 +43,13 @@ const notRun = ({ name }: Suite, result: Outcome['result'], why: string): Outcom
   why,
 });
 
-const runOnce = async (suite: Suite, digest: string, options: OnRecord): Promise<Outcome> => {
+const runAndStore = async (suite: Suite, digests: Digests, options: OnRecord): Promise<Outcome> => {
   const at = new Date().toISOString();
-  const outcome = await options.run(suite);
-  const { result, seconds } = outcome;
-  const store = (run: Pick<Run, 'result' | 'log'>): void =>
-    appendRun(historyFileIn(options.directory), { suite: suite.name, digest, at, seconds, ...run });
-  if (result === 'failed') store({ result, log: saveLog(suite, at, options.directory) });
-  if (result !== 'passed') return outcome;
-  if (options.digest(suite) !== digest) return { ...outcome, result: 'stopped', why: 'its files changed meanwhile' };
-  store({ result });
+  const outcome = await options.run(suite, options.slice);
+  const { result } = outcome;
+  if (result === 'stopped' || result === 'skipped') return outcome;
+  if (result === 'passed' && options.digests().digest !== digests.digest)
+    return { ...outcome, result: 'stopped', why: 'its files changed meanwhile' };
+  appendRun(historyFileIn(options.directory), { ...outcome, ...digests, result, slice: options.slice, at });
   return outcome;
-};
-
-/** The next run overwrites the suite's log. */
-const saveLog = ({ name }: Suite, at: string, directory: string): string => {
-  const failures = join(directory, 'failures');
-  const [log, saved] = [logFileOf(directory, name), logFileOf(failures, `${name}-${at.replaceAll(/\D/g, '')}`)];
-  mkdirSync(failures, { recursive: true });
-  if (existsSync(log)) copyFileSync(log, saved);
-  return saved;
 };

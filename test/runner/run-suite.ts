@@ -7,17 +7,26 @@ import { finished } from 'node:stream/promises';
 import { PROJECT } from '../machine/build.ts';
 import type { Suite } from './suite.ts';
 
-/** How a suite ended. One that was `stopped` has neither passed nor failed. */
+/** How a suite ended. One that was `stopped` has neither passed nor failed, and one that is `void` has failed in a starved lab. */
 export interface Outcome {
   readonly suite: string;
-  readonly result: 'passed' | 'failed' | 'skipped' | 'stopped';
+  readonly result: 'passed' | 'failed' | 'void' | 'skipped' | 'stopped';
   readonly seconds: number;
   /** Why it did not run, or how it failed. */
   readonly why?: string;
+  /** The longest wait for a processor in its labs. */
+  readonly waitedSeconds?: number;
+  readonly hasBrokenPromise?: true;
+  /** Where the output of a failed or void run was saved. */
+  readonly log?: string;
 }
+
+export const isFailure = (result: Outcome['result']): boolean => result === 'failed' || result === 'void';
 
 export interface RunOptions {
   readonly logFile: string;
+  /** For `UMPIRE_SLICE`. */
+  readonly slice: string;
   /** Gets each line of its output. */
   readonly onLine: (line: string) => void;
   readonly stop: AbortSignal;
@@ -29,9 +38,6 @@ const END_MS = 60_000;
 /** A third of the share of other processes (sched(7)): labs come first, and no other test starves. */
 const BEHIND_LABS = ['nice', '-n', '5'];
 
-export const logFileOf = (directory: string, suite: string): string =>
-  join(directory, `${suite.replaceAll('/', '-')}.log`);
-
 /** Runs a suite to its end; never throws for what the suite does. */
 export const runSuite = async (suite: Suite, options: RunOptions): Promise<Outcome> => {
   const begun = performance.now();
@@ -42,26 +48,28 @@ export const runSuite = async (suite: Suite, options: RunOptions): Promise<Outco
 };
 
 /** @returns why it failed, or null */
-const run = async (suite: Suite, { logFile, onLine, stop }: RunOptions): Promise<string | null> => {
+const run = async (suite: Suite, { logFile, slice, onLine, stop }: RunOptions): Promise<string | null> => {
   const log = createWriteStream(logFile);
-  const child = launch(suite);
+  const child = launch(suite, slice);
   for (const input of [child.stdout, child.stderr].filter((output) => output !== null)) {
     input.pipe(log, { end: false });
     createInterface({ input }).on('line', onLine);
   }
-  const deadline = AbortSignal.timeout(suite.limitMinutes * 60_000);
+  const { limitMinutes = Math.ceil(20 + 4 * suite.minutes) } = suite;
+  const deadline = AbortSignal.timeout(limitMinutes * 60_000);
   const end = (): void => endGroup(child);
   for (const signal of [stop, deadline]) signal.addEventListener('abort', end);
   const ended = await ending(child);
   for (const signal of [stop, deadline]) signal.removeEventListener('abort', end);
   await finished(log.end());
-  return deadline.aborted ? `not done in ${suite.limitMinutes} minutes` : ended;
+  return deadline.aborted ? `not done in ${limitMinutes} minutes` : ended;
 };
 
 /** In its own process group, so that signals also reach its children. */
-const launch = ({ argv, needs }: Suite): ChildProcess => {
+const launch = ({ argv, needs }: Suite, slice: string): ChildProcess => {
   const [program = '', ...args] = needs.includes('lab') ? argv : [...BEHIND_LABS, ...argv];
-  return spawn(program, args, { cwd: PROJECT, detached: true, stdio: ['ignore', 'pipe', 'pipe'], env: environment() });
+  const env = { ...environment(), UMPIRE_SLICE: slice };
+  return spawn(program, args, { cwd: PROJECT, detached: true, stdio: ['ignore', 'pipe', 'pipe'], env });
 };
 
 let launched = 0;

@@ -9,14 +9,16 @@ export interface Suite {
   readonly needs: readonly Need[];
   /** How many processor cores it keeps busy on average. */
   readonly cores: number;
-  /** After this it counts as hung: well beyond what it takes on two busy cores. */
-  readonly limitMinutes: number;
+  /** Roughly how long it takes beside other suites. */
+  readonly minutes: number;
+  /** After this it counts as hung. By default, that is well beyond what it takes on two busy cores. */
+  readonly limitMinutes?: number;
   /** The spec files that it runs. */
   readonly specs?: readonly string[];
   /** Whether it also reads tests and documents that it does not refer to, as the linter does. */
   readonly readsEveryFile?: true;
-  /** Whether the same files always give the same result, so that repeating it proves nothing. */
-  readonly isStatic?: true;
+  /** Whether it makes the product or its hosts unsafe, to show that a test notices. */
+  readonly breaksOnPurpose?: true;
 }
 
 /** Whether the word is the suite's name, or that of its part. */
