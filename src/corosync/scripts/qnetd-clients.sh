@@ -17,14 +17,19 @@ demand_clients() {
 # Whether the running qnetd has opened the database in this directory: it reads its certificate only when it starts. Arguments: STAGE
 runs_on() {
   pid=$(systemctl show -p MainPID --value "$qnetd_unit")
-  for open in "/proc/${pid:-0}/fd"/*; do
-    case $(readlink "$open") in */"$(basename "$1")/cert9.db"*) return 0 ;; esac
-  done
+  case $(readlink "/proc/${pid:-0}/fd"/*) in */"${1##*/}/cert9.db"*) return 0 ;; esac
   return 1
 }
 
+# As in kill-qdevice.sh, which is part of a signed script and so keeps its own. The votes of held devices expire while qnetd restarts.
+# qnetd does not inherit the priority, because systemd starts it.
+raise_priority() {
+  read -r shell_pid _ </proc/self/stat
+  chrt --rr --pid 1 "$shell_pid" 2>/dev/null || :
+}
+
 restart_qnetd() {
-  renew_settings
+  (waive_guard) 2>/dev/null || true
   systemctl reset-failed "$qnetd_unit" 2>/dev/null || true
   restart_unit "$qnetd_unit"
   qnetd_started

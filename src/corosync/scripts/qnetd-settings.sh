@@ -14,8 +14,13 @@ qnetd_options='COROSYNC_QNETD_OPTIONS="-s req -S listen_backlog=1024"'
 # Updates the settings that an earlier release wrote, so that the next restart of qnetd picks them up. This is a side task and never
 # fails the script.
 renew_settings() {
+  (waive_guard) 2>/dev/null || true
+  renew_files
+}
+
+# The same for a script that may still refuse, and must then leave the guard as it is.
+renew_files() {
   (
-    waive_guard
     if [ "$qnetd_unit" != corosync-qnetd.service ]; then
       [ ! -e "$qnetd_template" ] || put_template
     elif grep -qxF -e 'COROSYNC_QNETD_OPTIONS="-s req"' -e "$qnetd_options" "$qnetd_defaults"; then

@@ -1,7 +1,8 @@
 # shellcheck shell=sh disable=SC2154
 # Undoes replace-qnetd-database.sh. qnetd is restarted only if it has loaded the new database, and only when all connected clusters
-# can afford it; until then nothing changes. Arguments: STAGE LIVE DIGEST INSTANCE (see qnetd-clients.sh, qnetd-instance.sh)
+# can afford it; until then nothing changes. Arguments: those of that script
 qnetd_instance "$4"
+[ "${5:-}" != held ] || raise_priority
 swapped() { [ "$(readlink "$2")" = "$(basename "$1")" ]; }
 if runs_on "$1"; then
   demand_clients "$3"
@@ -15,6 +16,9 @@ if swapped "$1" "$2"; then
   mv -T "$1.before" "$2"
 fi
 if [ -e "$1.restart" ]; then
-  if runs_on "$1" || ! systemctl -q is-active "$qnetd_unit"; then restart_qnetd; fi
+  if runs_on "$1" || ! systemctl -q is-active "$qnetd_unit"; then
+    renew_files
+    restart_qnetd
+  fi
   rm -f "$1.restart"
 fi

@@ -25,6 +25,8 @@ const RECHECK_MS = 500;
 /** Matches no list of clients, so the host refuses unless qnetd has none. */
 const NOBODY_ASKED = 'none';
 const NO_CLIENTS = sha256('');
+/** Tells the script that the votes are about to expire, and that an earlier run has done all that could be done before. */
+const HELD = 'held';
 
 const USES = { clients: ConnectedClients };
 type Services = ServicesOf<typeof USES>;
@@ -50,7 +52,10 @@ export const replaceServerCertificate = hostStep({
   },
 });
 
-/** If qnetd has no clients or needs no restart, as in a second run, the clusters do not have to be checked. */
+/**
+ * If qnetd has no clients or needs no restart, as in a second run, the clusters do not have to be checked. Otherwise the first run of the
+ * script prepares the restart, so that less is left to do while the devices are held.
+ */
 const swapAndRestart = async (services: Services, work: Work, script: Script): Promise<void> => {
   await releaseHeldClients(work);
   try {
@@ -67,7 +72,7 @@ const byHandOver = async (services: Services, work: Work, script: Script): Promi
   const reading = await services.clients.read(work, instanceId);
   if (reading.kind !== 'known') return false;
   const clients = await services.clients.readyForHandOver(work, instanceId, reading.value.connected);
-  return clients !== null && restartInHandOver(work, clients, () => send(work, script, NO_CLIENTS));
+  return clients !== null && restartInHandOver(work, clients, () => send(work, script, NO_CLIENTS, HELD));
 };
 
 const whileAffordable = async (services: Services, work: Work, script: Script): Promise<void> => {
@@ -107,6 +112,6 @@ const together = (first: Finding, others: readonly Finding[]): Finding =>
         params: { ...first.params, clusters: [first, ...others].map(({ subject }) => subject).slice(0, 20) },
       };
 
-const send = async ({ host, qnetd, input }: Work, script: Script, digest: string): Promise<void> => {
-  await host().change(script, { args: [input.stage, input.live, digest, qnetd.key] });
+const send = async ({ host, qnetd, input }: Work, script: Script, digest: string, ...more: string[]): Promise<void> => {
+  await host().change(script, { args: [input.stage, input.live, digest, qnetd.key, ...more] });
 };

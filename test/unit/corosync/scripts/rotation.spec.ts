@@ -197,15 +197,17 @@ describe.each([
     expect(await host.remembered(meant)).toBe(await readFile(`${host.directory}/pid`, 'utf8'));
   });
 
-  it('which applies the current settings if an older release prepared the instance', async () => {
+  it('which applies the current settings, written before any device is held', async () => {
     const file = join(host.directory, 'etc', FILES[instance] ?? '');
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, 'COROSYNC_QNETD_OPTIONS="-s req"\n');
-    await run(REPLACE, stage, live, await digest(), instance);
+    await run(REPLACE, stage, live, 'none', instance);
     expect([await restarts(), await readFile(file, 'utf8')]).toEqual([
-      1,
+      0,
       expect.stringContaining('NSS_DISABLE_PKIX_VERIFY=1\n'),
     ]);
+    await run(REPLACE, stage, live, await digest(), instance, 'held');
+    expect(await restarts()).toBe(1);
   });
 
   it('even after a crash between the swap and the restart', async () => {
@@ -235,8 +237,10 @@ describe.each([
   ])('never when %s since it was judged (invariant 5)', async (_, spoil, code) => {
     const judged = await digest();
     await spoil();
-    const { exitCode, stderr } = await run(REPLACE, stage, live, judged, instance);
-    expect({ exitCode, code: /^umpire: (\w+):/m.exec(stderr)?.[1] }).toEqual({ exitCode: 70, code });
+    for (const held of ['', 'held']) {
+      const { exitCode, stderr } = await run(REPLACE, stage, live, judged, instance, held);
+      expect({ exitCode, code: /^umpire: (\w+):/m.exec(stderr)?.[1] }).toEqual({ exitCode: 70, code });
+    }
     expect([await restarts(), await readlink(live)]).toEqual([0, 'nssdb.umpire-old']);
   });
 
