@@ -13,6 +13,6 @@ export const JOBS: Worlds = {
   'bare-hosts': { clusters: ['raw:2:bare'], arbiter: 'bare', minutes: 6 },
   records: { clusters: ['pve:2:pve'], arbiter: 'fresh', minutes: 6 },
   safeguards: { clusters: ['duo:2', 'pair:2'], arbiter: 'fresh', minutes: 6, isQuick: true },
-  'slow-hosts': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 6, runsAlone: true },
+  'slow-hosts': { clusters: ['duo:2'], arbiter: 'fresh', minutes: 7 },
   tour: { clusters: ['duo:2'], arbiter: 'fresh', minutes: 5, isQuick: true },
 };
