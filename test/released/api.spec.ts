@@ -17,7 +17,7 @@ describe('a program written against the API of', () => {
   afterAll(() => app.close());
 
   it.each(RELEASES)('%s still works', (release) => {
-    expect(withoutCorrections(apiBreaks(apiOf(release), today)), 'programs that do this fail').toEqual([]);
+    expect(withoutCorrections(release, apiBreaks(apiOf(release), today)), 'programs that do this fail').toEqual([]);
   });
 
   it('the latest release finds none of its causes split', () => {

@@ -17,7 +17,7 @@ describe.skipIf(isSkipped)('with a worker running, a script or a receiver that w
       // 1.1.0 gave the check of several clusters another meaning, and is released too.
       const checkFlags = release === 'v1.0.0' ? ['--votes-only'] : [];
       const today = await observe(release, join(PROJECT, 'dist/src/main.js'), checkFlags);
-      expect(withoutCorrections(behaviourDifferences(behaviourOf(release), today))).toEqual([]);
+      expect(withoutCorrections(release, behaviourDifferences(behaviourOf(release), today))).toEqual([]);
     });
   }
 });

@@ -121,7 +121,7 @@ describe('the behaviour of a release', () => {
     { events: ['alert.opened vote_lost:cluster:a error'] },
     { eventFields: [] },
   ])('is broken by %j', (change) => {
-    expect(withoutCorrections(behaviourDifferences(was, { ...was, ...change }))).toHaveLength(1);
+    expect(withoutCorrections('v1.0.0', behaviourDifferences(was, { ...was, ...change }))).toHaveLength(1);
   });
 
   it('is kept with a new last column, and more events', () => {
@@ -135,5 +135,10 @@ it('the correction of the advice for a stopped device excuses no other action th
     `GET /v1/incidents/${id}: body.diagnosis.action.hosts had 1 entries and has 0`;
   const corrected =
     'GET /v1/incidents/a: body.diagnosis.action.command was "systemctl start corosync-qdevice" and is "umpire start-device duo"';
-  expect(withoutCorrections([corrected, lostHost('a'), lostHost('b')])).toEqual([lostHost('b')]);
+  expect(withoutCorrections('v1.0.0', [corrected, lostHost('a'), lostHost('b')])).toEqual([lostHost('b')]);
+});
+
+it('the correction of `job_frozen` excuses no other job, and no later release', () => {
+  const lines = ['01a2c5b2-a', 'b'].map((id) => `the cause of job:${id} was job_frozen and is job_stopped_by_freeze`);
+  expect([withoutCorrections('v1.0.0', lines), withoutCorrections('v1.1.0', lines)]).toEqual([lines.slice(1), lines]);
 });

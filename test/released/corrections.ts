@@ -1,4 +1,6 @@
 interface Correction {
+  /** The recordings that have the wrong result. Later releases had the right one, and must keep it. */
+  readonly releases: readonly string[] | 'all';
   /** Matches the line that reports the difference. */
   readonly difference: RegExp;
   /** Another line must begin with the first group of `difference`, and continue like this. It may be the same line. */
@@ -12,49 +14,58 @@ interface Correction {
  * that replace a wrong one.
  */
 const CORRECTIONS: readonly Correction[] = [
-  { difference: /^GET \/healthz: body\.version was /, reason: 'Each release has its own version.' },
+  { releases: 'all', difference: /^GET \/healthz: body\.version was /, reason: 'Each release has its own version.' },
   {
+    releases: 'all',
     difference:
       /^GET \/v1\/restrictions\/draft: body\.scripts(\[\d+\]\.(sha256|name) was | had 28 entries and has 31$)/,
     reason: 'Each release has its own routine scripts.',
   },
   {
+    releases: 'all',
     difference:
       /^GET \/v1\/restrictions: body\.(signatureNeeded was false and is true|(routine\.unsigned|clusters\[0\]\.outdated) had 0 entries and has \d+)$/,
     reason:
       'A release with other routine scripts needs a signature, and one with another gate an update, as documented.',
   },
   {
+    releases: ['v0.2.0'],
     difference:
       /^GET \/v1\/clusters\/01a2b31b-2399-7fac-88bb-690e97a4e8c6\/what-if\S*: body\.(quorate|outcomes|reasons)\b/,
     reason: 'Node 2 of this cluster is down, and the answer said that it would stay quorate.',
   },
   {
+    releases: ['v0.1.0'],
     difference:
       /^GET \/v1\/clusters\/01a2a55b-9e[\w-]+\/availability\S*: body\.incidents\[\d\]\.(\w+ was "unknown" and is "(degraded|at-risk)"|findings had 1 entries and has \d)$/,
     reason: 'A moment of unknown time hid the fault that was seen during the rest of the interruption.',
   },
   {
+    releases: ['v0.1.0', 'v0.2.0'],
     difference: /^GET \/v1\/sealing: body\.keys\[\w+\]\.sealed was (11 and is 15|25 and is 34)$/,
     reason: 'The URLs of webhooks are sealed too, so there is one more secret for each webhook.',
   },
   {
+    releases: ['v0.2.0'],
     difference: /^GET \/v1\/jobs\/[\w-]+: body\.steps\[\d+\]\.undo was null and is "Restore the previous record"$/,
     reason: 'The step `record-retirement` has always had an undo, but the answer said that there was nothing to undo.',
   },
   {
+    releases: ['v0.2.0'],
     difference: /^GET \/v1\/jobs\/[\w-]+: body\.steps\[\d+\]\.undo was "Start it again" and is "Start it again, if it/,
     reason: 'The undo of a retirement started a qnetd that had been stopped before the job.',
   },
   {
+    releases: ['v1.0.0'],
     difference:
       /^(.*\.action)\.(command was |hosts had 1 entries and has 0$|request was null and is .*"kind":"start-device")/,
     onlyWith: /^\.command was "systemctl (start|enable --now) corosync-qdevice" and is "umpire start-device /,
     reason: 'The advice for a stopped device was a root command, which nobody could run behind a closed router.',
   },
   {
+    releases: ['v1.0.0'],
     difference:
-      /^the (cause of job:\S+ was job_frozen and is job_stopped_by_freeze|event incident\.updated job:01a2c5b2-\S+ error job_frozen is missing)$/,
+      /^the (cause of job:01a2c5b2-\S+ was job_frozen and is job_stopped_by_freeze|event incident\.updated job:01a2c5b2-\S+ error job_frozen is missing)$/,
     reason:
       '`job_frozen` meant that a job could neither finish nor be undone, which was false for one that a change freeze had stopped.',
   },
@@ -67,5 +78,7 @@ const applies = ({ difference, onlyWith }: Correction, line: string, all: readon
   return all.some((other) => other.startsWith(place) && onlyWith.test(other.slice(place.length)));
 };
 
-export const withoutCorrections = (differences: readonly string[]): string[] =>
-  differences.filter((line) => !CORRECTIONS.some((correction) => applies(correction, line, differences)));
+export const withoutCorrections = (release: string, differences: readonly string[]): string[] => {
+  const corrections = CORRECTIONS.filter(({ releases }) => releases === 'all' || releases.includes(release));
+  return differences.filter((line) => !corrections.some((correction) => applies(correction, line, differences)));
+};

@@ -36,7 +36,7 @@ describe.skipIf(isSkipped)('a program that reads data written by', () => {
       // One after another, so that the time limit of a question does not include waiting for the others.
       const today: Record<string, Answer> = {};
       for (const path of Object.keys(answers)) today[path] = await service.ask(path);
-      return withoutCorrections(answerDifferences(answers, today));
+      return withoutCorrections(release, answerDifferences(answers, today));
     };
 
     it('gets the same answers from SQLite, which then has no URL of a webhook in clear', async () => {
