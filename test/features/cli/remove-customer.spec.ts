@@ -1,4 +1,3 @@
-/** @module-tag thorough */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { User } from '../../cli/user.ts';
 import { ADMIN_TOKEN } from '../app.ts';
@@ -49,11 +48,12 @@ const giveEverything = async (customerId: string): Promise<void> => {
   await post('rotation-schedules', { cron: '0 2 * * 0', timeZone: 'UTC', durationMinutes: 120, reason: 'Sundays' });
 };
 
-const countsOf = (customerId: string): Promise<number[]> =>
+/** @param customerId null for the provider */
+const countsOf = (customerId: string | null): Promise<number[]> =>
   Promise.all(
     LISTS.map(async (list) => {
       const { items } = await shown(app.admin, `/v1/${list}`);
-      return items.filter((item: { customerId: string }) => item.customerId === customerId).length;
+      return items.filter((item: { customerId: string | null }) => item.customerId === customerId).length;
     }),
   );
 
@@ -63,13 +63,15 @@ const addOwnQnetd = async (): Promise<void> => {
 };
 
 describe('umpire remove --customer', () => {
-  it('deletes all that the customer has, nothing of another, and the history only on request', async () => {
+  it('deletes all that the customer has, nothing of another or the provider, and the history only on request', async () => {
     const otherId = await app.customer(`${NAME} next door`);
     for (const id of [app.customerId, otherId]) await giveEverything(id);
+    await created(app.admin, '/v1/tokens', { name: 'of the provider', scopes: ['read'] });
+    const ofProvider = await countsOf(null);
     await addOwnQnetd();
     expect(await remove()).toMatchObject({ exitCode: 0, err: expect.stringMatching(/1 token[^]*qnetd[^]*jump host/) });
     expect([await customerStatus(), await countsOf(app.customerId)]).toEqual([404, LISTS.map(() => 0)]);
-    expect(await countsOf(otherId)).toEqual(LISTS.map(() => 1));
+    expect([await countsOf(otherId), await countsOf(null)]).toEqual([LISTS.map(() => 1), ofProvider]);
     const erasures = async () => (await shown(app.admin, '/v1/audit/events?kind=customer.erased')).items;
 
     // At a terminal, the beginning of a name is enough, but this one is the whole name of the deleted customer.
@@ -80,7 +82,7 @@ describe('umpire remove --customer', () => {
     expect((await remove('--erase')).exitCode).toBe(2);
   });
 
-  it('changes nothing without a clear yes from the provider', async () => {
+  it('changes nothing without a clear yes from the provider', { tags: 'thorough' }, async () => {
     const own = await app.tokenFor({ scopes: ['admin'], customerId: app.customerId });
     using customer = new User({ UMPIRE_URL: app.url, UMPIRE_TOKEN: own.token });
     const changes = [...app.hosts.changes];
@@ -100,14 +102,14 @@ describe('umpire remove --customer', () => {
     expect([app.hosts.changes, await stateOfCluster()]).toEqual([changes, 'onboarded']);
   });
 
-  it('keeps the record and the access if a job fails', async () => {
+  it('keeps the record and the access if a job fails', { tags: 'thorough' }, async () => {
     await giveEverything(app.customerId);
     app.hosts.before('hold-qdevice.sh', () => ({ ...told(''), exitCode: 1 }));
     expect((await remove()).exitCode).not.toBe(0);
     expect([await stateOfCluster(), await countsOf(app.customerId)]).toEqual(['onboarded', LISTS.map(() => 1)]);
   });
 
-  it('waits for a second person, and asks for nothing twice', async () => {
+  it('waits for a second person, and asks for nothing twice', { tags: 'thorough' }, async () => {
     await addOwnQnetd();
     await patch(app.admin, `/v1/customers/${app.customerId}`, { requiresApproval: true }).expect(200);
     const person = async () =>
