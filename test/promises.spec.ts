@@ -41,7 +41,8 @@ describe('What Umpire never does', () => {
   it.each(PROMISES)('has mutations that fit the source, and one that needs no lab: $never', ({ proofs, mutations }) => {
     for (const mutation of mutations) {
       expect(() => mutate(readFileSync(join(PROJECT, mutation.file), 'utf8'), mutation)).not.toThrow();
-      const { lab } = mutation;
+      const { lab, first } = mutation;
+      if (first) expect(testsOf(first), first.join(': ')).not.toEqual([]);
       expect(proofs.filter((proof) => (lab ? proof[0] === lab.file : !needsLab(proof)))).not.toEqual([]);
       expect(lab?.after.filter((words) => testsOf([lab.file, words]).length === 0) ?? []).toEqual([]);
     }

@@ -6,6 +6,7 @@ import {
   readdirSync,
   readFileSync,
   realpathSync,
+  renameSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -20,11 +21,14 @@ const NOT_COPIED = ['.git', 'node_modules', 'data', 'coverage', 'test-results', 
 /** The copy gets its own, or mutated code would end up in those of the checkout. */
 const CACHES = /^\.(cache|vite)/;
 
+/** As in scripts/build.sh. */
+const BUNDLERS = [['scripts/bundle-service.ts'], ['node_modules/rolldown/bin/cli.mjs', '--config']];
+/** Where `dist` is kept while it has a mutation. */
+const UNMUTATED = 'dist-unmutated';
+
 /** A copy of the built project, which shares only the installed packages with the checkout. */
 export class ProjectCopy {
   readonly directory: string = realpathSync(mkdtempSync(join(tmpdir(), 'umpire-mutations-')));
-  /** Whether `dist` has the present mutation. */
-  private isBundled = false;
 
   fill(): void {
     const names = readdirSync(PROJECT).filter((name) => !NOT_COPIED.includes(name));
@@ -40,8 +44,7 @@ export class ProjectCopy {
   }
 
   /**
-   * Changes the source and its compiled file, until the result is disposed. The service in `dist` follows only with `bundle`, and the
-   * `umpire` command not at all.
+   * Changes the source and its compiled file, until the result is disposed. `dist` follows only with `bundle`.
    * @throws if the mutation does not fit, or is a syntax error
    */
   apply(mutation: Mutation): Disposable {
@@ -53,18 +56,20 @@ export class ProjectCopy {
     const mutated = { [file]: source, ...(existsSync(this.path(builtFile)) && { [builtFile]: built }) };
     const original = Object.fromEntries(Object.keys(mutated).map((name) => [name, this.read(name)]));
     this.write(mutated);
-    this.isBundled = false;
     const restore = (): void => {
+      if (existsSync(this.path(UNMUTATED))) {
+        rmSync(this.path('dist'), { recursive: true });
+        renameSync(this.path(UNMUTATED), this.path('dist'));
+      }
       this.write(original);
-      if (this.isBundled) this.bundle();
     };
     return { [Symbol.dispose]: restore };
   }
 
-  /** It takes seconds, and only tests that start the service as a process need it. */
+  /** Puts the present mutation into the service and the `umpire` command. It takes seconds, and only tests that start them need it. */
   bundle(): void {
-    execFileSync(process.execPath, ['scripts/bundle-service.ts'], { cwd: this.directory });
-    this.isBundled = true;
+    execFileSync('cp', ['-a', 'dist', UNMUTATED], { cwd: this.directory });
+    for (const args of BUNDLERS) execFileSync(process.execPath, args, { cwd: this.directory });
   }
 
   remove(): void {

@@ -20,10 +20,11 @@ describe('A mutation', () => {
     ['a test', 'Error: expected 409 "Conflict", got 202 "Accepted"', true],
     ['a test', null, false],
     ['a test', 'TypeError: x is not a function', false],
-    ['a test', 'Error: Test timed out in 5000ms.', false],
+    ['a test', 'TestTimeoutError: Test timed out in 5000ms.', true],
+    ['a test', 'Error: Timed out in waitUntil!', true],
     ['a test', 'Error: duo-1 was not looked at for 2000 ms, more than 1500 ms', false],
     ['', 'AssertionError: expected 1 to be 2', false],
-  ])('is caught only by an assertion in a test: %j, %s', (title, failure, isCaught) => {
+  ])('is caught only by an assertion or a timeout in a test: %j, %s', (title, failure, isCaught) => {
     expect(isCatch({ file: 'some.spec.ts', title, failure })).toBe(isCaught);
   });
 

@@ -3,6 +3,9 @@ import { createVitest, type TestCase, type TestModule, type Vitest } from 'vites
 import type { ProjectCopy } from './copy.ts';
 import { isCatch, type Result, type Selection } from './results.ts';
 
+/** Ends the trial of a mutation that makes a test hang. A proof needs a few seconds of processor time. */
+const TIMEOUT_MS = 120_000;
+
 interface Thrown {
   readonly name?: string;
   readonly message: string;
@@ -26,7 +29,11 @@ export class QuickTests implements AsyncDisposable {
       onTestModuleEnd: (module: TestModule) => tests.onModule(module),
     };
     const options = { project: ['unit', 'features'], watch: false, maxWorkers: 1, tagsFilter: ['!thorough'] };
-    const tests: QuickTests = new QuickTests(await createVitest({ ...options, reporters: [reporter] }));
+    const tests: QuickTests = new QuickTests(
+      await createVitest({ ...options, testTimeout: TIMEOUT_MS, hookTimeout: TIMEOUT_MS, reporters: [reporter] }),
+    );
+    for (const { config } of tests.vitest.projects)
+      config.execArgv.push(`--import=${directory}/test/mutations/quick-imports.js`);
     await tests.vitest.standalone();
     return tests;
   }

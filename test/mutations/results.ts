@@ -28,9 +28,16 @@ const ASSERTIONS = [
   /^Error: \S+ was not quorate for /,
 ];
 
-/** A crash, a time-out or a file that does not load says nothing about what a test checks. */
+/** How Vitest and the tests' own helpers give up waiting. */
+const TIMEOUT =
+  /^\w*Error: ((Test|Hook) timed out in|Timed out in wait|waited \S+ s in vain|not within \d+ ms|job \S+ did not end in)/;
+
+/** @param failure the name and the message of an error */
+export const isFailedAssertion = (failure: string): boolean => ASSERTIONS.some((assertion) => assertion.test(failure));
+
+/** A test that waits in vain has noticed a mutation too. A crash or a file that does not load says nothing about what a test checks. */
 export const isCatch = ({ title, failure }: Result): boolean =>
-  title !== '' && ASSERTIONS.some((assertion) => assertion.test(failure ?? ''));
+  title !== '' && failure !== null && (isFailedAssertion(failure) || TIMEOUT.test(failure));
 
 const literally = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
 

@@ -3,35 +3,41 @@ import { resolve } from 'node:path';
 import { parseArgs, stripVTControlCharacters } from 'node:util';
 import { buildWhenStale, COMPILE_CACHE } from '../machine/build.ts';
 import { PROMISES_BY_SUBJECT } from '../promises/all.ts';
+import { inSlice } from '../runner/slice.ts';
 import { ProjectCopy } from './copy.ts';
 import { runInLab } from './lab-tests.ts';
 import { QuickTests } from './quick-tests.ts';
-import { isCatch, withTitles, type Result } from './results.ts';
+import { isCatch, isFailedAssertion, withTitles, type Result } from './results.ts';
 import { furtherTrials, storedTrials, type Trial } from './trials.ts';
 
 /*
  * Shows that tests fail when the code is wrong. Works in a copy of the project, and exits with 1 unless every mutation is caught.
  *
  *   npm run mutations -- [--quick] [WORD…]      the mutations in test/promises, each against the proofs of its own promise.
- *                                               `--quick` leaves out those that need a lab; words select by the printed name.
+ *   npm run mutations -- --lab [WORD…]          `--quick` leaves out those that need a lab, and `--lab` the others. Words select by
+ *                                               the printed name, and UMPIRE_SLICE among those that need a lab.
  *   npm run mutations -- --file F.json [SPEC…]  further ones, [{ what, file, from, to, tests? }], against these unit and feature
  *                                               tests, or else the related ones.
  */
 const { values: flags, positionals: words } = parseArgs({
-  options: { quick: { type: 'boolean' }, file: { type: 'string' } },
+  options: { quick: { type: 'boolean' }, lab: { type: 'boolean' }, file: { type: 'string' } },
   allowPositionals: true,
 });
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 const firstLineOf = (text: string): string => stripVTControlCharacters(text).split('\n', 1).join('').slice(0, 120);
 
-const isWanted = ({ name, inLab }: Trial): boolean =>
-  !(flags.quick && inLab) &&
-  (words.length === 0 || words.some((word) => name.toLowerCase().includes(word.toLowerCase())));
+const isNamed = ({ name }: Trial): boolean =>
+  words.length === 0 || words.some((word) => name.toLowerCase().includes(word.toLowerCase()));
+
+const wanted = (all: readonly Trial[]): Trial[] => [
+  ...(flags.lab ? [] : all.filter(({ inLab }) => !inLab)),
+  ...(flags.quick ? [] : inSlice(all.filter(({ inLab }) => inLab))),
+];
 
 const trials =
   flags.file === undefined
-    ? storedTrials(Object.values(PROMISES_BY_SUBJECT).flat()).filter(isWanted)
+    ? wanted(storedTrials(Object.values(PROMISES_BY_SUBJECT).flat()).filter(isNamed))
     : furtherTrials(JSON.parse(readFileSync(resolve(process.env['INIT_CWD'] ?? '', flags.file), 'utf8')), words);
 if (trials.length === 0) {
   process.stderr.write('no mutation matches\n');
@@ -64,7 +70,7 @@ const resultsOf = async (trial: Trial, copy: ProjectCopy, quick: QuickTests): Pr
   };
   await runGroups();
   if (!results.some(isCatch) && !stop.signal.aborted) {
-    // The proof may start the service as a process.
+    // The proof may start the service or the command as a process.
     copy.bundle();
     results.length = 0;
     await runGroups();
@@ -73,11 +79,11 @@ const resultsOf = async (trial: Trial, copy: ProjectCopy, quick: QuickTests): Pr
   return results;
 };
 
-const howFailed = ({ file, failure }: Result): string => `${file}: ${firstLineOf(failure ?? '')}`;
+const howFailed = ({ file, title, failure }: Result): string => `${file}, "${title}": ${firstLineOf(failure ?? '')}`;
 
 const whyMissed = (results: readonly Result[]): string => {
   const failed = results.find(({ failure }) => failure !== null);
-  if (failed) return `no assertion of its tests fails, only ${howFailed(failed)}`;
+  if (failed) return `none of its tests notices it, only ${howFailed(failed)}`;
   return results.length === 0 ? 'no test found' : `${results.length} tests pass`;
 };
 
@@ -93,7 +99,10 @@ const tryAll = async (copy: ProjectCopy, quick: QuickTests): Promise<Map<Trial, 
     }
     const caught = results.find(isCatch);
     if (caught) catches.set(trial, caught);
-    say(caught ? `caught   ${trial.name} (${howFailed(caught)})` : `MISSED   ${trial.name} (${whyMissed(results)})`);
+    const how = isFailedAssertion(caught?.failure ?? '') ? '' : 'by a timeout in ';
+    say(
+      caught ? `caught   ${trial.name} (${how}${howFailed(caught)})` : `MISSED   ${trial.name} (${whyMissed(results)})`,
+    );
   }
   return catches;
 };

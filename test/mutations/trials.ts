@@ -19,12 +19,22 @@ const selectionsOf = (proofs: readonly Proof[]): Selection[] =>
     titles: withWords(inFile.map(([, words]) => words)),
   }));
 
+/** Those of the proofs' tests that this one names too, so that no other test can count as a proof. */
+const narrowed = (proofs: readonly Selection[], [file, words]: Proof = ['', '']): Selection[] =>
+  proofs
+    .filter((proof) => proof.file === `test/${file}`)
+    .map((proof) => ({
+      ...proof,
+      titles: new RegExp(`^(?=.*(${proof.titles?.source})).*${withWords([words]).source}`),
+    }));
+
 const trialOf = ({ never, proofs }: SafetyPromise, mutation: StoredMutation): Trial => {
-  const { lab, what } = mutation;
+  const { lab, what, first } = mutation;
   const own = proofs.filter((proof) => (lab ? proof[0] === lab.file : !needsLab(proof)));
   const [inLab] = lab ? selectionsOf([...own, ...lab.after.map((words): Proof => [lab.file, words])]) : [];
   const name = `${never.split('**')[1]?.replace(/\.$/, '')}: ${what}`;
-  return { name, mutation, groups: selectionsOf(own).map((selection) => [selection]), inLab };
+  const all = selectionsOf(own);
+  return { name, mutation, groups: [...narrowed(all, first), ...all].map((selection) => [selection]), inLab };
 };
 
 export const storedTrials = (promises: readonly SafetyPromise[]): Trial[] =>

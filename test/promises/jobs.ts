@@ -29,6 +29,7 @@ export const JOBS: readonly SafetyPromise[] = [
         file: 'src/corosync/scripts/restore.sh',
         from: 'then reload; else put',
         to: 'then exit 0; else put',
+        first: ['unit/corosync/scripts/restore.spec.ts', 'reloads if the reload of pmxcfs has failed'],
       },
       {
         what: 'arms the timer with a damaged text to restore',
@@ -84,6 +85,7 @@ export const JOBS: readonly SafetyPromise[] = [
         file: 'src/changes/engine/run/journal.ts',
         from: '      await this.tools.leases.hold(tx, this.lease);\n',
         to: '',
+        first: ['features/changes/lease.spec.ts', 'writes nothing more into the journal'],
       },
     ],
   },
@@ -193,6 +195,7 @@ export const JOBS: readonly SafetyPromise[] = [
         file: 'src/changes/engine/run/journal.ts',
         from: '        await this.keepStep(tx, step);\n        await this.tools.audit',
         to: "        await this.keepStep(tx, step);\n        if (kind === 'undo-begun') await this.tools.audit",
+        first: ['features/changes/audit-away.spec.ts', 'a queued job begins no step'],
       },
     ],
   },

@@ -5,6 +5,8 @@ export type Proof = readonly [file: string, words: string];
 
 /** A mutation that breaks a promise, and that one of its proofs must catch. */
 export interface StoredMutation extends Mutation {
+  /** The test of its proofs to try first, if those before it are slow. If it does not catch the mutation, all are tried. */
+  readonly first?: Proof;
   /** Set if it takes real daemons: the file of the proofs that catch it, and words of the earlier tests there that they build on. */
   readonly lab?: { readonly file: string; readonly after: readonly string[] };
 }

@@ -114,6 +114,7 @@ export const QUORUM: readonly SafetyPromise[] = [
         file: 'src/changes/kinds/offboard/rules/rules.ts',
         from: "deviceStateOf(node) !== 'voting'",
         to: "deviceStateOf(node) !== 'running'",
+        first: ['unit/changes/offboard/rules/rules.spec.ts', 'a device counts as removed'],
       },
     ],
   },

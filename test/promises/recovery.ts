@@ -4,11 +4,12 @@ import type { SafetyPromise } from './promise.ts';
 export const RECOVERY: readonly SafetyPromise[] = [
   {
     never:
-      '**Need the first server, its database or the key file to bring the votes back.** A [standby](../how-to/second-server.md) starts every qnetd with one command. It never does so by itself, or while the first server answers, and that server starts nothing when it boots again.',
+      '**Need the first server, its database or the key file to bring the votes back.** A [standby](../how-to/second-server.md) starts every qnetd with one command. It never does so by itself, or while the first server answers, and that server starts nothing when it boots again. Its key for asking the standby about that can do nothing else.',
     invariants: [46],
     proofs: [
       ['unit/corosync/scripts/take-over.spec.ts', 'the votes of a take-over'],
       ['unit/corosync/scripts/take-over.spec.ts', 'the first server at its boot'],
+      ['unit/corosync/scripts/take-over.spec.ts', 'the key of the first server on the standby'],
       ['e2e/second-server.spec.ts', 'starts nothing by itself when the first server has no power'],
       ['e2e/second-server.spec.ts', 'brings the votes back without the first server, its database or the key file'],
     ],
@@ -40,6 +41,19 @@ export const RECOVERY: readonly SafetyPromise[] = [
         file: 'src/corosync/scripts/ask-standby.sh',
         from: 'took-over) remember_replacement; return 1 ;;',
         to: 'took-over) break ;;',
+      },
+      {
+        what: 'starts although the standby and DNS are silent',
+        file: 'src/corosync/scripts/ask-standby.sh',
+        from: '[ -n "$found" ] && ! printf',
+        to: '! printf',
+      },
+      {
+        what: 'lets the key of the first server forward ports',
+        file: 'src/corosync/scripts/put-copy.sh',
+        from: 'restrict,command',
+        to: 'command',
+        first: ['unit/corosync/scripts/take-over.spec.ts', 'forwards no port'],
       },
     ],
   },
@@ -95,18 +109,21 @@ export const RECOVERY: readonly SafetyPromise[] = [
         file: 'src/corosync/scripts/umpire-alone.sh',
         from: 'quorumtool -e 1 || return\n  start_device',
         to: 'quorumtool -e 1',
+        first: ['unit/corosync/scripts/support-files.spec.ts', 'gets quorum from a person'],
       },
       {
         what: 'keeps quorum although another node has the vote',
         file: 'src/corosync/scripts/umpire-alone.sh',
         from: 'is_connected || was_refused 0; }; then give_up; fi',
         to: 'is_connected || was_refused 0; }; then force_quorum; fi',
+        first: ['unit/corosync/scripts/umpire-alone.spec.ts', 'gives up if'],
       },
       {
         what: 'lets a node that has met a reservation go on asking',
         file: 'src/corosync/scripts/umpire-alone.sh',
         from: 'membership >"$waiting"\n    stop_device',
         to: 'membership >"$waiting"',
+        first: ['unit/corosync/scripts/umpire-alone.spec.ts', 'keeps its device off'],
       },
     ],
   },

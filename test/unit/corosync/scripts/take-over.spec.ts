@@ -1,7 +1,9 @@
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { ASK_STANDBY, TAKE_OVER_VOTES } from '../../../../src/corosync/scripts.ts';
+import { spawnSync } from 'node:child_process';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { ASK_STANDBY, SCRIPTS, TAKE_OVER_VOTES } from '../../../../src/corosync/scripts.ts';
 import { qnetdsText } from '../../../../src/standby/rules/contents.ts';
-import { WANTS } from './refusals/table.ts';
+import { makeKey, Sshd } from '../../platform/ssh/sshd.ts';
+import { change, WANTS } from './refusals/table.ts';
 import { Sandbox } from './sandbox/sandbox.ts';
 
 const HOME = '/var/lib/umpire-standby';
@@ -121,6 +123,34 @@ describe('the votes of a take-over', () => {
   });
 });
 
+describe('the key of the first server on the standby', { tags: 'sshd' }, () => {
+  it('gets the answer whatever it asks, and forwards no port', async () => {
+    const host = standbyWith();
+    const keys = '/root/.ssh/authorized_keys';
+    const key = makeKey(host.path('/tmp'), 'ask', 'ed25519');
+    host.write(keys);
+    host.prints('getent', 'passwd *', 'root:x:0:0::/root:/bin/sh');
+    await change(SCRIPTS.putCopy, ['first', 'votes.example', 22, 'digest'], {
+      PAYLOAD_FIRST: `asks ${host.read('/tmp/ask.pub')}`,
+    })(host);
+    await using sshd = await Sshd.start(['ed25519'], [`AuthorizedKeysFile ${host.path(keys)}`]);
+    const { address, port } = sshd.target;
+    const options = [
+      '-F',
+      'none',
+      '-oKexAlgorithms=curve25519-sha256',
+      '-oStrictHostKeyChecking=no',
+      '-oUserKnownHostsFile=/dev/null',
+      '-i',
+      key.path,
+      `-p${port}`,
+    ];
+    const ssh = (...args: string[]) => spawnSync('ssh', [...options, address, ...args], { encoding: 'utf8' });
+    expect(ssh('id').stdout).toBe('standby\n');
+    expect(ssh('-W', `${address}:${port}`).stderr).toContain('administratively prohibited');
+  });
+});
+
 describe('the first server at its boot', () => {
   const firstServer = (name = 'votes.example'): Sandbox => {
     const host = newHost();
@@ -178,12 +208,13 @@ describe('the first server at its boot', () => {
   ])('waits for a silent standby or a person, if DNS %s (invariant 32)', async (_, answer) => {
     const host = firstServer();
     host.prints('getent', '*', answer);
-    host.on('sleep', '5', 'echo >>/tmp/waits');
-    const asking = ask(host);
-    await vi.waitUntil(() => (host.read('/tmp/waits')?.length ?? 0) > 2, { timeout: 60_000 });
-    expect(host.exists('/run/umpire/standby-asked')).toBe(false);
-    host.write('/run/umpire/unrivalled');
-    expect(await asking).toBe(0);
+    // The person comes during the third pause.
+    host.on(
+      'sleep',
+      '5',
+      'ls /run/umpire >>/tmp/waits; echo wait >>/tmp/waits; [ "$(grep -c wait /tmp/waits)" -lt 3 ] || : >/run/umpire/unrivalled',
+    );
+    expect([await ask(host), host.read('/tmp/waits')]).toEqual([0, 'wait\nwait\nwait\n']);
   });
 
   it('stops its qnetds and Umpire when it learns of a take-over later', async () => {
