@@ -14,6 +14,8 @@ const hold = async (host: LabHost, program: string, pattern: string): Promise<He
   const script = [
     '#!/bin/sh',
     `case "$*" in ${pattern}) ;; *) exec /root/held-program "$@" ;; esac`,
+    // The shell reports the end of `sleep` first, and nobody reads that any more.
+    "trap '' PIPE; trap ': >/run/told-to-end; exit 143' TERM",
     ': >/run/held',
     'while [ -e /run/held ]; do sleep 0.1; done',
     'exit 1\n',

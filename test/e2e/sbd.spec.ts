@@ -100,9 +100,7 @@ describeWorld('A Pacemaker cluster with diskless sbd', {}, (world) => {
     const [first] = nodes();
     await first?.run(setTimeoutTo(5));
     await client.post(`/v1/clusters/${clusterId}/conformance`);
-    await expect
-      .poll(alerts, { timeout: 15_000, interval: 250 })
-      .toEqual([`sbd_outlasts_device ${first?.address ?? ''}`]);
+    await expect.poll(alerts).toEqual([`sbd_outlasts_device ${first?.address ?? ''}`]);
     expect(await codesAgainst('rotate')).toEqual(['sbd_timeout_too_short']);
     expect(await codesAgainst('offboard')).toEqual([]);
     expect(await boots()).toEqual(booted);

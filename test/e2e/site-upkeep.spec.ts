@@ -136,7 +136,7 @@ describeWorld('A site that is patched and repaired', { env: TUNNELS_ON, isolatio
     expect(await status()).not.toContain('old program');
     await lab.arbiter.run('cd /tmp && apt-get download corosync-qnetd && dpkg -i corosync-qnetd_*.deb');
     await expect
-      .poll(status, { timeout: 30_000, interval: 1_000 })
+      .poll(status, { interval: 1_000 })
       .toMatch(/old program.*\[qnetd_outdated\][^]*rotate arbiter --outdated/);
     await umpire(0, 'status');
     await admin.open(`/arbiters/${world().inventory.arbiterId}`);

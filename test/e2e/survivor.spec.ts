@@ -97,7 +97,7 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
       const sampler = lab.sampler(['pve']);
       await sampler.start();
       await upgrade(node, 'corosync-qdevice', 'corosync');
-      await expect.poll(() => hasVote(node), { timeout: 30_000, message: `the vote of ${node.name}` }).toBe(true);
+      await expect.poll(() => hasVote(node), { message: `the vote of ${node.name}` }).toBe(true);
       await onServer('umpire wait pve && umpire verify pve');
       expect((await node.run('corosync-quorumtool -s')).stdout.match(/ A,V,/g)).toHaveLength(2);
       (await sampler.stop()).assertNeverInquorate({ ...STRICTNESS, nodes: [peer.name] });
@@ -125,7 +125,7 @@ describe.skipIf(labObstacle() !== null)('Set up as in the README, the survivor h
     await expectQuorumWhileStopping(survivor, 8 + 2);
     const states = async () =>
       (await survivor.run('systemctl is-active pve-guests corosync-qdevice', { allowFailure: true })).stdout;
-    await expect.poll(states, { timeout: 30_000 }).toBe('active\nactivating\n');
+    await expect.poll(states).toBe('active\nactivating\n');
     await survivor.run(`touch /run/go; rm ${DELAY}`);
     await expectAllGuestsOn(survivor);
     await bringBack(dead);

@@ -1,6 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { GRACE_SECONDS } from '../../src/platform/ssh/command.ts';
 import { campaignDone, untilVoted } from './arbiter-life.ts';
 import { doneSafely, DYING_MAIN, expectDone, offboardCleanly, remember } from './as-before.ts';
 import type { JobView } from './client.ts';
@@ -160,24 +159,21 @@ describeWorld('The lifecycle of a cluster', options, (world) => {
   });
 
   it(
-    'stops work on the hosts within a second of a freeze, and onboards the cluster on a retry (invariants 1, 29)',
+    'stops work on the hosts at a freeze, and onboards the cluster on a retry (invariants 1, 29)',
     { tags: 'thorough' },
     async () => {
-      const SHELLS = "pgrep -f '^sh -s -- cluster-'";
-      // The lifeline has the same arguments as its script. It stays for the grace period, to kill whatever is left then.
-      const LIFELINES = `pgrep -xf 'sleep ${GRACE_SECONDS}' | xargs -r ps -o ppid= -p | tr -d ' '`;
-      const listed = (command: string) =>
-        onEach(nodes(), async (node) => (await node.run(`${command} || true`)).stdout);
-      const scripts = () => listed(`${SHELLS} | grep -vxF "$(${LIFELINES})"`);
+      const shells = () =>
+        onEach(nodes(), async (node) => (await node.run("pgrep -f '^sh -s -- cluster-' || true")).stdout);
+      const held = world().lab.host('duo-2');
       const job = await frozenThen('retry', async (id) => {
-        expect((await scripts())[1]).toMatch(/^\d+\n/);
-        const before = performance.now();
+        await held.run('rm -f /run/told-to-end');
+        expect((await shells())[1]).toMatch(/^\d+\n/);
         const frozen = await freeze(id);
-        const tookMs = performance.now() - before;
-        expect(tookMs).toBeLessThan(1_000);
-        await pause(1_000 - tookMs);
-        expect(await scripts()).toEqual(['', '']);
-        await expect.poll(() => listed(SHELLS), { timeout: 2_000 * GRACE_SECONDS }).toEqual(['', '']);
+        // That the job stops within a second is tested in features/changes/built.spec.ts.
+        await expect.poll(shells).toEqual(['', '']);
+        expect((await held.run('ls /run')).stdout, 'it was killed only after the grace period').toContain(
+          'told-to-end',
+        );
         return frozen;
       });
       expectDone(job);

@@ -191,7 +191,7 @@ describe('the pages about the past', () => {
     for (let number = 1; number <= 510; number += 1)
       await putEvent(app, app.mill, { from: at(2 * number), to: at(2 * number - 1) });
     await admin.open(`/clusters/${app.mill.clusterId}`);
-    await expect.poll(() => marksIn('Quorum', 'lost'), { timeout: 30_000 }).toBe(1);
+    await expect.poll(() => marksIn('Quorum', 'lost')).toBe(1);
     expect(admin.faults).toEqual([]);
   });
 });

@@ -122,37 +122,39 @@ describeInOwnLab('a lab with a cluster of two and one of three', { clusters: ['d
     const host = lab().host('duo-1');
     await host.pause('ssh');
     const state = 'ps -o state= -p "$(systemctl show -p MainPID --value ssh)"';
-    await until('sshd stands still', async () => (await host.run(state)).stdout.startsWith('T'), { withinMs: 2000 });
+    await until('sshd stands still', async () => (await host.run(state)).stdout.startsWith('T'));
     await host.resume('ssh');
-    await until('sshd goes on', async () => (await host.run(state)).stdout.startsWith('S'), { withinMs: 2000 });
+    await until('sshd goes on', async () => (await host.run(state)).stdout.startsWith('S'));
   });
 
   it('answers with a reset where a port is refused, and with silence in a black hole', async () => {
-    // Only the connection is timed, because a program can take seconds to start on a busy machine.
+    // Only silence needs a time limit.
     const connect =
       'exit 0 if IO::Socket::INET->new(PeerAddr => "10.77.1.1:22", Timeout => shift); exit($!{ETIMEDOUT} ? 124 : 1)';
-    const probe = (seconds: number): Promise<number> =>
-      command(lab().network.inController(['perl', '-MIO::Socket::INET', '-e', connect, String(seconds)]), {
+    const probe = (...seconds: string[]): Promise<number> =>
+      command(lab().network.inController(['perl', '-MIO::Socket::INET', '-e', connect, ...seconds]), {
         allowFailure: true,
       }).then(({ exitCode }) => exitCode);
-    expect(await probe(2)).toBe(0);
+    expect(await probe()).toBe(0);
     await lab().refuse('duo-1', 22);
-    expect(await probe(2)).toBe(1);
+    expect(await probe()).toBe(1);
     await lab().heal();
     await lab().blackHole('duo-1');
-    expect(await probe(1)).toBe(124);
+    expect(await probe('1')).toBe(124);
     await lab().heal();
-    expect(await probe(2)).toBe(0);
+    expect(await probe()).toBe(0);
   });
 
   it('loses power at once: peers are not notified, memory is lost, the disk stays', async () => {
     const [one, two] = lab().cluster('duo').nodes;
     if (one === undefined || two === undefined) throw new Error('duo has two nodes');
     await two.run('echo kept >/root/disk; sync; echo lost >/run/memory; echo lost >/dev/shm/memory');
+    const since = Date.now() / 1000;
     await two.powerOff();
+    const period = `--since @${since} --until @${Date.now() / 1000 + 1.5}`;
     await pause(1500);
     // Corosync's token timeout is 3 s: within half of it the survivor cannot have noticed without being told.
-    expect((await one.run('journalctl -u corosync --since -3s')).stdout).not.toMatch(membership);
+    expect((await one.run(`journalctl -u corosync ${period}`)).stdout).not.toMatch(membership);
     await expect(two.run('true')).rejects.toThrow('duo-2 has no power');
     await two.powerOn();
     expect((await two.run('cat /root/disk; ls /run/memory /dev/shm/memory', { allowFailure: true })).stdout).toBe(

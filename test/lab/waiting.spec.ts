@@ -60,11 +60,9 @@ describe('command', () => {
   });
 
   it('kills a command that takes too long, and its children', async () => {
-    const begin = performance.now();
-    // The grandchild holds the output open: only killing the whole group lets the call end.
-    const slow = command(['sh', '-c', 'sleep 60 & sleep 60'], { timeoutMs: 100, allowFailure: true });
+    // The grandchild holds the output open for longer than a test may take: only killing the whole group lets the call end.
+    const slow = command(['sh', '-c', 'sleep 600 & sleep 600'], { timeoutMs: 100, allowFailure: true });
     await expect(slow).rejects.toBeInstanceOf(CommandFailed);
-    expect(performance.now() - begin).toBeLessThan(5000);
   });
 
   it('rejects if there is no such program', async () => {

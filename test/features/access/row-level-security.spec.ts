@@ -45,7 +45,7 @@ describe('row-level security on PostgreSQL', () => {
         await tx.manager.query('LOCK TABLE delivery_attempts IN ROW EXCLUSIVE MODE');
         applying = world.database.read.manager.query(POLICIES);
         const waiting = `SELECT 1 FROM pg_stat_activity WHERE query LIKE '-- Row-level%' AND state = 'active' AND wait_event_type IN ('Lock', 'Timeout')`;
-        await expect.poll(() => world.database.read.manager.query(waiting), { timeout: 30_000 }).toHaveLength(1);
+        await expect.poll(() => world.database.read.manager.query(waiting)).toHaveLength(1);
         await tx.manager.query('LOCK TABLE customers IN ROW EXCLUSIVE MODE');
       });
       await expect(applying).resolves.toBeDefined();

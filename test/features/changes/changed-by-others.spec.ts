@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { cmapOf } from '../../../src/corosync/conf/cmap.ts';
 import { parse } from '../../../src/corosync/conf/parse.ts';
 import { addressOf, CLUSTER_NAME, told, type FakeNode } from '../fake-cluster.ts';
@@ -80,13 +80,13 @@ describe('a cluster at another qnetd', () => {
     });
     const campaign = { kind: 'move', reason: 'a test', selector: { everything: true } };
     const id = await created(app.admin, '/v1/campaigns', campaign, 202);
-    await vi.waitFor(async () => {
+    const members = async (): Promise<unknown> => {
       await app.tick('drive-campaigns');
-      const { items } = (await app.admin.get(`/v1/campaigns/${id}/members`).expect(200)).body;
-      expect(items).toMatchObject([
-        { state: 'refused', finding: { code: 'takes_cluster_back', subject: CLUSTER_NAME } },
-      ]);
-    });
+      return (await app.admin.get(`/v1/campaigns/${id}/members`).expect(200)).body.items;
+    };
+    await expect
+      .poll(members)
+      .toMatchObject([{ state: 'refused', finding: { code: 'takes_cluster_back', subject: CLUSTER_NAME } }]);
     expect(app.hosts.changes).toEqual([]);
   });
 

@@ -86,7 +86,7 @@ it('still tells which guests run while a mount hangs, but is no evidence', () =>
   site.guest(100, 'mp0: /mnt/pve/nas/data,mp=/data', { type: 'ct' }).isMountHanging = true;
   const reports = ['pve1', 'pve2'].map((node) => site.reportOf(node));
   expect([reports[0]?.startedAt.has(100), evidenceFrom(reports, 2)]).toEqual([true, null]);
-}, 30_000);
+});
 
 it('prints what the fuzzer starts from', () => {
   using whole = everyKind();

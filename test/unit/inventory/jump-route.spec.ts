@@ -51,7 +51,7 @@ describe('the route through a real sshd', { tags: 'sshd' }, () => {
     await using node = await Sshd.start();
     const before = await ssh.connect({ ...node.target, route }, DEADLINE);
     for (const socket of line) socket.destroy();
-    await expect.poll(() => before.isOpen, { timeout: 30_000 }).toBe(false);
+    await expect.poll(() => before.isOpen).toBe(false);
     await using after = await ssh.connect({ ...node.target, route }, DEADLINE);
     expect(after.isOpen).toBe(true);
   });

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { mintToken } from '../../../../src/access/token-text.ts';
 import { permitText } from '../../../../src/kernel/permit.ts';
 import { Secret } from '../../../../src/platform/crypto/secret.ts';
@@ -174,7 +174,7 @@ describe('the gate, with a routine permit', () => {
     using host = new GatedHost([ada]);
     const permits = { routine: ada.sign(routineFor([slow])) };
     const { input, answer } = host.start(slow, { args, permits });
-    await vi.waitFor(() => expect(host.read('/begun')).toBe(''), 20_000);
+    await expect.poll(() => host.read('/begun')).toBe('');
     input.end();
     expect((await answer).exitCode).not.toBe(0);
     expect((await host.run(slow, { args, permits, timeoutMs: 1000 })).exitCode).toBe(124);
@@ -277,7 +277,6 @@ describe('the gate, with a window', () => {
 
 describe('the record of a window', () => {
   const permits = { window: ada.sign(windowWith()) };
-  const PATIENCE = { timeout: 20_000 };
 
   it.each(['dash', 'bash'])(
     'has the signer, the command, the script and its data, but no token (%s)',
@@ -287,7 +286,7 @@ describe('the record of a window', () => {
       const script = scriptOf('agent.sh', 'echo "$PAYLOAD_TOKEN"; exit 3');
       const answer = await host.run(script, { args, payload: { PAYLOAD_CA: 'a\nb', PAYLOAD_TOKEN: token }, permits });
       expect(answer).toMatchObject({ exitCode: 3, stdout: `${token.reveal()}\n` });
-      await expect.poll(() => host.records, PATIENCE).toEqual([expect.stringContaining(script.text)]);
+      await expect.poll(() => host.records).toEqual([expect.stringContaining(script.text)]);
       expect(host.records[0]).toMatch(
         /^# Signer: SHA256:\S{43}\n# Command: env .* sh -s -- word\nPAYLOAD_CA='a\nb'\nPAYLOAD_TOKEN='\(secret\)'\n/,
       );
@@ -300,15 +299,15 @@ describe('the record of a window', () => {
     await host.run(intruder, { permits: { window: stranger.sign(windowWith()) } });
     const hidden = 'PAYLOAD_TOKEN=x touch intruded\n';
     await host.run(echo, { permits }, (request) => request.replace('# arguments:', `${hidden}$&`));
-    await expect.poll(() => host.records, PATIENCE).toEqual([expect.stringContaining(hidden)]);
+    await expect.poll(() => host.records).toEqual([expect.stringContaining(hidden)]);
   });
 
   it('is there while the script runs, which still ends when the service goes away', async () => {
     using host = new GatedHost([ada]);
     const slow = scriptOf('slow.sh', 'touch begun; sleep 50; touch intruded');
     const { input, answer } = host.start(slow, { permits });
-    await expect.poll(() => host.read('/begun'), PATIENCE).toBe('');
-    await expect.poll(() => host.records, PATIENCE).toEqual([expect.stringContaining(slow.text)]);
+    await expect.poll(() => host.read('/begun')).toBe('');
+    await expect.poll(() => host.records).toEqual([expect.stringContaining(slow.text)]);
     input.end();
     expect((await answer).exitCode).not.toBe(0);
     expect(host.read('/intruded')).toBeNull();
@@ -322,7 +321,7 @@ describe('the record of a window', () => {
     const counter = scriptOf('count.sh', 'echo "${#PAYLOAD_CA}"');
     const { stdout } = await host.run(counter, { payload: { PAYLOAD_CA: 'x'.repeat(2 * MEGABYTE) }, permits });
     expect(stdout).toBe(`${2 * MEGABYTE}\n`);
-    await expect.poll(() => host.records.map((text) => text.slice(0, 2)), PATIENCE).toEqual(['11', '12', '13', '# ']);
+    await expect.poll(() => host.records.map((text) => text.slice(0, 2))).toEqual(['11', '12', '13', '# ']);
     expect(host.records.at(-1)?.length).toBeLessThan(MEGABYTE + 500);
   });
 

@@ -3,7 +3,6 @@ import { printQuorumStatus } from '../tools/print-quorumtool.ts';
 import { world } from '../../votes/rules/worlds.ts';
 import type { QuorumStatus } from '../../../../src/corosync/tools/quorumtool.ts';
 import { ScriptHost } from './change-script.ts';
-import { inSomeAttempt } from '../../in-some-attempt.ts';
 
 const FORMAT = { hexadecimalIds: false, decimalRingId: false, quorateIsExitCode1: false };
 const OURS = ['cluster-1', '5', 'ours'] as const;
@@ -167,13 +166,10 @@ describe('demand_votes, the final check on the node,', () => {
   });
 
   it('waits five seconds for a corosync that hangs, and names it (invariant 28)', async () => {
-    await host.quorumtool('sleep 60');
-    await inSomeAttempt(async () => {
-      const begun = performance.now();
-      const ended = await host.run('demand_votes 1; echo passed', ...OURS);
-      expect(performance.now() - begun).toBeLessThan(20_000);
-      expect(ended).toMatchObject({ exitCode: 70, stdout: '' });
-      expect(ended.stderr).toContain('umpire: corosync_hung: ');
-    });
+    // A script that waited for its end would refuse with another code.
+    await host.quorumtool('sleep 20');
+    const ended = await host.run('demand_votes 1; echo passed', ...OURS);
+    expect(ended).toMatchObject({ exitCode: 70, stdout: '' });
+    expect(ended.stderr).toContain('umpire: corosync_hung: ');
   });
 });

@@ -34,7 +34,11 @@ const socketOf = (port: string): string => here(`/run/umpire-qnetd/${port}/qnetd
 
 type Answer = (question: string, socket: Socket) => void;
 const well: Answer = (question, socket) => socket.end(SAID[question] ?? 'Error\nUnknown command\n');
-const never: Answer = () => undefined;
+/** Whether this answer is read shows whether the script has waited that long. */
+const after =
+  (ms: number): Answer =>
+  (question, socket) =>
+    void setTimeout(well, ms, question, socket);
 
 /** A daemon at the local socket of an instance. */
 const qnetd = async (path: string, answer: Answer): Promise<void> => {
@@ -88,7 +92,7 @@ describe('reading an arbiter', () => {
   });
 
   it('waits three seconds if the only instance hangs', async () => {
-    await qnetd(socketOf('5410'), never);
+    await qnetd(socketOf('5410'), after(5_000));
     await inSomeAttempt(async () => {
       const { sections, seconds } = await look('5410');
       expect([...sections].map(([name, { exitCode }]) => [name, exitCode])).toEqual([
@@ -96,18 +100,16 @@ describe('reading an arbiter', () => {
         ['clients.5410', 137],
       ]);
       expect(seconds).toBeGreaterThan(2.9);
-      expect(seconds).toBeLessThan(5);
     });
   });
 
   it('delays the other instances by one second, not three, if one hangs', async () => {
-    await qnetd(socketOf('5410'), never);
+    await qnetd(socketOf('5410'), after(2_500));
     await qnetd(socketOf('5411'), well);
     await inSomeAttempt(async () => {
-      const { sections, seconds } = await look('5410', '5411');
+      const { sections } = await look('5410', '5411');
       expect(section(sections, 'clients.5410').exitCode).toBe(137);
       expect(section(sections, 'clients.5411').stdout).toBe('the list\n');
-      expect(seconds).toBeLessThan(2.5);
     });
   });
 

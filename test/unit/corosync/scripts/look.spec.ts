@@ -18,27 +18,25 @@ beforeEach(async () => {
 
 afterEach(() => host[Symbol.asyncDispose]());
 
-/** Runs a read-only script. @returns its sections, their exit codes, and its duration in seconds */
+/** Runs a read-only script. @returns its sections and their exit codes */
 const look = async ({ text }: Script) => {
-  const begun = performance.now();
   const { exitCode, stdout } = await host.runAlone(
     text.replaceAll('/run/umpire-look', `${host.directory}/look`),
     NONCE,
   );
-  const seconds = (performance.now() - begun) / 1_000;
   const sections = readSections(stdout, NONCE);
   const codes = Object.fromEntries([...sections].map(([name, output]) => [name, output.exitCode]));
-  return { exitCode, codes, seconds, sections };
+  return { exitCode, codes, sections };
 };
 
 describe('a reading', () => {
   it('of a node shows which daemon hangs, and the output of the other', async () => {
-    await host.program('corosync-quorumtool', HANGS);
+    // It ends with 0 unless it is killed within these five seconds.
+    await host.program('corosync-quorumtool', 'exec sleep 5');
     await host.program('corosync-qdevice-tool', 'echo there');
     await inSomeAttempt(async () => {
-      const { codes, seconds } = await look(SCRIPTS.lookNode);
+      const { codes } = await look(SCRIPTS.lookNode);
       expect(codes).toMatchObject({ quorum: 137, device: 0 });
-      expect(seconds).toBeLessThan(5);
     });
   });
 

@@ -7,6 +7,7 @@ import { Secret } from '../../../../src/platform/crypto/secret.ts';
 import { command } from '../../../../src/platform/ssh/command.ts';
 import { loadScript, type Script } from '../../../../src/platform/ssh/script.ts';
 import { Ssh2Connector } from '../../../../src/platform/ssh/ssh2-connector.ts';
+import { inSomeAttempt } from '../../in-some-attempt.ts';
 import { failing, NOON, recorder, standingClock } from './recording.ts';
 import { Sshd } from './sshd.ts';
 
@@ -65,12 +66,13 @@ describe('the transcript', () => {
     expect(records[3]?.stderr).toBe('[secret]\n');
   });
 
-  it('contains a failed command with its partial output', async () => {
-    const { records, onCommand } = recorder();
-    const connection = await ssh.connect(sshd.target, { ...DEADLINE, onCommand });
-    await failing(connection.script(scriptOf('echo so far; sleep 30'), [], { timeoutMs: 400 }));
-    expect(records).toMatchObject([{ exitCode: null, stdout: 'so far\n', failure: 'ssh_command_timeout' }]);
-  });
+  it('contains a failed command with its partial output', () =>
+    inSomeAttempt(async () => {
+      const { records, onCommand } = recorder();
+      const connection = await ssh.connect(sshd.target, { ...DEADLINE, onCommand });
+      await failing(connection.script(scriptOf('echo so far; sleep 30'), [], { timeoutMs: 400 }));
+      expect(records).toMatchObject([{ exitCode: null, stdout: 'so far\n', failure: 'ssh_command_timeout' }]);
+    }));
 
   it('stops the work when it cannot be written (invariant 22)', async () => {
     const onCommand = (): Promise<void> => Promise.reject(new Error('the disk is full'));

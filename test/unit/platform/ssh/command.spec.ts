@@ -132,7 +132,7 @@ describe('the line for the login shell', () => {
   );
 
   it('sets the locale that the parsers expect', () => {
-    const line = commandLine(command('printenv', 'LC_ALL'), { timeoutMs: 1_000, sudo: false });
+    const line = commandLine(command('printenv', 'LC_ALL'), { timeoutMs: 600_000, sudo: false });
     const { stdout } = spawnSync('sh', ['-c', line], {
       encoding: 'utf8',
       env: { ...process.env, LC_ALL: 'de_DE.UTF-8' },

@@ -17,7 +17,7 @@ const lab = async () => {
   const dialled: string[] = [];
   const connections = new HostConnections<string>((host, signal) => {
     dialled.push(host);
-    return ssh.connect(server.target, { deadlineMs: 3_000, signal });
+    return ssh.connect(server.target, { deadlineMs: 30_000, signal });
   });
   return { server, connections, dialled, logins };
 };
@@ -78,10 +78,10 @@ describe('the connections of one job', () => {
     let attempts = 0;
     await using connections = new HostConnections<string>((_host, signal) => {
       attempts += 1;
-      return ssh.connect(server.target, { deadlineMs: 3_000, signal });
+      return ssh.connect(server.target, { deadlineMs: 30_000, signal });
     });
     const connection = await connections.to('a');
-    expect((await failing(connection.run(command('true'), { timeoutMs: 2_000 }))).code).toBe('ssh_connection_lost');
+    expect((await failing(connection.run(command('true'), { timeoutMs: 30_000 }))).code).toBe('ssh_connection_lost');
     expect(attempts).toBe(1);
   });
 
@@ -103,7 +103,7 @@ describe('the connections of one job', () => {
     const connections = new HostConnections<string>(() => slow.promise);
     const waiting = connections.to('a');
     const closing = connections.closeAll();
-    const late = await ssh.connect(server.target, { deadlineMs: 3_000 });
+    const late = await ssh.connect(server.target, { deadlineMs: 30_000 });
     slow.resolve(late);
     await closing;
     expect(await waiting).toBe(late);

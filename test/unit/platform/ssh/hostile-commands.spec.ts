@@ -11,6 +11,7 @@ import { unhinderedMs } from '../../../runner/cpu-time.ts';
 
 const ssh = new Ssh2Connector(standingClock);
 const DEADLINE = { deadlineMs: 30_000 };
+const SOON = { timeoutMs: 30_000 };
 const look = command('corosync-quorumtool', '-s');
 
 /** Logs in to a server with this answer to commands, and expects the command to fail. */
@@ -30,7 +31,7 @@ const drip = (channel: ServerChannel): void => {
 describe('a hostile command (invariant 28)', () => {
   it('with endless output is cut off at its cap', async () => {
     const { code, tookMs } = await failingCommand((channel) => flood(channel), {
-      timeoutMs: 10_000,
+      ...SOON,
       maxOutputBytes: 100_000,
     });
     expect(code).toBe('ssh_output_too_large');
@@ -45,13 +46,13 @@ describe('a hostile command (invariant 28)', () => {
     };
     await using server = await HostileServer.start({ onLogin, onCommand: () => undefined });
     const connection = await ssh.connect(server.target, DEADLINE);
-    const { code } = await failing(connection.run(look, { timeoutMs: 10_000, stdin: 'input' }));
+    const { code } = await failing(connection.run(look, { ...SOON, stdin: 'input' }));
     expect(code).toBe('ssh_protocol_error');
   });
 
   it('with endless error output is cut off at the same cap', async () => {
     const { code } = await failingCommand((channel) => flood(channel.stderr), {
-      timeoutMs: 10_000,
+      ...SOON,
       maxOutputBytes: 100_000,
     });
     expect(code).toBe('ssh_output_too_large');
@@ -61,7 +62,7 @@ describe('a hostile command (invariant 28)', () => {
     const { records, onCommand } = recorder();
     await using server = await HostileServer.start({ onCommand: (channel) => flood(channel) });
     const connection = await ssh.connect(server.target, { ...DEADLINE, onCommand });
-    expect((await failing(connection.run(look, { timeoutMs: 10_000 }))).code).toBe('ssh_output_too_large');
+    expect((await failing(connection.run(look, SOON))).code).toBe('ssh_output_too_large');
     expect(records[0]?.stdout.length).toBe(1_048_576);
   });
 
@@ -70,7 +71,7 @@ describe('a hostile command (invariant 28)', () => {
     await using server = await HostileServer.start({ onCommand: (channel) => flood(channel) });
     const connection = await ssh.connect(server.target, { ...DEADLINE, onCommand });
     const script = { name: 'x.sh', text: 'true', sha256: '', maxOutputBytes: 3_000_000 };
-    expect((await failing(connection.script(script, [], { timeoutMs: 10_000 }))).code).toBe('ssh_output_too_large');
+    expect((await failing(connection.script(script, [], SOON))).code).toBe('ssh_output_too_large');
     expect(records[0]?.stdout.length).toBe(3_000_000);
   });
 
@@ -98,7 +99,7 @@ describe('a hostile command (invariant 28)', () => {
       (channel) => void (channel.write('Quorate: Yes\n'), channel.close()),
     ],
   ])('that %s does not count as finished', async (_name, misdeed) => {
-    const { code } = await failingCommand(misdeed, { timeoutMs: 2_000 });
+    const { code } = await failingCommand(misdeed, SOON);
     expect(code).toBe('ssh_connection_lost');
   });
 
@@ -114,7 +115,7 @@ describe('a hostile command (invariant 28)', () => {
     };
     await using server = await HostileServer.start({ onCommand });
     await using connection = await ssh.connect(server.target, DEADLINE);
-    expect((await connection.run(look, { timeoutMs: 2_000 })).exitCode).toBe(exitCode);
+    expect((await connection.run(look, SOON)).exitCode).toBe(exitCode);
   });
 
   it.each<[string, string]>([
@@ -131,7 +132,7 @@ describe('a hostile command (invariant 28)', () => {
     await using server = await HostileServer.start({ onCommand });
     await using connection = await ssh.connect(server.target, DEADLINE);
     for (let round = 0; round < 300; round += 1) {
-      const { stdout, stderr } = await connection.run(look, { timeoutMs: 2_000 });
+      const { stdout, stderr } = await connection.run(look, SOON);
       expect([stdout, stderr]).toEqual([out, err]);
     }
   });
@@ -144,7 +145,7 @@ describe('a hostile command (invariant 28)', () => {
     };
     await using server = await HostileServer.start({ onCommand });
     await using connection = await ssh.connect(server.target, DEADLINE);
-    expect((await connection.run(look, { timeoutMs: 2_000 })).stdout).toBe('Q\ufffd\ufffd\0\n');
+    expect((await connection.run(look, SOON)).stdout).toBe('Q\ufffd\ufffd\0\n');
   });
 });
 
@@ -154,7 +155,7 @@ describe('a hostile connection', () => {
       onLogin: (login) => void setTimeout(() => login.end(), 200),
     });
     const connection = await ssh.connect(server.target, DEADLINE);
-    const all = await Promise.all([1, 2, 3].map(() => failing(connection.run(look, { timeoutMs: 5_000 }))));
+    const all = await Promise.all([1, 2, 3].map(() => failing(connection.run(look, SOON))));
     expect(all.map(({ code }) => code)).toEqual(['ssh_connection_lost', 'ssh_connection_lost', 'ssh_connection_lost']);
     expect(Math.max(...all.map(({ tookMs }) => tookMs))).toBeLessThan(1_000);
     expect(connection.isOpen).toBe(false);
@@ -170,7 +171,7 @@ describe('a hostile connection', () => {
     };
     await using server = await HostileServer.start({ onCommand, onLogin: (connection) => (login = connection) });
     const connection = await ssh.connect(server.target, DEADLINE);
-    expect((await failing(connection.run(look, { timeoutMs: 2_000 }))).code).toBe('ssh_connection_lost');
+    expect((await failing(connection.run(look, SOON))).code).toBe('ssh_connection_lost');
   });
 
   it('that ignores the disconnect is still closed within a second', async () => {
@@ -226,13 +227,13 @@ describe('a sudoer', () => {
 
   it('works as root through sudo, which must not ask for a password', async () => {
     const { server, connection } = await asSudoer('', 0);
-    await connection.run(look, { timeoutMs: 2_000, asRoot: true });
-    await connection.run(look, { timeoutMs: 2_000 });
-    await connection.script({ name: 'x.sh', text: 'true', sha256: '' }, ['a b'], { timeoutMs: 2_000 });
+    await connection.run(look, { ...SOON, asRoot: true });
+    await connection.run(look, SOON);
+    await connection.script({ name: 'x.sh', text: 'true', sha256: '' }, ['a b'], SOON);
     expect(server.lines).toEqual([
-      'env LC_ALL=C sudo -n -- timeout -k 5 2 corosync-quorumtool -s',
-      'env LC_ALL=C timeout -k 5 2 corosync-quorumtool -s',
-      "env LC_ALL=C sudo -n -- timeout -k 5 2 sh -s -- 'a b'",
+      'env LC_ALL=C sudo -n -- timeout -k 5 30 corosync-quorumtool -s',
+      'env LC_ALL=C timeout -k 5 30 corosync-quorumtool -s',
+      "env LC_ALL=C sudo -n -- timeout -k 5 30 sh -s -- 'a b'",
     ]);
     await connection.close();
     await server[Symbol.asyncDispose]();
@@ -240,11 +241,11 @@ describe('a sudoer', () => {
 
   it('gets a clear error if sudo refuses, and keeps the connection', async () => {
     const { server, connection } = await asSudoer('sudo: a password is required\n', 1);
-    const { code, failure } = await failing(connection.run(look, { timeoutMs: 2_000, asRoot: true }));
+    const { code, failure } = await failing(connection.run(look, { ...SOON, asRoot: true }));
     expect(code).toBe('sudo_refused');
     expect(failure.finding).toMatchObject({ subject: '127.0.0.1', params: { reason: 'sudo: a password is required' } });
     expect(connection.isOpen).toBe(true);
-    expect((await connection.run(look, { timeoutMs: 2_000 })).exitCode).toBe(1);
+    expect((await connection.run(look, SOON)).exitCode).toBe(1);
     await connection.close();
     await server[Symbol.asyncDispose]();
   });

@@ -33,9 +33,9 @@ interface Ended {
   readonly stderr: string;
 }
 
-/** Starts it as a host does: with its deadline, and with an input that stays open after the script. */
+/** Starts it as a host does: under `timeout`, here without a deadline, and with an input that stays open after the script. */
 const start = (shell: string, script: Script, args: readonly string[] = [], payload: Payload = {}) => {
-  const child = spawn('timeout', ['-k', '5', '60', shell, '-s', '--', ...args]);
+  const child = spawn('timeout', ['-k', '5', '0', shell, '-s', '--', ...args]);
   const out: Buffer[] = [];
   const err: Buffer[] = [];
   child.stdout.on('data', (chunk: Buffer) => out.push(chunk));
