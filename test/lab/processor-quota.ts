@@ -1,8 +1,9 @@
-import { glob, mkdir, readFile, rmdir, writeFile } from 'node:fs/promises';
+import { glob, mkdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 import type { LabHost } from './host.ts';
 import type { LabPaths } from './paths.ts';
+import { slowedMarkOf } from './processor-wait.ts';
 import { until } from './waiting.ts';
 
 const PERIOD_US = 100_000;
@@ -31,6 +32,7 @@ export async function withProcessorQuota<Result>(
   const limits = new Map<string, Limit & { readonly before: number }>();
   try {
     for (const { name } of hosts) {
+      await writeFile(slowedMarkOf(paths, name), '');
       const limit = await (mount === null ? limitV2(paths, name, quotaUs) : limitV1(paths, name, quotaUs, mount));
       limits.set(name, { ...limit, before: await throttledPeriods(limit) });
     }
@@ -40,6 +42,7 @@ export async function withProcessorQuota<Result>(
     return { result, throttled };
   } finally {
     for (const { lift } of limits.values()) await lift();
+    for (const { name } of hosts) await rm(slowedMarkOf(paths, name), { force: true });
   }
 }
 

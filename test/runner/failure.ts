@@ -1,6 +1,6 @@
 import { waitIn, WINDOW_SECONDS } from '../lab/processor-wait.ts';
 import { UNSAFE } from '../lab/unsafe.ts';
-import { isCatch, withWords } from '../mutations/results.ts';
+import { isFailedAssertion, withWords } from '../mutations/results.ts';
 import { PROMISES_BY_SUBJECT } from '../promises/all.ts';
 import type { Outcome } from './run-suite.ts';
 import type { Suite } from './suite.ts';
@@ -15,11 +15,11 @@ const PROOFS = Object.values(PROMISES_BY_SUBJECT)
 /** Vitest's heading of a failed test, and the first line of its error. Tests with the same error share it. */
 const FAILED_TEST = /^ FAIL +(?:\|?\w+\|? +)?(?<file>\S+) > (?<title>.*)$(?=(?:\n FAIL .*)*\n(?<failure>.*))/gmu;
 
-/** By the same standard as a mutation is caught. */
+/** A timeout or a crash does not show that a promise is broken. */
 const hasFailedProof = (log: readonly string[]): boolean =>
   [...log.join('\n').matchAll(FAILED_TEST)].some(({ groups: { file = '', title = '', failure = '' } = {} }) => {
     const isProof = PROOFS.some(([path, words]) => `test/${path}` === file && withWords([words]).test(title));
-    return isProof && isCatch({ file, title, failure });
+    return isProof && isFailedAssertion(failure);
   });
 
 /** Adds what the log of a run shows: how long its labs waited, and whether a failure is void or has broken a promise. */
