@@ -55,12 +55,12 @@ const IN_SUITES = Object.entries({
   'proxmox-states.spec.ts': 'pve_cluster_stopped ha_state_unknown',
   'power-cuts.spec.ts': 'config_outdated node_rejoins node_cannot_rejoin',
   'real-files.spec.ts': 'quorum_section_missing arbiter_is_a_guest',
-  'reconcile.spec.ts': 'awaiting_replacement',
+  'reconcile.spec.ts': 'awaiting_replacement host_key_unconfirmed',
   'recovery.spec.ts': 'qnetd_starts_at_boot device_starts_at_boot failover_incomplete',
   'records.spec.ts': 'authorized_keys_not_written key_not_removed key_left_on_node tunnel_left_on_node',
   'redirect.spec.ts': `redirect_needs_sources redirect_port_taken redirect_source_taken redirect_misses_node
     redirect_in_use clusters_use_old_port redirect_loaded boot_guard_current rules_come_back`,
-  'refusals.spec.ts': 'arbiter_not_prepared host_key_unconfirmed change_in_progress inline_key',
+  'refusals.spec.ts': 'arbiter_not_prepared inline_key',
   'regained-trust.spec.ts': 'trust_restorable',
   '../features/changes/restrict.spec.ts': `signers_missing routine_not_signed key_supplied key_shared key_has_command
     key_line_unknown sshd_bypasses_gate gate_of_other_installation other_key_opens_shell gate_test_failed
@@ -72,6 +72,7 @@ const IN_SUITES = Object.entries({
   'restricted-life.spec.ts': 'window_needed gate_refused',
   '../features/windows/unattended.spec.ts': 'signature_needed',
   'run-alone.spec.ts': 'node_runs_alone peer_got_vote votes_set_by_hand',
+  'safeguards.spec.ts': 'change_in_progress other_umpire',
   'sbd.spec.ts': 'sbd_timeout_too_short sbd_settings_not_applied',
   'second-server.spec.ts': 'standby_not_installed standby_has_data',
   'take-over-faults.spec.ts': 'standby_too_old standby_copy_ready',

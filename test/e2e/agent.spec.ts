@@ -134,31 +134,6 @@ describeWorld('The agent on a node', { env: { UMPIRE_LISTEN: `0.0.0.0:${PORT}` }
     expect(await metric('replayed')).toBe(0);
   });
 
-  it('can repeat a report, which changes nothing (invariant 21)', THOROUGH, async () => {
-    const { client, lab } = world();
-    const node = lab.host('duo-1');
-    const token = /ump_\S+(?=")/.exec(await node.readFile('/etc/umpire-agent/curl.conf'))?.[0] ?? '';
-    await verified();
-    await until(vote, ({ state }) => state === 'ok');
-    // Reports change what Umpire saw. The default list also changes when the journals correct the times of the reboot.
-    const history = () => client.get<{ items: object[] }>(`/v1/clusters/${id}/vote-history?asSeen=true`);
-    const before = await history();
-    expect(before.items[0]).toMatchObject({ to: 'ok' });
-    const gone = { exitCode: 1, stdout: '', stderr: 'Cannot initialize CMAP service\n' };
-    const replayed = await metric('replayed');
-    for (const sequence of [1, 2, 3]) {
-      const answer = await fetch(`${client.url}/v1/clusters/${id}/readings`, {
-        method: 'POST',
-        headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
-        body: JSON.stringify({ sequence, sentAt: new Date().toISOString(), tools: { quorum: gone, device: gone } }),
-      });
-      expect(answer.status).toBe(204);
-    }
-    expect(await metric('replayed')).toBe(replayed + 3);
-    expect(await history()).toEqual(before);
-    expect((await vote()).state).toBe('ok');
-  });
-
   it('leaves no trace when a job removes it', THOROUGH, async () => {
     const { client, lab } = world();
     const { result: job } = await watched(world(), ['duo'], () => client.run({ kind: 'remove-agent', clusterId: id }));

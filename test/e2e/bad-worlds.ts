@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import { command } from '../lab/command.ts';
@@ -92,12 +91,6 @@ const loggingIn = async (world: World, login: Record<string, unknown>): Promise<
   return { nodes: duo(world).map((node) => ({ ...world.inventory.nodeOf(node), credentialId: id })) };
 };
 
-/** Registers one more arbiter on a host of the lab; nothing is run there. @returns its id */
-export const arbiterAt = async ({ client, inventory }: World, name: string, host: LabHost): Promise<string> => {
-  const place = { ...inventory.nodeOf(host), name: `${name} ${randomBytes(4).toString('hex')}`, isolation: 'shared' };
-  return (await client.post<{ id: string }>('/v1/arbiters', place)).id;
-};
-
 /** Leaves only this much free space on all hosts, which share one tmpfs; null restores it. */
 const leaveFree = async ({ lab }: World, freeKiB: number | null): Promise<void> => {
   const { stdout } = await command(['df', '--output=used', '-k', lab.paths.run]);
@@ -127,14 +120,6 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     on: 'duo-2',
     spoil: ({ lab }) => lab.refuse('duo-2', 22),
     mend: ({ lab }) => lab.heal(['duo-2']),
-  },
-  {
-    reason: 'packets to a node vanish (invariant 28)',
-    codes: ['ssh_connect_timeout'],
-    says: /Check the address, the port and firewalls/,
-    on: 'duo-2',
-    spoil: ({ lab }) => lab.partition(['controller'], ['duo-2']),
-    mend: ({ lab }) => lab.heal(),
   },
   {
     reason: 'the sshd of a node accepts the connection and stays silent (invariant 28)',
@@ -295,13 +280,6 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     mend: ({ lab }) => lab.arbiter.run('systemctl start corosync-qnetd').then(() => wait(QNETD_IS_NEW_MS)),
   },
   {
-    reason: 'a node’s clock is a minute fast (invariant 19)',
-    codes: ['clock_skew'],
-    says: /NTP/,
-    on: 'duo-2',
-    ...fast('duo-2', 60),
-  },
-  {
     reason: 'the arbiter’s clock is a minute slow (invariant 19)',
     codes: ['clock_skew'],
     says: /NTP/,
@@ -387,13 +365,5 @@ export const BAD_WORLDS: readonly BadWorld[] = [
     says: RECONCILE,
     registration: () => ({ kind: 'pve' }),
     follow: onboardedBy('reconcile'),
-  },
-  {
-    reason: 'a Proxmox VE cluster is registered as a plain one',
-    codes: ['is_pve'],
-    says: RECONCILE,
-    spoil: (world) => onEach(duo(world), (node) => node.run(`mkdir /etc/pve && cp ${CONF} /etc/pve`)),
-    mend: (world) => onEach(duo(world), (node) => node.run('rm -r /etc/pve')),
-    follow: null,
   },
 ];

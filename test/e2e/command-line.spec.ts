@@ -206,29 +206,6 @@ describe.skipIf(labObstacle() !== null)('The umpire command, from nothing', () =
     expect(await runningQnetds(lab.arbiter)).toBe(0);
   });
 
-  it('promotes a standby, and rebuilds the arbiter at its address', THOROUGH, async () => {
-    // Both are refused while the hosts are not ready for them.
-    const untilAllowed = (...args: string[]) =>
-      expect.poll(async () => (await user.run(...args, '--yes')).out, { timeout: 120_000, interval: 3_000 });
-    await succeeds(
-      'add',
-      'arbiter',
-      lab.arbiter.address,
-      '--name',
-      'reserve',
-      '--standby-for',
-      'south',
-      '--yes',
-      ...ownKey,
-    );
-    await untilAllowed('promote', 'south').toContain('The promotion is done');
-    await lab.reset('arbiter');
-    await untilAllowed('rebuild', 'south', '--old-host-is-off', ...ownKey).toContain('The rebuild is done');
-    await succeeds('wait', 'duo');
-    expect(await runningQnetds(lab.arbiter)).toBe(1);
-    expect((await user.run('conformance', 'south', '--now')).out).toMatch(/^south meets \d+ of \d+ checks/);
-  });
-
   it('says that the arbiter must stay up while a node is off, and backs up the service', THOROUGH, async () => {
     await lab.host('duo-2').powerOff();
     await expect

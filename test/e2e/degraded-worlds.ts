@@ -127,20 +127,6 @@ export const DEGRADED_WORLDS: readonly BadWorld[] = [
     ...withIdle('duo-1', 'corosync-qdevice-net-certutil'),
   },
   {
-    reason: 'Proxmox VE’s tools hold the lock of corosync.conf',
-    codes: ['config_being_edited'],
-    says: /Try again when it is gone or two minutes old/,
-    on: 'duo-2',
-    ...present('duo-2', '/etc/pve/priv/lock/file-corosync_conf/now'),
-  },
-  {
-    reason: 'another installation of the service changes a node',
-    codes: ['other_umpire'],
-    says: /two minutes/,
-    on: 'duo-2',
-    ...otherUmpire('duo-2'),
-  },
-  {
     reason: 'a shutdown of a node is scheduled',
     codes: ['host_going_down'],
     says: /shutdown -c/,

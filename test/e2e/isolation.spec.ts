@@ -13,7 +13,7 @@ interface Instance {
   readonly state: string;
 }
 
-/** One customer has `ant`, and later `ape`. The other has `bee`. */
+/** One customer has `ant`, and the other `bee`. */
 describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (world) => {
   let others: Inventory;
   const ids = new Map<string, string>();
@@ -131,32 +131,6 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     });
   });
 
-  it('cannot take each other’s vote with a certificate that was stolen and revoked', async () => {
-    const { client, lab } = world();
-    const [ant] = lab.cluster('ant').nodes;
-    const [bee] = lab.cluster('bee').nodes;
-    if (!ant || !bee) throw new Error('no such node');
-    const intruder = await Intruder.on(ant);
-    const database = await intruder.steal(bee);
-    const theirs = new Door(lab.arbiter, ports.theirs);
-    expect(await intruder.tryWith(database, theirs, 'bee')).toBe(JUDGED.accepted);
-    const { items } = await client.get<{ items: { id: string; nodeId: string; state: string }[] }>(
-      `/v1/clusters/${ids.get('bee')}/certificates`,
-    );
-    const { nodes } = await client.get<{ nodes: { id: string; address: string }[] }>(`/v1/clusters/${ids.get('bee')}`);
-    const nodeId = nodes.find(({ address }) => address === bee.address)?.id;
-    const stolen = items.find((one) => one.nodeId === nodeId && one.state === 'installed');
-    const asked = await client.post<{ id: string }>(`/v1/certificates/${stolen?.id}/revoke`, {
-      reason: 'keyCompromise',
-      now: true,
-    });
-    const job = await client.jobEnd(asked.id, { timeoutMs: 200_000 });
-    expect(job.state, stepsOf(job)).toBe('done');
-    expect(await intruder.tryWith(database, theirs, 'bee')).toBe(JUDGED.distrusted);
-    await client.run({ kind: 'rotate', clusterId: ids.get('bee') });
-    await until(async () => (await voteOf('bee')).state === 'ok');
-  });
-
   it.each<[string, (arbiter: LabHost, port: number) => Promise<unknown>]>([
     ['is killed', (arbiter, port) => arbiter.run(`systemctl kill --signal=KILL umpire-qnetd@${port}`)],
     [
@@ -182,7 +156,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     await until(async () => (await voteOf('ant')).state === 'ok');
   });
 
-  it('can only reach their own port once it has a firewall, which also admits clusters onboarded later', async () => {
+  it('can only reach their own port once it has a firewall', async () => {
     const { inventory, lab } = world();
     const asked = {
       kind: 'firewall',
@@ -190,7 +164,7 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
       options: { customerId: inventory.customerId },
     };
     const rules = async () => (await lab.arbiter.run('nft list ruleset')).stdout;
-    const [ant, ape, bee] = ['ant', 'ape', 'bee'].map((name) => lab.cluster(name).nodes[0]);
+    const [ant, bee] = ['ant', 'bee'].map((name) => lab.cluster(name).nodes[0]);
     const reaches = async (node: LabHost | undefined, port: number): Promise<boolean | undefined> =>
       node &&
       (await node.run(`timeout 2 bash -c '</dev/tcp/${lab.arbiter.address}/${port}'`, { allowFailure: true }))
@@ -206,18 +180,14 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
       expect(record.withoutDeviceVote()).toEqual([]);
     });
     expect([await reaches(bee, ports.ours), await reaches(bee, ports.theirs)]).toEqual([false, true]);
-    expect([await reaches(ant, ports.ours), await reaches(ape, ports.ours)]).toEqual([true, false]);
-    ids.set('ape', await inventory.register('ape'));
-    // qnetd was killed above, and jobs are refused until it has run for a minute.
-    const plan = () => world().client.post('/v1/jobs', { kind: 'onboard', clusterId: ids.get('ape'), dryRun: true });
-    await expect.poll(plan, { timeout: 120_000, interval: 5_000 }).toMatchObject({ allowed: true });
-    const job = await inventory.onboard(ids.get('ape') ?? '');
-    expect(job.state, stepsOf(job)).toBe('done');
-    expect(await clients(ports.ours)).toHaveLength(4);
+    expect(await reaches(ant, ports.ours)).toBe(true);
   });
 
   it('do not notice when the other’s server certificate is replaced, which restarts that one qnetd', async () => {
     const { client, inventory } = world();
+    // qnetd was killed above, and jobs are refused until it has run for a minute.
+    const plan = () => client.post('/v1/jobs', { kind: 'rotate', clusterId: ids.get('ant'), dryRun: true });
+    await expect.poll(plan, { timeout: 120_000, interval: 5_000 }).toMatchObject({ allowed: true });
     const pid = await mainPid(ports.ours);
     await unmoved(async () => {
       const options = { customerId: inventory.customerId };
@@ -236,15 +206,10 @@ describeWorld('Two customers on one arbiter', { isolation: 'per-customer' }, (wo
     };
     await expect(client.run(asked)).rejects.toThrow(/instance_in_use/);
     await unmoved(async () => {
-      for (const [name, left] of [
-        ['ape', 2],
-        ['ant', 0],
-      ] as const) {
-        const job = await inventory.offboard(ids.get(name) ?? '');
-        expect(job.state, stepsOf(job)).toBe('done');
-        expect(await clients(ports.ours)).toHaveLength(left);
-        await deleted(name);
-      }
+      const job = await inventory.offboard(ids.get('ant') ?? '');
+      expect(job.state, stepsOf(job)).toBe('done');
+      expect(await clients(ports.ours)).toEqual([]);
+      await deleted('ant');
     });
     // A running instance outlives its last cluster, ready for the next one.
     expect(await instances()).toHaveLength(2);

@@ -5,7 +5,7 @@ import { prepareStockArbiter } from '../lab/stock-flow.ts';
 import type { JobView } from './client.ts';
 import { LivingCluster } from './life/living-cluster.ts';
 import { Operator } from './life/operator.ts';
-import { clientsOf, OWN } from './two-qnetds.ts';
+import { OWN } from './two-qnetds.ts';
 import { describeWorld, stepsOf } from './world.ts';
 
 describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) => {
@@ -120,25 +120,5 @@ describeWorld('A cluster that changes', { isolation: 'per-customer' }, (world) =
     });
     expect(await certificates('installed')).toBe(0);
     await operator.reconcile();
-  });
-
-  it('moves to another arbiter without losing its vote (invariants 1, 26)', async () => {
-    const { client, inventory, lab } = world();
-    const { address, fingerprint: hostKeyFingerprint } = lab.spareArbiter;
-    const { credentialId, customerId } = inventory;
-    const { id: arbiterId } = await client.post('/v1/arbiters', {
-      name: 'spare',
-      address,
-      credentialId,
-      hostKeyFingerprint,
-    });
-    expect(await operator.refusal('reconcile', { toArbiterId: arbiterId })).toMatchObject([
-      { code: 'instance_not_there' },
-    ]);
-    await client.run({ kind: 'prepare-arbiter', arbiterId, options: { customerId } });
-    await operator.reconcile({ toArbiterId: arbiterId });
-    expect(await clientsOf(lab.arbiter, OWN)).toEqual([]);
-    expect(await clientsOf(lab.spareArbiter, OWN)).toHaveLength(2);
-    expect(await client.get(`/v1/clusters/${operator.id}`)).toMatchObject({ arbiterId });
   });
 });

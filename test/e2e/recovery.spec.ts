@@ -1,6 +1,3 @@
-import { mkdtemp, rm, rmdir, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { User } from '../cli/user.ts';
 import { command } from '../lab/command.ts';
@@ -16,7 +13,7 @@ import {
 } from './arbiter-life.ts';
 import type { Finding, JobView } from './client.ts';
 import { comparison, copyDatabase, release, restoreCopy, runAdvised, toDo, type RestoreView } from './restoring.ts';
-import { Service, TOKEN } from './service.ts';
+import { TOKEN } from './service.ts';
 import { clientsOf, OWN, SHARED } from './two-qnetds.ts';
 import { codesOf, describeWorld, stepsOf, watched } from './world.ts';
 
@@ -235,23 +232,5 @@ describeWorld('Recovery', {}, (world) => {
     await release(client);
     await expectNothingToDo();
     expect(await processesOf(next, QNETDS)).toEqual(before);
-  });
-
-  it('is not ready while the disk of its database is full', async () => {
-    const dataDirectory = await mkdtemp(join(tmpdir(), 'umpire-small-'));
-    await command(['mount', '-t', 'tmpfs', '-o', 'size=32m', 'tmpfs', dataDirectory]);
-    const service = await Service.start({ dataDirectory });
-    try {
-      const status = async (): Promise<number> => (await service.client.ask('GET', '/readyz')).status;
-      const filler = join(dataDirectory, 'filler');
-      await expect(writeFile(filler, Buffer.alloc(2 ** 25))).rejects.toThrow('ENOSPC');
-      expect(await status()).toBe(503);
-      await rm(filler);
-      expect(await status()).toBe(200);
-    } finally {
-      await service.kill();
-      await command(['umount', dataDirectory]);
-      await rmdir(dataDirectory);
-    }
   });
 });

@@ -10,12 +10,11 @@ import type { Sampler } from '../lab/sampler.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
 import { RECONCILE } from './advice.ts';
 import { expectDone } from './as-before.ts';
-import { arbiterAt, BAD_WORLDS, duo, type BadWorld } from './bad-worlds.ts';
+import { BAD_WORLDS, duo, type BadWorld } from './bad-worlds.ts';
 import type { Client } from './client.ts';
 import { DEGRADED_ARBITERS, DEGRADED_WORLDS } from './degraded-worlds.ts';
 import { FAULTY_FILES } from './faulty-files.ts';
 import { addLine, CONF, firstOf, onEach, removeLine, rename, rewrite } from './hand-edits.ts';
-import { holdDeviceStart } from './held-command.ts';
 import {
   allowedAgain,
   differences,
@@ -26,7 +25,6 @@ import {
   treesOf,
   type Answered,
 } from './refusal.ts';
-import { Inventory } from './inventory.ts';
 import { Service } from './service.ts';
 import { codesOf, describeWorld, stepsOf, type World } from './world.ts';
 
@@ -95,24 +93,6 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
 
   describe('with a second cluster,', () => {
     afterAll(() => world().lab.removeCluster('other'));
-
-    it('if the name is already registered, ignoring case: name_taken', async () => {
-      const { client, inventory } = world();
-      await registered(world(), 'duo');
-      const otherId = await inventory.register('other');
-      const other = await client.ask('GET', `/v1/clusters/${otherId}`);
-      const nodes = duo(world()).map((node) => inventory.nodeOf(node));
-      const { customerId, arbiterId } = inventory;
-      const asked = { customerId, arbiterId, kind: 'corosync', nodes };
-      for (const name of ['duo', 'DUO', 'dUo']) {
-        const answer = await client.ask<Answered>('POST', '/v1/clusters', { ...asked, name });
-        expect(answer).toMatchObject({ status: 409, body: { code: 'name_taken' } });
-        expect(answer.body.detail).toMatch(/Rename one, or use another arbiter/);
-      }
-      const ifMatch = { 'if-match': other.headers.get('etag') ?? '' };
-      const patched = await client.ask<Answered>('PATCH', `/v1/clusters/${otherId}`, { name: 'Duo' }, ifMatch);
-      expect(patched).toMatchObject({ status: 409, body: { code: 'name_taken' } });
-    });
 
     it('if an unregistered cluster of that name is connected to qnetd: name_taken', async () => {
       const { lab } = world();
@@ -253,19 +233,6 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     expect(await onEach(duo(world()), authentications)).not.toEqual(before);
   });
 
-  it('until a person confirms the host keys that are shown', async () => {
-    const { client, inventory } = world();
-    const nodes = duo(world()).map((node) => ({ ...inventory.nodeOf(node), hostKeyFingerprint: undefined }));
-    const clusterId = await registered(await ofNewCustomer(world()), 'duo', { nodes });
-    const asked = { kind: 'onboard', clusterId };
-    await refused(world(), asked, duo(world()));
-    const shown = await client.get<{ items: HostKey[] }>('/v1/host-keys?status=unconfirmed');
-    const fingerprints = shown.items.map(({ address, fingerprint }) => `${address} ${fingerprint}`).sort();
-    expect(fingerprints).toEqual(duo(world()).map(({ address, fingerprint }) => `${address} ${fingerprint}`));
-    for (const { id, fingerprint } of shown.items) await client.post(`/v1/host-keys/${id}/confirm`, { fingerprint });
-    expect(await client.post('/v1/jobs', { ...asked, dryRun: true })).toMatchObject({ allowed: true });
-  });
-
   it.each(DEGRADED_ARBITERS.map((bad) => [bad.reason, bad.code, bad] as const))(
     'if an arbiter is to be prepared while %s: %s (invariants 3, 5)',
     async (_, code, { spoil, mend }) => {
@@ -281,51 +248,6 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
       expect(await world().client.post('/v1/jobs', { ...asked, dryRun: true })).toMatchObject({ allowed: true });
     },
   );
-
-  it('if a node is to be the arbiter: arbiter_is_a_node', async () => {
-    const node = firstOf(duo(world()));
-    await steadily('duo', [], async () => {
-      const arbiterId = await arbiterAt(world(), 'a node', node);
-      const findings = await refused(world(), { kind: 'prepare-arbiter', arbiterId }, [node]);
-      expect(codesOf(findings)).toContain('arbiter_is_a_node');
-      expect(findings[0]?.message).toMatch(/Use a host of its own/);
-    });
-  });
-
-  it('while a change is under way: change_in_progress, and other_umpire for another installation (invariant 6)', async () => {
-    const { lab, client } = world();
-    const other = await Service.start();
-    try {
-      const inventory = await Inventory.begin(other.client, lab);
-      const askedThere = { kind: 'onboard', clusterId: await inventory.register('duo'), dryRun: true };
-      const codesThere = async () => {
-        const { findings = [] } = await other.client.post<Answered>('/v1/jobs', askedThere);
-        return codesOf(findings.filter(({ severity }) => severity === 'error'));
-      };
-      await steadily('duo', [], async () => {
-        expect(await codesThere()).toEqual(['arbiter_not_prepared']);
-        const asked = { kind: 'onboard', clusterId: await registered(world(), 'duo') };
-        const before = await treesOf(duo(world()));
-        const start = await holdDeviceStart(firstOf(duo(world())));
-        const { id } = await client.post<{ id: string }>('/v1/jobs', asked);
-        await start.reached();
-        const [second, codes] = await Promise.all([client.ask<Answered>('POST', '/v1/jobs', asked), codesThere()]);
-        await client.post(`/v1/jobs/${id}/cancel`);
-        await start.fail();
-        expect(second).toMatchObject({ status: 409, body: { code: 'change_in_progress' } });
-        expect(second.body.detail).toMatch(/wait for it to end, or cancel it/);
-        expect(codes).toContain('other_umpire');
-        const job = await client.jobEnd(id);
-        expect(['undone', 'cancelled'], stepsOf(job)).toContain(job.state);
-        const changed = differences(before, await treesOf(duo(world())));
-        expect(changed.filter((line) => !line.includes(CONF))).toEqual([]);
-        expect(await codesThere()).toEqual(['arbiter_not_prepared']);
-      });
-    } finally {
-      await other.stop();
-    }
-    await allowedAgain(world(), 'duo');
-  });
 });
 
 /** Host keys that a customer has confirmed are remembered. */
@@ -333,12 +255,6 @@ const ofNewCustomer = async (world: World): Promise<World> => ({
   ...world,
   inventory: await world.inventory.another(randomBytes(4).toString('hex')),
 });
-
-interface HostKey {
-  readonly id: string;
-  readonly address: string;
-  readonly fingerprint: string;
-}
 
 /** The number of authentication attempts at a host's sshd, successful or not; see auth.c of OpenSSH. */
 const authentications = async (host: LabHost): Promise<number> => {

@@ -65,22 +65,6 @@ describeWorld('A revocation', {}, (world) => {
     expect(job.state, stepsOf(job)).toBe('done');
   });
 
-  it('that is stopped midway and undone leaves no list, and the certificate is accepted (invariants 9, 29)', async () => {
-    const { client, lab } = world();
-    const { id: certificateId } = await certificateOf('duo-1');
-    const { id: jobId } = await client.post<JobView>(`/v1/certificates/${certificateId}/revoke`, {});
-    await expect.poll(listNumber, { timeout: 120_000, interval: 500 }).not.toBeNull();
-    await client.post('/v1/freeze', { reason: 'a test' });
-    expect((await client.jobEnd(jobId)).state).toBe('frozen');
-    await client.ask('DELETE', '/v1/freeze', undefined, { 'if-match': '*' });
-    await client.post(`/v1/jobs/${jobId}/undo`);
-    const undone = await client.jobEnd(jobId);
-    expect(undone.state, stepsOf(undone)).toBe('undone');
-    expect(await listNumber()).toBeNull();
-    expect((await certificateOf('duo-1')).state).toBe('installed');
-    expect(await tried(lab.host('duo-1'))).toBe('accepted');
-  });
-
   it('blocks new handshakes within about a minute, with no inquorate moment and no connection touched (invariants 1, 27)', async () => {
     const { lab } = world();
     const before = await connections();

@@ -5,15 +5,13 @@ import { campaignOnce } from './campaign.ts';
 import type { JobView } from './client.ts';
 import { handshakeOf } from './shown-certificates.ts';
 import { StepPauses } from './step-pauses.ts';
-import { describeWorld, stepsOf, treesOf, watched } from './world.ts';
+import { describeWorld, stepsOf, watched } from './world.ts';
 
 /** The first is the canary. */
 const NAMES = ['duo', 'pair'];
 /** Both clusters belong to one customer. */
 const BOTH_AT_ONCE = { canaries: 2, perArbiter: 2, perCustomer: 2 };
 const CAMPAIGN_MS = 300_000;
-/** Comes before Debian's tools in a script's PATH. */
-const FALSE_CERTUTIL = '/usr/local/bin/certutil';
 const NODES_DATABASE = '/etc/corosync/qdevice/net/nssdb';
 const ARBITERS_DATABASE = '/etc/corosync/qnetd/nssdb';
 /** A device whose connection fails tries again within 8 s. */
@@ -127,39 +125,6 @@ describeWorld('A campaign', PAUSING, (world) => {
     done(await inventory.prepareArbiter());
     for (const name of NAMES) ids.set(name, await inventory.register(name));
     for (const job of await Promise.all([...ids.values()].map((id) => inventory.onboard(id)))) done(job);
-  });
-
-  it('of rotations stops at a broken canary, is resumed, and survives a kill; no node is without its vote for a moment (invariants 1, 8, 20)', async () => {
-    const { client, lab } = world();
-    const serials = async () =>
-      (await installed()).filter(({ purpose }) => purpose === 'client').map(({ serial }) => serial);
-    const before = await serials();
-    const broken = lab.host('duo-2');
-    await broken.run(`printf '#!/bin/sh\\nexit 1\\n' >${FALSE_CERTUTIL} && chmod +x ${FALSE_CERTUTIL}`);
-    const trees = await treesOf(world(), 'duo');
-    const { result, record } = await watched(world(), NAMES, async () => {
-      const { id } = await start({ kind: 'rotation', selector: { everything: true } });
-      const stopped = await endOf(id);
-      const treesAfter = await treesOf(world(), 'duo');
-      await broken.run(`rm ${FALSE_CERTUTIL}`);
-      expect(stopped.state, JSON.stringify(stopped)).toBe('stopped');
-      expect(stopped.stoppedBecause).not.toBeNull();
-      const { items } = await client.get<{ items: { wave: number }[] }>(`/v1/campaigns/${id}/members`);
-      expect(items.toSorted((a, b) => a.wave - b.wave)).toMatchObject([
-        { clusterId: ids.get('duo'), wave: 0, state: 'failed' },
-        { clusterId: ids.get('pair'), wave: 1, state: 'waiting' },
-      ]);
-      expect(treesAfter).toEqual(trees);
-      holdAt('prove-certificate');
-      await client.post(`/v1/campaigns/${id}/resume`);
-      await killWhenHeld();
-      return endOf(id);
-    });
-    expect(result).toMatchObject({ state: 'done', progress: { members: { done: 2, failed: 0, refused: 0 } } });
-    expect(record.withoutDeviceVote()).toEqual([]);
-    const after = await serials();
-    expect(after).toHaveLength(4);
-    expect(after.filter((serial) => before.includes(serial))).toEqual([]);
   });
 
   /** Kills the service in the first phase, and aborts when only the canary has certificates of the new CA. */

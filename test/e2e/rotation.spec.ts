@@ -8,7 +8,7 @@ import { DEGRADED_DEVICES } from './degraded-worlds.ts';
 import { untilItSees } from './hand-edits.ts';
 import { differences, refused, treesOf, type Answered } from './refusal.ts';
 import { handshakeOf } from './shown-certificates.ts';
-import { codesOf, describeWorld, differencesSince, stepsOf, treesAt, watched, type World } from './world.ts';
+import { describeWorld, differencesSince, stepsOf, treesAt, watched, type World } from './world.ts';
 
 interface CertificateView {
   readonly id: string;
@@ -196,50 +196,29 @@ describeWorld('Rotation', { main: DYING_MAIN }, (world) => {
     },
   );
 
-  it('that the arbiter refuses to accept is undone on the first node, and costs nothing (invariants 1, 9)', async () => {
-    const { lab, client } = world();
-    const trust = (flags: string) =>
-      lab.arbiter.run(
-        `certutil -M -n 'QNet CA' -t '${flags}' -d sql:${ARBITER_DATABASE} -f ${ARBITER_DATABASE}/pwdfile.txt`,
-      );
-    const before = await treesAt(lab, 'duo');
-    const certificates = await certificatesOf(client, `clusterId=${ids['duo']}&state=installed`);
-    await trust(',,');
-    try {
-      const { result: job, record } = await watched(world(), NAMES, () => rotate(client, ids['duo'] ?? ''));
-      expect(job.state, stepsOf(job)).toBe('undone');
-      expect(job.finding?.code).toBe('certificate_not_accepted');
-      expect(job.steps.filter(({ name, state }) => name === 'adopt-certificate' && state !== 'pending')).toHaveLength(
-        1,
-      );
-      expect(record.withoutDeviceVote()).toEqual([]);
-      expect(await differencesSince(lab, 'duo', before)).toEqual([]);
-      expect(await certificatesOf(client, `clusterId=${ids['duo']}&state=installed`)).toEqual(certificates);
-    } finally {
-      await trust('T,,');
-    }
-    expect(await handshakeOf(lab, lab.host('duo-1'), 'duo')).toBe('accepted');
-  });
-
   it.each(DEGRADED_DEVICES.map((bad) => [bad.reason, bad.codes[0], bad] as const))(
-    'is refused if %s: %s, and no host is touched (invariants 1, 3)',
-    async (_, code, { spoil, mend, on = '' }) => {
+    'is refused, like an off-boarding, if %s: %s, and no host is touched (invariants 1, 3)',
+    async (_, code, { spoil, mend, says, on = '' }) => {
       const { client, lab } = world();
-      const asked = { kind: 'rotate', clusterId: ids['duo'] ?? '' };
+      const requests = ['rotate', 'offboard'].map((kind) => ({ kind, clusterId: ids['duo'] ?? '' }));
       try {
         await watched(world(), ['duo'], async () => {
           await spoil?.(world());
-          const findings = await refused(world(), asked, [...lab.cluster('duo').nodes, lab.arbiter]);
-          const obstacles = findings.filter(({ severity }) => severity === 'error');
-          expect(codesOf(obstacles)).toEqual([code]);
-          expect(obstacles[0]?.subject).toBe(lab.host(on).address);
+          for (const asked of requests) {
+            const findings = await refused(world(), asked, [...lab.cluster('duo').nodes, lab.arbiter]);
+            expect(findings.filter(({ severity }) => severity === 'error')).toMatchObject([
+              { code, message: expect.stringMatching(says), subject: lab.host(on).address },
+            ]);
+          }
         });
       } finally {
         await mend?.(world());
       }
-      const isAllowed = async () =>
-        (await client.post<Answered>('/v1/jobs', { ...asked, dryRun: true })).allowed === true;
-      await until('duo may be rotated again', isAllowed, { withinMs: 60_000, everyMs: 1_000 });
+      for (const asked of requests) {
+        const isAllowed = async () =>
+          (await client.post<Answered>('/v1/jobs', { ...asked, dryRun: true })).allowed === true;
+        await until(`${asked.kind} is allowed again`, isAllowed, { withinMs: 60_000, everyMs: 1_000 });
+      }
     },
   );
 

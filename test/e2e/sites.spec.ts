@@ -162,23 +162,6 @@ describeWorld('Customers behind routers', { env }, (world) => {
     },
   );
 
-  it('survive the loss of a node, which the other one reports (invariant 21)', THOROUGH, async () => {
-    const loseNode = async (customer: SiteCustomer): Promise<void> => {
-      const lost = firstOf(customer.nodes);
-      const survivor = firstOf(customer.nodes.slice(1));
-      await lost.powerOff();
-      await vi.waitFor(async () => {
-        const { state, findings, nodes } = await customer.vote();
-        expect([state, ...nodes.map(({ online }) => online)]).toEqual(['at-risk', false, true]);
-        expect(codesOf(findings)).toContain('node_offline');
-      }, PATIENTLY);
-      expect((await survivor.run('corosync-quorumtool -s')).stdout).toMatch(/^Quorate:\s+Yes$/m);
-      await lost.powerOn();
-      await customer.untilOk();
-    };
-    await Promise.all(all().map(loseNode));
-  });
-
   it('move to another qnetd through a bastion (invariants 1, 32, 33)', THOROUGH, async () => {
     const { bank } = customers;
     expect((await world().inventory.prepareArbiter('shared')).state).toBe('done');

@@ -13,6 +13,10 @@ export const FILES: readonly SafetyPromise[] = [
       ],
       ['e2e/safeguards.spec.ts', 'has changed only the device, two_node and config_version'],
     ],
+    more: [
+      ['e2e/reconcile.spec.ts', 'is adopted with its stock device'],
+      ['e2e/changed-sites.spec.ts', 'gets its device back into a template’s file'],
+    ],
     mutations: [
       {
         what: 'ignores changes of white space',
@@ -31,6 +35,7 @@ export const FILES: readonly SafetyPromise[] = [
       ['features/changes/undo.spec.ts', 'keeps a manual edit that was made'],
       ['e2e/safeguards.spec.ts', 'keeps an edit that is made just before it replaces corosync.conf'],
     ],
+    more: [['e2e/restore.spec.ts', 'keep a manual edit']],
     mutations: [
       {
         what: 'expects whatever is in the file',
@@ -54,7 +59,17 @@ export const FILES: readonly SafetyPromise[] = [
       ['e2e/tour.spec.ts', 'stops an onboarding at a freeze, and undoes it when asked'],
       ['features/changes/undo.spec.ts', 'ends undone with the reason, and with every file byte for byte as it was'],
     ],
-    more: [['e2e/onboarding.spec.ts', 'exactly as it was except for config_version, if %s fails']],
+    more: [
+      ['e2e/onboarding.spec.ts', 'exactly as it was except for config_version, if %s fails'],
+      ['e2e/onboarding.spec.ts', 'leaves nothing on the arbiter'],
+      ['e2e/onboarding.spec.ts', 'puts the device back if an off-boarding fails'],
+      ['e2e/onboarding.spec.ts', 'leaves a cluster where it was if its move fails'],
+      ['e2e/onboarding.spec.ts', 'as it was before its onboarding'],
+      ['e2e/rotation.spec.ts', 'that fails'],
+      ['e2e/bare-hosts.spec.ts', 'removes the packages'],
+      ['e2e/real-files.spec.ts', 'onboards and off-boards'],
+      ['e2e/proxmox-leftovers.spec.ts', 'is removed by the undo'],
+    ],
     mutations: [
       {
         what: 'leaves the packages that the job installed',

@@ -10,6 +10,11 @@ export const HOSTS: readonly SafetyPromise[] = [
       ['e2e/strangers.spec.ts', 'the API names the stranger, does not log in to it, and registers nothing'],
       ['e2e/strangers.spec.ts', 'a node with a second address is registered there'],
     ],
+    more: [
+      ['e2e/sites-access.spec.ts', '(invariants 1, 33)'],
+      ['e2e/sites-access.spec.ts', 'refuses a customer’s line on the arbiter'],
+      ['e2e/site-forms.spec.ts', 'the page invites a site'],
+    ],
     mutations: [
       {
         what: 'takes any host for the node that has a key',

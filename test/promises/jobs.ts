@@ -16,7 +16,15 @@ export const JOBS: readonly SafetyPromise[] = [
         'a job that has not ended can always continue, and from everywhere a way to done, undone or cancelled',
       ],
     ],
-    more: [['e2e/restore.spec.ts', 'restore themselves when their timers fire (invariant 14)']],
+    more: [
+      ['e2e/restore.spec.ts', 'restore themselves when their timers fire (invariant 14)'],
+      ['e2e/restore.spec.ts', 'on their own if the work up to'],
+      ['e2e/restore.spec.ts', 'wait while a node is offline'],
+      ['e2e/restore.spec.ts', 'restore the exact bytes'],
+      ['e2e/sites-cuts.spec.ts', 'A route that breaks during a job'],
+      ['e2e/nightly-proof.spec.ts', 'are repeated after a crash'],
+      ['e2e/records.spec.ts', 'the SSH key is rotated despite'],
+    ],
     mutations: [
       {
         what: 'reloads after the deadline of the restore timer',
@@ -96,7 +104,11 @@ export const JOBS: readonly SafetyPromise[] = [
       ['features/backups/backups.spec.ts', 'which then starts frozen (invariant 25)'],
       ['e2e/backup.spec.ts', 'changes no host until a person agrees'],
     ],
-    more: [['e2e/histories.spec.ts', 'starts frozen, stops the campaign']],
+    more: [
+      ['e2e/histories.spec.ts', 'starts frozen, stops the campaign'],
+      ['e2e/recovery.spec.ts', 'adopts the promotion after a restore'],
+      ['e2e/redirect.spec.ts', 'keeps its redirect after the restore'],
+    ],
     mutations: [
       {
         what: 'does not freeze a restored service',

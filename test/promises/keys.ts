@@ -13,6 +13,7 @@ export const KEYS: readonly SafetyPromise[] = [
       ],
       ['e2e/safeguards.spec.ts', 'no private key has reached the service'],
     ],
+    more: [['e2e/refusals.spec.ts', 'and the key is kept nowhere']],
     mutations: [
       {
         what: 'prints the whole new database, for debugging',
@@ -56,6 +57,7 @@ export const KEYS: readonly SafetyPromise[] = [
       ['unit/renewal/rules/three-years.spec.ts', 'serve none that has expired (invariant 17)'],
       ['e2e/years.spec.ts', 'are renewed unasked and in time'],
     ],
+    more: [['e2e/restored-hosts.spec.ts', 'get new certificates before those expire']],
     mutations: [
       {
         what: 'waits for a schedule however late it is',
@@ -97,6 +99,7 @@ export const KEYS: readonly SafetyPromise[] = [
       ],
       ['e2e/safeguards.spec.ts', 'replaces a CA only once every node trusts the new one'],
     ],
+    more: [['e2e/rollover.spec.ts', 'survives an abort and a kill in each phase']],
     mutations: [
       {
         what: 'leaves a cluster behind that the gates have refused',
@@ -128,6 +131,13 @@ export const KEYS: readonly SafetyPromise[] = [
     proofs: [
       ['unit/corosync/qnetd/trial.spec.ts', 'is unclear for %s: that proves nothing (invariant 27)'],
       ['e2e/safeguards.spec.ts', 'does not claim that a certificate is refused if it could not try it'],
+    ],
+    more: [
+      ['e2e/revocation.spec.ts', 'blocks new handshakes'],
+      ['e2e/rotation.spec.ts', 'forgets no revocation'],
+      ['e2e/debian-13.spec.ts', 'have a certificate revoked'],
+      ['e2e/reconcile.spec.ts', 'takes a dead node of three off its list'],
+      ['e2e/records.spec.ts', 'qnetd then refuses it'],
     ],
     mutations: [
       {

@@ -13,9 +13,23 @@ export const QUORUM: readonly SafetyPromise[] = [
       ['e2e/tour.spec.ts', 'off-boards a cluster, whose certificates are refused from then on'],
     ],
     more: [
-      ['e2e/onboarding.spec.ts', 'gives two nodes their vote, with no inquorate moment'],
       ['e2e/offboarding.spec.ts', 'removes the device of four nodes while one is dead'],
       ['e2e/slow-hosts.spec.ts', 'a job is done or undone, and costs no quorum'],
+      ['e2e/onboarding.spec.ts', 'its vote, with no inquorate moment'],
+      ['e2e/onboarding.spec.ts', 'moves %s with no inquorate moment'],
+      ['e2e/offboarding.spec.ts', 'begins with four nodes'],
+      ['e2e/bare-hosts.spec.ts', 'gives them their vote'],
+      ['e2e/debian-13.spec.ts', '(invariant 1)'],
+      ['e2e/isolation.spec.ts', 'are each onboarded to their own qnetd'],
+      ['e2e/rotation.spec.ts', 'brings the vote back'],
+      ['e2e/walk.spec.ts', 'no job costs it quorum'],
+      ['e2e/tutorial.spec.ts', 'gives the cluster its vote'],
+      ['e2e/named-arbiter.spec.ts', 'is rebuilt on another host'],
+      ['e2e/vote-address.spec.ts', 'hands the cluster over'],
+      ['e2e/redirect.spec.ts', 'hands the cluster over'],
+      ['e2e/records.spec.ts', 'an off-boarding offers to remove the key'],
+      ['e2e/tunnel-keys.spec.ts', 'changes one file on each node'],
+      ['e2e/tunnel-changes.spec.ts', 'keeps the old one'],
     ],
     mutations: [
       {
@@ -58,7 +72,10 @@ export const QUORUM: readonly SafetyPromise[] = [
         'is refused with 409 and every finding when a node is away, and nothing on any node is touched',
       ],
     ],
-    more: [['e2e/refusals.spec.ts', 'Onboarding is refused, and no host touched']],
+    more: [
+      ['e2e/refusals.spec.ts', 'Onboarding is refused, and no host touched'],
+      ['e2e/rotation.spec.ts', 'is refused, like an off-boarding'],
+    ],
     mutations: [
       {
         what: 'accepts two different files',
@@ -89,6 +106,10 @@ export const QUORUM: readonly SafetyPromise[] = [
       ['unit/changes/offboard/rules/rules.spec.ts', 'a device counts as removed by another tool'],
       ['e2e/safeguards.spec.ts', 'does not reload corosync if a node leaves just before'],
       ['e2e/safeguards.spec.ts', 'does not restart a device if a node leaves just before'],
+    ],
+    more: [
+      ['e2e/reconcile.spec.ts', 'replaces a dead node of two'],
+      ['e2e/revocation.spec.ts', 'ends the one connection at once'],
     ],
     mutations: [
       {
@@ -127,6 +148,11 @@ export const QUORUM: readonly SafetyPromise[] = [
       ['features/inventory/hosts/no-restarts.spec.ts', 'no script restarts anything on a node'],
       ['features/changes/onboard.spec.ts', 'starts the device on one node at a time'],
       ['e2e/safeguards.spec.ts', 'has restarted no corosync in all these jobs'],
+    ],
+    more: [
+      ['e2e/rotation.spec.ts', 'by handshakes never interrupts a vote'],
+      ['e2e/rotation.spec.ts', 'by restarts costs no node its vote'],
+      ['e2e/reconcile.spec.ts', 'gets lms for a third node'],
     ],
     mutations: [
       {
@@ -188,6 +214,10 @@ export const QUORUM: readonly SafetyPromise[] = [
       ['e2e/split-brain-proxmox.spec.ts', 'has no split brain if %s is cut'],
       ['e2e/hand-over.spec.ts', 'lets no device start, whatever is restarted, if the service dies while all are held'],
     ],
+    more: [
+      ['e2e/before-adoption.spec.ts', 'which Umpire has not adopted yet'],
+      ['e2e/support-files.spec.ts', 'start no device that is held'],
+    ],
     mutations: [
       {
         what: 'changes sides although a node has not confirmed its hold',
@@ -209,6 +239,9 @@ export const QUORUM: readonly SafetyPromise[] = [
     more: [
       ['e2e/failover.spec.ts', 'does not vote when it boots after another host has taken its address'],
       ['e2e/vote-address.spec.ts', 'serves no node from a standby under test'],
+      ['e2e/vote-address.spec.ts', 'gives the vote address to the standby only when'],
+      ['e2e/named-arbiter.spec.ts', 'does not vote on the old host again'],
+      ['e2e/recovery.spec.ts', 'has its standby promoted after a backup'],
     ],
     mutations: [
       {

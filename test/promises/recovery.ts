@@ -16,6 +16,7 @@ export const RECOVERY: readonly SafetyPromise[] = [
     more: [
       ['e2e/take-over-faults.spec.ts', 'has exactly one arbiter if the first server gets its power'],
       ['e2e/take-over-faults.spec.ts', 'never has two arbiters if it is killed'],
+      ['e2e/take-over-faults.spec.ts', 'lets the first server boot while the standby is off'],
     ],
     mutations: [
       {
@@ -189,6 +190,10 @@ export const RECOVERY: readonly SafetyPromise[] = [
       ['unit/votes/firewall/vote-rules.spec.ts', 'with a note until the address is declared fixed'],
       ['e2e/firewall.spec.ts', 'stays open by default when the outside address changes'],
     ],
+    more: [
+      ['e2e/redirect.spec.ts', '(invariant 34)'],
+      ['e2e/leaving-firewall.spec.ts', 'closes no other port'],
+    ],
     mutations: [
       {
         what: 'does not warn of a single translated address',
@@ -211,6 +216,7 @@ export const RECOVERY: readonly SafetyPromise[] = [
     more: [
       ['e2e/support-files.spec.ts', 'let the same devices reconnect while no name server answers'],
       ['e2e/support-files.spec.ts', 'follow a name that moves, and a node with the old address gets no vote there'],
+      ['e2e/support-files.spec.ts', 'after /etc/hosts was replaced'],
     ],
     mutations: [
       {
@@ -276,7 +282,10 @@ export const RECOVERY: readonly SafetyPromise[] = [
       ['e2e/site-upkeep.spec.ts', 'prints no restart that takes the vote from the last node'],
       ['features/votes/visitors.spec.ts', 'is no stranger at the other qnetd'],
     ],
-    more: [['e2e/stranded.spec.ts', 'when the other loses power']],
+    more: [
+      ['e2e/stranded.spec.ts', 'when the other loses power'],
+      ['e2e/changed-sites.spec.ts', 'gets no command for frozen guests'],
+    ],
     mutations: [
       {
         what: 'restarts a device that quorum needs for one vote',
@@ -332,6 +341,7 @@ export const RECOVERY: readonly SafetyPromise[] = [
       ],
       ['e2e/sbd.spec.ts', 'is not onboarded with the settings that Debian ships'],
     ],
+    more: [['e2e/watchdogs.spec.ts', 'No change resets a node']],
     mutations: [
       {
         what: 'only warns of the short timeout',

@@ -9,6 +9,7 @@ export const VOTES: readonly SafetyPromise[] = [
       ['unit/votes/rules/vote-state.properties.spec.ts', 'removing a source never yields ok'],
       ['e2e/sites.spec.ts', 'are unreachable without their route, never dead'],
     ],
+    more: [['e2e/advice.spec.ts', 'has the vote of its stock device reported']],
     mutations: [
       {
         what: 'uses an old reading of the arbiter',
@@ -118,6 +119,10 @@ export const VOTES: readonly SafetyPromise[] = [
       ['unit/votes/rules/verdict.spec.ts', 'only a NACK rules out that a silent node has the vote'],
       ['unit/votes/rules/prediction.spec.ts', 'a cluster whose state is not known'],
       ['e2e/what-if.spec.ts', 'A prediction and the failure that follows it (invariant 35)'],
+    ],
+    more: [
+      ['e2e/what-if-larger.spec.ts', 'A prediction for three or four nodes'],
+      ['e2e/dashboard.spec.ts', 'answers what-if from the cluster as it is now'],
     ],
     mutations: [
       {

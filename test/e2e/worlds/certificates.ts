@@ -19,6 +19,6 @@ export const CERTIFICATES: Worlds = {
   'advice-authorities': { clusters: ['life:2'], arbiter: 'fresh', minutes: 6 },
   strangers: { clusters: ['duo:2', 'twin:2'], arbiter: 'fresh', minutes: 2, isQuick: true },
   'leaked-command': { clusters: ['dental:2:pve:nat', 'thief:2:nat'], arbiter: 'fresh', minutes: 4, isQuick: true },
-  isolation: { clusters: ['ant:2', 'ape:2', 'bee:2'], arbiter: 'fresh', minutes: 5 },
+  isolation: { clusters: ['ant:2', 'bee:2'], arbiter: 'fresh', minutes: 5 },
   'nightly-proof': { clusters: ['duo:2'], arbiter: 'fresh', spareArbiter: true, minutes: 5 },
 };

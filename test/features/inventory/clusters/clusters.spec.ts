@@ -43,6 +43,9 @@ describe('clusters', () => {
     async (name) => {
       await register({ name: 'taken' });
       expect(codesOf(await register({ name }).expect(409))).toContain('name_taken');
+      const { body: other } = await register().expect(201);
+      const renaming = app.admin.patch(`/v1/clusters/${other.id}`).set('If-Match', '*').send({ name });
+      expect(codesOf(await renaming.expect(409))).toContain('name_taken');
     },
   );
 
