@@ -8,6 +8,7 @@ import { copySources } from '../package/package.ts';
 import { describeManual, PATIENTLY } from './manual/describe-manual.ts';
 import { commandsIn, pathOfPage } from './manual/pages.ts';
 import { READER } from './manual/reader.ts';
+import { pastingOn } from './two-servers.ts';
 
 const CLONE = `/home/${READER}/umpire`;
 const BUILD_MS = 40 * 60_000;
@@ -94,12 +95,6 @@ describeManual('manual-containers', 'arbiter', (manual) => {
     });
 
     it('keeps a login when the container is replaced, and lets nodes call in on port 443', async () => {
-      const pasteLines = async (inviting: Running): Promise<void> => {
-        await inviting.says(/Waiting for 2 nodes/);
-        const lines = inviting.out.match(/^.*umpire-setup\.sh.*$/gm) ?? [];
-        for (const [position, node] of manual.lab.cluster('dental').nodes.entries())
-          await node.run(['bash', '-c', lines[position] ?? 'false']);
-      };
       await types('cut -d= -f2 umpire.env | umpire login');
       await follows('printf');
       await follows('docker stop umpire && docker rm');
@@ -107,9 +102,11 @@ describeManual('manual-containers', 'arbiter', (manual) => {
       await untilHealthy('umpire');
       expect(await types('docker exec --env UMPIRE_ADMIN_TOKEN= umpire umpire whoami')).toContain('the scope admin');
       await types('umpire logout');
-      expect(await manual.reader.types('umpire invite --customer Dental', { meanwhile: pasteLines })).toContain(
-        'dental-pve (Dental) has its vote',
-      );
+      expect(
+        await manual.reader.types('umpire invite --customer Dental', {
+          meanwhile: pastingOn(manual.lab.cluster('dental').nodes),
+        }),
+      ).toContain('dental-pve (Dental) has its vote');
     });
 
     it('comes back after a power cut', async () => {

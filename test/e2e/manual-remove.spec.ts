@@ -3,6 +3,7 @@ import type { Running } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { hasVote } from './arbiter-life.ts';
 import { describeManual, PATIENTLY } from './manual/describe-manual.ts';
+import { pastingOn } from './two-servers.ts';
 
 describeManual('manual-remove', 'server', (manual) => {
   const nodesOfBakery = (): LabHost[] => ['bakery', 'shop'].flatMap((name) => manual.lab.cluster(name).nodes);
@@ -14,12 +15,6 @@ describeManual('manual-remove', 'server', (manual) => {
     [...new Set((await printed(manual.lab.arbiter, 'ss -Hltn')).match(/(?<=:)541\d\b/g))].sort();
   const tokenAnswer = (): Promise<string> =>
     manual.reader.sees(`UMPIRE_URL=${url} UMPIRE_TOKEN=${token} umpire whoami`);
-  const pasteCommands = async (inviting: Running): Promise<void> => {
-    await inviting.says(/Waiting for 2 nodes/);
-    const commands = inviting.out.match(/^.*umpire-setup\.sh.*$/gm) ?? [];
-    for (const [position, node] of manual.lab.cluster('shop').nodes.entries())
-      await node.run(['bash', '-c', commands[position] ?? 'false']);
-  };
   let keysBefore: string[], token: string, url: string, unusedCommand: string;
 
   it('has a customer with three clusters, one of them restricted and behind a router', async () => {
@@ -32,7 +27,7 @@ describeManual('manual-remove', 'server', (manual) => {
     await reader.types(`umpire onboard --customer ACME root@${lab.host('pve-1').address}`);
     for (const node of ['bakery-1', 'works-1'])
       await reader.types(`umpire onboard --customer Bakery root@${lab.host(node).address}`);
-    await reader.types('umpire invite --customer Bakery', { meanwhile: pasteCommands });
+    await reader.types('umpire invite --customer Bakery', { meanwhile: pastingOn(lab.cluster('shop').nodes) });
     await reader.types("ssh-keygen -q -t ed25519 -N '' -C anna -f .ssh/anna; umpire restrict office --key .ssh/anna");
     await reader.types('umpire status-page Bakery');
     ({ token, url } = JSON.parse(await reader.types('umpire colleagues add Berta --customer Bakery --json')));

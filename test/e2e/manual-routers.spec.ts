@@ -1,15 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Running } from '../cli/user.ts';
 import { describeManual } from './manual/describe-manual.ts';
+import { pastingOn } from './two-servers.ts';
 
 describeManual('manual-routers', 'server', (manual) => {
-  const pasteLines = async (inviting: Running): Promise<void> => {
-    await inviting.says(/Waiting for 2 nodes/);
-    const lines = inviting.out.match(/^.*umpire-setup\.sh.*$/gm) ?? [];
-    for (const [position, node] of manual.lab.cluster('dental').nodes.entries())
-      await node.run(['bash', '-c', lines[position] ?? 'false']);
-  };
-
   it('lets nodes call in', async () => {
     const { lab, reader, server } = manual;
     await manual.publishNames({
@@ -20,9 +13,9 @@ describeManual('manual-routers', 'server', (manual) => {
     await manual.linkCommand();
     expect(await reader.follows('routers', 'sudo umpire install')).toContain('Nodes can open their tunnels');
     await manual.addArbiter();
-    expect(await reader.follows('routers', 'umpire invite', { meanwhile: pasteLines })).toContain(
-      'dental-pve (Dental) has its vote',
-    );
+    expect(
+      await reader.follows('routers', 'umpire invite', { meanwhile: pastingOn(lab.cluster('dental').nodes) }),
+    ).toContain('dental-pve (Dental) has its vote');
     expect((await reader.follows('routers', 'umpire tunnels')).match(/connected/g)).toHaveLength(2);
   });
 
