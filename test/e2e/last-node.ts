@@ -50,15 +50,17 @@ export const hasHadQuorum = async (node: LabHost): Promise<boolean> =>
 export const untilNotAlone = (node: LabHost): Promise<void> =>
   until(`${node.name} no longer runs alone`, async () => !(await runsAlone(node)), PATIENTLY);
 
+/** How often corosync has logged a loss of quorum since the node has booted. */
+export const quorumLossesOf = async (node: LabHost): Promise<number> => {
+  const { stdout } = await node.run('journalctl --sync && journalctl -b -o cat -u corosync');
+  return stdout.split('within the non-primary component').length - 1;
+};
+
 /** How often the node loses quorum during the work. Its log shows what is too brief for a sampler, which a joining node also blocks. */
 export const quorumLossesDuring = async (node: LabHost, work: () => Promise<unknown>): Promise<number> => {
-  const count = async (): Promise<number> => {
-    const { stdout } = await node.run('journalctl --sync && journalctl -b -o cat -u corosync');
-    return stdout.split('within the non-primary component').length;
-  };
-  const before = await count();
+  const before = await quorumLossesOf(node);
   await work();
-  return (await count()) - before;
+  return (await quorumLossesOf(node)) - before;
 };
 
 /** How long its last loss of quorum lasted. */

@@ -6,6 +6,8 @@ import { expect, it } from 'vitest';
 import { quoted } from '../../src/kernel/shell-word.ts';
 import { command } from '../lab/command.ts';
 import type { LabHost } from '../lab/host.ts';
+import { onEach } from './hand-edits.ts';
+import { quorumLossesOf } from './last-node.ts';
 import { describeManual, PATIENTLY } from './manual/describe-manual.ts';
 import { exampleOn } from './manual/pages.ts';
 import { READER } from './manual/reader.ts';
@@ -90,10 +92,11 @@ describeManual('many-sites', 'server', (manual) => {
 
     await run('Garage', late);
     await nodesOf('Shop 5')[0]!.run('echo "# edited" >>/etc/corosync/corosync.conf');
-    const sampler = lab.sampler(['s1', 's10']);
-    await sampler.start();
+    // The journals miss no loss, however busy the machine is.
+    const nodes = CUSTOMERS.flatMap(nodesOf);
+    const before = await onEach(nodes, quorumLossesOf);
     const printed = await reader.follows('many-sites', 'umpire onboard --waiting', { exitCode: 1 });
-    (await sampler.stop()).assertNeverInquorate({ maxGapMs: 15_000, minPerSecond: 1 });
+    expect(await onEach(nodes, quorumLossesOf)).toEqual(before);
     expect(printed.match(/\[y\/N/g)).toHaveLength(1);
     expect(printed).toContain('Onboarded: 9 of 10 waiting clusters.');
     expect(printed).toMatch(new RegExp(`^Dental +office +s2-1, s2-2 +${await lab.site('s2').outsideAddress()}`, 'm'));

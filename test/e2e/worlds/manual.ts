@@ -56,7 +56,6 @@ export const MANUAL: Worlds = {
     arbiter: 'fresh',
     otherHosts: ['server'],
     minutes: 10,
-    runsAlone: true,
   },
   'manual-containers': {
     clusters: [ACME_PVE, 'dental=dental-pve:2:nat'],
