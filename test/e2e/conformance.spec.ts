@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Action } from '../../src/kernel/action.ts';
 import type { LabHost } from '../lab/host.ts';
+import { inSlice } from '../runner/slice.ts';
 import { eventually } from './eventually.ts';
 import { reload } from './hand-edits.ts';
 import { Imposter } from './imposter.ts';
@@ -109,11 +110,13 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     await voteStands();
   });
 
-  it.each<[code: string, how: string]>([
-    ['key_file_private', `chmod o+r ${NODE}/key4.db`],
-    ['no_foreign_ca', selfMade(NODE, 'Somebody', 'CN=Somebody', 12)],
-    ['client_certificate_valid', `certutil -D -n 'Cluster Cert' -d sql:${NODE}`],
-  ])('%s of a node fails when broken, and passes after the suggested fix', async (code, how) => {
+  it.each(
+    inSlice<[code: string, how: string]>([
+      ['key_file_private', `chmod o+r ${NODE}/key4.db`],
+      ['no_foreign_ca', selfMade(NODE, 'Somebody', 'CN=Somebody', 12)],
+      ['client_certificate_valid', `certutil -D -n 'Cluster Cert' -d sql:${NODE}`],
+    ]),
+  )('%s of a node fails when broken, and passes after the suggested fix', async (code, how) => {
     const node = second();
     await node.run(how);
     const broken = await look('clusters');
@@ -124,21 +127,23 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
     await expectConformant('clusters');
   });
 
-  it.each<[code: string, subject: string, how: string]>([
-    ['server_certificate_valid', 'arbiter:5410', `certutil -D -n 'QNetd Cert' -d sql:${OWN}`],
-    ['tls_demanded', 'arbiter:5410', ownWith('-s on')],
-    ['client_certificates_demanded', 'arbiter:5410', ownWith('-s req -c off')],
-    ['database_ours', 'arbiter:5410', selfMade(OWN, 'Somebody', 'CN=Somebody', 12)],
-    ['no_stock_certificate', 'arbiter:5410', selfMade(OWN, 'Old', 'CN=QNet CA', 1_200)],
-    ['port_open_to_nodes_only', 'arbiter:5410', 'systemctl stop umpire-firewall@5410'],
-    ['port_open_to_nodes_only', 'arbiter:5403', 'nft insert rule inet umpire_qnetd_5403 input accept'],
-    [
-      'tls_demanded',
-      'arbiter:5403',
-      `sed -i 's/-s req/-s on/' /etc/default/corosync-qnetd && systemctl restart ${STOCK_UNIT}`,
-    ],
-    ['process_unprivileged', 'arbiter:5403', edit(STOCK_UNIT, 'User=root')],
-  ])('%s of %s fails when broken, and passes after the suggested fix', async (code, subject, how) => {
+  it.each(
+    inSlice<[code: string, subject: string, how: string]>([
+      ['server_certificate_valid', 'arbiter:5410', `certutil -D -n 'QNetd Cert' -d sql:${OWN}`],
+      ['tls_demanded', 'arbiter:5410', ownWith('-s on')],
+      ['client_certificates_demanded', 'arbiter:5410', ownWith('-s req -c off')],
+      ['database_ours', 'arbiter:5410', selfMade(OWN, 'Somebody', 'CN=Somebody', 12)],
+      ['no_stock_certificate', 'arbiter:5410', selfMade(OWN, 'Old', 'CN=QNet CA', 1_200)],
+      ['port_open_to_nodes_only', 'arbiter:5410', 'systemctl stop umpire-firewall@5410'],
+      ['port_open_to_nodes_only', 'arbiter:5403', 'nft insert rule inet umpire_qnetd_5403 input accept'],
+      [
+        'tls_demanded',
+        'arbiter:5403',
+        `sed -i 's/-s req/-s on/' /etc/default/corosync-qnetd && systemctl restart ${STOCK_UNIT}`,
+      ],
+      ['process_unprivileged', 'arbiter:5403', edit(STOCK_UNIT, 'User=root')],
+    ]),
+  )('%s of %s fails when broken, and passes after the suggested fix', async (code, subject, how) => {
     const { arbiter } = world().lab;
     await arbiter.run(how);
     const broken = await look('arbiters');
@@ -192,14 +197,16 @@ describeWorld('Conformance of an arbiter and its nodes', {}, (world) => {
         .replace('ffsplit', 'lms'),
     );
 
-  it.each<[codes: string, breaks: () => Promise<unknown>]>([
-    ['tls_in_config, device_points_at_instance, device_as_counted', editDevice],
-    ['tls_in_corosync', () => second().run('corosync-cmapctl -s quorum.device.net.tls str on')],
-    [
-      'device_points_at_instance',
-      () => second().writeFile('/etc/corosync/qdevice/umpire-side', `${world().lab.arbiter.address} 5403 required\n`),
-    ],
-  ])('%s of a node fails, and passes after the suggested reconcile job', async (names, breaks) => {
+  it.each(
+    inSlice<[codes: string, breaks: () => Promise<unknown>]>([
+      ['tls_in_config, device_points_at_instance, device_as_counted', editDevice],
+      ['tls_in_corosync', () => second().run('corosync-cmapctl -s quorum.device.net.tls str on')],
+      [
+        'device_points_at_instance',
+        () => second().writeFile('/etc/corosync/qdevice/umpire-side', `${world().lab.arbiter.address} 5403 required\n`),
+      ],
+    ]),
+  )('%s of a node fails, and passes after the suggested reconcile job', async (names, breaks) => {
     await breaks();
     const codes = names.split(', ');
     const { address } = second();

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { treeDiff } from '../lab/tree.ts';
+import { inSlice } from '../runner/slice.ts';
 import {
   doneSafely,
   DYING_MAIN,
@@ -68,12 +69,14 @@ describeWorld('Clusters of each kind, from onboarding to off-boarding', { main: 
   });
 
   // The fault matrix undoes all steps on two plain nodes. These failures leave something else: a half-way state, or another kind of cluster.
-  it.each([
-    ['duo', 'write-config'],
-    ['duo', 'reload'],
-    ['trio', 'confirm-vote'],
-    ['pve', 'start-qdevice'],
-  ])('leaves %s exactly as it was except for config_version, if %s fails (invariants 1, 9, 13)', async (name, step) => {
+  it.each(
+    inSlice([
+      ['duo', 'write-config'],
+      ['duo', 'reload'],
+      ['trio', 'confirm-vote'],
+      ['pve', 'start-qdevice'],
+    ]),
+  )('leaves %s exactly as it was except for config_version, if %s fails (invariants 1, 9, 13)', async (name, step) => {
     await undoneAt(world(), name, step, () => onboard(name));
     await expectAsAtFirst[name]?.();
   });
@@ -97,7 +100,7 @@ describeWorld('Clusters of each kind, from onboarding to off-boarding', { main: 
     expect(await world().client.vote(ids[name] ?? '')).toMatchObject({ state: 'ok', arbiter: { vote: 'ack' }, votes });
   });
 
-  it.each(['write-config', 'reload', 'prove-refusal'])(
+  it.each(inSlice(['write-config', 'reload', 'prove-refusal']))(
     'puts the device back if an off-boarding fails at %s, and its vote is cast again (invariants 1, 9)',
     async (step) => {
       const { client, inventory, lab } = world();

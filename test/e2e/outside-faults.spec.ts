@@ -5,6 +5,7 @@ import type { Incident } from '../../client/umpire.ts';
 import { User } from '../cli/user.ts';
 import type { LabHost } from '../lab/host.ts';
 import { CONTROLLER_ADDRESS } from '../lab/plan.ts';
+import { inSlice } from '../runner/slice.ts';
 import { shortenDelays } from './fault-table/fleet.ts';
 import { TOKEN } from './service.ts';
 import { TUNNELS_ON } from './site-access.ts';
@@ -62,58 +63,62 @@ describeWorld('A fault outside corosync gets its true cause', OPTIONS, (world) =
   });
   beforeEach(untilWell);
 
-  it('the clock of the arbiter is behind, which is one incident for all customers', async () => {
-    const { arbiter } = world().lab;
-    // A running daemon keeps its time in the lab.
-    const setClock = async (seconds: number): Promise<void> => {
-      await arbiter.setClockOffset(seconds);
-      await arbiter.run('systemctl restart "umpire-qnetd@*"');
-    };
-    await setClock(-TWO_DAYS_S);
-    await untilNamed('arbiter_clock_wrong', ['arbiter'], 2).finally(() => setClock(0));
-    await untilWell();
-    expect((await world().client.get<{ items: Incident[] }>('/v1/incidents')).items).toHaveLength(1);
-  });
+  const FAULTS = {
+    'the clock of the arbiter is behind, which is one incident for all customers': async () => {
+      const { arbiter } = world().lab;
+      // A running daemon keeps its time in the lab.
+      const setClock = async (seconds: number): Promise<void> => {
+        await arbiter.setClockOffset(seconds);
+        await arbiter.run('systemctl restart "umpire-qnetd@*"');
+      };
+      await setClock(-TWO_DAYS_S);
+      await untilNamed('arbiter_clock_wrong', ['arbiter'], 2).finally(() => setClock(0));
+      await untilWell();
+      expect((await world().client.get<{ items: Incident[] }>('/v1/incidents')).items).toHaveLength(1);
+    },
 
-  it('a node that has not stored the address of the arbiter cannot resolve its name', async () => {
-    await node.run(`systemctl stop corosync-qdevice && sed -i /${NAME}/d /etc/hosts &&
+    'a node that has not stored the address of the arbiter cannot resolve its name': async () => {
+      await node.run(`systemctl stop corosync-qdevice && sed -i /${NAME}/d /etc/hosts &&
       rm /var/lib/umpire-supervisor/addresses && : >/run/umpire-supervisor/hosts && systemctl start corosync-qdevice`);
-    await untilNamed('name_not_resolved', [node.name]).finally(() => addName(node));
-    await untilWell();
-  });
+      await untilNamed('name_not_resolved', [node.name]).finally(() => addName(node));
+      await untilWell();
+    },
 
-  it('the disk of a node is full', async () => {
-    await node.run(`systemctl stop corosync && mount -t tmpfs -o size=2m full /var/lib/corosync &&
+    'the disk of a node is full': async () => {
+      await node.run(`systemctl stop corosync && mount -t tmpfs -o size=2m full /var/lib/corosync &&
       { cat /dev/zero >/var/lib/corosync/ballast; systemctl start corosync; true; }`);
-    const { action } = await untilNamed('node_disk_full', [node.name]);
-    expect((await node.run(action?.command ?? 'false')).stdout).toContain('/var/lib/corosync');
-    await node.run('umount /var/lib/corosync && systemctl reset-failed');
-    await node.run((await untilNamed('corosync_stopped', [node.name])).action?.command ?? 'false');
-    await untilWell();
-  });
+      const { action } = await untilNamed('node_disk_full', [node.name]);
+      expect((await node.run(action?.command ?? 'false')).stdout).toContain('/var/lib/corosync');
+      await node.run('umount /var/lib/corosync && systemctl reset-failed');
+      await node.run((await untilNamed('corosync_stopped', [node.name])).action?.command ?? 'false');
+      await untilWell();
+    },
 
-  it('large packets get lost on the way to the arbiter', async () => {
-    await acme.site.loseLargePackets(world().lab.arbiter.address);
-    await node.run('systemctl restart corosync-qdevice');
-    await untilNamed('handshake_stalls', [node.name]).finally(() => acme.site.clampSegments());
-    await untilWell();
-  });
+    'large packets get lost on the way to the arbiter': async () => {
+      await acme.site.loseLargePackets(world().lab.arbiter.address);
+      await node.run('systemctl restart corosync-qdevice');
+      await untilNamed('handshake_stalls', [node.name]).finally(() => acme.site.clampSegments());
+      await untilWell();
+    },
 
-  it('large packets get lost on the way to the tunnel server', async () => {
-    await bank.site.loseLargePackets(CONTROLLER_ADDRESS);
-    await untilNamed('tunnel_stalls', ['bank-1', 'bank-2']).finally(() => bank.site.clampSegments());
-    await untilWell();
-  });
+    'large packets get lost on the way to the tunnel server': async () => {
+      await bank.site.loseLargePackets(CONTROLLER_ADDRESS);
+      await untilNamed('tunnel_stalls', ['bank-1', 'bank-2']).finally(() => bank.site.clampSegments());
+      await untilWell();
+    },
 
-  it('a node that calls in has new host keys', async () => {
-    await node.run('rm /etc/ssh/ssh_host_* && ssh-keygen -A && systemctl restart ssh umpire-tunnel');
-    const { action } = await untilNamed('tunnel_key_unknown', [node.name]);
-    using user = new User({ UMPIRE_URL: world().client.url, UMPIRE_TOKEN: TOKEN });
-    const running = user.start(...(action?.command.split(' ').slice(1) ?? []), '--yes');
-    await running.says(/Waiting for 1 node to connect/);
-    await node.run(['bash', '-c', /^.*umpire-setup\.sh.*$/m.exec(running.out)?.[0] ?? 'false']);
-    const { exitCode, out, err } = await running.ended();
-    expect(exitCode, out + err).toBe(0);
-    await untilWell();
-  });
+    'a node that calls in has new host keys': async () => {
+      await node.run('rm /etc/ssh/ssh_host_* && ssh-keygen -A && systemctl restart ssh umpire-tunnel');
+      const { action } = await untilNamed('tunnel_key_unknown', [node.name]);
+      using user = new User({ UMPIRE_URL: world().client.url, UMPIRE_TOKEN: TOKEN });
+      const running = user.start(...(action?.command.split(' ').slice(1) ?? []), '--yes');
+      await running.says(/Waiting for 1 node to connect/);
+      await node.run(['bash', '-c', /^.*umpire-setup\.sh.*$/m.exec(running.out)?.[0] ?? 'false']);
+      const { exitCode, out, err } = await running.ended();
+      expect(exitCode, out + err).toBe(0);
+      await untilWell();
+    },
+  };
+
+  it.for(inSlice(Object.entries(FAULTS)))('%s', ([, test]) => test());
 });

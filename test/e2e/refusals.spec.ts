@@ -8,6 +8,7 @@ import { untilFormed } from '../lab/formation.ts';
 import type { LabHost } from '../lab/host.ts';
 import type { Sampler } from '../lab/sampler.ts';
 import { prepareStockArbiter, setUpByStockFlow } from '../lab/stock-flow.ts';
+import { inSlice } from '../runner/slice.ts';
 import { RECONCILE } from './advice.ts';
 import { expectDone } from './as-before.ts';
 import { BAD_WORLDS, duo, type BadWorld } from './bad-worlds.ts';
@@ -29,6 +30,8 @@ import { Service } from './service.ts';
 import { codesOf, describeWorld, stepsOf, type World } from './world.ts';
 
 const WORLDS = [...BAD_WORLDS, ...DEGRADED_WORLDS].map((bad) => [bad.reason, bad.codes[0], bad] as const);
+const OF_TRIO = WORLDS.filter(([, , bad]) => bad.cluster === 'trio');
+const OF_DUO = WORLDS.filter(([, , bad]) => bad.cluster !== 'trio');
 const WITHOUT_PLAN = { withPlan: false };
 
 describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
@@ -157,10 +160,10 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
       await world().lab.removeCluster('trio');
     });
 
-    it.each(WORLDS.filter(([, , bad]) => bad.cluster === 'trio'))('if %s: %s (invariants 1, 3)', isRefusedUntilMended);
+    it.each(inSlice(OF_TRIO))('if %s: %s (invariants 1, 3)', isRefusedUntilMended);
   });
 
-  it.each(WORLDS.filter(([, , bad]) => bad.cluster !== 'trio'))('if %s: %s (invariants 1, 3)', isRefusedUntilMended);
+  it.each(inSlice(OF_DUO))('if %s: %s (invariants 1, 3)', isRefusedUntilMended);
 
   describe('until a faulty corosync.conf is corrected as advised:', () => {
     let clusterId = '';
@@ -177,7 +180,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
       expect(differences(trees, await treesOf(duo(world())))).toEqual([]);
     });
 
-    it.each(FAULTY_FILES)('%s', async (code, says, spoil, follow) => {
+    it.each(inSlice(FAULTY_FILES))('%s', async (code, says, spoil, follow) => {
       const nodes = duo(world());
       const write = (input: string) => onEach(nodes, (node) => node.run(`cat >${CONF}`, { input }));
       const faulty = spoil(text);
@@ -233,7 +236,7 @@ describeWorld('Onboarding is refused, and no host touched,', {}, (world) => {
     expect(await onEach(duo(world()), authentications)).not.toEqual(before);
   });
 
-  it.each(DEGRADED_ARBITERS.map((bad) => [bad.reason, bad.code, bad] as const))(
+  it.each(inSlice(DEGRADED_ARBITERS).map((bad) => [bad.reason, bad.code, bad] as const))(
     'if an arbiter is to be prepared while %s: %s (invariants 3, 5)',
     async (_, code, { spoil, mend }) => {
       const { lab, inventory } = world();

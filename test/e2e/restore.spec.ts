@@ -2,6 +2,7 @@ import { beforeAll, expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import type { FileTree } from '../lab/tree.ts';
 import { until } from '../lab/waiting.ts';
+import { inSlice } from '../runner/slice.ts';
 import type { JobView } from './client.ts';
 import { addLine, CONF, rewrite } from './hand-edits.ts';
 import { hasNoTimers, hasTimer, restoreAll, restoreNow } from './left-alone.ts';
@@ -59,7 +60,7 @@ describeWorld('Nodes left alone in the middle of a change', { main: DYING_MAIN }
     ['duo', 'effected confirm-vote *'],
   ] as const;
 
-  it.each(ABANDONED)(
+  it.each(inSlice(ABANDONED))(
     'restore %s on their own if the work up to "%s" is not confirmed, with no inquorate moment (invariants 1, 9, 14)',
     async (name, moment) => {
       const { lab } = world();

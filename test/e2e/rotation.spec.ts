@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { LabHost } from '../lab/host.ts';
 import { until } from '../lab/waiting.ts';
+import { inSlice } from '../runner/slice.ts';
 import { untilVoted } from './arbiter-life.ts';
 import { ACCEPTED } from './bad-worlds.ts';
 import type { Client, JobView } from './client.ts';
@@ -102,11 +103,13 @@ describeWorld('Rotation', { main: DYING_MAIN }, (world) => {
   describe('that fails', () => {
     afterAll(() => world().service.restart());
 
-    it.each([
-      ['build-database *', 'handshake'],
-      ['prove-certificate 10.77.1.2', 'restart'],
-      ['record-rotation *', 'handshake'],
-    ])(
+    it.each(
+      inSlice([
+        ['build-database *', 'handshake'],
+        ['prove-certificate 10.77.1.2', 'restart'],
+        ['record-rotation *', 'handshake'],
+      ]),
+    )(
       'at %s (%s) restores every database byte for byte, and the vote is cast (invariants 1, 9)',
       async (failing, proof) => {
         const { lab, client, service } = world();
@@ -123,7 +126,7 @@ describeWorld('Rotation', { main: DYING_MAIN }, (world) => {
       },
     );
 
-    it.each(['replace-server-certificate *', 'record-rotation *'])(
+    it.each(inSlice(['replace-server-certificate *', 'record-rotation *']))(
       'at %s of the arbiter’s own certificate puts qnetd back on the old one, and every vote returns (invariants 1, 5, 9)',
       async (failing) => {
         const { lab, client, inventory, service } = world();
@@ -169,7 +172,7 @@ describeWorld('Rotation', { main: DYING_MAIN }, (world) => {
     for (const name of NAMES) await verified(name);
   });
 
-  it.each(NAMES)('of %s by restarts costs no node its vote (invariants 1, 4, 7)', async (name) => {
+  it.each(inSlice(NAMES))('of %s by restarts costs no node its vote (invariants 1, 4, 7)', async (name) => {
     const { client } = world();
     const id = ids[name] ?? '';
     const { result: job, record } = await watched(world(), [name], () => rotate(client, id, { proof: 'restart' }));
@@ -178,7 +181,7 @@ describeWorld('Rotation', { main: DYING_MAIN }, (world) => {
     await expectRotated(world(), id, name);
   });
 
-  it.each(NAMES)(
+  it.each(inSlice(NAMES))(
     'brings the vote back to %s, whose certificates the arbiter refuses: node by node, never inquorate (invariants 1, 2)',
     async (name) => {
       const { lab, client } = world();
@@ -196,7 +199,7 @@ describeWorld('Rotation', { main: DYING_MAIN }, (world) => {
     },
   );
 
-  it.each(DEGRADED_DEVICES.map((bad) => [bad.reason, bad.codes[0], bad] as const))(
+  it.each(inSlice(DEGRADED_DEVICES).map((bad) => [bad.reason, bad.codes[0], bad] as const))(
     'is refused, like an off-boarding, if %s: %s, and no host is touched (invariants 1, 3)',
     async (_, code, { spoil, mend, says, on = '' }) => {
       const { client, lab } = world();

@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { beforeAll, expect, it } from 'vitest';
 import { packetsSentDirectly } from '../lab/site.ts';
 import { until } from '../lab/waiting.ts';
+import { inSlice } from '../runner/slice.ts';
 import type { JobView } from './client.ts';
 import { hasNoTimers } from './left-alone.ts';
 import { tunnelsOf, TUNNELS_ON } from './site-access.ts';
@@ -132,24 +133,28 @@ describeWorld('A route that breaks during a job', { env, main: TIMELY_MAIN, list
     }
   });
 
-  it('finishes an onboarding through a bastion, whichever step is cut (invariants 1, 9, 15, 33)', LONG, async () => {
-    await finishesWithShortCuts(bank, ONBOARD, OFFBOARD);
-  });
+  const CUTS = {
+    'finishes an onboarding through a bastion, whichever step is cut (invariants 1, 9, 15, 33)': async () => {
+      await finishesWithShortCuts(bank, ONBOARD, OFFBOARD);
+    },
 
-  it('ends an onboarding as done or undone if all packets vanish (invariants 1, 9, 14, 15)', LONG, async () => {
-    await endsOnboardingsDespite(({ site }) => site.cutManagement('drop').then(() => pause(SILENCE_MS)));
-  });
+    'ends an onboarding as done or undone if all packets vanish (invariants 1, 9, 14, 15)': async () => {
+      await endsOnboardingsDespite(({ site }) => site.cutManagement('drop').then(() => pause(SILENCE_MS)));
+    },
 
-  it('ends an onboarding that has given up on the route, once that is back (invariants 1, 14, 15)', LONG, async () => {
-    await endsOnboardingsDespite((customer, jobId) => reset(customer).then(() => jobEnd(jobId)));
-  });
+    'ends an onboarding that has given up on the route, once that is back (invariants 1, 14, 15)': async () => {
+      await endsOnboardingsDespite((customer, jobId) => reset(customer).then(() => jobEnd(jobId)));
+    },
 
-  it('finishes a move through tunnels, whichever step is cut (invariants 1, 15, 32, 33)', LONG, async () => {
-    expect((await world().inventory.prepareArbiter('shared')).state).toBe('done');
-    await acme.untilAllowed(...ONBOARD);
-    await acme.run(...ONBOARD);
-    originalConfigs.set(acme, await configsOf(acme));
-    await finishesWithShortCuts(acme, ['move', { to: 'shared' }], ['move', { to: 'own' }]);
-    await acme.untilOk();
-  });
+    'finishes a move through tunnels, whichever step is cut (invariants 1, 15, 32, 33)': async () => {
+      expect((await world().inventory.prepareArbiter('shared')).state).toBe('done');
+      await acme.untilAllowed(...ONBOARD);
+      await acme.run(...ONBOARD);
+      originalConfigs.set(acme, await configsOf(acme));
+      await finishesWithShortCuts(acme, ['move', { to: 'shared' }], ['move', { to: 'own' }]);
+      await acme.untilOk();
+    },
+  };
+
+  it.for(inSlice(Object.entries(CUTS)))('%s', LONG, ([, test]) => test());
 });

@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it } from 'vitest';
+import { inSlice } from '../runner/slice.ts';
 import { hasVote, neverAtBoth, runningQnetds, untilVoted } from './arbiter-life.ts';
 import { describeManual } from './manual/describe-manual.ts';
 import type { Reader } from './manual/reader.ts';
@@ -20,6 +21,10 @@ const STEPS = {
   'has restored it': `[ ! -e ${COPY} ]`,
   'has started Umpire': 'systemctl -q is-active umpire',
 };
+
+/** Each kill goes on from the one before, so every slice ends with the last, after which a run needs no key file. */
+const KILLS = [...inSlice(Object.entries(STEPS).slice(0, -1)), ...Object.entries(STEPS).slice(-1)];
+const AFTER_THE_QNETDS = Object.keys(STEPS).slice(Object.keys(STEPS).indexOf('has installed the key file'));
 
 describeManual('take-over-faults', 'arbiter', (manual) => {
   const servers = new TwoServers(manual);
@@ -66,6 +71,11 @@ describeManual('take-over-faults', 'arbiter', (manual) => {
     expect(await servers.second.readFile(`${COPY}/key`)).toBe(await servers.first.readFile('/etc/umpire-kek'));
     expect(await addStandby()).toContain('does not have the key file');
     await servers.second.run(`[ ! -e ${COPY}/key ]`);
+
+    // The operator's own copies, for the take-overs.
+    const key = await servers.first.readFile('/etc/umpire-kek');
+    await servers.second.writeFile('/root/kek', key, 0o600);
+    await servers.second.writeFile('/root/from-notepad', `\uFEFF\r\n ${key.trim()} \r\n\r\n`, 0o600);
   });
 
   it('sends a backup that was made by hand, and a changed setting', async () => {
@@ -144,7 +154,7 @@ describeManual('take-over-faults', 'arbiter', (manual) => {
     await undoTakeOver();
   });
 
-  it.each([-3000, -1500, -500, 0, 500, 1500, 3000, 4000, 5000])(
+  it.each(inSlice([-3000, -1500, -500, 0, 500, 1500, 3000, 4000, 5000]))(
     'has exactly one arbiter if the first server gets its power %i ms after the take-over has begun (invariant 32)',
     async (delayMs) => {
       await Promise.all([
@@ -158,18 +168,11 @@ describeManual('take-over-faults', 'arbiter', (manual) => {
     },
   );
 
-  it.each(Object.entries(STEPS))(
+  it.each(KILLS)(
     'never has two arbiters if it is killed when it %s, and the first server returns (invariant 32)',
     async (step, hasBegun) => {
-      if (step === 'looks for the first server') {
-        await servers.first.powerOn();
-        const key = await servers.first.readFile('/etc/umpire-kek');
-        await servers.second.writeFile('/root/kek', key, 0o600);
-        await servers.second.writeFile('/root/from-notepad', `\uFEFF\r\n ${key.trim()} \r\n\r\n`, 0o600);
-        await servers.first.powerOff();
-      }
       // Until the qnetds run, DNS would hide a second arbiter from the nodes, and from the boot guard.
-      if (step === 'has installed the key file') await servers.pointNameAt(servers.second);
+      if (AFTER_THE_QNETDS.includes(step)) await servers.pointNameAt(servers.second);
       const killed = `systemd-run -q --collect -u take-over ${TAKE_OVER} --key-file /root/from-notepad --yes
         until ${hasBegun}; do systemctl -q is-active take-over || exit 1; done
         systemctl kill -s KILL take-over`;

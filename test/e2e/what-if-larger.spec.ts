@@ -1,4 +1,5 @@
 import { it } from 'vitest';
+import { inSlice } from '../runner/slice.ts';
 import { OPTIONS, predictions, type Story } from './predictions.ts';
 import { describeWorld } from './world.ts';
 
@@ -42,7 +43,7 @@ describeWorld(
     const { playAll, loseArbiter } = predictions(world);
 
     it('agree for healthy and damaged clusters', { timeout: 1_800_000 }, async () => {
-      await Promise.all([playAll('trio', OF_THREE), playAll('quad', OF_FOUR)]);
+      await Promise.all([playAll('trio', inSlice(OF_THREE)), playAll('quad', inSlice(OF_FOUR))]);
     });
 
     it('agree when the arbiter loses power, and after that', () =>

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { inSlice } from '../runner/slice.ts';
 import { OPTIONS, predictions, type Story } from './predictions.ts';
 import { describeWorld } from './world.ts';
 
@@ -22,7 +23,7 @@ describeWorld('A prediction and the failure that follows it (invariant 35)', OPT
   it('agree when the survivor has no device', () => playAll('duo', [[{ stopDevice: 1 }, { off: 2, survives: 0 }]]));
 
   it('agree in more states, healthy and damaged', { tags: ['thorough'], timeout: 1_800_000 }, () =>
-    playAll('duo', MORE_STORIES),
+    playAll('duo', inSlice(MORE_STORIES)),
   );
 
   it('agree when the arbiter loses power, and after that', () =>

@@ -16,6 +16,10 @@ export const SUITES: readonly string[] = Object.entries(WORLDS)
 
 export const QUICK: readonly string[] = SUITES.filter((suite) => WORLDS[suite]?.isQuick);
 
+/** The suites of one slice of the sweeps, in starting order; with null, all. */
+export const suitesInSlice = (slice: number | null): string[] =>
+  SUITES.filter((suite) => slice === null || (WORLDS[suite]?.slices?.includes(slice) ?? true));
+
 const nodesOf = (suite: string): number =>
   (WORLDS[suite]?.clusters ?? []).reduce((sum, cluster) => sum + Number(cluster.split(':')[1]), 0);
 

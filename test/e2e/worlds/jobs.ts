@@ -2,10 +2,10 @@ import type { Worlds } from './world-plan.ts';
 
 export const JOBS: Worlds = {
   reconcile: { clusters: ['life:3'], arbiter: 'stock', minutes: 6 },
-  walk: { clusters: ['plain:4', 'pve:3:pve', 'pcs:3'], arbiter: 'stock', minutes: 3 },
-  onboarding: { clusters: ['duo:2', 'trio:3', 'pve:2:pve'], arbiter: 'fresh', minutes: 6 },
-  offboarding: { clusters: ['quad:4'], arbiter: 'fresh', minutes: 6 },
-  refusals: { clusters: ['duo:2', 'trio:3', 'other:2'], arbiter: 'stock', minutes: 13 },
+  walk: { clusters: ['plain:4', 'pve:3:pve', 'pcs:3'], arbiter: 'stock', minutes: 2 },
+  onboarding: { clusters: ['duo:2', 'trio:3', 'pve:2:pve'], arbiter: 'fresh', minutes: 4 },
+  offboarding: { clusters: ['quad:4'], arbiter: 'fresh', minutes: 2 },
+  refusals: { clusters: ['duo:2', 'trio:3', 'other:2'], arbiter: 'stock', minutes: 5 },
   'before-adoption': { clusters: ['duo:2', 'pair:2'], arbiter: 'stock', minutes: 3 },
   'real-files': { clusters: ['duo:2', 'pve:2:pve'], arbiter: 'fresh', minutes: 3 },
   'first-onboardings': { clusters: ['duo:2'], arbiter: 'bare', minutes: 2 },

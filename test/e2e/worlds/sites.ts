@@ -12,8 +12,8 @@ export const SITES: Worlds = {
   'site-addresses': { clusters: ['acme:2:nat', 'duo:2'], arbiter: 'fresh', minutes: 7 },
   'tunnel-changes': { clusters: ['acme:2:pve:nat'], arbiter: 'fresh', minutes: 5 },
   'restricted-life': { clusters: ['acme:2:pve:nat'], arbiter: 'fresh', minutes: 6, isQuick: true },
-  'outside-faults': { clusters: ['acme:2:nat', 'bank:2:nat'], arbiter: 'fresh', minutes: 7 },
-  'sites-cuts': { clusters: ['acme:2:nat', 'bank:2:bastion'], arbiter: 'fresh', minutes: 12 },
+  'outside-faults': { clusters: ['acme:2:nat', 'bank:2:nat'], arbiter: 'fresh', minutes: 3 },
+  'sites-cuts': { clusters: ['acme:2:nat', 'bank:2:bastion'], arbiter: 'fresh', minutes: 4 },
   'site-forms': {
     clusters: ['bank:2:bastion', 'shop:3:nat', 'acme:3:nat', 'cafe:2:443'],
     arbiter: 'fresh',

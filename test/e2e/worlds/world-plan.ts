@@ -10,10 +10,15 @@ export interface WorldPlan {
   readonly extraPackages?: Readonly<Record<string, readonly string[]>>;
   /** What must be built or fetched before the lab starts, because the suite itself has no network. */
   readonly prepare?: () => Promise<unknown>;
-  /** Roughly how long it takes. The longest start first, so that all end at about the same time. */
+  /** Roughly how long it takes, with one slice of its cases. The longest start first, so that all end at about the same time. */
   readonly minutes: number;
   /** Whether CI runs it: it proves a promise, or is the one suite for a kind of host or route. */
   readonly isQuick?: true;
+  /**
+   * For a suite that is a part of a sweep: the slices in which `npm run test:all` runs it (`test/runner/slice.ts`). By default it is
+   * in all. Choose the slice that has the least to do.
+   */
+  readonly slices?: readonly number[];
   /** Whether it needs the machine to itself, because it tests how soon something happens. */
   readonly runsAlone?: true;
 }
